@@ -19,6 +19,7 @@ pub fn error(code: &str, path: &str, message: &str) -> JsValue {
     error.into()
 }
 
+/// Converts an error in the input. Its field `says` is the message.
 pub fn input_error(problem: &InputError) -> JsValue {
     error(problem.code.name(), &problem.path, &problem.says)
 }
@@ -30,6 +31,7 @@ pub fn link_error(problem: &LinkError) -> JsValue {
     }
 }
 
+/// Converts the reason why an action could not be performed.
 pub fn act_error(session: &Session, act_error: &ActError) -> JsValue {
     match act_error {
         ActError::Input(inner) => input_error(inner),

@@ -67,7 +67,7 @@ pub struct Panels {
 }
 
 impl Logs {
-    /// Shows `width` entries from the offset `first`. `before` is the simulation before the last event.
+    /// Shows `entry_count` entries from `first_offset` on. `sim_before` is the simulation before the last event.
     #[must_use]
     pub fn new(session: &Session, before: Option<&Sim>, first: Option<u64>, width: u64) -> Self {
         let sim = session.sim();
@@ -82,7 +82,7 @@ impl Logs {
     }
 }
 
-/// The variables of each node, with those marked that differ from `before`.
+/// The variables of each node, with those marked that differ from `sim_before`.
 #[must_use]
 pub fn state_table(session: &Session, before: Option<&Sim>) -> StateTable {
     let reader = VariableReader { session, before };

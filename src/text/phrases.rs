@@ -74,7 +74,7 @@ impl<'a> Phrases<'a> {
         all.reduce(|first, second| tr!(for self, "answer-join", first = first, second = second)).unwrap_or_default()
     }
 
-    /// The headline during a pre-vote, in which the leading candidate has `votes` of the `need` that make a quorum.
+    /// The headline during a pre-vote, in which the leading candidate has `votes` of the `votes_needed`.
     pub fn pre_vote(self, candidates: ReplicaSet, votes: u32, need: u32) -> Sentence {
         let (nodes, count) = (self.nodes(candidates), candidates.len());
         tr!(for self, "headline-pre-vote", nodes = nodes, count = count, votes = votes, need = need).capital()
@@ -84,14 +84,14 @@ impl<'a> Phrases<'a> {
         tr!(for self, "headline-split-vote", term = self.term(term))
     }
 
-    /// Explains why a node's log is behind those of the nodes `ahead`: by its last term, or else by its length.
+    /// Explains why a node's log is behind those of `nodes_ahead`. Each pair is a log's last term and its length.
     pub fn log_behind(self, (term, length): (u32, u64), ahead: ReplicaSet, (their_term, _): (u32, u64)) -> Sentence {
         let message = if term < their_term { "answer-last-term-lower" } else { "answer-log-shorter" };
         let (nodes, word) = (self.nodes(ahead), self.terminology.epoch);
         tr!(for self, message, nodes = nodes, word = word, term = term, length = length).by("Raft §5.4.1")
     }
 
-    /// Explains that a KRaft election lacks votes because the `wiped` voters have new disks.
+    /// Explains that a KRaft election lacks votes because `wiped_voters` have new disks.
     pub fn disks_replaced(self, wiped: ReplicaSet, need: u8) -> Sentence {
         self.join([tr!(for self, "answer-needs-votes", need = need), self.about_nodes("answer-new-disks", wiped)])
             .by("KIP-853")

@@ -43,7 +43,7 @@ pub enum Referent {
     Term(u32),
     /// A message in flight.
     Message(FlightName),
-    /// A glossary term.
+    /// A term of art, which the glossary defines.
     Art(GlossaryTerm),
 }
 

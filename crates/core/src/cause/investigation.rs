@@ -2,7 +2,8 @@
 //! it to a few sentences.
 //!
 //! The events are known at once. Finding out which factors are causes takes many replays, so the caller shows a
-//! provisional chain and calls [`Investigation::advance`] until it is finished.
+//! provisional chain and calls [`Investigation::advance`] until it is finished. Each [`Link`] of the chain is one
+//! sentence, and its `weight` says how important it is to keep.
 
 use super::blame::{CauseSearch, Progress, REPLAYED_EVENTS_MAX};
 use super::builder::{Builder, CONTEXT, ESSENTIAL};
@@ -94,12 +95,12 @@ fn shorten(links: Vec<Link>, endings: &Endings) -> Vec<Link> {
 }
 
 impl Investigation {
-    /// Builds the provisional chain, and prepares the search for the causes of `effect`. `end` is the position after
-    /// the effect.
+    /// Builds the provisional chain, and prepares the search for the causes of `effect`. `end_position` is the position
+    /// after the effect.
     pub(super) fn new(builder: Builder<'_>, topic: Topic, effect: Option<Effect>, end: u64) -> Self {
         let search = effect.and_then(|effect| builder.search_for_causes(effect, end));
-        // Until causes are established, the chain shows the factors that match its clues (the *observed* ones), without
-        // calling them causes.
+        // Until causes are established, the chain shows the factors that would explain its events, as a partition
+        // explains a missing heartbeat. It does not call them causes yet.
         let (mut links, mut provisional_links) = (builder.links.clone(), builder.links.clone());
         let factors = builder.factors(&(builder.journal.start..end));
         let is_circumstance = |factor: &Factor| {

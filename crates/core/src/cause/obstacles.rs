@@ -2,7 +2,9 @@
 //! partition dropped them.
 //!
 //! [`Builder::period`] collects what happened during the wait, [`Period::main_obstacle`] picks the best explanation for
-//! one peer, and [`Builder::add_obstacles`] adds the results to the [chain of causes](super::Chain).
+//! one peer, and [`Builder::add_obstacles`] adds the results to the [chain of causes](super::Chain). In that chain, a
+//! *link* is one sentence, a [`Hop`] is one message, and a *factor* is a fault or setting that may be to blame. A
+//! *clue* says which kinds of factor to look for, where and when.
 
 use super::builder::{Builder, ESSENTIAL};
 use super::chain::{Event, Hop, Obstacle};

@@ -70,7 +70,7 @@ impl Moment {
         Run { links: self.table.settings().links, ..base.clone() }
     }
 
-    /// The run from which one trial starts: the captured state, with the settings and the seed of `cluster`.
+    /// The run from which one trial starts: the captured state, with the settings and the seed of `trial_run`.
     pub fn start(&self, cluster: &Run, setting: &Setting) -> Result<Run, InputError> {
         let extension_changes = self.extension_changes.iter().map(|&action| match action {
             Action::SetDurations { replica, mut durations } if setting.sync_ms.is_some() => {

@@ -160,8 +160,8 @@ impl Condition {
         self
     }
 
-    /// Converts the condition's entry index, counted from `first`, to an offset. Returns `None` if the index is below
-    /// `first`.
+    /// Converts the condition's entry index, counted from `first_index`, to an offset. Returns `None` if the index is
+    /// below `first_index`.
     #[must_use]
     pub fn counted_from(mut self, first: u64) -> Option<Self> {
         if let Self::Committed { offset, .. } | Self::Copies { offset, .. } | Self::EntryTerm { offset, .. } = &mut self
@@ -171,7 +171,7 @@ impl Condition {
         Some(self)
     }
 
-    /// Whether the condition's node, if it names one, exists in a cluster of `replicas` nodes.
+    /// Whether the condition's node, if it names one, exists in a cluster of `node_count` nodes.
     #[must_use]
     pub fn suits(mut self, replicas: u8) -> bool {
         self.node_mut().is_none_or(|node| *node <= replicas)
@@ -179,7 +179,7 @@ impl Condition {
 }
 
 impl Session {
-    /// Whether a condition holds now. Events count only if they happened after the step `since`.
+    /// Whether a condition holds now. Events count only if they happened after `since_step`.
     #[must_use]
     pub fn holds(&self, condition: Condition, since: u64) -> bool {
         let sim = self.sim();
@@ -239,7 +239,7 @@ impl Session {
             }),
             Condition::Vanished => (0..).zip(sim.clients()).any(|(client, state)| {
                 state.requests().any(|request| {
-                    // `taken` lists where the request was appended to a log. `fate` tells what became of such an entry.
+                    // `request.taken` lists the log entries that were created for it. `fate` tells what became of one.
                     let is_gone = |&taken: &_| {
                         matches!(
                             fate(sim, client, request.number, taken),

@@ -1,7 +1,8 @@
 //! Renders the story *Invent Raft*, or the short tour, as one static HTML article.
 //!
 //! In the application, the student breaks a protocol and then chooses among repairs. The article omits those tasks: it
-//! tells what happens, and collapses only the wrong repairs.
+//! tells what happens, and collapses only the wrong repairs. A chapter's text has its opening sentences (`says`), its
+//! question (`asks`) and the sentences about the outcome (`shows`).
 
 use super::content::{Content, Story, StoryChapter, StoryChapterText};
 use super::markup::{ChapterRef, collapsed, element, link, prose};
@@ -15,7 +16,7 @@ fn join_sentences(chapter_ref: ChapterRef<'_>, sentences: &[String]) -> String {
     sentences.join(separator).replace('*', "")
 }
 
-/// Renders the wrong repairs, and then the right one followed by the HTML `rule`. A *trial* is the run that tries out
+/// Renders the wrong repairs, and then the right one followed by `rule_html`. A *trial* is the run that tries out
 /// one repair; the right repair's trial ends without a flaw. The names of their figures end in `-1`, `-2` and `-3`.
 fn repairs(chapter_ref: ChapterRef<'_>, chapter_text: &StoryChapterText, trials: &Value, rule: &str) -> String {
     let (mut wrong, mut right) = (String::new(), String::new());
@@ -70,7 +71,7 @@ fn figure_2(content: &Content) -> Result<String> {
     Ok(element("h3", content.label("story-figure")) + &format!("<div class=\"rule-boxes\">\n{html}</div>\n"))
 }
 
-/// The title, the note with the Fluent id `note`, and all chapters. Parts and rules are numbered as they appear.
+/// The title, the note with the Fluent id `note_id`, and all chapters. Parts and rules are numbered as they appear.
 fn chapters(content: &Content, Story { name, chapters, text, .. }: &Story, note: &str) -> Result<String> {
     let chapter_ref = |chapter| ChapterRef { content, lesson: name, chapter };
     let mut html = chapter_ref(1).page_start(&text.title) + &element(r#"p class="note""#, content.label(note));

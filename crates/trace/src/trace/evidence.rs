@@ -1,5 +1,7 @@
 //! Finds the earlier lines that prove a violation, so that the report can quote them. For a second vote in one term,
 //! for example, that is the line with the first vote.
+//!
+//! `event.now` is the state that a line reports for its node, and `fault.wrong` is the kind of violation.
 
 use super::line::{Event, EventKind, Kind, Message};
 use super::state_checker::{Fault, FaultKind};

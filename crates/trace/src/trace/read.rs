@@ -1,5 +1,8 @@
 //! The entry point of the log checker. An [`Importer`] passes each line of each file through the [stages](super#stages)
 //! of the import, and finally merges the files into an [`Import`].
+//!
+//! A `Reading` is one event parsed from a line. The *recorder* is a Go file that makes the MIT Raft lab print its RPCs,
+//! which are also referred to as *calls*.
 
 use super::decode::{Line, Lines};
 use super::error::{FileProblem, Limit, ReadError};
@@ -130,7 +133,7 @@ impl Importer {
         Ok(())
     }
 
-    /// Passes the readings in `ready` to the splitter, which assigns them to test runs and Raft groups.
+    /// Passes `ready_readings` to the splitter, which assigns them to test runs and Raft groups.
     fn split_ready(&mut self) -> Result<(), FileProblem> {
         self.event_count += self.ready.len();
         Limit::Events.check(self.event_count)?;
@@ -201,8 +204,8 @@ impl Importer {
         }
     }
 
-    /// Handles a line without events. It is invalid for the reason `why`, or else unrelated to Raft; it may then be a
-    /// test's header or a diagnostic from the recorder.
+    /// Handles a line without events. With a `rejection_reason`, it is invalid. Otherwise it is unrelated to Raft, and
+    /// may be a test's header or a diagnostic from the recorder.
     fn add_unread(&mut self, line_number: u32, text: &str, why: Option<String>) {
         let count = if why.is_none() { &mut self.unrelated_count } else { &mut self.import.rejected };
         *count += 1;
@@ -225,7 +228,7 @@ impl Importer {
         }
     }
 
-    /// Parses and counts one line, and passes on its events. `is_first` says that it is the first line of its file.
+    /// Parses and counts one line, and passes on its events.
     fn add_line(&mut self, line_number: u32, line: &Line<'_>, is_first: bool) -> Result<(), FileProblem> {
         if line.text.trim_start().is_empty() {
             return Ok(());

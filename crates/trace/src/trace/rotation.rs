@@ -31,7 +31,8 @@ pub(super) fn join(
 ) -> Vec<usize> {
     let tick_us = if clock.is_some_and(Clock::is_coarse) { SECOND_US } else { 1 };
     let time = |event: usize| events[event].at_us / tick_us * tick_us;
-    // Files and blocks are ordered by their first and last time, and then by their first and last term.
+    // Files and blocks are ordered by their first and last time, and then by their first and last term. An event's
+    // `now` is the state that its line reports.
     let sort_key = |positions: &[usize]| {
         let terms = || positions.iter().filter_map(|&event| events[event].now.term);
         (time(positions[0]), time(positions[positions.len() - 1]), terms().next(), terms().next_back())

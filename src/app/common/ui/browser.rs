@@ -17,6 +17,7 @@ pub struct Browser;
 
 const KEY_PREFIX: &str = "raftwerk.";
 
+/// The storage key of the current run, the earlier runs, the display preferences or the finished lessons.
 const fn key(slot: Slot) -> &'static str {
     match slot {
         Slot::Run => "run.1",
@@ -89,6 +90,7 @@ impl PageEnvironment for Browser {
     /// Does nothing, because the URL is rewritten from the model's route.
     fn clear_address(&mut self) {}
 
+    /// Sends the web worker a long task, such as a search for a violation.
     fn hunt(&mut self, task: &str) {
         Bridge::WorkerTask.send(task);
     }
@@ -98,6 +100,7 @@ impl PageEnvironment for Browser {
         None
     }
 
+    /// Passes the run's link fragment to the crash screen, so that a panic does not lose the run.
     fn hand_over(&mut self, fragment: &str) {
         Bridge::RunForCrashScreen.send(fragment);
     }

@@ -20,8 +20,8 @@ pub struct Line {
     pub reference: &'static str,
 }
 
-/// The steps from `first` to `last`, each numbered by the position after it. Steps that have not been simulated are
-/// omitted. If the run has changed rules, a notice comes first, as step 0.
+/// The steps from `first_step` to `last_step`, each numbered by the position after it. Steps that have not been
+/// simulated are omitted. If the run has changed rules, a notice comes first, as step 0.
 #[must_use]
 pub fn lines(session: &Session, first: u64, last: u64) -> Vec<Line> {
     let mut lines = Vec::new();

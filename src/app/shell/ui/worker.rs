@@ -6,7 +6,8 @@ use crate::app::shell::model::worker::work::run_task;
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
 
-/// Does a task, and calls `report` with each report. Both are JSON.
+/// Runs a task, such as a hunt for a safety violation, and calls `report` with each message for the page. The task and
+/// the messages are JSON.
 ///
 /// # Errors
 /// If the task is invalid.

@@ -35,6 +35,7 @@ fn partition_button() -> ToolButton {
 
 /// The button for a kind of action. While the network is partitioned, *Partition* becomes *Heal*.
 pub fn button(kind: Tool, sim: &Sim) -> ToolButton {
+    // The sides of a partition are numbered from 0, and `last` is the highest number in use.
     let is_partitioned = sim.groups().last() > 0;
     let on_node = ToolbarMsg::Use(NodeTool::OnNode(kind));
     let (name, id, msg) = match kind {

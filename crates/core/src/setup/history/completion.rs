@@ -2,7 +2,7 @@
 //!
 //! The editor fills empty terms with defaults, but Raft may reach the rest of the table only with different ones.
 //! [`completions`] offers such alternatives to the [search for a history](super), and [`refutation`] proves that none
-//! can work. In both, `typed` is the parsed table, whose `has_term` and `has_vote` flags tell input from defaults.
+//! can work. In `typed_state`, the flags `has_term` and `has_vote` tell the user's input from the defaults.
 
 use crate::raft::ReplicaId;
 use crate::setup::finding::Finding;

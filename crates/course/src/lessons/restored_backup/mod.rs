@@ -37,6 +37,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             stored.clone(),
             stored.marking_entry(&[1, 2], 2),
         ]),
+        // Will a safety property be violated? "Yes" is correct if this condition holds at the answer.
         Chapter::choices(&[SAFETY_VIOLATED])
             .on_screen("log")
             .opening_beats(&[isolated.marking(&[1]), restored.marking(&[2])])

@@ -17,8 +17,8 @@ pub const LAGGING: &[Step] = &[
     Restart(3),
 ];
 
-/// A cluster that takes a snapshot after `every` entries, and keeps the last `trailing` of them in its log. A snapshot
-/// takes 16 round trips to send.
+/// A cluster that takes a snapshot every `snapshot_interval` entries, and keeps the last `kept_entries` that it covers
+/// in the log. A snapshot has 16 chunks, so it takes 16 round trips to send.
 pub fn compacting(every: u32, trailing: u32) -> Run {
     production_raft(|raft| {
         (raft.snapshot_every, raft.snapshot_keep, raft.snapshot_chunks) = (every, trailing, 16);

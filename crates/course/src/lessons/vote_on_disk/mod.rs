@@ -13,6 +13,7 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec
 
 /// Node 2 votes for node 1, restarts, and is asked again in the same term. Returns those three moments.
 fn asked_twice(seed: u64, restart: fn(&mut Script, u8)) -> Result<(Script, [Beat; 3]), String> {
+    // Of the three nodes, 1 and 3 cannot reach each other, so each needs the vote of node 2.
     let mut script = Script::new(3, seed, Timeouts::Forced);
     script.block(1, 3);
     script.force_timeout(1);
@@ -41,6 +42,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         .opening_beats(&[vote.clone(), vote.marking(&[]), restarted, campaigning.marking(&[3])])
         .answer_beats(&answer);
 
+    // The second run, which has the index 1: node 2 keeps its disk.
     let (intact, [_, restarted, campaigning]) = asked_twice(seed, Script::restart)?;
     claim(intact.leaders() == [1] && intact.is_safe(), "node 1 remains the only leader")?;
     let rejection = intact.decision_after(campaigning.position, 2, RejectVote, RuleName::OneVote)?;

@@ -21,6 +21,7 @@ fn next_candidate(script: &mut Script) -> Result<u8, String> {
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Chapter 1: which node will be the first candidate? All three opening sentences are about the initial state.
+    // The cluster has five nodes. A `claim` checks a fact on which the text relies, and rejects the seed if it fails.
     let mut script = Script::new(5, seed, Timeouts::Natural);
     let start = script.beat_now();
     let leader = next_candidate(&mut script)?;

@@ -28,7 +28,7 @@ fn item(lane: &Lane, card: &Card, buttons: Option<TaskButtons<'_>>) -> Html {
     }
 }
 
-/// `clock` is the caption of the clock. `flights` are the messages in flight, each with its arrival time.
+/// `flights` are the messages in flight, each with its arrival time.
 pub fn lane_list(lane: &Lane, clock: &str, flights: &[(u64, Message)], buttons: Option<TaskButtons<'_>>) -> Html {
     let incoming = flights.iter().filter(|(_, message)| message.receiver() == lane.id);
     let in_flight = |(_, message): &(u64, Message)| {

@@ -67,7 +67,7 @@ fn timer_change(session: &Session, old: &AnyReplica, new: &AnyReplica) -> Option
     })
 }
 
-/// `None` unless the node is running before and after the event.
+/// One line for each change. `None` unless the node is running before and after the event.
 pub(super) fn changes(session: &Session, Replay { before, after, .. }: &Replay, id: ReplicaId) -> Option<Vec<String>> {
     let (old, new) = (before.replica(id)?, after.replica(id)?);
     let old_values = variables(session, id, old);

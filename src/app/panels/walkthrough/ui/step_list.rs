@@ -1,7 +1,8 @@
 //! The list of steps in the [walkthrough](crate::app::panels::walkthrough) editor. The selected step has its form below
 //! it.
 //!
-//! Steps are numbered as they will be when played, so an included lesson takes one number for each chapter.
+//! Steps are numbered as they will be when played, so an included lesson takes one number for each chapter. [`Author`]
+//! is the state of the editor, and a [`Unit`] is a lesson with its text.
 
 use super::lesson::chapter_names;
 use super::step_form::{error_message, step_form};

@@ -7,8 +7,8 @@ use yew::prelude::*;
 
 pub type TraceCallback = Callback<TraceMsg>;
 
-/// Quotes a line of the log after its file and number. If the line is an event, these are a button that opens the
-/// replay just after it.
+/// Quotes a line of the log, preceded by its `place`: the file name and line number. If the line is an event, the place
+/// is a button that opens the replay just after that event.
 pub fn quoted_line(imported_logs: &ImportedLogs, line: u32, event: Option<usize>, send: &TraceCallback) -> Html {
     html! {
         <li>

@@ -143,6 +143,7 @@ fn list(heading: String, items: Vec<String>) -> Html {
     }
 }
 
+/// The search field, whose text is `imported_logs.wanted`, and the lines that match it.
 fn search(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
     let find = send.reform(|event| TraceMsg::Find(input_value(&event)));
     let matches = imported_logs.matches();
@@ -186,6 +187,7 @@ fn patterns(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
     }
 }
 
+/// The whole report. `imported_logs.read` is the result of reading the logs: their replay, or an error.
 pub fn report(imported_logs: &ImportedLogs, notice: Html, send: &TraceCallback) -> Html {
     let replay = imported_logs.read.as_deref().ok();
     let headline = imported_logs.headline().unwrap_or_else(|| label!("trace-unknown-format"));

@@ -1,4 +1,4 @@
-//! Words how long a cluster had no leader before an election, for the report on an imported log. A log usually proves
+//! Says how long a cluster had no leader before an election, for the report on an imported log. A log usually proves
 //! only bounds, so the text may be a range, a minimum or a maximum.
 
 use super::replay::node_name;
@@ -15,7 +15,8 @@ pub(super) enum Bound {
     Upper,
 }
 
-/// The length of an interval. With whole seconds in the log, each of its ends may be up to a second later.
+/// The length of an interval. If the timestamps have only whole seconds, the true length may differ by up to a second,
+/// so the bound is widened by that much.
 pub(super) fn bound_us(trace: &Trace, clock: Clock, interval: Interval, bound: Bound) -> u64 {
     if !clock.is_coarse() {
         return interval.length_us(&trace.events);

@@ -100,7 +100,7 @@ impl LessonTracker {
         }
     }
 
-    /// Loads the attempt and the answer with which the current chapter continues. `stored` is the progress, if
+    /// Loads the attempt and the answer with which the current chapter continues. `stored_progress` is set only if
     /// [`should_resume`] holds.
     ///
     /// All users of a browser share that progress, so for an assigned challenge it is trusted only if it names this
@@ -142,9 +142,8 @@ impl LessonTracker {
         Some(LessonProgress::of(course, runs.task_attempt().map(|_| self.attempt_key(course).name().to_owned())))
     }
 
-    /// Treats the progress with which a lesson has opened as already saved. If an attempt is open, the key from
-    /// `stored` is remembered for it. Should its key now be another, the next save sees a change and writes the new
-    /// one.
+    /// Treats the progress with which a lesson has opened as already saved. An open attempt is remembered under the key
+    /// in `stored_progress`, so that the next save notices if the attempt's key has changed.
     pub fn start_tracking(&mut self, stored: LessonProgress, lesson_player: &LessonPlayer, runs: &Runs) {
         self.last_progress = self.current_progress(lesson_player, runs).map(|mut last_progress| {
             last_progress.attempt = last_progress.attempt.and(stored.attempt);

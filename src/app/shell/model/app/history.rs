@@ -25,7 +25,7 @@ pub enum RouteCause {
     /// The browser has moved to another entry.
     History,
     Link,
-    /// The user selected a place.
+    /// The user selected a part of the application, such as *Lessons*.
     Navigation,
     /// The user closed a screen.
     Closing,

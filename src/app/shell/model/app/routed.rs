@@ -57,6 +57,7 @@ impl PageEnvironment for RoutedEnvironment {
         self.browser.import_logs(request)
     }
 
+    /// Passes the run's link fragment to the crash screen, so that a panic does not lose the run.
     fn hand_over(&mut self, fragment: &str) {
         self.browser.hand_over(fragment);
     }

@@ -26,7 +26,7 @@ fn can_start_line(text: &str) -> bool {
     }
 }
 
-/// Fills each line up to `width`. A word that is wider gets a line of its own.
+/// Fills each line up to `width_max`. A word that is wider gets a line of its own.
 pub(super) fn wrap(text: &str, width: f64) -> Vec<String> {
     let breaks = text.char_indices().map(|(at, _)| at).filter(|&at| can_start_line(&text[at..]));
     let (mut lines, mut start, mut end) = (Vec::new(), 0, 0);

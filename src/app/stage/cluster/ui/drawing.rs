@@ -1,6 +1,8 @@
 //! Assembles the SVG of the cluster view from a [scene](crate::app::stage::cluster::view::scene::Scene) and its layout:
 //! partitions, links, messages, the client and the nodes. Yew creates the elements, and [`Motion`] then moves them in
 //! each frame.
+//!
+//! `layout.ground()` is the drawing area, and `layout.spots` are the positions of the nodes.
 
 use super::animation::Motion;
 use super::ballot::ballots;

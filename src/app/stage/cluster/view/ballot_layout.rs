@@ -1,5 +1,7 @@
 //! Lays out each candidate's [ballot](crate::app::stage::cluster::view::ballot::Ballot), which has one mark for each
 //! voter's response. It tries eight places around the candidate, and takes the one that covers the least.
+//!
+//! `layout.ground()` is the drawing area, and `layout.spots` are the positions of the nodes.
 
 use super::badges::Badges;
 use super::ballot::{Ballot, BallotMark, BallotMarkKind, PlacedBallot, Response};

@@ -22,7 +22,8 @@ const LEADERLESS_IDLE_MAX_MS: f64 = 2_500.0;
 const IDLE_MAX_MS: f64 = 1_200.0;
 /// The factor by which an idle period is slowed down, up to the limit above.
 const IDLE_SLOWDOWN: f64 = 5.0;
-/// The length of the automatic pause at a change, in milliseconds.
+/// The length of the automatic pause at a notable event, in milliseconds. `Cut` is the truncation of a log, `Counted` a
+/// vote response that reaches its candidate, and `Noted` an event such as a snapshot or a membership change.
 pub(crate) const fn change_pause_ms(change: Change) -> f64 {
     match change {
         Change::Elected { .. } | Change::Cut(_) => 700.0,

@@ -5,7 +5,7 @@ use crate::label;
 use crate::lesson::story::{Bidder, Vocabulary};
 use crate::raft::ReplicaId;
 
-/// "Server 1" or "Node 1".
+/// "Server 1" until the story has introduced Raft's roles, and "Node 1" from then on.
 pub fn node_name(id: ReplicaId, vocabulary: Vocabulary) -> String {
     label!(if vocabulary < Vocabulary::Roles { "story-server" } else { "story-node" }, number = id.to_string())
 }

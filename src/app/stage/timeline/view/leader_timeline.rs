@@ -57,7 +57,7 @@ pub struct LeaderTimeline {
 
 impl LeaderTimeline {
     /// Collects the leaders and the elections from a run's [notable events](crate::sim::Mark). A current leader's bar
-    /// reaches to `ends_us`.
+    /// reaches to `end_us`.
     pub(crate) fn of_marks(session: &Session, marks: &[Mark], ends_us: u64) -> Self {
         let (language, terminology, mut timeline) = (wording::language(), wording::words(session), Self::default());
         let end_of = |index: usize, node: ReplicaId| {
@@ -84,7 +84,7 @@ impl LeaderTimeline {
         timeline
     }
 
-    /// Scales the timeline so that a run that ends at `ends_us` fills at least four fifths of it, unless the run is
+    /// Scales the timeline so that a run that ends at `end_us` fills at least four fifths of it, unless the run is
     /// shorter than `length_min_us`.
     pub(crate) fn fitted(mut self, length_min_us: u64, ends_us: u64) -> Self {
         self.until_us = length_min_us.max(1_000);
@@ -101,8 +101,7 @@ impl LeaderTimeline {
         (0..ROWS).find(is_free).unwrap_or(ROWS - 1)
     }
 
-    /// Removes everything after `now_us`, which would reveal the answer of a lesson. `next_us` is the time of the next
-    /// event.
+    /// Removes everything after `now_us`, which would reveal the answer of a lesson.
     #[must_use]
     pub fn until_now(mut self, now_us: u64, next_us: u64) -> Self {
         self.reigns.retain(|period| period.span_us.0 <= now_us);

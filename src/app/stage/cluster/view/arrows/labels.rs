@@ -2,6 +2,8 @@
 //!
 //! A label is upright, and lies beside the part of its arrow that is already drawn. Several places and ever shorter
 //! texts are tried. An arrow gets no label if none fits.
+//!
+//! `layout.ground()` is the drawing area, and `layout.spots` are the positions of the nodes.
 
 use super::arrow::{Arrow, Label};
 use super::label_texts::{LabelTexts, is_same_broadcast, with_count, without_count};
@@ -62,13 +64,12 @@ fn recount(label: &mut Label, copies: usize) {
     }
 }
 
-/// What a label must not cover: the nodes (`circles`), any text (`rects`) and the arrows. `size` is that of the
-/// picture.
+/// What a label must not cover.
 struct Obstacles {
     size: Point,
     circles: Vec<(Point, f64)>,
     rects: Vec<Rect>,
-    /// Each route, and the part of it that is drawn.
+    /// Each route, and the fraction of it that is drawn.
     arrows: Vec<(Route, f64)>,
 }
 

@@ -1,6 +1,6 @@
 //! Plays a [walkthrough](crate::lesson::walkthrough::Walkthrough): a presentation that a user has put together, in
 //! which each *step* is a moment of some run or an included lesson. It also starts the goal that a shared link can set.
-//! Both use the lesson player.
+//! Both use the lesson player. It plays a [`Course`], which is a sequence of chapters; `units` are the loaded lessons.
 
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
@@ -116,6 +116,7 @@ impl RunControl<'_> {
     /// Previews one step without playing the walkthrough, in the user's own run if that contains its moment.
     pub fn show_step(&mut self, step: &Step, environment: &mut dyn PageEnvironment) {
         self.save_run(environment);
+        // Pause the open lesson, because the step's run replaces its run.
         self.lesson_player.go_away();
         if step.is_lesson() {
             let course = Course::of_walkthrough(Walkthrough::new(String::new(), vec![step.clone()]), self.units);
@@ -142,7 +143,7 @@ impl RunControl<'_> {
         let Some((_, goal)) = goal::unmet(session).into_iter().find(|(other, _)| other == name) else {
             return *self.notice = Some(Notice::Failed(Failure::IgnoredParameters("goal".into())));
         };
-        // The sender's own solution may follow this moment.
+        // Discard the rest of the run, which may contain the solution of the person who shared the link.
         session.forget_ahead();
         if let Some(course) = Course::of_goal(session, goal, label!("goal")) {
             self.lesson_player.start(course);

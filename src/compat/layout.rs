@@ -36,6 +36,7 @@ impl SceneLayout {
     /// the inner side. The menu covers a node only if that is unavoidable.
     #[must_use]
     pub fn beside(&self, (x, y): Point, (width, height): Point) -> Point {
+        // `ground()` is the drawing area.
         let StageArea { width: area_width, height: area_height, rem, has_nav, .. } = *self.ground();
         // The menu must stay 1.5 radii from the centre of every node, so it starts just beyond that from its anchor.
         let gap = self.radius * 1.55;

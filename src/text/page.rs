@@ -1,5 +1,8 @@
 //! Declares the localised text of the page's interface: buttons, labels, and the narration, which is a headline about
 //! the cluster's state with a line about the last change. `catalogue/page.rs` implements it.
+//!
+//! The names are part of the released API, and some are metaphors: a partition is `water` between `island`s, an
+//! election timeout is `patience`, and a branch is a `future`.
 
 use super::released_labels::PageLabels;
 use super::{Notice, Sentence, Terminology};
@@ -56,7 +59,7 @@ pub trait PageTexts {
     /// The line below the headline: one short sentence about the last change.
     fn brief(&self, terminology: &Terminology, change: Change, context: &ChangeContext) -> Sentence;
 
-    /// Introduces the cluster before anything has happened. `voters` is the number of voters.
+    /// Introduces the cluster before anything has happened.
     fn start(&self, terminology: &Terminology, voters: u32) -> Sentence;
 
     /// Explains why a node is in its current state.
@@ -84,8 +87,7 @@ pub trait PageTexts {
     /// The label of a message in flight; empty if its symbol is sufficient.
     fn message_short(&self, summary: &MessageSummary<AnyKind>) -> &'static str;
 
-    /// The accessible name of a message in flight. `label` is its label, and `entries` is the number of entries that it
-    /// carries.
+    /// The accessible name of a message in flight.
     fn flight_name(&self, from: ReplicaId, to: ReplicaId, is_answer: bool, label: &str, entries: usize) -> Sentence;
 
     /// Tells screen readers when a node's election timeout expires. The time is in global microseconds.
@@ -115,7 +117,7 @@ pub trait PageTexts {
     /// The name of a network link: `link from node 1 to node 2`.
     fn link(&self, from: ReplicaId, to: ReplicaId) -> Sentence;
 
-    /// The label of the action that swaps the arrival times of two messages. `other` is the name of the other message.
+    /// The label of the action that swaps the arrival times of two messages.
     fn swap(&self, other: &str) -> String;
 
     /// The fields of a client: its known state and its settings.
@@ -145,7 +147,7 @@ pub trait PageTexts {
     /// The options of the setting at `path`.
     fn setting_choices(&self, path: &str) -> &'static [&'static str];
 
-    /// Describes a scheduled command in one line. `why_not` is the reason why it failed when it was due.
+    /// Describes a scheduled command in one line. `error` is the reason why it failed when it was due.
     fn planned(&self, plan: &Plan, why_not: Option<&CommandError>) -> Sentence;
 
     /// The default name of a branch.

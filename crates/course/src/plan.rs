@@ -54,7 +54,6 @@ impl LessonPlan {
 
 /// The result of a script with one seed.
 pub struct PlayedLesson {
-    /// Each run, encoded as a link.
     pub runs: Vec<String>,
     pub chapters: Vec<Chapter>,
 }

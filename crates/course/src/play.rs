@@ -84,7 +84,7 @@ pub fn three_nodes() -> [Play; 2] {
     in_both_modes(3, |_| ())
 }
 
-/// A cluster in both executor modes, in which only the first `members` nodes start as members.
+/// A cluster in both executor modes, in which only the first `member_count` nodes start as members.
 pub fn with_members(members: u8, servers: u8) -> [Play; 2] {
     in_both_modes(servers, |raft| raft.newcomers = ReplicaSet::first(servers).without(ReplicaSet::first(members)))
 }
@@ -169,7 +169,7 @@ impl Play {
         }
     }
 
-    /// The run as a link, to look at.
+    /// A link that opens the run in the page.
     pub fn link(&self) -> String {
         self.session.run().to_link()
     }

@@ -14,7 +14,7 @@ pub struct Recipe<'a> {
     pub compiler: &'a Compiler,
     /// Minifies the scripts and stylesheets.
     pub minify: Option<fn(&mut Site) -> Result<()>>,
-    /// Whether the build is for the development server. It omits the offline cache, which would hide an edit, and the
+    /// A build for the development server omits the offline cache, which would hide an edit, and the
     /// *reading pages* (the manual and the lessons' articles), which that server adds on request.
     pub is_for_editing: bool,
 }

@@ -1,4 +1,4 @@
-//! The panels that open beside the stage. Together with the stage, they are the sandbox.
+//! The panels that open beside the [stage](crate::app::stage), which shows the run. Together they form the sandbox.
 
 pub mod analysis;
 pub mod branches;

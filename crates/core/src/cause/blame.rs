@@ -3,6 +3,9 @@
 //!
 //! This file chooses the suspected factors, and runs the replays without them that [`Evidence::verdict`] asks for. The
 //! replays run a slice at a time, so that the page stays responsive.
+//!
+//! The [`Builder`] has already traced the chain of events that led to the effect. Its *onset* is the last position
+//! before anything in that chain went wrong. A *continuation* is one choice of random numbers for a replay.
 
 use super::builder::Builder;
 use super::chain::{Blame, Effect};
@@ -15,7 +18,7 @@ use crate::sim::{Action, Command};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// The most events of all replays for one chain.
+/// The most events that may be replayed to explain one effect.
 pub const REPLAYED_EVENTS_MAX: u64 = 500_000;
 /// How many events are deducted from the budget for setting up a replay.
 const REPLAY_SETUP_EVENTS: u64 = 200;
@@ -136,10 +139,12 @@ impl Builder<'_> {
             all: set_where(&|_| true),
             suspects: set_where(&is_suspect),
             observed: set_where(&|factor| is_suspect(factor) && self.has_observed(factor)),
+            // These are plausible causes even though no clue points to them.
             evident: set_where(&|factor| {
                 effect == Effect::Stall || factor.kind.disconnects() && factor.step() < last_observed
             }),
             random: set_where(&Factor::is_random),
+            // These effects are tested only with the run's own random numbers.
             is_exact: matches!(effect, Effect::NoQuorum | Effect::Violation),
             // If timing does not matter, one other seed beside the run's own is confirmation enough.
             continuations: if self.is_independent_of_timing(effect) { 2 } else { CONTINUATIONS },

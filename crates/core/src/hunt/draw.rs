@@ -1,7 +1,7 @@
 //! Generates the random clusters and commands with which the search for safety violations tests the protocols.
 //!
 //! `scale(random.draw(), n)` is a random number below `n`. A seed must keep producing the same run, so the order of the
-//! draws matters.
+//! draws matters. A *record* is a [`Run`], and `Classic` is the paper's Raft.
 
 use crate::raft::classic::{self, Backtracking, ClassicSettings, Reads, Variant, WhenRefused};
 use crate::raft::kraft::{Bootstrap, KRaftSettings, Rules, VoterSource};

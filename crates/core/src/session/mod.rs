@@ -95,7 +95,6 @@ pub struct Session {
     before: Option<Arc<Sim>>,
     /// The id, the name and the origin of the current branch.
     header: branch::BranchHeader,
-    /// The other branches.
     other_branches: Vec<Rc<Branch>>,
     undo: Vec<UndoState>,
     redo: Vec<UndoState>,
@@ -334,8 +333,8 @@ impl Session {
         found
     }
 
-    /// Replays the recorded steps from `first` to `last`, and passes the trace of each to `each`. A step is identified
-    /// by the position after it. The session's position does not change.
+    /// Replays the recorded steps from `first_step` to `last_step`, and passes the trace of each to `visitor`. A step
+    /// is identified by the position after it. The session's position does not change.
     pub fn visit(&self, first: u64, last: u64, each: &mut dyn FnMut(u64, &[TraceEvent])) {
         self.visit_traces(first, last, &mut |step, trace| each(step, trace.events));
     }

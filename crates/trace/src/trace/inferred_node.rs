@@ -1,4 +1,4 @@
-//! The state of one node, as far as an imported log has shown it.
+//! The state of one node, as far as a *trace*, an imported log file, has shown it. Below, "log" means the Raft log.
 //!
 //! [`StateChecker`](super::state_checker::StateChecker) updates an [`InferredNode`] with each of the node's lines, and
 //! checks the next line against it. The replay displays the public fields; the others are evidence for the checks.
@@ -83,13 +83,12 @@ pub struct InferredNode {
     pub(super) match_indexes: BTreeMap<u8, u64>,
     /// The last commit index that it has printed as leader of the current term.
     pub(super) commit_as_leader: Option<u64>,
-    /// Whether the log covers its current term from the start, so that no vote for it can be missing.
+    /// Whether the trace covers its current term from the start, so that no vote for it can be missing.
     pub(super) is_term_complete: bool,
-    /// Whether it has stated no term since a gap in the log.
+    /// Whether it has stated no term since a gap in the trace.
     pub(super) is_after_gap: bool,
-    /// The number of votes that it reports having counted.
     pub(super) tally: u32,
-    /// Whether its voters may have changed in a gap of the log.
+    /// Whether its voters may have changed in a gap of the trace.
     pub(super) has_stale_voters: bool,
     /// The highest term that it has provably persisted, and the same for a vote.
     pub(super) durable_term: u32,
@@ -136,7 +135,7 @@ impl InferredNode {
         self.durable_term = self.durable_term.max(term);
     }
 
-    /// Returns the state that survives both a restart and a gap in the log.
+    /// Returns the state that survives both a restart and a gap in the trace.
     fn persistent_state(&self) -> Self {
         let Self { term, voted, voters, has_stale_voters, durable_term, durable_vote_term, has_lost_log, .. } = *self;
         Self { term, voted, voters, has_stale_voters, durable_term, durable_vote_term, has_lost_log, ..Self::default() }

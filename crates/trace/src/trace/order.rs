@@ -2,6 +2,8 @@
 //!
 //! A node's own order is kept. Between nodes the earlier time goes first, but no event precedes its cause: a message
 //! is sent before it arrives, and a leader is elected before another node names it.
+//!
+//! An event's `what` is its kind, and its `now` is the state that the node reported on that line.
 
 use super::calls::Calls;
 use super::import::Format;
@@ -15,7 +17,7 @@ pub type MessageKey = (Kind, bool, [u8; 2], [Option<u64>; 5]);
 
 pub fn message_key(message: &Message) -> MessageKey {
     let Message { kind, is_answer, from, to, term, index, log_term, entries, ok, .. } = *message;
-    // Only one end of a vote logs the candidate's last entry.
+    // Only one of the two nodes logs the candidate's last entry, so it cannot identify a vote message.
     let (index, log_term) = if matches!(kind, Kind::Vote | Kind::PreVote) { (None, None) } else { (index, log_term) };
     let numbers = [term.map(u64::from), index, log_term.map(u64::from), entries.map(u64::from), ok.map(u64::from)];
     (kind, is_answer, [from.0, to.0], numbers)
@@ -77,7 +79,7 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
             _ => {}
         }
     }
-    // A node also becomes a follower within its term, so only a rise shows that it entered the term on that line.
+    // A node can become a follower without changing its term, so such a line enters a term only if the term has risen.
     let mut stays_in_term = vec![false; events.len()];
     for sequence in sequences {
         let mut term = None;
@@ -116,8 +118,8 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
     causes
 }
 
-/// Sorts `events` by merging `sequences`, which list the indexes of each node's events, and drops those in no sequence.
-/// Returns the number of events that had an earlier time than their cause. If the log has only whole seconds
+/// Sorts `events` by merging `node_sequences`, which list the indexes of each node's events, and drops those in no
+/// sequence. Returns the number of events that had an earlier time than their cause. If the log has only whole seconds
 /// (`is_coarse`), a difference of up to one second is not counted.
 pub(super) fn interleave(
     events: &mut Vec<Event>,

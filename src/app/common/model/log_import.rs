@@ -1,4 +1,4 @@
-//! The messages between the page and the web worker that parses a real cluster's log files, and the tests that tell
+//! The messages between the page and the web worker that parses a real cluster's log files, and the checks that tell
 //! such logs from other pasted text. `patterns` are the user's rules for parsing a custom log format.
 
 use crate::trace::{Excerpts, Import, Importer, ReadError, Verdict};

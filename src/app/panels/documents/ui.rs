@@ -17,7 +17,7 @@ pub(crate) fn undo_redo_buttons<D: Document>(draft: &Draft<D>, size: ButtonSize,
     Html::from_iter([button(label!("page-undo"), Direction::Undo), button(label!("panel-redo"), Direction::Redo)])
 }
 
-/// The other drafts and the deleted ones, and the buttons that add and delete a draft. `extra` follows those buttons.
+/// The buttons that add and delete a draft, followed by a list of the other drafts and the deleted ones.
 pub(crate) fn draft_list<D: Document>(
     draft: &Draft<D>,
     name: impl Fn(&D) -> String,

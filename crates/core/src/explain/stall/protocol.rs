@@ -1,5 +1,7 @@
 //! Finds out why a cluster makes no progress although a majority can communicate. The cause may be an isolated leader,
 //! outdated logs, a client that cannot find the leader, or a node that keeps disrupting the others.
+//!
+//! A *repair* is a change that would let messages through again, so a link without a repair is one that works.
 
 use super::connectivity::{abandoned_leader, is_connected, link_repair, suggested_repair};
 use super::diagnosis::{Cause, Past, Symptom};
@@ -11,8 +13,8 @@ use crate::explain::election::{is_running, prospect, unaware_voters};
 use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::sim::{MarkKind, Sim, client_id};
 
-/// Detects a client that never reaches the leader. It follows the client's attempts from `first`: to the leader that a
-/// node names, or else to the next node.
+/// Detects a client that never reaches the leader. Starting at `first_target`, the client tries the leader that each
+/// node names, or else the next node.
 fn misdirected_client(sim: &Sim, client: u8, first: ReplicaId, leader: ReplicaId) -> Option<Cause> {
     let leader_hint = |id| {
         let endpoint = client_id(client);

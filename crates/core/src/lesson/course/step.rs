@@ -47,7 +47,7 @@ pub(super) enum Prompt {
 }
 
 impl Prompt {
-    /// A question whose correct choice is the one without a correction.
+    /// A question from the texts that say why each choice is wrong. The correct choice has an empty text.
     pub fn authored(corrections: &[String]) -> Self {
         Self::Authored { correct: corrections.iter().position(String::is_empty) }
     }
@@ -77,7 +77,7 @@ pub(super) struct Step {
     pub title: Option<String>,
     /// The text that belongs to the whole lesson, such as its outline and the hints for its challenge.
     pub notes: Notes,
-    /// The story, if this is one of its chapters.
+    /// The story (the lesson *Invent Raft*), if this is one of its chapters.
     pub story: Option<Arc<Story>>,
     /// The link to the run. Empty for a challenge, whose attempt provides the run.
     pub run: String,

@@ -2,6 +2,8 @@
 //!
 //! It runs after names and variables have been recognised, and marks the remaining numbers with a [`Meaning`]. Whether
 //! a pair has its index or its term first is left to [`numbers`](super::numbers), which compares all logs.
+//!
+//! A test such as `is_symbol(":=")` accepts any one of the listed characters.
 
 use super::answers::Meaning;
 use super::token::{Kind, Token, Tokens, adjacent_at, end_of, mark_unmarked, number_at, symbol_at, top_level, word_at};
@@ -27,7 +29,7 @@ fn is_unmarked_value(token: &Token<'_>) -> bool {
 impl Notation {
     pub fn detect(tokens: Tokens<'_>) -> Self {
         let mut notation = Self::default();
-        // Whether the three tokens from `at` are two numbers joined by the symbol, as in `1,2`.
+        // Whether the three tokens from `position` are two numbers joined by the symbol, as in `1,2`.
         let is_pair = |at: usize, symbol| {
             number_at(tokens, at)
                 && symbol_at(tokens, at + 1, symbol)

@@ -24,7 +24,6 @@ pub struct Part {
     /// Whether it is a number or a placeholder for one.
     pub is_value: bool,
     pub is_role: bool,
-    /// The index of its token.
     pub(super) token: usize,
     /// The index of its [`Record`], the line or row about one node. `None` in a table's header.
     record: Option<usize>,

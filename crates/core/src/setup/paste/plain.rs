@@ -5,6 +5,8 @@
 //! - a table with delimiters, in which each heading is one keyword or an index, and each cell is one value or a log.
 //!
 //! Add a form only if it has no second meaning. Any other text costs the user just one confirmation.
+//!
+//! A test such as `is_symbol(":=")` accepts any one of the listed characters.
 
 use super::answers::{Choice, Meaning, Question};
 use super::heading::Heading;
@@ -100,7 +102,7 @@ fn are_roles_and_variables(mut tokens: Tokens<'_>, is_beside_name: bool) -> bool
     true
 }
 
-/// Whether a line has the form `name (facts): log facts`, in which the facts are optional.
+/// Whether a line has the form `name (facts): log facts`, where the facts are optional roles and variables.
 fn is_plain_line(line: Tokens<'_>) -> bool {
     let (name, rest) = line.split_at(line.iter().take_while(|token| token.means(Meaning::Name)).count());
     let (remark, rest) = rest.split_at(if symbol_at(rest, 0, "(") { end_of(rest, 0) } else { 0 });

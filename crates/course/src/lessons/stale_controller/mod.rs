@@ -3,7 +3,8 @@
 //! The quorum check is off, so a leader that is cut off from the other controllers never resigns. The broker, node 4,
 //! keeps following it after another is elected (KAFKA-15489).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::choices`] asks a question whose correct
+//! answer is the condition that holds in the end. `on_screen` names what the page must display.
 
 mod challenge;
 

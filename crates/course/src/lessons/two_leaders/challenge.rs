@@ -16,6 +16,7 @@ pub fn spec() -> ChallengeSpec {
             Partition(&[&[3, 4, 5], &[1], &[2]]),
             ForceTimeout(3),
         ],
+        // The page must show the nodes' logs.
         on_screen: "log",
         ..defaults_for(raft_with_manual_elections(5, |_| ()))
     }

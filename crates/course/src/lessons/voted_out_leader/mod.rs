@@ -3,7 +3,8 @@
 //! A delayed request completes the old leader's majority after its successor is elected, which is safe. In a second
 //! run, the receiver has voted for the successor, and rejects the request (§5.1).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::choices`] asks a question whose correct
+//! answer is the condition that holds in the end. With a single condition, it asks for yes or no.
 
 mod challenge;
 

@@ -24,6 +24,7 @@ fn two_leaders(seed: u64) -> Result<(Script, Chapter), String> {
     script.await_all_messages();
     let elected = script.beat_now();
     claim(script.leaders() == [1, 2] && script.term(1) == script.term(2), "one term has two leaders")?;
+    // Node 1 writes x = 1, and node 2 then writes x = 2 at the same index.
     script.write(1, 1);
     script.await_all_messages();
     let first_commit = script.decision_after(elected.position, 1, Commit, RuleName::OwnTerm)?;

@@ -7,7 +7,7 @@ use crate::raft::ReplicaId;
 use crate::sim::{Action, Command, Durations, Sim};
 use std::ops::Range;
 
-/// The most entries that are offered as the damaged one, from the end of the log.
+/// The user chooses the entry to damage from at most this many at the end of the log.
 const DAMAGE_CHOICES_MAX: u64 = 50;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -54,7 +54,7 @@ impl EventFilter {
     }
 }
 
-/// The event list, with at most `limit` lines up to the current position and at most `ahead` lines after it.
+/// The event list, with at most `past_limit` lines up to the current position and `future_limit` lines after it.
 #[must_use]
 pub fn events(session: &Session, filter: &EventFilter, limit: usize, ahead: usize) -> Vec<EventLine> {
     // The current step counts even if it is still *open*, which means that only some of its tasks have run.

@@ -22,7 +22,6 @@ pub struct Drawing<'a> {
     pub axis: [String; 3],
     /// The nodes whose names are highlighted.
     pub marked: ReplicaSet,
-    /// Pixels per unit of the layout.
     pub rem: f64,
     pub buttons: Option<TaskButtons<'a>>,
 }

@@ -12,7 +12,7 @@ use crate::raft::{ExecutorMode, ReplicaSet, TaskKind, Timer, TimerKind};
 use crate::session::Session;
 use crate::sim::{TraceEvent, TraceEventKind};
 
-/// How many events supply the tasks that have run. No screen has room for more.
+/// The lanes show the finished tasks of this many recent events. No screen has room for more.
 const PAST_EVENTS: usize = 6;
 
 /// The content of the executor picture.
@@ -29,7 +29,7 @@ pub enum Subject {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Picture {
     pub subject: Subject,
-    /// The name of the design that the lanes of `nodes` show.
+    /// The name of the design that the `node_lanes` show.
     pub design: String,
     pub now_us: u64,
     /// The time of the next event; `None` if nothing is left to do.
@@ -57,8 +57,8 @@ pub struct Focus {
     pub task: Option<TaskMark>,
 }
 
-/// The index of a node in focus, or else of one whose task has just failed, that is blocked by work, or that has just
-/// run a task.
+/// Chooses the node to follow, and returns its index. In order of priority, it prefers a node that is in focus, has
+/// just failed, is blocked by work, is still running, or has just run a task.
 fn followed_node(snapshot: &ExecutorSnapshot, focus: Focus) -> usize {
     let has_failed =
         |id| snapshot.trace.iter().any(|event| event.replica == id && matches!(event.what, TraceEventKind::Failed(..)));

@@ -59,7 +59,7 @@ pub(crate) struct ExecutorSnapshot {
     pub trace: Vec<TraceEvent>,
 }
 
-/// Reads the queues after one event. `before` is the state before it, which reveals the cancelled tasks.
+/// Reads the queues after one event. `sim_before` is the state before it, which reveals the cancelled tasks.
 struct QueueReader<'a> {
     session: &'a Session,
     sim: &'a Sim,
@@ -159,7 +159,7 @@ impl QueueReader<'_> {
 }
 
 impl ExecutorSnapshot {
-    /// The executors of `sim`, whose last event started from `before` and left `trace`.
+    /// The executors of `sim`, whose last event started from `sim_before` and left `trace`.
     pub(crate) fn new(session: &Session, sim: &Sim, before: Option<&Sim>, trace: &[TraceEvent]) -> Self {
         let now_us = session.playhead_us().max(sim.now_us());
         let reader = QueueReader { session, sim, before, trace, now_us };
@@ -177,7 +177,7 @@ pub struct Executors {
 }
 
 impl Executors {
-    /// The executors of `sim`, whose last event started from `before` and left `trace`.
+    /// The executors of `sim`, whose last event started from `sim_before` and left `trace`.
     #[must_use]
     pub fn new(session: &Session, sim: &Sim, before: Option<&Sim>, trace: &[TraceEvent]) -> Self {
         Self::of(ExecutorSnapshot::new(session, sim, before, trace))

@@ -1,6 +1,8 @@
 //! What the inspector says about one message delivery or timeout: the message's arguments beside the receiver's values,
 //! and how the node reacts, by which rule. The event may be pending or past. Either way, the reaction comes from a
 //! [`Replay`] of it on a copy of the cluster.
+//!
+//! An [`EventName`] identifies the event, and its `place()` is the node at which it occurs.
 
 use super::changes::changes;
 use super::commit::commit_evidence;
@@ -154,6 +156,7 @@ fn effect_sentence(session: &Session, Replay { before, after, .. }: &Replay, nam
 fn is_pending(sim: &Sim, name: EventName) -> bool {
     match message_of(name) {
         Some(message) => find_flight(sim, message).is_some(),
+        // `campaign` is the event in which the node's election timer fires.
         None => sim.campaign(name.place()) == Some(name) || sim.pending().iter().any(|event| event.name == name),
     }
 }

@@ -8,7 +8,7 @@ use crate::session::Session;
 use serde_json::{Value, json};
 
 /// Lists each possible outcome with a link to a run that produces it, and each node that cannot win with the reason. It
-/// also plays `runs` random continuations, which may be 0, and counts how many end in each way.
+/// also plays `run_count` random continuations, which may be 0, and counts how many end in each way.
 #[must_use]
 pub fn outcomes(session: &Session, runs: u32) -> Value {
     let shares = shares(session, runs);
@@ -34,8 +34,9 @@ pub fn outcomes(session: &Session, runs: u32) -> Value {
             "fragment": example.play(session).map(|session| session.run().to_link()),
         })
     });
-    // A node that has won a random run is among the outcomes, so the count of the others is 0.
+    // An excluded node always has a count of 0: had it won a random run, it would be among the outcomes.
     let excluded = forecast.excluded.iter().map(|&(id, obstacle)| {
+        // If no election is in progress, the obstacle only wraps the reason why the node could not win one now.
         let (code, args) = if let Obstacle::Now(answer) = obstacle {
             codes::code_and_args(&answer)
         } else {

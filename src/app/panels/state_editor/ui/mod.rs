@@ -39,7 +39,6 @@ struct TableFormProps {
     pub on_edit: Callback<EditorMsg>,
     pub send: Callback<StateEditorMsg>,
     pub on_effect: Callback<Effect>,
-    /// The status of the draft, its undo and redo buttons, and the list of drafts.
     pub status: Html,
     pub undo_redo: Html,
     pub drafts: Html,
@@ -101,7 +100,8 @@ impl Grid<'_> {
             .collect()
     }
 
-    /// Takes the paste of a spreadsheet's cells. Any other paste is left to the field or to the table.
+    /// Handles a paste of spreadsheet cells, which fill the table from this cell onwards. Any other paste is left to
+    /// the input or to the table's own handler.
     fn paste_cells(&self, index: usize, column: Column, heading: &str) -> Callback<Event> {
         let (send, mut columns) = (self.send.clone(), vec![(column, heading.to_owned())]);
         columns.extend(self.columns().into_iter().skip_while(|(other, _)| *other != column).skip(1));

@@ -94,7 +94,7 @@ impl PasteFieldProps {
         labelled_select(label, texts, selected, on_change)
     }
 
-    /// The latest correction, if it is about the token at `place`: a line, and an index within that line.
+    /// The latest correction, if it is about the token at `token_position`: a line, and an index within that line.
     fn last_correction_at(&self, place: (usize, usize)) -> Option<(Scope, Meaning)> {
         let Answer::Mark(corrected_place, scope, meaning) = self.paste_status.last_answer? else { return None };
         (corrected_place == place).then_some((scope, meaning))

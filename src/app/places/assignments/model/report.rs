@@ -15,12 +15,12 @@ use crate::raft::checks::ProtocolRule;
 
 pub struct Report {
     pub students: Table,
-    /// The index of the entry in each row of `students`.
+    /// The index of the entry in each row of `student_table`.
     pub student_entries: Vec<usize>,
     pub rules: Table,
     /// Every entry that is not simply one student's complete result.
     pub notices: Table,
-    /// The index of the entry in each row of `notices`.
+    /// The index of the entry in each row of `notice_table`.
     pub notice_entries: Vec<usize>,
 }
 

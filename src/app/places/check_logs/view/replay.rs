@@ -1,5 +1,9 @@
 //! Presents the replay of an imported log like a simulation: it builds the cluster view's [`Scene`], the narration and
 //! the timeline of leaders from what the lines show.
+//!
+//! In a [`Replay`], `minds()` are the inferred states of the nodes, `turns` their role changes, and `faults` the
+//! violations found. In the view, `says` is a visible label, `reigns` are the leaders' periods, `is_no` marks a
+//! rejection, and `broken` refers to a violation.
 
 use crate::app::common::view::rpc::Rpc;
 use crate::app::common::view::wording::language;

@@ -43,7 +43,7 @@ pub struct ExperimentForm {
     pub keep_timers: bool,
 }
 
-/// Parses a whole number, also in full-width digits. It may end with the unit that the name of its `field` implies,
+/// Parses a whole number, also in full-width digits. It may end with the unit that its `field_name` implies,
 /// such as "ms", and a number of trials may have thousands separators.
 fn parse_number<T: std::str::FromStr>(text: &str, field: &str) -> Option<T> {
     let units: &[&str] = match field.rsplit('_').next() {
@@ -156,7 +156,7 @@ impl ExperimentForm {
         &self.rows[..if self.swept.is_some() { 1 } else { self.rows.len() }]
     }
 
-    /// The size of the cluster during a sweep: the number in the first row, or else `default`.
+    /// The size of the cluster during a sweep: the number in the first row, or else `default_size`.
     pub fn sweep_cluster_size(&self, default: u8) -> u8 {
         self.rows.first().and_then(|row| parse_number(&row.texts[0], FIELDS[0])).unwrap_or(default)
     }

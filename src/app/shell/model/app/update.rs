@@ -1,5 +1,7 @@
 //! [`App::update`], through which every change of the model goes. It handles a message, compares the [`Route`] before
 //! and after, and updates the browser's history accordingly.
+//!
+//! `self.page` is the simulator. Its `look` holds the open panel and the selection, and its `school` plays the lessons.
 
 use super::history::RouteCause;
 use super::recognition::StoredRun;
@@ -47,10 +49,9 @@ impl App {
         if let (&AppMsg::Page(PageMsg::Tick(elapsed_ms)), None) = (&msg, &self.pending_route) {
             return self.page.handle(PageMsg::Tick(elapsed_ms), narration_words, &mut self.environment);
         }
-        // `from` describes the whole page. The environment's route is the part that the simulator edits itself.
+        // `old_route` describes the whole page. The environment's route is the part that the simulator edits itself.
         let (from, route_before) = (self.route(), self.environment.route.clone());
         let selection_before = self.page.protocol_view.selected();
-        // The page is "arriving" while the lesson or the run of a link is still loading.
         let (was_arriving, overlay_before) = (self.pending_route.is_some(), self.page.look.overlay());
         let Some(mut cause) = self.dispatch(msg, &from, narration_words) else { return Redraw::Nothing };
         if self.place_states.download == LessonDownload::Complete {
@@ -127,6 +128,7 @@ impl App {
                 if !self.history.handle_move(&entry, from) {
                     return None;
                 }
+                // The address bar is updated lazily, so the tab's storage may have a later form of this entry.
                 let latest = unwritten::catch_up(&entry, &self.environment);
                 unwritten::leave_current_entry(&mut self.environment);
                 // The browser still has the outdated form of this entry, so the latest form is pending again.

@@ -1,5 +1,8 @@
 //! Moves the keyboard focus to what a message has opened, or back from what it has closed. The target often does not
 //! exist yet, so [`Root::send`] only notes it, and it is focused after the next render.
+//!
+//! `page.look` holds the open panel (the overlay) and the selection. `.by-hand` is the screen of the manual election,
+//! where the user delivers a Raft message by selecting its arrow.
 
 use super::Root;
 use crate::app::common::model::route::Screen;

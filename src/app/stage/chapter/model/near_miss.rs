@@ -16,7 +16,7 @@ fn latest_committed_value(sim: &Sim) -> Option<u64> {
     })
 }
 
-/// Says why the client's last read was not stale. A read violates nothing if it has every write that was committed when
+/// Says why the client's last read was not stale. A read is correct if it reflects every write that was committed when
 /// it began.
 fn explain_last_read(sim: &Sim) -> Option<String> {
     let value = sim.clients().first()?.requests().rfind(|request| request.want == ClientOperation::Read)?.result?;

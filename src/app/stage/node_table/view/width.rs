@@ -23,7 +23,7 @@ pub enum TableWidth {
 impl TableWidth {
     /// The narrowest width that shows all of a table with these columns.
     pub fn of(session: &Session, options: TableOptions<'_>) -> Self {
-        // A large cluster has too many events to measure its table at each.
+        // Measuring the table after every event would be too slow for a large cluster.
         if longest_log(session) > ENTRIES_MAX || usize::from(session.sim().replicas()) > DETAILED_NODES_MAX {
             return Self::Full;
         }

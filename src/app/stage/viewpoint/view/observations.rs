@@ -29,7 +29,7 @@ pub struct Observation {
 #[derive(Clone, Debug)]
 pub struct Observations {
     pub node: ReplicaId,
-    /// The run and the actions from which `events` were read, and how many steps have been read.
+    /// The run and the actions from which `events` were read.
     base: Run,
     actions: Vec<Placed<Action>>,
     position: u64,

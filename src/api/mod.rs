@@ -405,7 +405,7 @@ impl Simulation {
             keys.into_iter().zip(costs.sent.map(|(_, count)| count)).filter(|(name, _)| !name.is_empty()).collect();
         let led = costs.led.into_iter().map(|(id, us)| Led { node: id.0 + 1, us: v1::Big(us) }).collect();
         let result: CostsValue = to_js(&Costs { sent, led, nobody_us: v1::Big(costs.nobody_us) })?;
-        // Version 1.0 used the second key.
+        // Programs written for version 1.0 read this count as "entries and answers".
         add_alias(&Reflect::get(&result, &"sent".into())?, "entries and responses", "entries and answers")?;
         Ok(result)
     }

@@ -26,12 +26,10 @@ fn violation(language: &dyn Language, fault: &Fault) -> Sentence {
         }
         FaultKind::SecondLeader { term, first } => fault!("trace-fault-second-leader", term = term, peer = node(first)),
         FaultKind::TermFell { from, to } => fault!("trace-fault-term-fell", from = from, to = to),
-        // The node stayed in `term` after it received a message with the higher term `told`.
         FaultKind::IgnoredTerm { told, term } => fault!("trace-fault-ignored-term", told = told, term = term),
         FaultKind::ObeyedOldLeader { old, term } => fault!("trace-fault-old-leader", old = old, term = term),
         FaultKind::TookWithoutMatch { index } => fault!("trace-fault-no-match", index = index),
         FaultKind::CutLog { from, to } => fault!("trace-fault-cut-log", from = from, to = to),
-        // The node's log is known to match the leader's only up to the index `agrees`.
         FaultKind::CommittedTooFar { index, agrees } => {
             fault!("trace-fault-commit-too-far", index = index, agrees = agrees)
         }

@@ -20,12 +20,12 @@ pub enum Departure {
     DoesNotAccept,
     /// The twin accepts a request that the node did not.
     Accepts,
-    /// It does not win the election or the pre-vote.
+    /// The twin does not win the election or the pre-vote.
     DoesNotWin,
     Wins,
     CommitsLess,
     CommitsMore,
-    /// It counts other votes or replicas, with the same result.
+    /// The twin counts different votes or replicas, but reaches the same decision.
     CountsOthers,
     ActsDifferently,
 }
@@ -124,7 +124,7 @@ fn bookkeeping_difference(
 }
 
 impl Departure {
-    /// Compares an event of `node` with what its twin does. `run_event` leads from `before` to `actual`.
+    /// Compares an event of `node` with what its twin does. `run_event` leads from `sim_before` to `actual_sim`.
     pub fn of_event(
         session: &Session,
         [before, actual]: [&Sim; 2],

@@ -23,7 +23,7 @@ fn lowest_log_during_repair(sim: &Sim, leader: ReplicaId, follower: ReplicaId) -
     Some((entry_on(sim, leader, end.checked_sub(1)?)?.epoch, end))
 }
 
-/// Whether a node is a leader, or may have received the vote of a node in `ahead`.
+/// Whether a node is a leader, or a candidate that may have received a vote from one of `nodes_ahead`.
 fn may_lead(sim: &Sim, id: ReplicaId, ahead: ReplicaSet) -> bool {
     sim.status(id).is_none_or(|status| {
         let mut voters = ahead.iter().filter_map(|node| sim.status(node));

@@ -56,6 +56,7 @@ pub fn cluster(seed: u64) -> Option<Session> {
     // Every node starts in term 1, with one committed entry of that term.
     run.starts = vec![Start { log: vec![1], epoch: 1, high_watermark: Some(1), ..Start::default() }; NODES.into()];
     let mut session = Session::from_run(run.into_new_run()).ok()?;
+    // Give the initial entry a value.
     session.act(Command::NumberEntries).ok()?;
     Some(session)
 }

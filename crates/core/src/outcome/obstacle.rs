@@ -34,7 +34,7 @@ pub enum Obstacle {
     LogBehind {
         ahead: ReplicaSet,
     },
-    /// The current obstacle, if no election is in progress. It may be temporary.
+    /// No election is in progress, and this is what would keep the node from winning one now. It may be temporary.
     Now(QuestionAnswer),
     /// Neither a way to win nor a proof was found.
     NotFound,

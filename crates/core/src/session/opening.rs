@@ -139,7 +139,7 @@ impl Opening {
         })
     }
 
-    /// Whether this finished replay matches the recording for longer than one that ended with `other`.
+    /// Whether this finished replay matches the recording for longer than one that ended with `other_mismatch`.
     fn improves_on(&self, other: &Mismatch) -> bool {
         let matching_commands = |difference: &Difference| match *difference {
             Difference::Command(index) => index,

@@ -1,6 +1,9 @@
 //! Plays Figures 7 and 8 of the Raft paper, and captures them as walkthroughs: series of saved moments that the reader
 //! steps through. The note for each step is a chapter in `<language>.toml`. A log is written as the terms of its
 //! entries.
+//!
+//! The script numbers nodes from 1. `write(1, 2)` writes x = 2 at node 1, and `drop_messages(1, &[4])` drops the
+//! messages from node 1 to node 4.
 
 use crate::script::{Script, Timeouts, claim, initial_state};
 use raftwerk::lesson::walkthrough::Step;

@@ -2,6 +2,9 @@
 //!
 //! Every election starts by itself, so the script searches for a seed that fits the text. It then cuts the run into
 //! chapters, with a [`Cue`] for each sentence. The writes are the auction bids of two clients, Alice and Bob.
+//!
+//! `Write(3, 2)` sends bid 2 to node 3. The cue `Stored(3, 2)` is the moment at which that node appends it, and
+//! `Saved(3)` is the moment at which bid 3 is committed.
 
 use super::cues::Event::{Crashed, Decides, Leads, Partitioned, Restarted, Saved, Sends, Stored, TimesOut};
 use super::cues::{Cue, at, same_moment};

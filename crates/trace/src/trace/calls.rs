@@ -100,8 +100,8 @@ impl Calls {
     ///
     /// A program may use `id` for something else, such as the sender or a counter of all messages. The ids are ignored
     /// unless nine in ten requests have one of their own, and nine in ten responses repeat one, or the
-    /// [recorder](crate::trace#terms) has printed them. `lost_line` is the first line that is known to be damaged or
-    /// missing.
+    /// [recorder](crate::trace#terms) has printed them. `first_lost_line` is the first line that is known to be
+    /// damaged or missing.
     pub(super) fn new(
         events: &[Event],
         mut tags: Vec<(u32, CallTag)>,
@@ -124,8 +124,8 @@ impl Calls {
         tags.sort_by_key(|(_, tag)| tag.id);
         tags.chunk_by_mut(|(_, one), (_, next)| one.id == next.id).for_each(|lines| lines.sort_by_key(key));
         let mut links = vec![CallLink::default(); events.len()];
-        // The counts for the nine-in-ten test. A request is `ambiguous` if another has the same id, and a response is
-        // `linked` if its request is in the log.
+        // The counts for the nine-in-ten test. A request is ambiguous if another has the same id, and a response is
+        // linked if its request is in the log.
         let (mut requests, mut ambiguous, mut responses, mut linked) = (0, 0, 0, 0);
         for call in tags.chunk_by(|one, next| call_of(one) == call_of(next)) {
             let last @ (_, CallTag { id, .. }) = &call[call.len() - 1];
@@ -138,7 +138,7 @@ impl Calls {
             if let Some(request) = last_request.filter(|request| *id > request.id) {
                 numbering.missing_from = numbering.missing_from.into_iter().chain([request.line + 1]).min();
             }
-            // Links the lines of each stage to those of the stage before, which are in `earlier`.
+            // Links the lines of each stage to those of the stage before.
             let mut earlier: &[(u32, CallTag)] = &[];
             for lines in call.chunk_by(|one, next| stage_of(one) == stage_of(next)) {
                 let stage = stage_of(&lines[0]);
@@ -177,8 +177,7 @@ impl Calls {
         Self { links, has_only_messages: !events.iter().any(has_state), numbering, ..Self::default() }
     }
 
-    /// Updates the links after the events were reordered. `targets` has each event's new position, or `None` if it was
-    /// dropped.
+    /// Updates the links after the events were reordered. The new position of a dropped event is `None`.
     pub(super) fn reorder(&mut self, targets: &[Option<usize>], length: usize) {
         if self.is_empty() {
             return;
@@ -202,7 +201,8 @@ impl Calls {
             silence_us: 0,
             quorums: BTreeMap::new(),
         };
-        // Systems that log a quorum size have no links, and line numbers stay valid.
+        // Systems that log a quorum size have no links that could be outdated. Their quorum sizes are stored by line
+        // number, so they remain valid.
         if self.links.len() == events.len() || !self.quorums.is_empty() { self } else { &NONE }
     }
 

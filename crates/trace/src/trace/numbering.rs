@@ -38,7 +38,7 @@ impl Numbering {
         Self { counts_lines: false, first_call: None, lacks_start: false, missing_from: None };
 
     /// Compares the increase between successive ids with both kinds of counter. Unless the recorder has printed them
-    /// (`is_recorded`), the ids are treated as a counter only if most of them follow one.
+    /// (`is_from_recorder`), the ids are treated as a counter only if most of them follow one.
     pub(super) fn new(mut requests: impl Iterator<Item = NumberedRequest>, is_recorded: bool) -> Self {
         let Some(first) = requests.next() else {
             return Self { missing_from: is_recorded.then_some(0), ..Self::UNKNOWN };

@@ -79,7 +79,7 @@ impl Verdict {
         let (mut violations, mut total, mut found_in_state) = (Vec::new(), 0, BTreeSet::new());
 
         // First, check the printed state. These checks assume that a node prints each message at the moment at which it
-        // acts on it, so they skip the messages of a recording. `stage` is `Some` for the events that carry a message.
+        // acts on it, so they skip the messages of a recording.
         let mut checker = StateChecker::new(nodes);
         let printed = events.iter().enumerate().filter(|(_, event)| !calls.is_recording() || stage(event).is_none());
         for (position, event) in printed {

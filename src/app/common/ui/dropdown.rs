@@ -11,7 +11,7 @@ pub fn item(text: String, onclick: Callback<MouseEvent>) -> Html {
     html! { <Button kind={ButtonKind::MenuItem} {onclick}>{ text }</Button> }
 }
 
-/// An entry that acts as a radio button. `is_on` marks the selected one.
+/// An entry that acts as a radio button.
 pub fn option(text: String, is_on: bool, onclick: Callback<MouseEvent>) -> Html {
     html! { <Button kind={ButtonKind::MenuItem} pressed={is_on} {onclick}>{ text }</Button> }
 }

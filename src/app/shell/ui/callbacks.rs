@@ -56,6 +56,7 @@ impl Callbacks {
             panels: PanelCallbacks {
                 bulk: page.reform(PageMsg::Bulk),
                 show_me: page.reform(PageMsg::ShowMe),
+                // `Small` asks the worker to shrink the current run.
                 shrink: page.reform(|()| PageMsg::FindViolation(HuntMsg::Small)),
                 variant: page.reform(PageMsg::WhatIf).reform(choose_variant),
                 hover_message: root.reform(|message| RootMsg::Cluster(ClusterInput::Hover(message))),

@@ -13,8 +13,9 @@ use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::{Action, Command, FlightName, Placed, Sim};
 
-/// Whether a run has the default cluster, and the user has chosen each of its events: every step is a `RunNow` command
-/// at time 0. It must not stop inside an event (`tasks`), or have scheduled actions (`plans`) or chapters.
+/// Whether a run has the default cluster (`Run::newcomer`), and the user has chosen each of its events: every step is a
+/// `RunNow` command at time 0. It must not stop inside an event (`tasks`), or have scheduled actions (`plans`) or
+/// chapters.
 pub fn is_by_hand(run: &Run) -> bool {
     let mut settings = run.at_start(run.seed).into_new_run();
     settings.title.clear();

@@ -1,5 +1,7 @@
 //! For each [`Note`], a node's record of something that it did, selects the localised paragraph that explains the
 //! general rule of KRaft behind it.
+//!
+//! Among the notes about a Fetch, `Parked` means that the leader holds the request until it has something new to send.
 
 use crate::raft::kraft::{Cause, Note, Refusal};
 use crate::text::catalogue::locale::{Locale, Localized};

@@ -12,7 +12,8 @@ fn deciding_voters(sim: &Sim, voters: Voters) -> Voters {
     if sim.leader().is_some() { sim.settings().protocol.committers(voters) } else { voters }
 }
 
-/// Whether no running node is connected to a majority, by any configuration that a running node has.
+/// Whether no running node is connected to a majority. Nodes may disagree about the voters, so the configuration of
+/// every running node is tried.
 pub(super) fn prevents_commits(sim: &Sim) -> bool {
     let running = || sim.ids().filter(|&id| is_running(sim, id));
     let replicas = || running().filter_map(|id| sim.replica(id));
@@ -98,7 +99,7 @@ pub(super) fn cause(sim: &Sim) -> Option<Cause> {
     if !voters.is_majority(intact) && (are_voters_known || down.is_empty()) {
         return Some(Cause::LostDisks(voters.all().without(intact)));
     }
-    // `lacking` is the voter set without a running majority. A joint configuration has two sets.
+    // Look for a voter set without a running majority. A joint configuration has two sets, which `both` returns.
     if let Some(lacking) = voters.lacking(running) {
         let joint_set =
             voters.both().map(|[old, _]| if lacking == Voters::new(old) { JointSet::Old } else { JointSet::New });

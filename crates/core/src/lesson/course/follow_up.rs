@@ -10,8 +10,8 @@ use crate::lesson::challenge::Attempt;
 use crate::lesson::unit::{Exercise, FollowUp, Notes};
 
 impl Step {
-    /// Adds a question about the moment at which this step ends. `wrong` explains each wrong choice, and `order` is the
-    /// solution if the choices are to be put in order.
+    /// Adds a question about the moment at which this step ends. `corrections` explain the wrong choices.
+    /// `correct_order` is empty unless the choices are to be put in order.
     pub(super) fn add_follow_up(&mut self, FollowUp { words: mut wording, wrong, order }: FollowUp) {
         // The label of the chapter's button announces the next chapter, so it moves to the follow-up, which now
         // precedes that.

@@ -4,6 +4,9 @@
 //! advances to its shutdown timeout.
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//!
+//! [`Chapter::choices`] makes a multiple-choice question: the correct choice is the one whose condition holds after the
+//! answer has played. Every chapter shows the *Executor* panel, which lists each node's tasks.
 
 mod challenge;
 

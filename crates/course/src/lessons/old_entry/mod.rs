@@ -5,6 +5,9 @@
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
 //! show: `entry-2` is log index 2.
+//!
+//! `Chapter::choices(&[leads(5)])` is a multiple-choice question whose first choice is correct if node 5 ends up as the
+//! leader. `write(1, 2)` writes x = 2 at node 1.
 
 mod challenge;
 

@@ -5,6 +5,9 @@
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
 //! show: `machine` is the state machines; `receipts` is the results of the client's requests.
+//!
+//! [`Chapter::choices`] makes a multiple-choice question: the correct choice is the one whose condition holds after the
+//! answer has played. `write(3, 2)` writes x = 2 at node 3.
 
 mod challenge;
 

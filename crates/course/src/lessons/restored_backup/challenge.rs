@@ -17,6 +17,7 @@ const DELAYED_RESTORE: &[Step] = &[WaitMs(6_000), RESTORE[0], RESTORE[1], RESTOR
 pub fn spec() -> ChallengeSpec {
     ChallengeSpec {
         setup: OLD_BACKUP,
+        // Two nodes store x = 7, which is the entry at offset 1.
         true_at_start: vec![leader(1), Is(Copies { offset: 1, count: 2 })],
         scheduled_steps: DELAYED_RESTORE,
         allowed_tools: &[Tool::Partition, Tool::Backup],

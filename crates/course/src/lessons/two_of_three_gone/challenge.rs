@@ -1,7 +1,7 @@
 //! The final [challenge](ChallengeSpec) of the lesson “What if two of three controllers fail?”
 //!
 //! The student must crash three of five nodes, and then commit a record (`Progress`). Only the three controllers vote,
-//! so both brokers, nodes 4 and 5, can go, and one controller.
+//! so the solution crashes one controller and both brokers (nodes 4 and 5), and then writes at node 1.
 
 use crate::challenges::prelude::*;
 

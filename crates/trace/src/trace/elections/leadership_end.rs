@@ -10,8 +10,8 @@ use crate::trace::line::{EventKind, Kind};
 /// A request that has not arrived after this time is lost.
 const LOST_US: u64 = 1_000_000;
 
-/// The event and the reason, if the leader that was first seen at `elected` stops, is deposed or loses its majority
-/// for the rest of the trace.
+/// The position of the event that ends a leadership, and the cause: the leader stops, is deposed, or loses its majority
+/// for the rest of the trace. `None` if it stays in office.
 pub(super) fn leadership_end(
     trace: &Trace,
     calls: &Calls,
@@ -24,8 +24,8 @@ pub(super) fn leadership_end(
     let mut messages = events.iter().filter_map(stage);
     let shows_arrivals =
         messages.any(|(stage, message)| stage == CallStage::HandlerStart && message.kind == Kind::Append);
-    // Two signs for each node that it has left the leader, each an event with a cause: since when the leader has not
-    // reached it, and since when it has a later term.
+    // A node can leave the leader in two ways: the leader no longer reaches it, or it enters a later term. For each
+    // node and each way, this holds the position at which that happened, and the cause to report.
     let mut signs_by_node = vec![[None; 2]; trace.names.len()];
     // The first of the leader's own events that ends its leadership, with the cause.
     let mut own_end = None;

@@ -1,7 +1,8 @@
 //! Parses the log of hashicorp/raft in Consul, Vault and Nomad: hclog's text and JSON layouts, and the older plain
 //! sentences. Each [`Statement`] pairs the pattern of a log message with its meaning.
 //!
-//! Nodes are addresses. Only changes of state name their own node, and voters do not log the votes that they grant.
+//! A node is identified by its address, which it states only when it logs a change of role. Voters do not log the votes
+//! that they grant. In a pattern, `#term#` captures a number under the name `term`.
 
 use super::statement::{LogGrammar, Statement, StatementMatch, field};
 use crate::raft::RoleKind;

@@ -103,7 +103,7 @@ fn purpose(kind: TaskKind) -> Option<String> {
     }))
 }
 
-/// The [`Card::order`] of a task that is still running.
+/// The [`Card::sort_key`] of a task that is still running.
 const AFTER_ALL_OTHERS: u64 = u64::MAX;
 
 /// Reads the lanes of one executor mode.
@@ -196,8 +196,7 @@ impl<'a> LaneReader<'a> {
         Card { number: Some(task.number), ..Card::new(task.name.clone(), detail, state, task.due_us) }
     }
 
-    /// The waiting tasks, and then the cancelled ones. The task that will handle `delivered` is named after that
-    /// message.
+    /// The waiting tasks, and then the cancelled ones. The task that will handle `unhandled_message` is named after it.
     fn future_cards(&self, node: &NodeExecutor, delivered: Option<Message>) -> Vec<Card> {
         let queues = &node.queues;
         let mut cards: Vec<_> =

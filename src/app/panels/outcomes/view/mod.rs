@@ -65,9 +65,9 @@ pub fn elections(session: &Session) -> Vec<Forecast> {
         let can_start_election = (session.sim().campaign(id).is_some() || obstacle == QuestionAnswer::Nothing)
             && !is_timer_cancelled(session.sim(), id)
             && !matches!(obstacle, QuestionAnswer::IsPaused | QuestionAnswer::VotesAreGone { .. });
-        // The prediction assumes that no safety property has been violated. Otherwise a win counts only if it can be
-        // played, and a lack of reachable voters only if no message, which could be an old vote, is on its way to the
-        // node.
+        // The prediction assumes that no safety property has been violated. After a violation, a predicted win is
+        // trusted only if it can be demonstrated. A defeat for lack of reachable voters is trusted only if no message
+        // is on its way to the node, because that could be an old vote.
         let is_unproven = || match obstacle {
             QuestionAnswer::Nothing => can_win && session.demonstrate(Demonstration::Election(id)).is_none(),
             QuestionAnswer::TooFewInReach { .. } => session.sim().flights().any(|(key, _)| key.to == id),
@@ -180,7 +180,7 @@ pub fn entries(session: &Session) -> Vec<Forecast> {
             }
             _ => (label!("outlook-undetermined"), tr!("outlook-undetermined-reason"), None),
         };
-        // `chance` says whether the entries can still be committed. If they never can, that replaces the verdict.
+        // If the entries can never be committed, that replaces the verdict.
         let (verdict, reason) = match chance {
             Some(never @ Chance::Never(_)) => (label!("outlook-superseded"), never.describe(phrases, count)),
             Some(chance) if outlook.outlook != Outlook::Safe => {

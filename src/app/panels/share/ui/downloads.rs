@@ -49,7 +49,7 @@ pub fn answers(run: RunContext<'_>) {
 }
 
 /// Starts the download of a file or an image. For a video, it returns the first and the last event that the page must
-/// play. `from` and `to` are the times in seconds, as the user typed them.
+/// play. `from_text` and `to_text` are the times in seconds, as the user typed them.
 ///
 /// # Errors
 /// [`Failure`] if the range cannot be exported, or if Mermaid will not render the exported diagram.

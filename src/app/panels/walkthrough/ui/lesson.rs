@@ -10,8 +10,8 @@ use crate::scenario::plain;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A short name for each chapter: the start of its question, or else of its text. A final challenge counts as a
-/// chapter.
+/// A short name for each chapter: the first 70 characters of its question (`asks`), or else of its text (`says`). A
+/// final challenge counts as a chapter.
 pub fn chapter_names(unit: &Unit) -> Vec<String> {
     let texts = unit
         .wording

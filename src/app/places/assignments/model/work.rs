@@ -48,13 +48,14 @@ impl StudentWork {
         Some(Self::open(assignment, student_id, environment))
     }
 
-    /// Leaves the tab to another student.
+    /// Signs the student out of this tab, so that another student can use it.
     pub fn close(self, environment: &mut dyn PageEnvironment) {
         environment.set_tab_item(&student_key(&self.assignment), "");
         challenges::release_claim(&self.assignment, &self.student_id, environment);
     }
 
-    /// Adopts the stored answers, and stores the others. An entry that cannot be read is left unchanged.
+    /// Loads the stored answers, and stores those that only this tab has. A stored answer that cannot be read is left
+    /// unchanged.
     pub fn synchronise(&mut self, environment: &mut dyn PageEnvironment) {
         let prefix = format!("assignment-answer.1.{}.{}", self.assignment.digits(), hex(self.student_id.key()));
         (self.solution_links, self.is_saved) = challenges::solutions(&self.assignment, &self.student_id, environment);

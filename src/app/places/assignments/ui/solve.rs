@@ -20,7 +20,7 @@ use crate::lesson::unit::Unit;
 use yew::prelude::*;
 
 /// The score and the text to hand in. The page links to the challenges, so any click or focus sends
-/// [`SolveMsg::Claim`], which makes their solutions count for this student.
+/// [`SolveMsg::ClaimChallenges`], which makes their solutions count for this student.
 fn result_page(work: &StudentWork, units: &[Unit], send: &Callback<SolveMsg>) -> Html {
     let (total, text) = (work.assignment.task_count(), work.result_text());
     let solved = work

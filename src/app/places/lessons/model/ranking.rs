@@ -241,7 +241,8 @@ impl Index {
         (count > 0).then(|| Pattern { text, weight: weight * self.rarity(count), frequencies })
     }
 
-    /// A known term of which an unknown one is a misspelling. A short word resembles too many others.
+    /// The indexed term that `word` probably misspells. Short words are not corrected, because they resemble too many
+    /// terms.
     fn correction(&self, word: &str) -> Option<&str> {
         let mut known = self.document_counts.keys().map(String::as_str);
         if word.len() < 6 { None } else { known.find(|term| is_typo(word, term)) }

@@ -19,7 +19,7 @@ use crate::practice::Kind;
 use yew::prelude::*;
 
 const PRACTICE_MINUTES: u8 = 8;
-/// Further missed questions or unsolved challenges are folded.
+/// How many missed questions or unsolved challenges are listed before the rest are collapsed.
 const VISIBLE_ITEMS: usize = 3;
 
 fn find_unit<'a>(units: &'a [Unit], step: &str) -> Option<&'a Unit> {

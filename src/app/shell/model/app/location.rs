@@ -1,5 +1,8 @@
 //! Computes [`Route`]s from the page's state: where the user is, the link that *Share* offers, and the link from an
 //! embed to the full page. [`arrival`](super::arrival) does the reverse.
+//!
+//! `page.school` is the lesson player, `page.look` is the state of the view, and `page.choices` are the user's
+//! preferences.
 
 use super::{App, PracticePage};
 use crate::app::common::model::environment::PageEnvironment;

@@ -141,7 +141,7 @@ impl VariableReader<'_> {
         let (now, terminology, settings) = (session.sim(), wording::words(session), &session.base().protocol);
         let is_raft = settings.family() == Family::PAPER;
         let mut variables = Vec::new();
-        // Adds a column if it is wanted. Its heading is `name`, or the key if that is `None`.
+        // Adds a column if it is wanted. The heading defaults to the key.
         let mut add = |key: &'static str, name: Option<String>, read: &dyn Fn(&Sim, ReplicaId) -> Option<String>| {
             if is_wanted(key) {
                 variables.push((key, self.read(name.unwrap_or_else(|| key.to_owned()), read)));

@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 /// The text of an option, whether it is selected, and what selecting it does.
 pub type SwitchOption = (String, bool, Callback<()>);
-/// The name of a switch and its options.
+/// The name and the options of a switch: a group of toolbar buttons of which one is selected.
 type Switch = (String, Vec<SwitchOption>);
 
 /// The menu items that open a panel of settings.

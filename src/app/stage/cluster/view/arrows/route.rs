@@ -9,7 +9,7 @@ use crate::app::stage::cluster::view::shapes::{arrowhead, point, polar_point};
 use crate::raft::ReplicaId;
 use crate::sim::client_number;
 
-/// The number of parallel arrows in each direction of a link. Further messages are counted.
+/// The number of parallel arrows in each direction of a link. Further messages get no arrow, and are shown as a count.
 pub(super) const LANES: u8 = 3;
 /// A shorter route starts at the nodes' bodies instead of outside their timers.
 const LENGTH_MIN: f64 = 44.0;

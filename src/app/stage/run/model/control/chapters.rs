@@ -3,7 +3,8 @@
 //!
 //! A chapter passes through the phases of [`Stage`]: its text and question are shown (`Told`), the student has
 //! responded (`Guessed`), and the answer is revealed (`Shown`). Its text may appear one
-//! [beat](crate::lesson::beat::Beat) at a time.
+//! [beat](crate::lesson::beat::Beat) at a time: a sentence that is tied to a moment of the run. The beats before the
+//! question form one *passage*, and those of the answer another.
 
 use super::RunControl;
 use crate::app::common::view::rpc::carried_entries;

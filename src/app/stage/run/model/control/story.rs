@@ -55,6 +55,7 @@ impl RunControl<'_> {
     pub(super) fn deciding_story_beat(&self, is_answer: bool) -> Option<usize> {
         let story_place = self.context().story()?;
         Some(match &story_place.chapter.activity {
+            // In an attack, the student tries to break the protocol. Its answer plays the solution.
             Activity::Attack { solution, .. } if is_answer => solution.deciding,
             _ => story_place.clip.deciding,
         })

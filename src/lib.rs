@@ -21,7 +21,7 @@ mod compat;
 mod seeds;
 pub mod text;
 
-/// The views of the page that the command and the package use. They are not a stable interface.
+/// The views of the page that the CLI and the npm package use. They are not a stable interface.
 #[doc(hidden)]
 pub mod reports {
     pub use crate::app::common::view::{codes::code_and_args, wording};

@@ -83,7 +83,7 @@ impl Failure {
         matches!(self, ExportTime(_) | ExportEmpty | ExportTooFar | ExportTooLong(_) | DiagramTooLong(_))
     }
 
-    /// The message in the language `code`.
+    /// The localised message.
     pub(super) fn text(&self, code: &str) -> String {
         let (id, detail): (_, &str) = match self {
             Self::Import(reason) => ("trace-error", reason),

@@ -1,7 +1,8 @@
 //! The answer to a question such as "Why was this write lost?": a [`Chain`] of the events that led to it. Each event is
 //! a [`Link`], which the user reads as one sentence.
 //!
-//! The names of serialised variants and fields are the codes and arguments that programs see.
+//! A [`Factor`] is a fault, request or setting that may be a cause. A *position* counts the steps since the start of
+//! the run. The names of serialised variants and fields appear in the JSON output.
 
 use super::deviation::Difference;
 use super::factor::{Factor, FactorKind};
@@ -87,7 +88,7 @@ impl EntryId {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Loss {
-    /// On a message from this node.
+    /// The log was truncated because of a message from this node.
     Truncated(ReplicaId),
     /// The node restarted with an empty disk.
     Wiped,
@@ -124,7 +125,8 @@ pub enum Obstacle {
     Unsent,
 }
 
-/// A setting of the protocol. No action can change it, so no replay omits it.
+/// A setting of the protocol that contributes to the outcome. It is fixed for the whole run, so the run cannot be
+/// replayed without it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Premise {
@@ -282,7 +284,7 @@ pub enum Event {
     Other,
 }
 
-/// A message that a link depends on. `sent` and `delivered` are the positions after those events.
+/// A message that a link depends on. Its steps are the positions after it was sent and delivered.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Hop {
     pub from: ReplicaId,
@@ -312,7 +314,7 @@ pub struct Link {
     pub event: Event,
     /// The delivered messages that the event depends on.
     pub hops: Vec<Hop>,
-    /// The messages that it reports as lost. `delivered` is the position after the loss.
+    /// The messages that it reports as lost. Their `delivered_step` is the position after the loss.
     pub lost: Vec<Hop>,
     /// The fault, request or setting that it describes.
     pub factor: Option<Factor>,

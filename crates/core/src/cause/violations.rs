@@ -3,6 +3,10 @@
 //!
 //! The main properties each have a method that adds the relevant events from the run's [journal](super::journal). Such
 //! a method stops with `None` when it cannot find an event, and keeps what it has added.
+//!
+//! Each event becomes a *link* with a weight. If the chain is too long, `DETAIL` links are dropped first, then
+//! `CONTEXT`, and never `ESSENTIAL`. A *clue* says which kinds of fault to suspect, between which two nodes, and in
+//! which steps; `[node; 2]` means at that node itself.
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
 use super::chain::{EntryId, Event};

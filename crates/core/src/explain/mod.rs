@@ -133,6 +133,7 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
             _ => None,
         })
         .unwrap_or(Trigger::Began);
+    // An action's `place` is the node that it affects.
     let trigger = step.action().map_or(trigger, |action| Trigger::Task { replica: action.place(), kind: None });
     let notes = trace.iter().filter_map(|event| match event.what {
         TraceEventKind::Note(note) => Some((event.replica, note)),

@@ -111,6 +111,7 @@ fn timeout_us(session: &Session, id: ReplicaId) -> Option<u32> {
         setup_commands(session).any(|command| matches!(command, Command::SetTimeout { replica, .. } if replica == id))
     };
     let replica = session.sim().replica(id).filter(|_| session.playhead_us() > 0 || was_set())?;
+    // `campaigns_on` is the timer that makes the node start an election. Its deadline is in local time.
     let deadline_us = session.sim().clock(id).global_us(replica.timers().deadline_us(replica.campaigns_on()?));
     u32::try_from(deadline_us.saturating_sub(session.playhead_us())).ok()
 }

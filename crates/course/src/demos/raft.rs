@@ -1,9 +1,14 @@
 //! For each rule of Raft that can be disabled, a sequence of events that goes wrong without it.
+//! `tests/engine/classic/switches.rs` plays each sequence with and without its rule.
 //!
-//! The events are in the [short notation](crate::play): `T1 1>3 K3 U3 P1 *` times out node 1, delivers its message to
-//! node 3, crashes and restarts node 3, writes at node 1, and delivers everything. `*23` delivers only between nodes 2
-//! and 3, and `x` drops what is in flight. `tests/engine/classic/switches.rs` plays each sequence with and
-//! without its rule.
+//! The events are in the [short notation](crate::play), in which digits are nodes:
+//!
+//! - `T1`, `H1`, `K1`, `U1`, `snap1`: node 1 times out, sends a heartbeat, crashes, restarts, or takes a snapshot.
+//! - `P1`, `R1`: a client writes or reads at node 1. `reg@1` registers a session; `2#1@1` is command 1 of session 2.
+//! - `1>3` delivers the oldest message from 1 to 3, and `1>3x` drops it. `1>3=a` holds it, and `~a` delivers a copy.
+//! - `*` delivers all messages, `*23` only those between nodes 2 and 3, and `x` drops all that are in flight.
+//! - `cut3` isolates node 3, `cut13` blocks the link between nodes 1 and 3, and `heal` restores all links.
+//! - `add4@1`, `rm4@1`, `set145@1` ask node 1 to change the voters, and `to2@1` to transfer leadership to node 2.
 
 use crate::play::default_settings;
 use raftwerk::raft::classic::{Backtracking, ClassicSettings, Reads, Rule, WhenRefused};
@@ -13,7 +18,7 @@ use raftwerk::sim::Property;
 /// The cluster on which a sequence is played.
 pub struct Cluster {
     pub servers: u8,
-    /// How many of them belong to the cluster at first.
+    /// How many nodes are voters at the start.
     members: u8,
     /// Adjusts the default settings.
     change: fn(&mut ClassicSettings),
@@ -21,7 +26,7 @@ pub struct Cluster {
 
 pub const THREE_NODES: Cluster = Cluster { servers: 3, members: 3, change: |_| () };
 
-/// A cluster of `servers` running nodes, of which the first `members` are voters. The others can be added later.
+/// A cluster whose first `voter_count` nodes are voters. The others are running too, and can be added later.
 pub const fn members(members: u8, servers: u8) -> Cluster {
     Cluster { servers, members, change: |_| () }
 }
@@ -140,7 +145,7 @@ pub const VARIANT_DEMOS: [(Variant, Cluster, &str); 12] = [
     (Variant::LongestLogWins, PLAIN, "T1 * P1 P1 x T2 *23 P2 *23 H1 1>3 3>1 x T1 1>3 3>1"),
     (Variant::LastTermOnly, PLAIN, "T1 * P1 * P1 *12 T3 3>2 2>3"),
     (Variant::ClearVoteOnAppend, PLAIN, "T1 T2 1>3 3>1 1>3 2>3 3>2"),
-    // A request must end before the follower's conflicting entry, which takes a hint and a small batch.
+    // A request must end before the follower's conflicting entry, which needs a term hint and a small batch.
     (
         Variant::CommitToLogEnd,
         Cluster {

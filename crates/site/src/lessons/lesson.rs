@@ -1,8 +1,8 @@
 //! Renders one lesson as a static HTML article: each [`Chapter`] with its figure, its question and its collapsed
 //! answer, followed by links to the interactive challenge and the next lesson.
 //!
-//! A chapter `says` its opening and `asks` a question. It `shows` what happens in the run, `then` explains the answer,
-//! and may ask `why`.
+//! A chapter's fields are named after the keys of `en.toml`: `says` is the opening text, `shows` narrates the run after
+//! the question, `then` explains the answer, and `why` is a follow-up question.
 
 use super::content::{Chapter, Content, Lesson, LessonText, OutlineLine, Successor};
 use super::markup::{ChapterRef, collapsed, element, link, prose, question};
@@ -43,7 +43,7 @@ fn chapter(chapter_ref: ChapterRef<'_>, chapter: &Chapter) -> String {
         .with_figure(&opening, "", &question_html)
         .unwrap_or_else(|| [opening, chapter_ref.figure(""), question_html].concat());
     if !chapter.then.is_empty() {
-        // The rule concludes the lesson, so it is not folded.
+        // The rule concludes the lesson, so it is not collapsed.
         let [answer, rule] = text_and_rule(content, &chapter.then);
         let answer = element("p", &chapter.shows) + &answer;
         html += &collapsed(content.label("reading-answer"), &chapter_ref.with_optional_figure(&answer, "-result", ""));

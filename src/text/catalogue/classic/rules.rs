@@ -18,10 +18,15 @@ pub fn explain(locale: Locale, note: &Note) -> &'static str {
             locale.label("raft-why-stale-term")
         }
         Note::Refused { why: Refusal::VotedFor(_), .. } | Note::VotedAgain { .. } => locale.label("raft-why-one-vote"),
+        // A candidate counted a vote, or can no longer win.
         Note::Counted { .. } | Note::Lost { .. } => locale.label("raft-why-majority"),
+        // Another node is the leader of the same term.
         Note::Rival { .. } => locale.label("raft-why-election-safety"),
+        // A leader appended a client's commands, or its no-op entry.
         Note::Took { .. } | Note::NoOp { .. } => locale.label("raft-why-append-only"),
+        // A follower accepted a request, with or without new entries.
         Note::Appended { .. } | Note::InStep { .. } => locale.label("raft-why-consistency-check"),
+        // `Back` means that the leader lowered nextIndex.
         Note::Overwrote { .. } | Note::Mismatch { .. } | Note::Back { .. } => locale.label("raft-why-log-matching"),
         Note::Matched { .. } | Note::NothingNew { .. } | Note::Contradicts { .. } => {
             locale.label("raft-why-match-index")

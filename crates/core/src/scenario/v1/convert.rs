@@ -5,6 +5,9 @@
 //! A function named `…_in` reads a wire value, and reports an error at `path`, the value's place in the file. One named
 //! `…_out` produces a wire value. Nodes count from 1 on the wire, and from 0 in the simulation. [`Big`] wraps a `u64`
 //! that JSON stores as a string. `Classic` is the Raft of the paper, and its field `off` holds all its [`RuleOptions`].
+//!
+//! A *flight* is a message in flight. A [`Placed`] is a command with its position in the run, and a [`Plan`] is a
+//! command that is scheduled for a later time.
 
 use super::wire::{self, Big};
 use crate::raft::classic::{

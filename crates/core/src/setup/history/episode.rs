@@ -77,7 +77,7 @@ impl Episode {
         }
     }
 
-    /// Advances the session to the position `end`, or until `is_over` holds, and records the changes.
+    /// Advances the session to `end_position`, or until `is_over` holds, and records the changes.
     fn play(mut self, session: &mut Session, end: u64, is_over: impl Fn(&Sim) -> bool) -> Self {
         let before = session.sim().clone();
         while session.position() < end && !is_over(session.sim()) && session.step() {

@@ -17,7 +17,7 @@ pub enum Note {
     MissingTerms,
     /// The numbers of a log decrease, so they may not be terms.
     Decreasing,
-    /// This index became index 1.
+    /// The pasted logs start at this index, and were renumbered to start at 1.
     Renumbered(u64),
 }
 
@@ -26,7 +26,7 @@ pub enum Note {
 pub struct Reading {
     /// The paste without its formatting.
     pub text: String,
-    /// Its words, numbers and symbols. They can be corrected even if they give no rows.
+    /// Its words, numbers and symbols. The user can correct the meaning of each, even if `rows` is an error.
     pub parts: Vec<Part>,
     /// The ambiguities of the layout, such as whether rows or columns are nodes, each with the option that was used.
     pub questions: Vec<Question>,

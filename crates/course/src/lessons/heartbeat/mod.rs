@@ -25,6 +25,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.await_all_messages();
     claim(script.nodes().all(|node| script.log(node) == [1, 1]), "every node has the second entry")?;
     let rejection = script.decision_after(won.position, 2, RejectRequest, RuleName::Consistency)?;
+    // Will all three nodes get the entry at index 2? Offsets count from 0, so that is offset 1.
     let chapter_1 = Chapter::choices(&[Condition::Copies { offset: 1, count: 3 }])
         .on_screen("entry-2 <heartbeat")
         .opening_beats(&[won.marking_entry(&[1], 2), won.marking(&[1])])
@@ -36,6 +37,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(unchecked.log(2) == [1], "the heartbeat does not reveal the gap")?;
     let acknowledged = unchecked.beat_now();
     unchecked.idle_briefly();
+    // Node 1 appends x = 3.
     unchecked.write(1, 3);
     let written = unchecked.beat_now();
     unchecked.await_all_messages();
@@ -51,6 +53,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         .opening_beats(&[acknowledged.marking(&[2, 3]), written.marking_entry(&[1], 3)])
         .answer_beats(&answer);
 
+    // The only node with the committed entry at index 2 crashes, and node 2 is elected without it.
     unchecked.idle_briefly();
     unchecked.crash(1);
     let crashed = unchecked.beat_now().marking_entry(&[1], 2);

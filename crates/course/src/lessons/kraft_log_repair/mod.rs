@@ -1,10 +1,10 @@
 //! The [script](crate::lessons) of the lesson “Where does KRaft truncate a diverged log?”
 //!
-//! The leader answers a Fetch with the epoch at which the logs diverge (KIP-595). The logs of the lesson on Raft's
-//! repair need one round trip, and those of a second run need two.
+//! The leader answers a Fetch with the epoch at which the logs diverge (KIP-595). The first run reuses the logs from
+//! the lesson on Raft's log repair, and repairs them in one round trip. The logs of the second run need two.
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-1` is log index 1.
+//! show: `entry-1` is the first record of each log.
 
 mod challenge;
 
@@ -39,7 +39,7 @@ fn elected(seed: u64, logs: [&[u32]; 3]) -> Result<Script, String> {
 }
 
 /// Runs through one Fetch that reveals a diverging log. Returns the leader's rejection, and node 2's truncation to
-/// `length` entries.
+/// `truncated_length` entries.
 fn round_trip(script: &mut Script, length: usize) -> Result<[Beat; 2], String> {
     let (start, before) = (script.session.position(), script.log(2).len());
     script.run_until("the truncation", |script| script.log(2).len() != before)?;
@@ -66,6 +66,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let [diverges, truncated] = round_trip(&mut once, 1)?;
     let opening = [won.marking(&[1, 2]), won.marking(&[]), won.marking_entry(&[2], 3)];
     let mut chapters = vec![
+        // Will node 2 keep one record, or two?
         Chapter::choices(&[Condition::Entries { node: 2, count: 1 }, Condition::Entries { node: 2, count: 2 }])
             .on_screen("entry-1 entry-2")
             .opening_beats(&opening)
@@ -75,6 +76,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .opening_beats(&[truncated.marking_entry(&[1, 2], 1), catch_up(&mut once)?]),
     ];
 
+    // Each log is given as the epochs of its records.
     let mut twice = elected(seed, [&[1, 2, 4, 4], &[1, 3, 3, 5], &[1, 2, 4, 4]])?;
     let won = twice.beat_now();
     let [diverges, truncated] = round_trip(&mut twice, 3)?;

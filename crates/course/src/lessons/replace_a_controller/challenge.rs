@@ -14,8 +14,10 @@ pub fn spec() -> ChallengeSpec {
         time_limit_ms: 30_000,
         goal: vec![Voter(4), not(Voter(1)), Steady(2), not(leader(1)), Is(tolerates_failures(1))],
         failures: vec![Is(tolerates_failures(0))],
+        // Both requests go to the leader, node 1: add node 4, and then remove node 1.
         solution: &[ChangeMembers(1, Add, &[4]), ChangeMembers(1, Remove, &[1])],
         on_screen: "voters membership log",
+        // Three controllers, whose voter set can change, and one observer.
         ..defaults_for(kraft_with_brokers(1, |kraft| kraft.voters_from = VoterSource::Log))
     }
 }

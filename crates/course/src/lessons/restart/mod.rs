@@ -36,6 +36,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         |script: &Script| [2, 3].into_iter().find(|&node| script.role(node) == Some(RoleKind::Prospective));
     killed.run_until("a fetch timeout", |script| prospective(script).is_some())?;
     let answer = [killed.beat_now().marking(prospective(&killed).as_slice()), await_successor(&mut killed)?];
+    // Will the outage be long? The next chapter asks the same about a graceful shutdown.
     let chapter_1 = Chapter::choices(&[LONG_OUTAGE]).opening_beats(&[before, crashed]).answer_beats(&answer);
 
     let mut graceful = controllers(seed)?;

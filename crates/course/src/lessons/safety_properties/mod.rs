@@ -29,6 +29,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         script.beat_now().marking(&[1]),
     ];
     let mut chapters = vec![
+        // Will there be one leader, or two?
         Chapter::choices(&[1, 2].map(Condition::Leaders))
             .on_screen("votes")
             .opening_beats(&[start.clone(), start.clone(), start, rivals.marking(&[1, 2])])
@@ -50,6 +51,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     )?;
     let commit = script.decision_after(isolated.position, 1, Commit, RuleName::OwnTerm)?;
     chapters.push(
+        // Will node 1 have one entry, or two?
         Chapter::choices(&[1, 2].map(|count| Condition::Entries { node: 1, count }))
             .on_screen("log")
             .opening_beats(&[committed.clone(), committed.marking_entry(&[1], 1), isolated.marking(&[3])])
@@ -65,6 +67,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.log(3) == [1], "node 3 lacks index 2")?;
     let rejection = script.decision_after(sent.position, 3, RejectRequest, RuleName::Consistency)?;
     chapters.push(
+        // Will node 3 store the entry at index 3 (offset 2)?
         Chapter::choices(&[Condition::EntryTerm { node: 3, offset: 2, term: 1 }])
             .on_screen("entry-2 entry-3")
             .opening_beats(&[switched.marking(&[2]), switched.marking_entry(&[3], 2), sent.marking_entry(&[1], 3)])
@@ -82,6 +85,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.votes(3) == [3], "node 3 has only its own vote")?;
     let rejection = script.decision_after(campaigning.position, 2, RejectVote, RuleName::UpToDate)?;
     chapters.push(
+        // Will node 3 become the leader?
         Chapter::choices(&[leads(3)])
             .on_screen("entry-2 <votes")
             .opening_beats(&[healed.marking(&[1]), campaigning.marking_entry(&[3], 2)])
@@ -108,6 +112,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         script.beat_now().marking_entry(&[1, 2], 3),
     ];
     chapters.push(
+        // Will node 1 apply x = 3, or x = 4?
         Chapter::choices(&[3, 4].map(|x| Condition::Value { node: 1, x }))
             .on_screen("entry-3 machine")
             .opening_beats(&[committed.marking_entry(&[2], 3), restarted.marking_entry(&[1], 3)])

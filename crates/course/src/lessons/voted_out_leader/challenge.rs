@@ -10,7 +10,7 @@ pub fn spec() -> ChallengeSpec {
         setup: &[
             ForceTimeout(1),
             WaitMs(1_000),
-            // The entry reaches only nodes 1 and 2, one short of a majority.
+            // The write of x = 1 at node 1 reaches only node 2, which leaves it one copy short of a majority.
             Partition(&[&[1, 2], &[3], &[4, 5]]),
             Write(1, 1),
             WaitMs(500),

@@ -7,7 +7,7 @@ use crate::challenges::prelude::*;
 /// Varies the start for each [case](crate::challenges::cases) of the challenge: more or fewer than three nodes are
 /// running, so the student must first crash or restart some.
 fn vary_running_nodes(spec: &mut ChallengeSpec, case: usize) {
-    // The cases start with five, four, one or two running nodes. `repair` brings that number to three.
+    // The cases start with five, four, one or two running nodes.
     let (crashes, repair): (&[Step], &[Step]) = match case {
         0 => (&[], &[Crash(4), Crash(5)]),
         2 | 4 => (&[Crash(5)], &[Crash(4)]),
@@ -26,6 +26,7 @@ pub fn spec() -> ChallengeSpec {
         // Offset 0 is the first entry of the log, which is the student's write.
         goal: vec![Is(committed_offset(ANY_NODE, 0)), Is(Copies { offset: 0, count: 3 })],
         failures: vec![Is(Copies { offset: 0, count: 4 }), not(leader(1))],
+        // Crash nodes 4 and 5, and write x = 1 at node 1.
         solution: &[Crash(4), Crash(5), Write(1, 1)],
         on_screen: "log",
         vary_case: Some(vary_running_nodes),

@@ -80,7 +80,7 @@ pub(super) fn read(text: &str) -> Result<Option<ParsedLine>, String> {
     };
     Ok(Some(ParsedLine {
         time: ts.and_then(|ts| match ts {
-            // The unit is given in microseconds.
+            // A second has 1e6 microseconds.
             Time::Seconds(seconds) => Stamp::from_number(seconds, 1e6),
             Time::Date(date) => timestamp::find(&date),
         }),

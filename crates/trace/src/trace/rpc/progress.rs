@@ -24,7 +24,7 @@ const ANSWERED_MIN: (u32, u64) = (5, 2_000_000);
 
 #[derive(Clone, Copy, Default)]
 struct Follower {
-    /// The leader's last request to it, and whether the response has arrived.
+    /// The position of the leader's last request to it, and whether the response has arrived.
     request: Option<(usize, bool)>,
     /// The highest entry of the leader's term that it has acknowledged.
     acknowledged: u64,
@@ -37,7 +37,8 @@ struct Leader {
     elected: usize,
     followers: Vec<Follower>,
     commit: u64,
-    /// The first entry above `commit` that a majority has acknowledged, and the response that completed the majority.
+    /// The index of an uncommitted entry that a majority has acknowledged, and the position of the response that
+    /// completed the majority.
     committable: Option<(u64, usize)>,
 }
 
@@ -49,8 +50,8 @@ struct Election {
     granted: ReplicaSet,
 }
 
-/// Successive elections since a leader last sent a request. `terms` counts them, and `events` has the responses that
-/// completed a majority in the first and in the last one.
+/// Successive elections since a leader last sent a request. `events` has the positions of the responses that completed
+/// a majority in the first election and in the last.
 #[derive(Clone, Copy)]
 struct ElectionSeries {
     events: [usize; 2],
@@ -67,7 +68,7 @@ impl ElectionSeries {
     }
 }
 
-/// Reads the events in order. Each `usize` is an index into `events`.
+/// Reads the events in order. A *position* is an index into `events`.
 struct ProgressMonitor<'a> {
     events: &'a [Event],
     calls: &'a Calls,
@@ -212,7 +213,7 @@ impl ProgressMonitor<'_> {
     }
 }
 
-/// At most one hint of each kind. `is_explained` says that another hint already accounts for lost elections.
+/// At most one hint of each kind. `are_losses_explained` says that another hint already accounts for lost elections.
 pub(in crate::trace) fn progress_hints(nodes: usize, events: &[Event], calls: &Calls, is_explained: bool) -> Vec<Hint> {
     let mut monitor = ProgressMonitor {
         events,

@@ -2,7 +2,7 @@
 //! entry in the storage that all browser tabs share, while its history belongs to one tab.
 //!
 //! Invariants: every change is stored at once; a tab never overwrites or deletes a version that it has not seen, but
-//! continues in a copy; edits that could not be stored are left only with the user's consent; an entry that cannot be
+//! continues in a copy; edits that could not be stored are lost only with the user's consent; an entry that cannot be
 //! read stays as it is.
 
 use super::history::{Direction, History};
@@ -93,7 +93,7 @@ pub(crate) enum Target<D> {
 pub(crate) struct Draft<D> {
     content: D,
     state: TabState,
-    /// Whether `state` could be written to this tab's storage.
+    /// Whether `tab_state` could be written to this tab's storage.
     survives_reload: bool,
 }
 
@@ -193,8 +193,8 @@ impl<D: Document> Draft<D> {
         self.save_restored(environment);
     }
 
-    /// If `next` makes the draft blank, its entry will be removed. This adds the current content to the tab's deleted
-    /// drafts, from which the user can restore it.
+    /// If the new content is blank, the draft's entry will be removed. This adds the current content to the tab's
+    /// deleted drafts, from which the user can restore it.
     fn keep_if_deleted(&self, next: &D, environment: &mut dyn PageEnvironment) {
         if next.is_blank() && !self.content.is_blank() {
             Self::KEYS.set_deleted(self.state.history.present(), true, environment);

@@ -71,6 +71,7 @@ fn advance(session: &mut Session, until_us: u64) -> bool {
         if session.position() >= limit {
             return false;
         }
+        // `step_unseen` runs a step without keeping its trace for display, which is faster.
         if !session.step_unseen() {
             break;
         }

@@ -54,7 +54,7 @@ fn deviation_sentence(session: &Session, difference: &Difference) -> Sentence {
     }
 }
 
-/// The verdict if there is only one cause. `result_without` says what happens in the replay without it. The sentence
+/// The verdict if there is only one cause. `replay_result` says what happens in the replay without it. The sentence
 /// also says if the cause had replaced an earlier fault or setting, or began before the replay and had to be undone.
 fn single_cause_verdict(blame: &Blame, result_without: Sentence) -> Sentence {
     let cause = &blame.causes[0];
@@ -117,7 +117,7 @@ pub fn remark(session: &Session, chain: &Chain, chain_link: &Link) -> Option<Sen
     } else {
         tr!("cause-not-restored", verdict = verdict, causes = factor_names(session, &replacing_faults, &blame.causes))
     };
-    // The replays branch off the run at `blame.start`. If a cause is older, the verdict holds only from there on.
+    // The replays branch off the run at `branch_step`. If a cause is older, the verdict holds only from there on.
     let precedes_replays = blame.start > 0 && blame.causes[0].step() <= blame.start;
     if precedes_replays {
         return Some(tr!("cause-verdict-from", verdict = verdict, event = blame.start).capital());
@@ -185,6 +185,7 @@ pub fn general_reason(session: &Session, chain: &Chain) -> Option<String> {
         (Topic::Violation, [], _) if is_stale_read && protocol.has_leases() => Some(label!("cause-lease-assumption")),
         // The remaining reasons quote the standard rules, so none is given if any rule was changed.
         (Topic::Violation | Topic::Stall | Topic::Read, ..) | (_, [_, ..], _) => None,
+        // `pulls` is true for KRaft, whose followers fetch from the leader.
         (Topic::Uncommitted, ..) if terminology.pulls => Some(label!("kraft-why-high-watermark")),
         (Topic::Uncommitted, ..) => Some(label!("raft-why-committed")),
         (Topic::Loss, ..) => {

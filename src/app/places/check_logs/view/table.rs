@@ -56,8 +56,8 @@ pub fn has_logs(replay: &Replay) -> bool {
         .any(|(id, inferred_node)| replay.knows_log(id) && inferred_node.last.is_some_and(|last| last > 0))
 }
 
-/// The table in the replay. The first variable of `state` is the role, which is always shown. With `shows_variables`,
-/// the others follow the log. `first_entry` is the offset to which the user has scrolled, if any.
+/// The table in the replay. The first variable of `state_table` is the role, which is always shown. With
+/// `shows_variables`, the others follow the log. `scroll_offset` is the entry to which the user has scrolled, if any.
 pub fn log_table(
     replay: &Replay,
     state: &StateTable,
@@ -91,7 +91,7 @@ pub fn proof_table(replay: &Replay, state: &StateTable, index: Option<u64>) -> N
 
 /// Completes a [`TableSpec`], which selects the columns, with the nodes, their roles and their logs.
 fn table(replay: &Replay, state: &StateTable, spec: TableSpec, width_rem: f64) -> NodeTable {
-    // A node's inferred state, if the lines so far show its log.
+    // `minds()` holds each node's state as inferred from the lines so far, which may not show its log.
     let node_with_log = |id: ReplicaId| replay.knows_log(id).then(|| &replay.minds()[id.index()]);
     let leaders = joined_nodes(replay)
         .map(|(id, _)| (role_and_term(replay, id), id))

@@ -1,5 +1,8 @@
 //! What a student is asked in a [decision](crate::app::places::practice) of a practice problem: the question, its
 //! context and hints, and the numbers from which they choose.
+//!
+//! A *decision* is one question, and is itself a [`Problem`]. Its *fields* are the values that the student must give,
+//! such as the new term.
 
 use super::draft::{Draft, receiver};
 use super::statement::{instructions, name, question};
@@ -8,8 +11,8 @@ use crate::practice::{Field, Kind, Message, Problem, Question, Reply};
 use crate::raft::RoleKind;
 use std::ops::RangeInclusive;
 
-/// The main question of a decision. A response that has a `next_index` is a rejected AppendEntries, after which the
-/// leader must lower nextIndex.
+/// The main question of a decision. If a response has a `next_index`, it rejects an AppendEntries, so the student is
+/// asked how far the leader lowers nextIndex.
 pub fn headline(problem: &Problem) -> String {
     let (id, from) = match &problem.question {
         Question::Delivery(delivery) if problem.kind == Kind::Vote => ("practice-ask-vote", delivery.from),

@@ -24,8 +24,8 @@ pub fn lesson(rule: &ProtocolRule) -> Option<&'static str> {
 
 /// The link to a stored run in which ignoring the rule violates safety.
 pub fn counterexample(rule: &ProtocolRule) -> Option<&'static str> {
-    // Counterexamples are stored under the name of the switch that disables a rule. The follower's commit rule uses a
-    // faulty variant instead.
+    // A counterexample is stored under the name of the setting that disables its rule (`rule.switch`). For the
+    // follower's commit rule, it is stored under the name of a faulty variant of that rule.
     let change = if rule.id == "raft-follower-commit" { "commit_to_log_end" } else { rule.switch? };
     Some(counterexample_link(Family::PAPER, change)).filter(|link| !link.is_empty())
 }

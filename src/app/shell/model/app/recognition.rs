@@ -102,7 +102,8 @@ impl App {
         self.navigate(NavigationMsg::Go(Place::Sandbox));
         self.environment.clear_address();
         self.send_to_page(Effect::Runs(RunsMsg::OpenSaved(id)));
-        // The run opens in the view that the user prefers, simple or protocol, unless the route names one.
+        // The run opens in the view that the user prefers, unless the route names one. `is_close` ("close-up") selects
+        // the protocol view instead of the simple one.
         self.page.look.is_close = self.page.choices.is_close;
         self.restore_view(&route);
         self.pending_route =

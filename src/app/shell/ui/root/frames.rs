@@ -38,7 +38,7 @@ impl Root {
     }
 
     /// Brings the text, the timeline and the panels up to date, and returns true if it did. While a cluster of ten or
-    /// more nodes plays, or in fast forward, recent ones are left as they are.
+    /// more nodes plays, or in fast forward, it does nothing if they were refreshed recently.
     fn refresh_panels(&mut self) -> bool {
         let node_count = self.app.page().session().map_or(0, |session| session.sim().replicas());
         let is_throttled = node_count > 9 || self.app.page().time.pace() == Pace::Fast;
@@ -129,6 +129,7 @@ impl Root {
     }
 
     pub(super) fn prefers_reduced_motion(&self) -> bool {
+        // `is_still` is the user's own setting, which overrides that of the system.
         self.app.page().choices.is_still.or(browser::matches_media("(prefers-reduced-motion: reduce)"))
     }
 
@@ -136,6 +137,7 @@ impl Root {
     pub(super) fn measure(&mut self) -> bool {
         let has_changed = std::mem::replace(&mut self.sizes, Sizes::measure()) != self.sizes;
         let has_main_resized = self.main_viewport.measure();
+        // `beside` is the second run of a comparison.
         let has_compared_resized = self.app.page().beside.is_some() && self.compared_viewport.measure();
         has_changed || has_main_resized || has_compared_resized
     }

@@ -27,8 +27,8 @@ pub struct DragProps {
     pub scene: Rc<Scene>,
     pub motion: Motion,
     pub selected: Option<Selected>,
-    /// Whether this is an [election by hand](crate::app::stage::election). The arrows are then the main targets, so a
-    /// near miss counts.
+    /// Whether the user is [running an election by hand](crate::app::stage::election), delivering each message. The
+    /// arrows are then the main targets, so a near miss counts.
     pub is_by_hand: bool,
     pub on_press: Callback<ClusterInput>,
 }
@@ -84,8 +84,8 @@ impl DragProps {
         let at = self.position(pointer)?;
         let nearby_messages = self.motion.messages_at(at, self.tolerance(pointer));
         // A node's target is larger than its body, and browsers also give it the taps that are merely close. In an
-        // election by hand, an arrow therefore wins if it is nearer than every node's body. `gap` is about the distance
-        // to the arrow, and negative on its head or label.
+        // election by hand, an arrow therefore wins if it is nearer than every node's body. The distance to an arrow is
+        // negative on its head or label.
         let is_nearer_than_nodes = |&(gap, _): &(f64, FlightName)| {
             self.layout.spots.iter().all(|position| gap.max(0.0) < distance(at, position.at) - position.radius)
         };

@@ -27,8 +27,8 @@ pub struct Viewport {
 }
 
 impl Viewport {
-    /// Updates the layout for a scene with the current badges and clients, and prepares its animation. `delivered` are
-    /// the messages whose arrival is to be animated.
+    /// Updates the layout for a scene with the current badges and clients, and prepares its animation. That includes
+    /// the arrival of `delivered_messages`.
     pub fn lay_out(&mut self, scene: &Scene, at_us: u64, delivered: &[MessageId]) {
         let has_two_clients = self.clients.len() == 2;
         // Two clients need a different arrangement, with one in each upper corner.

@@ -11,7 +11,7 @@ use super::shapes::polar_point;
 
 /// Below this radius, the nodes of a large cluster are arranged in rows instead of a ring.
 const RING_RADIUS_MIN: f64 = 12.0;
-/// The height of the buttons at the top right, in units of the root font size.
+/// The height of the buttons at the top right.
 const NAV_HEIGHT: f64 = 2.6;
 
 /// If a circular ring would have a smaller radius than this, in rem, it is widened into an ellipse.
@@ -111,6 +111,7 @@ fn arrange_in_rows(count: usize, area: &StageArea) -> Placement {
         // A node extends further down than up, because its term is below it.
         (x, y + (measures.outer - measures.foot) / 2.0)
     };
+    // `spots` are the nodes' centres, and `low_radius` is the radius of an observer.
     Placement { spots: (0..count).map(centre).collect(), radius, low_radius: radius, client: None }
 }
 

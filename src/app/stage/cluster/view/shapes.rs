@@ -113,7 +113,7 @@ pub fn timer_tip(radius: f64) -> String {
     polygon_path(&corners)
 }
 
-/// Three short rays outside a ring, at the angle `outward`, in turns.
+/// Three short rays outside a ring, at the angle `outward_turn`.
 #[must_use]
 pub fn rays(ring_radius: f64, outward: f64) -> String {
     let ray = |turn: f64| {

@@ -2,7 +2,8 @@
 //! return.
 //!
 //! Invalid input never opens as a different run, and opening a run never discards one of the user's. A run from a link
-//! is a *guest*: it is saved only once the user edits it. Each saved run has its own entry in the [`store`].
+//! is a *guest*: it is saved only once the user edits it. Each saved run has its own entry in the [`store`]. In
+//! public names, *keep* means to save there, and *address* means the URL.
 
 use super::opening::{Progress, Replay};
 use super::store::{EncodedRun, SaveState, SavedRun};
@@ -71,7 +72,7 @@ pub enum RunsMsg {
 pub struct Runs {
     run: Run,
     is_guest: bool,
-    /// Whether the guest is an attempt at a task, which is stored with that task.
+    /// Whether the guest is an attempt at a lesson's task, which is stored with that task.
     is_attempt: bool,
     /// Whether that attempt was restored from storage, so that *Undo* does not reach its start.
     is_resumed: bool,

@@ -63,7 +63,8 @@ impl RunControl<'_> {
         }
     }
 
-    /// Shows the protocol view (`is_close`) with this pane, or else the simple view.
+    /// Opens the detailed protocol view at a pane, or the simple view for `None`. `is_close` means "close-up", and is
+    /// true in the protocol view.
     pub fn show_pane(&mut self, pane: Option<Pane>) {
         self.view_state.is_close = pane.is_some();
         if let Some(pane) = pane {

@@ -1,4 +1,7 @@
 //! Applies the playback buttons and animation frames to the current run, and keeps an open lesson in step with them.
+//!
+//! The *course* is the student's progress through the open lesson. A *passage* is text that is narrated one sentence at
+//! a time, and a *beat* ties one such sentence to a moment of the run.
 
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;

@@ -33,7 +33,7 @@ struct StoredValue {
     run: EncodedRun,
 }
 
-/// A saved run as it was read. `sequence` and `replaces` come from its [`StoredValue`].
+/// A saved run as it was read. [`StoredValue`] explains the sequence number and the checksum.
 pub(super) struct Entry {
     pub(super) id: String,
     /// The run, or the stored text if it is not in a known format.
@@ -81,7 +81,6 @@ impl Entry {
 
 /// The content of the storage at one instant.
 pub(super) struct Entries {
-    /// The most recently saved run comes first.
     pub(super) all: Vec<Entry>,
     /// The link in [`Slot::Run`].
     mirror: String,

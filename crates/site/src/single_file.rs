@@ -19,7 +19,7 @@ pub const SINGLE_FILE: &str = "raftwerk.html";
 const SERVER_ONLY: [&str; 6] =
     [SINGLE_FILE, "embed.html", "offline.js", "page.webmanifest", "picture.png", "sitemap.xml"];
 
-/// These make 960 characters. The file may be sent by mail, which allows 998 in a line.
+/// In base 85, this many bytes take 960 characters. The file may be sent by mail, which allows 998 in a line.
 const BYTES_PER_LINE: usize = 768;
 
 /// Writes every four bytes as five of the characters from `(` to `}`. It skips `<`, which could end the script element
@@ -71,7 +71,7 @@ impl Site {
         [index.as_bytes(), &[0], &contents].concat()
     }
 
-    /// The whole site as one HTML file. Its links for other people lead to `base`, if there is one.
+    /// The whole site as one HTML file. The links that users share from it lead to `base_url`, if there is one.
     pub fn single_file(&self, base: Option<&str>) -> Result<Vec<u8>> {
         let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
         encoder.write_all(&self.archive())?;

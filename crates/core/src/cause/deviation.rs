@@ -111,7 +111,7 @@ fn difference(standard: &Sim, actual: &Sim) -> Option<Difference> {
         _ => None,
     });
     let state = || actual.ids().find_map(|id| state_difference(standard, actual, id));
-    // A variable says more than a routine note, or than a decision that both runs make with different values.
+    // If the decision is routine, or both runs make it with different values, a differing variable is more informative.
     let is_also_in_actual = |note: &AnyNote| {
         effects(actual).any(|event| matches!(event.what, TraceEventKind::Note(own) if own.summary() == note.summary()))
     };
@@ -127,7 +127,7 @@ fn difference(standard: &Sim, actual: &Sim) -> Option<Difference> {
     }
 }
 
-/// Finds the first event up to position `end` that differs under the standard rules. Returns the position after it, and
+/// Finds the first event up to `end_position` that differs under the standard rules. Returns the position after it, and
 /// the difference.
 pub(super) fn first(session: &Session, end: u64) -> Option<(u64, Difference)> {
     let mut run = session.base().at_start(session.base().seed);

@@ -1,7 +1,8 @@
 //! Adds the end of each fault that a [chain of causes](super::Chain) mentions, such as the restart after a crash.
 //! Without it, a crashed node would seem to vote, or a message to cross a partition.
 //!
-//! A fault is a [`Factor`], and each of its actions is a [`Part`] that can end separately.
+//! A fault is a [`Factor`], and each of its actions is a [`Part`] that can end separately. A [`Link`] is one event of
+//! the chain, not a network link.
 
 use super::builder::{Builder, ESSENTIAL};
 use super::chain::{Event, Link};

@@ -24,6 +24,7 @@ fn healthy_conditions(run: &Run, kind: FactorKind, link: LinkConditions) -> Link
 /// The action to perform instead of `action` when its factor of this kind is omitted, or `None` to skip it. Skipping is
 /// not always enough: the action may have replaced an earlier fault of its kind, which must still end.
 pub(super) fn harmless_replacement(session: &Session, kind: FactorKind, mut action: Action) -> Option<Action> {
+    // An action's `place` is the node or client that it affects.
     let (sim, id) = (session.sim(), action.place());
     match (&mut action, kind) {
         (_, FactorKind::DataLoss) => return Some(Command::Restart { replica: id, is_wiped: false }.into()),

@@ -3,7 +3,8 @@
 //!
 //! The methods look up the events in the run's [journal](super::journal), and add them to a [chain of
 //! causes](super::Chain). They also record [clues](super::factor::Clue), which point to the faults that may be behind
-//! those events.
+//! those events. A clue names two nodes; `[node; 2]` stands for a fault of one node. Each event has a *weight*, such as
+//! `ESSENTIAL` or `CONTEXT`, which says how important it is to the explanation.
 
 use super::builder::{Builder, CONTEXT, ESSENTIAL};
 use super::chain::{Event, Obstacle, Premise};
@@ -12,7 +13,7 @@ use super::journal::{Change, Fact, is_replication, reason_code};
 use super::obstacles::Awaited;
 use crate::raft::{Family, ReplicaId, ReplicaSet};
 
-/// As the highest term of a search, includes every term.
+/// An upper bound on the term that lets a search include every term.
 pub(super) const ANY_TERM: u32 = u32::MAX;
 
 /// A node's time as the leader.
@@ -134,7 +135,7 @@ impl<'a> Builder<'a> {
             && self.session.base().protocol.family() == Family::PAPER
     }
 
-    /// Adds why a node sought votes although `leader` had been elected.
+    /// Adds why a node sought votes although a leader had been elected.
     pub fn add_election_reason(&mut self, campaign: &Fact, leader: Leadership) {
         let (Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger, .. }) = campaign.change else {
             return;

@@ -41,7 +41,7 @@ impl FoundRun {
     }
 }
 
-/// An action that is tied to a time instead of a step, so that it keeps its place when other actions are removed.
+/// An action that is tied to a time instead of a step, so that it keeps its timing when other actions are removed.
 /// Several events can be due at `at_us`, and the action is performed after `events_at_instant` of them.
 #[derive(Clone, Copy, Debug)]
 pub struct TimedAction {
@@ -89,7 +89,7 @@ impl Player {
             return self.sim.next_due_us() < NEVER && self.step();
         };
         let placed = Placed::manual(self.sim.steps(), action.at_us.max(self.sim.now_us()), action.action);
-        // The action may name a node that has been removed. The error is discarded, so it needs no path.
+        // The action may name a node that has been removed. The empty string would only label the error.
         if validate_action("", &action.action, replicas).is_ok() && self.sim.perform(placed).is_ok() {
             performed.push(placed);
         }
@@ -101,7 +101,7 @@ impl Player {
 pub fn run_until_condition(run: &Run, condition: Condition) -> Option<FoundRun> {
     let mut session = Session::from_run(Run { position: 0, ..run.clone() }).ok()?;
     while session.position() < run.position && session.step_unseen() {
-        // Events count from step 0.
+        // A condition that asks whether something has happened looks at all events since step 0.
         if session.holds(condition, 0) {
             let position = session.position();
             let mut run = run.clone();

@@ -42,7 +42,7 @@ impl Session {
         iter::once(save(&self.header, &self.history, self.playhead_us)).chain(others).collect()
     }
 
-    /// Gives a session that was replayed from `saved.run` the id, name and origin of that branch.
+    /// Gives a session that was replayed from `saved_branch.run` the id, name and origin of that branch.
     #[doc(hidden)]
     pub fn into_branch(mut self, saved: &SavedBranch) -> Self {
         self.header = BranchHeader { id: saved.id, name: saved.name.clone(), fork: saved.fork };

@@ -84,8 +84,8 @@ impl Session {
         }
     }
 
-    /// Runs at most `steps_max` steps, and stops when the condition holds. Events count only if they happen after the
-    /// step `since`. The search also ends when a safety property is violated.
+    /// Runs at most `steps_max` steps, and stops when the condition holds. Events count only if they happen after
+    /// `since_step`. The search also ends when a safety property is violated.
     pub fn search(&mut self, condition: Condition, since: u64, steps_max: u32) -> Search {
         let violations_before = self.sim().violations().len();
         for _ in 0..steps_max {

@@ -1,5 +1,5 @@
 //! The clusters with which several lessons and challenges start. Each is a [`Run`] without events, whose settings a
-//! `change` closure can adjust.
+//! `configure` closure can adjust.
 
 use crate::nodes::ids;
 use crate::script::{Script, Timeouts, initial_state};
@@ -42,7 +42,7 @@ pub fn raft_with_timing(nodes: u8, (min_ms, max_ms): (u32, u32), latency_ms: (u3
     run
 }
 
-/// A cluster in which the `joining` nodes are running, but are not members yet.
+/// A cluster in which `joining_nodes` are running, but are not members yet.
 pub fn raft_with_newcomers(nodes: u8, joining: &[u8]) -> Run {
     raft_with_manual_elections(nodes, |raft| (raft.rules.no_op, raft.newcomers) = (true, ids(joining).collect()))
 }

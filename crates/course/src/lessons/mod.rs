@@ -9,7 +9,8 @@
 
 use crate::plan::LessonPlan;
 
-/// Declares the modules and lists their plans. rustfmt does not follow it, so `cargo xtask` names these files.
+/// Declares the modules and lists their plans. rustfmt does not find modules that a macro declares, so `cargo xtask`
+/// passes their files to it.
 macro_rules! register {
     ($($folder:ident,)*) => {
         $(mod $folder;)*
@@ -17,7 +18,7 @@ macro_rules! register {
     };
 }
 
-// In the order of the list, which keeps the lessons of a topic together.
+// The page lists the lessons in this order, so those of one topic belong together.
 register! {
     why_consensus,
     who_leads,

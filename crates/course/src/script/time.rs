@@ -1,6 +1,7 @@
 //! The ways in which a lesson's [`Script`] advances the simulation: for a duration, or until something happens.
 //!
-//! The session's playhead is the current simulated time, which may lie between two events. An error rejects the seed.
+//! The session's playhead is the current simulated time, which may lie between two events. A [`Claim`] fails if the
+//! run does not go as the lesson says, and the script is then tried with another seed.
 
 use super::{Claim, Script, claim};
 use raftwerk::raft::{RoleKind, Timer, TimerKind};
@@ -30,7 +31,7 @@ impl Script {
         self.session.position()
     }
 
-    /// Runs event by event until a condition holds. `awaited` describes it for the error message.
+    /// Runs event by event until a condition holds. `description` is for the error message.
     pub fn run_until(&mut self, awaited: &str, holds: impl Fn(&Self) -> bool) -> Claim {
         let end_us = self.session.playhead_us() + WAIT_LIMIT_US;
         while !holds(self) {
@@ -81,7 +82,7 @@ impl Script {
         self.run_until("a heartbeat", |script| timer_number(script) != before).expect("the leader is running");
     }
 
-    /// Runs until one follower has received the next heartbeat, so that both directions are in flight.
+    /// Runs until one follower has received the next heartbeat, so that its response is in flight.
     pub fn await_heartbeat_response(&mut self) {
         self.await_heartbeat();
         let leader = self.leaders()[0];

@@ -1,4 +1,4 @@
-//! Places the sentences of the [story](super) in their runs.
+//! Ties each sentence of the [story](super), the lesson *Invent Raft*, to a moment of its run.
 //!
 //! The author writes a [`Cue`] for each sentence: the event that it is about, and what the page marks meanwhile.
 //! [`resolve_cues`] finds those events in the run, and so turns each cue into a [`Beat`], which has a position.
@@ -28,12 +28,12 @@ pub enum Event {
     Stored(u8, u64),
     /// A leader has committed this value, so its client is told that it is saved.
     Saved(u64),
-    /// A node sends a heartbeat, or entries again.
+    /// A node sends a heartbeat, or resends entries.
     Sends(u8),
     Receives(u8),
     TimesOut(u8),
     Leads(u8),
-    /// A node's next decision with this outcome, which the named rule must have made.
+    /// A node makes a decision with this outcome. It is asserted that the named rule was the reason.
     Decides(u8, Outcome, RuleName),
     /// The cluster shows this flaw, such as two leaders in one term.
     HasFlaw(Flaw),

@@ -12,8 +12,8 @@ use std::collections::BTreeMap;
 pub(super) struct Clusters {
     /// The groups of related nodes.
     sets: DisjointSets,
-    /// For each cluster, its number in `sets` and its label: its ID, or else the name of a member. Empty if there is
-    /// only one cluster.
+    /// For each cluster, its number in `node_sets` and its label: its ID, or else the name of a member. Empty if there
+    /// is only one cluster.
     clusters: Vec<(usize, String)>,
     /// Whether some nodes are in none of these clusters. They form one more, the last, which is titled `cluster ?`.
     has_unassigned_nodes: bool,
@@ -21,7 +21,7 @@ pub(super) struct Clusters {
 
 impl Clusters {
     pub(super) fn new(parsed_lines: impl Iterator<Item = ParsedLine>, servers: &Servers) -> Self {
-        // `labels` has each node that logs a configuration or a cluster ID, with that ID if there is one.
+        // The map has each node that logs a configuration or a cluster ID, with that ID if there is one.
         let (mut sets, mut labels) = (DisjointSets::default(), BTreeMap::<String, Option<String>>::new());
         let mut authors = Vec::new();
         for parsed_line in parsed_lines {

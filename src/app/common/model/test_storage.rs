@@ -51,6 +51,7 @@ impl PageEnvironment for Storage {
         self.session.borrow_mut().insert(key.into(), value.into());
     }
 
+    /// Records the task instead of sending it to the web worker.
     fn hunt(&mut self, worker_task: &str) {
         self.worker_task.replace(worker_task.into());
     }
@@ -61,5 +62,6 @@ impl PageEnvironment for Storage {
 
     fn clear_address(&mut self) {}
 
+    /// Tests have no crash screen to hand the run to.
     fn hand_over(&mut self, _: &str) {}
 }

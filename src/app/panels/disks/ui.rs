@@ -99,7 +99,7 @@ pub fn panel(
     let node = run.view_state.disk_node.filter(|id| id.0 < sim.replicas());
     let states: Vec<_> =
         sim.ids().filter(|&id| node.is_none_or(|node| node == id)).map(|id| sim.node_work(id, now_us)).collect();
-    // With all nodes selected (`node` is `None`), the fields show the settings of the first one.
+    // With all nodes selected, the fields show the settings of the first one.
     let disk = states[0].disk;
     let send = on_disk.reform(move |operation| (node, operation));
     let terminology = wording::words(session);

@@ -28,7 +28,7 @@ impl ModeComparison {
     }
 
     /// The executors in the run's mode and, if `is_comparing`, in the other. The warning says that the modes have
-    /// diverged, or that the run is too long to mirror. `before` is the state before the last event.
+    /// diverged, or that the run is too long to mirror. `sim_before` is the state before the last event.
     pub fn executors(
         &self,
         session: &Session,

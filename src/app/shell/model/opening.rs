@@ -1,5 +1,8 @@
 //! Opens what the user links to, pastes or drops: a run, a document for one of the editors, or the logs of a real
 //! cluster. It also starts new runs, and follows the progress of a log import.
+//!
+//! Of the page's fields, `traced` holds the imported logs, `school` the lesson player, and `look` the view state, in
+//! which `is_close` selects the protocol view.
 
 use super::page::Page;
 use super::places::SetAside;
@@ -71,7 +74,7 @@ impl Page {
         }
     }
 
-    /// Cleans up after another run has opened in the sandbox. A lesson is paused, and keeps `attempt`, the run in which
+    /// Cleans up after another run has opened in the sandbox. An open lesson is paused, and keeps the session in which
     /// the student was working on its task.
     fn leave_previous_run(&mut self, attempt: Option<Session>, environment: &mut dyn PageEnvironment) {
         if self.school.course().is_some() {

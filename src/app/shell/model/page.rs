@@ -117,8 +117,9 @@ impl Page {
             viewpoint: NodeViews::default(),
             what_if: WhatIf::restore(environment),
         };
-        // Start in the preferred view, simple or protocol. Only preferences in the old format hide kinds of messages.
+        // Start in the preferred view; `is_close` means the protocol view.
         page.look.is_close = page.choices.is_close;
+        // Only preferences in the old format say which kinds of messages are hidden.
         (_, page.look.hidden) = preferences::preview_release_preferences(environment).unwrap_or_default();
         page.load_open_document(environment);
         page

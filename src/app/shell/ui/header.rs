@@ -1,4 +1,5 @@
-//! The header of every screen, with the panels that it opens itself.
+//! The header of every screen: a tab for each [`Place`], such as *Lessons* or *Sandbox*, and the pop-ups of *Settings*
+//! and *Share*.
 
 use crate::app::common::model::preferences::{Choices, Preference};
 use crate::app::common::ui::browser;

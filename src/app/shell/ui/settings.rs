@@ -41,6 +41,7 @@ struct LanguagesProps {
     on_select: Callback<&'static str>,
 }
 
+/// A button for each of the available languages, which [`TONGUES`] lists.
 #[component]
 fn Languages(LanguagesProps { current, on_select }: &LanguagesProps) -> Html {
     let has_failed = use_state_eq(|| false);

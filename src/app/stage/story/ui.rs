@@ -25,7 +25,7 @@ pub fn story_classes(run: RunContext<'_>) -> Classes {
     )
 }
 
-/// The chapter's own rule, with the earlier ones folded.
+/// Renders the rule that this chapter adds, and a collapsed list of the earlier rules.
 fn rules(run: RunContext<'_>, story_place: StoryPlace<'_>) -> Html {
     let (new, earlier): (Vec<_>, Vec<_>) = invented_rules(run, story_place).into_iter().partition(|rule| rule.is_new);
     let item = |rule: &InventedRule<'_>| {
@@ -60,7 +60,7 @@ fn rules(run: RunContext<'_>, story_place: StoryPlace<'_>) -> Html {
     }
 }
 
-/// All of the student's rules, and folded below them, the paper's version.
+/// Renders all of the student's rules, followed by a collapsed section with the paper's version.
 fn summary(story: &Story) -> Html {
     let own_rule = |(index, chapter)| {
         let text = story.text_of(chapter).rule.clone()?;

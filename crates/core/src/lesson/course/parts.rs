@@ -103,6 +103,7 @@ fn included_steps(reference: &walkthrough::Step, units: &[Unit]) -> Vec<Step> {
 fn authored_step(step: &walkthrough::Step) -> Option<Step> {
     let sanitize = |text: &str| text.trim().lines().map(|line| plain(line, NOTE_MAX)).collect::<Vec<_>>().join("\n");
     let choices = step.options().map(|(_, choice)| plain(choice, LINE_MAX)).collect();
+    // `then` is the text that follows the answer.
     let mut wording = ChapterWording { choices, then: sanitize(&step.explanation), ..ChapterWording::default() };
     let run = step.run().ok()?;
     // The note is narration (`says`), unless choices or an explanation make it a question (`asks`).

@@ -3,7 +3,8 @@
 //! A record is committed on two of three KRaft controllers, and both crash. If one returns with an empty disk, it
 //! elects the controller without the record. In a second run it keeps its disk, and wins.
 //!
-//! Each [`Chapter`] places a part of `en.toml` at a position in the run.
+//! Each [`Chapter`] places a part of `en.toml` at a position in the run. [`Chapter::choices()`] is a multiple-choice
+//! question: the correct choice is the one whose condition holds at the answer, or else the first without a condition.
 
 mod challenge;
 
@@ -17,6 +18,7 @@ fn commit_on_two_and_restart(seed: u64, restart: fn(&mut Script, u8)) -> Result<
     let mut script = Script::kraft_with_brokers(seed, 0);
     claim(script.leaders() == [1], "node 1 leads")?;
     script.partition(&[&[1, 2], &[3]]);
+    // Controller 1 receives a write of the value 7.
     script.write(1, 7);
     script.run_until("node 2 knows that it is committed", |script| script.commit_index(2) == 2)?;
     script.crash(2);

@@ -5,6 +5,7 @@
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
 //! show: `<BeginQuorumEpoch` is that request in flight before the answer; `states` is the state diagram.
+//! [`Chapter::choices()`] asks a multiple-choice question, and takes the condition under which each choice is correct.
 
 mod challenge;
 
@@ -34,6 +35,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     ];
 
     script.await_all_messages();
+    // The beat at which node 3 rejects the pre-vote because of its contact with the leader.
     let rejection = script.decision_after(prospective.position, 3, RejectVote, RuleName::LeaderContact)?;
     chapters.push(
         Chapter::choices(&[Candidate, Prospective].map(|role| Condition::Role { node: 2, role }))

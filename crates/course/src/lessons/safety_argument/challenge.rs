@@ -2,6 +2,9 @@
 //!
 //! Node 1 leads term 2, and replicates x = 7 to nodes 2 and 3. Node 5 lacks that entry, and needs the vote of node 3.
 //! In each exercise, the student tries one way to get around that, until a rule of Raft stops the attempt.
+//!
+//! Steps name nodes by number: `Write(1, 8)` gives node 1 the value 8, and `Hold(1, 3)` holds back a message from node
+//! 1 to node 3.
 
 use crate::challenges::prelude::*;
 use crate::script::Script;

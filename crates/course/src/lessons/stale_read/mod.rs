@@ -4,7 +4,8 @@
 //! committed x = 2.
 //!
 //! Each [`Chapter`] places a part of `en.toml` at a position in the run. [`Chapter::on_screen()`] lists what the page
-//! must show: `machine` is the state machines.
+//! must show: `machine` is the state machines. [`Chapter::choices()`] asks a multiple-choice question, and takes the
+//! condition under which each choice is correct.
 
 mod challenge;
 

@@ -13,6 +13,7 @@ pub fn spec() -> ChallengeSpec {
         max_actions: 2,
         // Offset 0 is the leader's no-op, so offset 2 is the second change of the voters.
         goal: vec![Is(tolerates_failures(1)), Is(committed_offset(ANY_NODE, 2))],
+        // Node 1, the leader, is asked to add node 4 and then node 5.
         solution: &[ChangeMembers(1, Add, &[4]), ChangeMembers(1, Add, &[5])],
         // `<` means that the page must show the membership only at the start.
         on_screen: "voters <membership",

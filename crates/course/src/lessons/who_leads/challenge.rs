@@ -22,6 +22,7 @@ pub fn spec() -> ChallengeSpec {
 /// An exercise: the vote requests of two candidates are held. The student elects node 2 by releasing its request first.
 pub fn two_candidates() -> ChallengeSpec {
     ChallengeSpec {
+        // `Hold` and `Release` name a message by its sender and its receiver.
         setup: &[ForceTimeout(1), ForceTimeout(2), WaitMs(1), Hold(1, 2), Hold(1, 3), Hold(2, 1), Hold(2, 3)],
         allowed_tools: &[Tool::Messages],
         goal: vec![leader(2)],

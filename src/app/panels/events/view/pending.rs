@@ -49,7 +49,7 @@ pub fn event_text(session: &Session, sim: &Sim, name: &EventName, summary: Optio
             let description = task.map(|task| task.says).or_else(|| end_of_work(session, replica, number.into()));
             description.map_or_else(Sentence::default, |description| language().pending_task(replica, description))
         }
-        // In this mode a timer has no task of its own. It is described as a poll that finds it and no messages.
+        // In this mode a timer has no task of its own. Describe the poll task that will find it expired.
         EventName::Timer { replica, timer, .. }
             if sim
                 .raft_client(replica)

@@ -13,7 +13,7 @@ use crate::tr;
 const ROWS_MAX: usize = 40;
 
 /// What an event did to a node that is running before and after it. The methods that build a clause take its
-/// grammatical subject as `node`: the node's name, or "it".
+/// grammatical `subject`: the node's name, or "it".
 struct NodeChange<'a> {
     phrases: Phrases<'a>,
     before: &'a Sim,

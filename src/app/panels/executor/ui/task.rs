@@ -23,7 +23,7 @@ pub fn card_classes(card: &Card) -> Classes {
 /// What the button on each waiting task does.
 #[derive(Clone, Copy)]
 pub struct TaskButtons<'a> {
-    /// Whether it makes the task fail, instead of cancelling it.
+    /// If false, the button cancels the task.
     pub fails: bool,
     pub on_effect: &'a Callback<Effect>,
 }
@@ -33,7 +33,7 @@ impl TaskButtons<'_> {
         if self.fails { "!" } else { "×" }
     }
 
-    /// The name and the action of a task's button; `None` if it has none.
+    /// `None` if the task has no button.
     pub fn label_and_callback(self, lane: &Lane, card: &Card) -> Option<(String, Callback<MouseEvent>)> {
         // Only a waiting task has a number, and not every lane allows cancelling.
         let (replica, number) = (lane.id, u32::try_from(card.number.filter(|_| lane.can_cancel)?).ok()?);

@@ -10,7 +10,7 @@ use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
 use yew::prelude::*;
 
-/// The label and the unit of a numeric field.
+/// A [`Purpose`] says which parameter a numeric field sets.
 fn caption(purpose: Purpose) -> (String, &'static str) {
     match purpose {
         Purpose::Delay(_) => (label!("details-delay"), "ms"),

@@ -44,6 +44,7 @@ pub(super) fn commit_evidence(session: &Session, replay: &Replay, leader: Replic
         Outcome::RefuseCommit => decision.checks.last(&[RuleName::MajorityMatch])?.number(&["N"])?,
         _ => return None,
     };
+    // Only KRaft pulls entries from the leader.
     let is_kraft = wording::words(session).pulls;
     let message_id = if is_kraft { "inspector-commit-offset" } else { "inspector-commit-index" };
     let counted = end.checked_sub(1).and_then(|offset| counted_voters_sentence(session, replay, leader, offset));

@@ -130,8 +130,7 @@ impl TableDocument {
         self.origins.matches_rows(parsed_rows)
     }
 
-    /// Sets the text in *Paste logs*. `reading` is the result of parsing it, and the table changes only if that has
-    /// rows.
+    /// Sets the text in *Paste logs*. The table changes only if parsing the text has produced rows.
     pub fn set_pasted(&mut self, text: String, answers: Vec<Answer>, reading: &Reading) -> Option<Keystroke> {
         // Rows that the user has confirmed are no longer a guess, even if the new text fails to parse.
         self.is_inferred &= !self.is_confirmed;

@@ -24,7 +24,7 @@ pub enum AuthorMsg {
     Add,
     /// Inserts the lesson with this id after the selection.
     Include(String),
-    /// Expands a step and shows its moment.
+    /// Opens the form of a step, and shows the run as that step captured it.
     Select(usize),
     /// Replaces the step at this index.
     Edit(usize, Step),
@@ -63,8 +63,8 @@ impl Document for Walkthrough {
     }
 }
 
-/// The keystroke that turned the step at `index` from `before` into `after`, so that undo can group typing. `None`
-/// unless exactly one text has changed, and the correct choice (`right`) has not.
+/// The keystroke that turned a step from `before` into `after`, so that undo can group typing. `None` unless exactly
+/// one text has changed, and the correct choice (`right`) has not.
 pub(super) fn keystroke(index: usize, before: &Step, after: &Step) -> Option<Keystroke> {
     let count = before.choices.len().max(after.choices.len());
     let choices = (0..count)

@@ -25,8 +25,7 @@ pub(super) fn error_message(error: Option<StepError>) -> Html {
     html! { <p class="wrong" role="alert">{ text }</p> }
 }
 
-/// `index` is the step's index in the draft. `number` is the one shown to the user, which also counts the chapters of
-/// included lessons.
+/// `displayed_number` counts each chapter of an included lesson as a step, whereas `step_index` counts the lesson once.
 pub(super) fn step_form(
     (index, number): (usize, usize),
     step: &Step,

@@ -57,7 +57,7 @@ pub fn stable_causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
     let unfocused = focused.without_focus();
     let topics = unfocused.stable_topics();
     let topic = topic.or(topics.first().copied())?;
-    // The headline may name an entry or a node that has no chain.
+    // An inquiry's focus is the entry or node that the headline names. If that has no chain, try without the focus.
     chain_json(&focused, topic, &topics).or_else(|| chain_json(&unfocused, topic, &topics))
 }
 

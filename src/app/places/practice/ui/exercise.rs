@@ -115,7 +115,7 @@ fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
 
 /// Renders the whole problem.
 ///
-/// `caption` names the problem, `next` is the control that leaves it, and `footer` follows the controls or the
+/// `caption` names the problem, `next_control` is the control that leaves it, and `footer` follows the controls or the
 /// feedback.
 pub fn exercise(attempt: &Attempt, caption: String, next: Html, footer: Html, send: &Callback<AnswerMsg>) -> Html {
     let (board, is_unanswered) = (Board::of(attempt), attempt.answer().is_none());
@@ -136,7 +136,7 @@ pub fn exercise(attempt: &Attempt, caption: String, next: Html, footer: Html, se
     exercise_layout(attempt, board, statement, response, send)
 }
 
-/// Arranges the statement, the cluster, the logs and the `response`, which is the answer form or the feedback.
+/// Arranges the statement, the cluster, the logs and the answer form or the feedback.
 pub(super) fn exercise_layout(
     attempt: &Attempt,
     board: Board,
@@ -156,7 +156,7 @@ pub(super) fn exercise_layout(
         }
         _ => None,
     };
-    // This assigns colours to the terms on screen.
+    // Assign colours to the terms on screen.
     set_visible_terms(board.logs.table.terms().chain(board.picture.scene.nodes.iter().map(|node| node.term)));
     let last_change = attempt.replay.as_ref().map(|_| board.caption.clone());
     let is_about_logs = matches!(attempt.decision().kind, Kind::Append | Kind::Commit);

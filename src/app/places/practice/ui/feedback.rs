@@ -13,7 +13,7 @@ use crate::practice::{Kind, Problem};
 use crate::raft::checks::ProtocolRule;
 use yew::prelude::*;
 
-/// Renders the correct answer and the rule behind it. Wherever the student's answer (`given`) differs, it is shown too.
+/// Renders the correct answer and the rule behind it. Wherever the student's answer differs, it is shown too.
 pub fn solution(problem: &Problem, given: &[Vec<u64>]) -> Html {
     let (rule, missed) = (problem.case.rule(), missed_rules(problem, given));
     let cite = |rule: &ProtocolRule| {
@@ -109,8 +109,10 @@ pub fn next_button(text: String, send: &Callback<AnswerMsg>) -> Html {
     html! { <Button kind={ButtonKind::Primary} onclick={single_click_handler(AnswerMsg::Next, send)}>{ text }</Button> }
 }
 
-/// Says whether the answer was correct, and why. `next` is the control that leaves the problem. *Play a node* offers
-/// *Continue* instead until its final replay, during which only `next` is shown.
+/// Says whether the answer was correct, and why. `next_control` leaves the problem.
+///
+/// A *Play a node* problem is a series of questions, so its feedback ends with *Continue* instead. After the last
+/// question it replays the run, and then shows only `next_control`.
 pub fn feedback(attempt: &Attempt, next: Html, send: &Callback<AnswerMsg>) -> Html {
     let (decision, given, is_play_a_node) =
         (attempt.decision(), attempt.answer().unwrap_or_default(), attempt.problem.kind == Kind::Node);

@@ -4,11 +4,14 @@
 //! clock, storage or URL: time arrives as a message, storage is behind [`PageEnvironment`], and changes of the history
 //! are returned as data. Native tests therefore drive whole visits, with Back and reloads (`tests/tab.rs`).
 //!
-//! A [`Route`] names the subject, the screen that covers it, and the view. `location.rs` derives it and the link of
-//! *Share* from the state, `arrival.rs` shows one, and `history.rs` decides between push, replace and back.
-//! `address.rs` adds what another browser needs to show the same, such as the run itself. `unwritten.rs` and
-//! `recognition.rs` lead from such an address back to the user's own run. `www/bridge/links.js` recognises a pasted
-//! link of any kind.
+//! A [`Route`] is what a URL says: which run or lesson is open, which screen covers it, and how it is viewed. A
+//! [`Place`] is a tab of the header, such as *Lessons*.
+//!
+//! - `location.rs` derives the route and the link of *Share* from the state, and `arrival.rs` navigates to a route.
+//! - `history.rs` decides whether to push a history entry, replace one or go back.
+//! - `address.rs` adds to the URL what another browser needs to show the same page, such as the run itself.
+//! - `unwritten.rs` and `recognition.rs` find the user's own run again from such a URL.
+//! - `www/bridge/links.js` recognises a pasted link of any kind.
 
 pub mod address;
 mod arrival;
@@ -184,7 +187,7 @@ impl App {
             linked_lesson,
             pending_key: None,
         };
-        // The user's stored preference overrides the system's setting.
+        // The user's stored preference for reduced motion (`is_still`) overrides the system's setting.
         app.set_reduced_motion(app.page.choices.is_still.or(conditions.prefers_reduced_motion));
         app.load(app.landing_route(route));
         app.remember_place();

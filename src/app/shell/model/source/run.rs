@@ -78,6 +78,7 @@ impl Source for RunSource<'_> {
         named_clients(session.sim(), self.context.reached_beat().and_then(|beat| beat.client))
     }
 
+    /// The coloured bands through the nodes of each majority, in a chapter about majorities.
     fn bands(&self) -> Vec<Band> {
         let lesson = self.context.lesson_player.course().zip(self.context.session);
         lesson.map(|(course, session)| bands(course, session)).unwrap_or_default()
@@ -143,7 +144,7 @@ impl Source for RunSource<'_> {
         Some(Timeline { leaders: Rc::new(timeline), branches: other_branches(session), ..Timeline::default() })
     }
 
-    /// Only the sandbox's simple view lists the steps. The protocol view has its own list, with every event.
+    /// Only the sandbox's simple view lists the steps. The protocol view (`is_close`) has its own list of events.
     fn steps(&self) -> Option<Vec<ListedStep>> {
         let context = self.context;
         let session = context.session.filter(|_| context.is_sandbox() && !context.view_state.is_close)?;

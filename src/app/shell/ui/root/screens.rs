@@ -1,4 +1,7 @@
 //! Renders the page's content: either a [`Screen`], such as *Lessons* or *Help*, or the run with its regions.
+//!
+//! Of the page's fields, `look` is the view state, `school` the lesson player, `beside` the run that is shown for
+//! comparison, and `hunting` the search for a safety violation.
 
 use super::Root;
 use crate::app::common::model::route::{Screen, Subject};

@@ -27,7 +27,7 @@ pub struct NamedClient {
     pub name: String,
     /// Oldest first.
     pub receipts: Vec<Receipt>,
-    /// The node on whose side of a partition it is.
+    /// During a partition, the client is on the same side as this node.
     pub neighbour: ReplicaId,
     /// Whether the lesson's current sentence is about it.
     pub is_referenced: bool,

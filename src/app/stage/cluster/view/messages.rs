@@ -160,7 +160,7 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
         .flights()
         .map(|(key, flight)| {
             let summary = flight.message.summary();
-            // A message that waits for a paused node is drawn as if it had arrived there.
+            // `door_us` is when a message reached a paused node. While it waits there, it is drawn as having arrived.
             let arrives_us = flight.door_us.unwrap_or(key.at_us);
             // How far a held message had come, in thousandths of its latency.
             let held = flight.held.map(|(since_us, left_us)| {

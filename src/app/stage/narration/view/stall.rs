@@ -98,6 +98,7 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
         Cause::SlowAcknowledgements { round_trip } => {
             (tr!("stall-slow-acknowledgements", trip = round_trip), tr!("stall-reduce-latency"))
         }
+        // KRaft's followers pull entries, so its interval is the wait of a Fetch rather than that between heartbeats.
         Cause::IdleInterval { interval, timeout } if terminology.pulls => {
             (tr!("stall-fetch-wait", interval = interval, timeout = timeout), tr!("stall-shorten-fetch-wait"))
         }

@@ -1,4 +1,4 @@
-//! Draws a node table, and keeps the node of the last event in view.
+//! Draws the table with each node's variables and log, and keeps the node of the last event in view.
 
 use super::row::{EntryStyle, NodeRow};
 use crate::app::common::ui::browser;
@@ -128,6 +128,7 @@ pub fn Table(props: &TableProps) -> Html {
         term_prefix: table.term_prefix,
         term_word: table.is_large.then_some(table.term_word),
     };
+    // Spare columns are the empty ones after the end of the longest log.
     let first_spare_index = table.columns.last().map_or(0, |column| column.last + 1) + table.first_index();
     let draw_spare_heading = |number: u64| {
         html! {

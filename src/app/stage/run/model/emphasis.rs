@@ -66,6 +66,7 @@ impl<'a> RunContext<'a> {
         let Some(course) = self.lesson_player.course() else {
             return if self.has_open_question() { Withheld::Conflicts } else { Withheld::Nothing };
         };
+        // `Told` is the stage before the student answers, and `asks` is the text of the chapter's question.
         let is_answer_playing = course.stage() != Stage::Told && self.lesson_player.beat_index.is_some();
         let is_asking = self.has_open_question() && !course.words().asks.is_empty();
         // A follow-up question asks for the reason of something that the student has already seen.

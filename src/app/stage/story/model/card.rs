@@ -52,6 +52,7 @@ fn beat_text(sentence: &str, earlier: Option<&String>) -> BeatText {
 pub fn story_card(run: RunContext<'_>) -> Option<Card> {
     let (course, story_place) = run.lesson_player.course().zip(run.story())?;
     let (chapter, passage) = (StoryChapter { run, course, story_place }, run.lesson_player.unfinished_passage());
+    // A passage is a series of beats: the opening or the answer. In the stage `Shown`, the answer has been revealed.
     let mut card = match (passage, course.stage(), run.challenge_attempt()) {
         (Some(passage), ..) => chapter.beat_card(passage),
         (None, Stage::Shown(response), _) => chapter.result_card(response),

@@ -84,6 +84,7 @@ impl TimelineBarProps {
     /// Draws the periods of leadership with an extra CSS class. Each has the full bar until the next leader is elected,
     /// and a thin strip from then on. They are drawn twice: pale for the whole run, and solid up to the playhead.
     fn leaders(&self, extra_class: &'static str) -> Html {
+        // A reign is one node's period as leader, and `says` holds its label in several lengths.
         let periods = &self.timeline.reigns;
         let replaced_us = |index: usize| periods.get(index + 1).map_or(u64::MAX, |next| next.span_us.0);
         let bar = |(index, period): (usize, &LeaderPeriod)| {
@@ -194,7 +195,7 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
             on_seek.emit(time_at(&timeline, width, rem, x));
         })
     };
-    // The playhead is a line that overhangs the bar, with a triangle of height `tip` below it.
+    // The playhead is a line that overhangs the bar, with a triangle of height `tip_height` below it.
     let [top, bottom, tip] = [BAR_TOP - 3.0, BAR_BOTTOM + 2.0, 4.0].map(|length| px(props.scaled(length)));
     html! {
         <svg

@@ -20,7 +20,7 @@ use yew::prelude::*;
 fn action_buttons(run: RunContext<'_>, buttons: Vec<ToolButton>, on_effect: &Callback<Effect>) -> Html {
     let button = |ToolButton { name, text, effect }| {
         let is_active = matches!(effect, Effect::Toolbar(ToolbarMsg::Use(tool)) if run.toolbar.tool() == Some(tool));
-        // As on the stage, a click leaves no focus behind, so that Space still plays.
+        // A clicked button does not keep the focus, so that Space toggles playback instead of pressing it again.
         let onmousedown = |event: MouseEvent| browser::clear_focus(&event);
         html! {
             <Button
@@ -60,6 +60,7 @@ fn protocol_options(run: RunContext<'_>, send: &Callback<Family>) -> Vec<SwitchO
 /// The options of the switch between the simple and the protocol view.
 fn view_options(run: RunContext<'_>, on_effect: &Callback<Effect>) -> Vec<SwitchOption> {
     let is_protocol_view = run.view_state.is_close;
+    // `Closer` switches to the other view, in either direction.
     let toggle = on_effect.reform(|()| Effect::View(ViewMsg::Closer));
     let simple = (label!("view-simple"), !is_protocol_view, toggle.clone());
     vec![simple, (label!("view-protocol"), is_protocol_view, toggle)]

@@ -2,7 +2,7 @@
 //! the name of an RPC is never cut.
 //!
 //! They are derived from [`Flight::says`], which has the RPC and its term, such as `RequestVote t2`. A response has a
-//! second line with a check mark or a cross, and its outcome.
+//! second line with a check mark or a cross, and its outcome. [`Flight::is_no`] marks a rejection.
 //!
 //! A vote and its request name their candidate, so that rivals can be told apart without colour.
 
@@ -85,7 +85,7 @@ fn candidate_label<'a>(flight: &Flight, scene: &'a Scene) -> Option<&'a str> {
     Some(&node.label)
 }
 
-/// The texts for a response to the candidate `node`, such as "vote for 3", then "for 3", and then only the mark.
+/// The texts for a response to a candidate, such as "vote for 3", then "for 3", and then only the mark.
 fn vote_outcomes(flight: &Flight, node: &str) -> Vec<String> {
     let vote = vote_name(flight);
     let messages = if flight.is_no { ["arrow-no-vote-for", "arrow-not-for"] } else { ["arrow-vote-for", "arrow-for"] };
@@ -94,7 +94,7 @@ fn vote_outcomes(flight: &Flight, node: &str) -> Vec<String> {
 }
 
 impl LabelTexts {
-    /// The texts for one message. `labelled` are the messages of the scene that have a label already.
+    /// The texts for one message.
     pub fn new(flight: &Flight, scene: &Scene, labelled: &[Rc<Flight>]) -> Self {
         let (mut texts, mut mark) = if let Some((_, outcome)) = flight.says.split_once('\n') {
             let (mark, text) = outcome.split_once(' ').unwrap_or((outcome, ""));

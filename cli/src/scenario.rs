@@ -197,7 +197,7 @@ fn outcome_text(session: &Session) -> Vec<String> {
 
 /// A safety violation, with the same fields as in the npm package.
 pub(crate) struct Violation {
-    /// The name for people; `property` is the stable one for programs.
+    /// The violated property's display name. Scripts should use `property`, whose wording is stable.
     pub(crate) name: String,
     property: String,
     step: u64,

@@ -37,8 +37,8 @@ fn install_target_dir() -> PathBuf {
     target_dir().join("install")
 }
 
-/// Installs the contents of `release/` and the current commit outside the checkout, and tests each installation. `name`
-/// limits the tests to those that match it.
+/// Installs the contents of `release/` and the current commit outside the checkout, and tests each installation.
+/// `test_filter` limits the tests to those that match it.
 pub(crate) fn test_install(name: Option<&str>) -> Result<()> {
     let mut node = node_test(name)?;
     node.arg("tests/install/install.test.mjs").env("RAFTWERK_TRUNK_SITE", trunk_site()?);

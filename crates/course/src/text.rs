@@ -201,7 +201,7 @@ impl Prose {
         if let Self::Beats(sentences) = self { sentences } else { &[] }
     }
 
-    /// The plain text. Adds the marked phrase of each beat to `marked`.
+    /// The plain text. Adds the marked phrase of each beat to `marked_phrases`.
     fn flatten(self, language: &str, marked: &mut Vec<String>) -> Result<String, String> {
         match self {
             Self::Whole(text) => Ok(text),

@@ -64,7 +64,7 @@ impl Compiler {
         Ok(())
     }
 
-    /// Generates the bindings, with TypeScript declarations if `typescript` is set, and runs `wasm-opt`. Both are slow,
+    /// Generates the bindings, optionally with TypeScript declarations, and runs `wasm-opt`. Both are slow,
     /// so their output is reused until Cargo writes a new wasm file.
     fn bind(&self, binary: &Binary, module: &str, typescript: bool) -> Result<Site> {
         let wasm = self.target_dir.join(TARGET).join(self.profile).join(binary.name).with_extension("wasm");

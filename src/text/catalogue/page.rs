@@ -1,5 +1,7 @@
 //! Implements [`PageTexts`], the localised text of the page's interface: labels of the cluster view, client outcomes,
 //! feedback in lessons, and the progress of the search for violations. The trait describes each method in full.
+//!
+//! `text!` formats a Fluent message as a string, and `say!` formats it as a [`Sentence`], which can refer to nodes.
 
 use super::locale::{Locale, Localized};
 use super::tables::tables;
@@ -156,7 +158,7 @@ impl<L: Localized> PageTexts for L {
         say!(self, "view-side", nodes)
     }
 
-    /// Names a message in flight for screen readers. `text` is its label, and `count` the number of entries in it.
+    /// Names a message in flight for screen readers. `text` is its label.
     fn flight_name(&self, from: ReplicaId, to: ReplicaId, is_response: bool, text: &str, count: usize) -> Sentence {
         let message = match (text, count) {
             ("", 0) if is_response => say!(self, "view-response"),
@@ -182,7 +184,7 @@ impl<L: Localized> PageTexts for L {
         say!(self, "view-link", from, to)
     }
 
-    /// The label of the action that swaps the arrival times of a message and the `other` one.
+    /// The label of the action that swaps the arrival times of two messages.
     fn swap(&self, other: &str) -> String {
         text!(self, "view-swap", other)
     }
@@ -213,7 +215,7 @@ impl<L: Localized> PageTexts for L {
         if id == 0 { self.label("view-original").into() } else { text!(self, "view-branch", number = id + 1) }
     }
 
-    /// Where a branch of `count` events diverged from its parent.
+    /// Where a branch diverged from its parent.
     fn future_left(&self, parent: &str, fork: &Fork, count: u64) -> Sentence {
         let (time, command) = (self.time(fork.at_us), self.command(&fork.command));
         say!(self, "view-branch-origin", parent, time, command, count)
@@ -294,7 +296,7 @@ impl<L: Localized> PageTexts for L {
         }
     }
 
-    /// Lists the answers that a learner has `given` in a lesson, each with its chapter.
+    /// Lists the answers that a learner has given in a lesson, each with its chapter.
     fn result(&self, title: &str, variant: usize, given: &[(usize, String)]) -> String {
         let answers = self
             .locale()

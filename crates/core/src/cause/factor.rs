@@ -1,8 +1,8 @@
 //! The possible causes of something that happened in a run.
 //!
 //! A [`Factor`] is a fault (a crash), an operator's request (a leadership transfer) or an unusual setting (a slow
-//! disk). It consists of one or more actions, its [parts](Part). A factor is suspected above all if it matches a
-//! [`Clue`], and is then tested by replaying the run without it.
+//! disk). It consists of one or more actions, its [parts](Part). The main suspects are the factors that match a
+//! [`Clue`]. Each suspect is tested by replaying the run without it.
 
 use crate::raft::{ReplicaId, ReplicaSet, TimerKind};
 use crate::scenario::Run;
@@ -146,8 +146,8 @@ impl Factor {
         self.kind.is_negligible(run, self.parts[0].action)
     }
 
-    /// The position of an earlier fault that this factor overwrote, unless that fault is among `omitted`. A replay
-    /// without this factor does not restore the earlier fault.
+    /// The position of an earlier fault that this factor overwrote, unless that fault is among `omitted_factors`. A
+    /// replay without this factor does not restore the earlier fault.
     pub fn replaced_step(&self, omitted: &[Self]) -> Option<u64> {
         let parts =
             || omitted.iter().chain([self]).filter(|factor| factor.kind == self.kind).flat_map(|factor| &factor.parts);

@@ -171,7 +171,8 @@ fn timed_actions(session: &Session, refused: &[u64]) -> Vec<TimedAction> {
 }
 
 /// The factors that act between two positions, in the order of the run. All dropped messages are one factor.
-/// `refused` are the positions after the actions that had no effect, and `position_at` gives the position of a time.
+/// `refused_steps` are the positions after the actions that had no effect, and `position_at` gives the position of a
+/// time.
 pub(super) fn factors(
     session: &Session,
     refused: &[u64],

@@ -16,7 +16,7 @@
 //! | `endings` | Adds the end of each fault that a chain shows |
 //! | `blame`, `replay`, `verdict` | Choose the suspects, replay the run without them, and decide |
 //! | `deviation` | Replays the run under the standard rules until it differs |
-//! | `inquiry`, `investigation` | The topics of a moment, and the answer to one of them |
+//! | `inquiry`, `investigation` | List the questions that can be asked at a position, and answer one |
 
 mod blame;
 mod builder;

@@ -17,7 +17,7 @@ use std::ops::Range;
 const RUNS_MAX: u32 = 5_000;
 /// The number of events in a `bug` problem.
 const BUG_EVENTS: usize = 5;
-/// Logs change slowly, so only some positions are considered for an election.
+/// The number of steps between attempts to pose an election question. Logs change too slowly to try at every step.
 const ELECTION_INTERVAL: u64 = 8;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -26,7 +26,7 @@ pub enum Question {
     Delivery(Box<Delivery>),
     /// Which nodes can win an election?
     Election(Election),
-    /// Which of these events violates a rule? Only the one at the index `violation` does.
+    /// Which of these events violates a rule? Only the one at `violation_index` does.
     Bug { events: Vec<Delivery>, violation: usize },
     /// What does a candidate or a leader do with this response? It is only asked as part of [`Question::Run`].
     Response(Box<Response>),
@@ -151,7 +151,8 @@ fn search<T>(
     None
 }
 
-/// Events of a run in their order: a violation at the index `violation`, and correct events of different cases.
+/// Picks the events of a bug problem from a run, in order. The one at `violation_index` breaks a rule. The others are
+/// correct, and each shows a different case.
 fn bug_events(run: &mut PracticeRun, random: &mut RandomStream, case: Case, violation: usize) -> Option<Vec<Delivery>> {
     let (mut events, mut has_violation) = (Vec::<Delivery>::new(), false);
     search(run, random, |run, random| {

@@ -1,8 +1,12 @@
 //! For each rule of KRaft that can be disabled, a sequence of events that violates a safety property without it.
+//! `tests/engine/kraft/switches.rs` plays each sequence with and without its rule.
 //!
-//! The events are in the [short notation](crate::play): `T1 1>3 K3 U3 P1 *` times out node 1, delivers its message to
-//! node 3, crashes and restarts node 3, writes at node 1, and delivers everything. `tests/engine/kraft/switches.rs`
-//! plays each sequence with and without its rule.
+//! The events are in the [short notation](crate::play):
+//!
+//! - `T1`, `K1`, `U1`: node 1 times out, crashes, or restarts. `+1000` waits for 1,000 ms.
+//! - `P1` writes a record at node 1, and `P1x70` writes 70. `rm5@1` asks node 1 to remove voter 5.
+//! - `1>3` delivers one message from node 1 to node 3, `*12` all between nodes 1 and 2, and `*` all messages.
+//! - `x` drops all messages, `cut2` isolates node 2, and `heal` restores the network.
 
 use raftwerk::raft::kraft::{Bootstrap, KRaftSettings, Rules, VoterSource};
 use raftwerk::raft::{ProtocolSettings, ReplicaSet};

@@ -1,9 +1,12 @@
 //! Parts 7 to 9 of the [story](super) *Invent Raft*: the rules that protect the log.
 //!
-//! The entries are the auction bids of Alice and Bob. In each part, the student breaks a design, chooses among three
-//! repairs, and retests the right one. Each [clip](ProtocolDesign::clip) is an animation, given as its setup, its
-//! steps, and a cue for each sentence. `Write(1, 2)` sends bid 2 to node 1; the cues `Stored(1, 2)` and `Saved(2)`
-//! wait until that bid is in its log, and until it is committed.
+//! The entries are the auction bids of Alice and Bob. In each part, the student breaks a design (the *attack*), chooses
+//! among three repairs, and repeats the attack on the right one (the *retest*).
+//!
+//! A [clip](ProtocolDesign::clip) is an animation, given as its setup, its steps, and a cue for each sentence of its
+//! text. The step `Write(1, 2)` sends bid 2 to node 1. The cue `at(Stored(1, 2))` shows its sentence once node 1 has
+//! stored that bid, and `same_moment()` shows it without advancing the run. A cue can highlight a list of nodes, and
+//! their entries at one log index.
 
 use super::copies::ISOLATE_FIRST;
 use super::cues::Event::{Crashed, Decides, HasFlaw, Healed, Leads, Receives, Restarted, Stored, TimesOut};

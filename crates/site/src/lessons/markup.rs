@@ -55,9 +55,9 @@ impl ChapterRef<'_> {
         format!("<section id=\"chapter-{}\">\n{html}</section>\n", self.chapter)
     }
 
-    /// Renders the HTML `before`, then one of the chapter's figures, and then the HTML `after`. Returns `None` if there
-    /// is no such figure. `suffix` ends the figure's name: it is empty for the opening, and `-result` for the answer.
-    /// `tests/e2e/figures.mjs` draws the figures.
+    /// Renders one of the chapter's figures between two pieces of HTML. Returns `None` if there
+    /// is no such figure. `name_suffix` ends the figure's name: it is empty for the opening, and `-result` for the
+    /// answer. `tests/e2e/figures.mjs` draws the figures.
     pub(super) fn with_figure(self, before: &str, suffix: &str, after: &str) -> Option<String> {
         let name = format!("{}-{}{suffix}", self.lesson, self.chapter);
         let Figure { width, height, description, play } = self.content.figures.get(&name)?;

@@ -26,7 +26,7 @@ pub(super) struct Lines<'a> {
     utf16: Option<DecodeCodeUnit>,
     /// A high surrogate whose partner is in the next chunk.
     surrogate: Option<u16>,
-    /// UTF-8 text, of which `start` bytes have been returned.
+    /// UTF-8 text. Everything before `line_start` has already been returned.
     buffer: Vec<u8>,
     start: usize,
     /// Whether the last line ended with CR, so that an LF right after it belongs to the same line end.

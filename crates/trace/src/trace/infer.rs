@@ -1,5 +1,7 @@
 //! Completes a node's events with values that follow from its neighbouring lines. For example, a line "entering leader
 //! state" without a term gets the term of the campaign before it.
+//!
+//! An event's `what` is its kind, and `now` is the state of the node that its line reports.
 
 use super::import::Format;
 use super::line::{Event, EventKind, Kind, Note, ReportedState};
@@ -20,7 +22,7 @@ pub(super) fn infer_missing_values(events: &mut [Event], sequence: &[usize], for
 }
 
 /// Drops the lines in which a Kafka controller announces a leader, from the node's first Raft line on. They repeat its
-/// changes of state, but lag. `files` has the indexes of the node's events in each file.
+/// changes of state, but lag. `file_sequences` has the indexes of the node's events in each file.
 pub(super) fn drop_announcements(events: &[Event], files: &mut [Vec<usize>]) {
     let is_announcement = |position: usize| events[position].what == EventKind::Note(Note::Announced);
     let is_raft = |&&position: &&usize| events[position].now.term.is_some() && !is_announcement(position);

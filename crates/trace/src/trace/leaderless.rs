@@ -25,7 +25,7 @@ pub(super) fn idle_nodes(trace: &Trace, calls: &Calls, activities: &[Activity]) 
         (idle_us >= IDLE_US).then_some(Hint { node, events: [since, events.len() - 1], stall })
     };
     let hints: Vec<_> = (0..).map(ReplicaId).zip(activities).filter_map(hint).collect();
-    // An idle minority beside a working leader explains no failure.
+    // If only a minority is idle and the others had a leader recently, the idle nodes did not cause the failure.
     let is_minority = !hints.is_empty() && 2 * hints.len() < activities.len();
     // If the log ends without a leader, the last row of the election table has the event at which it was lost.
     let outage_start =

@@ -4,6 +4,9 @@
 //!
 //! This file opens documents, passes on the editors' messages, and returns a reloaded tab to the document that it
 //! showed.
+//!
+//! Among the fields of [`Page`], `author` is the walkthrough editor, `editor` is what the state editor displays, `look`
+//! is the view state, and `school` plays lessons.
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;

@@ -4,6 +4,9 @@
 //! The [stage](crate::app::stage) shows one run at a time. When the sandbox or a lesson takes it, the other one's run
 //! and open panel are kept in a [`SetAside`]. An [election by hand](crate::app::stage::election) sets both aside. The
 //! other places are [`Screen`]s, which only cover the stage.
+//!
+//! Among the fields of [`Page`], `school` plays lessons, `traced` is the imported log, `choices` are the user's
+//! preferences, and `look` is the view state, whose `is_close` selects the detailed protocol view.
 
 use super::page::Page;
 use super::places::{NavigationMsg, PanelState, Place, SetAside};

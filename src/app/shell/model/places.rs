@@ -40,7 +40,7 @@ pub struct PanelState {
     pub why: WhyState,
 }
 
-/// What the sandbox or a lesson showed when the other one took the stage.
+/// What the sandbox or a lesson showed when the other one replaced it on screen.
 #[derive(Clone, Debug, Default)]
 pub struct SetAside {
     /// The sandbox's run if it is an unsaved [guest](crate::app::stage::saved_runs::model::current::Runs::is_guest), or

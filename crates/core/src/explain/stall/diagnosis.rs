@@ -39,7 +39,7 @@ pub enum Repair {
     ReduceLoss,
 }
 
-/// Why a cluster has stalled. Durations are in milliseconds.
+/// Why a cluster has stalled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cause {
     TooFewRunning {
@@ -118,8 +118,8 @@ pub enum Cause {
         nodes: ReplicaSet,
         leader: ReplicaId,
     },
-    /// The node `by` wrongly tells a client that `to` is the leader. That sends the client round a loop of nodes that
-    /// excludes the real one.
+    /// A node redirects a client to the wrong leader. That sends the client round a loop of nodes that
+    /// excludes the real leader.
     MisdirectedClient {
         client: u8,
         by: ReplicaId,

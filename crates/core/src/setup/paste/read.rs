@@ -19,6 +19,7 @@ pub fn read(source: &str, answers: &[Answer]) -> Reading {
     let tokens = token::tokenize(&text);
     let records = table::records(&token::lines(&tokens), &mut questions);
     proposal::mark(&tokens, &records, &mut questions);
+    // The parts are the words, numbers and symbols that the user can select to correct their meaning.
     let mut parts = parts::collect(&tokens, &records);
     parts::apply_corrections(&parts, &tokens, answers);
     let rows = if is_too_long {

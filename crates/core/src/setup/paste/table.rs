@@ -4,6 +4,8 @@
 //! A table starts with a [`Header`], such as `Server | Term | Log`, and has either a row or a column for each node. A
 //! *title* is the text of a header cell, and its [`Heading`] is what that text means. The *corner* is the header cell
 //! above the labels of the rows; copied tables often lack it. The user can override the detected layout.
+//!
+//! A test for a symbol, such as `is_symbol(":.?")`, accepts any one of the listed characters.
 
 use super::answers::{Choice, Meaning, Questions};
 use super::heading::Heading;
@@ -93,7 +95,7 @@ impl<'a> Header<'a> {
         (is_row && !is_text).then_some(cells)
     }
 
-    /// Whether the rows or the columns are nodes, judging by the header's own `line` and the `next` one. `None` if they
+    /// Whether the rows or the columns are nodes, judging by the header's own line and the next one. `None` if they
     /// do not look like the start of a table.
     fn direction(&self, line: Tokens<'a>, next: Tokens<'a>) -> Option<Choice> {
         let (row, first_title_at) =

@@ -22,6 +22,7 @@ pub fn spec() -> ChallengeSpec {
         allowed_tools: &[Tool::Durations],
         time_limit_ms: 30_000,
         play_after_action_ms: 500,
+        // The leader has led for 18 s, and node 1 has committed the entry at offset 2.
         goal: vec![Steady(18), Is(committed_offset(1, 2))],
         failures: vec![not(leader(1))],
         on_screen: "log",

@@ -1,7 +1,7 @@
 //! The final [challenge](ChallengeSpec) of the lesson “Why does Kafka have two active controllers?”
 //!
-//! The student must leave only a new leader, and get the broker, node 4, to follow it. They can crash nodes, or choose
-//! a setting: no change, a shorter fetch timeout, or the quorum check, which works.
+//! The student must end up with a single, new leader, and get the broker, node 4, to follow it. They can crash nodes,
+//! or choose a setting: no change, a shorter fetch timeout, or the quorum check, which works.
 
 use crate::challenges::prelude::*;
 
@@ -20,6 +20,7 @@ pub fn spec() -> ChallengeSpec {
         allowed_tools: &[Tool::Crash, Tool::Restart],
         time_limit_ms: 20_000,
         play_after_action_ms: 8_000,
+        // There is exactly one leader, it is not node 1, and the broker knows that offset 1 is committed.
         goal: vec![Is(Leaders(1)), not(leader(1)), Is(committed_offset(4, 1))],
         on_screen: "membership log",
         solution_setting: 2,

@@ -2,6 +2,9 @@
 //!
 //! Each event is compared with what the [`Observer`] has inferred from the earlier ones. Events are identified by their
 //! index in the trace, and each violation lists those that prove it.
+//!
+//! An observed node's `min_term` is the lowest term that it can be in. Behaviour that is suspicious, but not provably
+//! unsafe, is reported as a [`Hint`].
 
 use super::hints::accepts_heartbeats;
 use super::log::{AppendSlice, Conflict};
@@ -46,7 +49,6 @@ pub(in crate::trace) struct CheckSummary {
 /// The messages that a node has sent and received in one term.
 #[derive(Default)]
 struct Candidacy {
-    /// Its first vote request, and the first message that it received.
     campaign: Option<usize>,
     first_heard: Option<usize>,
     /// The granted votes that it has received, and the voters whose decision is unknown.
@@ -250,7 +252,7 @@ impl Checker<'_> {
         }
     }
 
-    /// Reports that the node lacks an entry that it had: its log now ends at the index `remaining` or before it.
+    /// Reports that the node lacks an entry that it had: its log now ends at `new_last_index` or before it.
     fn report_lost_entries(&mut self, term: u32, remaining: u64, detail: Detail, handler_start: Option<usize>) {
         let node = self.node();
         let (known, success, extended) = (node.log.last().index, node.last_success, node.log.extended_by);
@@ -313,7 +315,8 @@ impl Checker<'_> {
         };
         let success = node.last_success;
         match (request.kind, response.ok) {
-            // After a leader of this term was heard, the grant may repeat one that was right at the time.
+            // A leader of this term may have extended the voter's log since it first granted this vote. So check the
+            // vote only if the node has not heard from such a leader.
             (Kind::Vote, Some(true)) if named_entry < handler.last_entry && node.leader_term < term => {
                 let detail = Detail::LastEntries { candidate: named_entry, voter: handler.last_entry };
                 let restart = self.restart_since(success.max(handler.extended_by));
@@ -500,7 +503,8 @@ impl Checker<'_> {
             let evidence = committed.events.map(Some);
             self.report_violation(leader_term, FaultKind::CommittedOther { index }, detail, &evidence);
         }
-        // Remember the entries that this leader sends, and move them to `committed` once its commit index covers them.
+        // Remember the entries that this leader sends, and move them to `committed_entries` once its commit index
+        // covers them.
         let (term, uncommitted) = &mut self.uncommitted[request.from.index()];
         if leader_term > *term {
             (*term, *uncommitted) = (leader_term, BTreeMap::new());

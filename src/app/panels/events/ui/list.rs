@@ -115,7 +115,7 @@ fn expanded_history(run: RunContext<'_>, session: &Session, on_effect: &Callback
     (list, is_filtered.then_some(future))
 }
 
-/// `next` is the rendered list of pending events. While a filter is set, the matching future events replace it.
+/// Renders the past events above `pending_list`. While a filter is set, the matching future events replace that list.
 pub fn event_list(run: RunContext<'_>, session: &Session, next: Html, on_effect: &Callback<Effect>) -> Html {
     let is_expanded = run.view_state.tab == Tab::Events;
     let (heading, (past, future)) = if run.withheld() == Withheld::Commits {

@@ -22,7 +22,7 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct ExecutorProps {
-    /// The lanes, cards and messages to show.
+    /// What to show: a lane for each task queue, a card for each task, and the messages between them.
     pub picture: Rc<Picture>,
     /// In a lesson, the user cannot start a comparison, or cancel or fail tasks.
     pub is_lesson: bool,
@@ -71,7 +71,7 @@ fn reveal_marked_card(diagram: &NodeRef) {
 #[component]
 pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
     let ExecutorProps { picture, is_lesson, referenced, rem, is_slide, on_effect, .. } = props;
-    // The node that the user chose to show alone. With `None`, the panel follows `picture.followed`.
+    // The node that the user chose to show alone. With `None`, the panel shows `picture.followed_node`.
     let selection = use_state_eq(|| None::<usize>);
     use_effect_with(*referenced, {
         let selection = selection.setter();

@@ -36,8 +36,8 @@ pub fn is_cells(text: &str, column: Column, heading: &str) -> bool {
     text.trim_end().contains(['\n', '\r', '\t']) && split_cells(text, heading).iter().all(fits)
 }
 
-/// The table with the cells filled from `first_row` down. Rows are added as needed. Names or logs that start an empty
-/// table also decide its size, because spare rows would change the majority.
+/// The table with the cells filled from `first_row` down. Rows are added as needed. If names or logs are pasted at the
+/// top of an empty table, it gets exactly that many rows, because spare rows would change the majority.
 ///
 /// # Errors
 /// Why the cells do not fit.

@@ -14,6 +14,7 @@ use yew::prelude::*;
 const COLUMNS_MAX: usize = 80;
 
 pub(super) struct TokenView<'a> {
+    /// The parser's result. Its `parts` hold the meaning and the table column of each token.
     pub reading: &'a Reading,
     /// Each meaning with its caption and its longer description.
     pub meanings: &'a [(Meaning, String, String)],
@@ -95,7 +96,7 @@ impl TokenView<'_> {
             // A line of a pasted table gets one cell for each column. Any other line is one cell that spans them all.
             let cell_count = if parts[line[0].index].column.is_some() { column_count } else { 1 };
             let mut rest = &line[..];
-            // Each cell takes its tokens from the front of `rest`.
+            // Each cell takes its tokens from the front of `remaining_tokens`.
             let cell = |column: usize| {
                 let is_in_cell = |token: &&Token| cell_count == 1 || parts[token.index].column <= Some(column);
                 let tokens;

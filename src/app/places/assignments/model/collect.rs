@@ -1,7 +1,7 @@
 //! The state of the page on which a lecturer pastes or drops the students' results for an
 //! [assignment](crate::app::places::assignments).
 //!
-//! The page's JavaScript reads the text or the files first, and has any mail decoded. Their content then joins the
+//! The page's JavaScript reads the text or the files first, and has any e-mail decoded. Their content then joins the
 //! [`Collection`].
 
 use super::assignment::Assignment;
@@ -21,7 +21,7 @@ pub enum CollectMsg {
     /// Removes the collected result at this index, or all results if it is `None`.
     Remove(Option<usize>),
     Undo,
-    /// Shows the answers of an entry.
+    /// Shows the answers in the collected result at this index.
     Open(usize),
     /// Grades for this many milliseconds.
     Grade(f64),

@@ -27,6 +27,7 @@ pub fn challenge_link(work: &StudentWork, unit: &Unit) -> Option<String> {
     Some(address::of(Subject::chapter(&unit.lesson.name, start)))
 }
 
+/// Says how many hints and solutions the student has used, and how many attempts failed, if that was recorded.
 pub fn help_text(counts: &[usize]) -> String {
     match *counts {
         [hints, solutions] => label!("challenge-help", hints = hints, solutions = solutions),
@@ -37,7 +38,7 @@ pub fn help_text(counts: &[usize]) -> String {
     }
 }
 
-/// Renders the assignment's challenge at `index`, which counts only the challenges. Any click or focus sends
+/// Renders the assignment's challenge at `challenge_index`, which counts only the challenges. Any click or focus sends
 /// [`SolveMsg::Claim`], so that a solution counts for this student even if the lesson opens in a new tab.
 pub fn challenge_problem(
     work: &StudentWork,

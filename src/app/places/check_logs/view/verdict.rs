@@ -37,12 +37,12 @@ pub fn describe_print_mistakes<'a>(print_mistakes: impl IntoIterator<Item = &'a 
     print_mistakes.into_iter().map(text).collect()
 }
 
-/// What the tester printed about a failure.
+/// The message with which the test failed.
 pub fn test_message(section: &Section) -> Option<String> {
     section.test.failure.as_ref().map(|failure| failure.message.clone())
 }
 
-/// What the recording can say about a failure, beyond its violations and hints.
+/// Advice on a failed test, in addition to the violations and hints that the report lists.
 pub fn test_advice(section: &Section, verdict: &Verdict) -> Option<String> {
     let is_unexplained = section.test.has_passed == Some(false)
         && verdict.total == 0
@@ -55,7 +55,7 @@ pub fn test_advice(section: &Section, verdict: &Verdict) -> Option<String> {
     }
 }
 
-/// What the recording of a section lacks.
+/// Warnings that a section's recording stopped early or has gaps, followed by the recorder's own notes.
 pub fn recorder_notes(import: &Import, section: &Section) -> Vec<String> {
     let halt = section.test.halt.as_ref().map(|reason| label!("trace-recorder-halt", reason = reason.as_str()));
     // If the recorder stopped early, that already explains the missing lines. Line 0 means that lines may be missing

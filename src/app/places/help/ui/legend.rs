@@ -80,7 +80,7 @@ fn draw(symbol: LegendSymbol) -> Html {
             Some(RoleKind::Follower),
             html! { <path class="pause-bars" transform="translate(0 12)" d={pause_bars(9.0)} /> },
         ),
-        // A timer ring of radius 38, with 30% of its time left.
+        // A timer ring (CSS class `fuse`) of radius 38, with 30% of its time left.
         LegendSymbol::ELECTION_TIMEOUT => node(
             Some(RoleKind::Follower),
             html! {

@@ -3,6 +3,9 @@
 //!
 //! A callout has one font size and at most three lines, and nodes never move for it. Without a free place, it is shown
 //! beside the picture instead.
+//!
+//! The bubble's *tail* points at its node, the *speaker*. In the layout, `ground()` is the drawing area and `spots` are
+//! the nodes' positions.
 
 use super::content::Callout;
 use super::lines::{line_width, wrap};
@@ -28,7 +31,7 @@ const LINE_WIDTHS: std::ops::RangeInclusive<u8> = 9..=34;
 /// The distance between the places that are tried.
 const GRID_REM: f64 = 0.25;
 const SHORTEST_TAIL_REM: f64 = 0.8;
-/// How far a node's outline and the ring of a speaker reach, as a multiple of the radius of its timer.
+/// The radius that is kept free around each node, as a multiple of the radius of its timer (`measures.ring`).
 const OUTLINE_SCALE: f64 = 1.12;
 /// The distance between the points of an arrow that are kept free, and the space around each, in rem.
 const ARROW_STEP_REM: f64 = 0.6;
@@ -88,7 +91,7 @@ impl Surroundings<'_> {
         // The warning that a rule is disabled is in the top left corner.
         let warning = (!scene.altered.is_empty()).then(|| text_line((0.0, rem), text_width(&scene.altered) + 1.0));
         self.reserved.extend([client, partition, warning].into_iter().flatten());
-        // A slow link is labelled with its latency, for which 2.6 rem are kept free.
+        // A slow link is labelled with its latency (`takes`), for which 2.6 rem are kept free.
         let slow_links = scene.links.iter().filter(|link| link.takes.is_some());
         self.reserved.extend(
             slow_links.filter_map(|link| layout.latency_label_position(scene, link)).map(|at| text_line(at, 1.3)),
@@ -124,7 +127,7 @@ impl Surroundings<'_> {
         [root, interpolate(node, root, self.speaker.radius / distance(node, root))]
     }
 
-    /// The sum of the penalties for a bubble in `rect`. `None` if the place is taken, or costs at least `limit`.
+    /// The sum of the penalties for a bubble in `rect`. `None` if the place is taken, or costs at least `cost_limit`.
     fn cost(&self, rect: Rect, limit: f64) -> Option<f64> {
         let (positions, rem, gap) = (&self.layout.spots, self.layout.ground().rem, rect.distance(self.speaker.at));
         let excess_rem = (gap - self.speaker.measures.ring) / rem - SHORTEST_TAIL_REM;
@@ -152,7 +155,7 @@ impl Surroundings<'_> {
         (cost < limit).then_some(cost)
     }
 
-    /// The best place for a bubble, with its cost, if that is less than `limit`. `half` is half its width and height.
+    /// The best place for a bubble, with its cost, if that is less than `cost_limit`.
     fn best_place(&self, half: Point, mut limit: f64) -> Option<(Rect, f64)> {
         let area = self.layout.ground();
         let centres = |half: f64, size: f64| {

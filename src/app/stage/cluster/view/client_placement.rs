@@ -10,8 +10,9 @@
 //!       node 3        node 2
 //! ```
 //!
-//! Coordinates are pixels, and y points down. Bare factors are proportions of the drawing. The test below checks that
-//! they keep the links and the partition lines clear of the nodes, for two and three nodes at several screen sizes.
+//! Coordinates are pixels, and y points down. Unnamed numeric factors are proportions of the drawing. The test below
+//! checks that they keep the links and the partition lines clear of the nodes, for two and three nodes at several
+//! screen sizes.
 
 use super::partitions::{PartitionLines, bezier_curve};
 use super::placement::{Placement, Point, Rect, StageArea, distance, float, interpolate};
@@ -33,7 +34,7 @@ pub struct ClientPlacement {
     pub font_size: f64,
 }
 
-/// The centres of the nodes and their radius, for the space between the clients and the y coordinate `bottom`.
+/// The centres of the nodes and their radius, for the space between the clients and `bottom_y`.
 fn node_centres(count: usize, area: &StageArea, client_placement: &ClientPlacement, bottom: f64) -> (Vec<Point>, f64) {
     let StageArea { width, rem, .. } = *area;
     let ClientPlacement { clients: [(_, clients_y), _], font_size } = *client_placement;
@@ -75,7 +76,7 @@ fn centroid(points: &[Point]) -> Point {
 }
 
 impl ClientPlacement {
-    /// Places the two clients and `count` nodes.
+    /// Places the two clients and `node_count` nodes.
     pub(super) fn arrange(count: usize, area: &StageArea) -> (Self, Placement) {
         let StageArea { width, height, rem, .. } = *area;
         // The picture needs about 30 by 22 font sizes, but the text has to stay readable.
@@ -106,8 +107,8 @@ impl ClientPlacement {
         })
     }
 
-    /// The lines, or *cuts*, that show a partition. `sides` has the side of each node, and `client_sides` that of each
-    /// client.
+    /// The lines, or *cuts*, that show a partition. `node_sides` has the side of each node, and `client_sides` that of
+    /// each client.
     ///
     /// The nodes and the clients are the corners of a polygon. A cut crosses each edge whose two corners are on
     /// different sides, and all cuts meet at a *junction* inside the polygon.

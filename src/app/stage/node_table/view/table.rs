@@ -58,7 +58,7 @@ pub struct Row {
     pub name: String,
     /// Absent in a narrow table.
     pub role: Option<StateCell>,
-    /// The values of [`NodeTable::leading`] and [`NodeTable::trailing`].
+    /// The values of [`NodeTable::leading_headings`] and [`NodeTable::trailing_headings`].
     pub leading: Vec<StateCell>,
     pub trailing: Vec<StateCell>,
     pub cells: Vec<Cell>,
@@ -110,7 +110,7 @@ pub struct TableSpec {
     pub marks: Vec<(ReplicaId, u64, CellMark)>,
     /// The offsets that must not be folded, most important first.
     pub focus: Vec<u64>,
-    /// Whether the user has scrolled to the first offset of `focus`, so that it needs its neighbours most.
+    /// Whether the user has scrolled to the first of `focus_offsets`, so that the entries around it take priority.
     pub is_browsing: bool,
     /// Whether the rows are high enough for entries of two lines.
     pub is_large: bool,
@@ -143,7 +143,8 @@ impl NodeTable {
         let slack_rem = free_rem - variables_rem - ENTRY_MIN_REM * float(end);
         let wanted_log_rem = if spec.may_scroll { LOG_ROOMY_REM } else { LOG_ROOMY_REM.min(ENTRY_REM * float(end)) };
         let has_room_for_roles = !spec.is_browsing && free_rem - variables_rem - ROLES_REM >= wanted_log_rem;
-        // The roles must not be what forces a fold. A log that is folded anyway has either them or variables before it.
+        // If the whole log fits, show the roles only if it still fits with them. If the log is folded anyway, show them
+        // only if no variables precede it.
         let log_allows_roles = if slack_rem >= 0.0 { slack_rem >= ROLES_REM } else { spec.leading.is_empty() };
         let mut roles = spec.roles.take().filter(|_| has_room_for_roles && log_allows_roles);
         free_rem -= if roles.is_some() { ROLES_REM } else { 0.0 };

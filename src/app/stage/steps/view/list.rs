@@ -45,7 +45,7 @@ fn has_user_action(trace: StepTrace<'_>) -> bool {
         || kinds.any(|kind| matches!(kind, TraceEventKind::Command(command) if is_by_user(command.into())))
 }
 
-/// The last `count` actions and wins up to the position `end`, newest first. Unlike other steps, these are known
+/// The last `max_count` actions and wins up to `end_position`, newest first. Unlike other steps, these are known
 /// without their traces, so they stay in the list however many heartbeats follow.
 fn early_steps(session: &Session, end: u64, count: usize) -> impl Iterator<Item = ListedStep> {
     let actions = session.actions().iter().rev().filter(|action| action.step < end && is_by_user(action.command));

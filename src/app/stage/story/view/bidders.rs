@@ -103,7 +103,8 @@ fn answered_bids(session: &Session) -> Vec<(Bid, ReplicaId, u64)> {
     answers.flatten().collect()
 }
 
-/// The arrow of a bid, or of its acknowledgement.
+/// The arrow of a bid, or of its acknowledgement. `says` is its visible text, and `label` is for screen readers. The
+/// user cannot select it (`name`) or tamper with it (`is_touched`), and it is never a rejection (`is_no`).
 fn flight(bid: Bid, node: ReplicaId, style: MessageStyle, sent_us: u64, vocabulary: Vocabulary) -> Flight {
     let mut ends = [(client_id(bid.bidder as u8), bidder_name(bid.bidder)), (node, node_name(node, vocabulary))];
     let text = if style == MessageStyle::REQUEST {

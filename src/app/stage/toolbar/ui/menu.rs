@@ -1,4 +1,6 @@
 //! A menu of actions beside the selected node, client or partition.
+//!
+//! Each [`Offer`] is one item. In the layout, `ground()` is the drawing area and `spots` are the nodes' positions.
 
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::px;

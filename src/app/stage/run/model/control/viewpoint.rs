@@ -48,7 +48,7 @@ impl RunControl<'_> {
     }
 
     /// Sets up the node's view and the second run that the current chapter asks for, if any. The whole cluster is
-    /// revealed once the student has answered.
+    /// revealed once the student has answered, which ends [`Stage::Told`].
     pub(super) fn show_chapter_viewpoint(&mut self) {
         let references = self.context().references().unwrap_or_default();
         let Some(course) = self.lesson_player.course() else { return };

@@ -2,7 +2,7 @@
 //! messages or links at once.
 //!
 //! JavaScript counts nodes from 1, and log entries from `first_index`: 1 in Raft and 0 in KRaft. Text comes from
-//! [`STABLE`], the wording for programs.
+//! [`STABLE`], the English wording whose field and message names never change.
 
 use super::shapes::{Asking, Client, Ends, Entry, Heard, Message, Node, NodeDisk, Peer, State, Work};
 use super::{LIST_MAX, Simulation, StateValue, Whole, act_error, error, from_js, replica_id, to_js};

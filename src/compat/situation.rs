@@ -1,5 +1,5 @@
-//! Starts a run from a *situation*: a log, a term, a vote and a status for each node, as typed into a form. This is the
-//! form of version 1.0, [kept for compatibility](super). The state editor supersedes it.
+//! Starts a run from a *situation*: a log, a term, a vote and a status ([`Part`]) for each node, as typed into a form.
+//! This is the form of version 1.0, [kept for compatibility](super). The state editor supersedes it.
 
 use crate::app::common::model::fields::read;
 use crate::app::common::view::wording;

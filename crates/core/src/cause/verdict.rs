@@ -67,7 +67,7 @@ impl Evidence {
         (0..continuations).map(|continuation| self.occurs(omitted, continuation).map(u32::from)).sum()
     }
 
-    /// In how many of [`SAMPLE_SIZE`] continuations the effect occurs if all suspects but `kept` are omitted.
+    /// In how many of [`SAMPLE_SIZE`] continuations the effect occurs if all suspects but `kept_factors` are omitted.
     fn frequency(&self, kept: FactorSet) -> Result<u32, Trial> {
         let omitted = self.suspects & !kept;
         // To save replays, a smaller sample that is unanimous stands for the full one.
@@ -85,7 +85,7 @@ impl Evidence {
         }
     }
 
-    /// Whether the effect occurs in every continuation (`expected` is true) or in none (false).
+    /// Whether the effect occurs in every continuation (`expects_effect` is true) or in none (false).
     fn is_always(&self, omitted: FactorSet, expected: bool) -> Result<bool, Trial> {
         // Twice as many are needed while a random factor remains in the replay.
         let continuations = self.continuations * if self.random & !omitted == 0 { 1 } else { 2 };
@@ -106,8 +106,8 @@ impl Evidence {
         Ok(kept & self.random == 0 && self.is_always(self.all & !kept, true)?)
     }
 
-    /// A subset of `kept` that still has the effect, and in which each member makes a large difference. Empty if the
-    /// effect occurs in less than half of a sample.
+    /// A subset of `kept_factors` that still has the effect, and in which each member makes a large difference. Empty
+    /// if the effect occurs in less than half of a sample.
     fn minimal_subset(&self, mut kept: FactorSet) -> Result<FactorSet, Trial> {
         if self.frequency(kept & self.observed)? >= RELIABLE_FREQUENCY {
             kept &= self.observed;
@@ -137,8 +137,8 @@ impl Evidence {
         while minimal_set != 0 {
             causes |= minimal_set;
             for other in members(self.suspects & !causes) {
-                // `other` replaces a member if the effect vanishes without that member, and always returns with
-                // `other`.
+                // `substitute` replaces a member if the effect vanishes without that member, and always returns with
+                // `substitute`.
                 let is_irreplaceable = |member: FactorSet| {
                     Ok(self.frequency(minimal_set & !member)? > 0
                         || self.frequency(minimal_set & !member | other)? < SAMPLE_SIZE)
@@ -153,7 +153,7 @@ impl Evidence {
         Ok(causes)
     }
 
-    /// The strongest claim that holds. `size` is that of a minimal set.
+    /// The strongest claim that holds about the causes.
     fn claim(&self, causes: FactorSet, size: u32) -> Result<Option<Claim>, Trial> {
         if every(members(causes), &|subset| self.prevents(subset))? {
             return Ok(Some(Claim::EachNeeded));
@@ -168,7 +168,7 @@ impl Evidence {
         Ok(Some(if any_subset_suffices { Claim::AnySufficient(size) } else { Claim::Together }))
     }
 
-    /// A claim without the causes whose effects the chain has not observed, such as the partition of a crashed node.
+    /// A claim that omits the causes that left no visible trace, such as the partition of a crashed node.
     /// They are left out if the others suffice, unless they are evident and can have the effect by themselves.
     fn narrow_claim(&self, causes: FactorSet, size: u32) -> Result<Option<(FactorSet, Claim)>, Trial> {
         let observed_causes = causes & self.observed;

@@ -1,5 +1,4 @@
-//! Explains a node's current state, for example why it is the leader. The page shows this at the top of the node's
-//! menu.
+//! Explains a node's current state, for example why it is the leader. The page shows this in the inspector.
 
 use super::answer::QuestionAnswer;
 use super::election::{deposing_voters, prospect, reach, wiped_voters};
@@ -78,7 +77,7 @@ pub enum Reason {
 }
 
 impl Reason {
-    /// The reason for a node whose log the voters in `ahead` reject.
+    /// The reason for a node that `voters_ahead` reject, because their logs are more up-to-date.
     #[doc(hidden)]
     pub fn log_behind(sim: &Sim, id: ReplicaId, ahead: ReplicaSet) -> Self {
         let log_end = |id| sim.log(id).map_or((0, 0), |log| log.last());

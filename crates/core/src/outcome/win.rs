@@ -30,8 +30,8 @@ fn catch_up(script: &mut Script, id: ReplicaId) {
         script.deliver_where(|sim, name @ (from, to, ..)| {
             (from == id || to == id) && is_behind(sim) && !is_vote_message(sim, name)
         });
-        // If nothing has happened and the node is still behind, a heartbeat makes the leader send more. Without one,
-        // this is the end.
+        // If nothing has happened and the node is still behind, a heartbeat makes the leader send more. If there is
+        // no heartbeat to fire, give up.
         let leader = script.sim().leader().filter(|_| is_behind(script.sim()));
         if script.sim().steps() == steps_before
             && !leader.is_some_and(|(leader, _)| fire_timers(script, leader, TimerKind::Heartbeat))
@@ -103,7 +103,8 @@ fn campaign(mut script: Script, id: ReplicaId) -> Option<Script> {
     (script.ballots.winner == Some(id)).then_some(script)
 }
 
-/// Tries the election at once, and again after each preparation that changes something.
+/// Returns a script in which the candidate wins the term, if one is found. It first holds the election at once. If that
+/// fails, it removes one kind of obstacle after another, and tries again after each.
 pub(super) fn win(session: &Session, id: ReplicaId, term: u32) -> Option<Script> {
     let mut script = Script::new(DryRun::new(session), term);
     campaign(script.clone(), id).or_else(|| {

@@ -47,9 +47,10 @@ pub struct ChallengeSpec {
     pub solution_setting: usize,
     /// The author's solution. `play_after_action_ms` passes after each step.
     pub solution: &'static [Step],
-    /// What the text needs on screen, as for a chapter. An exercise shows the same as its chapter by default.
+    /// What the page must show, as keywords such as `log nextIndex`. An exercise shows the same as its chapter by
+    /// default.
     pub on_screen: &'static str,
-    /// Adapts the challenge for the [case](super::cases) with this index.
+    /// Adapts the challenge for the [case](super::cases), or variation of it, with this index.
     pub vary_case: Option<fn(&mut Self, usize)>,
     /// Whether a case may add up to two committed entries to the start of each log, so that a goal at index 1 moves to
     /// index 2 or 3.
@@ -107,7 +108,7 @@ impl ChallengeSpec {
         self.build_with_seeds(1, SEEDS_KEPT)
     }
 
-    /// Keeps the first `count` fair seeds from `first_seed` onward.
+    /// Keeps the first `seed_count` fair seeds from `first_seed` onward.
     pub fn build_with_seeds(self, first_seed: u64, count: usize) -> Result<Challenge, String> {
         let (setup, end_ms) = assign_times(self.setup, 0, 0);
         // The student takes over just after the last step of the setup.
@@ -119,7 +120,7 @@ impl ChallengeSpec {
         steps.extend(solution_steps.into_iter().map(|step| (step, true)));
         steps.sort_by_key(|&((at_ms, _), _)| at_ms);
 
-        // A plan is a command with its time. `solution` has the indexes of the plans that belong to the solution.
+        // A plan is a command with its time.
         let (mut plans, mut solution) = (Vec::new(), Vec::new());
         for ((at_ms, step), is_solution) in steps {
             // Some steps name a message, so they need the run up to their time.

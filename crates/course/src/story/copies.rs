@@ -1,9 +1,9 @@
 //! Parts 1 to 4 of the [story](super) *Invent Raft*: from one server to majorities.
 //!
-//! The servers store the auction bids of Alice and Bob. In each part, the student breaks a design, chooses among three
-//! repairs, and retests the right one. Each [clip](ProtocolDesign::clip) is an animation, given as its setup, its
-//! steps, and a cue for each sentence. `Write(1, 2)` sends bid 2 to node 1; the cues `Stored(1, 2)` and `Saved(2)`
-//! wait until that bid is in its log, and until it is committed.
+//! The servers store the auction bids of Alice and Bob. In each part, the student breaks a design (the *attack*),
+//! chooses among three repairs, and retests the right one. Each [clip](ProtocolDesign::clip) is an animation, given as
+//! its setup, its steps, and a cue for each sentence. `Write(1, 2)` sends bid 2 to node 1; the cues `Stored(1, 2)` and
+//! `Saved(2)` wait until that bid is in its log, and until it is committed.
 
 use super::cues::Event::{Crashed, HasFlaw, Leads, Partitioned, Receives, Restarted, Saved, Sends, Stored, TimesOut};
 use super::cues::{at, same_moment};
@@ -44,7 +44,7 @@ fn with_takeover() -> ProtocolDesign {
     copied_later(2).with_timeout_ms(2_000).with_vocabulary(Vocabulary::Heartbeats)
 }
 
-/// An attack that ends when one of two servers has crashed, and every saved bid is on the other.
+/// A retest that ends when one of two servers has crashed, and every saved bid is on the other.
 fn surviving_a_crash(design: &ProtocolDesign, tools: &'static [Tool]) -> ChallengeSpec {
     let goal = vec![Check::Running(1), not(Check::Flaw(Unavailable))];
     ChallengeSpec {

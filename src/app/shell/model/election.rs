@@ -24,7 +24,7 @@ impl Page {
         self.set_sandbox_aside();
         self.clear_stage(environment);
         self.runs.visit_election(session);
-        // This screen always has the simple view, never the protocol view.
+        // This screen always has the simple view, never the detailed protocol view (`is_close`).
         (self.look.is_close, self.notice) = (false, None);
         self.save_run(environment);
     }
@@ -33,7 +33,8 @@ impl Page {
         let Some(session) = self.runs.session_mut() else { return };
         match election_move {
             ElectionInput::Act(action) => {
-                // This screen has no list of branches, so it neither announces a new one nor stops at their limit.
+                // This screen has no list of branches, so it neither announces a new one (`OtherFuture`) nor stops at
+                // their limit.
                 if session.branches().len() == BRANCHES_MAX {
                     session.forget_others();
                 }

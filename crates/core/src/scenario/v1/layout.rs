@@ -285,7 +285,6 @@ fn index_u32(index: usize) -> u32 {
     u32::try_from(index).unwrap_or(u32::MAX)
 }
 
-/// Splits the commands into columns.
 fn commands_out(commands: Vec<wire::Placed>) -> Commands {
     let mut columns = Commands {
         steps: deltas(commands.iter().map(|placed| placed.step.0)),
@@ -313,7 +312,7 @@ fn commands_out(commands: Vec<wire::Placed>) -> Commands {
     columns
 }
 
-/// Reassembles the commands from their columns. `None` if the columns do not fit together.
+/// Returns `None` if the columns do not fit together.
 fn commands_in(columns: Commands) -> Option<Vec<wire::Placed>> {
     let count = columns.commands.len();
     if columns.steps.len() != count

@@ -18,7 +18,7 @@ const ASSUMED_TERM: &str = "1";
 /// One or more consecutive entries whose term is given by one token.
 struct EntrySpan<'a> {
     token: &'a Token<'a>,
-    /// The index of the first entry, the number of entries and the last index, as far as the text gives them.
+    /// Each of these three is `None` if the text does not give it.
     index: Option<u64>,
     count: Option<u64>,
     end: Option<u64>,
@@ -46,7 +46,7 @@ fn paired_values(node: &Node<'_>, meaning: Meaning) -> Vec<Option<u64>> {
         let owner = if is_in_order { Some(position) } else { nearest };
         match owner.and_then(|at| partners.get_mut(at)) {
             Some(partner @ None) => *partner = value.value(),
-            // Indexes without entries still give the log's length; see `summary`.
+            // Indexes without entries still give the log's length; see `length_and_last_term`.
             _ if entries.is_empty() && meaning == Meaning::Index => {}
             _ => value.mark(Meaning::Unused),
         }
@@ -120,7 +120,7 @@ fn split_digits(mut digits: &str) -> Vec<String> {
     terms
 }
 
-/// Repeats a word until the log has this length.
+/// Repeats a term until the log has this length.
 fn extend_to(log: &mut Vec<String>, length: u64, word: &str) -> Result<(), PasteError> {
     let length =
         usize::try_from(length).ok().filter(|&count| count <= ENTRIES_MAX).ok_or(PasteError::TooManyEntries)?;
@@ -128,7 +128,7 @@ fn extend_to(log: &mut Vec<String>, length: u64, word: &str) -> Result<(), Paste
     Ok(())
 }
 
-/// Appends the spans to a log whose first entry has the index `base`.
+/// Appends the spans to a log whose first entry has the index `base_index`.
 fn append_spans(
     log: &mut Vec<String>,
     spans: &[EntrySpan<'_>],

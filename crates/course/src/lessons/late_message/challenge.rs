@@ -12,6 +12,7 @@ pub fn spec() -> ChallengeSpec {
         play_after_action_ms: 1_000,
         goal: vec![Is(SAFETY_VIOLATED)],
         allows_violation: true,
+        // Hold node 1's request to node 2, which carries x = 1. Write x = 2 at node 1, then release the old request.
         solution: &[Hold(1, 2), Write(1, 2), Release(1, 2)],
         // `<` means that the page must show this request only at the start.
         on_screen: "log <AppendEntries",

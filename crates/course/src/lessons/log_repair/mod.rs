@@ -5,6 +5,8 @@
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
 //! show: `entry-4` is log index 4.
+//!
+//! `Chapter::choices` asks a multiple-choice question, whose correct answer depends on which of the conditions holds.
 
 mod challenge;
 
@@ -17,7 +19,7 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec
 pub const LEADER_LOG: &[u32] = &[4, 6, 6, 6];
 pub const FOLLOWER_LOG: &[u32] = &[4, 5, 5];
 
-/// Node 1 has just been elected with the `leader` log, which node 3 shares. Node 2 has the conflicting `follower` log.
+/// Node 1 has just been elected with `leader_log`, which node 3 shares. Node 2 has the conflicting `follower_log`.
 /// All started in term 6, with index 1 committed.
 fn elected(seed: u64, leader: &[u32], follower: &[u32], backtracking: Backtracking) -> Result<Script, String> {
     let starts = [leader, follower, leader].map(|log| initial_state(log, 6, 1)).to_vec();
@@ -30,7 +32,7 @@ fn elected(seed: u64, leader: &[u32], follower: &[u32], backtracking: Backtracki
     Ok(script)
 }
 
-/// Node 2 rejects the request in flight, and the leader lowers nextIndex to `next`. Returns both decisions.
+/// Node 2 rejects the request in flight, and the leader lowers nextIndex to `next_index`. Returns both decisions.
 fn await_rejection(script: &mut Script, next: u64) -> Result<[Beat; 2], String> {
     let start = script.bookmark_position();
     script.await_delivery(1, 2)?;

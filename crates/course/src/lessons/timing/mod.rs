@@ -5,6 +5,8 @@
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
 //! show: `sequence` is the sequence diagram.
+//!
+//! `Chapter::choices` asks a multiple-choice question, whose correct answer depends on which of the conditions holds.
 
 mod challenge;
 
@@ -15,7 +17,7 @@ use raftwerk::sim::{Command, TraceEvent, TraceEventKind};
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spec).minutes(4);
 
-/// Ranges of the one-way latency, in milliseconds.
+/// Ranges of the one-way latency.
 const LOCAL: (u32, u32) = (5, 10);
 const WORLDWIDE: (u32, u32) = (200, 250);
 

@@ -1,10 +1,11 @@
 //! The [script](crate::lessons) of the lesson “What can one node know?”
 //!
 //! It has four pairs of runs that one node cannot tell apart: a crashed or isolated leader, a lost or committed entry,
-//! a deposed or current leader, and lost responses or requests. `as-3` shows only what node 3 knows, and `pair` shows
-//! the next run beside the chapter's own.
+//! a deposed or current leader, and lost responses or requests. Among a chapter's `on_screen` keywords, `as-3` shows
+//! only what node 3 knows, and `pair` shows the next run beside the chapter's own.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. `Write(5, 2)` writes x = 2 at node 5, and
+//! `DropMessage(1, 2)` drops a message from node 1 to node 2.
 
 mod challenge;
 
@@ -25,8 +26,8 @@ fn play_steps(seed: u64, groups: &[&[Step]]) -> Result<Script, String> {
     Ok(script)
 }
 
-/// Lets the run `second` catch up with the time of `first`, so that the two can be shown side by side. Returns a beat
-/// at the last event of `first`, which must be at that time.
+/// Lets `second_run` catch up with the time of `first_run`, so that the two can be shown side by side. Returns a beat
+/// at the last event of `first_run`, which must be at that time.
 fn align_times(first: &mut Script, second: &mut Script) -> Beat {
     second.wait_ms(first.session.playhead_us().saturating_sub(second.session.playhead_us()) / 1_000);
     first.beat_now()

@@ -1,5 +1,5 @@
 //! Finds the elections of a trace that has messages but no roles. A leader is identified by its first request in a
-//! term.
+//! term. Each [`Election`] is a row of the [election table](super).
 
 use super::election::{Cause, Election, Interval};
 use super::leadership_end;
@@ -71,7 +71,7 @@ const fn unexplained(event: usize) -> Election {
     }
 }
 
-/// The row of the leader whose first request is `event`.
+/// The row of the leader whose first request is at `event_index`.
 fn row(trace: &Trace, previous: Option<&Election>, (leader, term): (ReplicaId, u32), event: usize) -> Election {
     let (events, term) = (&trace.events, Some(term));
     let window = previous.map_or(0, |election| election.event)..event;
@@ -107,7 +107,7 @@ fn row(trace: &Trace, previous: Option<&Election>, (leader, term): (ReplicaId, u
     }
 }
 
-/// The row of a trace that ends without a leader. `latest` is the election with the highest term.
+/// The row of a trace that ends without a leader. `latest_election` is the one with the highest term.
 fn last_row(trace: &Trace, calls: &Calls, latest: Option<&Election>) -> Option<Election> {
     let (events, end) = (&trace.events, trace.events.len().checked_sub(1)?);
     let campaign = |from: usize| {

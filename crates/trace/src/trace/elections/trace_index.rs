@@ -46,7 +46,6 @@ pub(super) struct TraceIndex<'a> {
     pub events: &'a [Event],
     pub format: Format,
     pub nodes: ReplicaSet,
-    /// The nodes that have lines in the log.
     pub authors: ReplicaSet,
     /// Whether a follower logs each leader that it accepts. Otherwise a quiet follower may have any leader, or none.
     pub names_leaders: bool,

@@ -62,7 +62,6 @@ pub struct Arrow<'a> {
 pub struct Layout<'a> {
     lanes: &'a [Lane],
     pub size: Point,
-    /// Where the lanes start.
     pub left: f64,
     pub clock_x: f64,
     pub lane_ys: Vec<f64>,
@@ -149,8 +148,8 @@ impl<'a> Layout<'a> {
         layout
     }
 
-    /// The lanes of one node, one for each design that is compared. Each has a heading, and short arrows that name the
-    /// node at their other end.
+    /// The lanes of one node, one for each executor design that is compared. Each has a heading, and short arrows that
+    /// name the node at their other end.
     pub fn of_single_node(lanes: &'a [Lane], (width, height): Point, has_buttons: bool) -> Self {
         let height = height.max(count_to_f64(lanes.len()) * DETAIL_HEIGHT_MIN + AXIS_HEIGHT);
         let mut layout = Self::empty(lanes, (width, height), 0.0, has_buttons);
@@ -194,7 +193,7 @@ impl<'a> Layout<'a> {
         let mut cards: Vec<_> =
             lane_indexes.flat_map(|lane| lanes[lane].past.iter().map(move |card| (lane, card))).collect();
         cards.sort_by_key(|(_, card)| card.order);
-        // `ends` has the right end of the free space in each lane. `next_x` is the centre of the task that ran next.
+        // `next_x` is the centre of the task that ran next.
         let (mut ends, mut next_x) = (vec![self.clock_x - GAP; lanes.len()], f64::MAX);
         for (lane, card) in cards.into_iter().rev() {
             let width = self.card_width(lane, card);
@@ -240,7 +239,7 @@ impl<'a> Layout<'a> {
             .iter()
             .map(|&(_, lane, item)| item.map_or(CARD_STAGGER, |card| self.card_width(lane, card)))
             .collect();
-        // `starts` has the left end of the free space in each lane. `previous_x` is the rightmost centre so far.
+        // `previous_x` is the rightmost centre so far.
         let (mut starts, mut previous_x, mut arrivals) =
             (vec![self.clock_x + GAP; lanes.len()], self.clock_x, Vec::new());
         for (index, &(_, lane, item)) in items.iter().enumerate() {

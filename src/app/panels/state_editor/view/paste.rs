@@ -43,7 +43,7 @@ pub fn choice_text(choice: Choice) -> (String, String) {
     }
 }
 
-/// Says which tokens a correction applies to. `count` is their number.
+/// Says which tokens a correction applies to.
 pub fn scope_text(scope: Scope, count: usize) -> String {
     match scope {
         Scope::Similar => label!("paste-scope-similar", count = count),

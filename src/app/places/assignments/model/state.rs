@@ -18,7 +18,7 @@ pub enum AssignmentMsg {
     StorageChanged,
 }
 
-/// The keys of both maps are [the assignments' digits](super::assignment::Assignment::digits).
+/// The key of both maps is the [string of digits](super::assignment::Assignment::digits) that encodes an assignment.
 #[derive(Default)]
 pub struct Assignments {
     pub create_form: CreateForm,
@@ -73,7 +73,7 @@ impl Assignments {
         None
     }
 
-    /// Whether the page has ungraded results, and any lessons that define its challenges have loaded.
+    /// Whether the page has ungraded results, and any lessons (`units`) that define its challenges have loaded.
     pub fn can_grade(&self, page: &AssignmentPage, units: &[Unit]) -> bool {
         let AssignmentPage::Collect(assignment, _) = page else { return false };
         let (graded, total) = self

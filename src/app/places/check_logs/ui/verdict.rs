@@ -27,9 +27,9 @@ fn evidence_lines(imported_logs: &ImportedLogs, replay: &Replay, evidence: &[Cit
     html! { <ul class="log-lines" aria-label={label!("trace-evidence")}>{ for evidence.iter().map(line) }</ul> }
 }
 
-/// One row of the proof diagram: `count` vertical lifelines, and an arrow between two of them, or a dot on one.
+/// One row of the proof diagram: the vertical lifelines, and an arrow between two of them, or a dot on one.
 fn lane(count: usize, [from, to]: [usize; 2], is_response: bool) -> Html {
-    // The centre of a column, (column + ½) / count, as a percentage of the width.
+    // The centre of a column, (column + ½) / lifeline_count, as a percentage of the width.
     let x = |column: usize| format!("{}%", (200 * column + 100) / (2 * count));
     let lifeline = |column| html! { <line class="lifeline" x1={x(column)} x2={x(column)} y1="0" y2="100%" /> };
     // A triangle of 10 by 10 pixels that points right or left.

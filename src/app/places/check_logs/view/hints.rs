@@ -1,4 +1,4 @@
-//! Words the hints in the report on an imported log: suspicious patterns, such as a leader that sends no heartbeats,
+//! Writes the hints in the report on an imported log: suspicious patterns, such as a leader that sends no heartbeats,
 //! each with advice and the lines that show it. The page, `raftwerk trace` and the npm package all show them.
 
 use super::citation::Citation;
@@ -90,7 +90,7 @@ fn wording(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, Senten
             label!("trace-hint-no-election-advice"),
         ),
         Stall::StrictVoter { term, terms, candidate, offered, own } => {
-            // The voter rejected a candidate whose last entry (`offered`) was at least as up-to-date as its `own`. If
+            // The voter rejected a candidate whose last entry was at least as up-to-date as its own. If
             // the candidate's log is shorter, the voter probably compares lengths before terms. Otherwise it may have
             // kept its vote from an earlier term.
             let advice = label!(if offered.index < own.index {

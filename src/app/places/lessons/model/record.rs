@@ -1,4 +1,6 @@
 //! The student's record across lessons: which were seen, which challenges were solved, and which questions were missed.
+//!
+//! A [`Unit`] is a lesson with its text, and a [`Course`] is a lesson that is being played.
 
 use crate::app::common::model::environment::{PageEnvironment, Slot};
 use crate::app::places::assignments::model::challenges;

@@ -1,5 +1,6 @@
 //! Renders *Lessons*, with its search, and downloads the lessons. The recommended [learning path](crate::lesson::path)
-//! comes first. The other lessons, the *electives*, are in folded sections.
+//! comes first. The other lessons, the *electives*, are in folded sections. A [`Unit`] is a lesson with its text, and
+//! one without chapters is a *scenario*.
 
 use super::path::{self, chapter_link};
 use super::{hits, teachers};
@@ -47,7 +48,8 @@ const VISIBLE_RESULTS: usize = 8;
 pub async fn load() -> Option<Units> {
     loop {
         let code = selected_language().code;
-        // The lessons, the story and the tour each have two files: their structure, and their text in this language.
+        // The lessons, the story *Invent Raft* and the tour each have two files: their structure, and their text in
+        // this language.
         let names = ["all", code, "story", &format!("{code}-story"), "tour", &format!("{code}-tour")];
         let [lessons, lesson_text, story, story_text, tour, tour_text] =
             names.map(|name| browser::fetch_text(&format!("lessons/{name}.json")));
@@ -66,7 +68,7 @@ const THUMBNAIL_SIZE: (f64, f64) = (640.0, 450.0);
 
 #[derive(Clone, PartialEq, Properties)]
 struct ThumbnailProps {
-    /// The moment of a run that the thumbnail shows, as the fragment of a link.
+    /// The moment of a run that the thumbnail shows (the lesson's `still`), as the fragment of a link.
     moment: String,
 }
 

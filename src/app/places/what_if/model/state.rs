@@ -25,7 +25,6 @@ pub enum WhatIfMsg {
     /// Selects a change, and opens the screen if necessary.
     Choose(RuleChange),
     Guess(Impact),
-    /// Starts the search for a counterexample to the selected change.
     FindOut,
     /// Starts the current cluster with the change. The flag keeps the changes that it already has.
     Start {
@@ -72,7 +71,6 @@ pub enum WorkerActivity {
     Searching(Family),
     RunningTrials {
         experiment: Box<Experiment>,
-        /// How many trials have finished.
         trials: usize,
     },
 }

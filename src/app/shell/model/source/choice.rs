@@ -1,4 +1,4 @@
-//! Selects the [`Source`] that provides the content of the stage.
+//! Selects the [`Source`] that provides the content of the stage, the area of the page that shows the cluster.
 
 use super::election::ElectionSource;
 use super::interface::Source;
@@ -8,9 +8,9 @@ use super::run::RunSource;
 use super::story::StorySource;
 use crate::app::shell::model::page::Page;
 
-/// An imported log takes precedence, and then an [election by hand](crate::app::stage::election). Otherwise the source
-/// is the run or one node's view of it. During the introductory [story](crate::lesson::story), a [`StorySource`] wraps
-/// that source to simplify it.
+/// An imported log (`page.traced`) takes precedence, and then an [election by hand](crate::app::stage::election).
+/// Otherwise the source is the run or one node's view of it. During the introductory [story](crate::lesson::story), a
+/// [`StorySource`] wraps that source to simplify it.
 pub fn current_source(page: &Page) -> Box<dyn Source + '_> {
     let context = page.context();
     if let Some(log) = &page.traced {

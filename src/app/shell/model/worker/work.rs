@@ -15,7 +15,6 @@ use crate::scenario::{Code, InputError, Run};
 use crate::session::Session;
 use crate::setup::history;
 
-/// The number of events between two reports.
 const REPORT_EVENTS: u64 = 50_000;
 
 /// Performs a task. Fails if it is invalid, which the page has ruled out before sending it.
@@ -23,7 +22,6 @@ pub(crate) fn run_task(task: &Task, report: &mut dyn FnMut(Report)) -> Result<()
     let run = Run::from_link(&task.run)?.ok_or(LinkError::Damaged)?;
     let family = run.protocol.family();
     match task.job.clone() {
-        // `off` names a rule of the protocol that is disabled during the search.
         Job::Search { condition, off, is_here: uses_current_cluster, seed } => {
             let criteria = SearchCriteria { family: Some(family), off, condition, ..SearchCriteria::default() };
             let mut random_search = RandomSearch::new(criteria, seed).in_cluster(uses_current_cluster.then_some(run));

@@ -97,7 +97,7 @@ impl Ballot {
         (voters.is_majority(ballot.granted) && ballot.granted.iter().any(is_deciding)).then_some(ballot)
     }
 
-    /// A node's ballot, up to the event that elects it. With `keeps_winner`, a leader's ballot stays after that.
+    /// A node's ballot, up to the event that elects it. With `stays_after_win`, a leader's ballot stays after that.
     pub fn of(session: &Session, id: ReplicaId, keeps_winner: bool) -> Option<Self> {
         let is_leader = session.sim().replica(id).is_some() && session.sim().status(id)?.role == RoleKind::Leader;
         if is_leader && (keeps_winner || becomes(session.last_step(), id, RoleKind::Leader)) {

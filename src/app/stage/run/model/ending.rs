@@ -69,7 +69,8 @@ impl Outcomes {
     }
 }
 
-/// The result of the next election after `start`, or else any milestone, or else the end of one timeout.
+/// The position at which the next election is decided. Failing that, it is the position of the next milestone, or the
+/// one reached after the longest timeout.
 fn ending_without_writes(session: &Session, start: u64) -> u64 {
     let mut lookahead = session.clone();
     for advance in [Milestone::advance_to_election_result, Milestone::advance_to_next] {

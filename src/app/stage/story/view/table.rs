@@ -8,10 +8,10 @@ use crate::lesson::story::{committed_values, values};
 use crate::sim::Sim;
 use std::rc::Rc;
 
-/// The table with nothing but the logs, whose entries are prices, and either committed or not.
+/// Reduces the table to the logs. Each entry shows only its price, and whether it is committed.
 pub fn only_logs(mut table: NodeTable, sim: &Sim) -> NodeTable {
     for row in table.rows.iter_mut().map(Rc::make_mut) {
-        // `trailing` has the columns to the right of the log.
+        // Remove the variables to the right of the log.
         row.trailing.clear();
         let committed_end = committed_values(sim, row.id).count() as u64;
         for cell in &mut row.cells {

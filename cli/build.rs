@@ -64,5 +64,5 @@ fn build(out: &Path) -> Result<Site> {
         profile: if env::var("PROFILE")? == "release" { "web" } else { "quick" },
         wasm_opt: None,
     };
-    Recipe { root: Path::new(".."), compiler: &compiler, minify: None, is_for_editing: false }.build()
+    Recipe { root: Path::new(".."), compiler: &compiler, minify: None, is_for_dev_server: false }.build()
 }

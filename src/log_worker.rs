@@ -24,8 +24,8 @@ mod worker {
 
     impl Read for Source {
         fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-            let reason = |error: JsValue| String::from(error.unchecked_into::<js_sys::Error>().name());
-            self.fill(buffer).map_err(|error| io::Error::other(reason(error)))
+            let error_name = |error: JsValue| String::from(error.unchecked_into::<js_sys::Error>().name());
+            self.fill(buffer).map_err(|error| io::Error::other(error_name(error)))
         }
     }
 

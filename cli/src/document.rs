@@ -2,7 +2,7 @@
 //! holds instead.
 
 use crate::input;
-use crate::output::note;
+use crate::output::print_diagnostic;
 use anyhow::{Context, Result, bail};
 use raftwerk::experiment::Design;
 use raftwerk::page::content::{self, Content};
@@ -16,7 +16,7 @@ use std::path::Path;
 const INPUT_MAX_MB: u64 = 16;
 
 /// The URL parameters whose pages have no run in the URL, and the name of each page.
-const PAGES: [(&str, &str); 4] = [
+const PAGES_WITHOUT_RUN: [(&str, &str); 4] = [
     ("assignment", "an assignment"),
     ("worksheet", "a practice worksheet"),
     ("practice", "a practice problem"),
@@ -24,7 +24,7 @@ const PAGES: [(&str, &str); 4] = [
 ];
 
 /// The beginnings of the page's exports that cannot be opened again, and the name of each.
-const EXPORTS: [(&str, &str); 4] = [
+const EXPORT_PREFIXES: [(&str, &str); 4] = [
     ("sequenceDiagram", "a Mermaid diagram, which opens in Mermaid"),
     ("{\"at_us\":", "a list of exported events"),
     ("setting,seed,", "the results of an experiment, which open in a spreadsheet"),
@@ -44,20 +44,21 @@ pub(crate) struct Document {
 /// Whether an argument is a URL, a query or a bare fragment (a format number, a dot and a payload) rather than a file
 /// name.
 fn is_link(text: &str) -> bool {
-    let is_fragment = text.split_once('.').is_some_and(|(format, rest)| format.parse::<u8>().is_ok() && rest != "json");
+    let is_fragment =
+        text.split_once('.').is_some_and(|(format, payload)| format.parse::<u8>().is_ok() && payload != "json");
     is_fragment || text.contains('#') || text.contains("://") || text.contains('?') && text.contains('=')
 }
 
 /// A parameter in the query of a URL.
-fn parameter(url: &str, name: &str) -> Option<String> {
+fn query_parameter(url: &str, name: &str) -> Option<String> {
     let (_, query) = url.split('#').next()?.split_once('?')?;
     form_urlencoded::parse(query.as_bytes()).find(|(key, _)| key == name).map(|(_, value)| value.into_owned())
 }
 
 /// Reads JSON or a link. Other things that the page exports are recognised only to give a helpful error.
 fn parse(text: &str) -> Result<(Content, Option<Design>)> {
-    if let Some((_, kind)) = EXPORTS.iter().find(|(start, _)| text.starts_with(start)) {
-        bail!("this is {kind}; it cannot be replayed, so use the run's link or its scenario file from Share");
+    if let Some((_, description)) = EXPORT_PREFIXES.iter().find(|(prefix, _)| text.starts_with(prefix)) {
+        bail!("this is {description}; it cannot be replayed, so use the run's link or its scenario file from Share");
     }
     if text.starts_with('{') {
         return Ok((content::read(text).map_err(file_error)?, None));
@@ -72,12 +73,14 @@ fn parse(text: &str) -> Result<(Content, Option<Design>)> {
         return Ok((Content::Run(Box::new(Run::from_json(text)?), 1), None));
     }
     if !has_fragment(text) {
-        match PAGES.iter().find(|(name, _)| parameter(text, name).is_some()) {
-            Some((_, kind)) => bail!("this is the URL of {kind}, which opens in a browser; it contains no run"),
+        match PAGES_WITHOUT_RUN.iter().find(|(name, _)| query_parameter(text, name).is_some()) {
+            Some((_, description)) => {
+                bail!("this is the URL of {description}, which opens in a browser; it contains no run")
+            }
             None => bail!("the URL has no fragment, so it contains no run"),
         }
     }
-    let design = parameter(text, "experiment").map(|json| read_json("experiment", &json)).transpose()?;
+    let design = query_parameter(text, "experiment").map(|json| read_json("experiment", &json)).transpose()?;
     Ok((content::read(text)?, design))
 }
 
@@ -102,37 +105,44 @@ fn file_error(error: link::LinkError) -> anyhow::Error {
 /// if they keep the run from starting.
 fn session_from_table(table: &Table) -> Result<Session> {
     let (outcome, family) = (evaluate(table), table.settings().protocol.family());
-    let names: Vec<String> = table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();
-    let findings: Vec<String> =
-        outcome.findings.iter().map(|found| finding(&found.problem, family).plain(&names)).collect();
+    let node_names: Vec<String> = table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();
+    let problem_texts: Vec<String> = outcome
+        .findings
+        .iter()
+        .map(|table_finding| finding(&table_finding.problem, family).plain(&node_names))
+        .collect();
     let Some(run) = outcome.run else {
-        bail!("this state table cannot start; open it in a browser to correct it: {}", findings.join(" "));
+        bail!("this state table cannot start; open it in a browser to correct it: {}", problem_texts.join(" "));
     };
-    findings.iter().for_each(|text| note(format_args!("warning: {text}")));
+    problem_texts.iter().for_each(|text| print_diagnostic(format_args!("warning: {text}")));
     Ok(Session::from_run(run)?)
 }
 
 impl Document {
     /// Reads a file, a link, or standard input for `-`.
     pub(crate) fn open(source: &Path) -> Result<Self> {
-        let (name, text) = match source.to_str() {
+        let (source_name, text) = match source.to_str() {
             Some(text) if is_link(text) && !source.exists() => ("link".into(), text.to_owned()),
-            _ => (input::name(source), input::read_text(source, INPUT_MAX_MB)?),
+            _ => (input::display_name(source), input::read_text(source, INPUT_MAX_MB)?),
         };
-        let (content, design) = parse(text.trim()).context(name.clone())?;
+        let (content, design) = parse(text.trim()).context(source_name.clone())?;
         let session = match &content {
-            Content::Run(run, _) => Ok(Session::from_run((**run).clone()).context(name)?),
+            Content::Run(run, _) => Ok(Session::from_run((**run).clone()).context(source_name)?),
             Content::Walkthrough(walkthrough) => match walkthrough.first_moment() {
-                Some(step) => Ok(step.open().context(name)?),
-                None => Err(anyhow::anyhow!("{name}: this walkthrough only refers to lessons, so it contains no run")),
+                Some(step) => Ok(step.open().context(source_name)?),
+                None => Err(anyhow::anyhow!(
+                    "{source_name}: this walkthrough only refers to lessons, so it contains no run"
+                )),
             },
-            Content::Table(table) => session_from_table(table).context(name),
+            Content::Table(table) => session_from_table(table).context(source_name),
         };
         if session.as_ref().is_ok_and(|session| session.difference().is_some()) {
-            note("warning: the replay differs from the run that was recorded");
+            print_diagnostic("warning: the replay differs from the run that was recorded");
         }
-        if let Content::Run(_, branches @ 2..) = content {
-            note(format_args!("note: this saved run has {branches} branches; only the current one is used"));
+        if let Content::Run(_, branch_count @ 2..) = content {
+            print_diagnostic(format_args!(
+                "note: this saved run has {branch_count} branches; only the current one is used"
+            ));
         }
         Ok(Self { content, session, design })
     }
@@ -165,13 +175,19 @@ impl Document {
         match self.content {
             Content::Run(..) => {}
             Content::Walkthrough(walkthrough) if walkthrough.steps[0].is_lesson() => {
-                note("note: this is a walkthrough; its lessons are skipped, and only its first run is used");
+                print_diagnostic(
+                    "note: this is a walkthrough; its lessons are skipped, and only its first run is used",
+                );
             }
-            Content::Walkthrough(_) => note("note: this is a walkthrough; only the run of its first step is used"),
-            Content::Table(_) => note("note: this is a state table; the run starts in its state"),
+            Content::Walkthrough(_) => {
+                print_diagnostic("note: this is a walkthrough; only the run of its first step is used")
+            }
+            Content::Table(_) => print_diagnostic("note: this is a state table; the run starts in its state"),
         }
         if self.design.is_some() {
-            note("note: this is an experiment; only its base run is used, and `raftwerk experiment` runs its trials");
+            print_diagnostic(
+                "note: this is an experiment; only its base run is used, and `raftwerk experiment` runs its trials",
+            );
         }
         Ok(session)
     }

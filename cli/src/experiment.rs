@@ -61,19 +61,19 @@ fn preset_parser() -> impl TypedValueParser<Value = Preset> {
 
 /// Plays all trials on all cores.
 fn run_trials(study: &Study) -> Result<Vec<Trial>, InputError> {
-    let (next_position, events, progress_bar) =
+    let (next_trial_index, event_count, progress_bar) =
         (AtomicUsize::new(0), AtomicU64::new(0), new_progress_bar(study.total_trials() as u64));
     // Each thread keeps taking the next unplayed trial. The results are put back in order afterwards.
     let play_remaining = || {
-        let positions = std::iter::repeat_with(|| next_position.fetch_add(1, Relaxed))
-            .take_while(|&position| position < study.total_trials());
-        let play = |position| {
-            let trial = study.play(position)?;
-            Study::check_events(events.fetch_add(trial.events, Relaxed) + trial.events)?;
+        let trial_indexes = std::iter::repeat_with(|| next_trial_index.fetch_add(1, Relaxed))
+            .take_while(|&trial_index| trial_index < study.total_trials());
+        let play_trial = |trial_index| {
+            let trial = study.play(trial_index)?;
+            Study::check_events(event_count.fetch_add(trial.events, Relaxed) + trial.events)?;
             progress_bar.inc(1);
-            Ok((position, trial))
+            Ok((trial_index, trial))
         };
-        positions.map(play).collect::<Result<Vec<_>, InputError>>()
+        trial_indexes.map(play_trial).collect::<Result<Vec<_>, InputError>>()
     };
     let mut trials = std::thread::scope(|scope| {
         let threads: Vec<_> = (0..std::thread::available_parallelism().map_or(1, usize::from))
@@ -82,7 +82,7 @@ fn run_trials(study: &Study) -> Result<Vec<Trial>, InputError> {
         threads.into_iter().map(|thread| thread.join().expect("a trial does not panic")).collect::<Result<Vec<_>, _>>()
     })?
     .concat();
-    trials.sort_unstable_by_key(|&(position, _)| position);
+    trials.sort_unstable_by_key(|&(trial_index, _)| trial_index);
     Ok(trials.into_iter().map(|(_, trial)| trial).collect())
 }
 
@@ -92,8 +92,8 @@ fn summary_text(report: &Report) -> String {
     let mut text = String::new();
     // A statistic has no value if it depends on trials that reached the limit of time or events.
     let format_cell = |value: Option<f64>| value.map_or_else(|| "limit".to_owned(), |value| format!("{value:.1}"));
-    for (index, (setting, trials)) in report.settings().enumerate() {
-        let _ = writeln!(text, "Setting {}: {}", index + 1, serde_json::json!(setting));
+    for (setting_index, (setting, trials)) in report.settings().enumerate() {
+        let _ = writeln!(text, "Setting {}: {}", setting_index + 1, serde_json::json!(setting));
         let _ = writeln!(text, "  {:20}{:>10}{:>10}{:>10}{:>10}{:>10}", "", "mean", "p50", "p90", "p99", "max");
         for (name, distribution) in Measure::of_preset(report.study().design().preset)
             .iter()
@@ -105,36 +105,36 @@ fn summary_text(report: &Report) -> String {
             let _ = writeln!(text, "  {name:20}{mean:>10}{p50:>10}{p90:>10}{p99:>10}{max:>10}");
         }
         let summary = Summary::of(trials);
-        let limit = format!("reached the limit of {} s", report.study().time_limit_us(index) / 1_000_000);
-        let shares = [
-            (limit, summary.limited),
+        let limit_label = format!("reached the limit of {} s", report.study().time_limit_us(setting_index) / 1_000_000);
+        let outcome_shares = [
+            (limit_label, summary.limited),
             ("violated safety".into(), summary.violated),
             ("had one candidate".into(), summary.one_candidate),
             ("had a split vote".into(), summary.split_vote),
         ];
-        for (name, share) in shares
+        for (name, share) in outcome_shares
             .into_iter()
             .chain(summary.winners.iter().map(|winner| (format!("elected node {}", winner.node), winner.share)))
         {
             // `low` and `high` bound the 95% confidence interval.
-            let [share, low, high] = [share.share, share.low, share.high].map(|share| share * 100.0);
-            let _ = writeln!(text, "  {share:5.1}% ({low:.1}-{high:.1}) {name}");
+            let [percent, low, high] = [share.share, share.low, share.high].map(|percent| percent * 100.0);
+            let _ = writeln!(text, "  {percent:5.1}% ({low:.1}-{high:.1}) {name}");
         }
     }
     for SweepInterval { from, to, ending, .. } in report.stretches() {
-        let ending = match ending {
+        let ending_text = match ending {
             Some(Ending::Winner(node)) => format!("most trials elect node {node}"),
             Some(Ending::SplitVote) => "most trials have a split vote".to_owned(),
             Some(_) => "most trials reach the limit".to_owned(),
             None => "no ending has a majority".to_owned(),
         };
-        let _ = writeln!(text, "From {from} to {to}, {ending}.");
+        let _ = writeln!(text, "From {from} to {to}, {ending_text}.");
     }
     text.trim_end().to_owned()
 }
 
 pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
-    let (mut design, base) = match &args.scenario {
+    let (mut design, base_run) = match &args.scenario {
         Some(path) => {
             let mut document = Document::open(path)?;
             (document.design.take().unwrap_or_default(), document.into_session()?.run())
@@ -152,16 +152,17 @@ pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
         design.settings.clone_from(&args.settings);
     }
     let first_seed = design.seed;
-    let study = Study::of(&base, design)?;
-    if let Some((setting, seed)) = args.open {
+    let study = Study::of(&base_run, design)?;
+    if let Some((setting_number, seed)) = args.open {
         // The user counts settings from 1 and names a trial by its seed; the study counts both from 0. A number that is
         // too small wraps around, and is rejected as too large.
-        let fragment = study.trial_run((setting as usize).wrapping_sub(1), seed.wrapping_sub(first_seed))?.to_link();
-        output.result(format!("#{fragment}"), &serde_json::json!({ "fragment": fragment }))?;
+        let fragment =
+            study.trial_run((setting_number as usize).wrapping_sub(1), seed.wrapping_sub(first_seed))?.to_link();
+        output.print_result(format!("#{fragment}"), &serde_json::json!({ "fragment": fragment }))?;
         return Ok(Verdict::Pass);
     }
     let report = Report::with_trials(study.clone(), run_trials(&study)?);
-    output.result(
+    output.print_result(
         if args.csv { report.to_csv().trim_end().to_owned() } else { summary_text(&report) },
         &report.to_json(),
     )?;

@@ -71,11 +71,11 @@ impl MomentArgs {
     }
 }
 
-fn items(list: &Value) -> impl Iterator<Item = &Value> {
+fn json_items(list: &Value) -> impl Iterator<Item = &Value> {
     list.as_array().into_iter().flatten()
 }
 
-fn text(value: &Value) -> &str {
+fn json_str(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
@@ -88,49 +88,58 @@ pub(crate) fn why(args: &WhyArgs, output: &mut Output) -> Result<Verdict> {
     let report =
         reports::stable_causes(&session, args.about).context("nothing of that kind has happened by this event")?;
     // The report's `links` are the events in its chain of causes, not URLs.
-    let describe_link = |(number, link): (u32, &Value)| {
-        format!("{number}. Event {}: {} {}", text(&link["step"]), text(&link["text"]), text(&link["remark"]))
-            .trim_end()
-            .to_owned()
+    let describe_event = |(number, chain_event): (u32, &Value)| {
+        format!(
+            "{number}. Event {}: {} {}",
+            json_str(&chain_event["step"]),
+            json_str(&chain_event["text"]),
+            json_str(&chain_event["remark"])
+        )
+        .trim_end()
+        .to_owned()
     };
-    let mut lines = vec![text(&report["question"]).to_owned()];
-    lines.extend((1..).zip(items(&report["links"])).map(describe_link));
+    let mut lines = vec![json_str(&report["question"]).to_owned()];
+    lines.extend((1..).zip(json_items(&report["links"])).map(describe_event));
     lines.extend(report["reason"].as_str().map(str::to_owned));
     if report["has_untested_faults"] == true {
         lines.push("The run is too long to test every fault.".to_owned());
     }
     // Each replay is the URL fragment of the same run with a cause left out.
-    lines.extend(items(&report["blame"]["replays"]).map(|value| format!("Without the cause: #{}", text(value))));
-    output.result(lines.join("\n"), &report)?;
+    lines.extend(
+        json_items(&report["blame"]["replays"]).map(|fragment| format!("Without the cause: #{}", json_str(fragment))),
+    );
+    output.print_result(lines.join("\n"), &report)?;
     Ok(Verdict::Pass)
 }
 
 pub(crate) fn outcomes(args: &OutcomesArgs, output: &mut Output) -> Result<Verdict> {
     let report = reports::outcomes(&args.moment.open()?, args.runs);
     let describe_outcome = |value: &Value| {
-        let name = match text(&value["code"]) {
+        let outcome_name = match json_str(&value["code"]) {
             "wins" => format!("Node {} wins", value["node"]),
             "split_vote" => "Split vote".to_owned(),
             _ => "No winner".to_owned(),
         };
-        format!("{name} ({} of {} runs). {}", value["count"], report["runs"], text(&value["text"]))
+        format!("{outcome_name} ({} of {} runs). {}", value["count"], report["runs"], json_str(&value["text"]))
     };
-    let mut lines: Vec<String> = items(&report["outcomes"]).map(describe_outcome).collect();
+    let mut lines: Vec<String> = json_items(&report["outcomes"]).map(describe_outcome).collect();
     if report["no_election"] != 0 {
         lines.push(format!("No election ({} of {} runs).", report["no_election"], report["runs"]));
     }
     // These are the nodes that cannot win, each with the reason.
-    lines.extend(items(&report["excluded"]).map(|value| format!("Node {}: {}", value["node"], text(&value["text"]))));
+    lines.extend(
+        json_items(&report["excluded"]).map(|value| format!("Node {}: {}", value["node"], json_str(&value["text"]))),
+    );
     lines.push(
         if report["is_exhaustive"] == true { "The list is complete." } else { "Other outcomes may be possible." }
             .to_owned(),
     );
-    output.result(lines.join("\n"), &report)?;
+    output.print_result(lines.join("\n"), &report)?;
     Ok(Verdict::Pass)
 }
 
 /// The state to explain: the table in the link or file `source`, or else one node for each of `logs`.
-fn table(logs: &[String], source: Option<&Path>) -> Result<Table> {
+fn load_table(logs: &[String], source: Option<&Path>) -> Result<Table> {
     if let Some(source) = source {
         return Document::open(source)?.into_table();
     }
@@ -142,15 +151,16 @@ fn table(logs: &[String], source: Option<&Path>) -> Result<Table> {
 }
 
 pub(crate) fn history(args: &HistoryArgs, output: &mut Output) -> Result<Verdict> {
-    let (table, bar) = (table(&args.logs, args.table.as_deref())?, new_progress_bar(ATTEMPTS_MAX.into()));
-    let report = reports::history(&table, &mut |attempts| bar.set_position(attempts.into()));
-    drop(bar);
-    if matches!(text(&report["code"]), "invalid" | "unsupported") {
-        bail!("{}", text(&report["text"]));
+    let (table, progress_bar) = (load_table(&args.logs, args.table.as_deref())?, new_progress_bar(ATTEMPTS_MAX.into()));
+    let report = reports::history(&table, &mut |attempts| progress_bar.set_position(attempts.into()));
+    drop(progress_bar);
+    if matches!(json_str(&report["code"]), "invalid" | "unsupported") {
+        bail!("{}", json_str(&report["text"]));
     }
-    let mut lines: Vec<String> = items(&report["terms"]).map(|value| text(&value["text"]).to_owned()).collect();
-    lines.push(text(&report["text"]).to_owned());
+    let mut lines: Vec<String> =
+        json_items(&report["terms"]).map(|term_report| json_str(&term_report["text"]).to_owned()).collect();
+    lines.push(json_str(&report["text"]).to_owned());
     lines.extend(report["fragment"].as_str().map(|fragment| format!("#{fragment}")));
-    output.result(lines.join("\n"), &report)?;
+    output.print_result(lines.join("\n"), &report)?;
     Ok(Verdict::violation_if(report["code"] == "unreachable"))
 }

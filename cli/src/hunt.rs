@@ -70,18 +70,18 @@ pub(crate) fn parse_pair<T: std::str::FromStr>(text: &str) -> Result<(T, T), &'s
 }
 
 /// The cluster that `--quorum` describes.
-fn cluster(args: &Args) -> Result<Option<Run>> {
+fn quorum_cluster(args: &Args) -> Result<Option<Run>> {
     let Some((election, commit)) = args.quorum else { return Ok(None) };
     let mut run = Run::of(Family::PAPER).into_new_run();
     run.replicas = args.nodes;
     run.protocol.set_quorum(Quorum::new(election, commit));
     // The search applies `--off` by itself. This copy only checks that the rule fits the cluster.
-    let mut changed = run.clone();
+    let mut changed_run = run.clone();
     anyhow::ensure!(
-        args.off.as_ref().is_none_or(|rule| changed.protocol.apply_change(rule)),
+        args.off.as_ref().is_none_or(|rule| changed_run.protocol.apply_change(rule)),
         "--quorum needs a rule of Raft"
     );
-    changed.validate()?;
+    changed_run.validate()?;
     Ok(Some(run))
 }
 
@@ -96,56 +96,57 @@ pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
     let reports = if args.all {
         Family::ALL.into_iter().filter_map(|family| search_exhaustively(args, family)).collect()
     } else {
-        vec![search_randomly(args, cluster(args)?.as_ref())]
+        vec![search_randomly(args, quorum_cluster(args)?.as_ref())]
     };
-    let is_found = reports.iter().any(|report| report.violating_run.is_some());
-    let (mut lines, mut searches) = (Vec::new(), Vec::new());
+    let has_violation = reports.iter().any(|report| report.violating_run.is_some());
+    let (mut lines, mut search_statistics) = (Vec::new(), Vec::new());
     for Report { summary, mut statistics, violating_run } in reports {
-        let (text, json) = match violating_run {
-            Some(run) => describe(run)?,
+        let (text, violation_json) = match violating_run {
+            Some(run) => describe_violation(run)?,
             None => ("No safety property was violated.".into(), Value::Null),
         };
         lines.extend([summary, text]);
-        statistics["found"] = json;
-        searches.push(statistics);
+        statistics["found"] = violation_json;
+        search_statistics.push(statistics);
     }
-    output.result(lines.join("\n"), &json!({ "searches": searches }))?;
-    Ok(Verdict::violation_if(is_found && args.off.is_none() && args.quorum.is_none()))
+    output.print_result(lines.join("\n"), &json!({ "searches": search_statistics }))?;
+    Ok(Verdict::violation_if(has_violation && args.off.is_none() && args.quorum.is_none()))
 }
 
 /// Runs random scenarios on all cores. The first that violates a property is then *shrunk*: actions that the violation
 /// does not need are removed.
 fn search_randomly(args: &Args, cluster: Option<&Run>) -> Report {
-    let (start, bar) = (Instant::now(), new_progress_bar(args.seconds));
-    let (runs, events, found) = (AtomicU64::new(0), AtomicU64::new(0), OnceLock::new());
-    let search = |seed: u64| {
+    let (start, progress_bar) = (Instant::now(), new_progress_bar(args.seconds));
+    let (run_count, event_count, found_run) = (AtomicU64::new(0), AtomicU64::new(0), OnceLock::new());
+    let search_from_seed = |seed: u64| {
         let mut random_search =
             RandomSearch::new(SearchCriteria { off: args.off.clone(), ..SearchCriteria::default() }, seed)
                 .in_cluster(cluster.cloned());
-        while found.get().is_none() && start.elapsed().as_secs() < args.seconds {
-            let before = random_search.events();
+        while found_run.get().is_none() && start.elapsed().as_secs() < args.seconds {
+            let events_before = random_search.events();
             if let Some(violation) = random_search.search(EVENTS_PER_BATCH) {
-                found.get_or_init(|| violation);
+                found_run.get_or_init(|| violation);
             }
-            events.fetch_add(random_search.events() - before, Relaxed);
-            bar.set_position(start.elapsed().as_secs());
-            bar.set_message(format!("{} events checked", events.load(Relaxed)));
+            event_count.fetch_add(random_search.events() - events_before, Relaxed);
+            progress_bar.set_position(start.elapsed().as_secs());
+            progress_bar.set_message(format!("{} events checked", event_count.load(Relaxed)));
         }
-        runs.fetch_add(random_search.runs(), Relaxed);
+        run_count.fetch_add(random_search.runs(), Relaxed);
     };
     std::thread::scope(|scope| {
         for thread in (0..).take(std::thread::available_parallelism().map_or(1, usize::from)) {
-            let (search, seed) = (&search, args.seed.wrapping_add(thread * SEED_STRIDE));
-            scope.spawn(move || search(seed));
+            let (search_from_seed, seed) = (&search_from_seed, args.seed.wrapping_add(thread * SEED_STRIDE));
+            scope.spawn(move || search_from_seed(seed));
         }
     });
-    let (runs, events, seconds) = (runs.into_inner(), events.into_inner(), start.elapsed().as_secs_f64());
+    let (run_count, event_count, seconds) =
+        (run_count.into_inner(), event_count.into_inner(), start.elapsed().as_secs_f64());
     Report {
-        summary: format!("{events} events in {runs} runs were checked in {seconds:.1} s."),
-        statistics: json!({ "events": events.to_string(), "runs": runs.to_string(), "seconds": seconds }),
-        violating_run: found.into_inner().map(|found| {
-            bar.set_message(format!("shrinking a run of {} actions", found.run.commands.len()));
-            found.shrunk().run
+        summary: format!("{event_count} events in {run_count} runs were checked in {seconds:.1} s."),
+        statistics: json!({ "events": event_count.to_string(), "runs": run_count.to_string(), "seconds": seconds }),
+        violating_run: found_run.into_inner().map(|found_run| {
+            progress_bar.set_message(format!("shrinking a run of {} actions", found_run.run.commands.len()));
+            found_run.shrunk().run
         }),
     }
 }
@@ -157,16 +158,16 @@ fn search_exhaustively(args: &Args, family: Family) -> Option<Report> {
         minimal_cluster(family, args.off.as_deref())?,
         Bounds { epochs: 2, writes: 1, restarts: 1 },
     );
-    let (start, bar) = (Instant::now(), new_progress_bar(args.seconds));
+    let (start, progress_bar) = (Instant::now(), new_progress_bar(args.seconds));
     let status =
         |search: &ExhaustiveSearch| format!("{family:?}: {} states up to depth {}", search.states(), search.depth());
-    let mut found = None;
-    while found.is_none() && !search.is_over() && start.elapsed().as_secs() < args.seconds {
-        found = search.explore();
-        bar.set_position(start.elapsed().as_secs());
-        bar.set_message(status(&search));
+    let mut found_run = None;
+    while found_run.is_none() && !search.is_over() && start.elapsed().as_secs() < args.seconds {
+        found_run = search.explore();
+        progress_bar.set_position(start.elapsed().as_secs());
+        progress_bar.set_message(status(&search));
     }
-    let is_complete = found.is_none() && search.is_over();
+    let is_complete = found_run.is_none() && search.is_over();
     Some(Report {
         summary: format!("{}; {}.", status(&search), if is_complete { "all were explored" } else { "more remain" }),
         statistics: json!({
@@ -175,13 +176,13 @@ fn search_exhaustively(args: &Args, family: Family) -> Option<Report> {
             "depth": search.depth(),
             "complete": is_complete,
         }),
-        violating_run: found.map(|found| found.run),
+        violating_run: found_run.map(|found_run| found_run.run),
     })
 }
 
 /// A run's violation, actions and link, as text and as JSON.
-fn describe(run: Run) -> Result<(String, Value)> {
-    let (fragment, events) = (run.to_link(), run.position);
+fn describe_violation(run: Run) -> Result<(String, Value)> {
+    let (fragment, event_count) = (run.to_link(), run.position);
     let session = Session::from_run(run)?;
     let violation = violations(&session).into_iter().next().context("the replay does not reproduce the violation")?;
     let format_timed_line = |at_us: u64, text: &str| format!("{:8.3} s  {text}\n", at_us as f64 / 1e6);
@@ -194,6 +195,6 @@ fn describe(run: Run) -> Result<(String, Value)> {
         );
     }
     text += &format_timed_line(session.playhead_us(), &violation.text);
-    text += &format!("It takes {events} events. Open it in the page:\n#{fragment}");
+    text += &format!("It takes {event_count} events. Open it in the page:\n#{fragment}");
     Ok((text, json!({ "violation": violation.json(), "actions": actions, "fragment": fragment })))
 }

@@ -71,7 +71,7 @@ fn main() -> ExitCode {
     let mut output = Output::new(cli.json);
     let result = match &cli.command {
         Command::Serve(args) => page::serve(args, &mut output),
-        Command::Site(args) => page::site(args, &mut output),
+        Command::Site(args) => page::write_site(args, &mut output),
         Command::Run(args) => scenario::run(args, &mut output),
         Command::Link(args) => scenario::link(args, &mut output),
         Command::Why(args) => explain::why(args, &mut output),
@@ -87,7 +87,7 @@ fn main() -> ExitCode {
         Ok(Verdict::Violation) => ExitCode::from(1),
         Ok(Verdict::Incomplete) => ExitCode::from(2),
         Err(error) => {
-            output.error(&error);
+            output.print_error(&error);
             ExitCode::from(2)
         }
     }

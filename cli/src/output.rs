@@ -25,18 +25,18 @@ impl Verdict {
 /// Standard output.
 pub(crate) struct Output {
     /// Whether `--json` was given.
-    pub(crate) json: bool,
+    pub(crate) is_json: bool,
     /// Whether the reader has closed the pipe. This is not an error: the exit status still reports the verdict.
     pub(crate) is_closed: bool,
 }
 
 impl Output {
-    pub(crate) const fn new(json: bool) -> Self {
-        Self { json, is_closed: false }
+    pub(crate) const fn new(is_json: bool) -> Self {
+        Self { is_json, is_closed: false }
     }
 
     /// Prints text and a line break.
-    pub(crate) fn line(&mut self, text: impl Display) -> Result<()> {
+    pub(crate) fn print_line(&mut self, text: impl Display) -> Result<()> {
         match stdout().write_all(printable(text).as_bytes()) {
             Err(error) if error.kind() == ErrorKind::BrokenPipe => self.is_closed = true,
             result => result.context("cannot write to standard output")?,
@@ -45,21 +45,21 @@ impl Output {
     }
 
     /// Prints one of two forms of a result, depending on `--json`.
-    pub(crate) fn result(&mut self, text: impl Display, json: &serde_json::Value) -> Result<()> {
-        if self.json { self.line(json) } else { self.line(text) }
+    pub(crate) fn print_result(&mut self, text: impl Display, json: &serde_json::Value) -> Result<()> {
+        if self.is_json { self.print_line(json) } else { self.print_line(text) }
     }
 
     /// Reports the error that ends the command.
-    pub(crate) fn error(&mut self, error: &anyhow::Error) {
-        note(format_args!("error: {error:#}"));
-        if self.json {
-            let _ = self.line(json!({ "error": { "message": format!("{error:#}") } }));
+    pub(crate) fn print_error(&mut self, error: &anyhow::Error) {
+        print_diagnostic(format_args!("error: {error:#}"));
+        if self.is_json {
+            let _ = self.print_line(json!({ "error": { "message": format!("{error:#}") } }));
         }
     }
 }
 
 /// Prints a diagnostic line.
-pub(crate) fn note(text: impl Display) {
+pub(crate) fn print_diagnostic(text: impl Display) {
     let _ = stderr().write_all(printable(text).as_bytes());
 }
 

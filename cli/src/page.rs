@@ -1,7 +1,7 @@
 //! `raftwerk serve` serves the simulator's web page, and `raftwerk site` writes it to disk. `build.rs` embeds the
 //! page's files in the binary.
 
-use crate::output::{Output, Verdict, note};
+use crate::output::{Output, Verdict, print_diagnostic};
 use anyhow::{Context, Result, ensure};
 use raftwerk_site::{Server, Site, base_url};
 use serde_json::json;
@@ -60,13 +60,13 @@ pub(crate) fn serve(args: &ServeArgs, output: &mut Output) -> Result<Verdict> {
     let server = Server::bind(&args.host, args.port)?;
     let mut site = embedded_site()?;
     // A local server has no public URL.
-    site.finish(None)?;
+    site.add_generated_files(None)?;
     let (url, other_urls) = (server.url(), server.other_urls());
-    output.result(format_args!("ready: {url}"), &json!({ "url": url, "other_urls": other_urls }))?;
-    if !output.json {
-        other_urls.iter().for_each(|other| note(format_args!("also:  {other}")));
+    output.print_result(format_args!("ready: {url}"), &json!({ "url": url, "other_urls": other_urls }))?;
+    if !output.is_json {
+        other_urls.iter().for_each(|other_url| print_diagnostic(format_args!("also:  {other_url}")));
         if server.is_local() {
-            note(
+            print_diagnostic(
                 "note: only this computer can open this address; to serve a class, join a network and pass \
                  --host 0.0.0.0",
             );
@@ -81,35 +81,38 @@ pub(crate) fn serve(args: &ServeArgs, output: &mut Output) -> Result<Verdict> {
 
 impl SiteArgs {
     fn check_overwrite(&self, path: &Path, content: &[u8]) -> Result<()> {
-        let differs = path.is_file() && std::fs::read(path).is_ok_and(|existing| existing != content);
-        ensure!(self.force || !differs, "{} already exists; pass --force to overwrite it", path.display());
+        let has_other_content =
+            path.is_file() && std::fs::read(path).is_ok_and(|existing_content| existing_content != content);
+        ensure!(self.force || !has_other_content, "{} already exists; pass --force to overwrite it", path.display());
         Ok(())
     }
 }
 
 fn write_single_file(path: &Path, args: &SiteArgs, output: &mut Output) -> Result<Verdict> {
-    let (file, html) = (path.display().to_string(), embedded_site()?.single_file(args.base_url.as_deref())?);
+    let (file_name, html) = (path.display().to_string(), embedded_site()?.single_file(args.base_url.as_deref())?);
     args.check_overwrite(path, &html)?;
-    std::fs::write(path, &html).with_context(|| format!("cannot write {file}"))?;
-    output
-        .result(format_args!("Wrote {file}. Open it in a browser."), &json!({ "file": file, "bytes": html.len() }))?;
+    std::fs::write(path, &html).with_context(|| format!("cannot write {file_name}"))?;
+    output.print_result(
+        format_args!("Wrote {file_name}. Open it in a browser."),
+        &json!({ "file": file_name, "bytes": html.len() }),
+    )?;
     Ok(Verdict::Pass)
 }
 
-pub(crate) fn site(args: &SiteArgs, output: &mut Output) -> Result<Verdict> {
+pub(crate) fn write_site(args: &SiteArgs, output: &mut Output) -> Result<Verdict> {
     if let Some(path) = &args.single_file {
         return write_single_file(path, args, output);
     }
     let dir = args.dir.as_ref().context("the output directory is missing")?;
     let mut site = embedded_site()?;
-    site.finish(args.base_url.as_deref())?;
+    site.add_generated_files(args.base_url.as_deref())?;
     site.compress()?;
     for (name, content) in &site.files {
         args.check_overwrite(&dir.join(name), content)?;
     }
     site.write(dir)?;
-    let (directory, files) = (dir.display().to_string(), Vec::from_iter(site.files.keys()));
-    let text = format!("Wrote {} files to {directory}.", files.len());
-    output.result(text, &json!({ "directory": directory, "files": files }))?;
+    let (directory, file_names) = (dir.display().to_string(), Vec::from_iter(site.files.keys()));
+    let text = format!("Wrote {} files to {directory}.", file_names.len());
+    output.print_result(text, &json!({ "directory": directory, "files": file_names }))?;
     Ok(Verdict::Pass)
 }

@@ -2,7 +2,7 @@
 //! the URL that opens it in the page. Both take a file or a link.
 
 use crate::document::Document;
-use crate::output::{Output, Verdict, note};
+use crate::output::{Output, Verdict, print_diagnostic};
 use crate::page::default_url;
 use anyhow::{Result, ensure};
 use clap::{ValueEnum, value_parser};
@@ -61,36 +61,36 @@ pub(crate) struct LinkArgs {
 
 pub(crate) fn link(args: &LinkArgs, output: &mut Output) -> Result<Verdict> {
     let (query, fragment) = Document::open(&args.file)?.into_link()?;
-    let base = args.base_url.split('#').next().unwrap_or_default();
-    let separator = if base.contains('?') { '&' } else { '?' };
-    let url = format!("{base}{}#{fragment}", query.map(|query| format!("{separator}{query}")).unwrap_or_default());
-    output.result(&url, &json!({ "url": url, "fragment": fragment }))?;
+    let page_url = args.base_url.split('#').next().unwrap_or_default();
+    let separator = if page_url.contains('?') { '&' } else { '?' };
+    let url = format!("{page_url}{}#{fragment}", query.map(|query| format!("{separator}{query}")).unwrap_or_default());
+    output.print_result(&url, &json!({ "url": url, "fragment": fragment }))?;
     Ok(Verdict::Pass)
 }
 
 pub(crate) fn run(args: &RunArgs, output: &mut Output) -> Result<Verdict> {
-    ensure!(!(output.json && args.format == Format::Mermaid), "--json cannot be combined with --format mermaid");
-    output.json |= args.format == Format::Json;
+    ensure!(!(output.is_json && args.format == Format::Mermaid), "--json cannot be combined with --format mermaid");
+    output.is_json |= args.format == Format::Json;
     let mut session = Document::open(&args.source)?.into_session()?;
-    advance(&mut session, args.events, args.until_ms);
+    advance_to_limit(&mut session, args.events, args.until_ms);
     if session.is_full() {
-        note("warning: the run stopped at the simulator's size limit");
+        print_diagnostic("warning: the run stopped at the simulator's size limit");
     }
     if args.format == Format::Mermaid {
         print_diagram(&session, output)?;
-    } else if output.json {
+    } else if output.is_json {
         print_json(&session, output)?;
     } else {
-        for_each_batch(&session, output, |lines, output| output.line(export::as_text(lines).trim_end()))?;
-        output.line(format_args!("\n{}", outcome_text(&session).join("\n")))?;
+        for_each_batch(&session, output, |lines, output| output.print_line(export::as_text(lines).trim_end()))?;
+        output.print_line(format_args!("\n{}", outcome_text(&session).join("\n")))?;
     }
     Ok(Verdict::violation_if(!session.sim().violations().is_empty()))
 }
 
 /// Moves the session to the end of the requested run. Without either limit, that is the end of what the scenario has
 /// recorded or scheduled.
-fn advance(session: &mut Session, events: Option<u64>, until_ms: Option<u32>) {
-    let until_us = if events.is_some() || until_ms.is_some() {
+fn advance_to_limit(session: &mut Session, event_limit: Option<u64>, until_ms: Option<u32>) {
+    let until_us = if event_limit.is_some() || until_ms.is_some() {
         session.seek(0);
         until_ms.map_or(u64::MAX, |ms| u64::from(ms) * 1_000)
     } else {
@@ -101,9 +101,9 @@ fn advance(session: &mut Session, events: Option<u64>, until_ms: Option<u32>) {
             None => return,
         }
     };
-    let events = events.unwrap_or(POSITION_MAX);
+    let event_limit = event_limit.unwrap_or(POSITION_MAX);
     // `step_unseen` is faster than `step`, because it keeps nothing for display.
-    while session.position() < events && session.next_due_us() <= until_us && session.step_unseen() {}
+    while session.position() < event_limit && session.next_due_us() <= until_us && session.step_unseen() {}
 }
 
 /// The Mermaid diagram up to the session's position, with the outcome in comments.
@@ -113,26 +113,26 @@ fn diagram(session: &Session) -> String {
 }
 
 fn print_diagram(session: &Session, output: &mut Output) -> Result<()> {
-    let events = session.position();
+    let event_count = session.position();
     // Tells the user how many events give a diagram that Mermaid can still render.
     let advice = || {
-        let mut shorter = session.clone();
-        let fitting_events = last_fitting_end(0, events.min(EVENTS_PER_BATCH), |events| {
-            advance(&mut shorter, Some(events), None);
-            diagram(&shorter)
+        let mut shortened_session = session.clone();
+        let fitting_event_count = last_fitting_end(0, event_count.min(EVENTS_PER_BATCH), |event_count| {
+            advance_to_limit(&mut shortened_session, Some(event_count), None);
+            diagram(&shortened_session)
         });
-        format!("the first {0} events fit: pass --events {0}", fitting_events.unwrap_or(0))
+        format!("the first {0} events fit: pass --events {0}", fitting_event_count.unwrap_or(0))
     };
     ensure!(
-        events <= EVENTS_PER_BATCH,
-        "a diagram holds {EVENTS_PER_BATCH} events, but the run has {events}; in Mermaid, {}",
+        event_count <= EVENTS_PER_BATCH,
+        "a diagram holds {EVENTS_PER_BATCH} events, but the run has {event_count}; in Mermaid, {}",
         advice()
     );
-    let text = diagram(session);
-    output.line(text.trim_end())?;
-    let (length, limit) = (mermaid_length(&text), MERMAID_MAX);
+    let diagram_text = diagram(session);
+    output.print_line(diagram_text.trim_end())?;
+    let (length, limit) = (mermaid_length(&diagram_text), MERMAID_MAX);
     if length > limit {
-        note(format_args!(
+        print_diagnostic(format_args!(
             "warning: the diagram has {length} characters, but Mermaid renders only {limit} (maxTextSize); {}",
             advice()
         ));
@@ -146,13 +146,13 @@ fn for_each_batch(
     output: &mut Output,
     mut print: impl FnMut(&[export::Line], &mut Output) -> Result<()>,
 ) -> Result<()> {
-    let mut first = 1;
-    while first <= session.position() && !output.is_closed {
-        let mut lines = export::lines(session, first, session.position().min(first + EVENTS_PER_BATCH - 1));
+    let mut first_step = 1;
+    while first_step <= session.position() && !output.is_closed {
+        let mut lines = export::lines(session, first_step, session.position().min(first_step + EVENTS_PER_BATCH - 1));
         // Step 0 is a notice about disabled rules, which belongs to the outcome.
         lines.retain(|line| line.step > 0);
         print(&lines, output)?;
-        first += EVENTS_PER_BATCH;
+        first_step += EVENTS_PER_BATCH;
     }
     Ok(())
 }
@@ -160,33 +160,33 @@ fn for_each_batch(
 /// Prints `{"events": [...], "outcome": {...}}`. The outer brackets are written by hand, so that the events can be
 /// streamed.
 fn print_json(session: &Session, output: &mut Output) -> Result<()> {
-    output.line(r#"{"events":["#)?;
+    output.print_line(r#"{"events":["#)?;
     for_each_batch(session, output, |lines, output| {
         let is_last = lines.last().is_none_or(|line| line.step == session.position());
-        output.line(export::as_json_lines(lines).trim_end().replace('\n', ",\n") + if is_last { "" } else { "," })
+        output.print_line(export::as_json_lines(lines).trim_end().replace('\n', ",\n") + if is_last { "" } else { "," })
     })?;
-    let (_, notice) = say::changed_rules_notice(session);
+    let (_, changed_rules_notice) = say::changed_rules_notice(session);
     let outcome = json!({
         "events": session.position().to_string(),
         "now_us": session.playhead_us().to_string(),
         "leader": session.leader().map(|(id, term)| json!({ "node": id.0 + 1, "term": term })),
         "violations": violations(session).iter().map(Violation::json).collect::<Value>(),
-        "notice": notice,
+        "notice": changed_rules_notice,
         "differs": session.difference().is_some(),
         "fragment": session.run().to_link(),
     });
-    output.line(format_args!(r#"],"outcome":{outcome}}}"#))
+    output.print_line(format_args!(r#"],"outcome":{outcome}}}"#))
 }
 
 fn outcome_text(session: &Session) -> Vec<String> {
-    let leader = session.leader().map(|(id, term)| format!("{} (term {term})", say::node(session, id)));
+    let leader_text = session.leader().map(|(id, term)| format!("{} (term {term})", say::node(session, id)));
     let mut lines = vec![
         format!("Events: {}", session.position()),
         format!("Time: {}", say::language().time(session.playhead_us())),
-        format!("Leader: {}", leader.as_deref().unwrap_or("none")),
+        format!("Leader: {}", leader_text.as_deref().unwrap_or("none")),
     ];
-    let (_, notice) = say::changed_rules_notice(session);
-    lines.extend(Some(notice).filter(|notice| !notice.is_empty()));
+    let (_, changed_rules_notice) = say::changed_rules_notice(session);
+    lines.extend(Some(changed_rules_notice).filter(|changed_rules_notice| !changed_rules_notice.is_empty()));
     let violations = violations(session);
     if violations.is_empty() {
         lines.push("No safety property was violated.".into());

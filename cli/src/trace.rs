@@ -1,7 +1,7 @@
 //! `trace`: checks the logs of a Raft cluster, and prints the verdict, the violations, hints and the elections.
 
 use crate::input;
-use crate::output::{Output, Verdict, new_progress_bar, note};
+use crate::output::{Output, Verdict, new_progress_bar, print_diagnostic};
 use anyhow::{Context, Result, ensure};
 use raftwerk::text::stable_section_title;
 use raftwerk::trace::{Import, Importer};
@@ -38,21 +38,24 @@ pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
     for (index, section) in sections.iter_mut().enumerate() {
         section.title = stable_section_title(&import, index);
     }
-    if let Some(text) = &args.only {
+    if let Some(title_filter) = &args.only {
         let first_title = sections[0].title.clone();
-        sections.retain(|section| section.title.contains(text));
-        ensure!(!sections.is_empty(), "no test run or group has {text:?} in its title; the first is {first_title:?}");
+        sections.retain(|section| section.title.contains(title_filter));
+        ensure!(
+            !sections.is_empty(),
+            "no test run or group has {title_filter:?} in its title; the first is {first_title:?}"
+        );
     }
-    if output.json {
-        output.line(to_json(&import, &sections))?;
+    if output.is_json {
+        output.print_line(to_json(&import, &sections))?;
     } else {
         print(&sections, import.sections.len() > 1, output)?;
     }
-    for unread in import.rejections() {
-        note(format_args!("{}: not read: {}", import.locate(unread.line), unread.why));
+    for rejection in import.rejections() {
+        print_diagnostic(format_args!("{}: not read: {}", import.locate(rejection.line), rejection.why));
     }
     let violation_count: usize = sections.iter().map(|section| section.violations).sum();
-    note(format_args!("{} Violations found: {violation_count}.", summary(&import)));
+    print_diagnostic(format_args!("{} Violations found: {violation_count}.", summary(&import)));
     Ok(if violation_count == 0 && import.rejected > 0 {
         Verdict::Incomplete
     } else {
@@ -63,35 +66,37 @@ pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
 fn import(args: &Args) -> Result<Import> {
     let patterns = args.patterns.as_ref().map(|path| input::read_text(path, PATTERNS_MAX_MB)).transpose()?;
     let mut importer = Importer::new(&patterns.unwrap_or_default())?;
-    let bar = new_progress_bar(args.files.iter().filter_map(|path| path.metadata().ok()).map(|file| file.len()).sum());
+    let progress_bar = new_progress_bar(
+        args.files.iter().filter_map(|path| path.metadata().ok()).map(|metadata| metadata.len()).sum(),
+    );
     for path in &args.files {
-        let name = input::name(path);
-        bar.set_message(name.clone());
+        let name = input::display_name(path);
+        progress_bar.set_message(name.clone());
         if path == "-" {
             importer.add(&name, &mut stdin())?;
         } else {
             ensure!(!path.is_dir(), "{name} is a folder; name the log files in it");
             let file = File::open(path).with_context(|| format!("cannot read {name}"))?;
-            importer.add(&name, &mut bar.wrap_read(file))?;
+            importer.add(&name, &mut progress_bar.wrap_read(file))?;
         }
     }
-    bar.set_message("checking");
+    progress_bar.set_message("checking");
     Ok(importer.finish()?)
 }
 
 /// Prints the evidence for a violation: the values that were compared, the part of the implementation to check, and the
 /// log lines.
 fn print_proof(finding: &Finding, output: &mut Output) -> Result<()> {
-    for compared in &finding.values {
-        output.line(format_args!("  {}: {}", compared.name, compared.value))?;
+    for compared_value in &finding.values {
+        output.print_line(format_args!("  {}: {}", compared_value.name, compared_value.value))?;
     }
-    output.line(format_args!("  Where to look: {}", finding.handler))?;
+    output.print_line(format_args!("  Where to look: {}", finding.handler))?;
     print_lines(&finding.evidence, &finding.evidence_text, output)
 }
 
-fn print_lines(lines: &[Citation], texts: &[String], output: &mut Output) -> Result<()> {
-    for (citation, text) in lines.iter().zip(texts) {
-        output.line(format_args!("  > {citation}  {text}"))?;
+fn print_lines(citations: &[Citation], line_texts: &[String], output: &mut Output) -> Result<()> {
+    for (citation, text) in citations.iter().zip(line_texts) {
+        output.print_line(format_args!("  > {citation}  {text}"))?;
     }
     Ok(())
 }
@@ -101,25 +106,25 @@ fn print_findings(section: &SectionReport, output: &mut Output) -> Result<()> {
     if section.violations == 0 && section.hints.is_empty() && section.test != Some("failed") {
         return Ok(());
     }
-    output.line(&section.verdict)?;
+    output.print_line(&section.verdict)?;
     if let Some(message) = &section.test_message {
-        output.line(format_args!("The tester reports: {message}"))?;
+        output.print_line(format_args!("The tester reports: {message}"))?;
     }
     if let Some(advice) = &section.test_advice {
-        output.line(advice)?;
+        output.print_line(advice)?;
     }
     let mut checks_with_proof = BTreeSet::new();
     for finding in &section.faults {
-        output.line(format_args!("{}: {} ({})", finding.at, finding.text, finding.rule))?;
+        output.print_line(format_args!("{}: {} ({})", finding.at, finding.text, finding.rule))?;
         if checks_with_proof.insert(finding.code) {
             print_proof(finding, output)?;
         }
     }
     for hint in &section.hints {
-        output.line(format_args!("{}: hint: {} {}", hint.at, hint.text, hint.advice))?;
+        output.print_line(format_args!("{}: hint: {} {}", hint.at, hint.text, hint.advice))?;
         print_lines(&hint.evidence, &hint.evidence_text, output)?;
     }
-    output.line("")
+    output.print_line("")
 }
 
 /// Prints the last events of each node, if the report has them.
@@ -127,36 +132,36 @@ fn print_ending(section: &SectionReport, output: &mut Output) -> Result<()> {
     if section.ending.is_empty() {
         return Ok(());
     }
-    output.line("How the log ends")?;
-    for node in &section.ending {
-        output.line(format_args!("  {}", node.heading))?;
-        for event in &node.events {
+    output.print_line("How the log ends")?;
+    for node_ending in &section.ending {
+        output.print_line(format_args!("  {}", node_ending.heading))?;
+        for event in &node_ending.events {
             let location = event.at.as_ref().map(|citation| format!(" ({citation})")).unwrap_or_default();
-            output.line(format_args!("    {}{location}", event.text))?;
+            output.print_line(format_args!("    {}{location}", event.text))?;
         }
     }
-    output.line("")
+    output.print_line("")
 }
 
 /// Prints the report on each section, which is one test run or Raft group.
 fn print(sections: &[SectionReport], has_titles: bool, output: &mut Output) -> Result<()> {
     // A caveat that applies to every section is printed once, at the end.
-    let caveats = |section: &SectionReport| -> BTreeSet<String> {
+    let caveats_of = |section: &SectionReport| -> BTreeSet<String> {
         section.unchecked.iter().map(|unchecked| unchecked.text.clone()).chain(section.notes.clone()).collect()
     };
-    let common_caveats = sections.iter().map(caveats).reduce(|one, other| &one & &other).unwrap_or_default();
+    let common_caveats = sections.iter().map(caveats_of).reduce(|one, other| &one & &other).unwrap_or_default();
     for section in sections {
         if has_titles {
-            output.line(format_args!("== {}", section.title))?;
+            output.print_line(format_args!("== {}", section.title))?;
         }
         print_findings(section, output)?;
-        output.line(section.table())?;
+        output.print_line(section.table())?;
         print_ending(section, output)?;
-        caveats(section)
+        caveats_of(section)
             .difference(&common_caveats)
-            .for_each(|caveat| note(format_args!("{}: {caveat}", section.title)));
+            .for_each(|caveat| print_diagnostic(format_args!("{}: {caveat}", section.title)));
     }
-    common_caveats.iter().for_each(note);
+    common_caveats.iter().for_each(print_diagnostic);
     Ok(())
 }
 
@@ -184,8 +189,8 @@ fn to_json(import: &Import, reports: &[SectionReport]) -> Value {
         }));
     }
     let unread = import.rejections().map(|unread| {
-        let at = import.locate(unread.line);
-        json!({ "file": at.file, "line": at.line, "why": unread.why })
+        let location = import.locate(unread.line);
+        json!({ "file": location.file, "line": location.line, "why": unread.why })
     });
     json!({
         "elections": elections,

@@ -36,9 +36,10 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if there is no such topic.
     pub fn causes(&self, about: Option<TopicValue>) -> Result<CausesValue, JsValue> {
-        let name = about.map(|about| from_js::<String>("about", &about)).transpose()?;
-        let unknown = |name: &str| error(Code::NoSuch.name(), "about", &format!("there is no topic “{name}”"));
-        let topic = name.map(|name| Topic::named(&name).ok_or_else(|| unknown(&name))).transpose()?;
+        let topic_name = about.map(|about| from_js::<String>("about", &about)).transpose()?;
+        let unknown_topic_error =
+            |name: &str| error(Code::NoSuch.name(), "about", &format!("there is no topic “{name}”"));
+        let topic = topic_name.map(|name| Topic::named(&name).ok_or_else(|| unknown_topic_error(&name))).transpose()?;
         to_js(&crate::reports::stable_causes(&self.session, topic))
     }
 
@@ -48,11 +49,11 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` for more than 10,000 runs.
     pub fn outcomes(&self, runs: Option<f64>) -> Result<OutcomesValue, JsValue> {
-        let runs: u32 = runs.map_or(Ok(crate::outcome::RUNS), |runs| from_js("runs", &runs.into()))?;
-        if runs > RUNS_MAX {
-            return Err(error(Code::Range.name(), "runs", &format!("{runs} is not between 0 and {RUNS_MAX}")));
+        let run_count: u32 = runs.map_or(Ok(crate::outcome::RUNS), |runs| from_js("runs", &runs.into()))?;
+        if run_count > RUNS_MAX {
+            return Err(error(Code::Range.name(), "runs", &format!("{run_count} is not between 0 and {RUNS_MAX}")));
         }
-        to_js(&crate::reports::outcomes(&self.session, runs))
+        to_js(&crate::reports::outcomes(&self.session, run_count))
     }
 }
 

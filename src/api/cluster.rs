@@ -46,13 +46,13 @@ fn run_length_encode(log: &Log) -> Vec<(u32, u32)> {
 }
 
 /// Converts a leader's replication state for a node. The leader has no next index for itself.
-fn convert_peer(view: &PeerView, leader: ReplicaId, first_index: u64) -> Peer {
+fn convert_peer(peer_view: &PeerView, leader: ReplicaId, first_index: u64) -> Peer {
     Peer {
-        node: view.id.0 + 1,
-        is_voter: view.is_voter,
-        matched: view.matched.map(Big),
-        next: view.next.filter(|_| view.id != leader).map(|next| Big(next + first_index)),
-        heard_us: view.heard_us.map(Big),
+        node: peer_view.id.0 + 1,
+        is_voter: peer_view.is_voter,
+        matched: peer_view.matched.map(Big),
+        next: peer_view.next.filter(|_| peer_view.id != leader).map(|next| Big(next + first_index)),
+        heard_us: peer_view.heard_us.map(Big),
     }
 }
 
@@ -75,24 +75,26 @@ fn convert_request(request: &ClientRequest, first_index: u64) -> Asking {
 
 /// Delivers the messages in flight between `ends`, and returns their number.
 fn deliver(session: &mut Session, ends: &Ends) -> Result<u32, JsValue> {
-    let matches_node = |end: Option<u8>, id: ReplicaId| end.is_none_or(|end| end == v1::display_number(id));
+    let matches_node = |node_filter: Option<u8>, id: ReplicaId| {
+        node_filter.is_none_or(|node_filter| node_filter == v1::display_number(id))
+    };
     let keys = session
         .sim()
         .flights()
         .map(|(key, _)| key)
         .filter(|key| matches_node(ends.from, key.from) && matches_node(ends.to, key.to));
-    let in_flight: Vec<EventName> =
+    let deliveries: Vec<EventName> =
         keys.map(|key| EventName::from((key.from, key.to, key.number, key.is_copy))).collect();
-    let mut delivered = 0;
-    for event in in_flight {
+    let mut delivered_count = 0;
+    for event in deliveries {
         match session.perform_without_undo(Command::RunNow { event }) {
-            Ok(()) => delivered += 1,
+            Ok(()) => delivered_count += 1,
             // The receiver is paused.
             Err(ActError::Command(_)) => {}
             Err(error) => return Err(act_error(session, &error)),
         }
     }
-    Ok(delivered)
+    Ok(delivered_count)
 }
 
 #[wasm_bindgen]
@@ -102,9 +104,9 @@ impl Simulation {
         let (status, replica) = (sim.status(id)?, sim.replica(id));
         let log = sim.log(id).or_else(|| sim.disk_log(id))?;
         // A node's listener is its state machine, a key-value map.
-        let values = replica.into_iter().flat_map(|replica| replica.listener().map());
+        let key_values = replica.into_iter().flat_map(|replica| replica.listener().map());
         let peers = replica.and_then(Replica::peers).unwrap_or_default();
-        let rows = fields::replica_in(STABLE, &self.session, sim, id);
+        let field_rows = fields::replica_in(STABLE, &self.session, sim, id);
         Some(Node {
             node: id.0 + 1,
             name: wording::plain(&self.session, &STABLE.who(id).capital()),
@@ -116,10 +118,10 @@ impl Simulation {
             voted: status.voted.map(|id| id.0 + 1),
             log: run_length_encode(log),
             log_start: Big(terminology.number(log.start().end_offset)),
-            state_machine: values.map(|&(key, value)| (key.to_string(), Big(value))).collect(),
+            state_machine: key_values.map(|&(key, value)| (key.to_string(), Big(value))).collect(),
             committed: status.committed.map(Big),
             peers: peers.iter().map(|view| convert_peer(view, id, terminology.first)).collect(),
-            fields: rows.into_iter().map(|row| (row.name, row.value)).collect(),
+            fields: field_rows.into_iter().map(|row| (row.name, row.value)).collect(),
             disk: self.disk(id),
         })
     }
@@ -144,7 +146,7 @@ impl Simulation {
 
     fn message(&self, sim: &Sim, (key, flight): (DeliveryKey, &Flight)) -> Message {
         let name = EventName::from((key.from, key.to, key.number, key.is_copy));
-        let rows =
+        let field_rows =
             fields::in_flight_in(STABLE, &self.session, sim, &name).map(|message| message.rows).unwrap_or_default();
         Message {
             name: name.to_string(),
@@ -155,7 +157,7 @@ impl Simulation {
             at_us: flight.held.is_none().then_some(Big(key.at_us)),
             text: STABLE.message(&flight.message.summary()),
             is_held: flight.held.is_some(),
-            fields: rows.into_iter().map(|row| (row.name, row.value)).collect(),
+            fields: field_rows.into_iter().map(|row| (row.name, row.value)).collect(),
         }
     }
 
@@ -204,9 +206,10 @@ impl Simulation {
         let message = self.session.base().protocol.message(to, &probe);
         let message =
             message.ok_or_else(|| error(Code::NoSuch.name(), "message", "the protocol has no such message"))?;
-        let after_delivery = sim.hearing(from, to, message);
+        let sim_after_delivery = sim.hearing(from, to, message);
         let is_new = |(key, _): &(DeliveryKey, &Flight)| key.from == to && !sim.flights().any(|(old, _)| old == *key);
-        let responses = after_delivery.flights().filter(is_new).map(|flight| self.message(&after_delivery, flight));
+        let responses =
+            sim_after_delivery.flights().filter(is_new).map(|flight| self.message(&sim_after_delivery, flight));
         to_js(&responses.collect::<Vec<_>>())
     }
 
@@ -217,16 +220,17 @@ impl Simulation {
     pub fn entries(&self, of: u32, from: Option<Whole>) -> Result<EntriesValue, JsValue> {
         let id = replica_id("of", of, self.session.sim().replicas())?;
         let first_index = wording::words(&self.session).first;
-        let first = from.map_or(Ok(0), |from| from_js::<super::shapes::Whole>("from", &from).map(|from| from.0))?;
-        let first = first.saturating_sub(first_index);
+        let first_offset =
+            from.map_or(Ok(0), |from| from_js::<super::shapes::Whole>("from", &from).map(|from| from.0))?;
+        let first_offset = first_offset.saturating_sub(first_index);
         let log = self.session.sim().log(id).or_else(|| self.session.sim().disk_log(id));
         let entry = |offset: u64| {
             let entry = log?.get(offset)?;
             let text = wording::plain(&self.session, &STABLE.payload(entry.payload));
             Some(Entry { offset: Big(offset + first_index), epoch: entry.epoch, text })
         };
-        let start = log.map_or(0, |log| log.start().end_offset).max(first);
-        to_js(&(start..).map_while(entry).take(LIST_MAX).collect::<Vec<_>>())
+        let start_offset = log.map_or(0, |log| log.start().end_offset).max(first_offset);
+        to_js(&(start_offset..).map_while(entry).take(LIST_MAX).collect::<Vec<_>>())
     }
 
     /// Delivers all messages in flight, or those that match a sender or receiver. Returns the number delivered.
@@ -248,12 +252,14 @@ impl Simulation {
             |sim: &Sim| sim.ids().filter_map(|id| sim.fault(id)).filter(|halt| halt.fault == Fault::TaskLoop).count();
         let failures_before = task_loop_failures(self.session.sim());
         self.session.transaction(|session| {
-            let mut delivered = 0;
+            let mut delivered_count = 0;
             loop {
                 // An endless exchange either fills the run or stops a node for running too many tasks at one instant.
                 match deliver(session, &Ends::default()) {
-                    Ok(0) => return Ok(delivered),
-                    Ok(more) if task_loop_failures(session.sim()) == failures_before => delivered += more,
+                    Ok(0) => return Ok(delivered_count),
+                    Ok(round_count) if task_loop_failures(session.sim()) == failures_before => {
+                        delivered_count += round_count
+                    }
                     _ => return Err(error(Code::TooMuch.name(), "", "the network does not become idle")),
                 }
             }
@@ -267,8 +273,8 @@ impl Simulation {
     #[wasm_bindgen(js_name = onlyLinks)]
     pub fn only_links(&mut self, links: LinksValue) -> Result<(), JsValue> {
         let links: Vec<(u32, u32)> = from_js("links", &links)?;
-        let replicas = self.session.sim().replicas();
-        let parse_node = |number| replica_id("links", number, replicas);
+        let node_count = self.session.sim().replicas();
+        let parse_node = |number| replica_id("links", number, node_count);
         let open_links = links
             .into_iter()
             .map(|(from, to)| Ok((parse_node(from)?, parse_node(to)?)))

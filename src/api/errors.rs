@@ -26,7 +26,7 @@ pub fn input_error(problem: &InputError) -> JsValue {
 
 pub fn link_error(problem: &LinkError) -> JsValue {
     match problem {
-        LinkError::Invalid(inner) => input_error(inner),
+        LinkError::Invalid(invalid_input) => input_error(invalid_input),
         LinkError::Damaged | LinkError::Unknown(_) => error(problem.code(), "", &problem.to_string()),
     }
 }
@@ -34,7 +34,7 @@ pub fn link_error(problem: &LinkError) -> JsValue {
 /// Converts the reason why an action could not be performed.
 pub fn act_error(session: &Session, act_error: &ActError) -> JsValue {
     match act_error {
-        ActError::Input(inner) => input_error(inner),
+        ActError::Input(invalid_input) => input_error(invalid_input),
         ActError::Command(_) | ActError::TooManyBranches => {
             error(Code::CannotBeDone.name(), "", &wording::plain(session, &wording::action_error(act_error)))
         }

@@ -19,12 +19,13 @@ impl Experimenter {
     #[wasm_bindgen(constructor)]
     pub fn new(design: &JsValue, scenario: &JsValue) -> Result<Self, JsValue> {
         let design: Design = from_js("options", design)?;
-        let base = if scenario.is_undefined() {
+        let base_run = if scenario.is_undefined() {
             Ok(Run::of(Family::PAPER).into_new_run())
         } else {
             run_from_wire(from_js::<v1::CurrentScenario>("scenario", scenario)?)
         };
-        base.and_then(|base| Study::of(&base, design))
+        base_run
+            .and_then(|base| Study::of(&base, design))
             .map(|study| Self(Report::new(study)))
             .map_err(|error| input_error(&error))
     }

@@ -26,12 +26,12 @@ extern "C" {
     pub type NeedsValue;
 }
 
-fn simulation(found: &FoundRun) -> Result<Simulation, JsValue> {
-    Simulation::from_run(found.run.clone())
+fn simulation(found_run: &FoundRun) -> Result<Simulation, JsValue> {
+    Simulation::from_run(found_run.run.clone())
 }
 
-fn validate_condition(condition: Option<Condition>, replicas: u8) -> Result<(), JsValue> {
-    let node_exists = condition.is_none_or(|condition| condition.suits(replicas));
+fn validate_condition(condition: Option<Condition>, node_count: u8) -> Result<(), JsValue> {
+    let node_exists = condition.is_none_or(|condition| condition.suits(node_count));
     if node_exists { Ok(()) } else { Err(error(Code::NoSuch.name(), "condition", "there is no such node")) }
 }
 
@@ -61,9 +61,9 @@ impl Hunter {
             return Err(error(Code::NoSuch.name(), "off", &format!("there is no rule “{rule_change}”")));
         }
         // The given cluster must remain valid under the changed rule.
-        if let (Some(mut changed), Some(rule_change)) = (cluster.clone(), &rule_change) {
-            changed.protocol.apply_change(rule_change);
-            changed.validate().map_err(|error| input_error(&error))?;
+        if let (Some(mut changed_cluster), Some(rule_change)) = (cluster.clone(), &rule_change) {
+            changed_cluster.protocol.apply_change(rule_change);
+            changed_cluster.validate().map_err(|error| input_error(&error))?;
         }
         let seed = seed.map_or(0, |seed| seed.0);
         let criteria = SearchCriteria { family, off: rule_change, condition, ..SearchCriteria::default() };
@@ -106,7 +106,7 @@ impl Shrinker {
         let condition: Option<Condition> =
             condition.map(|condition| run.validated_condition(from_js("condition", &condition)?)).transpose()?;
         // A condition counts the events since step 0. Without one, the violation in the current state is preserved.
-        let found = match condition {
+        let found_run = match condition {
             Some(condition) => run
                 .session
                 .holds(condition, 0)
@@ -114,7 +114,7 @@ impl Shrinker {
             None => FoundRun::here(&run.session),
         };
         let reason = "no safety property is violated and no condition holds at this moment";
-        Ok(Self(RunShrinker::of(found.ok_or_else(|| error(Code::CannotBeDone.name(), "run", reason))?)))
+        Ok(Self(RunShrinker::of(found_run.ok_or_else(|| error(Code::CannotBeDone.name(), "run", reason))?)))
     }
 
     /// Tries one simplification. Returns false if none is left to try.

@@ -248,12 +248,12 @@ impl Judgement {
     pub(super) fn add_section(&mut self, report: SectionReport) {
         let SectionReport { title, nodes, elections, test, faults, violations, hints, unchecked, notes, .. } = report;
         let (test_message, test_advice) = (report.test_message, report.test_advice);
-        let section = u32::try_from(self.sections.len()).unwrap_or(u32::MAX);
+        let section_index = u32::try_from(self.sections.len()).unwrap_or(u32::MAX);
         self.elections.extend(elections.into_iter().map(|row| {
             let ElectionRow { term, leader, date, time, cause_text, leaderless_ms, since_detection_ms, .. } = row;
             let (cause, at, cause_at) = (row.cause.into(), row.at.into(), row.cause_at.map(LogLine::from));
             LoggedElection {
-                section,
+                section: section_index,
                 term,
                 leader,
                 date,
@@ -275,7 +275,7 @@ impl Judgement {
             let Finding { at, node, term, after_restart, text, evidence_text, .. } = finding;
             let values = finding.values.into_iter();
             Verdict {
-                section,
+                section: section_index,
                 file: at.file,
                 line: at.line,
                 node,
@@ -287,7 +287,9 @@ impl Judgement {
                 term,
                 after_restart,
                 handler: finding.handler.into(),
-                values: values.map(|compared| ComparedValue { name: compared.name, value: compared.value }).collect(),
+                values: values
+                    .map(|compared_value| ComparedValue { name: compared_value.name, value: compared_value.value })
+                    .collect(),
             }
         }));
         let (test, hints) = (test.map(str::to_owned), hints.into_iter().map(LogHint::from).collect());

@@ -33,7 +33,7 @@ use shapes::{Asked, Costs, Differs, Digest, Done, Led, Line, Options, Pending, R
 use wasm_bindgen::prelude::*;
 
 /// The default for the maximum number of events in one call of `run`.
-const RUN_STEPS: u64 = 1_000_000;
+const DEFAULT_RUN_EVENTS_MAX: u64 = 1_000_000;
 /// The maximum number of pending events, steps or log entries that one call returns.
 const LIST_MAX: usize = 10_000;
 
@@ -99,15 +99,15 @@ fn from_js<T: DeserializeOwned>(path: &str, value: &JsValue) -> Result<T, JsValu
 }
 
 fn json_text(path: &str, value: &JsValue) -> Result<String, JsValue> {
-    let mut replace = |_, value: JsValue| {
+    let mut replacer = |_, value: JsValue| {
         // JSON would turn NaN and the infinities into `null`.
         if value.as_f64().is_some_and(|number| !number.is_finite()) {
             return Err(JsError::new("expected a number"));
         }
-        let text = value.dyn_ref::<BigInt>().and_then(|big| big.to_string(10).ok());
+        let text = value.dyn_ref::<BigInt>().and_then(|bigint| bigint.to_string(10).ok());
         Ok(Some(text.map_or(value, Into::into)))
     };
-    let text = JSON::stringify_with_replacer_func(value, &mut replace, None).ok().and_then(|text| text.as_string());
+    let text = JSON::stringify_with_replacer_func(value, &mut replacer, None).ok().and_then(|text| text.as_string());
     text.ok_or_else(|| error(Code::Shape.name(), path, "expected JSON-compatible data"))
 }
 
@@ -137,8 +137,8 @@ fn zero_index_error() -> JsValue {
 }
 
 /// Converts a node number, counted from 1, to its id. `path` names the argument in the error.
-fn replica_id(path: &str, number: u32, replicas: u8) -> Result<ReplicaId, JsValue> {
-    let id = number.checked_sub(1).and_then(|id| u8::try_from(id).ok()).filter(|&id| id < replicas);
+fn replica_id(path: &str, number: u32, node_count: u8) -> Result<ReplicaId, JsValue> {
+    let id = number.checked_sub(1).and_then(|id| u8::try_from(id).ok()).filter(|&id| id < node_count);
     id.map(ReplicaId).ok_or_else(|| error(Code::NoSuch.name(), path, &format!("there is no node {number}")))
 }
 
@@ -157,8 +157,8 @@ impl Simulation {
     /// A `RaftwerkError` that names the field.
     #[wasm_bindgen(constructor)]
     pub fn new(scenario: Option<ScenarioValue>) -> Result<Self, JsValue> {
-        let given = scenario.map(JsValue::from).filter(|value| !value.is_undefined() && !value.is_null());
-        let run = match given {
+        let scenario_value = scenario.map(JsValue::from).filter(|value| !value.is_undefined() && !value.is_null());
+        let run = match scenario_value {
             Some(value) => {
                 Run::read("scenario", &json_text("scenario", &value)?).map_err(|error| input_error(&error))?
             }
@@ -195,8 +195,8 @@ impl Simulation {
     /// # Errors
     /// None.
     pub fn pending(&self) -> Result<PendingValue, JsValue> {
-        let (items, _) = pending(&self.session, LIST_MAX);
-        let events = items.into_iter().map(|item| Pending {
+        let (pending_events, _) = pending(&self.session, LIST_MAX);
+        let events = pending_events.into_iter().map(|item| Pending {
             name: item.name.to_string(),
             at_us: v1::Big(item.at_us),
             text: item.text,
@@ -234,10 +234,11 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` that names the field.
     pub fn run(&mut self, options: Option<OptionsValue>) -> Result<StoppedValue, JsValue> {
-        let given = options.map(JsValue::from).filter(|value| !value.is_undefined() && !value.is_null());
-        let options: Options = given.map_or_else(|| Ok(Options::default()), |given| from_js("options", &given))?;
+        let options_value = options.map(JsValue::from).filter(|value| !value.is_undefined() && !value.is_null());
+        let options: Options =
+            options_value.map_or_else(|| Ok(Options::default()), |given| from_js("options", &given))?;
         let until_us = options.until.map_or(NEVER, |until| until.0);
-        let events_max = options.max_events.map_or(RUN_STEPS, u64::from);
+        let events_max = options.max_events.map_or(DEFAULT_RUN_EVENTS_MAX, u64::from);
         let condition = options.condition.map(|condition| self.validated_condition(condition)).transpose()?;
         let start_position = self.session.position();
         let violations_before = self.session.sim().violations().len();
@@ -253,7 +254,7 @@ impl Simulation {
                 break "time";
             }
             // Run one event. For speed, `step_unseen` does not retain its trace.
-            let found = match condition {
+            let search_status = match condition {
                 Some(condition) => self.session.search(condition, start_position, 1),
                 None if self.session.step_unseen() => Search::Going,
                 None => Search::Ended,
@@ -261,7 +262,7 @@ impl Simulation {
             if self.session.sim().violations().len() > violations_before {
                 break "violation";
             }
-            match found {
+            match search_status {
                 Search::Found => break "condition",
                 Search::Ended => break "end",
                 Search::Going => {}
@@ -301,8 +302,8 @@ impl Simulation {
             if session.elect(id) {
                 return Ok(());
             }
-            let why = wording::plain(session, &wording::answer(session, Question::WhyNotElected { replica: id }));
-            Err(error(Code::CannotBeDone.name(), "node", &format!("it did not win this election. {why}")))
+            let reason = wording::plain(session, &wording::answer(session, Question::WhyNotElected { replica: id }));
+            Err(error(Code::CannotBeDone.name(), "node", &format!("it did not win this election. {reason}")))
         })
     }
 
@@ -340,8 +341,8 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if a position is not an integer, or if the range exceeds 10,000 steps.
     pub fn trace(&self, from: Whole, to: Whole) -> Result<LinesValue, JsValue> {
-        let (first, last) = self.read_step_range(&from, &to)?;
-        to_js(&self.lines(first, last))
+        let (first_step, last_step) = self.read_step_range(&from, &to)?;
+        to_js(&self.trace_lines(first_step, last_step))
     }
 
     /// Explains the step that ends at a position.
@@ -373,21 +374,21 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` that names the field.
     pub fn ask(&self, question: QuestionValue) -> Result<ReasonValue, JsValue> {
-        let (replicas, first_index) = (self.session.sim().replicas(), wording::words(&self.session).first);
+        let (node_count, first_index) = (self.session.sim().replicas(), wording::words(&self.session).first);
         let question = match from_js::<Asked>("question", &question)? {
             Asked::WhyNotCommitted { offset } => {
                 Question::WhyNotCommitted { offset: offset.0.checked_sub(first_index).ok_or_else(zero_index_error)? }
             }
             Asked::WhyNotElected { node: number } => {
-                Question::WhyNotElected { replica: replica_id("node", number, replicas)? }
+                Question::WhyNotElected { replica: replica_id("node", number, node_count)? }
             }
             Asked::WhyNobodyElected => Question::WhyNobodyElected,
         };
         let sentence = wording::answer(&self.session, question);
         let (code, mut args) = code_and_args(&wording::answer_code(&self.session, question));
         // This argument is an offset from 0, and callers expect the protocol's own numbering.
-        if let Some(start) = args.get_mut("epoch_start") {
-            *start = (start.as_u64().unwrap_or(0) + first_index).into();
+        if let Some(epoch_start) = args.get_mut("epoch_start") {
+            *epoch_start = (epoch_start.as_u64().unwrap_or(0) + first_index).into();
         }
         to_js(&Reason { code, args, text: wording::plain(&self.session, &sentence), reference: sentence.reference })
     }
@@ -400,14 +401,18 @@ impl Simulation {
         let since = since.map_or(Ok(0), |since| from_js::<shapes::Whole>("since", &since).map(|since| since.0))?;
         let costs = costs(&self.session, since);
         // A category of messages that the protocol lacks has an empty name, and is left out.
-        let keys = STABLE.words_of(self.session.sim()).traffic;
-        let sent =
-            keys.into_iter().zip(costs.sent.map(|(_, count)| count)).filter(|(name, _)| !name.is_empty()).collect();
-        let led = costs.led.into_iter().map(|(id, us)| Led { node: id.0 + 1, us: v1::Big(us) }).collect();
-        let result: CostsValue = to_js(&Costs { sent, led, nobody_us: v1::Big(costs.nobody_us) })?;
+        let category_names = STABLE.words_of(self.session.sim()).traffic;
+        let sent_counts = category_names
+            .into_iter()
+            .zip(costs.sent.map(|(_, count)| count))
+            .filter(|(name, _)| !name.is_empty())
+            .collect();
+        let leadership_times = costs.led.into_iter().map(|(id, us)| Led { node: id.0 + 1, us: v1::Big(us) }).collect();
+        let costs_value: CostsValue =
+            to_js(&Costs { sent: sent_counts, led: leadership_times, nobody_us: v1::Big(costs.nobody_us) })?;
         // Programs written for version 1.0 read this count as "entries and answers".
-        add_alias(&Reflect::get(&result, &"sent".into())?, "entries and responses", "entries and answers")?;
-        Ok(result)
+        add_alias(&Reflect::get(&costs_value, &"sent".into())?, "entries and responses", "entries and answers")?;
+        Ok(costs_value)
     }
 
     /// Lists the violations of safety properties so far.
@@ -430,8 +435,8 @@ impl Simulation {
     /// None.
     pub fn digest(&self) -> Result<DigestValue, JsValue> {
         let digests = self.session.digests();
-        let hex = |digest: u64| format!("{digest:016x}");
-        to_js(&Digest { state: hex(digests.state), protocol: hex(digests.protocol), run: hex(digests.run) })
+        let to_hex = |digest: u64| format!("{digest:016x}");
+        to_js(&Digest { state: to_hex(digests.state), protocol: to_hex(digests.protocol), run: to_hex(digests.run) })
     }
 
     /// Returns the run as a scenario that opens at the current position.
@@ -456,8 +461,8 @@ impl Simulation {
     /// # Errors
     /// A `RaftwerkError` if a position is not an integer, or if the range exceeds 10,000 steps.
     pub fn mermaid(&self, from: Whole, to: Whole) -> Result<String, JsValue> {
-        let (first, last) = self.read_step_range(&from, &to)?;
-        Ok(export::mermaid(&self.session, first, last))
+        let (first_step, last_step) = self.read_step_range(&from, &to)?;
+        Ok(export::mermaid(&self.session, first_step, last_step))
     }
 }
 
@@ -482,30 +487,30 @@ impl Simulation {
 
     /// Reads the first and last step of a range. A negative start counts back from the last step.
     fn read_step_range(&self, from: &JsValue, to: &JsValue) -> Result<(u64, u64), JsValue> {
-        let shapes::Whole(last) = from_js("to", to)?;
-        let first = match from.as_f64().filter(|number| *number < 0.0 && number.fract() == 0.0) {
+        let shapes::Whole(last_step) = from_js("to", to)?;
+        let first_step = match from.as_f64().filter(|number| *number < 0.0 && number.fract() == 0.0) {
             #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a whole number above 0")]
-            Some(back) => last.saturating_add(1).saturating_sub(-back as u64),
+            Some(negative_count) => last_step.saturating_add(1).saturating_sub(-negative_count as u64),
             None => from_js::<shapes::Whole>("from", from)?.0,
         };
-        if last.saturating_sub(first) >= LIST_MAX as u64 {
+        if last_step.saturating_sub(first_step) >= LIST_MAX as u64 {
             let message = format!("at most {LIST_MAX} steps can be returned per call");
             return Err(error(Code::TooMuch.name(), "to", &message));
         }
-        Ok((first, last))
+        Ok((first_step, last_step))
     }
 
-    fn lines(&self, first: u64, last: u64) -> Vec<Line> {
-        let mut kinds = Vec::new();
-        self.session.visit_traces(first, last, &mut |_, trace| {
-            kinds.push((export::step_kind(trace), notes(&self.session, trace)))
+    fn trace_lines(&self, first_step: u64, last_step: u64) -> Vec<Line> {
+        let mut kinds_and_notes = Vec::new();
+        self.session.visit_traces(first_step, last_step, &mut |_, trace| {
+            kinds_and_notes.push((export::step_kind(trace), notes(&self.session, trace)))
         });
-        let lines = export::lines(&self.session, first, last);
+        let lines = export::lines(&self.session, first_step, last_step);
         // A run with changed rules starts with a notice, which is not a step.
         lines
             .into_iter()
             .filter(|line| line.step > 0)
-            .zip(kinds)
+            .zip(kinds_and_notes)
             .map(|(line, (kind, notes))| Line {
                 step: v1::Big(line.step),
                 at_us: v1::Big(line.at_us),

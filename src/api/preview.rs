@@ -38,6 +38,6 @@ impl<'de> Visitor<'de> for ConditionVisitor {
 }
 
 /// Reads an optional condition, under its current name or that of the preview.
-pub(super) fn condition<'de, D: Deserializer<'de>>(source: D) -> Result<Option<Condition>, D::Error> {
-    source.deserialize_any(ConditionVisitor)
+pub(super) fn condition<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Condition>, D::Error> {
+    deserializer.deserialize_any(ConditionVisitor)
 }

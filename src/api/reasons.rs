@@ -18,7 +18,7 @@ pub fn rejection_code(error: &RequestError) -> String {
     code
 }
 
-fn note_value(session: &Session, node: ReplicaId, note: &impl Serialize, sentence: &crate::text::Sentence) -> Noted {
+fn to_api_note(session: &Session, node: ReplicaId, note: &impl Serialize, sentence: &crate::text::Sentence) -> Noted {
     let (code, args) = code_and_args(note);
     Noted { node: node.0 + 1, code, args, text: wording::plain(session, sentence), reference: sentence.reference }
 }
@@ -28,11 +28,11 @@ pub fn notes(session: &Session, trace: StepTrace<'_>) -> Vec<Noted> {
     let phrases = wording::step_phrases(session, trace.events);
     let convert_event = |event: &TraceEvent| match event.what {
         TraceEventKind::Note(note) => {
-            Some(note_value(session, event.replica, &note, &phrases.note(event.replica, &note)))
+            Some(to_api_note(session, event.replica, &note, &phrases.note(event.replica, &note)))
         }
         _ => None,
     };
     // Extended notes, such as those on disk work, are stored apart from the events of the trace.
-    let extended = |(id, note)| note_value(session, id, &note, &phrases.extended_note(id, note));
-    trace.events.iter().filter_map(convert_event).chain(trace.notes().map(extended)).collect()
+    let convert_extended_note = |(id, note)| to_api_note(session, id, &note, &phrases.extended_note(id, note));
+    trace.events.iter().filter_map(convert_event).chain(trace.notes().map(convert_extended_note)).collect()
 }

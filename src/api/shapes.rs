@@ -39,7 +39,7 @@ pub struct Pending {
 pub struct Whole(pub u64);
 
 impl<'de> Deserialize<'de> for Whole {
-    fn deserialize<D: Deserializer<'de>>(source: D) -> Result<Self, D::Error> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         const EXPECTED: &str =
             "expected an integer from 0 to 18446744073709551615; use a bigint or a string for 2^53 and above";
         #[derive(Deserialize)]
@@ -48,7 +48,7 @@ impl<'de> Deserialize<'de> for Whole {
             Number(u64),
             Text(Big),
         }
-        match Form::deserialize(source) {
+        match Form::deserialize(deserializer) {
             Ok(Form::Number(number)) if number < 1 << 53 => Ok(Self(number)),
             Ok(Form::Text(Big(number))) => Ok(Self(number)),
             _ => Err(serde::de::Error::custom(EXPECTED)),

@@ -38,8 +38,8 @@ fn saturating_u32(number: usize) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }
 
-fn read_error(failure: ReadError) -> JsValue {
-    let (code, path) = match failure {
+fn to_js_error(failure: ReadError) -> JsValue {
+    let (code, argument_path) = match failure {
         ReadError::Nothing | ReadError::Rejected { .. } | ReadError::File { problem: FileProblem::Empty, .. } => {
             ("empty", "text")
         }
@@ -49,20 +49,20 @@ fn read_error(failure: ReadError) -> JsValue {
         ReadError::File { .. } => (Code::Shape.name(), "text"),
         ReadError::Pattern { .. } => (Code::Shape.name(), "patterns"),
     };
-    error(code, path, &failure.to_string())
+    error(code, argument_path, &failure.to_string())
 }
 
 /// Imports one log, given as a string or as bytes.
-fn import_file(importer: &mut Importer, name: &str, data: &JsValue, path: &str) -> Result<(), JsValue> {
+fn import_file(importer: &mut Importer, file_name: &str, data: &JsValue, argument_path: &str) -> Result<(), JsValue> {
     if let Some(text) = data.as_string() {
-        return importer.add(name, &mut text.as_bytes()).map_err(read_error);
+        return importer.add(file_name, &mut text.as_bytes()).map_err(to_js_error);
     }
     let bytes = data
         .dyn_ref::<Uint8Array>()
         .cloned()
         .or_else(|| data.dyn_ref::<ArrayBuffer>().map(|buffer| Uint8Array::new(buffer)));
-    let bytes = bytes.ok_or_else(|| error(Code::Shape.name(), path, "expected a string or a Uint8Array"))?;
-    importer.add(name, &mut ByteArrayReader(bytes)).map_err(read_error)
+    let bytes = bytes.ok_or_else(|| error(Code::Shape.name(), argument_path, "expected a string or a Uint8Array"))?;
+    importer.add(file_name, &mut ByteArrayReader(bytes)).map_err(to_js_error)
 }
 
 /// Lists the elections in a cluster's logs and the lines that prove a violation. Bytes may be gzip or UTF-16.
@@ -74,19 +74,19 @@ fn import_file(importer: &mut Importer, name: &str, data: &JsValue, path: &str) 
 pub fn judge_trace(text: &LogsValue, patterns: Option<js_sys::JsString>) -> Result<JudgementValue, JsValue> {
     let patterns = patterns.map_or(Some(String::new()), |patterns| patterns.as_string());
     let patterns = patterns.ok_or_else(|| error(Code::Shape.name(), "patterns", "expected a string"))?;
-    let mut importer = Importer::new(&patterns).map_err(read_error)?;
+    let mut importer = Importer::new(&patterns).map_err(to_js_error)?;
     if let Some(files) = text.dyn_ref::<Array>() {
         for (file_index, file) in files.iter().enumerate() {
             let field = |key: &str| Reflect::get(&file, &key.into()).unwrap_or_default();
-            let name = field("name").as_string();
-            let name = name
+            let file_name = field("name").as_string();
+            let file_name = file_name
                 .ok_or_else(|| error(Code::Shape.name(), &format!("text[{file_index}]"), "expected { name, data }"))?;
-            import_file(&mut importer, &name, &field("data"), &format!("text[{file_index}].data"))?;
+            import_file(&mut importer, &file_name, &field("data"), &format!("text[{file_index}].data"))?;
         }
     } else {
         import_file(&mut importer, "", text, "text")?;
     }
-    let import = importer.finish().map_err(read_error)?;
+    let import = importer.finish().map_err(to_js_error)?;
     let unread = import.rejections().map(|unread| {
         let location = import.locate(unread.line);
         Unread { file: location.file.into(), line: location.line, why: unread.why.clone() }
@@ -101,8 +101,8 @@ pub fn judge_trace(text: &LogsValue, patterns: Option<js_sys::JsString>) -> Resu
         rejected: saturating_u32(import.rejected),
         unread: unread.collect(),
     };
-    for (index, mut section) in log_report(&import).into_iter().enumerate() {
-        section.title = stable_section_title(&import, index);
+    for (section_index, mut section) in log_report(&import).into_iter().enumerate() {
+        section.title = stable_section_title(&import, section_index);
         judgement.add_section(section);
     }
     to_js(&judgement)

@@ -67,7 +67,12 @@ pub struct Lanes {
 /// Builds the sequence diagram around the current time. It covers `length_us`, four fifths of it in the past. If that
 /// is `None`, it covers the whole run, and at least one second.
 #[must_use]
-pub fn lanes(session: &Session, length_us: Option<u64>, hidden: TrafficKinds, selected: Option<MessageId>) -> Lanes {
+pub fn lanes(
+    session: &Session,
+    length_us: Option<u64>,
+    hidden_kinds: TrafficKinds,
+    selected_message: Option<MessageId>,
+) -> Lanes {
     let sim = session.sim();
     let now_us = session.playhead_us();
     let span_us = match length_us {
@@ -77,19 +82,20 @@ pub fn lanes(session: &Session, length_us: Option<u64>, hidden: TrafficKinds, se
             (to_us - length_us, to_us)
         }
     };
-    let clients = (0..sim.clients().len()).filter_map(|client| u8::try_from(client).ok()).map(client_id);
-    let lane = |id: ReplicaId| Lane { id, name: wording::short_node_name(session, id), stretches: Vec::new() };
-    let mut lanes: Vec<Lane> = sim.ids().chain(clients).map(lane).collect();
+    let client_ids = (0..sim.clients().len()).filter_map(|client| u8::try_from(client).ok()).map(client_id);
+    let empty_lane = |id: ReplicaId| Lane { id, name: wording::short_node_name(session, id), stretches: Vec::new() };
+    let mut lanes: Vec<Lane> = sim.ids().chain(client_ids).map(empty_lane).collect();
     add_role_periods(session, &mut lanes, span_us);
-    let causal_chain = selected.map_or_else(Thread::default, |selected| Thread::of(session, selected));
-    let row = |id: ReplicaId| client_number(id).map_or(id.index(), |client| usize::from(sim.replicas() + client));
+    let causal_chain =
+        selected_message.map_or_else(Thread::default, |selected_message| Thread::of(session, selected_message));
+    let row_of = |id: ReplicaId| client_number(id).map_or(id.index(), |client| usize::from(sim.replicas() + client));
     let line = |event: &TraceEvent| match event.what {
         TraceEventKind::Sent { to, number, at_us, fate: outcome, summary }
-            if at_us >= span_us.0 && !hidden.has(kind(&summary)) =>
+            if at_us >= span_us.0 && !hidden_kinds.has(kind(&summary)) =>
         {
             Some(Line {
                 id: (event.replica, to, number),
-                rows: (row(event.replica), row(to)),
+                rows: (row_of(event.replica), row_of(to)),
                 flight_us: (event.at_us, at_us),
                 term: summary.epoch,
                 is_answer: summary.verdict != Verdict::REQUEST,
@@ -143,5 +149,5 @@ fn add_role_periods(session: &Session, lanes: &mut [Lane], span_us: (u64, u64)) 
 fn tick_interval_us(length_us: u64) -> u64 {
     let round_intervals_us =
         [1, 2, 5].into_iter().flat_map(|digit| (2..10).map(move |power| digit * 10_u64.pow(power)));
-    round_intervals_us.filter(|step_us| length_us / step_us <= 7).min().unwrap_or(length_us)
+    round_intervals_us.filter(|interval_us| length_us / interval_us <= 7).min().unwrap_or(length_us)
 }

@@ -21,9 +21,13 @@ impl SceneLayout {
         let mut layout = Self::new(scene, area);
         if !scene.groups.is_empty() {
             // `spots` are the positions of the nodes, and `islands` the outlines of the sides.
-            let spots = layout.spots.iter().map(|position| position.at).collect();
-            let placement =
-                Placement { spots, radius: layout.radius, low_radius: layout.low_radius, client: layout.client };
+            let node_centres = layout.spots.iter().map(|position| position.at).collect();
+            let placement = Placement {
+                spots: node_centres,
+                radius: layout.radius,
+                low_radius: layout.low_radius,
+                client: layout.client,
+            };
             layout.islands = outlines(&scene.groups, &placement, area, scene.nodes.len());
             let (labels, centre) = (heal_labels(), (area.width / 2.0, area.height / 2.0));
             // `mend` is the button that heals the partition.
@@ -54,8 +58,8 @@ impl SceneLayout {
         let (on_left, on_right) = (x - gap - width, x + gap);
         let left_edges = if is_anchor_on_left { [on_left, on_right] } else { [on_right, on_left] };
         // On each side, the menu is first centred on the anchor, and then moved further and further down or up.
-        let tops = [0.5, 0.2, 0.8, 0.0, 1.0].map(|share_above| y - height * share_above);
-        let mut candidates = left_edges.into_iter().flat_map(|left| tops.map(|top| (left, top)));
+        let top_edges = [0.5, 0.2, 0.8, 0.0, 1.0].map(|share_above| y - height * share_above);
+        let mut candidates = left_edges.into_iter().flat_map(|left| top_edges.map(|top| (left, top)));
         candidates.find(is_clear).unwrap_or_else(|| self.least_obstructive_position((x, y), (width, height)))
     }
 
@@ -64,8 +68,9 @@ impl SceneLayout {
     fn least_obstructive_position(&self, (x, y): Point, (width, height): Point) -> Point {
         let StageArea { width: area_width, height: area_height, .. } = *self.ground();
         // The candidates form a grid of 21 by 21 positions within the margins.
-        let steps =
-            |room: f64| (0..=20).map(move |step| MARGIN + (room - 2.0 * MARGIN).max(0.0) * f64::from(step) / 20.0);
+        let grid_coordinates = |free_length: f64| {
+            (0..=20).map(move |step| MARGIN + (free_length - 2.0 * MARGIN).max(0.0) * f64::from(step) / 20.0)
+        };
         let covers = |corner, centre, radius: f64| distance_to_menu(centre, corner, (width, height)) < radius;
         let cost = |corner: Point| {
             let covered_count =
@@ -73,8 +78,8 @@ impl SceneLayout {
             let anchor_distance = (corner.0 + width / 2.0 - x).hypot(corner.1 + height / 2.0 - y);
             (covers(corner, (x, y), /* radius in pixels */ 30.0), covered_count, anchor_distance)
         };
-        let candidates =
-            steps(area_width - width).flat_map(|left| steps(area_height - height).map(move |top| (left, top)));
+        let candidates = grid_coordinates(area_width - width)
+            .flat_map(|left| grid_coordinates(area_height - height).map(move |top| (left, top)));
         let by_cost = |a: &Point, b: &Point| cost(*a).partial_cmp(&cost(*b)).unwrap_or(std::cmp::Ordering::Equal);
         candidates.min_by(by_cost).unwrap_or((MARGIN, MARGIN))
     }

@@ -5,7 +5,7 @@
 
 use crate::app::common::view::answers::Answerer;
 use crate::app::common::view::wording::language;
-use crate::explain::{entry_on, is_same, is_superseded, stored_log};
+use crate::explain::{entry_on, is_same_entry, is_superseded, stored_log};
 use crate::raft::{Entry, Log, PeerView, Replica, ReplicaId};
 use crate::sim::Sim;
 use crate::text::Sentence;
@@ -82,34 +82,34 @@ pub fn log_table(sim: &Sim, first: Option<u64>, width: u64) -> LogTable {
     let peers: Option<Vec<PeerView>> = leader_id.and_then(|id| sim.replica(id)?.peers());
     let answerer = Answerer::new(language(), sim, sim.now_us());
     // Most nodes hold the same entry at an offset, so each distinct entry is explained once.
-    let mut explained: BTreeMap<u64, Vec<(Entry, Sentence)>> = BTreeMap::new();
+    let mut explanations_by_offset: BTreeMap<u64, Vec<(Entry, Sentence)>> = BTreeMap::new();
     let mut explain = |offset: u64, entry: Entry| {
-        let known = explained.entry(offset).or_default();
-        let index = known.iter().position(|(other, _)| is_same(*other, entry)).unwrap_or_else(|| {
-            known.push((entry, answerer.entry(offset, entry, /* chance */ None)));
-            known.len() - 1
+        let explanations = explanations_by_offset.entry(offset).or_default();
+        let index = explanations.iter().position(|(other, _)| is_same_entry(*other, entry)).unwrap_or_else(|| {
+            explanations.push((entry, answerer.describe_entry(offset, entry, /* chance */ None)));
+            explanations.len() - 1
         });
-        known[index].1.clone()
+        explanations[index].1.clone()
     };
     let rows = sim.ids().zip(&logs).map(|(id, log)| {
-        let running = sim.replica(id);
-        let high_watermark = running.and_then(|replica| replica.status().committed);
-        let applied = running.map_or(0, |replica| replica.listener().next_offset());
+        let running_replica = sim.replica(id);
+        let high_watermark = running_replica.and_then(|replica| replica.status().committed);
+        let applied_end = running_replica.map_or(0, |replica| replica.listener().next_offset());
         let cell = |offset: u64| {
             let entry = log.and_then(|log| log.get(offset))?;
             let is_committed = high_watermark.is_some_and(|committed| offset < committed);
             let state = match leader_id {
-                _ if is_committed && offset < applied => CellState::Applied,
+                _ if is_committed && offset < applied_end => CellState::Applied,
                 _ if is_committed => CellState::Committed,
                 _ if is_superseded(sim, offset, entry) => CellState::WillGo,
-                Some(leader) if entry_on(sim, leader, offset).is_none_or(|other| !is_same(other, entry)) => {
+                Some(leader) if entry_on(sim, leader, offset).is_none_or(|other| !is_same_entry(other, entry)) => {
                     CellState::Differs
                 }
                 _ => CellState::Uncommitted,
             };
-            let says =
+            let description =
                 language().record(terminology, entry.payload, entry.epoch, state as usize, explain(offset, entry));
-            Some(Cell { epoch: entry.epoch, label: language().short_payload(entry.payload), says, state })
+            Some(Cell { epoch: entry.epoch, label: language().short_payload(entry.payload), says: description, state })
         };
         let progress =
             peers.as_ref().and_then(|peers| peers.iter().find(|peer| peer.id == id)).filter(|_| leader_id != Some(id));

@@ -36,11 +36,11 @@ pub struct Menu {
 pub fn menu(session: &Session, selected: Selected) -> Option<Menu> {
     let Description { name, reason } = describe(session, selected)?;
     // An action without a shortcut key gets no row.
-    let row = |Offer { text, key, effect }| Some(Row { text, letter: key?, act: Some(effect) });
-    let details =
+    let offer_to_row = |Offer { text, shortcut_key: key, effect }| Some(Row { text, letter: key?, act: Some(effect) });
+    let details_row =
         (selected != Selected::PARTITION).then(|| Row { text: label!("action-all-details"), letter: 'A', act: None });
     // `ClusterAction` cannot name a client and always acts on the first, so every client gets that one's actions.
     let subject = if let Selected::Client(_) = selected { Selected::Client(0) } else { selected };
-    let rows = possible_actions(session, subject).into_iter().filter_map(row).chain(details).collect();
+    let rows = possible_actions(session, subject).into_iter().filter_map(offer_to_row).chain(details_row).collect();
     Some(Menu { name, reason, rows })
 }

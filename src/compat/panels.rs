@@ -11,7 +11,7 @@ use crate::app::panels::documents::model::history::Direction;
 use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::events::view::rows::NextEvent;
 use crate::app::panels::executor::view::queues::Executors;
-use crate::app::panels::outcomes::view::{Forecast, elections};
+use crate::app::panels::outcomes::view::{Forecast, election_forecasts};
 use crate::app::panels::protocol_view::model::contents::Widths;
 use crate::app::panels::rules::view::Rules;
 use crate::app::panels::sequence::view::content::Sequence;
@@ -69,14 +69,14 @@ pub struct Panels {
 impl Logs {
     /// Shows `entry_count` entries from `first_offset` on. `sim_before` is the simulation before the last event.
     #[must_use]
-    pub fn new(session: &Session, before: Option<&Sim>, first: Option<u64>, width: u64) -> Self {
+    pub fn new(session: &Session, sim_before: Option<&Sim>, first_offset: Option<u64>, entry_count: u64) -> Self {
         let sim = session.sim();
         let snapshot_end = |id: ReplicaId| stored_log(sim, id).map_or(0, |log| log.start().end_offset);
         Self {
-            table: log_table(sim, first, width),
+            table: log_table(sim, first_offset, entry_count),
             nodes: sim.ids().map(|id| (wording::short_node_name(session, id), snapshot_end(id))).collect(),
             names: session.names().to_vec(),
-            changed: before.map(|before| changed_entries(session, before)).unwrap_or_default(),
+            changed: sim_before.map(|sim_before| changed_entries(session, sim_before)).unwrap_or_default(),
             family: session.settings().protocol.family(),
         }
     }
@@ -84,8 +84,8 @@ impl Logs {
 
 /// The variables of each node, with those marked that differ from `sim_before`.
 #[must_use]
-pub fn state_table(session: &Session, before: Option<&Sim>) -> StateTable {
-    let reader = VariableReader { session, before };
+pub fn state_table(session: &Session, sim_before: Option<&Sim>) -> StateTable {
+    let reader = VariableReader { session, sim_before };
     let has_leader = session.leader().is_some();
     let is_leader_only = |key: &str| ["nextIndex", "matchIndex", "fetchOffset"].contains(&key);
     let variables = reader.protocol_variables(&|key| has_leader || !is_leader_only(key));
@@ -131,7 +131,7 @@ impl Page {
     /// The current chapter, from 0, if the run has several.
     #[must_use]
     pub fn chapter(&self) -> Option<usize> {
-        self.context().scenario_chapter()
+        self.context().scenario_chapter_index()
     }
 
     /// The question that came with a link, while it is unanswered.
@@ -204,18 +204,18 @@ impl Page {
             Pane::Next | Pane::Rules | Pane::Sequence => true,
             _ => pane == self.protocol_view.pane,
         };
-        let contents = self.source().contents(&is_visible, Widths { diagram: diagram_rem, ..Widths::default() });
-        let before = Transition::last(session).map(|last| last.before);
+        let contents = self.source().panel_contents(&is_visible, Widths { diagram_rem, ..Widths::default() });
+        let sim_before = Transition::last(session).map(|transition| transition.before);
         let (executors, warning) = contents.executors.map(Rc::unwrap_or_clone).unwrap_or_default();
         Some(Panels {
-            state: Rc::new(state_table(session, before.as_ref())),
-            logs: Rc::new(Logs::new(session, before.as_ref(), self.protocol_view.first_entry, LOG_WIDTH)),
-            next: contents.next?,
+            state: Rc::new(state_table(session, sim_before.as_ref())),
+            logs: Rc::new(Logs::new(session, sim_before.as_ref(), self.protocol_view.first_entry, LOG_WIDTH)),
+            next: contents.next_events?,
             rules: contents.rules?,
             sequence: contents.sequence?,
             executors: Rc::new((executors.into_iter().map(Executors::of).collect(), warning)),
             // `Panels` has no field for the tab of outcomes, so election forecasts stand in for it.
-            forecasts: if contents.outcomes.is_some() { Some(elections(session)) } else { contents.forecasts },
+            forecasts: if contents.outcomes.is_some() { Some(election_forecasts(session)) } else { contents.forecasts },
         })
     }
 }

@@ -51,7 +51,7 @@ pub mod page {
 
     #[doc(hidden)]
     pub mod editor {
-        pub use crate::app::panels::state_editor::model::cells::is_cells;
+        pub use crate::app::panels::state_editor::model::cells::is_cell_block;
         pub use crate::app::panels::state_editor::model::form::{Editor, EditorMsg};
     }
 
@@ -60,7 +60,7 @@ pub mod page {
         pub use crate::app::common::model::files::file_name;
         #[doc(hidden)]
         pub use crate::app::panels::share::model::diagram::{MERMAID_MAX, last_fitting_end, mermaid_length};
-        pub use crate::app::panels::share::model::export::range;
+        pub use crate::app::panels::share::model::export::parse_step_range;
     }
 
     pub mod fields {
@@ -109,7 +109,7 @@ pub mod page {
     pub mod practice {
         pub use crate::app::places::practice::model::{
             Control, Exhibit, Input, LogRow, PARAMETERS, Progress, Request, Score, WORKSHEET_MAX, exhibits,
-            explanation, inputs, instructions, name, question, rule_wording,
+            explanation, inputs, instructions, kind_name, kind_question, rule_wording,
         };
     }
 
@@ -280,7 +280,7 @@ pub mod view {
 
         pub mod forecast {
             pub use crate::app::panels::outcomes::view::{
-                EntryOutlook, Forecast, Outlook, elections, entries, outlooks,
+                EntryOutlook, Forecast, Outlook, election_forecasts, entry_forecasts, outlooks,
             };
         }
 
@@ -289,7 +289,7 @@ pub mod view {
         }
 
         pub mod narration {
-            pub use crate::app::stage::narration::view::last_event::last_event;
+            pub use crate::app::stage::narration::view::last_event::describe_last_event;
         }
 
         pub mod next {

@@ -15,16 +15,16 @@ use std::rc::Rc;
 
 /// A node's entries just before the end of the longest log. A cell `is_cut` if its entry will be truncated, and
 /// `is_folded` if a snapshot has replaced it.
-fn log_strip(sim: &Sim, id: ReplicaId, end: u64) -> LogStrip {
+fn log_strip(sim: &Sim, id: ReplicaId, longest_log_end: u64) -> LogStrip {
     let Some(log) = stored_log(sim, id) else { return LogStrip::default() };
-    let first = end.saturating_sub(LOG_ENTRIES_MAX as u64);
-    let committed = sim.status(id).and_then(|status| status.committed).unwrap_or(0);
+    let first_offset = longest_log_end.saturating_sub(LOG_ENTRIES_MAX as u64);
+    let committed_end = sim.status(id).and_then(|status| status.committed).unwrap_or(0);
     let cell = |offset: u64| {
         if offset < log.start().end_offset {
             return Some(LogCell { term: log.start().epoch, is_done: true, is_cut: false, is_folded: true });
         }
         let entry = log.get(offset)?;
-        let is_committed = offset < committed;
+        let is_committed = offset < committed_end;
         Some(LogCell {
             term: entry.epoch,
             is_done: is_committed,
@@ -32,14 +32,15 @@ fn log_strip(sim: &Sim, id: ReplicaId, end: u64) -> LogStrip {
             is_folded: false,
         })
     };
-    let latest_write = end.checked_sub(1).and_then(|last| log.get(last)).and_then(|entry| match entry.payload {
-        Payload::Set { key, value } => Some(language().write(key, value)),
-        _ => None,
-    });
+    let latest_write =
+        longest_log_end.checked_sub(1).and_then(|last| log.get(last)).and_then(|entry| match entry.payload {
+            Payload::Set { key, value } => Some(language().write(key, value)),
+            _ => None,
+        });
     LogStrip {
-        places: (first..end).map(cell).collect(),
-        first,
-        behind: end.saturating_sub(log.end_offset()),
+        places: (first_offset..longest_log_end).map(cell).collect(),
+        first: first_offset,
+        behind: longest_log_end.saturating_sub(log.end_offset()),
         news: latest_write,
     }
 }
@@ -48,9 +49,9 @@ fn log_strip(sim: &Sim, id: ReplicaId, end: u64) -> LogStrip {
 #[must_use]
 pub fn scene(session: &Session) -> Scene {
     let (mut scene, sim) = (current::scene(session), session.sim());
-    let end = sim.ids().filter_map(|id| stored_log(sim, id)).map(Log::end_offset).max().unwrap_or(0);
+    let longest_log_end = sim.ids().filter_map(|id| stored_log(sim, id)).map(Log::end_offset).max().unwrap_or(0);
     for node in &mut scene.nodes {
-        Rc::make_mut(node).log = log_strip(sim, node.id, end);
+        Rc::make_mut(node).log = log_strip(sim, node.id, longest_log_end);
     }
     // During joint consensus, `both` returns the old and the new voters. Each set gets a caption with its majority,
     // such as "old voters: 2 of 3".
@@ -64,19 +65,24 @@ pub fn scene(session: &Session) -> Scene {
 }
 
 /// Like [`log_strip`], for a node of an imported log. Here a cell `is_folded` if the log does not reveal its term.
-fn imported_log_strip(inferred_node: &InferredNode, last: u64, end: u64) -> LogStrip {
-    let first = end.saturating_sub(LOG_ENTRIES_MAX as u64);
+fn imported_log_strip(inferred_node: &InferredNode, last_index: u64, longest_log_end: u64) -> LogStrip {
+    let first_offset = longest_log_end.saturating_sub(LOG_ENTRIES_MAX as u64);
     let cell = |index: u64| {
         let term = inferred_node.log.get(&index).copied();
         let is_committed = inferred_node.commit.is_some_and(|commit| index <= commit);
-        (index <= last).then_some(LogCell {
+        (index <= last_index).then_some(LogCell {
             term: term.unwrap_or(0),
             is_done: is_committed,
             is_cut: false,
             is_folded: term.is_none(),
         })
     };
-    LogStrip { places: (first + 1..=end).map(cell).collect(), first, behind: end.saturating_sub(last), news: None }
+    LogStrip {
+        places: (first_offset + 1..=longest_log_end).map(cell).collect(),
+        first: first_offset,
+        behind: longest_log_end.saturating_sub(last_index),
+        news: None,
+    }
 }
 
 /// The nodes, messages and logs of an imported log at the replay's position.
@@ -86,10 +92,10 @@ pub fn imported_scene(replay: &Replay) -> Scene {
     // `minds` returns each node's state, as far as the lines up to this position reveal it.
     let inferred_nodes = replay.minds();
     let last_index = |id: ReplicaId| inferred_nodes[id.index()].last.filter(|_| replay.knows_log(id));
-    let end = scene.nodes.iter().filter_map(|node| last_index(node.id)).max().unwrap_or(0);
+    let longest_log_end = scene.nodes.iter().filter_map(|node| last_index(node.id)).max().unwrap_or(0);
     for node in &mut scene.nodes {
         if let Some(last) = last_index(node.id) {
-            Rc::make_mut(node).log = imported_log_strip(&inferred_nodes[node.id.index()], last, end);
+            Rc::make_mut(node).log = imported_log_strip(&inferred_nodes[node.id.index()], last, longest_log_end);
         }
     }
     scene

@@ -77,8 +77,8 @@ fn cross_product(a: Point, b: Point, point: Point) -> f64 {
 }
 
 /// Whether a point is inside a polygon from [`convex_hull`], that is, on the inner side of every edge.
-fn polygon_contains(line: &[Point], point: Point) -> bool {
-    line.windows(2).all(|pair| cross_product(pair[0], pair[1], point) >= 0.0)
+fn polygon_contains(polygon: &[Point], point: Point) -> bool {
+    polygon.windows(2).all(|edge| cross_product(edge[0], edge[1], point) >= 0.0)
 }
 
 /// The convex outline around circles, each a centre and a radius, by Andrew's monotone chain algorithm. The last point
@@ -93,20 +93,20 @@ fn convex_hull(circles: &[(Point, f64)]) -> Vec<Point> {
     let mut points: Vec<Point> = circles.iter().flat_map(sample_circle).collect();
     points.sort_by(|a, b| a.0.total_cmp(&b.0).then(a.1.total_cmp(&b.1)));
     let half_hull = |points: &mut dyn Iterator<Item = &Point>| {
-        let mut line: Vec<Point> = Vec::new();
+        let mut hull: Vec<Point> = Vec::new();
         for &point in points {
-            while let [.., a, b] = line[..]
+            while let [.., a, b] = hull[..]
                 && cross_product(a, b, point) <= 0.0
             {
-                line.pop();
+                hull.pop();
             }
-            line.push(point);
+            hull.push(point);
         }
-        line
+        hull
     };
-    let mut line = half_hull(&mut points.iter());
-    line.extend_from_slice(&half_hull(&mut points.iter().rev())[1..]);
-    line
+    let mut hull = half_hull(&mut points.iter());
+    hull.extend_from_slice(&half_hull(&mut points.iter().rev())[1..]);
+    hull
 }
 
 /// Outlines the sides of a partition. The last parameter is ignored.
@@ -116,7 +116,7 @@ pub fn islands(groups: &[Group], placement: &Placement, area: &StageArea, _: &[u
 }
 
 /// Outlines the sides of a partition, in a cluster whose nodes after the first `voter_count` are observers.
-pub(super) fn outlines(groups: &[Group], placement: &Placement, area: &StageArea, voters: usize) -> SideOutlines {
+pub(super) fn outlines(groups: &[Group], placement: &Placement, area: &StageArea, voter_count: usize) -> SideOutlines {
     let (&Placement { spots: ref centres, radius, low_radius: observer_radius, client }, rem) = (placement, area.rem);
     let (voter_measures, observer_measures) = (default_measures(radius, rem), default_measures(observer_radius, rem));
     let mut smallest_gap = f64::INFINITY;
@@ -134,7 +134,7 @@ pub(super) fn outlines(groups: &[Group], placement: &Placement, area: &StageArea
     let (padding, margin) = (full_padding.min(smallest_gap * 0.15), full_margin.min(smallest_gap * 0.7));
     // Three circles cover a node: one around its timer ring, and one around each rounded end of its tag.
     let node_circles = |node: usize| {
-        let measures = if node < voters { voter_measures } else { observer_measures };
+        let measures = if node < voter_count { voter_measures } else { observer_measures };
         let [left, _, right, bottom] = tag_rect(centres[node], radius, &measures);
         let end_radius = 0.6 * rem;
         let tag_end = |x: f64| ((x, bottom - end_radius), end_radius + padding);
@@ -147,15 +147,16 @@ pub(super) fn outlines(groups: &[Group], placement: &Placement, area: &StageArea
         let (side_offset, padded_radius) = (client_half(radius, rem) - rem * 0.8, rem * 0.8 + padding * 0.5);
         [(x, top_y), (x - side_offset, side_y), (x + side_offset, side_y)].map(|centre| (centre, padded_radius))
     };
-    let mut largest_first: Vec<&Group> = groups.iter().filter(|group| !group.nodes.is_empty()).collect();
-    largest_first.sort_by_key(|group| std::cmp::Reverse(group.nodes.len()));
+    let mut groups_by_size: Vec<&Group> = groups.iter().filter(|group| !group.nodes.is_empty()).collect();
+    groups_by_size.sort_by_key(|group| std::cmp::Reverse(group.nodes.len()));
     let outline_side = |group: &Group| {
         let mut circles: Vec<(Point, f64)> = group.nodes.iter().flat_map(|&node| node_circles(node)).collect();
         circles.extend(client.filter(|_| group.has_client).into_iter().flat_map(client_circles));
-        let wider: Vec<(Point, f64)> = circles.iter().map(|&(centre, radius)| (centre, radius + margin)).collect();
-        SideOutline { line: convex_hull(&circles), margin_line: convex_hull(&wider) }
+        let margin_circles: Vec<(Point, f64)> =
+            circles.iter().map(|&(centre, radius)| (centre, radius + margin)).collect();
+        SideOutline { line: convex_hull(&circles), margin_line: convex_hull(&margin_circles) }
     };
-    SideOutlines { all: largest_first.into_iter().map(outline_side).collect(), water: margin }
+    SideOutlines { all: groups_by_size.into_iter().map(outline_side).collect(), water: margin }
 }
 
 /// The label of the button that heals a partition, in full and shortened.
@@ -167,19 +168,22 @@ impl SideOutlines {
     /// The distance that the line from `from` to `to` covers before it leaves the side that contains `from`.
     #[must_use]
     pub fn leaves(&self, from: Point, to: Point) -> f64 {
-        let Some(own) = self.at(from) else { return 0.0 };
+        let Some(start_side) = self.at(from) else { return 0.0 };
         let length = distance(to, from);
         // Later sides are smaller and lie on top, so entering the margin of one also leaves this side.
-        let is_inside = |covered: f64| {
-            let point = (from.0 + (to.0 - from.0) * covered / length, from.1 + (to.1 - from.1) * covered / length);
-            polygon_contains(&self.all[own].line, point)
-                && !self.all[own + 1..].iter().any(|outline| polygon_contains(&outline.margin_line, point))
+        let is_inside = |distance_covered: f64| {
+            let point = (
+                from.0 + (to.0 - from.0) * distance_covered / length,
+                from.1 + (to.1 - from.1) * distance_covered / length,
+            );
+            polygon_contains(&self.all[start_side].line, point)
+                && !self.all[start_side + 1..].iter().any(|outline| polygon_contains(&outline.margin_line, point))
         };
-        let mut covered = 0.0;
-        while covered < length && is_inside(covered) {
-            covered += 1.0;
+        let mut distance_covered = 0.0;
+        while distance_covered < length && is_inside(distance_covered) {
+            distance_covered += 1.0;
         }
-        covered
+        distance_covered
     }
 
     /// The index of the side that contains a point; `None` if the point is outside all sides.
@@ -201,25 +205,26 @@ impl SideOutlines {
                 // The navigation buttons cover 14.2 by 2.6 rem at the top right.
                 let is_under_nav = has_nav && x + half_width > width - rem * 14.2 && y - half_height < rem * 2.6;
                 // Five points on the button's upper edge and five on its lower edge must be outside all sides.
-                let columns = [-1.0, -0.5, 0.0, 0.5, 1.0].map(|fraction| x + fraction * half_width);
-                let mut edge_points = columns.iter().flat_map(|&x| [(x, y - half_height), (x, y + half_height)]);
+                let sample_xs = [-1.0, -0.5, 0.0, 0.5, 1.0].map(|fraction| x + fraction * half_width);
+                let mut edge_points = sample_xs.iter().flat_map(|&x| [(x, y - half_height), (x, y + half_height)]);
                 !is_under_nav && edge_points.all(|point| self.at(point).is_none())
             };
             // Try every position on a grid of 8 px.
-            let mut best: Option<(f64, Point)> = None;
+            let mut nearest_free: Option<(f64, Point)> = None;
             let mut x = half_width;
             while x <= width - half_width {
                 let mut y = half_height;
                 while y <= height - half_height {
                     let goal_distance = distance((x, y), goal);
-                    if best.is_none_or(|(least, _)| goal_distance < least) && is_free((x, y)) {
-                        best = Some((goal_distance, (x, y)));
+                    if nearest_free.is_none_or(|(least_distance, _)| goal_distance < least_distance) && is_free((x, y))
+                    {
+                        nearest_free = Some((goal_distance, (x, y)));
                     }
                     y += 8.0;
                 }
                 x += 8.0;
             }
-            best.map(|(_, centre)| (index, centre))
+            nearest_free.map(|(_, centre)| (index, centre))
         })
     }
 }
@@ -241,7 +246,8 @@ mod tests {
         // A message between the nodes at indexes 2 and 3 leaves its side before it arrives.
         let length = (placement.spots[2].0 - placement.spots[3].0).abs();
         assert!(islands.leaves(placement.spots[2], placement.spots[3]) < length - placement.radius);
-        let (text, at) = islands.room_for(&["Mend the cut", "Mend"], (468.0, 300.0), &area).expect("there is room");
-        assert_eq!((text, islands.at(at)), (0, None));
+        let (text_index, button_centre) =
+            islands.room_for(&["Mend the cut", "Mend"], (468.0, 300.0), &area).expect("there is room");
+        assert_eq!((text_index, islands.at(button_centre)), (0, None));
     }
 }

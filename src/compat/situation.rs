@@ -73,10 +73,10 @@ pub fn lines(session: &Session) -> Vec<Line> {
 }
 
 /// Parses the persistent state of a node.
-fn parse_start(node: usize, line: &Line) -> Result<Start, InputError> {
-    let path = |field: &str| format!("starts[{node}].{field}");
+fn parse_start(node_index: usize, line: &Line) -> Result<Start, InputError> {
+    let field_path = |field: &str| format!("starts[{node_index}].{field}");
     // Terms and node numbers have no unit to convert, so the factor is 1.
-    let parse_number = |field: &str, text: &str| read(&path(field), text, 1);
+    let parse_number = |field: &str, text: &str| read(&field_path(field), text, 1);
     let terms = line.log.replace([',', '，', '、'], " ");
     let log = terms.split_whitespace().map(|term| parse_number("log", term)).collect::<Result<Vec<_>, _>>()?;
     let last_term = log.last().copied().unwrap_or(0);
@@ -87,7 +87,9 @@ fn parse_start(node: usize, line: &Line) -> Result<Start, InputError> {
         vote => {
             let number = parse_number("voted", vote)?;
             let id = number.checked_sub(1).and_then(|id| u8::try_from(id).ok());
-            Some(ReplicaId(id.ok_or_else(|| InputError::new(Code::NoSuch, path("voted"), "there is no such node"))?))
+            Some(ReplicaId(
+                id.ok_or_else(|| InputError::new(Code::NoSuch, field_path("voted"), "there is no such node"))?,
+            ))
         }
     };
     // A leader is elected in the term of the form, so it starts in the previous term, unless it already has an entry of
@@ -102,17 +104,19 @@ fn parse_start(node: usize, line: &Line) -> Result<Start, InputError> {
 /// # Errors
 /// [`InputError`] that names the field, as `starts[1].log`.
 pub fn situation(base: &Record, lines: &[Line]) -> Result<Session, InputError> {
-    let starts = lines.iter().enumerate().map(|(node, line)| parse_start(node, line)).collect::<Result<_, _>>()?;
+    let starts =
+        lines.iter().enumerate().map(|(node_index, line)| parse_start(node_index, line)).collect::<Result<_, _>>()?;
     let mut session = Session::open(Record { starts, title: String::new(), ..base.clone() })?;
     let nodes_with = |part: Part| {
-        let matching = session.sim().ids().zip(lines).filter(|(_, line)| line.part == part);
-        matching.map(|(id, _)| id).collect::<ReplicaSet>()
+        let matching_lines = session.sim().ids().zip(lines).filter(|(_, line)| line.part == part);
+        matching_lines.map(|(id, _)| id).collect::<ReplicaSet>()
     };
-    let (down, leaders, partitioned) = (nodes_with(Part::IsDown), nodes_with(Part::Leads), nodes_with(Part::IsCutOff));
-    down.iter().for_each(|id| perform(&mut session, ClusterAction::Crash(id)));
+    let (down_nodes, leaders, partitioned_nodes) =
+        (nodes_with(Part::IsDown), nodes_with(Part::Leads), nodes_with(Part::IsCutOff));
+    down_nodes.iter().for_each(|id| perform(&mut session, ClusterAction::Crash(id)));
     // A partitioned node may have a higher term than the leader, so the partition precedes the election.
-    if !partitioned.is_empty() {
-        perform(&mut session, ClusterAction::CutOff { nodes: partitioned, with_client: false });
+    if !partitioned_nodes.is_empty() {
+        perform(&mut session, ClusterAction::CutOff { nodes: partitioned_nodes, with_client: false });
     }
     for id in leaders.iter() {
         // If another node has a higher term, the first attempt only makes the candidate adopt it.
@@ -155,24 +159,27 @@ mod tests {
         let session = start_run(&rows).expect("the state is valid");
         assert_eq!(session.leader(), Some((ReplicaId(0), 3)));
         assert!(session.sim().replica(ReplicaId(2)).is_none());
-        let again = lines(&session);
-        assert_eq!((again[0].log.as_str(), again[0].part), ("1 1 2", Part::Leads));
-        assert_eq!(again[2], Line { log: "1 1".into(), term: "2".into(), vote: "1".into(), part: Part::IsDown });
+        let refilled_lines = lines(&session);
+        assert_eq!((refilled_lines[0].log.as_str(), refilled_lines[0].part), ("1 1 2", Part::Leads));
+        assert_eq!(
+            refilled_lines[2],
+            Line { log: "1 1".into(), term: "2".into(), vote: "1".into(), part: Part::IsDown }
+        );
     }
 
     #[test]
     fn a_partitioned_run_with_two_leaders_round_trips() {
         let mut session = start_run(&[("", "", "", Part::Runs); 5]).expect("the state is valid");
         assert!(session.elect(ReplicaId(0)));
-        let partitioned = [ReplicaId(0), ReplicaId(1)].into_iter().collect();
-        perform(&mut session, ClusterAction::CutOff { nodes: partitioned, with_client: false });
+        let partitioned_nodes = [ReplicaId(0), ReplicaId(1)].into_iter().collect();
+        perform(&mut session, ClusterAction::CutOff { nodes: partitioned_nodes, with_client: false });
         assert!(session.elect(ReplicaId(2)));
         let rows = lines(&session);
-        let parts: Vec<_> = rows.iter().map(|line| line.part).collect();
-        assert_eq!(parts, [Part::IsCutOff, Part::IsCutOff, Part::Leads, Part::Runs, Part::Runs]);
-        let again = situation(&session.record(), &rows).expect("the state is valid");
-        assert_eq!(again.leader().map(|(id, _)| id), Some(ReplicaId(2)));
-        assert_eq!(lines(&again).iter().map(|line| line.part).collect::<Vec<_>>(), parts);
+        let statuses: Vec<_> = rows.iter().map(|line| line.part).collect();
+        assert_eq!(statuses, [Part::IsCutOff, Part::IsCutOff, Part::Leads, Part::Runs, Part::Runs]);
+        let rebuilt_session = situation(&session.record(), &rows).expect("the state is valid");
+        assert_eq!(rebuilt_session.leader().map(|(id, _)| id), Some(ReplicaId(2)));
+        assert_eq!(lines(&rebuilt_session).iter().map(|line| line.part).collect::<Vec<_>>(), statuses);
     }
 
     #[test]
@@ -183,18 +190,22 @@ mod tests {
 
     #[test]
     fn an_error_names_the_invalid_field() {
-        let valid = ("1", "", "", Part::Runs);
-        for (bad, path) in [
+        let valid_row = ("1", "", "", Part::Runs);
+        for (invalid_row, path) in [
             (("2 1", "", "", Part::Runs), "starts[1].log"),
             (("1 x", "", "", Part::Runs), "starts[1].log"),
             (("1 3", "two", "", Part::Runs), "starts[1].epoch"),
             (("1", "1", "9", Part::Runs), "starts[1].voted"),
             (("", "", "", Part::Leads), "starts[1].part"),
         ] {
-            assert_eq!(start_run(&[valid, bad, valid]).map_err(|error| error.path).err(), Some(path.into()), "{bad:?}");
+            assert_eq!(
+                start_run(&[valid_row, invalid_row, valid_row]).map_err(|error| error.path).err(),
+                Some(path.into()),
+                "{invalid_row:?}"
+            );
         }
         // The logs have an entry with the same index and term, but differ before it.
-        let error = start_run(&[("1 1 3", "", "", Part::Runs), ("2 2 3", "", "", Part::Runs), valid])
+        let error = start_run(&[("1 1 3", "", "", Part::Runs), ("2 2 3", "", "", Part::Runs), valid_row])
             .map(|_| ())
             .expect_err("no run");
         assert_eq!(error.path, "starts[1].log");

@@ -69,7 +69,7 @@ impl Suffixes {
         let is_changed = |rule| changes.contains(rule);
         SUFFIXES
             .iter()
-            .fold(Self::STANDARD, |selection, &(suffix, _, rules)| selection.with(suffix, rules.iter().any(is_changed)))
+            .fold(Self::STANDARD, |suffixes, &(suffix, _, rules)| suffixes.with(suffix, rules.iter().any(is_changed)))
             .with(Suffix::Leases, protocol.has_leases())
             .with(Suffix::LogsCompared, !changes.contains(&"compare_logs"))
     }
@@ -99,7 +99,7 @@ impl Suffixes {
 
     /// The id of the counterpart that replaces a message, if one exists.
     pub fn counterpart(self, id: &str, exists: impl Fn(&str) -> bool) -> Option<String> {
-        let selected = SUFFIXES.iter().filter(|&&(suffix, ..)| self.0 & 1 << suffix as u32 != 0);
-        selected.map(|(_, text, _)| format!("{id}--{text}")).find(|id| exists(id))
+        let selected_suffixes = SUFFIXES.iter().filter(|&&(suffix, ..)| self.0 & 1 << suffix as u32 != 0);
+        selected_suffixes.map(|(_, text, _)| format!("{id}--{text}")).find(|id| exists(id))
     }
 }

@@ -10,15 +10,15 @@ use crate::tr;
 #[deny(clippy::wildcard_enum_match_arm)]
 impl Phrases<'_> {
     /// Formats a duration, in seconds if it is one second or longer.
-    pub fn duration(self, us: u64) -> String {
-        match u32::try_from(us) {
-            Ok(us @ ..1_000_000) => self.language.span(us),
-            _ => self.language.time(us),
+    pub fn duration(self, duration_us: u64) -> String {
+        match u32::try_from(duration_us) {
+            Ok(duration_us @ ..1_000_000) => self.language.span(duration_us),
+            _ => self.language.time(duration_us),
         }
     }
 
     /// Describes a node's current work, such as "syncing its disk". With 0 `entries`, their number is omitted.
-    pub fn work(self, kind: WorkKind, entries: u64) -> Sentence {
+    pub fn describe_work(self, kind: WorkKind, entries: u64) -> Sentence {
         match kind {
             WorkKind::Sync => tr!(for self, "work-sync"),
             WorkKind::Apply if entries == 0 => tr!(for self, "work-apply", entries_word = self.terminology.entries),
@@ -43,9 +43,9 @@ impl Phrases<'_> {
             (LossCause::Damaged, "loss-damaged"),
             (LossCause::Wiped, "loss-wiped"),
         ];
-        let sentences = causes.into_iter().filter_map(|(cause, message)| {
+        let sentences = causes.into_iter().filter_map(|(cause, message_id)| {
             let nodes: ReplicaSet = losses().filter(|loss| loss.cause == cause).map(|loss| loss.replica).collect();
-            (!nodes.is_empty()).then(|| self.about_nodes(message, nodes))
+            (!nodes.is_empty()).then(|| self.about_nodes(message_id, nodes))
         });
         self.join(sentences.chain([tr!(for self, "loss-outside-assumptions")]))
     }
@@ -59,20 +59,22 @@ impl Phrases<'_> {
     }
 
     /// Describes the action that sets how long a node's syncs, applies and snapshots take. Zero durations are omitted.
-    pub(super) fn durations(self, id: ReplicaId, durations: Durations) -> Sentence {
+    pub(super) fn describe_durations(self, id: ReplicaId, durations: Durations) -> Sentence {
         let node = || self.language.who(id);
-        let sync =
+        let sync_message_id =
             if durations.sync_mode == SyncMode::Background { "action-sync-background" } else { "action-sync-blocking" };
-        let parts = [
-            (sync, durations.sync_us),
+        let durations_by_message = [
+            (sync_message_id, durations.sync_us),
             ("action-apply-time", durations.apply_us),
             ("action-snapshot-time", durations.snapshot_us),
         ];
-        let describe = |(message, us): (&str, u32)| {
-            let (duration, entry) = (self.duration(us.into()), self.terminology.entry);
-            (us > 0).then(|| tr!(for self, message, node = node(), duration = duration, entry_word = entry).capital())
+        let describe = |(message_id, duration_us): (&str, u32)| {
+            let (duration, entry_word) = (self.duration(duration_us.into()), self.terminology.entry);
+            (duration_us > 0).then(|| {
+                tr!(for self, message_id, node = node(), duration = duration, entry_word = entry_word).capital()
+            })
         };
-        let sentences = self.join(parts.into_iter().filter_map(describe));
+        let sentences = self.join(durations_by_message.into_iter().filter_map(describe));
         if sentences.is_empty() { tr!(for self, "action-no-durations", node = node()).capital() } else { sentences }
     }
 }

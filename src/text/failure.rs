@@ -84,8 +84,8 @@ impl Failure {
     }
 
     /// The localised message.
-    pub(super) fn text(&self, code: &str) -> String {
-        let (id, detail): (_, &str) = match self {
+    pub(super) fn text(&self, language_code: &str) -> String {
+        let (message_id, detail): (_, &str) = match self {
             Self::Import(reason) => ("trace-error", reason),
             Self::Folder(name) => ("trace-error-folder", name),
             Self::FileUnreadable(names) => ("failure-file-unreadable", names),
@@ -94,8 +94,8 @@ impl Failure {
             Self::ExportTime(label) => ("failure-export-time", label),
             Self::ExportEmpty => ("failure-export-empty", ""),
             Self::ExportTooFar => ("failure-export-too-far", ""),
-            Self::ExportTooLong(second) => ("failure-export-too-long", second),
-            Self::DiagramTooLong(Some(second)) => ("failure-diagram-too-long", second),
+            Self::ExportTooLong(end_second) => ("failure-export-too-long", end_second),
+            Self::DiagramTooLong(Some(end_second)) => ("failure-diagram-too-long", end_second),
             Self::DiagramTooLong(None) => ("failure-diagram-too-dense", ""),
             Self::LogReaderUnavailable => ("failure-log-reader-unavailable", ""),
             Self::AnswersNotSaved => ("failure-answers-not-saved", ""),
@@ -103,7 +103,7 @@ impl Failure {
             Self::SolutionTooLong => ("failure-solution-too-long", ""),
             Self::NoDemonstration => ("failure-no-demonstration", ""),
             Self::Walkthrough(reason) | Self::UnknownNode(reason) => return plain(reason, DETAIL_LENGTH_MAX),
-            Self::IgnoredParameters(list) => ("failure-ignored-parameters", list),
+            Self::IgnoredParameters(parameters) => ("failure-ignored-parameters", parameters),
             Self::SavedFileIncomplete => ("failure-saved-file-incomplete", ""),
             Self::SavedFileDamaged => ("failure-saved-file-damaged", ""),
             Self::SavedFileSnapshot => ("failure-saved-file-snapshot", ""),
@@ -116,6 +116,6 @@ impl Failure {
             Self::VideoUnsupported => ("failure-video-unsupported", ""),
             Self::WorkerBlocked(cause) => ("failure-worker-blocked", cause),
         };
-        fluent::format(code, id, &[("detail", plain(detail, DETAIL_LENGTH_MAX).into())]).plain(&[])
+        fluent::format(language_code, message_id, &[("detail", plain(detail, DETAIL_LENGTH_MAX).into())]).plain(&[])
     }
 }

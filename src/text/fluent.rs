@@ -20,7 +20,7 @@ pub(super) struct LanguageSource {
     pub code: &'static str,
     pub name: &'static str,
     /// `None` if the page downloads the wording when the language is selected.
-    embedded: Option<Wording>,
+    embedded_wording: Option<Wording>,
 }
 
 /// Takes the names of a language's Fluent files once, and defines both ways to load them: the list `FILES` for
@@ -77,14 +77,14 @@ macro_rules! language {
         LanguageSource {
             code: $code,
             name: $name,
-            embedded: if cfg!(all(feature = "page", target_arch = "wasm32")) { None } else { embed!($code) },
+            embedded_wording: if cfg!(all(feature = "page", target_arch = "wasm32")) { None } else { embed!($code) },
         }
     };
 }
 
 /// The languages of the page. The first is the fallback.
 pub(super) static LANGUAGES: &[LanguageSource] =
-    &[LanguageSource { code: "en", name: "English", embedded: embed!("en") }, language!("zh", "中文")];
+    &[LanguageSource { code: "en", name: "English", embedded_wording: embed!("en") }, language!("zh", "中文")];
 
 const FALLBACK_INDEX: usize = 0;
 
@@ -171,7 +171,7 @@ pub(super) fn bundle_index(code: &str) -> usize {
 }
 
 fn wording(index: usize) -> Option<Wording> {
-    LANGUAGES.get(index)?.embedded.or_else(|| DOWNLOADED[index].get().copied())
+    LANGUAGES.get(index)?.embedded_wording.or_else(|| DOWNLOADED[index].get().copied())
 }
 
 /// Whether the wording of a language is embedded or has been downloaded. Until then, its messages must not be used.
@@ -216,13 +216,15 @@ fn glossary<'a>(arguments: &[FluentValue<'a>], _: &FluentArgs<'_>) -> FluentValu
     }
 }
 
-fn parse(code: &str, files: &[&str]) -> FluentBundle<FluentResource> {
+fn parse_bundle(code: &str, files: &[&str]) -> FluentBundle<FluentResource> {
     let mut bundle = FluentBundle::new_concurrent(code.parse().into_iter().collect());
     bundle.set_use_isolating(false);
-    let added = bundle.add_function("GLOSSARY", glossary);
-    debug_assert!(added.is_ok());
+    let registration = bundle.add_function("GLOSSARY", glossary);
+    debug_assert!(registration.is_ok());
     for &file in files {
-        bundle.add_resource_overriding(FluentResource::try_new(file.to_owned()).unwrap_or_else(|(valid, _)| valid));
+        bundle.add_resource_overriding(
+            FluentResource::try_new(file.to_owned()).unwrap_or_else(|(partial_resource, _)| partial_resource),
+        );
     }
     bundle
 }
@@ -232,16 +234,19 @@ fn bundle(index: usize) -> &'static FluentBundle<FluentResource> {
     BUNDLES[index].get_or_init(|| match LANGUAGES.get(index) {
         Some(language) => {
             // The last file is the first lesson, which is not Fluent.
-            parse(language.code, wording(index).and_then(<[_]>::split_last).map_or(&[], |(_, messages)| messages))
+            parse_bundle(
+                language.code,
+                wording(index).and_then(<[_]>::split_last).map_or(&[], |(_, fluent_files)| fluent_files),
+            )
         }
-        None => parse("en", &[include_str!("package.ftl")]),
+        None => parse_bundle("en", &[include_str!("package.ftl")]),
     })
 }
 
 /// Formats a message in a language, or in English if that lacks it. `suffixes` may select another version of the
 /// message, which is worded for a run with changed rules.
-fn resolve(code: &str, suffixes: Suffixes, id: &str, arguments: Option<&FluentArgs<'_>>) -> Cow<'static, str> {
-    let text = [bundle_index(code), FALLBACK_INDEX].into_iter().map(bundle).find_map(|bundle| {
+fn resolve(language_code: &str, suffixes: Suffixes, id: &str, arguments: Option<&FluentArgs<'_>>) -> Cow<'static, str> {
+    let text = [bundle_index(language_code), FALLBACK_INDEX].into_iter().map(bundle).find_map(|bundle| {
         let mut errors = Vec::new();
         let changed_id = suffixes.counterpart(id, |id| bundle.has_message(id));
         let text = bundle.format_pattern(
@@ -264,9 +269,9 @@ pub fn constant(code: &str, id: &str) -> &'static str {
     match resolve(code, Suffixes::STANDARD, id, None) {
         Cow::Borrowed(text) => text,
         Cow::Owned(text) => {
-            let mut assembled = ASSEMBLED.lock().unwrap_or_else(PoisonError::into_inner);
-            let text = assembled.get(text.as_str()).copied().unwrap_or_else(|| text.leak());
-            assembled.insert(text);
+            let mut assembled_texts = ASSEMBLED.lock().unwrap_or_else(PoisonError::into_inner);
+            let text = assembled_texts.get(text.as_str()).copied().unwrap_or_else(|| text.leak());
+            assembled_texts.insert(text);
             text
         }
     }
@@ -280,14 +285,14 @@ pub fn format(code: &str, id: &str, arguments: &[(&str, Argument)]) -> Sentence 
 
 /// Like [`format()`], for a run whose protocol rules may have been changed.
 pub(super) fn format_with_rules(code: &str, suffixes: Suffixes, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
-    let mut values = FluentArgs::new();
+    let mut fluent_arguments = FluentArgs::new();
     for ((name, argument), marker) in arguments.iter().zip(MARKERS) {
         match argument {
-            Argument::Number(number) => values.set(*name, *number),
-            Argument::Text(_) => values.set(*name, marker.to_string()),
+            Argument::Number(number) => fluent_arguments.set(*name, *number),
+            Argument::Text(_) => fluent_arguments.set(*name, marker.to_string()),
         }
     }
-    let text = resolve(code, suffixes, id, Some(&values));
+    let text = resolve(code, suffixes, id, Some(&fluent_arguments));
     // Glossary markers come in pairs, so every second section is a `key:text`, which becomes a link to the glossary.
     let sections = text.split(GLOSSARY_MARKER).enumerate().map(|(position, section)| match section.split_once(':') {
         Some((key, text))
@@ -305,10 +310,10 @@ pub(super) fn format_with_rules(code: &str, suffixes: Suffixes, id: &str, argume
 /// Replaces each marker in a formatted message with its argument.
 fn substitute(text: &str, arguments: &[(&str, Argument)]) -> Sentence {
     let (mut sentence, mut start) = (Sentence::default(), 0);
-    for (at, marker) in text.char_indices().filter(|(_, letter)| MARKERS.contains(letter)) {
+    for (marker_offset, marker) in text.char_indices().filter(|(_, character)| MARKERS.contains(character)) {
         if let Some((_, Argument::Text(argument))) = arguments.get(marker as usize - *MARKERS.start() as usize) {
-            sentence = sentence.and(text[start..at].to_owned().into()).and(argument.clone());
-            start = at + marker.len_utf8();
+            sentence = sentence.and(text[start..marker_offset].to_owned().into()).and(argument.clone());
+            start = marker_offset + marker.len_utf8();
         }
     }
     sentence.and(text[start..].to_owned().into())

@@ -101,7 +101,7 @@ pub trait Answers {
     fn art(&self, terminology: &Terminology, term: GlossaryTerm) -> (&'static str, String);
 
     /// Links the first occurrence of each glossary term in a text, unless it already occurs in `preceding_texts`.
-    fn with_arts(&self, terminology: &Terminology, before: &[&str], text: &str) -> Sentence;
+    fn with_arts(&self, terminology: &Terminology, preceding_texts: &[&str], text: &str) -> Sentence;
 
     /// Reports which safety property was violated: at which event, by which nodes, and at which entry.
     fn violation(&self, terminology: &Terminology, violation: &Violation) -> Sentence;
@@ -123,7 +123,7 @@ pub trait Labels {
     fn task(&self, kind: TaskKind) -> Sentence;
 
     /// Describes the work that a poll will find: the timers that have expired by then, and the number of messages.
-    fn poll_finds(&self, timers: &[Timer], messages: usize) -> Sentence;
+    fn poll_finds(&self, timers: &[Timer], message_count: usize) -> Sentence;
 
     /// Reports which task an executor ran last, and how long that task had been queued.
     fn last_task(&self, task: CompletedTask) -> Sentence;
@@ -131,7 +131,7 @@ pub trait Labels {
     /// Describes a queued task, with the time at which it is due.
     fn task_at(&self, task: &str, due_us: u64) -> String;
     /// Reports how many tasks an executor has run, and how many of them found no work.
-    fn task_counters(&self, total: u64, empty: u64) -> String;
+    fn task_counters(&self, total: u64, empty_count: u64) -> String;
 
     /// Describes a pending event in one line. `summary` is that of the message, if the event is a delivery.
     fn pending(&self, name: &EventName, summary: Option<&MessageSummary<AnyKind>>) -> Sentence;
@@ -159,7 +159,7 @@ pub trait Labels {
         &self,
         terminology: &Terminology,
         id: ReplicaId,
-        word: &'static str,
+        state_word: &'static str,
         epoch: Option<u32>,
         is_paused: bool,
         group: Option<char>,

@@ -84,18 +84,18 @@ pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) 
         EventKind::Stop => event!("trace-event-stop"),
         EventKind::Apply(index) => event!("trace-event-apply", index = index),
         EventKind::Send(ref message) => {
-            let id = match (message.is_answer, message.ok) {
+            let message_id = match (message.is_answer, message.ok) {
                 (false, _) => "trace-event-sends",
                 (true, Some(true)) if message.kind == Kind::Vote => "trace-event-votes",
                 (true, Some(true)) => "trace-event-accepts",
                 (true, Some(false)) => "trace-event-rejects",
                 (true, None) => "trace-event-replies",
             };
-            event!(id, rpc = rpc_name(message.kind), peer = node(message.to))
+            event!(message_id, rpc = rpc_name(message.kind), peer = node(message.to))
         }
         EventKind::Receive(ref message) => {
-            let id = if message.is_answer { "trace-event-receives-reply" } else { "trace-event-receives" };
-            event!(id, rpc = rpc_name(message.kind), peer = node(message.from))
+            let message_id = if message.is_answer { "trace-event-receives-reply" } else { "trace-event-receives" };
+            event!(message_id, rpc = rpc_name(message.kind), peer = node(message.from))
         }
     }
 }

@@ -60,7 +60,7 @@ pub trait PageTexts {
     fn brief(&self, terminology: &Terminology, change: Change, context: &ChangeContext) -> Sentence;
 
     /// Introduces the cluster before anything has happened.
-    fn start(&self, terminology: &Terminology, voters: u32) -> Sentence;
+    fn start(&self, terminology: &Terminology, voter_count: u32) -> Sentence;
 
     /// Explains why a node is in its current state.
     fn reason(&self, terminology: &Terminology, reason: Reason) -> Sentence;
@@ -76,7 +76,7 @@ pub trait PageTexts {
     fn to(&self, id: ReplicaId) -> Sentence;
 
     /// The label of the button that moves a node to another node's side of a partition.
-    fn join(&self, with: ReplicaId) -> Sentence;
+    fn join(&self, peer: ReplicaId) -> Sentence;
 
     /// The label of the button that undoes a command.
     fn undo(&self, command: &Command) -> &'static str;
@@ -88,22 +88,23 @@ pub trait PageTexts {
     fn message_short(&self, summary: &MessageSummary<AnyKind>) -> &'static str;
 
     /// The accessible name of a message in flight.
-    fn flight_name(&self, from: ReplicaId, to: ReplicaId, is_answer: bool, label: &str, entries: usize) -> Sentence;
+    fn flight_name(&self, from: ReplicaId, to: ReplicaId, is_answer: bool, label: &str, entry_count: usize)
+    -> Sentence;
 
     /// Tells screen readers when a node's election timeout expires. The time is in global microseconds.
-    fn patience(&self, us: u64) -> Sentence;
+    fn patience(&self, due_us: u64) -> Sentence;
 
     /// Tells screen readers which nodes are on the same side of a partition as a node.
-    fn island(&self, with: ReplicaSet) -> Sentence;
+    fn island(&self, same_side_nodes: ReplicaSet) -> Sentence;
 
     /// The accessible name of the client, with the outcome of its last write as the client knows it.
-    fn client_knows(&self, last: Option<(String, Outcome)>) -> String;
+    fn client_knows(&self, last_write: Option<(String, Outcome)>) -> String;
 
     /// The placeholder for a log that ends before the visible entries: `7 behind`.
-    fn behind(&self, entries: u64) -> String;
+    fn behind(&self, entry_count: u64) -> String;
 
     /// Describes one of the two majorities during joint consensus: `old voters: 2 of 3`.
-    fn must_agree(&self, is_new: bool, need: u32, voters: u32) -> String;
+    fn must_agree(&self, is_new: bool, majority: u32, voter_count: u32) -> String;
 
     /// The labels for a leader's bar in the timeline, the longest first.
     fn reign(&self, terminology: &Terminology, leader: ReplicaId, epoch: u32) -> [Sentence; 3];
@@ -118,7 +119,7 @@ pub trait PageTexts {
     fn link(&self, from: ReplicaId, to: ReplicaId) -> Sentence;
 
     /// The label of the action that swaps the arrival times of two messages.
-    fn swap(&self, other: &str) -> String;
+    fn swap(&self, other_message: &str) -> String;
 
     /// The fields of a client: its known state and its settings.
     fn client_fields(&self, state: &ClientState) -> Vec<(&'static str, String)>;
@@ -148,7 +149,7 @@ pub trait PageTexts {
     fn setting_choices(&self, path: &str) -> &'static [&'static str];
 
     /// Describes a scheduled command in one line. `error` is the reason why it failed when it was due.
-    fn planned(&self, plan: &Plan, why_not: Option<&CommandError>) -> Sentence;
+    fn planned(&self, plan: &Plan, error: Option<&CommandError>) -> Sentence;
 
     /// The default name of a branch.
     fn future(&self, id: u32) -> String;
@@ -170,16 +171,16 @@ pub trait PageTexts {
     fn you_said(&self, answer: &str) -> String;
 
     /// States the correct answer to a link's question, after the user's `guess`.
-    fn right_is(&self, guess: Option<&str>, right: &str) -> String;
+    fn right_is(&self, guess: Option<&str>, correct_answer: &str) -> String;
     /// Compares the node that the learner predicted with the actual one. `prediction` is `None` if none was made. An
     /// inner `None`, like an `actual` of `None`, means “none of the nodes”.
     fn guessed(&self, prediction: Option<Option<ReplicaId>>, actual: Option<ReplicaId>, is_right: bool) -> Sentence;
 
     /// Reports how many random runs the search for a safety violation has tried without success, and its speed.
-    fn hunted(&self, events: u64, runs: u64, rate: f64) -> String;
+    fn hunted(&self, event_count: u64, run_count: u64, rate: f64) -> String;
 
     /// Reports the size to which a run with a violation has been shrunk.
-    fn made_small(&self, actions: usize, events: u64, is_done: bool) -> String;
+    fn made_small(&self, action_count: usize, event_count: u64, is_done: bool) -> String;
 
     /// Describes the outcome that the run would have had without an action.
     fn without(&self, outcome: &str) -> String;

@@ -37,20 +37,22 @@ impl<'a> Phrases<'a> {
     }
 
     /// Names a set of nodes as a list of their numbers.
-    pub fn nodes(self, set: ReplicaSet) -> Sentence {
-        let numbers = set.iter().map(|id| id.to_string());
+    pub fn nodes(self, nodes: ReplicaSet) -> Sentence {
+        let numbers = nodes.iter().map(|id| id.to_string());
         let list = numbers.reduce(|list, next| label!(for self, "answer-list", list = list, next = next));
-        let text = label!(for self, "answer-nodes", count = set.len(), list = list.unwrap_or_default());
-        selectable(Referent::Nodes(set), text)
+        let text = label!(for self, "answer-nodes", count = nodes.len(), list = list.unwrap_or_default());
+        selectable(Referent::Nodes(nodes), text)
     }
 
     /// Like [`nodes`](Self::nodes), with "and" before the last one.
-    pub(crate) fn nodes_with_and(self, set: ReplicaSet) -> Sentence {
-        let mut numbers: Vec<String> = set.iter().map(|id| id.to_string()).collect();
-        let last = numbers.pop().unwrap_or_default();
-        let others = numbers.into_iter().reduce(|list, next| label!(for self, "name-list", list = list, next = next));
-        let text = others.map(|others| label!(for self, "name-nodes", others = others, last = last));
-        text.map_or_else(|| self.nodes(set), |text| selectable(Referent::Nodes(set), text))
+    pub(crate) fn nodes_with_and(self, nodes: ReplicaSet) -> Sentence {
+        let mut numbers: Vec<String> = nodes.iter().map(|id| id.to_string()).collect();
+        let last_number = numbers.pop().unwrap_or_default();
+        let other_numbers =
+            numbers.into_iter().reduce(|list, next| label!(for self, "name-list", list = list, next = next));
+        let text = other_numbers
+            .map(|other_numbers| label!(for self, "name-nodes", others = other_numbers, last = last_number));
+        text.map_or_else(|| self.nodes(nodes), |text| selectable(Referent::Nodes(nodes), text))
     }
 
     pub fn term(self, term: u32) -> Sentence {
@@ -64,20 +66,22 @@ impl<'a> Phrases<'a> {
     }
 
     /// A message whose only arguments are `$nodes` and their `$count`.
-    pub fn about_nodes(self, message: &str, nodes: ReplicaSet) -> Sentence {
-        tr!(for self, message, nodes = self.nodes(nodes), count = nodes.len()).capital()
+    pub fn about_nodes(self, message_id: &str, nodes: ReplicaSet) -> Sentence {
+        tr!(for self, message_id, nodes = self.nodes(nodes), count = nodes.len()).capital()
     }
 
     /// Joins sentences into a paragraph, and skips empty ones.
     pub fn join(self, sentences: impl IntoIterator<Item = Sentence>) -> Sentence {
-        let all = sentences.into_iter().filter(|sentence| !sentence.is_empty());
-        all.reduce(|first, second| tr!(for self, "answer-join", first = first, second = second)).unwrap_or_default()
+        let non_empty_sentences = sentences.into_iter().filter(|sentence| !sentence.is_empty());
+        non_empty_sentences
+            .reduce(|first, second| tr!(for self, "answer-join", first = first, second = second))
+            .unwrap_or_default()
     }
 
     /// The headline during a pre-vote, in which the leading candidate has `votes` of the `votes_needed`.
-    pub fn pre_vote(self, candidates: ReplicaSet, votes: u32, need: u32) -> Sentence {
+    pub fn pre_vote(self, candidates: ReplicaSet, votes: u32, votes_needed: u32) -> Sentence {
         let (nodes, count) = (self.nodes(candidates), candidates.len());
-        tr!(for self, "headline-pre-vote", nodes = nodes, count = count, votes = votes, need = need).capital()
+        tr!(for self, "headline-pre-vote", nodes = nodes, count = count, votes = votes, need = votes_needed).capital()
     }
 
     pub fn split_vote(self, term: u32) -> Sentence {
@@ -85,16 +89,24 @@ impl<'a> Phrases<'a> {
     }
 
     /// Explains why a node's log is behind those of `nodes_ahead`. Each pair is a log's last term and its length.
-    pub fn log_behind(self, (term, length): (u32, u64), ahead: ReplicaSet, (their_term, _): (u32, u64)) -> Sentence {
-        let message = if term < their_term { "answer-last-term-lower" } else { "answer-log-shorter" };
-        let (nodes, word) = (self.nodes(ahead), self.terminology.epoch);
-        tr!(for self, message, nodes = nodes, word = word, term = term, length = length).by("Raft §5.4.1")
+    pub fn log_behind(
+        self,
+        (term, length): (u32, u64),
+        nodes_ahead: ReplicaSet,
+        (ahead_term, _): (u32, u64),
+    ) -> Sentence {
+        let message_id = if term < ahead_term { "answer-last-term-lower" } else { "answer-log-shorter" };
+        let (nodes, term_word) = (self.nodes(nodes_ahead), self.terminology.epoch);
+        tr!(for self, message_id, nodes = nodes, word = term_word, term = term, length = length).by("Raft §5.4.1")
     }
 
     /// Explains that a KRaft election lacks votes because `wiped_voters` have new disks.
-    pub fn disks_replaced(self, wiped: ReplicaSet, need: u8) -> Sentence {
-        self.join([tr!(for self, "answer-needs-votes", need = need), self.about_nodes("answer-new-disks", wiped)])
-            .by("KIP-853")
+    pub fn disks_replaced(self, wiped_voters: ReplicaSet, votes_needed: u8) -> Sentence {
+        self.join([
+            tr!(for self, "answer-needs-votes", need = votes_needed),
+            self.about_nodes("answer-new-disks", wiped_voters),
+        ])
+        .by("KIP-853")
     }
 
     /// Explains that elections fail because a round trip takes longer than the timeout.

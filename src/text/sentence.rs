@@ -80,14 +80,14 @@ macro_rules! says {
 #[must_use]
 pub const fn holes(template: &str) -> usize {
     let bytes = template.as_bytes();
-    let (mut at, mut found) = (0, 0);
-    while at + 1 < bytes.len() {
-        if bytes[at] == b'{' && bytes[at + 1] == b'}' {
-            found += 1;
+    let (mut index, mut placeholder_count) = (0, 0);
+    while index + 1 < bytes.len() {
+        if bytes[index] == b'{' && bytes[index + 1] == b'}' {
+            placeholder_count += 1;
         }
-        at += 1;
+        index += 1;
     }
-    found
+    placeholder_count
 }
 
 impl Sentence {
@@ -121,7 +121,7 @@ impl Sentence {
         for part in other.parts {
             match (self.parts.last_mut(), part) {
                 (_, Part::Words(text)) if text.is_empty() => {}
-                (Some(Part::Words(before)), Part::Words(text)) => before.to_mut().push_str(&text),
+                (Some(Part::Words(previous_text)), Part::Words(text)) => previous_text.to_mut().push_str(&text),
                 (_, part) => self.parts.push(part),
             }
         }
@@ -165,8 +165,10 @@ impl Part {
         match self {
             Self::Thing(Referent::Nodes(ids), text) => {
                 let name = |id: ReplicaId| names.get(id.index()).filter(|name| !name.is_empty()).map(String::as_str);
-                let named: Option<Vec<&str>> = ids.iter().map(name).collect();
-                named.filter(|named| !named.is_empty()).map_or(Cow::Borrowed(text), |named| named.join(", ").into())
+                let custom_names: Option<Vec<&str>> = ids.iter().map(name).collect();
+                custom_names
+                    .filter(|custom_names| !custom_names.is_empty())
+                    .map_or(Cow::Borrowed(text), |custom_names| custom_names.join(", ").into())
             }
             Self::Words(text) | Self::Thing(_, text) => Cow::Borrowed(text),
         }
@@ -220,8 +222,8 @@ mod tests {
     #[test]
     fn custom_names_replace_only_node_subjects() {
         let names = ["S1", "", "node 1"].map(str::to_owned);
-        let both = Part::Thing(Referent::Nodes(ReplicaSet(0b101)), "nodes 1 and 3".into());
-        let sentence = says!("{}, {}, {} and “node 1”", node(0), node(1), both);
+        let two_nodes = Part::Thing(Referent::Nodes(ReplicaSet(0b101)), "nodes 1 and 3".into());
+        let sentence = says!("{}, {}, {} and “node 1”", node(0), node(1), two_nodes);
         assert_eq!(sentence.plain(&names), "S1, node 2, S1, node 1 and “node 1”");
     }
 

@@ -7,12 +7,12 @@ use crate::trace::Import;
 /// The title of one section of an imported log, such as a test case. A section without a title is numbered. If it
 /// begins because the cluster started anew, the title also says why.
 #[must_use]
-pub fn stable_section_title(import: &Import, section: usize) -> String {
-    let title = match import.sections[section].title.as_str() {
-        "" => format(PACKAGE, "trace-section", &[("number", (section + 1).into())]).plain(&[]),
+pub fn stable_section_title(import: &Import, section_index: usize) -> String {
+    let title = match import.sections[section_index].title.as_str() {
+        "" => format(PACKAGE, "trace-section", &[("number", (section_index + 1).into())]).plain(&[]),
         title => title.to_owned(),
     };
-    match import.sections[section].restart {
+    match import.sections[section_index].restart {
         Some(restart) => {
             format!("{title}, {}", format(PACKAGE, &format!("trace-restart-{}", restart.code()), &[]).plain(&[]))
         }

@@ -10,7 +10,7 @@ use crate::raft::{ReplicaId, ReplicaSet};
 use crate::trace::{Event, Fault, FaultKind, Message, Trace};
 use crate::{label, tr};
 
-fn violation(language: &dyn Language, fault: &Fault) -> Sentence {
+fn describe_violation(language: &dyn Language, fault: &Fault) -> Sentence {
     // Formats a message with the offending node as `$node`, and any further arguments.
     macro_rules! fault {
         ($id:literal $($arguments:tt)*) => { tr!(in language, $id, node = node(fault.node) $($arguments)*) };
@@ -21,29 +21,35 @@ fn violation(language: &dyn Language, fault: &Fault) -> Sentence {
         }
         FaultKind::VotedForOlderLog { to } => fault!("trace-fault-older-log", peer = node(to)),
         FaultKind::KeptVote { term, to } => fault!("trace-fault-kept-vote", term = term, peer = node(to)),
-        FaultKind::LedWithoutMajority { term, have, need } => {
-            fault!("trace-fault-no-majority", term = term, have = have, need = need)
+        FaultKind::LedWithoutMajority { term, have: actual_count, need: needed_count } => {
+            fault!("trace-fault-no-majority", term = term, have = actual_count, need = needed_count)
         }
         FaultKind::SecondLeader { term, first } => fault!("trace-fault-second-leader", term = term, peer = node(first)),
         FaultKind::TermFell { from, to } => fault!("trace-fault-term-fell", from = from, to = to),
-        FaultKind::IgnoredTerm { told, term } => fault!("trace-fault-ignored-term", told = told, term = term),
-        FaultKind::ObeyedOldLeader { old, term } => fault!("trace-fault-old-leader", old = old, term = term),
+        FaultKind::IgnoredTerm { told: message_term, term } => {
+            fault!("trace-fault-ignored-term", told = message_term, term = term)
+        }
+        FaultKind::ObeyedOldLeader { old: leader_term, term } => {
+            fault!("trace-fault-old-leader", old = leader_term, term = term)
+        }
         FaultKind::TookWithoutMatch { index } => fault!("trace-fault-no-match", index = index),
         FaultKind::CutLog { from, to } => fault!("trace-fault-cut-log", from = from, to = to),
-        FaultKind::CommittedTooFar { index, agrees } => {
-            fault!("trace-fault-commit-too-far", index = index, agrees = agrees)
+        FaultKind::CommittedTooFar { index, agrees: last_matching_index } => {
+            fault!("trace-fault-commit-too-far", index = index, agrees = last_matching_index)
         }
         FaultKind::CommittedOldTerm { index } => fault!("trace-fault-commit-old-term", index = index),
-        FaultKind::CommittedWithoutMajority { index, have, need } => {
-            fault!("trace-fault-commit-no-majority", index = index, have = have, need = need)
+        FaultKind::CommittedWithoutMajority { index, have: actual_count, need: needed_count } => {
+            fault!("trace-fault-commit-no-majority", index = index, have = actual_count, need = needed_count)
         }
         FaultKind::CommittedOther { index } => fault!("trace-fault-commit-other", index = index),
         FaultKind::ForgotTerm { from, to } => fault!("trace-fault-forgot-term", from = from, to = to),
         FaultKind::ForgotVote { term } => fault!("trace-fault-forgot-vote", term = term),
         FaultKind::ForgotLog { from, to } => fault!("trace-fault-forgot-log", from = from, to = to),
-        FaultKind::AppliedOutOfOrder { index, next } => fault!("trace-fault-apply-order", index = index, next = next),
-        FaultKind::AppliedTooEarly { index, commit } => {
-            fault!("trace-fault-apply-early", index = index, commit = commit)
+        FaultKind::AppliedOutOfOrder { index, next: expected_index } => {
+            fault!("trace-fault-apply-order", index = index, next = expected_index)
+        }
+        FaultKind::AppliedTooEarly { index, commit: commit_index } => {
+            fault!("trace-fault-apply-early", index = index, commit = commit_index)
         }
     }
 }
@@ -76,7 +82,7 @@ const fn rule_id(kind: FaultKind) -> &'static str {
 impl<L: Localized> Traces for L {
     /// Describes a violation.
     fn wrong(&self, fault: &Fault) -> Sentence {
-        violation(self, fault)
+        describe_violation(self, fault)
     }
 
     fn rule_broken(&self, kind: FaultKind) -> &'static str {
@@ -89,9 +95,9 @@ impl<L: Localized> Traces for L {
     }
 
     fn new_voters(&self, leader: ReplicaId, voters: ReplicaSet) -> Sentence {
-        let numbers: Vec<String> = voters.iter().map(|id| id.to_string()).collect();
-        let voters = selectable(Referent::Nodes(voters), numbers.join(", "));
-        tr!(in self, "trace-event-new-voters", node = node(leader), voters = voters)
+        let node_numbers: Vec<String> = voters.iter().map(|id| id.to_string()).collect();
+        let voters_text = selectable(Referent::Nodes(voters), node_numbers.join(", "));
+        tr!(in self, "trace-event-new-voters", node = node(leader), voters = voters_text)
     }
 
     /// The label of a message in flight.
@@ -101,9 +107,9 @@ impl<L: Localized> Traces for L {
 
     /// Reports how many events and nodes were found, and how many lines were not understood.
     fn understood(&self, trace: &Trace) -> String {
-        let (events, nodes) = (trace.events.len(), trace.names.len());
-        let (unread_lines, _) = trace.unread;
-        label!(in self, "trace-counts", events = events, nodes = nodes, others = unread_lines)
+        let (event_count, node_count) = (trace.events.len(), trace.names.len());
+        let (unread_line_count, _) = trace.unread;
+        label!(in self, "trace-counts", events = event_count, nodes = node_count, others = unread_line_count)
     }
 
     fn line(&self, number: u32) -> String {

@@ -12,7 +12,7 @@ use raftwerk::session::Session;
 use raftwerk::setup::{Table, evaluate};
 use raftwerk::view::narration::narration;
 use raftwerk::view::protocol::mirror::Mirror;
-use raftwerk::view::protocol::narration::last_event;
+use raftwerk::view::protocol::narration::describe_last_event;
 use raftwerk::view::{EventFilter, action_explanations, events, export, say};
 
 fn branches(session: &Session) -> Vec<Run> {
@@ -75,7 +75,8 @@ fn an_action_and_a_note_are_described_wherever_steps_are() {
             session.seek(step);
             let listed = events(&session, &EventFilter { kind: 6, ..EventFilter::default() }, 1, 0).remove(0).text;
             let exported = export::lines(&session, step, step).remove(0).text;
-            let shown = [narration(&session, true).full, last_event(&session)].map(|it| say::plain(&session, &it));
+            let shown =
+                [narration(&session, true).full, describe_last_event(&session)].map(|it| say::plain(&session, &it));
             for text in shown.into_iter().chain([listed, exported]) {
                 assert!(text.ends_with(&expected), "{text}");
             }
@@ -110,7 +111,7 @@ fn every_event_of_a_run_with_slow_disks_is_listed_and_described() {
         let (mut mirror, mut ends) = (Mirror::new(&session), 0);
         for step in 1..=session.position() {
             session.seek(step);
-            assert!(!last_event(&session).is_empty(), "{family:?}, step {step}");
+            assert!(!describe_last_event(&session).is_empty(), "{family:?}, step {step}");
             for item in raftwerk::view::pending(&session, 50).0 {
                 assert!(!item.text.is_empty(), "{family:?}, step {step}: {item:?}");
                 ends += u32::from(item.text.contains("end of syncing its disk"));

@@ -6,8 +6,8 @@ use raftwerk::reports::{next_events, previews};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::view::narration::narration;
-use raftwerk::view::protocol::forecast::entries;
-use raftwerk::view::protocol::narration::last_event;
+use raftwerk::view::protocol::forecast::entry_forecasts;
+use raftwerk::view::protocol::narration::describe_last_event;
 use raftwerk::view::say;
 use serde_json::json;
 
@@ -20,7 +20,7 @@ fn assert_preview(session: &Session, expected: &str) {
 #[test]
 fn the_narration_quotes_a_voter_under_the_changed_rule() {
     let session = open_link("1.ARWKuRGAMBADtSczEFIBLTPEdEJH1ODEukTP7GI4GTIepihJUF3q2JzrDJuQCKgKmvuf1xHGe3_PvgA5JsDeg");
-    let text = last_event(&session).plain(&[]);
+    let text = describe_last_event(&session).plain(&[]);
     assert!(text.contains("(last term 2, last index 1) is shorter than the voter’s"), "{text}");
 }
 
@@ -46,7 +46,7 @@ fn a_forced_timeout_does_not_expire() {
     let mut session = raft(5, json!({}));
     time_out(&mut session, 1);
     assert_eq!(
-        last_event(&session).plain(&[]),
+        describe_last_event(&session).plain(&[]),
         "Node 1 is forced to time out. Node 1 becomes a candidate in term 1, votes for itself and requests votes."
     );
     let shared = Session::from_run(session.run()).unwrap();
@@ -88,6 +88,6 @@ fn an_entry_on_one_node_can_still_commit_only_if_that_node_can_be_elected() {
     ] {
         let text = say::plain(&session, &say::entry(&session, id(node), offset).unwrap());
         assert!(text.ends_with(expected), "{text}");
-        assert!(entries(&session).iter().any(|it| it.reason.ends_with(expected)));
+        assert!(entry_forecasts(&session).iter().any(|it| it.reason.ends_with(expected)));
     }
 }

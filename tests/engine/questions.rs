@@ -7,7 +7,7 @@ use raftwerk::raft::{Either, ProtocolSettings, Replica, ReplicaId, ReplicaSet, R
 use raftwerk::scenario::{Run, Start};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, TraceEventKind};
-use raftwerk::view::protocol::forecast::elections;
+use raftwerk::view::protocol::forecast::election_forecasts;
 
 fn ids(all: &[u8]) -> ReplicaSet {
     let mut set = ReplicaSet::default();
@@ -132,7 +132,7 @@ fn answers_use_the_time_of_the_playhead() {
         let (leader, _) = session.leader().expect("just seen");
         session.act(Command::Crash { replica: leader, keep_unflushed: true }).expect("it runs");
         let replica = session.sim().ids().find(|&id| id != leader).expect("two are left");
-        let why = |session: &Session| elections(session).remove(replica.index()).reason;
+        let why = |session: &Session| election_forecasts(session).remove(replica.index()).reason;
         let has_to_wait = why(&session).contains("can win after");
         session.set_playhead(session.next_due_us() - 1);
         has_to_wait && why(&session).contains("can win with")

@@ -47,7 +47,7 @@ impl Schedule {
         let scripts = scripts.chain(VARIANT_DEMOS.iter().map(|it| (&it.1, it.2)));
         scripts
             .map(|(cluster, events)| Self {
-                nodes: cluster.servers,
+                nodes: cluster.node_count,
                 settings: settings(cluster, None),
                 events: events.into(),
             })

@@ -10,43 +10,43 @@ use raftwerk_site::Site;
 use std::path::{Path, PathBuf};
 
 /// The commit of release 1.6.0. Update it after each release, so that the additions are protected too.
-const BASELINE: &str = "03a21aa34de619048661b9e94c1a5835a82a3745";
+const BASELINE_COMMIT: &str = "03a21aa34de619048661b9e94c1a5835a82a3745";
 
 /// The crates in `crates/` that are API only through the library. The engine is also released under its own name.
 const MERGED_CRATES: [&str; 2] = ["core", "trace"];
 
 pub(crate) fn check() -> Result<()> {
     ensure!(
-        output(command("git").args(["cat-file", "-e", &format!("{BASELINE}^{{tree}}")])).is_some(),
-        "the API check needs a Git clone that contains commit {BASELINE}; \
+        output(command("git").args(["cat-file", "-e", &format!("{BASELINE_COMMIT}^{{tree}}")])).is_some(),
+        "the API check needs a Git clone that contains commit {BASELINE_COMMIT}; \
          in a shallow clone, run `git fetch --unshallow`"
     );
     let program = semver_checks()?.join("cargo-semver-checks");
     step("Rust API", || {
-        let (baseline, current) = (copy_baseline()?, copy_checkout()?);
-        merge_crates(&baseline)?;
-        merge_crates(&current)?;
+        let (baseline_dir, current_dir) = (copy_baseline()?, copy_checkout()?);
+        merge_crates(&baseline_dir)?;
+        merge_crates(&current_dir)?;
         run(command(program)
-            .current_dir(current)
+            .current_dir(current_dir)
             .env("CARGO_TARGET_DIR", target_dir().join("api/target"))
             .args(["semver-checks", "--package", "raftwerk-engine", "--package", "raftwerk"])
             .args(["--release-type", "minor", "--default-features", "--baseline-root"])
-            .arg(baseline))
+            .arg(baseline_dir))
     })
 }
 
 fn copy_baseline() -> Result<PathBuf> {
     let directory = empty_directory(target_dir().join("api/baseline"))?;
-    run(command("git").args(["archive", BASELINE, "--output"]).arg(directory.join("source.tar")))?;
+    run(command("git").args(["archive", BASELINE_COMMIT, "--output"]).arg(directory.join("source.tar")))?;
     run(command("tar").current_dir(&directory).args(["-xmf", "source.tar"]))?;
     Ok(directory)
 }
 
 /// Copies the working tree, including uncommitted changes. [`Site`] serves only as a set of files in memory.
 fn copy_checkout() -> Result<PathBuf> {
-    let names = output(command("git").args(["ls-files", "-z", "--cached", "--others", "--exclude-standard"]));
+    let file_names = output(command("git").args(["ls-files", "-z", "--cached", "--others", "--exclude-standard"]));
     let mut checkout = Site::default();
-    for name in names.context("cannot list the files of the checkout")?.split_terminator('\0') {
+    for name in file_names.context("cannot list the files of the checkout")?.split_terminator('\0') {
         if root().join(name).is_file() {
             checkout.files.insert(name.into(), fs_err::read(root().join(name))?);
         }
@@ -58,22 +58,26 @@ fn copy_checkout() -> Result<PathBuf> {
 
 /// Gives the library the modules and the dependencies of each merged crate.
 fn merge_crates(workspace: &Path) -> Result<()> {
-    let (library, manifest) = (workspace.join("src/lib.rs"), workspace.join("Cargo.toml"));
-    for name in MERGED_CRATES {
-        let directory = workspace.join("crates").join(name);
+    let (library_path, manifest_path) = (workspace.join("src/lib.rs"), workspace.join("Cargo.toml"));
+    for crate_name in MERGED_CRATES {
+        let directory = workspace.join("crates").join(crate_name);
         // The baseline may be older than the crate.
         if directory.is_dir() {
             let merged_manifest = fs_err::read_to_string(directory.join("Cargo.toml"))?;
-            fs_err::write(&manifest, add_dependencies(&fs_err::read_to_string(&manifest)?, &merged_manifest))?;
-            fs_err::write(&library, mount_modules(&fs_err::read_to_string(&library)?, name))?;
+            fs_err::write(
+                &manifest_path,
+                add_dependencies(&fs_err::read_to_string(&manifest_path)?, &merged_manifest),
+            )?;
+            fs_err::write(&library_path, mount_modules(&fs_err::read_to_string(&library_path)?, crate_name))?;
         }
         // A crate keeps the old names of renamed items in its `crate::compat`. After the merge, that path means the
         // library's module, which must therefore export those names too.
         if directory.join("src/compat.rs").is_file() {
-            let compat = workspace.join("src/compat/mod.rs");
-            let path = format!("../../crates/{name}/src/compat.rs");
-            let mount = format!("#[path = {path:?}] mod {name}_names;\npub use {name}_names::*;\n");
-            fs_err::write(&compat, fs_err::read_to_string(&compat)? + &mount)?;
+            let compat_path = workspace.join("src/compat/mod.rs");
+            let path = format!("../../crates/{crate_name}/src/compat.rs");
+            let module_declaration =
+                format!("#[path = {path:?}] mod {crate_name}_names;\npub use {crate_name}_names::*;\n");
+            fs_err::write(&compat_path, fs_err::read_to_string(&compat_path)? + &module_declaration)?;
         }
     }
     Ok(())
@@ -81,10 +85,10 @@ fn merge_crates(workspace: &Path) -> Result<()> {
 
 /// Rewrites the source of `lib.rs`, so that `pub use raftwerk_core::hunt;` becomes `#[path = "…"] pub mod hunt;`. A
 /// `#[doc(hidden)]` above a re-export is repeated for each of its modules.
-fn mount_modules(library: &str, crate_name: &str) -> String {
+fn mount_modules(library_source: &str, crate_name: &str) -> String {
     let re_export = format!("pub use raftwerk_{crate_name}::");
-    let (mut mounted, mut attribute) = (String::new(), "");
-    for line in library.lines() {
+    let (mut rewritten_source, mut attribute) = (String::new(), "");
+    for line in library_source.lines() {
         if line == "#[doc(hidden)]" {
             attribute = line;
             continue;
@@ -92,14 +96,14 @@ fn mount_modules(library: &str, crate_name: &str) -> String {
         if let Some(modules) = line.strip_prefix(&re_export) {
             for module in modules.trim_matches(['{', '}', ';']).split(", ") {
                 let path = format!("../crates/{crate_name}/src/{module}/mod.rs");
-                mounted += &format!("{attribute}#[path = {path:?}] pub mod {module};\n");
+                rewritten_source += &format!("{attribute}#[path = {path:?}] pub mod {module};\n");
             }
         } else {
-            mounted += &format!("{attribute}\n{line}\n");
+            rewritten_source += &format!("{attribute}\n{line}\n");
         }
         attribute = "";
     }
-    mounted
+    rewritten_source
 }
 
 /// Adds the dependencies of `other_manifest` that `manifest` lacks. Comparing lines is enough, because both inherit
@@ -109,9 +113,9 @@ fn add_dependencies(manifest: &str, other_manifest: &str) -> String {
     fn dependencies(manifest: &str) -> Vec<&str> {
         manifest.lines().skip_while(|line| *line != HEADING).skip(1).take_while(|line| !line.is_empty()).collect()
     }
-    let existing = dependencies(manifest);
+    let existing_dependencies = dependencies(manifest);
     let mut lines = vec![HEADING];
-    lines.extend(dependencies(other_manifest).into_iter().filter(|line| !existing.contains(line)));
+    lines.extend(dependencies(other_manifest).into_iter().filter(|line| !existing_dependencies.contains(line)));
     manifest.replace(HEADING, &lines.join("\n"))
 }
 

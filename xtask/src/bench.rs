@@ -1,6 +1,6 @@
 //! Runs the benchmarks. `docs/maintaining/performance.md` describes them.
 
-use crate::browsers::node;
+use crate::browsers::nodejs;
 use crate::build::{package, release_site};
 use crate::process::{cargo, run, step};
 use anyhow::{Result, ensure};
@@ -40,10 +40,10 @@ enum Part {
 }
 
 pub(crate) fn bench(options: &Options) -> Result<()> {
-    let wants = |part| options.part.is_none_or(|chosen| chosen == part);
-    let against = options.against.as_ref().map(std::path::absolute).transpose()?;
-    for built in against.iter().flat_map(|checkout| [checkout.join("dist"), checkout.join("pkg")]) {
-        ensure!(built.is_dir(), "{} is missing; run `cargo xtask dist` and `package` there", built.display());
+    let is_selected = |part| options.part.is_none_or(|chosen_part| chosen_part == part);
+    let other_checkout = options.against.as_ref().map(std::path::absolute).transpose()?;
+    for build_dir in other_checkout.iter().flat_map(|checkout| [checkout.join("dist"), checkout.join("pkg")]) {
+        ensure!(build_dir.is_dir(), "{} is missing; run `cargo xtask dist` and `package` there", build_dir.display());
     }
     if !options.no_build {
         package(/* quick */ false)?;
@@ -51,32 +51,32 @@ pub(crate) fn bench(options: &Options) -> Result<()> {
             release_site(/* base_url */ None)?;
         }
     }
-    if wants(Part::Events) {
-        let benches = ["events", "history", "executors"].into_iter().flat_map(|name| ["--bench", name]);
-        step("native benchmarks", || run(cargo().args(CARGO_BENCH).args(benches)))?;
-        step("events in Chromium", || run(node()?.arg("tests/e2e/bench-events.mjs")))?;
+    if is_selected(Part::Events) {
+        let bench_args = ["events", "history", "executors"].into_iter().flat_map(|name| ["--bench", name]);
+        step("native benchmarks", || run(cargo().args(CARGO_BENCH).args(bench_args)))?;
+        step("events in Chromium", || run(nodejs()?.arg("tests/e2e/bench-events.mjs")))?;
     }
-    if wants(Part::Speed) {
-        step("engine speed", || run(node()?.arg("tests/benchmarks/speed.mjs").args(&against)))?;
+    if is_selected(Part::Speed) {
+        step("engine speed", || run(nodejs()?.arg("tests/benchmarks/speed.mjs").args(&other_checkout)))?;
     }
-    if wants(Part::Experiments) {
-        step("experiments in Chromium", || run(node()?.arg("tests/benchmarks/experiments.mjs")))?;
+    if is_selected(Part::Experiments) {
+        step("experiments in Chromium", || run(nodejs()?.arg("tests/benchmarks/experiments.mjs")))?;
     }
-    if wants(Part::Why) {
-        step("explanations in Chromium", || run(node()?.arg("tests/benchmarks/why.mjs")))?;
+    if is_selected(Part::Why) {
+        step("explanations in Chromium", || run(nodejs()?.arg("tests/benchmarks/why.mjs")))?;
     }
-    if wants(Part::Page) {
-        step("waiting time", || run(node()?.arg("tests/benchmarks/wait.mjs").args(&against)))?;
-        step("practice problems", || run(node()?.arg("tests/benchmarks/practice.mjs")))?;
-        step("grading an assignment", || run(node()?.arg("tests/benchmarks/assignment.mjs")))?;
-        step("the page in Chromium", || run(node()?.arg("tests/e2e/bench-page.mjs").args(&against)))?;
+    if is_selected(Part::Page) {
+        step("waiting time", || run(nodejs()?.arg("tests/benchmarks/wait.mjs").args(&other_checkout)))?;
+        step("practice problems", || run(nodejs()?.arg("tests/benchmarks/practice.mjs")))?;
+        step("grading an assignment", || run(nodejs()?.arg("tests/benchmarks/assignment.mjs")))?;
+        step("the page in Chromium", || run(nodejs()?.arg("tests/e2e/bench-page.mjs").args(&other_checkout)))?;
     }
-    if wants(Part::Logs) {
+    if is_selected(Part::Logs) {
         step("native log import", || run(cargo().args(CARGO_BENCH).args(["--bench", "logs"])))?;
-        step("log import in Chromium", || run(node()?.arg("tests/benchmarks/logs.mjs")))?;
+        step("log import in Chromium", || run(nodejs()?.arg("tests/benchmarks/logs.mjs")))?;
     }
     if options.part == Some(Part::Hunt) {
-        step("hunts in Chromium", || run(node()?.arg("tests/e2e/bench-hunt.mjs")))?;
+        step("hunts in Chromium", || run(nodejs()?.arg("tests/e2e/bench-hunt.mjs")))?;
     }
     Ok(())
 }

@@ -11,7 +11,7 @@ use which::which;
 /// A program that an environment variable names, or else the first candidate that exists.
 pub(crate) struct Program {
     pub(crate) name: &'static str,
-    pub(crate) variable: &'static str,
+    pub(crate) env_variable: &'static str,
     pub(crate) candidates: &'static [&'static str],
     /// The Debian packages to install if the program is missing.
     pub(crate) packages: &'static [&'static str],
@@ -19,7 +19,7 @@ pub(crate) struct Program {
 
 pub(crate) const CHROME: Program = Program {
     name: "Chrome or Chromium",
-    variable: "CHROME_PATH",
+    env_variable: "CHROME_PATH",
     candidates: &[
         "chromium",
         "chromium-browser",
@@ -37,21 +37,21 @@ pub(crate) const CHROME: Program = Program {
 /// Chromium without its user interface. It opens a page in less than half the time.
 const HEADLESS_SHELL: Program = Program {
     name: "Chromium's headless shell",
-    variable: "HEADLESS_SHELL_PATH",
+    env_variable: "HEADLESS_SHELL_PATH",
     candidates: &["chromium-headless-shell", "chrome-headless-shell"],
     packages: &["chromium-headless-shell"],
 };
 
 pub(crate) const CHROMEDRIVER: Program = Program {
     name: "ChromeDriver",
-    variable: "CHROMEDRIVER",
+    env_variable: "CHROMEDRIVER",
     candidates: &["chromedriver"],
     packages: &["chromium-driver"],
 };
 
 const FIREFOX: Program = Program {
     name: "Firefox",
-    variable: "FIREFOX_PATH",
+    env_variable: "FIREFOX_PATH",
     candidates: &[
         "firefox-esr",
         "firefox",
@@ -63,27 +63,31 @@ const FIREFOX: Program = Program {
 
 const WEBKIT: Program = Program {
     name: "WebKitGTK's WebDriver",
-    variable: "WEBKIT_DRIVER",
+    env_variable: "WEBKIT_DRIVER",
     candidates: &["WebKitWebDriver"],
     packages: &["webkit2gtk-driver"],
 };
 
-const XVFB: Program =
-    Program { name: "Xvfb, which WebKit needs,", variable: "XVFB_PATH", candidates: &["Xvfb"], packages: &["xvfb"] };
+const XVFB: Program = Program {
+    name: "Xvfb, which WebKit needs,",
+    env_variable: "XVFB_PATH",
+    candidates: &["Xvfb"],
+    packages: &["xvfb"],
+};
 
 impl Program {
     fn find(&self) -> Option<PathBuf> {
-        let chosen = env::var_os(self.variable).map(PathBuf::from);
-        chosen.or_else(|| self.candidates.iter().find_map(|candidate| which(candidate).ok()))
+        let path_from_env = env::var_os(self.env_variable).map(PathBuf::from);
+        path_from_env.or_else(|| self.candidates.iter().find_map(|candidate| which(candidate).ok()))
     }
 
     /// The program's path, after installing it if necessary.
     pub(crate) fn require(&self) -> Result<PathBuf> {
-        let missing = || format!("{} was not found; install it or set {}", self.name, self.variable);
+        let not_found_message = || format!("{} was not found; install it or set {}", self.name, self.env_variable);
         if self.find().is_none() {
-            apt_install(self.packages).with_context(missing)?;
+            apt_install(self.packages).with_context(not_found_message)?;
         }
-        self.find().with_context(missing)
+        self.find().with_context(not_found_message)
     }
 }
 
@@ -109,24 +113,24 @@ fn set_up_chinese_font() {
 }
 
 /// Node.js, with the locations of the npm tools and the browsers in its environment.
-pub(crate) fn node() -> Result<Command> {
+pub(crate) fn nodejs() -> Result<Command> {
     let mut node = command("node");
-    node.env("RAFTWERK_NPM", node_modules()?).env(CHROME.variable, CHROME.require()?);
-    node.envs([FIREFOX, WEBKIT, XVFB].iter().filter_map(|program| Some((program.variable, program.find()?))));
+    node.env("RAFTWERK_NPM", node_modules()?).env(CHROME.env_variable, CHROME.require()?);
+    node.envs([FIREFOX, WEBKIT, XVFB].iter().filter_map(|program| Some((program.env_variable, program.find()?))));
     Ok(node)
 }
 
 /// The test runner of Node.js, optionally limited to the tests whose name matches.
-pub(crate) fn node_test(name: Option<&str>) -> Result<Command> {
-    let mut node = node()?;
+pub(crate) fn node_test(name_pattern: Option<&str>) -> Result<Command> {
+    let mut node = nodejs()?;
     set_up_chinese_font();
     // Prefer the faster headless shell if it is available, unless the user has chosen a browser with CHROME_PATH.
-    if env::var_os(CHROME.variable).is_none()
-        && let Ok(shell) = HEADLESS_SHELL.require()
+    if env::var_os(CHROME.env_variable).is_none()
+        && let Ok(shell_path) = HEADLESS_SHELL.require()
     {
-        node.env(HEADLESS_SHELL.variable, shell);
+        node.env(HEADLESS_SHELL.env_variable, shell_path);
     }
     node.args(["--test", "--test-reporter=./tests/reporter.mjs"])
-        .args(name.map(|name| format!("--test-name-pattern={name}")));
+        .args(name_pattern.map(|name_pattern| format!("--test-name-pattern={name_pattern}")));
     Ok(node)
 }

@@ -15,16 +15,16 @@ pub(crate) const VERSION: &str = env!("CARGO_PKG_VERSION");
 const PACKAGE_TEXTS: [&str; 3] = ["LICENSE-MIT", "LICENSE-APACHE", "CHANGELOG.md"];
 
 /// The directory of the quick or the release site.
-pub(crate) fn site_dir(quick: bool) -> PathBuf {
-    if quick { target_dir().join("site") } else { root().join("dist") }
+pub(crate) fn site_dir(is_quick: bool) -> PathBuf {
+    if is_quick { target_dir().join("site") } else { root().join("dist") }
 }
 
 /// Builds the site with Cargo alone and returns its directory.
 pub(crate) fn quick_site() -> Result<PathBuf> {
     let compiler = compiler("quick")?;
     step("building the page (quick)", || {
-        let mut site = Recipe { root: &root(), compiler: &compiler, minify: None, is_for_editing: false }.build()?;
-        site.finish(/* base_url */ None)?;
+        let mut site = Recipe { root: &root(), compiler: &compiler, minify: None, is_for_dev_server: false }.build()?;
+        site.add_generated_files(/* base_url */ None)?;
         let directory = empty_directory(site_dir(/* quick */ true))?;
         site.write(&directory)?;
         Ok(directory)
@@ -36,9 +36,9 @@ pub(crate) fn release_site(base_url: Option<&str>) -> Result<PathBuf> {
     let compiler = compiler("web")?;
     let dist = site_dir(/* quick */ false);
     step("building the page (release)", || {
-        let recipe = Recipe { root: &root(), compiler: &compiler, minify: Some(minify), is_for_editing: false };
+        let recipe = Recipe { root: &root(), compiler: &compiler, minify: Some(minify), is_for_dev_server: false };
         let mut site = recipe.build()?;
-        site.finish(base_url)?;
+        site.add_generated_files(base_url)?;
         site.compress()?;
         site.write(&empty_directory(dist.clone())?)?;
         // Node.js has a Brotli encoder built in. A Rust one would have to be compiled even for `cargo xtask serve`.
@@ -50,9 +50,9 @@ pub(crate) fn release_site(base_url: Option<&str>) -> Result<PathBuf> {
 fn minify(site: &mut Site) -> Result<()> {
     let directory = empty_directory(target_dir().join("minified"))?;
     site.write(&directory)?;
-    let names = site.files.keys().filter(|name| name.ends_with(".js") || name.ends_with(".css"));
+    let scripts_and_styles = site.files.keys().filter(|name| name.ends_with(".js") || name.ends_with(".css"));
     let options = ["--minify", "--allow-overwrite", "--log-level=warning", "--outbase=.", "--outdir=."];
-    run(npm_tool("esbuild")?.current_dir(&directory).args(names).args(options))?;
+    run(npm_tool("esbuild")?.current_dir(&directory).args(scripts_and_styles).args(options))?;
     *site = Site::read(&directory)?;
     Ok(())
 }
@@ -70,8 +70,8 @@ pub(crate) fn trunk_site() -> Result<PathBuf> {
 }
 
 /// Builds the npm package into `pkg/`.
-pub(crate) fn package(quick: bool) -> Result<()> {
-    let compiler = compiler(if quick { "quick" } else { "web" })?;
+pub(crate) fn package(is_quick: bool) -> Result<()> {
+    let compiler = compiler(if is_quick { "quick" } else { "web" })?;
     step(&format!("building the npm package ({})", compiler.profile), || {
         let mut package = compiler.package()?;
         for (name, content) in Site::read(&root().join("package"))?.files {

@@ -1,6 +1,6 @@
 //! Static checks. All of them run, fastest first, and all failures are reported.
 
-use crate::process::{all, cargo, run, step, target_dir};
+use crate::process::{cargo, combine_results, run, step, target_dir};
 use crate::toolchain::Toolchain;
 use crate::tools::npm_tool;
 use crate::{api, format, go};
@@ -24,32 +24,32 @@ pub(crate) enum Part {
 
 pub(crate) fn check(part: Option<Part>) -> Result<()> {
     match part {
-        Some(Part::Js) => javascript(),
+        Some(Part::Js) => check_javascript(),
         Some(Part::Go) => go::check_format(),
-        Some(Part::Rust) => rust(),
+        Some(Part::Rust) => check_rust(),
         Some(Part::Api) => api::check(),
-        None => all([go::check_format(), javascript(), rust(), api::check()]),
+        None => combine_results([go::check_format(), check_javascript(), check_rust(), api::check()]),
     }
 }
 
-fn javascript() -> Result<()> {
-    all([
+fn check_javascript() -> Result<()> {
+    combine_results([
         step("ESLint", || run(npm_tool("eslint")?.args(["--config", "tools/eslint.config.mjs", "--max-warnings=0"]))),
         step("JavaScript types", || run(npm_tool("tsc")?.args(["--project", "tsconfig.json"]))),
     ])
 }
 
-fn rust() -> Result<()> {
-    all([
+fn check_rust() -> Result<()> {
+    combine_results([
         step("format", format::check),
         step("Clippy, native", || {
-            let targets = ["--workspace", "--no-default-features", "--all-targets"];
-            run(cargo().args(["clippy", "--quiet", "--keep-going"]).args(targets).args(DENY_WARNINGS))
+            let target_args = ["--workspace", "--no-default-features", "--all-targets"];
+            run(cargo().args(["clippy", "--quiet", "--keep-going"]).args(target_args).args(DENY_WARNINGS))
         }),
         step("Clippy, wasm", || {
-            let targets = ["--target", TARGET, "--features", "api,page", "--lib", "--bins", "--test", "web"];
+            let target_args = ["--target", TARGET, "--features", "api,page", "--lib", "--bins", "--test", "web"];
             let mut command = Toolchain::new(&[])?.command("cargo");
-            run(command.args(["clippy", "--quiet", "--keep-going"]).args(targets).args(DENY_WARNINGS))
+            run(command.args(["clippy", "--quiet", "--keep-going"]).args(target_args).args(DENY_WARNINGS))
         }),
         step("docs", || {
             let libraries = ["raftwerk", "raftwerk-core", "raftwerk-engine", "raftwerk-trace"];

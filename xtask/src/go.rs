@@ -11,15 +11,15 @@ const SOURCES: [&str; 2] = ["cli/recorder", "tests/recorder"];
 
 pub(crate) const GO: Program = Program {
     name: "Go",
-    variable: "GO_PATH",
+    env_variable: "GO_PATH",
     candidates: &["go", "/usr/local/go/bin/go"],
     // The race detector needs a C compiler, which Rust needs too.
     packages: &["golang-go"],
 };
 
 fn gofmt() -> Result<Command> {
-    let root = output(command(GO.require()?).args(["env", "GOROOT"])).context("cannot run `go env`")?;
-    Ok(command(Path::new(&root).join("bin/gofmt")))
+    let go_root = output(command(GO.require()?).args(["env", "GOROOT"])).context("cannot run `go env`")?;
+    Ok(command(Path::new(&go_root).join("bin/gofmt")))
 }
 
 pub(crate) fn format() -> Result<()> {
@@ -29,8 +29,8 @@ pub(crate) fn format() -> Result<()> {
 /// Checks only the formatting. The tests run `go vet`, because the recorder compiles only inside a lab.
 pub(crate) fn check_format() -> Result<()> {
     step("gofmt", || {
-        let files = output(gofmt()?.arg("-l").args(SOURCES)).context("a file is not valid Go")?;
-        ensure!(files.is_empty(), "run `cargo xtask fix` to format {files}");
+        let unformatted_files = output(gofmt()?.arg("-l").args(SOURCES)).context("a file is not valid Go")?;
+        ensure!(unformatted_files.is_empty(), "run `cargo xtask fix` to format {unformatted_files}");
         Ok(())
     })
 }

@@ -131,10 +131,10 @@ fn execute(task: Task) -> Result<ExitCode> {
             build::package(quick)?;
             eprintln!("The npm package is in pkg/. Install it with `npm install ./pkg`.");
         }
-        Task::Release => release::release()?,
+        Task::Release => release::release_dir()?,
         Task::Bench(options) => bench::bench(&options)?,
-        Task::Hunt(forwarded) => return forwarded.run("hunt"),
-        Task::Trace(forwarded) => return forwarded.run("trace"),
+        Task::Hunt(forwarded_args) => return forwarded_args.run("hunt"),
+        Task::Trace(forwarded_args) => return forwarded_args.run("trace"),
     }
     Ok(ExitCode::SUCCESS)
 }

@@ -10,8 +10,11 @@ use std::time::Instant;
 
 /// The repository root. It is read at run time, so that a checkout copied with its `target` directory works on itself.
 pub(crate) fn root() -> PathBuf {
-    let package = env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
-    package.as_deref().and_then(Path::parent).map_or_else(|| env::current_dir().unwrap_or_default(), Path::to_path_buf)
+    let package_dir = env::var_os("CARGO_MANIFEST_DIR").map(PathBuf::from);
+    package_dir
+        .as_deref()
+        .and_then(Path::parent)
+        .map_or_else(|| env::current_dir().unwrap_or_default(), Path::to_path_buf)
 }
 
 /// Cargo's target directory.
@@ -46,12 +49,12 @@ pub(crate) fn cargo() -> Command {
 }
 
 /// Announces a step, and reports its duration.
-pub(crate) fn step<T>(what: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
-    eprintln!("» {what}");
+pub(crate) fn step<T>(description: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
+    eprintln!("» {description}");
     let start = Instant::now();
     let result = work();
-    timing::record(what, start.elapsed(), result.is_ok());
-    result.with_context(|| what.to_owned())
+    timing::record(description, start.elapsed(), result.is_ok());
+    result.with_context(|| description.to_owned())
 }
 
 /// Runs a command with its output visible.
@@ -69,7 +72,7 @@ pub(crate) fn output(command: &mut Command) -> Option<String> {
 }
 
 /// Combines the results of independent steps, so that one failure does not hide the others.
-pub(crate) fn all(results: impl IntoIterator<Item = Result<()>>) -> Result<()> {
+pub(crate) fn combine_results(results: impl IntoIterator<Item = Result<()>>) -> Result<()> {
     let failures: Vec<_> = results.into_iter().filter_map(Result::err).map(|error| format!("{error:#}")).collect();
     ensure!(failures.is_empty(), "{}", failures.join("\n       "));
     Ok(())

@@ -12,9 +12,9 @@ const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 const CRATES: [&str; 6] =
     ["raftwerk-engine", "raftwerk-core", "raftwerk-trace", "raftwerk", "raftwerk-site", "raftwerk-cli"];
 
-pub(crate) fn release() -> Result<()> {
-    let changes = fs_err::read_to_string(root().join("CHANGELOG.md"))?;
-    let has_section = changes.lines().any(|line| line.starts_with(&format!("## {VERSION} ")));
+pub(crate) fn release_dir() -> Result<()> {
+    let changelog = fs_err::read_to_string(root().join("CHANGELOG.md"))?;
+    let has_section = changelog.lines().any(|line| line.starts_with(&format!("## {VERSION} ")));
     ensure!(has_section, "CHANGELOG.md has no section \"## {VERSION} (date)\"");
     build_packages()?;
     test_install(None)?;
@@ -39,66 +39,72 @@ fn install_target_dir() -> PathBuf {
 
 /// Installs the contents of `release/` and the current commit outside the checkout, and tests each installation.
 /// `test_filter` limits the tests to those that match it.
-pub(crate) fn test_install(name: Option<&str>) -> Result<()> {
-    let mut node = node_test(name)?;
-    node.arg("tests/install/install.test.mjs").env("RAFTWERK_TRUNK_SITE", trunk_site()?);
-    step("install tests", || run(node.env("RAFTWERK_VERSION", VERSION).env("CARGO_TARGET_DIR", install_target_dir())))
+pub(crate) fn test_install(test_filter: Option<&str>) -> Result<()> {
+    let mut node_command = node_test(test_filter)?;
+    node_command.arg("tests/install/install.test.mjs").env("RAFTWERK_TRUNK_SITE", trunk_site()?);
+    step("install tests", || {
+        run(node_command.env("RAFTWERK_VERSION", VERSION).env("CARGO_TARGET_DIR", install_target_dir()))
+    })
 }
 
 /// Fills `release/`.
 pub(crate) fn build_packages() -> Result<()> {
-    let dist = release_site(/* base_url */ None)?;
+    let dist_dir = release_site(/* base_url */ None)?;
     package(/* quick */ false)?;
-    let release = empty_directory(root().join("release"))?;
+    let release_dir = empty_directory(root().join("release"))?;
     let tar = |name: &str, directory: &Path, member: &str| {
         run(command("tar")
-            .current_dir(&release)
+            .current_dir(&release_dir)
             .args(["-czf", &format!("{name}.tar.gz"), "-C"])
             .arg(directory)
             .arg(member))
     };
-    tar(&format!("raftwerk-page-{VERSION}"), &dist, ".")?;
-    fs_err::copy(dist.join(SINGLE_FILE), release.join(format!("raftwerk-{VERSION}.html")))?;
-    run(command("npm").current_dir(&release).args(["pack", "--silent", "../pkg"]))?;
+    tar(&format!("raftwerk-page-{VERSION}"), &dist_dir, ".")?;
+    fs_err::copy(dist_dir.join(SINGLE_FILE), release_dir.join(format!("raftwerk-{VERSION}.html")))?;
+    run(command("npm").current_dir(&release_dir).args(["pack", "--silent", "../pkg"]))?;
 
-    let (source, target) = (release.join("source"), install_target_dir());
-    publishable_workspace(&dist)?.write(&source)?;
-    let cargo = |args: &[&str]| run(cargo().current_dir(&source).args(args).env("CARGO_TARGET_DIR", &target));
+    let (source_dir, install_dir) = (release_dir.join("source"), install_target_dir());
+    publishable_workspace(&dist_dir)?.write(&source_dir)?;
+    let cargo = |args: &[&str]| run(cargo().current_dir(&source_dir).args(args).env("CARGO_TARGET_DIR", &install_dir));
     step("packaging the crates", || {
         // The install tests compile these archives, which is all that verification would do.
         let mut args = vec!["package", "--quiet", "--allow-dirty", "--no-verify"];
         args.extend(CRATES.iter().flat_map(|name| ["--package", name]));
         cargo(&args)?;
         for name in CRATES.map(|name| format!("{name}-{VERSION}.crate")) {
-            fs_err::copy(target.join("package").join(&name), release.join(&name))?;
+            fs_err::copy(install_dir.join("package").join(&name), release_dir.join(&name))?;
         }
         Ok(())
     })?;
     step("building the binary archive", || {
         cargo(&["build", "--quiet", "--locked", "--release", "--package", "raftwerk-cli"])?;
-        let host = output(command("rustc").args(["--print", "host-tuple"])).context("cannot run rustc")?;
-        let name = format!("raftwerk-{VERSION}-{host}");
-        let directory = empty_directory(target.join(&name))?;
-        let binary = format!("raftwerk{EXE_SUFFIX}");
-        fs_err::copy(target.join("release").join(&binary), directory.join(binary))?;
-        for text in LICENSES.iter().chain(&["docs/reference/cli.md"]) {
-            fs_err::copy(root().join(text), directory.join(text.trim_start_matches("docs/reference/")))?;
+        let host_tuple = output(command("rustc").args(["--print", "host-tuple"])).context("cannot run rustc")?;
+        let name = format!("raftwerk-{VERSION}-{host_tuple}");
+        let directory = empty_directory(install_dir.join(&name))?;
+        let binary_name = format!("raftwerk{EXE_SUFFIX}");
+        fs_err::copy(install_dir.join("release").join(&binary_name), directory.join(binary_name))?;
+        for document_path in LICENSES.iter().chain(&["docs/reference/cli.md"]) {
+            fs_err::copy(
+                root().join(document_path),
+                directory.join(document_path.trim_start_matches("docs/reference/")),
+            )?;
         }
-        tar(&name, &target, &name)
+        tar(&name, &install_dir, &name)
     })
 }
 
 /// A copy of the tracked files, with the built page inside the CLI crate and the licences inside each crate. [`Site`]
 /// serves only as a set of files in memory.
-fn publishable_workspace(dist: &Path) -> Result<Site> {
-    let tracked = output(command("git").args(["ls-files", "-z"])).context("a release needs a Git checkout")?;
+fn publishable_workspace(dist_dir: &Path) -> Result<Site> {
+    let tracked_paths = output(command("git").args(["ls-files", "-z"])).context("a release needs a Git checkout")?;
     let mut workspace = Site::default();
-    for name in tracked.split_terminator('\0') {
+    for name in tracked_paths.split_terminator('\0') {
         workspace.files.insert(name.into(), fs_err::read(root().join(name))?);
     }
 
-    let page = Site::read(dist)?.files.into_iter().filter(|(name, _)| !name.ends_with(".gz") && !name.ends_with(".br"));
-    workspace.files.extend(page.map(|(name, content)| (format!("cli/page/{name}"), content)));
+    let page_files =
+        Site::read(dist_dir)?.files.into_iter().filter(|(name, _)| !name.ends_with(".gz") && !name.ends_with(".br"));
+    workspace.files.extend(page_files.map(|(name, content)| (format!("cli/page/{name}"), content)));
     // The CLI generates the single-file version of the site from the other files.
     workspace.files.remove(&format!("cli/page/{SINGLE_FILE}"));
     // The published crate contains the built page, so installing it must not build the page again.

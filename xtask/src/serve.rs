@@ -27,11 +27,11 @@ impl ServedSite {
 
     /// All files of the site, after generating the one at `path` if necessary.
     fn files_for(&mut self, path: &str) -> Result<Files> {
-        let name = path.trim_start_matches('/');
-        if !name.is_empty() && !self.site.files.contains_key(name) {
+        let file_name = path.trim_start_matches('/');
+        if !file_name.is_empty() && !self.site.files.contains_key(file_name) {
             self.site.add_reading_pages(&root())?;
-            if name == SINGLE_FILE {
-                self.site.finish(None)?;
+            if file_name == SINGLE_FILE {
+                self.site.add_generated_files(None)?;
             }
             self.files = self.site.clone().into();
         }
@@ -42,7 +42,7 @@ impl ServedSite {
 /// The latest build, and the modification times of the sources when it started.
 struct Build {
     compiler: Compiler,
-    sources: Vec<(PathBuf, SystemTime)>,
+    source_mtimes: Vec<(PathBuf, SystemTime)>,
     site: Result<ServedSite>,
 }
 
@@ -50,12 +50,12 @@ impl Build {
     /// Rebuilds the site if a source file has changed.
     fn refresh(&mut self) {
         let entries = SOURCES.iter().flat_map(|path| WalkDir::new(root().join(path)).sort_by_file_name()).flatten();
-        let sources: Vec<_> = entries
+        let source_mtimes: Vec<_> = entries
             .filter_map(|entry| Some((entry.path().to_owned(), entry.metadata().ok()?.modified().ok()?)))
             .collect();
-        if sources != self.sources {
-            self.sources = sources;
-            let recipe = Recipe { root: &root(), compiler: &self.compiler, minify: None, is_for_editing: true };
+        if source_mtimes != self.source_mtimes {
+            self.source_mtimes = source_mtimes;
+            let recipe = Recipe { root: &root(), compiler: &self.compiler, minify: None, is_for_dev_server: true };
             self.site = step("building the page", || recipe.build()).map(ServedSite::new);
             if let Err(error) = &self.site {
                 eprintln!("{error:#}");
@@ -84,15 +84,15 @@ pub(crate) fn serve(port: u16, opens_browser: bool) -> Result<()> {
     // Report a port in use before the long build, but accept no connection until the page exists.
     drop(Server::bind("127.0.0.1", port)?);
     let mut build =
-        Build { compiler: compiler("quick")?, sources: Vec::new(), site: Ok(ServedSite::new(Site::default())) };
+        Build { compiler: compiler("quick")?, source_mtimes: Vec::new(), site: Ok(ServedSite::new(Site::default())) };
     build.refresh();
     let server = listen(port, opens_browser)?;
     let build = Arc::new(Mutex::new(build));
-    let watched = Arc::clone(&build);
+    let watched_build = Arc::clone(&build);
     thread::spawn(move || {
         loop {
             thread::sleep(POLL_INTERVAL);
-            watched.lock().expect("no build panics").refresh();
+            watched_build.lock().expect("no build panics").refresh();
         }
     });
     server.run(move |path| {

@@ -1,10 +1,10 @@
 //! Runs the test suites, either to check the generated files and screenshots or to rewrite them.
 
-use crate::browsers::{CHROME, CHROMEDRIVER, node, node_test, set_up_other_browsers};
+use crate::browsers::{CHROME, CHROMEDRIVER, node_test, nodejs, set_up_other_browsers};
 use crate::build::{package, quick_site, release_site, site_dir};
 use crate::format;
 use crate::go::{self, GO};
-use crate::process::{all, cargo, root, run, step, target_dir};
+use crate::process::{cargo, combine_results, root, run, step, target_dir};
 use crate::release::{build_packages, test_install};
 use crate::toolchain::Toolchain;
 use crate::tools::wasm_bindgen;
@@ -66,34 +66,34 @@ enum Part {
 }
 
 pub(crate) fn test(options: &Options) -> Result<()> {
-    let name = options.name.as_deref();
+    let name_pattern = options.name.as_deref();
     ensure!(options.files.is_empty() || options.part == Some(Part::E2e), "test files apply to `test e2e` only");
     let uses_node = matches!(options.part, Some(Part::E2e | Part::Release | Part::Install | Part::Hosting));
-    ensure!(name.is_none() || uses_node, "--name applies to the parts e2e, release, install and hosting only");
+    ensure!(name_pattern.is_none() || uses_node, "--name applies to the parts e2e, release, install and hosting only");
     match options.part {
         None => quick_tier(options),
         Some(Part::Full) => full_tier(options),
-        Some(Part::Native) => native(),
-        Some(Part::Crates) => crates(),
-        Some(Part::Recorder) => recorder(),
-        Some(Part::Web) => web(),
+        Some(Part::Native) => test_native(),
+        Some(Part::Crates) => test_crates(),
+        Some(Part::Recorder) => test_recorder(),
+        Some(Part::Web) => test_web(),
         Some(Part::E2e) => {
-            let mut node = e2e_command(options)?;
+            let mut node_command = e2e_command(options)?;
             build(options)?;
-            step("end-to-end tests", || run(&mut node))
+            step("end-to-end tests", || run(&mut node_command))
         }
         Some(Part::Release) => release_checks(options),
         Some(Part::Install) => {
             if !options.no_build {
                 build_packages()?;
             }
-            test_install(name)
+            test_install(name_pattern)
         }
         Some(Part::Hosting) => {
             if !options.no_build {
                 release_site(/* base_url */ None)?;
             }
-            step("hosting tests", || run(node_test(name)?.arg("tests/install/hosting.test.mjs")))
+            step("hosting tests", || run(node_test(name_pattern)?.arg("tests/install/hosting.test.mjs")))
         }
     }
 }
@@ -101,11 +101,14 @@ pub(crate) fn test(options: &Options) -> Result<()> {
 /// The native tests with a sample of their cases, and the tagged Node.js tests. Needs only Rust, Node.js and Chromium.
 fn quick_tier(options: &Options) -> Result<()> {
     // Set up the browser and the wasm toolchain before the long steps, because installing them may prompt the user.
-    let mut node = browser_tests(Some(QUICK_TESTS), !options.release)?;
+    let mut node_command = browser_test_command(Some(QUICK_TESTS), !options.release)?;
     // Pass only the files that contain `[quick]`, because most files start a browser even if no test is selected.
-    node.args(options.paths()?.iter().filter(|path| file_contains(path, &QUICK_TESTS.replace('\\', ""))));
+    node_command.args(options.paths()?.iter().filter(|path| file_contains(path, &QUICK_TESTS.replace('\\', ""))));
     Toolchain::new(&[])?;
-    in_parallel(|| build(options).and_then(|()| step("quick browser and package tests", || run(&mut node))), native)
+    in_parallel(
+        || build(options).and_then(|()| step("quick browser and package tests", || run(&mut node_command))),
+        test_native,
+    )
 }
 
 /// Everything that the quick tier leaves out.
@@ -113,40 +116,47 @@ fn full_tier(options: &Options) -> Result<()> {
     set_up_other_browsers()?;
     // Matches every name without `[quick]`; `[^]` is any character in JavaScript. It must match neither `<root>` nor
     // the empty name: Node.js tries those for the parent of all tests, and a match would select every test.
-    let others = format!("^(?!<root>$)(?![^]*{QUICK_TESTS})[^]");
-    let mut node = browser_tests(Some(&others), !options.release)?;
-    node.args(options.paths()?);
+    let non_quick_pattern = format!("^(?!<root>$)(?![^]*{QUICK_TESTS})[^]");
+    let mut node_command = browser_test_command(Some(&non_quick_pattern), !options.release)?;
+    node_command.args(options.paths()?);
     CHROMEDRIVER.require()?;
     GO.require()?;
     Toolchain::new(&[])?;
     let mut native_tests = cargo_test();
     native_tests.env(SEEDS_VARIABLE, all_seeds());
     // `test_web` shares the page's build directory, so the page is built first.
-    let built = build(options);
+    let build_result = build(options);
     in_parallel(
-        || built.and_then(|()| step("other browser and package tests", || run(&mut node))),
-        || all([step("native tests, all seeds", || run(&mut native_tests)), crates(), recorder(), web()]),
+        || build_result.and_then(|()| step("other browser and package tests", || run(&mut node_command))),
+        || {
+            combine_results([
+                step("native tests, all seeds", || run(&mut native_tests)),
+                test_crates(),
+                test_recorder(),
+                test_web(),
+            ])
+        },
     )
 }
 
 /// Builds and browser tests often leave a core idle, so the Rust tests run beside them.
-fn in_parallel(browser: impl FnOnce() -> Result<()>, rust: impl FnOnce() -> Result<()> + Send) -> Result<()> {
+fn in_parallel(browser_job: impl FnOnce() -> Result<()>, rust_job: impl FnOnce() -> Result<()> + Send) -> Result<()> {
     thread::scope(|scope| {
-        let rust = scope.spawn(rust);
-        all([browser(), rust.join().expect("no step panics")])
+        let rust_job = scope.spawn(rust_job);
+        combine_results([browser_job(), rust_job.join().expect("no step panics")])
     })
 }
 
 /// Checks the size and the Lighthouse scores of the release builds, and that optimising them changed no result.
 fn release_checks(options: &Options) -> Result<()> {
-    let mut node = browser_tests(options.name.as_deref(), /* quick */ false)?;
-    node.args(test_files(&["tests/release", "tests/package"])?.values()).arg("tests/e2e/pictures.test.mjs");
+    let mut node_command = browser_test_command(options.name.as_deref(), /* quick */ false)?;
+    node_command.args(test_files(&["tests/release", "tests/package"])?.values()).arg("tests/e2e/pictures.test.mjs");
     if !options.no_build {
         quick_site()?;
         release_site(/* base_url */ None)?;
         package(/* quick */ false)?;
     }
-    step("release checks", || run(&mut node))
+    step("release checks", || run(&mut node_command))
 }
 
 /// A Cargo command for the product's crates. Every caller selects the same packages, so that they share one build.
@@ -163,7 +173,7 @@ fn cargo_test() -> Command {
     command
 }
 
-fn native() -> Result<()> {
+fn test_native() -> Result<()> {
     step("building the native tests", || run(cargo_test().arg("--no-run")))?;
     step("native tests", || run(&mut cargo_test()))
 }
@@ -181,8 +191,8 @@ fn cargo_test_crates() -> Command {
     command
 }
 
-fn crates() -> Result<()> {
-    all([
+fn test_crates() -> Result<()> {
+    combine_results([
         step("unit tests of the crates, and raft-rs", || run(cargo_test_crates().env(SEEDS_VARIABLE, all_seeds()))),
         // Selected together, these two reuse the dependencies of the running xtask.
         step("site builder and xtask tests", || {
@@ -192,13 +202,13 @@ fn crates() -> Result<()> {
 }
 
 /// Tests the Go file that records the RPCs of a student's Raft lab.
-fn recorder() -> Result<()> {
+fn test_recorder() -> Result<()> {
     let mut command = cargo_test();
-    command.args(["--test", "cli", "--", "--ignored", "recorder::"]).env(GO.variable, GO.require()?);
+    command.args(["--test", "cli", "--", "--ignored", "recorder::"]).env(GO.env_variable, GO.require()?);
     step("recorder tests in Go", || run(&mut command))
 }
 
-fn web() -> Result<()> {
+fn test_web() -> Result<()> {
     CHROME.require()?;
     let mut command = Toolchain::new(&[wasm_bindgen()?])?.command("cargo");
     command.args(["test", "--target", TARGET, "--test", "web"]);
@@ -265,20 +275,20 @@ fn e2e_command(options: &Options) -> Result<Command> {
     if options.includes("engines") || options.includes("single-file") {
         set_up_other_browsers()?;
     }
-    let mut node = browser_tests(options.name.as_deref(), !options.release)?;
-    node.args(paths);
-    Ok(node)
+    let mut node_command = browser_test_command(options.name.as_deref(), !options.release)?;
+    node_command.args(paths);
+    Ok(node_command)
 }
 
-fn browser_tests(name: Option<&str>, quick: bool) -> Result<Command> {
-    let mut node = node_test(name)?;
+fn browser_test_command(name_pattern: Option<&str>, quick: bool) -> Result<Command> {
+    let mut node_command = node_test(name_pattern)?;
     // The tests often wait for the browser, so more files than cores run at a time.
     let cores = thread::available_parallelism().map_or(1, usize::from);
-    node.arg(format!("--test-concurrency={}", (cores + 1).min(6)));
-    node.env("RAFTWERK_SITE", site_dir(quick)).env("RAFTWERK_QUICK_SITE", site_dir(/* quick */ true));
+    node_command.arg(format!("--test-concurrency={}", (cores + 1).min(6)));
+    node_command.env("RAFTWERK_SITE", site_dir(quick)).env("RAFTWERK_QUICK_SITE", site_dir(/* quick */ true));
     // Tests run `xtask serve --dir` to get the server of `raftwerk serve` without building the page into the CLI.
-    node.env("RAFTWERK_XTASK", env::current_exe()?);
-    Ok(node)
+    node_command.env("RAFTWERK_XTASK", env::current_exe()?);
+    Ok(node_command)
 }
 
 /// Formats the code and rewrites the generated files. With `RAFTWERK_WRITE`, a test writes the file that it otherwise
@@ -286,11 +296,11 @@ fn browser_tests(name: Option<&str>, quick: bool) -> Result<Command> {
 pub(crate) fn regenerate() -> Result<()> {
     format::fix()?;
     go::format()?;
-    let generators =
+    let generating_tests =
         ["figures::", "partial_connectivity::", "links::", "scenarios::", "trace::", "transcripts::", "generated::"];
     run(cargo_test_crates().env("RAFTWERK_WRITE", "1"))?;
     run(cargo_test().arg("--lib").env("RAFTWERK_WRITE", "1"))?;
-    run(cargo_test().args(["--tests", "--"]).args(generators).env("RAFTWERK_WRITE", "1"))?;
+    run(cargo_test().args(["--tests", "--"]).args(generating_tests).env("RAFTWERK_WRITE", "1"))?;
     // The lesson list includes scenarios, so it comes last.
     regenerate_lessons()
 }
@@ -308,7 +318,7 @@ pub(crate) fn regenerate_lessons() -> Result<()> {
 pub(crate) fn regenerate_figures(lesson: Option<&str>) -> Result<()> {
     let site = quick_site()?;
     step("drawing the figures", || {
-        run(node()?.arg("tests/recorders/figures.mjs").args(lesson).env("RAFTWERK_SITE", &site))
+        run(nodejs()?.arg("tests/recorders/figures.mjs").args(lesson).env("RAFTWERK_SITE", &site))
     })
 }
 
@@ -324,7 +334,7 @@ pub(crate) fn regenerate_pictures(quick: bool) -> Result<()> {
         run(node_test(None)?.arg("tests/e2e/pictures.test.mjs").env("RAFTWERK_SITE", &site).env("RAFTWERK_WRITE", "1"))
     })?;
     step("drawing the manual's pictures", || {
-        run(node()?.arg("tests/recorders/guide.mjs").env("RAFTWERK_SITE", &site))
+        run(nodejs()?.arg("tests/recorders/guide.mjs").env("RAFTWERK_SITE", &site))
     })?;
-    step("recording the animation", || run(node()?.arg("tests/recorders/animation.mjs").env("RAFTWERK_SITE", &site)))
+    step("recording the animation", || run(nodejs()?.arg("tests/recorders/animation.mjs").env("RAFTWERK_SITE", &site)))
 }

@@ -3,23 +3,23 @@
 use std::sync::Mutex;
 use std::time::Duration;
 
-static STEPS: Mutex<Vec<String>> = Mutex::new(Vec::new());
+static SUMMARY_LINES: Mutex<Vec<String>> = Mutex::new(Vec::new());
 
-fn line(what: &str, duration: Duration, is_ok: bool) -> String {
-    format!("{:>6} s  {what}{}", duration.as_secs(), if is_ok { "" } else { " (failed)" })
+fn summary_line(step_name: &str, duration: Duration, is_ok: bool) -> String {
+    format!("{:>6} s  {step_name}{}", duration.as_secs(), if is_ok { "" } else { " (failed)" })
 }
 
 /// Prints the duration of a finished step, and keeps it for the summary.
-pub(crate) fn record(what: &str, duration: Duration, is_ok: bool) {
-    let line = line(what, duration, is_ok);
+pub(crate) fn record(step_name: &str, duration: Duration, is_ok: bool) {
+    let line = summary_line(step_name, duration, is_ok);
     eprintln!("{line}");
-    STEPS.lock().expect("no step panics").push(line);
+    SUMMARY_LINES.lock().expect("no step panics").push(line);
 }
 
 /// Prints all finished steps and the total, which is less than their sum if steps ran in parallel.
 pub(crate) fn print_summary(total: Duration, is_ok: bool) {
-    let steps = STEPS.lock().expect("no step panics");
-    if steps.len() > 1 {
-        eprintln!("\nSummary\n{}\n{}", steps.join("\n"), line("total", total, is_ok));
+    let lines = SUMMARY_LINES.lock().expect("no step panics");
+    if lines.len() > 1 {
+        eprintln!("\nSummary\n{}\n{}", lines.join("\n"), summary_line("total", total, is_ok));
     }
 }

@@ -20,15 +20,15 @@ pub(crate) struct Toolchain {
     /// The linker to use with Debian's compiler; `None` for the default toolchain.
     debian_linker: Option<PathBuf>,
     /// The value of PATH for the build.
-    path: OsString,
+    search_path: OsString,
 }
 
 impl Toolchain {
-    /// Sets up the wasm target. `tools` are directories to put first on PATH.
-    pub(crate) fn new(tools: &[PathBuf]) -> Result<Self> {
+    /// Sets up the wasm target. `tool_directories` are directories to put first on PATH.
+    pub(crate) fn new(tool_directories: &[PathBuf]) -> Result<Self> {
         let forces_debian = env::var_os("RAFTWERK_WASM").is_some_and(|value| value == "debian");
         let add_target = || output(command("rustup").args(["target", "add", TARGET])).is_some();
-        let mut directories = tools.to_vec();
+        let mut directories = tool_directories.to_vec();
         let mut debian_linker = None;
         if forces_debian || !(has_target("rustc") || add_target()) {
             let advice = format!("the wasm target is missing; run `rustup target add {TARGET}`. The fallback failed");
@@ -36,7 +36,7 @@ impl Toolchain {
             directories.push("/usr/bin".into());
         }
         directories.extend(env::split_paths(&env::var_os("PATH").unwrap_or_default()));
-        Ok(Self { debian_linker, path: env::join_paths(directories)? })
+        Ok(Self { debian_linker, search_path: env::join_paths(directories)? })
     }
 
     /// A program with the environment of a wasm build.
@@ -46,9 +46,10 @@ impl Toolchain {
 
     /// `std_crates` are the crates of the standard library to build from source, if Debian's compiler is used.
     fn command_with_std(&self, program: &str, std_crates: &str) -> Command {
-        let mut command = command(which::which_in(program, Some(&self.path), ".").unwrap_or_else(|_| program.into()));
+        let mut command =
+            command(which::which_in(program, Some(&self.search_path), ".").unwrap_or_else(|_| program.into()));
         // Trunk rejects the conventional NO_COLOR=1.
-        command.env("PATH", &self.path).env_remove("NO_COLOR");
+        command.env("PATH", &self.search_path).env_remove("NO_COLOR");
         if let Some(linker) = &self.debian_linker {
             for name in ["CARGO", "RUSTUP_TOOLCHAIN", "RUSTDOC"] {
                 command.env_remove(name);
@@ -77,13 +78,13 @@ pub(crate) fn compiler(profile: &'static str) -> Result<Compiler> {
 
 /// Installs Debian's compiler and returns the default toolchain's wasm linker.
 fn set_up_debian() -> Result<PathBuf> {
-    let needed =
+    let required_paths =
         ["/usr/bin/rustc", "/usr/bin/cargo", "/usr/bin/clippy-driver", "/usr/lib/rustlib/src/rust/library/std"];
-    if !needed.iter().all(|path| Path::new(path).exists()) {
+    if !required_paths.iter().all(|path| Path::new(path).exists()) {
         apt_install(&["rustc-web", "cargo-web", "rust-web-src", "rust-web-clippy"])?;
     }
-    let libraries = output(command("rustc").args(["--print", "target-libdir"])).context("cannot run rustc")?;
-    let linker = Path::new(&libraries).with_file_name("bin").join("rust-lld");
+    let library_directory = output(command("rustc").args(["--print", "target-libdir"])).context("cannot run rustc")?;
+    let linker = Path::new(&library_directory).with_file_name("bin").join("rust-lld");
     ensure!(linker.is_file(), "the Rust toolchain has no wasm linker at {}", linker.display());
     Ok(linker)
 }

@@ -16,13 +16,13 @@ const WASM_BINDGEN_VERSION: &str = "0.2.130";
 const YEW_FMT_VERSION: &str = "0.6.3";
 
 /// A tool's directory in the cache, locked against concurrent installs until the returned file is dropped.
-fn cache(name: &str) -> Result<(PathBuf, std::fs::File)> {
+fn lock_cache_directory(name: &str) -> Result<(PathBuf, std::fs::File)> {
     let user_cache = (env::var_os("XDG_CACHE_HOME").or_else(|| env::var_os("LOCALAPPDATA")).map(PathBuf::from))
         .or_else(|| env::home_dir().map(|home| home.join(".cache")));
-    let tools = (env::var_os("RAFTWERK_TOOLS").map(PathBuf::from))
+    let tools_directory = (env::var_os("RAFTWERK_TOOLS").map(PathBuf::from))
         .or_else(|| user_cache.map(|cache| cache.join("raftwerk/tools")))
         .context("there is no home directory for the tool cache; set RAFTWERK_TOOLS")?;
-    let directory = std::path::absolute(tools.join(name))?;
+    let directory = std::path::absolute(tools_directory.join(name))?;
     fs_err::create_dir_all(&directory)?;
     let lock = std::fs::File::from(fs_err::File::create(directory.join("lock"))?);
     lock.lock()?;
@@ -30,37 +30,37 @@ fn cache(name: &str) -> Result<(PathBuf, std::fs::File)> {
 }
 
 /// The directory of a program from crates.io: on PATH if the version matches, otherwise in the cache.
-fn cargo_tool(name: &str, program: &str, version: &str) -> Result<PathBuf> {
+fn cargo_tool(crate_name: &str, program: &str, version: &str) -> Result<PathBuf> {
     let has_version = |path: &Path| {
         output(command(path).arg("--version")).is_some_and(|text| text.split_whitespace().any(|word| word == version))
     };
     if let Some(directory) = which(program).ok().filter(|path| has_version(path)).as_deref().and_then(Path::parent) {
         return Ok(directory.to_owned());
     }
-    let (directory, _lock) = cache(&format!("{name}-{version}"))?;
-    let bin = directory.join("bin");
-    if !has_version(&bin.join(program)) {
-        step(&format!("building {name} {version} (once, into {})", directory.display()), || {
-            let build = directory.join("build");
+    let (directory, _lock) = lock_cache_directory(&format!("{crate_name}-{version}"))?;
+    let bin_directory = directory.join("bin");
+    if !has_version(&bin_directory.join(program)) {
+        step(&format!("building {crate_name} {version} (once, into {})", directory.display()), || {
+            let build_directory = directory.join("build");
             let install = |options: &[&str]| {
                 run(cargo()
-                    .args(["install", name, "--version", version, "--debug", "--no-default-features", "--root"])
+                    .args(["install", crate_name, "--version", version, "--debug", "--no-default-features", "--root"])
                     .arg(&directory)
                     .args(options)
                     // cargo-semver-checks would spend minutes on optimising its dependencies, to save seconds.
                     .args(["--config", r#"profile.dev.package."*".opt-level=0"#])
                     .env("CARGO_PROFILE_DEV_DEBUG", "0")
-                    .env("CARGO_TARGET_DIR", &build))
+                    .env("CARGO_TARGET_DIR", &build_directory))
             };
             install(&["--locked"]).or_else(|_| {
                 // A registry mirror may lack a version that the tool's lock file names.
-                eprintln!("warning: {name} does not install with its lock file; trying without --locked");
+                eprintln!("warning: {crate_name} does not install with its lock file; trying without --locked");
                 install(&[])
             })?;
-            Ok(fs_err::remove_dir_all(build)?)
+            Ok(fs_err::remove_dir_all(build_directory)?)
         })?;
     }
-    Ok(bin)
+    Ok(bin_directory)
 }
 
 /// The directory that contains `trunk`.
@@ -85,15 +85,15 @@ pub(crate) fn yew_fmt() -> Result<PathBuf> {
 
 /// The `node_modules` directory with the packages of `tools/package-lock.json`.
 pub(crate) fn node_modules() -> Result<PathBuf> {
-    let source = root().join("tools");
+    let manifest_directory = root().join("tools");
     let mut hasher = DefaultHasher::new();
-    fs_err::read(source.join("package-lock.json"))?.hash(&mut hasher);
-    let (directory, _lock) = cache(&format!("npm-{:016x}", hasher.finish()))?;
+    fs_err::read(manifest_directory.join("package-lock.json"))?.hash(&mut hasher);
+    let (directory, _lock) = lock_cache_directory(&format!("npm-{:016x}", hasher.finish()))?;
     if !directory.join("done").is_file() {
         which("npm").context("this command needs Node.js 20 or later, with npm: https://nodejs.org")?;
         step(&format!("installing the npm tools (once, into {})", directory.display()), || {
             for name in ["package.json", "package-lock.json"] {
-                fs_err::copy(source.join(name), directory.join(name))?;
+                fs_err::copy(manifest_directory.join(name), directory.join(name))?;
             }
             let args = ["ci", "--include=dev", "--no-audit", "--no-fund", "--ignore-scripts"];
             run(command("npm").current_dir(&directory).args(args).stdout(Stdio::null()))?;
@@ -115,22 +115,22 @@ pub(crate) fn npm_tool(program: &str) -> Result<Command> {
 pub(crate) fn apt_install(packages: &[&str]) -> Result<()> {
     ensure!(which("apt-get").is_ok(), "automatic installation needs apt-get");
     let is_root = output(command("id").arg("-u")).is_some_and(|id| id == "0");
-    let list = packages.join(" ");
+    let package_list = packages.join(" ");
     if !is_root && !is_ci() {
         let mut answer = String::new();
         if stdin().is_terminal() {
-            eprint!("Run `sudo apt-get install {list}`? [y/N] ");
+            eprint!("Run `sudo apt-get install {package_list}`? [y/N] ");
             stdin().read_line(&mut answer)?;
         }
         let is_confirmed = matches!(answer.trim().to_lowercase().as_str(), "y" | "yes");
-        ensure!(is_confirmed, "on Debian, run `sudo apt-get install {list}`");
+        ensure!(is_confirmed, "on Debian, run `sudo apt-get install {package_list}`");
     }
     let apt_get = || {
         let mut apt = command(if is_root { "env" } else { "sudo" });
         apt.args(["DEBIAN_FRONTEND=noninteractive", "apt-get"]).stdout(Stdio::null());
         apt
     };
-    step(&format!("installing system packages: {list}"), || {
+    step(&format!("installing system packages: {package_list}"), || {
         run(apt_get().arg("update"))?;
         run(apt_get().args(["install", "-y", "--no-install-recommends"]).args(packages))
     })

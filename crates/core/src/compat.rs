@@ -35,8 +35,8 @@ pub mod hunt {
     /// [`minimal_cluster`](crate::hunt::minimal_cluster) as a `Record`.
     #[must_use]
     #[deprecated(since = "1.6.0", note = "use `minimal_cluster`")]
-    pub fn small(family: Family, off: Option<&str>) -> Option<Record> {
-        crate::hunt::minimal_cluster(family, off).map(Record::without_extensions)
+    pub fn small(family: Family, disabled_rule: Option<&str>) -> Option<Record> {
+        crate::hunt::minimal_cluster(family, disabled_rule).map(Record::without_extensions)
     }
 }
 

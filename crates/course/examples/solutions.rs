@@ -7,10 +7,10 @@ use raftwerk_course::files;
 fn main() {
     for unit in unit::all(&files::read("lessons/all.json"), &files::read("lessons/en.json")).expect("valid lessons") {
         let (name, Some(challenge)) = (unit.lesson.name, unit.challenge) else { continue };
-        for (challenge, seed) in challenge.rounds(false) {
+        for (challenge, seed) in challenge.cases_and_seeds(false) {
             println!("{name}/seed-{seed} {}", challenge.solve(seed).expect(&name).0.run().to_link());
         }
-        let (first, seed) = challenge.rounds(false)[0];
+        let (first, seed) = challenge.cases_and_seeds(false)[0];
         println!("{name}/untouched {}", first.start(0, seed).expect(&name).run().to_link());
     }
 }

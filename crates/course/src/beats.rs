@@ -6,17 +6,20 @@
 
 use crate::nodes::{ANY_NODE, id};
 use crate::script::{Script, claim};
-use raftwerk::decision::{Decision, Outcome, rejected_change};
+use raftwerk::decision::{Decision, Outcome, leader_rejecting_change};
 use raftwerk::explain::{Change, change};
 use raftwerk::lesson::beat::{Beat, TaskMark};
 use raftwerk::raft::checks::RuleName;
 
 impl Script {
     /// A beat at the last event, which must have made this change.
-    pub fn beat_at_change(&mut self, expected: Change) -> Result<Beat, String> {
+    pub fn beat_at_change(&mut self, expected_change: Change) -> Result<Beat, String> {
         // `false` says that the event is not treated as a commit. Beats at commits use `decision_after`.
-        let found = change(self.session.last_step(), false);
-        claim(found == Some(expected), &format!("expected {expected:?}, but the event made {found:?}"))?;
+        let actual_change = change(self.session.last_step(), false);
+        claim(
+            actual_change == Some(expected_change),
+            &format!("expected {expected_change:?}, but the event made {actual_change:?}"),
+        )?;
         Ok(Beat { position: self.bookmark_position(), ..Beat::default() })
     }
 
@@ -27,36 +30,50 @@ impl Script {
 
     /// A beat at the node's first decision with this outcome after `after_position`, such as a rejected vote. Fails
     /// unless `rule` was the reason. The page explains the decision in a callout.
-    pub fn decision_after(&self, after: u64, node: u8, outcome: Outcome, rule: RuleName) -> Result<Beat, String> {
-        find_decision(Decision::since(&self.session, after), node, outcome, rule)
+    pub fn decision_after(
+        &self,
+        after_position: u64,
+        node: u8,
+        outcome: Outcome,
+        rule: RuleName,
+    ) -> Result<Beat, String> {
+        find_decision(Decision::since(&self.session, after_position), node, outcome, rule)
     }
 
     /// Like [`Self::decision_after`], for the last such decision so far.
-    pub fn last_decision_after(&self, after: u64, node: u8, outcome: Outcome, rule: RuleName) -> Result<Beat, String> {
-        find_decision(Decision::since(&self.session, after).into_iter().rev(), node, outcome, rule)
+    pub fn last_decision_after(
+        &self,
+        after_position: u64,
+        node: u8,
+        outcome: Outcome,
+        rule: RuleName,
+    ) -> Result<Beat, String> {
+        find_decision(Decision::since(&self.session, after_position).into_iter().rev(), node, outcome, rule)
     }
 
     /// Runs until the next node becomes a candidate. Returns it, and a beat that marks it.
     pub fn await_candidate(&mut self) -> Result<(u8, Beat), String> {
         let latest_term = self.nodes().map(|node| self.term(node)).max();
-        let candidate =
+        let new_candidate =
             |script: &Self| script.candidates().into_iter().find(|&node| Some(script.term(node)) > latest_term);
-        self.run_until("an election timeout", |script| candidate(script).is_some())?;
-        let node = candidate(self).ok_or("a node is a candidate")?;
-        Ok((node, self.beat_now().marking(&[node])))
+        self.run_until("an election timeout", |script| new_candidate(script).is_some())?;
+        let node = new_candidate(self).ok_or("a node is a candidate")?;
+        Ok((node, self.beat_now().marking_nodes(&[node])))
     }
 
     /// Runs until the next node wins an election, which must be this one. Returns the beat of that decision.
     pub fn await_win(&mut self, node: u8) -> Result<Beat, String> {
-        let (start, leaders) = (self.session.position(), self.leaders());
-        self.run_until("a new leader", |script| script.leaders().iter().any(|leader| !leaders.contains(leader)))?;
-        self.decision_after(start, node, Outcome::Win, RuleName::MajorityVotes)
+        let (start_position, earlier_leaders) = (self.session.position(), self.leaders());
+        self.run_until("a new leader", |script| {
+            script.leaders().iter().any(|leader| !earlier_leaders.contains(leader))
+        })?;
+        self.decision_after(start_position, node, Outcome::Win, RuleName::MajorityVotes)
     }
 
     /// A beat at the last event, in which a leader must have rejected a membership change because of an earlier one.
     pub fn beat_at_rejected_change(&self, leader: u8) -> Result<Beat, String> {
-        claim(rejected_change(self.session.sim()) == Some(id(leader)), "the leader rejects the change")?;
-        Ok(Beat { is_decision: true, ..self.beat_now().marking(&[leader]) })
+        claim(leader_rejecting_change(self.session.sim()) == Some(id(leader)), "the leader rejects the change")?;
+        Ok(Beat { is_decision: true, ..self.beat_now().marking_nodes(&[leader]) })
     }
 }
 
@@ -71,43 +88,43 @@ fn find_decision(
     let (position, decision) = (decisions.into_iter())
         .find(|(_, decision)| decision.outcome == outcome && (node == ANY_NODE || decision.node == id(node)))
         .ok_or(format!("node {node} decides {outcome:?}"))?;
-    let found = decision.check.name;
-    claim(found == rule, &format!("node {node} decides {outcome:?} by {found:?}, not by {rule:?}"))?;
+    let deciding_rule = decision.check.name;
+    claim(deciding_rule == rule, &format!("node {node} decides {outcome:?} by {deciding_rule:?}, not by {rule:?}"))?;
     Ok(Beat { position, nodes: vec![decision.node.0 + 1], is_decision: true, ..Beat::default() })
 }
 
 /// Derives another beat at the same event, for a further sentence.
 pub trait Marks {
     /// Marks these nodes, without a callout.
-    fn marking(&self, nodes: &[u8]) -> Beat;
+    fn marking_nodes(&self, nodes: &[u8]) -> Beat;
     /// Marks these nodes, and their log entries at an index, counted from 1.
-    fn marking_entry(&self, nodes: &[u8], index: u64) -> Beat;
+    fn marking_nodes_at_index(&self, nodes: &[u8], index: u64) -> Beat;
     /// Marks a client, counted from 1.
     fn marking_client(&self, client: u8) -> Beat;
     /// Marks a task in the executor panel, on the nodes that this beat marks.
     fn marking_task(&self, task: TaskMark) -> Beat;
     /// The same beat, at which playback pauses until the reader continues.
-    fn pausing(&self) -> Beat;
+    fn with_playback_pause(&self) -> Beat;
 }
 
 impl Marks for Beat {
-    fn marking(&self, nodes: &[u8]) -> Beat {
+    fn marking_nodes(&self, nodes: &[u8]) -> Beat {
         Self { position: self.position, nodes: nodes.to_vec(), ..Self::default() }
     }
 
-    fn marking_entry(&self, nodes: &[u8], index: u64) -> Beat {
-        Self { offset: Some(index - 1), ..self.marking(nodes) }
+    fn marking_nodes_at_index(&self, nodes: &[u8], index: u64) -> Beat {
+        Self { offset: Some(index - 1), ..self.marking_nodes(nodes) }
     }
 
     fn marking_client(&self, client: u8) -> Beat {
-        Self { client: Some(client - 1), ..self.marking(&[]) }
+        Self { client: Some(client - 1), ..self.marking_nodes(&[]) }
     }
 
     fn marking_task(&self, task: TaskMark) -> Beat {
-        Self { task: Some(task), ..self.marking(&self.nodes) }
+        Self { task: Some(task), ..self.marking_nodes(&self.nodes) }
     }
 
-    fn pausing(&self) -> Beat {
+    fn with_playback_pause(&self) -> Beat {
         Self { stops: true, ..self.clone() }
     }
 }

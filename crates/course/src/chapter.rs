@@ -22,7 +22,7 @@ pub struct Chapter {
     pub on_screen: &'static str,
     pub exercise: Option<fn() -> ChallengeSpec>,
     /// The majority that the student selects, if the chapter asks for one.
-    pub group: Option<Group>,
+    pub majority_group: Option<Group>,
     pub is_thumbnail: bool,
 }
 
@@ -55,8 +55,8 @@ impl Chapter {
     }
 
     /// The student selects a majority, and the page builds a run for it.
-    pub fn pick_majority(group: Group) -> Self {
-        Self { group: Some(group), ..Self::task(&[]) }
+    pub fn pick_majority(majority_group: Group) -> Self {
+        Self { majority_group: Some(majority_group), ..Self::task(&[]) }
     }
 
     fn asking(question: Question) -> Self {
@@ -64,8 +64,8 @@ impl Chapter {
     }
 
     /// Uses the lesson's run with this index, instead of the first.
-    pub const fn in_run(mut self, index: usize) -> Self {
-        self.shared.run = index;
+    pub const fn in_run(mut self, run_index: usize) -> Self {
+        self.shared.run = run_index;
         self
     }
 

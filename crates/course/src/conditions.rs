@@ -12,8 +12,8 @@ pub const fn tolerates_failures(count: u32) -> Condition {
 }
 
 /// Before the last election, the cluster had no leader for at least this long.
-pub const fn leaderless_for_ms(from_ms: u64) -> Condition {
-    Condition::Gap { from_ms }
+pub const fn leaderless_for_ms(min_ms: u64) -> Condition {
+    Condition::Gap { from_ms: min_ms }
 }
 
 /// The node is a leader.

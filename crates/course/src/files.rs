@@ -3,19 +3,19 @@
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-fn resolve(name: impl AsRef<Path>) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(name)
+fn resolve(path: impl AsRef<Path>) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
 }
 
-pub fn read(name: impl AsRef<Path>) -> String {
-    let path = resolve(name);
+pub fn read(path: impl AsRef<Path>) -> String {
+    let path = resolve(path);
     fs::read_to_string(&path).unwrap_or_else(|error| panic!("cannot read {}: {error}", path.display()))
 }
 
 /// Leaves an unchanged file alone, because touching an embedded file would recompile the library.
-pub fn write(name: impl AsRef<Path>, content: &str) {
-    let path = resolve(name);
-    if !fs::read_to_string(&path).is_ok_and(|found| found == content) {
+pub fn write(path: impl AsRef<Path>, content: &str) {
+    let path = resolve(path);
+    if !fs::read_to_string(&path).is_ok_and(|old_content| old_content == content) {
         fs::write(&path, content).unwrap_or_else(|error| panic!("cannot write {}: {error}", path.display()));
     }
 }
@@ -27,19 +27,20 @@ pub fn is_updating() -> bool {
 
 /// Asserts that a file has the expected content. Under `cargo xtask fix`, updates the file instead.
 #[track_caller]
-pub fn check(name: impl AsRef<Path>, expected: &str) {
-    let name = name.as_ref();
+pub fn check(path: impl AsRef<Path>, expected: &str) {
+    let path = path.as_ref();
     if is_updating() {
-        return write(name, expected);
+        return write(path, expected);
     }
-    let found = fs::read_to_string(resolve(name)).unwrap_or_default();
-    let line = found.lines().zip(expected.lines()).take_while(|(found, expected)| found == expected).count();
+    let actual = fs::read_to_string(resolve(path)).unwrap_or_default();
+    let first_different_line =
+        actual.lines().zip(expected.lines()).take_while(|(actual, expected)| actual == expected).count();
     assert!(
-        found == expected,
+        actual == expected,
         "{}:{} is out of date; run `cargo xtask fix`\n   found: {:.300}\nexpected: {:.300}",
-        name.display(),
-        line + 1,
-        found.lines().nth(line).unwrap_or_default(),
-        expected.lines().nth(line).unwrap_or_default(),
+        path.display(),
+        first_different_line + 1,
+        actual.lines().nth(first_different_line).unwrap_or_default(),
+        expected.lines().nth(first_different_line).unwrap_or_default(),
     );
 }

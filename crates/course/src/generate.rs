@@ -6,7 +6,7 @@
 //!
 //! A *beat* ties one sentence of a chapter to the moment of the run that it describes.
 
-use crate::challenges::cases::{self, CASES};
+use crate::challenges::cases::{self, CASE_COUNT};
 use crate::chapter::Chapter;
 use crate::plain::uncompressed_link;
 use crate::plan::{LessonPlan, PlayedLesson, Topic};
@@ -67,26 +67,26 @@ fn lesson_id(folder: &str) -> String {
 
 /// The first seeds whose claims hold, each with its result.
 fn play_variants(plan: &LessonPlan) -> Result<Vec<(u64, PlayedLesson)>, String> {
-    let (mut accepted, mut first_error) = (Vec::new(), None);
+    let (mut played_variants, mut first_error) = (Vec::new(), None);
     for seed in plan.seeds.iter().copied().chain((1..=SEEDS_TRIED).filter(|seed| !plan.seeds.contains(seed))) {
         match (plan.play)(seed) {
-            Ok(played) => accepted.push((seed, played)),
+            Ok(played_lesson) => played_variants.push((seed, played_lesson)),
             Err(error) => first_error = first_error.or(Some(format!("with seed {seed}, this claim fails: {error}"))),
         }
-        if accepted.len() == VARIANTS_MAX {
+        if played_variants.len() == VARIANTS_MAX {
             break;
         }
     }
-    if accepted.len() < VARIANTS_MIN {
-        return Err(format!("only {} seeds pass; {}", accepted.len(), first_error.unwrap_or_default()));
+    if played_variants.len() < VARIANTS_MIN {
+        return Err(format!("only {} seeds pass; {}", played_variants.len(), first_error.unwrap_or_default()));
     }
-    Ok(accepted)
+    Ok(played_variants)
 }
 
 /// Builds the final challenge. In the lessons that follow the paper, it also has variations, its [`cases`].
 fn build_challenge(plan: &LessonPlan) -> Result<Challenge, String> {
     let mut challenge = (plan.challenge)().build()?;
-    for case in (0..CASES).filter(|_| plan.topic == Topic::Paper) {
+    for case in (0..CASE_COUNT).filter(|_| plan.topic == Topic::Paper) {
         challenge.cases.push(cases::build((plan.challenge)(), case).map_err(|error| format!("case {case}: {error}"))?);
     }
     Ok(challenge)
@@ -100,9 +100,9 @@ fn build_exercises(chapters: &[Chapter]) -> Result<BTreeMap<usize, Challenge>, S
 }
 
 /// What a chapter needs on screen. If its exercise has needs of its own, they follow after ` | `.
-fn on_screen(chapter: &Chapter) -> String {
+fn chapter_screen_needs(chapter: &Chapter) -> String {
     match chapter.exercise.map(|spec| spec().on_screen) {
-        Some(exercise) if !exercise.is_empty() => format!("{} | {exercise}", chapter.on_screen),
+        Some(exercise_needs) if !exercise_needs.is_empty() => format!("{} | {exercise_needs}", chapter.on_screen),
         _ => chapter.on_screen.to_owned(),
     }
 }
@@ -114,9 +114,11 @@ fn fit_to_text(chapters: &mut [Chapter], text: &LessonText) -> Result<(), String
     }
     for (number, (chapter, text)) in (1..).zip(chapters.iter_mut().zip(&text.chapters)) {
         let Beats { opening, answer, .. } = &mut chapter.beats;
-        let (beats, sentences) = (opening.len() + answer.len(), text.definitions.len());
-        if beats != sentences {
-            return Err(format!("chapter {number} has {beats} beats, but {sentences} sentences in `says` and `shows`"));
+        let (beat_count, sentence_count) = (opening.len() + answer.len(), text.definitions.len());
+        if beat_count != sentence_count {
+            return Err(format!(
+                "chapter {number} has {beat_count} beats, but {sentence_count} sentences in `says` and `shows`"
+            ));
         }
         for (beat, is_definition) in opening.iter_mut().chain(answer).zip(&text.definitions) {
             beat.stops |= is_definition;
@@ -130,30 +132,41 @@ fn fit_to_text(chapters: &mut [Chapter], text: &LessonText) -> Result<(), String
 /// Its `looks_at` lists the nodes to highlight. These are the nodes of the last beat before the question if all
 /// variants agree on them, and otherwise those that the script has set.
 fn shared_chapter(index: usize, played: &[(u64, PlayedLesson)]) -> lesson::Chapter {
-    let mut variants = played.iter().map(|(_, played)| &played.chapters[index]);
-    let first = variants.next().expect("a variant");
-    let marked = |chapter: &Chapter| chapter.beats.opening.last().map(|beat| beat.nodes.clone());
-    let common = marked(first).filter(|nodes| variants.all(|chapter| marked(chapter).as_ref() == Some(nodes)));
-    lesson::Chapter { looks_at: common.unwrap_or_else(|| first.shared.looks_at.clone()), ..first.shared.clone() }
+    let mut variants = played.iter().map(|(_, played_lesson)| &played_lesson.chapters[index]);
+    let first_variant = variants.next().expect("a variant");
+    let marked_nodes = |chapter: &Chapter| chapter.beats.opening.last().map(|beat| beat.nodes.clone());
+    let common_nodes = marked_nodes(first_variant)
+        .filter(|nodes| variants.all(|chapter| marked_nodes(chapter).as_ref() == Some(nodes)));
+    lesson::Chapter {
+        looks_at: common_nodes.unwrap_or_else(|| first_variant.shared.looks_at.clone()),
+        ..first_variant.shared.clone()
+    }
 }
 
 /// Plays and assembles one lesson.
-fn lesson_entry(name: String, plan: &LessonPlan, next: String, text: &LessonText) -> Result<LessonEntry, String> {
-    let mut played = play_variants(plan)?;
-    played.iter_mut().try_for_each(|(_, played)| fit_to_text(&mut played.chapters, text))?;
-    let variant = |(seed, played): &(u64, PlayedLesson)| Variant {
+fn lesson_entry(
+    name: String,
+    plan: &LessonPlan,
+    next_lesson_id: String,
+    text: &LessonText,
+) -> Result<LessonEntry, String> {
+    let mut played_variants = play_variants(plan)?;
+    played_variants.iter_mut().try_for_each(|(_, played_lesson)| fit_to_text(&mut played_lesson.chapters, text))?;
+    let variant = |(seed, played_lesson): &(u64, PlayedLesson)| Variant {
         seed: *seed,
-        runs: played.runs.clone(),
-        places: played.chapters.iter().map(|chapter| (chapter.position, chapter.answer_position)).collect(),
+        runs: played_lesson.run_links.clone(),
+        places: played_lesson.chapters.iter().map(|chapter| (chapter.position, chapter.answer_position)).collect(),
     };
-    let variants: Vec<Variant> = played.iter().map(variant).collect();
-    let (_, PlayedLesson { chapters, .. }) = &played[0];
-    let thumbnail = chapters.iter().find(|chapter| chapter.is_thumbnail).unwrap_or(&chapters[0]);
-    let thumbnail_session =
-        variants[0].at(&thumbnail.shared, thumbnail.position).ok_or("a chapter names a run that is missing")?;
+    let variants: Vec<Variant> = played_variants.iter().map(variant).collect();
+    let (_, PlayedLesson { chapters, .. }) = &played_variants[0];
+    let thumbnail_chapter = chapters.iter().find(|chapter| chapter.is_thumbnail).unwrap_or(&chapters[0]);
+    let thumbnail_session = variants[0]
+        .at(&thumbnail_chapter.shared, thumbnail_chapter.position)
+        .ok_or("a chapter names a run that is missing")?;
     let has_beats = chapters.iter().any(|chapter| !chapter.beats.opening.is_empty());
-    let beats =
-        |(_, played): &(u64, PlayedLesson)| played.chapters.iter().map(|chapter| chapter.beats.clone()).collect();
+    let beats_of = |(_, played_lesson): &(u64, PlayedLesson)| {
+        played_lesson.chapters.iter().map(|chapter| chapter.beats.clone()).collect()
+    };
     Ok(LessonEntry {
         // In the file format, `path` is the topic, and `still` is the link of the run that the thumbnail shows.
         lesson: Lesson {
@@ -161,15 +174,19 @@ fn lesson_entry(name: String, plan: &LessonPlan, next: String, text: &LessonText
             path: plan.topic as usize,
             minutes: plan.minutes,
             still: uncompressed_link(&thumbnail_session.run().to_link()),
-            next,
-            chapters: (0..chapters.len()).map(|index| shared_chapter(index, &played)).collect(),
+            next: next_lesson_id,
+            chapters: (0..chapters.len()).map(|index| shared_chapter(index, &played_variants)).collect(),
             variants,
         },
         challenge: Some(build_challenge(plan).map_err(|error| format!("challenge: {error}"))?),
-        beats: played.iter().filter(|_| has_beats).map(beats).collect(),
+        beats: played_variants.iter().filter(|_| has_beats).map(beats_of).collect(),
         exercises: build_exercises(chapters)?,
-        groups: chapters.iter().filter_map(|chapter| chapter.group).collect(),
-        references: chapters.iter().map(on_screen).chain([(plan.challenge)().on_screen.to_owned()]).collect(),
+        groups: chapters.iter().filter_map(|chapter| chapter.majority_group).collect(),
+        references: chapters
+            .iter()
+            .map(chapter_screen_needs)
+            .chain([(plan.challenge)().on_screen.to_owned()])
+            .collect(),
     })
 }
 
@@ -185,13 +202,15 @@ fn all_or_errors<T>(results: impl Iterator<Item = Result<T, String>>) -> Result<
     if errors.is_empty() { Ok(values) } else { Err(errors.join("\n")) }
 }
 
-fn entries(english: &BTreeMap<String, LessonText>) -> Result<Vec<LessonEntry>, String> {
+fn entries(english_texts: &BTreeMap<String, LessonText>) -> Result<Vec<LessonEntry>, String> {
     let lessons = lessons::ALL.iter().enumerate().map(|(index, (folder, plan))| {
         // A lesson with a successor has been replaced by it. It leads to that successor, and other lessons skip it.
         let next_listed = lessons::ALL[index + 1..].iter().find(|(_, plan)| plan.successor.is_none());
-        let next = plan.successor.or(next_listed.map(|&(folder, _)| folder)).map(lesson_id).unwrap_or_default();
+        let next_lesson_id =
+            plan.successor.or(next_listed.map(|&(folder, _)| folder)).map(lesson_id).unwrap_or_default();
         let name = lesson_id(folder);
-        lesson_entry(name.clone(), plan, next, &english[&name]).map_err(|error| format!("{folder}: {error}"))
+        lesson_entry(name.clone(), plan, next_lesson_id, &english_texts[&name])
+            .map_err(|error| format!("{folder}: {error}"))
     });
     all_or_errors(lessons.chain(scenarios::ALL.map(|name| Ok(scenario_entry(name)))))
 }
@@ -228,19 +247,20 @@ pub fn lessons() -> Result<Vec<(String, String)>, String> {
         let mut texts = texts(language)?;
         files.push((format!("lessons/{language}.json"), pretty_json(&texts)));
         // A first visit does not need the answers, which load with the other lessons.
-        let first = texts.remove(EMBEDDED_LESSON).map(|text| LessonText { answers: Vec::new(), ..text });
-        files.push((format!("locales/{language}/first-lesson.json"), pretty_json(&serde_json::json!(first))));
+        let embedded_text = texts.remove(EMBEDDED_LESSON).map(|text| LessonText { answers: Vec::new(), ..text });
+        files.push((format!("locales/{language}/first-lesson.json"), pretty_json(&serde_json::json!(embedded_text))));
     }
     let entries = entries(&texts("en")?)?;
-    let with_chapters = entries.iter().filter(|entry| !entry.references.is_empty());
-    let references: BTreeMap<_, _> = with_chapters.map(|entry| (&entry.lesson.name, &entry.references)).collect();
-    let embedded = entries.iter().find(|entry| entry.lesson.name == EMBEDDED_LESSON);
+    let entries_with_chapters = entries.iter().filter(|entry| !entry.references.is_empty());
+    let screen_needs: BTreeMap<_, _> =
+        entries_with_chapters.map(|entry| (&entry.lesson.name, &entry.references)).collect();
+    let embedded_entry = entries.iter().find(|entry| entry.lesson.name == EMBEDDED_LESSON);
     // One line for each lesson keeps the differences between versions readable.
     let lines: Vec<String> = entries.iter().map(compact_json).collect();
     files.extend([
         ("lessons/all.json".to_owned(), format!("[\n{}\n]\n", lines.join(",\n"))),
-        ("crates/core/src/lesson/first.json".to_owned(), compact_json(&embedded) + "\n"),
-        ("src/app/stage/run/model/references.json".to_owned(), pretty_json(&references)),
+        ("crates/core/src/lesson/first.json".to_owned(), compact_json(&embedded_entry) + "\n"),
+        ("src/app/stage/run/model/references.json".to_owned(), pretty_json(&screen_needs)),
     ]);
     Ok(files)
 }

@@ -54,7 +54,7 @@ impl LessonPlan {
 
 /// The result of a script with one seed.
 pub struct PlayedLesson {
-    pub runs: Vec<String>,
+    pub run_links: Vec<String>,
     pub chapters: Vec<Chapter>,
 }
 
@@ -74,11 +74,11 @@ impl PlayedLesson {
     /// Rejects the seed if the narration would have to go back in time. A *beat* ties one sentence of a chapter to a
     /// position in the run.
     fn new(scripts: &[&Script], chapters: Vec<Chapter>) -> Result<Self, String> {
-        for (chapter, number) in chapters.iter().zip(1..) {
+        for (chapter, chapter_number) in chapters.iter().zip(1..) {
             let is_ordered =
                 chapter.beats.opening.iter().chain(&chapter.beats.answer).is_sorted_by_key(|beat| beat.position);
-            claim(is_ordered, &format!("the beats of chapter {number} are in order"))?;
+            claim(is_ordered, &format!("the beats of chapter {chapter_number} are in order"))?;
         }
-        Ok(Self { runs: scripts.iter().map(|script| script.link()).collect(), chapters })
+        Ok(Self { run_links: scripts.iter().map(|script| script.link()).collect(), chapters })
     }
 }

@@ -41,13 +41,13 @@ pub struct Play {
     /// The messages in flight, oldest first.
     flights: Vec<Flight>,
     /// The messages that `1>2=a` has set aside, by name.
-    held: BTreeMap<char, Flight>,
+    held_flights: BTreeMap<char, Flight>,
     /// The responses to requests, such as `NOT_LEADER` or a value that was read.
     responses: Vec<String>,
     /// The receiver and the number of each snapshot chunk that was sent.
     chunks: Vec<(u8, u8)>,
     /// The last value that `P` has written.
-    value: u64,
+    last_written_value: u64,
     /// The fatal errors with which nodes have stopped.
     pub faults: Vec<String>,
     /// The time that passes before each command, so that a viewer can tell them apart. It is 0 in tests.
@@ -75,8 +75,8 @@ pub fn default_settings() -> ClassicSettings {
 
 /// The same Raft cluster twice: with nodes that run each task as an event of its own, and with nodes that do all their
 /// work in one poll. Tests play a sequence on both.
-pub fn in_both_modes(servers: u8, change: impl Fn(&mut ClassicSettings)) -> [Play; 2] {
-    [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll].map(|mode| Play::new(servers, mode, &change))
+pub fn in_both_modes(node_count: u8, adjust_settings: impl Fn(&mut ClassicSettings)) -> [Play; 2] {
+    [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll].map(|mode| Play::new(node_count, mode, &adjust_settings))
 }
 
 /// Three nodes with the default settings, in both executor modes.
@@ -85,50 +85,53 @@ pub fn three_nodes() -> [Play; 2] {
 }
 
 /// A cluster in both executor modes, in which only the first `member_count` nodes start as members.
-pub fn with_members(members: u8, servers: u8) -> [Play; 2] {
-    in_both_modes(servers, |raft| raft.newcomers = ReplicaSet::first(servers).without(ReplicaSet::first(members)))
+pub fn with_members(member_count: u8, node_count: u8) -> [Play; 2] {
+    in_both_modes(node_count, |settings| {
+        settings.newcomers = ReplicaSet::first(node_count).without(ReplicaSet::first(member_count))
+    })
 }
 
 impl Play {
-    pub fn new(servers: u8, mode: ExecutorMode, change: impl Fn(&mut ClassicSettings)) -> Self {
-        let mut raft = default_settings();
-        change(&mut raft);
-        Self::with_protocol(servers, mode, ProtocolSettings::Classic(raft))
+    pub fn new(node_count: u8, mode: ExecutorMode, adjust_settings: impl Fn(&mut ClassicSettings)) -> Self {
+        let mut settings = default_settings();
+        adjust_settings(&mut settings);
+        Self::with_protocol(node_count, mode, ProtocolSettings::Classic(settings))
     }
 
     /// Plays events for a viewer, with normal latencies and a little time between them. Returns a link that opens just
     /// before the first safety violation, or else before the last event.
-    pub fn demo_link(servers: u8, protocol: ProtocolSettings, events: &str) -> String {
-        let mut play = Self::with_protocol(servers, ExecutorMode::SeparateEvents, protocol);
-        let mut settings = play.session.base().clone();
-        settings.links = LinkConditions::default();
-        play.session = Session::from_run(settings).expect("good settings");
+    pub fn demo_link(node_count: u8, protocol: ProtocolSettings, events: &str) -> String {
+        let mut play = Self::with_protocol(node_count, ExecutorMode::SeparateEvents, protocol);
+        let mut base_run = play.session.base().clone();
+        base_run.links = LinkConditions::default();
+        play.session = Session::from_run(base_run).expect("good settings");
         play.event_gap_us = 8_000;
         play.play(events);
         let mut run = play.session.run().rewound();
-        let last = run.commands.last().map_or(0, |command| command.step);
-        run.position = play.session.sim().violations().first().map_or(last, |violation| violation.step - 1);
+        let last_command_step = run.commands.last().map_or(0, |command| command.step);
+        run.position =
+            play.session.sim().violations().first().map_or(last_command_step, |violation| violation.step - 1);
         run.to_link()
     }
 
     /// A cluster of either protocol.
-    pub fn with_protocol(servers: u8, mode: ExecutorMode, protocol: ProtocolSettings) -> Self {
+    pub fn with_protocol(node_count: u8, mode: ExecutorMode, protocol: ProtocolSettings) -> Self {
         let links = LinkConditions {
             latency_min_us: ENDLESS_LATENCY_US,
             latency_max_us: ENDLESS_LATENCY_US,
             ..LinkConditions::default()
         };
         let client = ClientSettings { form: mode, ..ClientSettings::default() };
-        let mut run = Run::new(protocol, servers, 1);
+        let mut run = Run::new(protocol, node_count, 1);
         (run.links, run.client) = (links, client);
         let session = Session::from_run(run).expect("good settings");
         Self {
             session,
             flights: Vec::new(),
-            held: BTreeMap::new(),
+            held_flights: BTreeMap::new(),
             responses: Vec::new(),
             chunks: Vec::new(),
-            value: 0,
+            last_written_value: 0,
             faults: Vec::new(),
             event_gap_us: 0,
         }
@@ -188,9 +191,10 @@ impl Play {
     }
 
     fn drop_messages(&mut self, is_lost: impl Fn(&Flight) -> bool) {
-        let (lost, left): (Vec<_>, _) = std::mem::take(&mut self.flights).into_iter().partition(is_lost);
-        self.flights = left;
-        for (from, to, number) in lost {
+        let (lost_flights, kept_flights): (Vec<_>, _) =
+            std::mem::take(&mut self.flights).into_iter().partition(is_lost);
+        self.flights = kept_flights;
+        for (from, to, number) in lost_flights {
             self.act(Command::Drop { from, to, number, is_copy: false });
         }
     }
@@ -202,21 +206,21 @@ impl Play {
             if self.flights.is_empty() {
                 return;
             }
-            let first = self.flights.remove(0);
-            self.deliver(first, false);
+            let oldest_flight = self.flights.remove(0);
+            self.deliver(oldest_flight, false);
         }
         panic!("it never ends\n#{}", self.link());
     }
 
     /// Advances the time in one jump, during which all nodes are paused.
     fn advance_ms(&mut self, ms: u64) {
-        let running: Vec<ReplicaId> =
+        let running_nodes: Vec<ReplicaId> =
             self.session.sim().ids().filter(|&id| self.session.sim().replica(id).is_some()).collect();
-        for &replica in &running {
+        for &replica in &running_nodes {
             self.act(Command::Pause { replica });
         }
         self.session.set_playhead(self.session.playhead_us() + ms * 1_000);
-        for replica in running {
+        for replica in running_nodes {
             self.act(Command::Resume { replica });
         }
     }
@@ -230,13 +234,13 @@ impl Play {
     }
 
     /// Blocks the link between two nodes, or all links of one node.
-    fn block_links(&mut self, between: &[u8]) {
-        let others: Vec<u8> = match between {
-            [_, other] => vec![*other],
-            _ => (1..=self.session.sim().replicas()).filter(|other| *other != between[0]).collect(),
+    fn block_links(&mut self, endpoints: &[u8]) {
+        let peers: Vec<u8> = match endpoints {
+            [_, peer] => vec![*peer],
+            _ => (1..=self.session.sim().replicas()).filter(|peer| *peer != endpoints[0]).collect(),
         };
-        for other in others {
-            for (from, to) in [(between[0], other), (other, between[0])] {
+        for peer in peers {
+            for (from, to) in [(endpoints[0], peer), (peer, endpoints[0])] {
                 self.act(Command::SetCut { from: id(from), to: id(to), is_cut: true });
             }
         }
@@ -256,7 +260,7 @@ impl Play {
                 (Some((link, _)), _) => {
                     matches!(digits(&link.replace('>', ""))[..], [from, to] if self.is_in_flight(from, to))
                 }
-                (_, Some(name)) => name.chars().all(|name| self.held.contains_key(&name)),
+                (_, Some(name)) => name.chars().all(|name| self.held_flights.contains_key(&name)),
                 _ => true,
             };
             if is_possible {
@@ -275,7 +279,7 @@ impl Play {
         if event.contains('>') {
             if let Some((link, name)) = event.split_once('=') {
                 let flight = self.take_oldest(link).unwrap_or_else(|| panic!("{event}: nothing flies there"));
-                self.held.insert(name.chars().next().expect("a letter"), flight);
+                self.held_flights.insert(name.chars().next().expect("a letter"), flight);
             } else if let Some(link) = event.strip_suffix('x') {
                 if let Some((from, to, number)) = self.take_oldest(link) {
                     self.act(Command::Drop { from, to, number, is_copy: false });
@@ -306,8 +310,13 @@ impl Play {
             }
             "P" => {
                 for _ in 0..factor.parse::<u32>().expect("a number") {
-                    self.value += 1;
-                    self.act(Command::Append { replica: named_node(), key: 0, value: self.value, count: 1 });
+                    self.last_written_value += 1;
+                    self.act(Command::Append {
+                        replica: named_node(),
+                        key: 0,
+                        value: self.last_written_value,
+                        count: 1,
+                    });
                 }
             }
             "R" => self.act(Command::Ask { replica: named_node(), ask: StateMachineRequest::Read { key: 0 } }),
@@ -319,7 +328,7 @@ impl Play {
             "cut" => self.block_links(&digits(rest)),
             "heal" => self.act(Command::Heal),
             _ if event.starts_with('~') => {
-                let (from, to, number) = self.held[&event.chars().nth(1).expect("a letter")];
+                let (from, to, number) = self.held_flights[&event.chars().nth(1).expect("a letter")];
                 self.act(Command::Duplicate { from, to, number, after_us: 0 });
                 self.deliver((from, to, number), true);
             }
@@ -386,8 +395,8 @@ impl Play {
     /// The running leaders: who, and in which term.
     pub fn leaders(&self) -> Vec<(u8, u32)> {
         let sim = self.session.sim();
-        let running = sim.ids().filter(|&id| sim.replica(id).is_some()).map(|id| id.0 + 1);
-        running
+        let running_nodes = sim.ids().filter(|&id| sim.replica(id).is_some()).map(|id| id.0 + 1);
+        running_nodes
             .map(|node| (node, self.role(node)))
             .filter_map(|(node, (role, term))| (role == RoleKind::Leader).then_some((node, term)))
             .collect()
@@ -405,8 +414,8 @@ impl Play {
 
     /// The voters of a node's latest configuration, which must not be joint or have learners.
     pub fn voters(&self, node: u8) -> Vec<u8> {
-        let (_, [voters, old, learners]) = self.members(node);
-        assert!(old.is_empty() && learners.is_empty(), "{old:?} {learners:?}");
+        let (_, [voters, old_voters, learners]) = self.members(node);
+        assert!(old_voters.is_empty() && learners.is_empty(), "{old_voters:?} {learners:?}");
         voters
     }
 

@@ -74,16 +74,18 @@ impl Step {
             Self::Write(node, value) => Command::Append { replica: id(node), key: 0, value, count: 1 },
             Self::Partition(sides) => {
                 let mut groups = Groups::default();
-                (0..).zip(sides).for_each(|(number, side)| ids(side).for_each(|node| groups.put(node, number)));
+                (0..)
+                    .zip(sides)
+                    .for_each(|(side_number, side)| ids(side).for_each(|node| groups.put(node, side_number)));
                 Command::Partition { groups }
             }
             Self::Heal => Command::Heal,
-            Self::Block(one, other) => {
+            Self::Block(first_node, second_node) => {
                 let block = |(from, to)| Command::SetCut { from: id(from), to: id(to), is_cut: true }.into();
-                return [(one, other), (other, one)].map(block).into();
+                return [(first_node, second_node), (second_node, first_node)].map(block).into();
             }
             Self::SetLatency(from, to, ms) => {
-                Command::SetLink { link: Some((id(from), id(to))), conditions: latency(ms, ms) }
+                Command::SetLink { link: Some((id(from), id(to))), conditions: link_with_latency(ms, ms) }
             }
             Self::DropMessage(from, to) => {
                 let (from, to, number) = oldest_message(from, to);
@@ -125,6 +127,6 @@ impl Step {
     }
 }
 
-pub fn latency(min_ms: u32, max_ms: u32) -> LinkConditions {
+pub fn link_with_latency(min_ms: u32, max_ms: u32) -> LinkConditions {
     LinkConditions { latency_min_us: min_ms * 1_000, latency_max_us: max_ms * 1_000, ..LinkConditions::default() }
 }

@@ -167,22 +167,24 @@ pub struct ChapterText {
 }
 
 /// Chinese has no space between sentences.
-fn separator(language: &str) -> &'static str {
+fn sentence_separator(language: &str) -> &'static str {
     if language == "zh" { "" } else { " " }
 }
 
 /// A beat's sentence without its markup, and its marked phrase.
-fn parse_sentence(written: &str) -> Result<(String, String), String> {
-    let written = written.replace(['[', ']'], "");
-    let sentence = written.replace('*', "");
+fn parse_sentence(marked_up_sentence: &str) -> Result<(String, String), String> {
+    let marked_up_sentence = marked_up_sentence.replace(['[', ']'], "");
+    let sentence = marked_up_sentence.replace('*', "");
     if sentences(&sentence).len() != 1 {
-        return Err(format!("a beat must be one sentence: {written}"));
+        return Err(format!("a beat must be one sentence: {marked_up_sentence}"));
     }
-    match written.split('*').collect::<Vec<_>>()[..] {
+    match marked_up_sentence.split('*').collect::<Vec<_>>()[..] {
         [_] => Ok((sentence, String::new())),
         // The page highlights the first occurrence of the phrase.
-        [before, phrase, _] if sentence.find(phrase) == Some(before.len()) => Ok((sentence, phrase.to_owned())),
-        _ => Err(format!("mark one phrase, at its first occurrence: {written}")),
+        [text_before, phrase, _] if sentence.find(phrase) == Some(text_before.len()) => {
+            Ok((sentence, phrase.to_owned()))
+        }
+        _ => Err(format!("mark one phrase, at its first occurrence: {marked_up_sentence}")),
     }
 }
 
@@ -202,14 +204,14 @@ impl Prose {
     }
 
     /// The plain text. Adds the marked phrase of each beat to `marked_phrases`.
-    fn flatten(self, language: &str, marked: &mut Vec<String>) -> Result<String, String> {
+    fn flatten(self, language: &str, marked_phrases: &mut Vec<String>) -> Result<String, String> {
         match self {
             Self::Whole(text) => Ok(text),
-            Self::Beats(written) => {
+            Self::Beats(marked_up_sentences) => {
                 let (sentences, phrases): (Vec<_>, Vec<_>) =
-                    written.iter().map(|sentence| parse_sentence(sentence)).collect::<Result<_, _>>()?;
-                marked.extend(phrases);
-                Ok(sentences.join(separator(language)))
+                    marked_up_sentences.iter().map(|sentence| parse_sentence(sentence)).collect::<Result<_, _>>()?;
+                marked_phrases.extend(phrases);
+                Ok(sentences.join(sentence_separator(language)))
             }
         }
     }
@@ -219,21 +221,35 @@ impl WrittenChapter {
     fn convert(self, language: &str) -> Result<ChapterText, String> {
         let Self { says, asks, choices, wrong, shows, mut then, rule, button, why, exercise } = self;
         let beats = says.beats().iter().chain(shows.iter().flat_map(Prose::beats));
-        let definitions = beats.map(|sentence| sentence.contains('[')).collect();
-        let mut marked = Vec::new();
-        let mut says = says.flatten(language, &mut marked)?;
-        let shows = shows.map(|shows| shows.flatten(language, &mut marked)).transpose()?;
+        let beat_defines_term = beats.map(|sentence| sentence.contains('[')).collect();
+        let mut marked_phrases = Vec::new();
+        let mut says = says.flatten(language, &mut marked_phrases)?;
+        let shows = shows.map(|shows| shows.flatten(language, &mut marked_phrases)).transpose()?;
         if let Some(rule) = rule {
             // “Rule: …” is appended to the chapter's last text: the explanation, or else the opening.
-            let last = then.as_mut().unwrap_or(&mut says);
-            *last = [last.as_str(), constant(language, "lessons-rule"), &rule].join(separator(language));
+            let last_text = then.as_mut().unwrap_or(&mut says);
+            *last_text =
+                [last_text.as_str(), constant(language, "lessons-rule"), &rule].join(sentence_separator(language));
         }
         let order = choice_order(&choices)?;
         let (choices, corrections): (Vec<_>, Vec<_>) =
             choices.into_iter().map(|choice| (choice.text, choice.wrong)).unzip();
         let wrong = corrections.into_iter().chain(wrong).collect();
         let why = why.map(|why| why.convert(language).map(Box::new)).transpose()?;
-        Ok(ChapterText { says, asks, choices, wrong, order, shows, marked, definitions, then, button, why, exercise })
+        Ok(ChapterText {
+            says,
+            asks,
+            choices,
+            wrong,
+            order,
+            shows,
+            marked: marked_phrases,
+            definitions: beat_defines_term,
+            then,
+            button,
+            why,
+            exercise,
+        })
     }
 }
 
@@ -268,7 +284,7 @@ pub fn lesson(folder: &str, language: &str) -> Result<LessonText, String> {
 }
 
 pub fn scenarios(language: &str) -> Result<BTreeMap<String, LessonText>, String> {
-    read("scenarios", language, |all: BTreeMap<String, WrittenLesson>| {
-        all.into_iter().map(|(name, written)| Ok((name, written.convert(language)?))).collect()
+    read("scenarios", language, |written_lessons: BTreeMap<String, WrittenLesson>| {
+        written_lessons.into_iter().map(|(name, written)| Ok((name, written.convert(language)?))).collect()
     })
 }

@@ -2,7 +2,7 @@
 //!
 //! Only the link types that the page uses are supported; any other is an error.
 
-use crate::files::{Site, hash};
+use crate::files::{Site, content_hash};
 use crate::wasm::Binary;
 use anyhow::{Context, Result, bail, ensure};
 use html5gum::{DefaultEmitter, StartTag, Token, Tokenizer};
@@ -55,28 +55,29 @@ fn attribute<'a>(tag: &'a StartTag<usize>, name: &str) -> Option<&'a str> {
 /// Adds the files of one link and returns the HTML that replaces it.
 fn add_asset(site: &mut Site, tag: &StartTag<usize>, root: &Path) -> Result<String> {
     let href = attribute(tag, "href").context("href is missing")?.trim_end_matches('/');
-    let (path, name) = (root.join(href), href.rsplit('/').next().unwrap_or(href));
-    let target = attribute(tag, "data-target-path").map(|target| target.trim_end_matches('/'));
-    let destination = target.map_or_else(|| name.to_owned(), |target| format!("{target}/{name}"));
+    let (path, file_name) = (root.join(href), href.rsplit('/').next().unwrap_or(href));
+    let target_path = attribute(tag, "data-target-path").map(|target_path| target_path.trim_end_matches('/'));
+    let destination =
+        target_path.map_or_else(|| file_name.to_owned(), |target_path| format!("{target_path}/{file_name}"));
     match attribute(tag, "rel") {
         Some("copy-file") => {
             site.files.insert(destination, fs_err::read(path)?);
             Ok(String::new())
         }
         Some("copy-dir") => {
-            let directory = target.unwrap_or(name);
+            let directory = target_path.unwrap_or(file_name);
             let files = Site::read(&path)?.files.into_iter();
-            site.files.extend(files.map(|(name, content)| (format!("{directory}/{name}"), content)));
+            site.files.extend(files.map(|(file_name, content)| (format!("{directory}/{file_name}"), content)));
             Ok(String::new())
         }
         Some(rel @ ("css" | "icon")) => {
             let content = fs_err::read(path)?;
             let (stem, extension) = destination.rsplit_once('.').context("the file name has no extension")?;
-            let hashed = format!("{stem}-{}.{extension}", hash(&content));
+            let hashed_path = format!("{stem}-{}.{extension}", content_hash(&content));
             let rel = if rel == "css" { "stylesheet" } else { rel };
             let media = attribute(tag, "media").map(|media| format!(r#" media="{media}""#)).unwrap_or_default();
-            let link = format!(r#"<link rel="{rel}" href="./{hashed}"{media}>"#);
-            site.files.insert(hashed, content);
+            let link = format!(r#"<link rel="{rel}" href="./{hashed_path}"{media}>"#);
+            site.files.insert(hashed_path, content);
             Ok(link)
         }
         Some("inline") if attribute(tag, "type") == Some("html") => Ok(fs_err::read_to_string(path)?),
@@ -86,25 +87,30 @@ fn add_asset(site: &mut Site, tag: &StartTag<usize>, root: &Path) -> Result<Stri
 
 /// Compiles the binary of a `rel="rust"` link, adds its files, and returns the HTML that replaces the link.
 fn add_binary(site: &mut Site, tag: &StartTag<usize>, compile: impl FnOnce(&Binary) -> Result<Site>) -> Result<String> {
-    let name = attribute(tag, "data-bin").context("data-bin is missing")?;
+    let binary_name = attribute(tag, "data-bin").context("data-bin is missing")?;
     let features = attribute(tag, "data-cargo-features").unwrap_or_default();
-    let level = attribute(tag, "data-wasm-opt").unwrap_or_default();
-    let parameters = attribute(tag, "data-wasm-opt-params").unwrap_or_default();
-    let mut output = compile(&Binary { name, features, wasm_opt_options: &format!("-O{level} {parameters}") })?;
+    let wasm_opt_level = attribute(tag, "data-wasm-opt").unwrap_or_default();
+    let wasm_opt_parameters = attribute(tag, "data-wasm-opt-params").unwrap_or_default();
+    let mut output = compile(&Binary {
+        name: binary_name,
+        features,
+        wasm_opt_options: &format!("-O{wasm_opt_level} {wasm_opt_parameters}"),
+    })?;
     let mut html = String::new();
     if attribute(tag, "data-type") == Some("worker") {
         ensure!(attribute(tag, "data-bindgen-target") == Some("web"), r#"a worker needs data-bindgen-target="web""#);
     } else {
         // The page's own binary gets hashed names and a script tag. A worker is loaded by a script, and needs no tag.
-        let stem = format!("{name}-{}", hash(&output.files));
-        let bytes = output.files.get(&format!("{name}_bg.wasm")).map_or(0, Vec::len);
+        let hashed_stem = format!("{binary_name}-{}", content_hash(&output.files));
+        let wasm_size = output.files.get(&format!("{binary_name}_bg.wasm")).map_or(0, Vec::len);
         for suffix in [".js", "_bg.wasm"] {
-            let content = output.files.remove(&format!("{name}{suffix}")).context("the bindings are incomplete")?;
-            site.files.insert(format!("{stem}{suffix}"), content);
+            let content =
+                output.files.remove(&format!("{binary_name}{suffix}")).context("the bindings are incomplete")?;
+            site.files.insert(format!("{hashed_stem}{suffix}"), content);
         }
         // The same tag as `pattern_script` in Trunk.toml, plus the wasm's size for showing the download's progress.
         html = format!(
-            r#"<script type="module" src="./boot.js" data-js="{stem}.js" data-wasm="{stem}_bg.wasm" data-bytes="{bytes}"></script>"#
+            r#"<script type="module" src="./boot.js" data-js="{hashed_stem}.js" data-wasm="{hashed_stem}_bg.wasm" data-bytes="{wasm_size}"></script>"#
         );
     }
     site.files.append(&mut output.files);
@@ -121,9 +127,10 @@ mod tests {
 
     #[test]
     fn links_are_expanded_and_other_markup_is_kept() {
-        let kept = "<!-- <link data-trunk rel=x> --><p>节点</p>";
-        let site = build(&format!("{kept}<link data-trunk rel=copy-dir href=src data-target-path='a/b'>end")).unwrap();
-        assert_eq!(site.files["index.html"], format!("{kept}end").as_bytes());
+        let other_markup = "<!-- <link data-trunk rel=x> --><p>节点</p>";
+        let site =
+            build(&format!("{other_markup}<link data-trunk rel=copy-dir href=src data-target-path='a/b'>end")).unwrap();
+        assert_eq!(site.files["index.html"], format!("{other_markup}end").as_bytes());
         assert!(site.files.contains_key("a/b/lib.rs"));
     }
 

@@ -53,7 +53,7 @@ pub struct Site {
 }
 
 /// A content hash of 16 hexadecimal digits.
-pub(crate) fn hash(content: &impl Hash) -> String {
+pub(crate) fn content_hash(content: &impl Hash) -> String {
     let mut hasher = DefaultHasher::new();
     content.hash(&mut hasher);
     format!("{:016x}", hasher.finish())
@@ -69,10 +69,10 @@ pub(crate) fn is_hashed(name: &str) -> bool {
 
 /// Validates the public URL of a site's directory and adds the final slash.
 pub fn base_url(text: &str) -> Result<String> {
-    let rest = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://")).unwrap_or_default();
-    let is_reserved = |letter: char| letter.is_whitespace() || "\"<>&?#".contains(letter);
+    let host_and_path = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://")).unwrap_or_default();
+    let is_reserved = |character: char| character.is_whitespace() || "\"<>&?#".contains(character);
     ensure!(
-        !rest.is_empty() && !rest.starts_with('/') && !rest.contains(is_reserved),
+        !host_and_path.is_empty() && !host_and_path.starts_with('/') && !host_and_path.contains(is_reserved),
         "expected a URL without query or fragment, such as https://example.org/raft/"
     );
     Ok(format!("{}/", text.trim_end_matches('/')))
@@ -85,9 +85,9 @@ impl Site {
         for entry in WalkDir::new(directory).follow_links(true) {
             let entry = entry?;
             if entry.file_type().is_file() {
-                let parts: Vec<_> =
+                let path_components: Vec<_> =
                     entry.path().strip_prefix(directory)?.iter().map(|part| part.to_string_lossy()).collect();
-                site.files.insert(parts.join("/"), fs_err::read(entry.path())?);
+                site.files.insert(path_components.join("/"), fs_err::read(entry.path())?);
             }
         }
         Ok(site)
@@ -105,45 +105,48 @@ impl Site {
 
     /// Joins the page's stylesheets into one file, so that the first picture waits for a single request.
     pub fn join_stylesheets(&mut self) -> Result<()> {
-        let page = String::from_utf8(self.files.get("index.html").context("the site has no index.html")?.clone())?;
+        let index_html =
+            String::from_utf8(self.files.get("index.html").context("the site has no index.html")?.clone())?;
         let mut links = Vec::new();
-        let mut joined = Vec::new();
-        for line in page.split_inclusive('\n') {
-            let Some(rest) = line.trim_start().strip_prefix(r#"<link rel="stylesheet" href="./"#) else { continue };
-            let name = rest.split('"').next().unwrap_or_default();
-            joined.extend(self.files.remove(name).with_context(|| format!("the site has no {name}"))?);
+        let mut joined_css = Vec::new();
+        for line in index_html.split_inclusive('\n') {
+            let Some(after_href) = line.trim_start().strip_prefix(r#"<link rel="stylesheet" href="./"#) else {
+                continue;
+            };
+            let name = after_href.split('"').next().unwrap_or_default();
+            joined_css.extend(self.files.remove(name).with_context(|| format!("the site has no {name}"))?);
             links.push((line, name));
         }
         // The first link is pointed at the joined file, and the others are removed.
-        let ((_, first), others) = links.split_first().context("index.html has no stylesheet")?;
-        let name = format!("page-{}.css", hash(&joined));
-        self.replace("index.html", first, &name)?;
-        self.files.insert(name, joined);
-        others.iter().try_for_each(|(line, _)| self.replace("index.html", line, ""))
+        let ((_, first_name), other_links) = links.split_first().context("index.html has no stylesheet")?;
+        let name = format!("page-{}.css", content_hash(&joined_css));
+        self.replace("index.html", first_name, &name)?;
+        self.files.insert(name, joined_css);
+        other_links.iter().try_for_each(|(line, _)| self.replace("index.html", line, ""))
     }
 
     /// Writes the site's version and file list into the service worker. Without them it caches nothing.
     pub fn enable_offline(&mut self) -> Result<()> {
         let names = self.files.keys().map(String::as_str).filter(|name| is_cached(name));
         // The script has the placeholder `["FILES"]`, which supplies the outer quotes.
-        let list = ["./"].into_iter().chain(names).collect::<Vec<_>>().join("\",\"");
-        self.replace("offline.js", "VERSION", &hash(&self.files))?;
-        self.replace("offline.js", "FILES", &list)
+        let file_list = ["./"].into_iter().chain(names).collect::<Vec<_>>().join("\",\"");
+        self.replace("offline.js", "VERSION", &content_hash(&self.files))?;
+        self.replace("offline.js", "FILES", &file_list)
     }
 
     /// Adds `NAME.gz` for each file that compression shrinks, for servers that send precompressed files. Existing `.gz`
     /// and `.br` copies are not compressed again.
     pub fn compress(&mut self) -> Result<()> {
-        let mut compressed = BTreeMap::new();
+        let mut compressed_files = BTreeMap::new();
         for (name, content) in self.files.iter().filter(|(name, _)| !is_precompressed(name)) {
             let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
             encoder.write_all(content)?;
             let gzip = encoder.finish()?;
             if gzip.len() < content.len() {
-                compressed.insert(format!("{name}.gz"), gzip);
+                compressed_files.insert(format!("{name}.gz"), gzip);
             }
         }
-        self.files.append(&mut compressed);
+        self.files.append(&mut compressed_files);
         Ok(())
     }
 
@@ -165,33 +168,35 @@ mod tests {
     fn base_urls_are_normalised_or_rejected() {
         assert_eq!(base_url("https://example.org/raft").unwrap(), "https://example.org/raft/");
         assert_eq!(base_url("http://example.org/").unwrap(), "http://example.org/");
-        for bad in ["", "example.org", "https://", "https:///x", "https://example.org/\"", "https://example.org/#1"] {
-            assert!(base_url(bad).is_err(), "{bad}");
+        for invalid_url in
+            ["", "example.org", "https://", "https:///x", "https://example.org/\"", "https://example.org/#1"]
+        {
+            assert!(base_url(invalid_url).is_err(), "{invalid_url}");
         }
     }
 
     #[test]
     fn stylesheets_are_joined_in_the_order_of_their_links() {
         let link = |name: &str| format!("  <link rel=\"stylesheet\" href=\"./{name}\"/>\n");
-        let page = format!("<head>\n{}{}</head>", link("z.css"), link("a.css"));
-        let files = [("index.html", page.as_str()), ("a.css", "a{}"), ("z.css", "z{}")];
+        let index_html = format!("<head>\n{}{}</head>", link("z.css"), link("a.css"));
+        let files = [("index.html", index_html.as_str()), ("a.css", "a{}"), ("z.css", "z{}")];
         let mut site = Site { files: files.map(|(name, text)| (name.into(), text.into())).into() };
         site.join_stylesheets().unwrap();
-        let page = site.files.remove("index.html").unwrap();
+        let index_html = site.files.remove("index.html").unwrap();
         let (name, styles) = site.files.pop_first().unwrap();
         assert_eq!((styles, site.files.len()), (b"z{}a{}".to_vec(), 0));
-        assert_eq!(page, format!("<head>\n{}</head>", link(&name)).into_bytes());
+        assert_eq!(index_html, format!("<head>\n{}</head>", link(&name)).into_bytes());
     }
 
     #[test]
     fn the_service_worker_lists_the_files_and_changes_with_them() {
-        let worker = |script: &str| {
+        let build_service_worker = |script: &str| {
             let files = [("offline.js", r#"VERSION ["FILES"]"#), ("index.html", ""), ("boot.js", script)];
             let mut site = Site { files: files.map(|(name, text)| (name.into(), text.into())).into() };
             site.enable_offline().unwrap();
             String::from_utf8(site.files["offline.js"].clone()).unwrap()
         };
-        assert!(worker("a").ends_with(r#" ["./","boot.js"]"#));
-        assert_ne!(worker("a"), worker("b"));
+        assert!(build_service_worker("a").ends_with(r#" ["./","boot.js"]"#));
+        assert_ne!(build_service_worker("a"), build_service_worker("b"));
     }
 }

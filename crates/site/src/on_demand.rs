@@ -1,7 +1,7 @@
 //! Adds content hashes to the files that the page loads on demand, so that a tab never receives those of another
 //! version.
 
-use crate::files::{LOG_READER, Site, hash, on_demand_group};
+use crate::files::{LOG_READER, Site, content_hash, on_demand_group};
 use anyhow::{Context, Result};
 use std::collections::BTreeMap;
 
@@ -20,7 +20,7 @@ impl Site {
             let name = format!("{LOG_READER}{suffix}");
             files.push((suffix, self.files.remove(&name).with_context(|| format!("the site has no {name}"))?));
         }
-        let stem = format!("{LOG_READER}-{}", hash(&files));
+        let stem = format!("{LOG_READER}-{}", content_hash(&files));
         self.files.extend(files.into_iter().map(|(suffix, content)| (format!("{stem}{suffix}"), content)));
         self.replace("bridge/reader.js", LOG_READER, &stem)
     }
@@ -30,21 +30,21 @@ impl Site {
     fn add_hashed_copies(&mut self) -> Result<()> {
         let mut groups: BTreeMap<_, Vec<_>> = BTreeMap::new();
         for (name, content) in &self.files {
-            if let Some((group, parts)) = on_demand_group(name).zip(name.rsplit_once('.')) {
-                groups.entry(group).or_default().push((parts, content));
+            if let Some((group, stem_and_extension)) = on_demand_group(name).zip(name.rsplit_once('.')) {
+                groups.entry(group).or_default().push((stem_and_extension, content));
             }
         }
         let mut copies = BTreeMap::new();
         for files in groups.into_values() {
-            let hash = hash(&files);
+            let hash = content_hash(&files);
             for ((stem, extension), content) in files {
                 copies.insert(format!("{stem}-{hash}.{extension}"), content.clone());
             }
         }
         // The placeholder in the script is a string in an array, and so supplies the outer quotes.
-        let list = copies.keys().map(String::as_str).collect::<Vec<_>>().join("\",\"");
+        let joined_names = copies.keys().map(String::as_str).collect::<Vec<_>>().join("\",\"");
         self.files.append(&mut copies);
-        self.replace("bridge/assets.js", "HASHED_FILES", &list)
+        self.replace("bridge/assets.js", "HASHED_FILES", &joined_names)
     }
 }
 
@@ -55,8 +55,8 @@ mod tests {
     const FILES: [&str; 4] = ["lessons/en.json", "lessons/zh.json", "locales/zh/page.ftl", "recorder.go"];
 
     /// Builds a site in which one file has other content.
-    fn build(changed: &str) -> Site {
-        let files = FILES.map(|name| (name, if name == changed { "new" } else { "old" }));
+    fn build_site(changed_file: &str) -> Site {
+        let files = FILES.map(|name| (name, if name == changed_file { "new" } else { "old" }));
         let scripts = [("bridge/assets.js", "HASHED_FILES"), ("offline.js", r#"VERSION","FILES"#)];
         let mut site =
             Site { files: files.iter().chain(&scripts).map(|&(name, text)| (name.into(), text.into())).collect() };
@@ -65,24 +65,27 @@ mod tests {
         site
     }
 
-    fn listed<'a>(site: &'a Site, script: &str) -> Vec<&'a str> {
+    fn files_listed_in<'a>(site: &'a Site, script: &str) -> Vec<&'a str> {
         str::from_utf8(&site.files[script]).unwrap().split("\",\"").collect()
     }
 
     #[test]
     fn a_change_renames_all_files_of_its_language_and_no_others() {
-        let (old, new) = (build(""), build("lessons/zh.json"));
-        let kept: Vec<_> = listed(&old, "bridge/assets.js").iter().map(|&name| new.files.contains_key(name)).collect();
-        assert_eq!(kept, [true, false, false, true]);
+        let (old_site, new_site) = (build_site(""), build_site("lessons/zh.json"));
+        let keeps_name: Vec<_> = files_listed_in(&old_site, "bridge/assets.js")
+            .iter()
+            .map(|&name| new_site.files.contains_key(name))
+            .collect();
+        assert_eq!(keeps_name, [true, false, false, true]);
     }
 
     #[test]
     fn the_originals_stay_on_the_host_but_only_the_copies_are_cached() {
-        let site = build("lessons/zh.json");
-        let copies = listed(&site, "bridge/assets.js");
+        let site = build_site("lessons/zh.json");
+        let copies = files_listed_in(&site, "bridge/assets.js");
         for (original, &copy) in FILES.into_iter().zip(&copies) {
             assert_eq!(site.files[original], site.files[copy]);
         }
-        assert_eq!(listed(&site, "offline.js")[1..], [&["./", "bridge/assets.js"], &copies[..]].concat());
+        assert_eq!(files_listed_in(&site, "offline.js")[1..], [&["./", "bridge/assets.js"], &copies[..]].concat());
     }
 }

@@ -5,9 +5,9 @@ use crate::files::Site;
 use anyhow::Result;
 
 /// The pages with this tag get preview tags and are listed in the sitemap.
-const PUBLIC_PAGE: &str = r#"<meta property="og:type""#;
+const PUBLIC_PAGE_TAG: &str = r#"<meta property="og:type""#;
 /// The start of the tag for the preview's image, up to its URL.
-const PREVIEW_IMAGE: &str = r#"<meta property="og:image" content=""#;
+const PREVIEW_IMAGE_PREFIX: &str = r#"<meta property="og:image" content=""#;
 
 /// A static page. `content` and `navigation` are HTML; the other fields are plain text.
 pub struct Page<'a> {
@@ -41,13 +41,13 @@ pub(crate) fn description(paragraph: &str) -> String {
 }
 
 /// The relative URL of the top directory, from the file at `path`.
-pub(crate) fn root_from(path: &str) -> String {
+pub(crate) fn relative_root_url(path: &str) -> String {
     if path.contains('/') { "../".repeat(path.matches('/').count()) } else { "./".into() }
 }
 
 /// The absolute URL of a page, escaped for an attribute.
-fn public_url(base: &str, path: &str) -> String {
-    escape(&format!("{base}{path}").replace("/index.html", "/"))
+fn public_url(base_url: &str, path: &str) -> String {
+    escape(&format!("{base_url}{path}").replace("/index.html", "/"))
 }
 
 /// Splits the path of a lesson's article, `read/<language>/<page>`, into its language and page.
@@ -56,11 +56,11 @@ fn split_article_path(path: &str) -> Option<(&str, &str)> {
 }
 
 /// The links from a reading page to its versions in all languages, including its own.
-fn translations(base: &str, path: &str, paths: &[String]) -> String {
+fn translation_links(base_url: &str, path: &str, paths: &[String]) -> String {
     let Some((_, page)) = split_article_path(path) else { return String::new() };
-    let link = |other: &String| {
-        let (language, _) = split_article_path(other).filter(|&(_, other_page)| other_page == page)?;
-        Some(format!(r#"<link rel="alternate" hreflang="{language}" href="{}">"#, public_url(base, other)))
+    let link = |other_path: &String| {
+        let (language, _) = split_article_path(other_path).filter(|&(_, other_page)| other_page == page)?;
+        Some(format!(r#"<link rel="alternate" hreflang="{language}" href="{}">"#, public_url(base_url, other_path)))
     };
     paths.iter().filter_map(link).collect()
 }
@@ -70,7 +70,7 @@ impl Site {
     pub fn add_page(&mut self, path: &str, page: &Page<'_>) {
         let html = format!(
             include_str!("../assets/page.html"),
-            root = root_from(path),
+            root = relative_root_url(path),
             language = escape(page.language),
             title = escape(page.title),
             description = escape(page.description),
@@ -85,30 +85,30 @@ impl Site {
 
     /// Adds what needs absolute URLs: preview tags, links to translations and the sitemap. `base_url` comes from
     /// [`crate::base_url`].
-    pub(crate) fn set_base_url(&mut self, base: &str) -> Result<()> {
-        let (mut entries, paths) = (String::new(), Vec::from_iter(self.files.keys().cloned()));
-        for (name, content) in self.files.iter_mut().filter(|(name, _)| name.ends_with(".html")) {
+    pub(crate) fn set_base_url(&mut self, base_url: &str) -> Result<()> {
+        let (mut sitemap_entries, paths) = (String::new(), Vec::from_iter(self.files.keys().cloned()));
+        for (path, content) in self.files.iter_mut().filter(|(path, _)| path.ends_with(".html")) {
             let html = str::from_utf8(content)?;
-            if !html.contains(PUBLIC_PAGE) {
+            if !html.contains(PUBLIC_PAGE_TAG) {
                 continue;
             }
-            let url = public_url(base, name);
-            entries += &format!("<url><loc>{url}</loc></url>\n");
+            let url = public_url(base_url, path);
+            sitemap_entries += &format!("<url><loc>{url}</loc></url>\n");
             let mut tags = String::from(r#"<meta name="twitter:card" content="summary_large_image">"#);
             // The application, `index.html`, gets no canonical URL: a preview would use it in place of a shared link,
             // and so lose a query such as `?lesson=…`.
-            if name != "index.html" {
+            if path != "index.html" {
                 tags += &format!(r#"<link rel="canonical" href="{url}"><meta property="og:url" content="{url}">"#);
-                tags += &format!(r#"{PREVIEW_IMAGE}picture.png">"#);
-                tags += &translations(base, name, &paths);
+                tags += &format!(r#"{PREVIEW_IMAGE_PREFIX}picture.png">"#);
+                tags += &translation_links(base_url, path, &paths);
             }
-            let html = html.replacen(PUBLIC_PAGE, &(tags + PUBLIC_PAGE), 1);
+            let html = html.replacen(PUBLIC_PAGE_TAG, &(tags + PUBLIC_PAGE_TAG), 1);
             // Makes the image's URL absolute.
-            *content = html.replace(PREVIEW_IMAGE, &format!("{PREVIEW_IMAGE}{base}")).into_bytes();
+            *content = html.replace(PREVIEW_IMAGE_PREFIX, &format!("{PREVIEW_IMAGE_PREFIX}{base_url}")).into_bytes();
         }
         let sitemap = format!(
             "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
-             <urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{entries}</urlset>\n"
+             <urlset xmlns=\"http://www.sitemaps.org/schemas/sitemap/0.9\">\n{sitemap_entries}</urlset>\n"
         );
         self.files.insert("sitemap.xml".into(), sitemap.into_bytes());
         Ok(())
@@ -126,9 +126,9 @@ mod tests {
         let page =
             Page { language: "zh", title: "<\">", description: "", content: "", navigation_label: "", navigation: "" };
         site.add_page("read/zh/index.html", &page);
-        site.finish(Some("https://example.org/raft/")).unwrap();
+        site.add_generated_files(Some("https://example.org/raft/")).unwrap();
         let text = |name: &str| str::from_utf8(&site.files[name]).unwrap();
-        for (name, part) in [
+        for (name, expected_markup) in [
             ("index.html", r#"og:image" content="https://example.org/raft/picture.png""#),
             ("read/zh/index.html", r#"og:image" content="https://example.org/raft/picture.png""#),
             ("read/zh/index.html", r#"og:url" content="https://example.org/raft/read/zh/""#),
@@ -138,7 +138,7 @@ mod tests {
             ("sitemap.xml", "<loc>https://example.org/raft/</loc>"),
             ("sitemap.xml", "<loc>https://example.org/raft/read/zh/</loc>"),
         ] {
-            assert_eq!(text(name).matches(part).count(), 1, "{name}: {part}");
+            assert_eq!(text(name).matches(expected_markup).count(), 1, "{name}: {expected_markup}");
         }
         assert_eq!(text("sitemap.xml").matches("<loc>").count(), 2);
     }
@@ -156,11 +156,12 @@ mod tests {
             let tags = str::from_utf8(&site.files[path]).unwrap().split(['<', '>']);
             tags.filter_map(|tag| tag.strip_prefix(r#"link rel="alternate" "#)).collect()
         };
-        for (name, end) in [("index", ""), ("timing", "timing.html")] {
-            let both =
-                ["en", "zh"].map(|text| format!(r#"hreflang="{text}" href="https://example.org/read/{text}/{end}""#));
-            assert_eq!(links(&format!("read/en/{name}.html")), both);
-            assert_eq!(links(&format!("read/zh/{name}.html")), both);
+        for (name, url_suffix) in [("index", ""), ("timing", "timing.html")] {
+            let expected_links = ["en", "zh"].map(|language| {
+                format!(r#"hreflang="{language}" href="https://example.org/read/{language}/{url_suffix}""#)
+            });
+            assert_eq!(links(&format!("read/en/{name}.html")), expected_links);
+            assert_eq!(links(&format!("read/zh/{name}.html")), expected_links);
         }
         assert_eq!(links("manual/timing.html"), [""; 0]);
     }

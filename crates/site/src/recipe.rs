@@ -16,21 +16,21 @@ pub struct Recipe<'a> {
     pub minify: Option<fn(&mut Site) -> Result<()>>,
     /// A build for the development server omits the offline cache, which would hide an edit, and the
     /// *reading pages* (the manual and the lessons' articles), which that server adds on request.
-    pub is_for_editing: bool,
+    pub is_for_dev_server: bool,
 }
 
 impl Recipe<'_> {
-    /// Builds all files that do not depend on the site's public address. [`Site::finish`] adds the others.
+    /// Builds all files that do not depend on the site's public address. [`Site::add_generated_files`] adds the others.
     pub fn build(&self) -> Result<Site> {
-        let index = fs_err::read_to_string(self.root.join("index.html"))?;
-        let mut site = expand_links(&index, self.root, |binary| self.compiler.binary(binary))?;
+        let index_html = fs_err::read_to_string(self.root.join("index.html"))?;
+        let mut site = expand_links(&index_html, self.root, |binary_name| self.compiler.build_binary(binary_name))?;
         if let Some(minify) = self.minify {
             minify(&mut site)?;
         }
         site.hash_on_demand_files()?;
         site.add_linked_lessons(self.root)?;
         site.join_stylesheets()?;
-        if !self.is_for_editing {
+        if !self.is_for_dev_server {
             site.enable_offline()?;
             site.add_reading_pages(self.root)?;
         }

@@ -45,9 +45,9 @@ fn base85(bytes: &[u8]) -> String {
 /// Escapes a script's non-ASCII characters, so that the hash in the Content Security Policy still matches if an editor
 /// saves the file in another encoding.
 fn escape_non_ascii(script: &str) -> String {
-    let escape = |unit: u16| match u8::try_from(unit) {
+    let escape = |code_unit: u16| match u8::try_from(code_unit) {
         Ok(byte) if byte.is_ascii() => char::from(byte).to_string(),
-        _ => format!("\\u{unit:04x}"),
+        _ => format!("\\u{code_unit:04x}"),
     };
     script.encode_utf16().map(escape).collect()
 }
@@ -56,26 +56,26 @@ impl Site {
     /// Builds the uncompressed archive. Files with equal contents, such as a hashed copy and its original, are stored
     /// once.
     fn archive(&self) -> Vec<u8> {
-        let (mut index, mut contents, mut offsets) = (String::new(), Vec::new(), BTreeMap::new());
+        let (mut file_listing, mut contents, mut offsets_by_content) = (String::new(), Vec::new(), BTreeMap::new());
         for (name, content) in &self.files {
-            let is_on_server_only = ["read/", LINKED_LESSONS].iter().any(|folder| name.starts_with(folder));
-            if SERVER_ONLY.contains(&name.as_str()) || is_on_server_only || is_precompressed(name) {
+            let is_in_server_folder = ["read/", LINKED_LESSONS].iter().any(|folder| name.starts_with(folder));
+            if SERVER_ONLY.contains(&name.as_str()) || is_in_server_folder || is_precompressed(name) {
                 continue;
             }
-            let offset = offsets.entry(content).or_insert_with(|| {
+            let offset = offsets_by_content.entry(content).or_insert_with(|| {
                 contents.extend_from_slice(content);
                 contents.len() - content.len()
             });
-            index += &format!("{offset} {} {name}\n", content.len());
+            file_listing += &format!("{offset} {} {name}\n", content.len());
         }
-        [index.as_bytes(), &[0], &contents].concat()
+        [file_listing.as_bytes(), &[0], &contents].concat()
     }
 
     /// The whole site as one HTML file. The links that users share from it lead to `base_url`, if there is one.
-    pub fn single_file(&self, base: Option<&str>) -> Result<Vec<u8>> {
+    pub fn single_file(&self, base_url: Option<&str>) -> Result<Vec<u8>> {
         let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
         encoder.write_all(&self.archive())?;
-        let gzip = encoder.finish()?;
+        let compressed_archive = encoder.finish()?;
         // The block keeps the loader's names out of the global scope. Browsers normalise line ends before they hash.
         let loader = format!(
             "\"use strict\";{{\n{}}}",
@@ -84,18 +84,19 @@ impl Site {
         let html = format!(
             include_str!("../assets/single-file.html"),
             hash = BASE64_STANDARD.encode(hmac_sha256::Hash::hash(loader.as_bytes())),
-            site = escape(base.unwrap_or_default()),
+            site = escape(base_url.unwrap_or_default()),
             loader = loader,
-            files = base85(&[&u32::try_from(gzip.len())?.to_be_bytes()[..], &gzip].concat()),
+            files =
+                base85(&[&u32::try_from(compressed_archive.len())?.to_be_bytes()[..], &compressed_archive].concat()),
         );
         Ok(html.into_bytes())
     }
 
     /// Adds what derives from all other files and from the public address: the single file, preview tags and the
     /// sitemap.
-    pub fn finish(&mut self, base: Option<&str>) -> Result<()> {
-        self.files.insert(SINGLE_FILE.into(), self.single_file(base)?);
-        base.map_or(Ok(()), |base| self.set_base_url(base))
+    pub fn add_generated_files(&mut self, base_url: Option<&str>) -> Result<()> {
+        self.files.insert(SINGLE_FILE.into(), self.single_file(base_url)?);
+        base_url.map_or(Ok(()), |base_url| self.set_base_url(base_url))
     }
 }
 

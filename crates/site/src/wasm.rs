@@ -44,16 +44,16 @@ pub struct Compiler {
 
 impl Compiler {
     /// Builds a binary; returns `NAME.js` and `NAME_bg.wasm`.
-    pub(crate) fn binary(&self, binary: &Binary) -> Result<Site> {
+    pub(crate) fn build_binary(&self, binary: &Binary) -> Result<Site> {
         self.compile(binary)?;
-        self.bind(binary, binary.name, false)
+        self.generate_bindings(binary, binary.name, false)
     }
 
     /// Builds the npm package's binary; returns `raftwerk.js`, its wasm and its TypeScript declarations.
     pub fn package(&self) -> Result<Site> {
         let binary = Binary { name: "raftwerk-package", features: "page", wasm_opt_options: PACKAGE_OPTIONS };
         self.compile(&binary)?;
-        self.bind(&binary, "raftwerk", true)
+        self.generate_bindings(&binary, "raftwerk", true)
     }
 
     fn compile(&self, binary: &Binary) -> Result<()> {
@@ -66,35 +66,42 @@ impl Compiler {
 
     /// Generates the bindings, optionally with TypeScript declarations, and runs `wasm-opt`. Both are slow,
     /// so their output is reused until Cargo writes a new wasm file.
-    fn bind(&self, binary: &Binary, module: &str, typescript: bool) -> Result<Site> {
-        let wasm = self.target_dir.join(TARGET).join(self.profile).join(binary.name).with_extension("wasm");
+    fn generate_bindings(&self, binary: &Binary, module_name: &str, has_typescript: bool) -> Result<Site> {
+        let wasm_path = self.target_dir.join(TARGET).join(self.profile).join(binary.name).with_extension("wasm");
         // The stamp file records the inputs from which the output was made. It is emptied first, so that an interrupted
         // run is not reused.
-        let (output, stamp) = (wasm.with_extension("bindings"), wasm.with_extension("stamp"));
-        let inputs = format!("{:?}", (fs_err::metadata(&wasm)?.modified()?, &self.wasm_opt, binary.wasm_opt_options));
-        if !output.is_dir() || !fs_err::read_to_string(&stamp).is_ok_and(|previous_inputs| previous_inputs == inputs) {
-            fs_err::write(&stamp, "")?;
-            if output.exists() {
-                fs_err::remove_dir_all(&output)?;
+        let (output_dir, stamp_path) = (wasm_path.with_extension("bindings"), wasm_path.with_extension("stamp"));
+        let inputs =
+            format!("{:?}", (fs_err::metadata(&wasm_path)?.modified()?, &self.wasm_opt, binary.wasm_opt_options));
+        if !output_dir.is_dir()
+            || !fs_err::read_to_string(&stamp_path).is_ok_and(|previous_inputs| previous_inputs == inputs)
+        {
+            fs_err::write(&stamp_path, "")?;
+            if output_dir.exists() {
+                fs_err::remove_dir_all(&output_dir)?;
             }
             Bindgen::new()
-                .input_path(&wasm)
-                .out_name(module)
+                .input_path(&wasm_path)
+                .out_name(module_name)
                 .web(true)?
-                .typescript(typescript)
+                .typescript(has_typescript)
                 .omit_default_module_path(false)
                 // `wasm-opt` orders the functions by name, and then removes the names itself.
                 .demangle(self.wasm_opt.is_some())
                 .remove_name_section(self.profile == "web" && self.wasm_opt.is_none())
-                .generate(&output)?;
-            if let Some(program) = &self.wasm_opt {
-                let file = output.join(format!("{module}_bg.wasm"));
-                let mut wasm_opt = Command::new(program);
-                wasm_opt.args(binary.wasm_opt_options.split_whitespace()).arg(&file).arg("--output").arg(&file);
+                .generate(&output_dir)?;
+            if let Some(wasm_opt_path) = &self.wasm_opt {
+                let bound_wasm_path = output_dir.join(format!("{module_name}_bg.wasm"));
+                let mut wasm_opt = Command::new(wasm_opt_path);
+                wasm_opt
+                    .args(binary.wasm_opt_options.split_whitespace())
+                    .arg(&bound_wasm_path)
+                    .arg("--output")
+                    .arg(&bound_wasm_path);
                 ensure!(wasm_opt.status().context("cannot start wasm-opt")?.success(), "wasm-opt failed");
             }
-            fs_err::write(stamp, inputs)?;
+            fs_err::write(stamp_path, inputs)?;
         }
-        Site::read(&output)
+        Site::read(&output_dir)
     }
 }

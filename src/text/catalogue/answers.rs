@@ -19,28 +19,28 @@ impl<L: Localized> Answers for L {
             // The answers to these questions name no entry.
             Question::WhyNotElected { .. } | Question::WhyNobodyElected | Question::WhyRefused { .. } => 0,
         };
-        let cite = |kip, paper| if terminology.pulls { kip } else { paper };
-        let replication = cite("KIP-595 · Raft §5.3", "Raft §5.3");
+        let cite = |kraft_citation, raft_citation| if terminology.pulls { kraft_citation } else { raft_citation };
+        let replication_citation = cite("KIP-595 · Raft §5.3", "Raft §5.3");
         let phrases = Phrases { language: self, terminology, suffixes: self.locale().suffixes };
         let Terminology { epoch: term_word, entry: entry_word, .. } = *terminology;
-        let entry = || self.locale().entry(terminology, offset);
+        let entry_name = || self.locale().entry(terminology, offset);
         let index_name = |offset| self.locale().index(terminology, offset);
         match *answer {
             QuestionAnswer::IsCommitted { holders } => {
-                say!(self, "because-is-committed", entry = entry(), holders).by(terminology.source)
+                say!(self, "because-is-committed", entry = entry_name(), holders).by(terminology.source)
             }
-            QuestionAnswer::NoSuchEntry => say!(self, "because-no-such-entry", entry = entry()),
+            QuestionAnswer::NoSuchEntry => say!(self, "because-no-such-entry", entry = entry_name()),
             QuestionAnswer::NoLeader { holders } => {
-                say!(self, "because-no-leader", entry = entry(), holders).by(terminology.source)
+                say!(self, "because-no-leader", entry = entry_name(), holders).by(terminology.source)
             }
             QuestionAnswer::NotInTheLeadersLog { leader } => {
-                say!(self, "because-not-in-the-leaders-log", leader, entry = entry())
-                    .by(replication)
+                say!(self, "because-not-in-the-leaders-log", leader, entry = entry_name())
+                    .by(replication_citation)
             }
             QuestionAnswer::WasCommitted { leader, epoch_start: start } => say!(
                 self,
                 "because-was-committed",
-                entry = entry(),
+                entry = entry_name(),
                 leader,
                 entry_word,
                 term_word,
@@ -50,7 +50,7 @@ impl<L: Localized> Answers for L {
             QuestionAnswer::OfAnOlderEpoch { leader, epoch_start: start } => say!(
                 self,
                 "because-older-term",
-                entry = entry(),
+                entry = entry_name(),
                 term_word,
                 leader,
                 entry_word,
@@ -58,12 +58,12 @@ impl<L: Localized> Answers for L {
             )
             .by(cite("KAFKA-12619 · Raft §5.4.2", "Raft §5.4.2 · figure 8")),
             QuestionAnswer::TooFewHaveIt { told: holders, need } if terminology.pulls => {
-                say!(self, "because-too-few-fetched", entry = entry(), need, holders)
-                    .by(replication)
+                say!(self, "because-too-few-fetched", entry = entry_name(), need, holders)
+                    .by(replication_citation)
             }
             QuestionAnswer::TooFewHaveIt { told: holders, need } => {
-                say!(self, "because-too-few-matched", entry = entry(), need, holders)
-                    .by(replication)
+                say!(self, "because-too-few-matched", entry = entry_name(), need, holders)
+                    .by(replication_citation)
             }
             QuestionAnswer::Leads => say!(self, "because-leads"),
             QuestionAnswer::IsPaused => say!(self, "because-is-paused"),
@@ -107,8 +107,8 @@ impl<L: Localized> Answers for L {
                     refusing.contains(leader).then(|| say!(self, "because-leader-rejects", leader)),
                     (!voters.is_empty()).then(|| say!(self, "because-others-follow", voters, leader)),
                 ];
-                let reference = cite("KIP-996 · KAFKA-17641", "D §9.6");
-                self.locale().paragraph(sentences.into_iter().flatten().map(Sentence::capital)).by(reference)
+                let citation = cite("KIP-996 · KAFKA-17641", "D §9.6");
+                self.locale().paragraph(sentences.into_iter().flatten().map(Sentence::capital)).by(citation)
             }
             QuestionAnswer::VotesAreGone { gone: voters, need } => {
                 say!(self, "because-votes-cast", need, voters, term_word).by("Raft §5.2")
@@ -179,8 +179,8 @@ impl<L: Localized> Answers for L {
     }
 
     /// Links the glossary terms in `text`, except those that `earlier_texts` already use.
-    fn with_arts(&self, _: &Terminology, before: &[&str], text: &str) -> Sentence {
-        glossary::link_terms(self.locale(), before, text)
+    fn with_arts(&self, _: &Terminology, earlier_texts: &[&str], text: &str) -> Sentence {
+        glossary::link_terms(self.locale(), earlier_texts, text)
     }
 
     fn violation(&self, terminology: &Terminology, violation: &Violation) -> Sentence {

@@ -21,7 +21,7 @@ fn event_name(event: EventName) -> Sentence {
 pub fn describe(locale: Locale, command: &Command) -> Sentence {
     // A message in flight is identified by its sender, its receiver, its number on that link, and whether it is a
     // duplicate (`is_copy`).
-    let message = |name @ (from, to, ..): FlightName| {
+    let message_phrase = |name @ (from, to, ..): FlightName| {
         let noun = selectable(Referent::Message(name), locale.label("label-message").into());
         say!(locale, "command-message", noun, from, to)
     };
@@ -62,23 +62,28 @@ pub fn describe(locale: Locale, command: &Command) -> Sentence {
             say!(locale, "command-fire-timer", node, timer = timer_name(locale, timer))
         }
         Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } } => {
-            say!(locale, "command-deliver", message = message((from, to, number, is_copy)))
+            say!(locale, "command-deliver", message = message_phrase((from, to, number, is_copy)))
         }
         Command::RunNow { event } => say!(locale, "command-run-now", event = event_name(event)),
         Command::Drop { from, to, number, is_copy } => {
-            say!(locale, "command-drop", message = message((from, to, number, is_copy)))
+            say!(locale, "command-drop", message = message_phrase((from, to, number, is_copy)))
         }
         Command::SetHeld { from, to, number, is_copy, is_held: true } => {
-            say!(locale, "command-hold", message = message((from, to, number, is_copy)))
+            say!(locale, "command-hold", message = message_phrase((from, to, number, is_copy)))
         }
         Command::SetHeld { from, to, number, is_copy, .. } => {
-            say!(locale, "command-release", message = message((from, to, number, is_copy)))
+            say!(locale, "command-release", message = message_phrase((from, to, number, is_copy)))
         }
         Command::Duplicate { from, to, number, .. } => {
-            say!(locale, "command-duplicate", message = message((from, to, number, false)))
+            say!(locale, "command-duplicate", message = message_phrase((from, to, number, false)))
         }
         Command::Delay { from, to, number, is_copy, by_us } => {
-            say!(locale, "command-delay", message = message((from, to, number, is_copy)), delay = locale.span(by_us))
+            say!(
+                locale,
+                "command-delay",
+                message = message_phrase((from, to, number, is_copy)),
+                delay = locale.span(by_us)
+            )
         }
         Command::Swap { one, other } => {
             say!(locale, "command-swap", first = event_name(one.into()), second = event_name(other.into()))
@@ -109,13 +114,13 @@ pub fn describe(locale: Locale, command: &Command) -> Sentence {
         Command::Partition { groups } => say!(locale, "command-partition", count = groups.last() + 1),
         Command::Heal => say!(locale, "command-heal"),
         Command::AddClient { options } => {
-            let client_added = match options.writes {
+            let client_sentence = match options.writes {
                 Writes::Set => say!(locale, "command-add-client"),
                 Writes::Add => say!(locale, "command-add-counter"),
                 Writes::AddOnce => say!(locale, "command-add-session-counter"),
             };
             locale.paragraph([
-                client_added,
+                client_sentence,
                 say!(locale, "command-client-options", timeout = options.timeout_ms, attempts = options.attempts),
             ])
         }

@@ -95,11 +95,11 @@ impl<L: Localized> Details for L {
             }
             // Each entry as position@term and its content: `4@2 x = 1; 5@2 y = 7`.
             Value::Records(Some(records)) => {
-                let lines = (records.base()..).zip(records.entries());
-                let lines = lines.map(|(offset, entry)| {
+                let entries = (records.base()..).zip(records.entries());
+                let entries = entries.map(|(offset, entry)| {
                     says!("{}@{} {}", terminology.number(offset), entry.epoch, self.payload(entry.payload))
                 });
-                lines.reduce(|before, next| says!("{}; {}", before, next)).unwrap_or_default()
+                entries.reduce(|joined_text, next| says!("{}; {}", joined_text, next)).unwrap_or_default()
             }
         }
     }
@@ -150,8 +150,8 @@ impl<L: Localized> Details for L {
     }
 
     /// Describes a node's response to a client.
-    fn reply(&self, terminology: &Terminology, result: ReplyStatus) -> Sentence {
-        match result {
+    fn reply(&self, terminology: &Terminology, status: ReplyStatus) -> Sentence {
+        match status {
             ReplyStatus::Committed { offset } => {
                 say!(self, "result-committed", offset = self.locale().index(terminology, offset))
             }

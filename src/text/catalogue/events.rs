@@ -18,7 +18,7 @@ impl<L: Localized> Events for L {
         if let Some((node, fault)) = explanation.fault {
             return self.fault(terminology, node, fault);
         }
-        let opening = match &explanation.trigger {
+        let command_sentence = match &explanation.trigger {
             Trigger::Began => return say!(self, "event-began"),
             // The receiver is down, so nothing else has happened.
             Trigger::Delivery { is_wasted: true, .. } => return describe_trigger(locale, explanation),
@@ -29,24 +29,25 @@ impl<L: Localized> Events for L {
         };
         let Explanation { why: cause_note, then: effect_note, calls: client_notes, .. } = explanation;
         if let (Some((node, error)), []) = (explanation.refused, client_notes.as_slice()) {
-            return locale.paragraph([opening, describe_rejection(locale, terminology, node, error)]);
+            return locale.paragraph([command_sentence, describe_rejection(locale, terminology, node, error)]);
         }
         let cause = cause_note.as_ref().map(|(node, note)| self.note(*node, note));
         let effect = effect_note.as_ref().map(|(node, note)| self.note(*node, note));
-        let reference = effect.as_ref().or(cause.as_ref()).map_or("", |sentence| sentence.reference);
+        let citation = effect.as_ref().or(cause.as_ref()).map_or("", |sentence| sentence.reference);
         // The sentence about the client's request already says that the node accepted the request.
         let is_acceptance = cause_note.is_some_and(|(_, note)| note.summary().theme == NoteCategory::WRITE_ACCEPTED);
         let cause = cause.filter(|_| !is_acceptance || client_notes.is_empty());
-        let client_events =
+        let client_sentences =
             client_notes.iter().take(2).map(|&(id, note)| describe_client_note(locale, terminology, id, note));
-        let mut text = locale.paragraph([opening].into_iter().chain(cause).chain(client_events).chain(effect));
+        let mut text =
+            locale.paragraph([command_sentence].into_iter().chain(cause).chain(client_sentences).chain(effect));
         if text.is_empty() {
             text = describe_trigger(locale, explanation);
         }
         if explanation.is_open {
             text = locale.paragraph([text, say!(self, "event-more-tasks")]);
         }
-        text.by(reference)
+        text.by(citation)
     }
 
     fn note(&self, id: ReplicaId, note: &AnyNote) -> Sentence {

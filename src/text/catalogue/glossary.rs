@@ -70,7 +70,7 @@ pub fn further_terms(locale: Locale) -> Vec<(&'static str, &'static str)> {
 /// Makes the first use of each term selectable, unless one of the `earlier_texts` already uses it. Each `forms-`
 /// message lists a term's word forms, separated by commas.
 pub fn link_terms(locale: Locale, earlier_texts: &[&str], text: &str) -> Sentence {
-    let terms = [
+    let forms_by_term = [
         (GlossaryTerm::Leader, locale.label("forms-leader")),
         (GlossaryTerm::Follower, locale.label("forms-follower")),
         (GlossaryTerm::Candidate, locale.label("forms-candidate")),
@@ -83,13 +83,15 @@ pub fn link_terms(locale: Locale, earlier_texts: &[&str], text: &str) -> Sentenc
         (GlossaryTerm::ELECTION_TIMEOUT, locale.label("forms-election-timeout")),
     ];
     let first_use = |(term, forms): (GlossaryTerm, &str)| {
-        let find = |text: &str| forms.split(',').filter_map(|form| find_word(text, form.trim())).min();
-        find(text).filter(|_| earlier_texts.iter().all(|text| find(text).is_none())).map(|range| (range, term))
+        let find_any_form = |text: &str| forms.split(',').filter_map(|form| find_word(text, form.trim())).min();
+        find_any_form(text)
+            .filter(|_| earlier_texts.iter().all(|text| find_any_form(text).is_none()))
+            .map(|range| (range, term))
     };
-    let mut found: Vec<_> = terms.into_iter().filter_map(first_use).collect();
-    found.sort_by_key(|&(range, _)| range);
+    let mut first_uses: Vec<_> = forms_by_term.into_iter().filter_map(first_use).collect();
+    first_uses.sort_by_key(|&(range, _)| range);
     let (mut sentence, mut copied_up_to) = (Sentence::default(), 0);
-    for ((start, end), term) in found {
+    for ((start, end), term) in first_uses {
         // Skip a term that overlaps the previous one. `Referent::Art` links to a glossary entry.
         if start >= copied_up_to {
             sentence = sentence

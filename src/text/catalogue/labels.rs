@@ -90,9 +90,9 @@ impl<L: Localized> Labels for L {
         if work.is_empty() { say!(self, "label-poll-idle") } else { say!(self, "label-poll-work", work) }
     }
 
-    fn last_task(&self, completed: CompletedTask) -> Sentence {
-        let (number, task) = (completed.number, self.task(completed.kind));
-        match completed.queued_for_us {
+    fn last_task(&self, completed_task: CompletedTask) -> Sentence {
+        let (number, task) = (completed_task.number, self.task(completed_task.kind));
+        match completed_task.queued_for_us {
             0 => say!(self, "label-last-task", number, task),
             us => say!(self, "label-last-task-queued", number, task, time = self.time(us)),
         }
@@ -107,8 +107,8 @@ impl<L: Localized> Labels for L {
     }
 
     /// Describes an event that has not happened yet. `summary` is that of the message, if the event is a delivery.
-    fn pending(&self, name: &EventName, summary: Option<&MessageSummary<AnyKind>>) -> Sentence {
-        match *name {
+    fn pending(&self, event_name: &EventName, summary: Option<&MessageSummary<AnyKind>>) -> Sentence {
+        match *event_name {
             EventName::Delivery { from, to, is_copy, .. } => {
                 let message =
                     summary.map_or_else(|| self.label("label-message").into(), |summary| self.message(summary));
@@ -211,11 +211,11 @@ impl<L: Localized> Labels for L {
         terminology: &Terminology,
         payload: Payload,
         term: u32,
-        state: usize,
+        state_index: usize,
         reason: Sentence,
     ) -> Sentence {
         // In the order of `view::CellState`.
-        let state = match state {
+        let state = match state_index {
             0 => self.label("cell-uncommitted"),
             1 => self.label("cell-committed"),
             2 => self.label("cell-applied"),
@@ -258,10 +258,10 @@ impl<L: Localized> Labels for L {
 
     /// Formats parts per million as a percentage: 12,500 becomes `1.25`.
     fn percent(&self, ppm: u32) -> String {
-        let (whole, rest) = (ppm / 10_000, ppm % 10_000);
-        match rest {
+        let (whole, fraction) = (ppm / 10_000, ppm % 10_000);
+        match fraction {
             0 => whole.to_string(),
-            _ => format!("{whole}.{rest:04}").trim_end_matches('0').to_owned(),
+            _ => format!("{whole}.{fraction:04}").trim_end_matches('0').to_owned(),
         }
     }
 

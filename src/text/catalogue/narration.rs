@@ -17,14 +17,14 @@ fn write_name(locale: Locale, write: Write) -> Sentence {
 }
 
 /// Says which safety property is violated, or names the committed write that is missing, if there is one.
-fn violation(
+fn violation_sentence(
     locale: Locale,
     terminology: &Terminology,
     property: Property,
     term: u32,
-    missing: Option<Write>,
+    missing_write: Option<Write>,
 ) -> Sentence {
-    if let Some(write) = missing {
+    if let Some(write) = missing_write {
         return say!(locale, "violated-write-lost", write = write_name(locale, write));
     }
     let (commit_word, _) = terminology.committed;
@@ -61,7 +61,11 @@ pub fn headline(locale: Locale, terminology: &Terminology, headline: &Headline) 
     let term_name = |term| locale.term(terminology, term);
     match *headline {
         Headline::Broken { property, epoch, lacks, .. } => {
-            say!(locale, "headline-violation", violation = violation(locale, terminology, property, epoch, lacks))
+            say!(
+                locale,
+                "headline-violation",
+                violation = violation_sentence(locale, terminology, property, epoch, lacks)
+            )
         }
         Headline::Done(write) => say!(locale, "headline-committed", write = write_name(locale, write)),
         Headline::Leaders(ref leaders) => {

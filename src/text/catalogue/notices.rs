@@ -79,7 +79,7 @@ pub fn text(locale: Locale, notice: &Notice) -> String {
         Notice::OtherFuture(_) => locale.label("notice-branched").into(),
         Notice::Planned(at_us) => text!(locale, "notice-scheduled", time = locale.time(*at_us)),
         // The user asked to run until a condition holds. It has not held within this time, or it never can.
-        Notice::NotYet(us) => text!(locale, "notice-not-yet", seconds = us / 1_000_000),
+        Notice::NotYet(waited_us) => text!(locale, "notice-not-yet", seconds = waited_us / 1_000_000),
         Notice::Never => locale.label("notice-never").into(),
         Notice::NothingLeft => locale.label("notice-nothing-left").into(),
         Notice::Full => locale.label("notice-full").into(),

@@ -4,7 +4,7 @@
 //! `text!` formats a Fluent message as a string, and `say!` formats it as a [`Sentence`], which can refer to nodes.
 
 use super::locale::{Locale, Localized};
-use super::tables::tables;
+use super::tables::label_tables;
 use super::{narration, notices, settings};
 use crate::explain::{Change, Headline, Reason};
 use crate::lesson::StudentResponse;
@@ -29,7 +29,7 @@ fn large_number(locale: Locale, count: f64) -> String {
 
 impl<L: Localized> PageTexts for L {
     fn page(&self) -> &'static PageLabels {
-        &tables(self.locale()).page
+        &label_tables(self.locale()).page
     }
 
     fn first_lesson(&self) -> &'static str {
@@ -65,8 +65,8 @@ impl<L: Localized> PageTexts for L {
         narration::brief(self.locale(), terminology, change, context)
     }
 
-    fn start(&self, terminology: &Terminology, voters: u32) -> Sentence {
-        narration::introduction(self.locale(), terminology, voters)
+    fn start(&self, terminology: &Terminology, voter_count: u32) -> Sentence {
+        narration::introduction(self.locale(), terminology, voter_count)
     }
 
     fn reason(&self, terminology: &Terminology, reason: Reason) -> Sentence {
@@ -74,19 +74,19 @@ impl<L: Localized> PageTexts for L {
     }
 
     fn setting(&self, path: &str) -> (&'static str, &'static str) {
-        settings::setting(self.locale(), path)
+        settings::setting_label(self.locale(), path)
     }
 
     /// The label of a rule that can be disabled.
     fn switch(&self, name: &str) -> &'static str {
-        settings::rule(self.locale(), name)
+        settings::rule_label(self.locale(), name)
     }
 
     fn setting_choices(&self, path: &str) -> &'static [&'static str] {
-        tables(self.locale())
-            .choices
+        label_tables(self.locale())
+            .setting_options
             .iter()
-            .find(|(known, _)| *known == path)
+            .find(|(setting_path, _)| *setting_path == path)
             .map_or(&[], |(_, choices)| choices.as_slice())
     }
 
@@ -144,8 +144,12 @@ impl<L: Localized> PageTexts for L {
     }
 
     /// One of the two majorities of joint consensus.
-    fn must_agree(&self, is_new: bool, need: u32, voters: u32) -> String {
-        if is_new { text!(self, "view-new-voters", need, voters) } else { text!(self, "view-old-voters", need, voters) }
+    fn must_agree(&self, is_new: bool, needed_count: u32, voter_count: u32) -> String {
+        if is_new {
+            text!(self, "view-new-voters", need = needed_count, voters = voter_count)
+        } else {
+            text!(self, "view-old-voters", need = needed_count, voters = voter_count)
+        }
     }
 
     /// When a node's election timeout expires.
@@ -159,11 +163,18 @@ impl<L: Localized> PageTexts for L {
     }
 
     /// Names a message in flight for screen readers. `text` is its label.
-    fn flight_name(&self, from: ReplicaId, to: ReplicaId, is_response: bool, text: &str, count: usize) -> Sentence {
-        let message = match (text, count) {
+    fn flight_name(
+        &self,
+        from: ReplicaId,
+        to: ReplicaId,
+        is_response: bool,
+        text: &str,
+        entry_count: usize,
+    ) -> Sentence {
+        let message = match (text, entry_count) {
             ("", 0) if is_response => say!(self, "view-response"),
             ("", 0) => say!(self, "view-heartbeat"),
-            ("", _) => say!(self, "name-entry-count", count),
+            ("", _) => say!(self, "name-entry-count", count = entry_count),
             _ => say!(self, "view-quoted", text),
         };
         say!(self, "view-message", message, from, to)
@@ -185,8 +196,8 @@ impl<L: Localized> PageTexts for L {
     }
 
     /// The label of the action that swaps the arrival times of two messages.
-    fn swap(&self, other: &str) -> String {
-        text!(self, "view-swap", other)
+    fn swap(&self, other_message: &str) -> String {
+        text!(self, "view-swap", other = other_message)
     }
 
     fn on_nodes(&self, count: u32) -> String {
@@ -211,14 +222,18 @@ impl<L: Localized> PageTexts for L {
     }
 
     /// The default name of a branch of the run. Branch 0 is the original.
-    fn future(&self, id: u32) -> String {
-        if id == 0 { self.label("view-original").into() } else { text!(self, "view-branch", number = id + 1) }
+    fn future(&self, branch_id: u32) -> String {
+        if branch_id == 0 {
+            self.label("view-original").into()
+        } else {
+            text!(self, "view-branch", number = branch_id + 1)
+        }
     }
 
     /// Where a branch diverged from its parent.
-    fn future_left(&self, parent: &str, fork: &Fork, count: u64) -> Sentence {
+    fn future_left(&self, parent_name: &str, fork: &Fork, event_count: u64) -> Sentence {
         let (time, command) = (self.time(fork.at_us), self.command(&fork.command));
-        say!(self, "view-branch-origin", parent, time, command, count)
+        say!(self, "view-branch-origin", parent = parent_name, time, command, count = event_count)
     }
 
     #[expect(deprecated, reason = "a released signature")]
@@ -231,8 +246,8 @@ impl<L: Localized> PageTexts for L {
     }
 
     /// The client's last write and its outcome, as far as the client knows.
-    fn client_knows(&self, last: Option<(String, Outcome)>) -> String {
-        let Some((write, outcome)) = last else { return self.label("client-idle").into() };
+    fn client_knows(&self, last_write: Option<(String, Outcome)>) -> String {
+        let Some((write, outcome)) = last_write else { return self.label("client-idle").into() };
         match outcome {
             Outcome::Waits | Outcome::Asked => text!(self, "client-write-pending", write),
             Outcome::Acknowledged { .. } => text!(self, "client-write-committed", write),
@@ -278,8 +293,8 @@ impl<L: Localized> PageTexts for L {
 
     /// Feedback on a predicted node. The outer `None` is no prediction, and the inner one “none of the nodes”.
     fn guessed(&self, guess: Option<Option<ReplicaId>>, answer: Option<ReplicaId>, is_right: bool) -> Sentence {
-        let name = |id: Option<ReplicaId>| id.map_or_else(|| say!(self, "quiz-none-of-them"), |id| self.who(id));
-        match (guess.map(name), name(answer)) {
+        let name_of = |id: Option<ReplicaId>| id.map_or_else(|| say!(self, "quiz-none-of-them"), |id| self.who(id));
+        match (guess.map(name_of), name_of(answer)) {
             (Some(guess), _) if is_right => say!(self, "quiz-node-correct", guess),
             (Some(guess), answer) => say!(self, "quiz-node-wrong", guess, answer),
             (None, answer) => say!(self, "quiz-node-answer", answer),
@@ -297,10 +312,10 @@ impl<L: Localized> PageTexts for L {
     }
 
     /// Lists the answers that a learner has given in a lesson, each with its chapter.
-    fn result(&self, title: &str, variant: usize, given: &[(usize, String)]) -> String {
+    fn result(&self, title: &str, variant: usize, given_answers: &[(usize, String)]) -> String {
         let answers = self
             .locale()
-            .list(given.iter().cloned().map(|(chapter, answer)| say!(self, "quiz-chapter", chapter, answer)));
+            .list(given_answers.iter().cloned().map(|(chapter, answer)| say!(self, "quiz-chapter", chapter, answer)));
         text!(self, "quiz-result", title, variant, answers)
     }
 
@@ -327,9 +342,10 @@ impl<L: Localized> PageTexts for L {
     }
 
     /// The progress of the search for a violation.
-    fn hunted(&self, events: u64, runs: u64, rate: f64) -> String {
-        let [runs, events, rate] = [runs as f64, events as f64, rate].map(|count| large_number(self.locale(), count));
-        text!(self, "search-progress", runs, events, rate)
+    fn hunted(&self, events: u64, runs: u64, events_per_second: f64) -> String {
+        let [runs, events, events_per_second] =
+            [runs as f64, events as f64, events_per_second].map(|count| large_number(self.locale(), count));
+        text!(self, "search-progress", runs, events, rate = events_per_second)
     }
 
     /// The size to which a run with a violation has been shrunk.

@@ -4,7 +4,7 @@ use super::locale::{Locale, Localized};
 
 /// The label of the setting at a path of the scenario format, and its unit or a hint. Both are empty for an unknown
 /// path.
-pub fn setting(locale: Locale, path: &str) -> (&'static str, &'static str) {
+pub fn setting_label(locale: Locale, path: &str) -> (&'static str, &'static str) {
     match path {
         "replicas" => (locale.label("setting-nodes"), locale.label("setting-node-range")),
         "seed" => (locale.label("setting-random-seed"), ""),
@@ -47,7 +47,7 @@ pub fn setting(locale: Locale, path: &str) -> (&'static str, &'static str) {
 }
 
 /// The options of each setting that has any.
-pub fn choices(locale: Locale) -> Vec<(&'static str, Vec<&'static str>)> {
+pub fn option_labels(locale: Locale) -> Vec<(&'static str, Vec<&'static str>)> {
     vec![
         ("raft_client.form", vec![locale.label("option-separate-events"), locale.label("option-one-poll-event")]),
         (
@@ -78,7 +78,7 @@ pub fn choices(locale: Locale) -> Vec<(&'static str, Vec<&'static str>)> {
 }
 
 /// The label of the rule with this key; empty if the key is unknown.
-pub fn rule(locale: Locale, key: &str) -> &'static str {
+pub fn rule_label(locale: Locale, key: &str) -> &'static str {
     match key {
         "one_vote" => locale.label("switch-one-vote"),
         "vote_on_disk" => locale.label("switch-vote-on-disk"),

@@ -53,10 +53,10 @@ pub fn vote_rejected(
     locale: Locale,
     node: ReplicaId,
     candidate: ReplicaId,
-    pre_vote: bool,
+    is_pre_vote: bool,
     reason: Sentence,
 ) -> Sentence {
-    if pre_vote {
+    if is_pre_vote {
         say!(locale, "event-pre-vote-rejected", node, candidate, reason)
     } else {
         say!(locale, "event-vote-rejected", node, candidate, reason)
@@ -68,11 +68,11 @@ pub fn vote_counted(
     locale: Locale,
     node: ReplicaId,
     voter: ReplicaId,
-    granted: bool,
-    pre_vote: bool,
+    is_granted: bool,
+    is_pre_vote: bool,
     (have, need): (u8, u8),
 ) -> Sentence {
-    match (granted, pre_vote) {
+    match (is_granted, is_pre_vote) {
         (true, false) => say!(locale, "event-vote-counted", node, voter, have, need),
         (true, true) => say!(locale, "event-pre-vote-counted", node, voter, have, need),
         (false, false) => say!(locale, "event-rejection-counted", node, voter, have, need),

@@ -17,8 +17,8 @@ fn with_every_seed_the_solution_succeeds_and_waiting_does_not() {
     for Unit { lesson, challenge, .. } in units("en") {
         let challenge = challenge.expect(&lesson.name);
         assert!(challenge.seeds.len() > 1, "{}", lesson.name);
-        let cases = challenge.cases.iter().flat_map(|case| case.rounds(true));
-        for (challenge, seed) in challenge.rounds(true).into_iter().chain(cases) {
+        let cases = challenge.cases.iter().flat_map(|case| case.cases_and_seeds(true));
+        for (challenge, seed) in challenge.cases_and_seeds(true).into_iter().chain(cases) {
             let context = format!("{}, seed {seed}", lesson.name);
             let mut untouched = challenge.start(0, seed).unwrap();
             assert_eq!(challenge.evaluate(&untouched), None, "{context}");

@@ -15,7 +15,11 @@ fn the_next_lesson_follows_the_course_and_then_the_electives() {
     let all: Vec<_> = units("en").into_iter().filter(Unit::is_listed).collect();
     assert!(all.windows(2).all(|pair| pair[0].lesson.next == pair[1].lesson.name));
     assert!(
-        all.iter().map(|unit| &unit.lesson.name).skip_while(|&name| name != path::KRAFT[0]).take(5).eq(path::KRAFT)
+        all.iter()
+            .map(|unit| &unit.lesson.name)
+            .skip_while(|&name| name != path::KRAFT_LESSONS[0])
+            .take(5)
+            .eq(path::KRAFT_LESSONS)
     );
     let mut paths: Vec<_> = all.iter().map(|unit| unit.lesson.path).collect();
     paths.dedup();
@@ -38,7 +42,7 @@ fn at_most_forty_lessons_are_listed_and_every_other_one_leads_to_a_listed_succes
 fn every_lesson_of_the_path_has_an_exercise_and_every_core_lesson_has_a_section() {
     for unit in units("en") {
         let name = &unit.lesson.name;
-        assert!(path::number(name).is_none() || unit.exercises.iter().any(Option::is_some), "{name}");
+        assert!(path::step_number(name).is_none() || unit.exercises.iter().any(Option::is_some), "{name}");
         assert!(unit.lesson.path != 0 || !unit.notes.section.is_empty(), "{name}");
     }
 }

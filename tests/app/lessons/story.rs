@@ -2,7 +2,7 @@
 
 use raftwerk::lesson::beat::sentences;
 use raftwerk::lesson::challenge::Outcome;
-use raftwerk::lesson::story::{Activity, Chapter, Clip, Flaw, Status, Story, receipts, values};
+use raftwerk::lesson::story::{Activity, Chapter, Clip, Flaw, Status, Story, receipts, values_in_log};
 use raftwerk::raft::{Replica, ReplicaId, RoleKind};
 use raftwerk::session::Session;
 use raftwerk::sim::Command;
@@ -81,7 +81,7 @@ fn describe(session: &Session) -> String {
     let node = |id| {
         let role =
             sim.replica(id).map_or("Down".to_owned(), |it| format!("{:?} t{}", it.status().role, it.status().epoch));
-        format!("{role} {:?}", values(sim, id).collect::<Vec<_>>())
+        format!("{role} {:?}", values_in_log(sim, id).collect::<Vec<_>>())
     };
     let writes: Vec<_> =
         receipts(session).iter().map(|it| format!("{:?} {} {:?}", it.bid.bidder, it.bid.value, it.status)).collect();
@@ -131,7 +131,7 @@ fn in_random_attacks_a_write_is_saved_exactly_if_a_leader_has_applied_it_and_onl
                 let sim = session.sim();
                 let running = sim.ids().filter_map(|node| Some((node, sim.replica(node)?)));
                 for (node, replica) in running.filter(|(_, it)| it.status().role == RoleKind::Leader) {
-                    applied.extend(values(sim, node).take(replica.listener().next_offset().try_into().unwrap()));
+                    applied.extend(values_in_log(sim, node).take(replica.listener().next_offset().try_into().unwrap()));
                 }
                 let saved = receipts(&session)
                     .into_iter()
@@ -259,7 +259,7 @@ fn at_every_beat_a_saved_bid_has_as_many_copies_as_its_design_demands() {
             let (sim, protocol) = (session.sim(), &session.base().protocol);
             let needed = protocol.committers(protocol.voters(sim.replicas())).majority();
             for receipt in receipts(&session).into_iter().filter(|receipt| receipt.status == Status::Saved) {
-                let copies = sim.ids().filter(|&node| values(sim, node).any(|value| value == receipt.bid.value));
+                let copies = sim.ids().filter(|&node| values_in_log(sim, node).any(|value| value == receipt.bid.value));
                 assert!(copies.count() >= needed as usize, "{id}: {}", describe(&session));
                 checked += 1;
             }

@@ -8,7 +8,7 @@ const MESSAGE: usize = 1;
 const RESULT: usize = 2;
 
 fn value(exhibit: &Exhibit, group: usize, name: &str) -> Option<u64> {
-    let (_, text) = exhibit.groups[group].1.iter().find(|(other, _)| other == name)?;
+    let (_, text) = exhibit.variable_groups[group].1.iter().find(|(other, _)| other == name)?;
     text.parse().ok().or_else(|| text.parse::<bool>().ok().map(u64::from))
 }
 
@@ -26,7 +26,7 @@ fn handle(exhibit: &Exhibit, without: &str) -> Vec<Vec<u64>> {
     let field = |name| value(exhibit, MESSAGE, name).unwrap();
     let holds = |rule, condition| condition || rule == without;
     let (term, current, mut log) = (field("term"), own("currentTerm"), terms(&exhibit.logs[0]));
-    let heading = &exhibit.groups[MESSAGE].0;
+    let heading = &exhibit.variable_groups[MESSAGE].0;
     if heading.starts_with("RequestVote") {
         let voted = value(exhibit, NODE, "votedFor").filter(|_| term == current);
         let grants = term >= current

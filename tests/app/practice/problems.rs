@@ -110,7 +110,7 @@ fn winning_guesses(problem: &Problem) -> Vec<String> {
             }
         }
         Question::Election(it) => {
-            let running = || (1..).zip(&it.nodes).filter(|(_, node)| !it.crashed.contains(node.id));
+            let running = || (1..).zip(&it.nodes).filter(|(_, node)| !it.crashed_nodes.contains(node.id));
             let longest = running().map(|(_, node)| node.log.len()).max().unwrap();
             add("all nodes", running().map(|it| it.0).collect());
             add("longest logs", running().filter(|(_, node)| node.log.len() == longest).map(|it| it.0).collect());

@@ -45,7 +45,10 @@ fn a_label_stays_on_the_drawn_part_of_its_arrow() {
         let layout = floors.entry(session.sim().replicas()).or_insert_with(|| floor(session, 390.0, 300.0));
         let arrows = Arrows::new(&scene(session), layout, session.playhead_us(), &previous);
         let hides_arrow = |label: &Label| {
-            arrows.arrows.iter().any(|it| label.rect.distance(it.route.at(it.progress(session.playhead_us()))) < 1.0)
+            arrows
+                .arrows
+                .iter()
+                .any(|it| label.rect.distance(it.route.point_at(it.progress(session.playhead_us()))) < 1.0)
         };
         for (arrow, label) in arrows.arrows.iter().filter_map(|arrow| Some((arrow, arrow.label.as_ref()?))) {
             let before = previous.arrows.iter().find(|it| it.key() == arrow.key()).and_then(|it| it.label.as_ref());
@@ -54,11 +57,11 @@ fn a_label_stays_on_the_drawn_part_of_its_arrow() {
                 flickers +=
                     usize::from(before.title == label.title && before.rect != label.rect && !hides_arrow(before));
             } else {
-                let drawn =
-                    (0..=50).map(|step| arrow.route.at(arrow.progress(session.playhead_us()) * f64::from(step) / 50.0));
+                let drawn = (0..=50)
+                    .map(|step| arrow.route.point_at(arrow.progress(session.playhead_us()) * f64::from(step) / 50.0));
                 let gap = drawn.map(|at| label.rect.distance(at)).fold(f64::INFINITY, f64::min);
                 // Entries travel between an arrow and its label.
-                assert!(gap < if label.entries.is_empty() { 16.0 } else { 38.0 }, "{context}: {gap}");
+                assert!(gap < if label.entry_terms.is_empty() { 16.0 } else { 38.0 }, "{context}: {gap}");
                 labels += 1;
             }
         }
@@ -90,7 +93,7 @@ fn assert_apart(arrows: &Arrows, layout: &SceneLayout, context: &str) {
         for other in &arrows.arrows[..index] {
             let (one, two) = (&arrow.flight, &other.flight);
             if [(two.from, two.to), (two.to, two.from)].contains(&(one.from, one.to)) {
-                let (a, b) = (arrow.route.at(0.5), other.route.at(0.5));
+                let (a, b) = (arrow.route.point_at(0.5), other.route.point_at(0.5));
                 assert!((a.0 - b.0).hypot(a.1 - b.1) > 7.0, "{context}: two arrows share a line");
             }
             if let (Some(a), Some(b)) = (&arrow.label, &other.label) {
@@ -125,7 +128,7 @@ fn arrows_equal_the_messages_in_flight() {
         for missing in &flights {
             assert_eq!(drawn.iter().filter(|it| (it.0, it.1) == (missing.0, missing.1)).count(), 3, "{context}");
         }
-        let overflow: usize = arrows.overflow.iter().map(|(_, count)| count).sum();
+        let overflow: usize = arrows.overflow_counts.iter().map(|(_, count)| count).sum();
         assert_eq!(arrows.arrows.len() + overflow, scene.flights.len(), "{context}");
         assert!(overflow >= flights.len(), "{context}");
         counted += flights.len();
@@ -174,7 +177,8 @@ fn any_two_candidates_of_five_have_a_label_for_each_broadcast_and_response() {
                 assert_eq!(groups.len(), if phase == "requests" { 2 } else { 8 }, "{context}");
                 assert_apart(&arrows, &layout, &context);
                 for selected in &arrows.arrows {
-                    let arrows = arrows.labelled(&scene(&session), &layout, &|arrow| arrow.key() == selected.key());
+                    let arrows =
+                        arrows.labelled_arrows(&scene(&session), &layout, &|arrow| arrow.key() == selected.key());
                     assert!(arrows.iter().any(|arrow| arrow.key() == selected.key()), "{context}");
                 }
             }

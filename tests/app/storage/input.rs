@@ -1,7 +1,7 @@
 //! Links that chat programs have altered, files of older versions, and export ranges.
 
 use crate::storage::tab::{Origin, Tab};
-use raftwerk::page::export::{file_name, range};
+use raftwerk::page::export::{file_name, parse_step_range};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::text::Failure;
@@ -22,15 +22,15 @@ fn appended_text_is_ignored_if_the_checksum_matches() {
 #[test]
 fn an_export_is_complete_or_refused() {
     let session = Session::newcomer();
-    let (run, first, last) = range(&session, "3", "10").unwrap();
+    let (run, first, last) = parse_step_range(&session, "3", "10").unwrap();
     let events = lines(&run, first, last);
     assert_eq!(events.len() as u64, last - first + 1, "unplayed events are included");
     assert!(events[0].at_us >= 3_000_000 && run.next_due_us() > 10_000_000);
 
-    let Err(Failure::ExportTooLong(end)) = range(&session, "0", "99999") else { panic!("too long") };
-    assert!(range(&session, "0", &end).unwrap().2 > 99_900);
-    assert_eq!(range(&session, "99998", "99999").err(), Some(Failure::ExportTooFar));
-    assert_eq!(range(&session, "5", "4").err(), Some(Failure::ExportEmpty));
+    let Err(Failure::ExportTooLong(end)) = parse_step_range(&session, "0", "99999") else { panic!("too long") };
+    assert!(parse_step_range(&session, "0", &end).unwrap().2 > 99_900);
+    assert_eq!(parse_step_range(&session, "99998", "99999").err(), Some(Failure::ExportTooFar));
+    assert_eq!(parse_step_range(&session, "5", "4").err(), Some(Failure::ExportEmpty));
 }
 
 #[test]

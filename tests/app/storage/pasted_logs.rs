@@ -54,9 +54,11 @@ fn an_inferred_table_can_be_used_only_after_confirmation() {
             tab.document(DocumentMsg::Open(tab.drafts("table")[0].0));
         },
         Tab::reload,
-        |tab| [Direction::Undo, Direction::Redo].into_iter().for_each(|it| edit(tab, DocumentMsg::Travel(it))),
+        |tab| [Direction::Undo, Direction::Redo].into_iter().for_each(|it| edit(tab, DocumentMsg::UndoOrRedo(it))),
         |tab| {
-            [DocumentMsg::Confirm(true), DocumentMsg::Travel(Direction::Undo)].into_iter().for_each(|it| edit(tab, it));
+            [DocumentMsg::Confirm(true), DocumentMsg::UndoOrRedo(Direction::Undo)]
+                .into_iter()
+                .for_each(|it| edit(tab, it));
         },
         |tab| [Panel::Share, Panel::Situation].into_iter().for_each(|it| tab.send(Msg::Look(ViewMsg::Show(it)))),
         |tab| tab.write_logs(""),
@@ -92,7 +94,7 @@ fn an_answer_outlasts_typing_but_a_confirmation_does_not() {
     }
     edit(&mut tab, DocumentMsg::ResetAnswers);
     assert_eq!(logs(&tab), ["3 1 2"; 2]);
-    edit(&mut tab, DocumentMsg::Travel(Direction::Undo));
+    edit(&mut tab, DocumentMsg::UndoOrRedo(Direction::Undo));
     tab.write_logs("A: 1 1 2\nB: 1 1");
     assert_eq!((logs(&tab), can_start(&tab)), (vec!["1 1 2", "1 1"], true));
 }

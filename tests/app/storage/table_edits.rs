@@ -3,7 +3,7 @@
 use crate::storage::tab::{Origin, Tab};
 use raftwerk::lesson::LessonStart;
 use raftwerk::page::documents::DocumentMsg;
-use raftwerk::page::editor::{EditorMsg, is_cells};
+use raftwerk::page::editor::{EditorMsg, is_cell_block};
 use raftwerk::page::look::Panel;
 use raftwerk::setup::{Column, Role, Row};
 use raftwerk::text::Notice;
@@ -20,7 +20,7 @@ fn table(logs: &str) -> Tab {
 
 /// Pastes into a cell, as the page does.
 fn paste_cells(tab: &mut Tab, row: usize, columns: &[Column], text: &str) {
-    assert!(is_cells(text, columns[0], "currentTerm"), "{text:?}");
+    assert!(is_cell_block(text, columns[0], "currentTerm"), "{text:?}");
     let columns = columns.iter().map(|&column| (column, "currentTerm".to_owned())).collect();
     tab.document(DocumentMsg::PasteCells(row, columns, text.into()));
 }
@@ -67,7 +67,7 @@ fn logs_pasted_into_an_empty_table_decide_the_number_of_nodes() {
 fn whole_tables_and_single_values_are_not_cells() {
     for column in [Column::Name, Column::Log, Column::Term] {
         for text in [LOGS, "S1 1 1\nS2 1", "S1\t1\t1\nS2\t1", "3", "3\r\n", "\n"] {
-            assert!(!is_cells(text, column, "heading"), "{column:?} {text:?}");
+            assert!(!is_cell_block(text, column, "heading"), "{column:?} {text:?}");
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::properties::tables::disturb;
 use raftwerk::raft::{Entry, RoleKind};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Property, Sim, TraceEventKind};
-use raftwerk::view::protocol::forecast::{Forecast, elections, entries};
+use raftwerk::view::protocol::forecast::{Forecast, election_forecasts, entry_forecasts};
 use raftwerk::view::say;
 
 /// A phrase of each verdict.
@@ -280,7 +280,7 @@ pub fn audit(session: &Session, random: &mut Random, report: &mut Report) {
             report.fault(session, format!("{:?}: {fault}", session.base().protocol.family()), || text);
         }
     };
-    for (node, row) in (1..).zip(elections(session)) {
+    for (node, row) in (1..).zip(election_forecasts(session)) {
         note(&row, &ELECTION_VERDICTS, election_fault(session, node, &row));
     }
     for node in 1..=session.sim().replicas() {
@@ -288,7 +288,7 @@ pub fn audit(session: &Session, random: &mut Random, report: &mut Report) {
         let row = Forecast { subject: format!("Node {node}"), reason, demonstration: None };
         note(&row, &[], reason_fault(session.sim(), node, &row.reason));
     }
-    let rows = entries(session);
+    let rows = entry_forecasts(session);
     let later = if rows.is_empty() { Vec::new() } else { continuations(session, random) };
     for row in rows {
         let fault = entry_fault(session, &row, &format!("{} · {}", row.subject, row.reason), &later);

@@ -11,7 +11,7 @@ fn open(link: &str) -> Session {
 }
 
 fn quotation(link: &str) -> String {
-    Callout::last(&open(link)).unwrap().quotation()
+    Callout::for_last_event(&open(link)).unwrap().quotation()
 }
 
 fn sentence(link: &str) -> String {
@@ -130,7 +130,7 @@ fn a_repeated_vote_for_an_older_log_does_not_blame_a_disabled_rule() {
 #[test]
 fn a_candidate_that_starts_its_next_election_does_not_concede_it() {
     assert_eq!(
-        Callout::last(&open(
+        Callout::for_last_event(&open(
             "1.AU1QSyiEURQ-r3vvP7_neIaZaEzY2FOylChWHiVlwSg7G6VkITHlHSlJbJCNpDxqPGaUsJFiZ2HKBlmIIkq5s1BzOp1X3_f1dVDAUDc_GXWJhohdTGXSJi0HAcyaVyjeGV6WtSl9M8Y2GVwVBERkTeQwcQqxx0mxRCLDqBxiI66wCUIitme44jNwcYSn2Sc1kYaZF5Ez92FB7e_K1oYsVk2VPq7jaxPMniqbiXawnf49TaNhXj2W30OOTnhXHui8eW9ZggWz_IMKinos7H8O2dmvC74yEpvSguHyYoVcoo1BreJ3HN0y8c0sAJ9mYVHaZ6z7PIxc1ypCizYokgQrDJlFMkiUdMvHBNOAxuy3eU-evtqrRw2sANDbQ451DAIo4FcetZNfTKh9ZLX95EelRMLlGbaCNWSVrLQ1EerNJEGh-9c--6TgwFDAHe-ovLqF6pPc1a-y_uGPkbaB9sB741x1a13LQWwwFnWWEGKRLpyMPq_THw2Xjb0w"
         )),
         None

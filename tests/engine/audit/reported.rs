@@ -8,7 +8,7 @@ use raftwerk::session::{Demonstration, Session};
 use raftwerk::sim::Command;
 use raftwerk::view::narration::narration;
 use raftwerk::view::protocol::Transition;
-use raftwerk::view::protocol::forecast::{Forecast, elections, entries};
+use raftwerk::view::protocol::forecast::{Forecast, election_forecasts, entry_forecasts};
 use raftwerk::view::protocol::rules::applied_rules;
 use serde_json::json;
 
@@ -65,14 +65,14 @@ fn a_granted_vote_and_a_lease_read_are_explained() {
 
 #[test]
 fn pre_votes_in_flight_do_not_make_a_slow_candidate_a_winner() {
-    let rows = lines(elections(&open_link(cases::SLOW_PRE_VOTE)));
+    let rows = lines(election_forecasts(&open_link(cases::SLOW_PRE_VOTE)));
     assert!(rows.iter().all(|row| row.starts_with('✗') && row.contains("at least 3000 ms")), "{rows:#?}");
 }
 
 #[test]
 fn a_node_can_win_after_a_follower_of_a_crashed_leader_times_out() {
     let session = open_link(cases::CRASHED_KRAFT_LEADER);
-    let rows = lines(elections(&session));
+    let rows = lines(election_forecasts(&session));
     assert!(rows[0].starts_with("✓ Node 1 · This node can win after the timeout of node 3"), "{rows:#?}");
     assert!(rows[2].starts_with("✗ Node 3 · This node cannot win: its log"), "{rows:#?}");
     let played = session.demonstrate(Demonstration::Election(id(1))).expect("it can be played");
@@ -81,18 +81,21 @@ fn a_node_can_win_after_a_follower_of_a_crashed_leader_times_out() {
 
 #[test]
 fn an_unaware_voter_and_a_stale_leader_are_named() {
-    let rows = lines(elections(&open_link(cases::UNAWARE_VOTER)));
+    let rows = lines(election_forecasts(&open_link(cases::UNAWARE_VOTER)));
     assert!(rows[0].starts_with("✗ Node 1 · Node 3 has not learned of becoming a voter."), "{rows:#?}");
-    let rows = lines(elections(&cases::deposed_leader()));
+    let rows = lines(election_forecasts(&cases::deposed_leader()));
     assert!(rows[0].starts_with("✗ Node 1 · This leader is stale: node 3 leads term 2."), "{rows:#?}");
 }
 
 #[test]
 fn safety_guarantees_are_stated_only_while_their_assumptions_hold() {
-    let rows = lines(entries(&cases::commit_without_own_term()));
+    let rows = lines(entry_forecasts(&cases::commit_without_own_term()));
     assert!(rows[1].contains("no guarantee") && !rows[1].contains("never"), "{rows:#?}");
-    assert_eq!(lines(entries(&cases::all_copies_wiped())), ["Entry 1: committed · No copy remains of entry 1."]);
-    assert_eq!(entries(&cases::all_holders_crashed())[0].subject, "Entry 1 (term 1): safe");
+    assert_eq!(
+        lines(entry_forecasts(&cases::all_copies_wiped())),
+        ["Entry 1: committed · No copy remains of entry 1."]
+    );
+    assert_eq!(entry_forecasts(&cases::all_holders_crashed())[0].subject, "Entry 1 (term 1): safe");
 }
 
 #[test]
@@ -151,13 +154,13 @@ fn a_kraft_leader_whose_removal_timed_out_keeps_leading() {
 
 #[test]
 fn a_deposed_leader_cannot_win_and_no_node_hears_from_itself() {
-    let rows = lines(elections(&open_link(cases::DEPOSED_WITHOUT_SUCCESSOR)));
+    let rows = lines(election_forecasts(&open_link(cases::DEPOSED_WITHOUT_SUCCESSOR)));
     assert_eq!(
         rows[2],
         "✗ Node 3 · This leader is deposed and can commit no new entry: nodes 1, 2 are in a later term. \
          It steps down when it learns of that."
     );
-    let rows = lines(elections(&open_link("1.AWNkYmBgYGZkYmWsZDwwbSMTIwMzUICBUZ-jigHMf_m28wUnAAhp9vDw")));
+    let rows = lines(election_forecasts(&open_link("1.AWNkYmBgYGZkYmWsZDwwbSMTIwMzUICBUZ-jigHMf_m28wUnAAhp9vDw")));
     assert!(rows[0].contains("Node 2 is the leader, and would not support a new election."), "{rows:#?}");
     assert!(rows.iter().all(|row| !row.contains("2 recently heard")), "{rows:#?}");
 }
@@ -169,7 +172,7 @@ fn an_isolated_node_reaches_no_other_voter() {
         session.apply(json!({"set_cut": {"from": 3, "to": to, "is_cut": true}}));
     }
     assert_eq!(
-        lines(elections(&session))[2],
+        lines(election_forecasts(&session))[2],
         "✗ Node 3 · This node needs 2 votes but cannot exchange messages with any other voter."
     );
 }
@@ -177,7 +180,7 @@ fn an_isolated_node_reaches_no_other_voter() {
 #[test]
 fn a_follower_of_a_leader_that_cannot_commit_never_times_out() {
     assert_eq!(
-        lines(elections(&open_link(cases::SUPPRESSED_TIMER)))[0],
+        lines(election_forecasts(&open_link(cases::SUPPRESSED_TIMER)))[0],
         "✓ Node 1 · This node can win with the votes of nodes 1, 2, 3, 4, 5. \
          But it does not time out while it hears from node 5, which cannot commit."
     );
@@ -225,7 +228,7 @@ fn only_a_change_that_endangers_the_log_voids_its_guarantee() {
         session.append(1, 1);
         session.run_ms(1_000);
         assert_eq!(
-            entries(&session)[0].reason.starts_with("Every leader of a later term"),
+            entry_forecasts(&session)[0].reason.starts_with("Every leader of a later term"),
             is_guaranteed,
             "{settings}"
         );
@@ -267,7 +270,7 @@ fn a_committed_write_awaits_an_entry_of_the_new_term() {
 
 #[test]
 fn a_kept_vote_does_not_hide_that_another_voter_only_has_to_time_out() {
-    let rows = lines(elections(&open_link(cases::KEPT_VOTE_AND_LEASE)));
+    let rows = lines(election_forecasts(&open_link(cases::KEPT_VOTE_AND_LEASE)));
     assert!(rows[0].starts_with("✓ Node 1 · This node can win after the timeout of node 4"), "{rows:#?}");
 }
 

@@ -9,7 +9,7 @@ use raftwerk::reports::{self, export, wording};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, TraceEventKind};
 use raftwerk::view::narration::narration;
-use raftwerk::view::protocol::narration::last_event;
+use raftwerk::view::protocol::narration::describe_last_event;
 
 /// Changes, and the standard words that they make false.
 const FALSE_UNDER: &[(&[&str], &str)] = &[
@@ -40,7 +40,7 @@ pub fn audit_event(session: &Session, report: &mut Report) {
         .events
         .iter()
         .any(|it| matches!(it.what, TraceEventKind::Command(Command::RunNow { event: EventName::Timer { .. } })));
-    let protocol = last_event(session).plain(&[]);
+    let protocol = describe_last_event(session).plain(&[]);
     if let Some((event, reason)) = protocol.split_once(" Event ").and_then(|(_, it)| it.split_once(": ")) {
         let (_, events) = session.recent().find(|it| it.0.to_string() == event).expect("a recent event");
         if !events.iter().any(|it| sentence(session, it) == Some(reason.replace("epoch", "term"))) {

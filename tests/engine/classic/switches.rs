@@ -4,11 +4,13 @@
 use raftwerk::raft::classic::{ClassicSettings, Reads, Rule};
 use raftwerk::raft::{ExecutorMode, ProtocolSettings, RoleKind};
 use raftwerk::sim::Property;
-use raftwerk_course::demos::raft::{Cluster, LEASES, LIVENESS_DEMOS, SAFETY_DEMOS, THREE_NODES, members, settings};
+use raftwerk_course::demos::raft::{
+    Cluster, LIVENESS_DEMOS, SAFETY_DEMOS, THREE_NODES, WITH_LEASE_READS, cluster_with_voters, settings,
+};
 use raftwerk_course::play::Play;
 
 fn play(cluster: &Cluster, mode: ExecutorMode, off: Option<Rule>, events: &str) -> Play {
-    let mut play = Play::with_protocol(cluster.servers, mode, ProtocolSettings::Classic(settings(cluster, off)));
+    let mut play = Play::with_protocol(cluster.node_count, mode, ProtocolSettings::Classic(settings(cluster, off)));
     play.play(events);
     play
 }
@@ -142,7 +144,7 @@ fn simultaneous_timeouts_split_the_vote_repeatedly() {
 fn a_slow_clock_makes_lease_reads_stale() {
     for (slow, broken) in [("", vec![]), ("clock1x50 ", vec![Property::LinearizableReads])] {
         for mode in FORMS {
-            let it = play(&LEASES, mode, None, &format!("{slow}T1 * P1 * H1 * cut1 +1000 T2 *23 P2 *23 R1"));
+            let it = play(&WITH_LEASE_READS, mode, None, &format!("{slow}T1 * P1 * H1 * cut1 +1000 T2 *23 P2 *23 R1"));
             assert_eq!(it.violated_properties(), broken, "\n#{}", it.link());
         }
     }
@@ -181,5 +183,5 @@ fn losing_an_acknowledged_entry_with_its_disk_violates_leader_completeness() {
 
 #[test]
 fn a_wiped_bootstrap_node_starts_a_second_cluster_and_violates_state_machine_safety() {
-    needs_its_disk(&members(1, 3), "T1 add2@1 * add3@1 *", 1, "T1 P1", Property::StateMachineSafety);
+    needs_its_disk(&cluster_with_voters(1, 3), "T1 add2@1 * add3@1 *", 1, "T1 P1", Property::StateMachineSafety);
 }

@@ -8,7 +8,7 @@ use raftwerk::raft::{Family, ReplicaId};
 use raftwerk::scenario::{InputError, Run};
 use raftwerk::session::Session;
 use raftwerk::sim::{Durations, SyncMode};
-use raftwerk::view::protocol::forecast::elections;
+use raftwerk::view::protocol::forecast::election_forecasts;
 
 #[test]
 fn the_scenario_in_the_manual_runs() {
@@ -30,11 +30,11 @@ fn study(session: &Session, preset: Preset, sync_ms: u32) -> Result<Study, Input
 fn a_forecast_adds_both_syncs_to_the_round_trip_and_names_a_stall() {
     let mut session = settled(production(Family::Classic, 3, 1, 2_000));
     session.perform_all(&[crash(0).into(), stall(2, 500_000)]).unwrap();
-    let row = elections(&session).remove(1);
+    let row = election_forecasts(&session).remove(1);
     assert!(row.subject.starts_with('✓') && row.reason.ends_with("the stalled disk of node 3."), "{row:?}");
     assert!(session.demonstrate(row.demonstration.unwrap()).is_some());
     session.perform_all(&[1, 2].map(|node| set_durations(node, syncing(1_000_000, SyncMode::Background)))).unwrap();
-    let row = elections(&session).remove(1);
+    let row = election_forecasts(&session).remove(1);
     assert!(row.reason.contains("at least 2004 ms") && row.reason.ends_with("syncs of nodes 2, 3."), "{row:?}");
 }
 

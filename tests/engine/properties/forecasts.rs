@@ -6,10 +6,10 @@ use crate::seeds::{is_quick, seeds};
 use raftwerk::explain::entry_on;
 use raftwerk::raft::{Family, RoleKind};
 use raftwerk::session::{Demonstration, Session};
-use raftwerk::view::protocol::forecast::{Outlook, elections, entries, outlooks};
+use raftwerk::view::protocol::forecast::{Outlook, election_forecasts, entry_forecasts, outlooks};
 
 fn verdicts(logs: &str) -> Vec<String> {
-    entries(&start(&table(logs))).into_iter().map(|it| it.subject).collect()
+    entry_forecasts(&start(&table(logs))).into_iter().map(|it| it.subject).collect()
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn an_election_is_shown_with_the_predicted_result() {
         let mut session = cluster(random.pick(&Family::ALL), seed, &mut random);
         for _ in 0..20 {
             disturb(&mut session, &mut random);
-            for (id, forecast) in session.sim().ids().zip(elections(&session)) {
+            for (id, forecast) in session.sim().ids().zip(election_forecasts(&session)) {
                 let Some(demonstration) = forecast.demonstration else { continue };
                 let session = session.demonstrate(demonstration).unwrap_or_else(|| panic!("seed {seed}: {forecast:?}"));
                 assert_eq!(

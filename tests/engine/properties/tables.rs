@@ -178,7 +178,9 @@ fn arbitrary_tables_give_a_finding_or_a_run() {
         if let Some(run) = outcome.run {
             let mut session = Session::from_run(run).unwrap();
             assert_eq!(session.difference(), None);
-            assert!(raftwerk::view::protocol::forecast::entries(&session).iter().all(|it| !it.reason.is_empty()));
+            assert!(
+                raftwerk::view::protocol::forecast::entry_forecasts(&session).iter().all(|it| !it.reason.is_empty())
+            );
             session.seek(100);
         }
     }

@@ -82,7 +82,7 @@ fn a_correction_applies_to_the_values_of_one_key_in_lines_that_were_not_understo
                 2024/03/01 10:22:01 [1] commit=1 log=[{Term:1 Command:101}]";
     let reading = read(text, &[]);
     let first = reading.parts.iter().find(|it| reading.text[..it.bytes.start].ends_with("Term:")).unwrap();
-    let rows = read(text, &[Answer::Mark(first.place, Scope::Similar, Meaning::Entry)]).rows.unwrap();
+    let rows = read(text, &[Answer::Mark(first.line_and_position, Scope::Similar, Meaning::Entry)]).rows.unwrap();
     assert_eq!(rows.iter().map(|row| row.get(Column::Log)).collect::<Vec<_>>(), ["1 1 3", "1"]);
 }
 

@@ -85,7 +85,7 @@ fn the_marks_show_which_parts_of_the_text_were_used() {
             text.replace_range(part.bytes.clone(), "77");
             let changed = read(&text, &[]);
             let is_in_rows = changed.rows.is_ok_and(|rows| describe_rows(&rows).contains("77"));
-            match changed.parts.iter().find(|it| it.place == part.place).unwrap().meaning {
+            match changed.parts.iter().find(|it| it.line_and_position == part.line_and_position).unwrap().meaning {
                 Meaning::Unused | Meaning::Command | Meaning::Label => assert!(!is_in_rows, "{text}"),
                 Meaning::Entry => assert!(is_in_rows, "{text}"),
                 _ => {}

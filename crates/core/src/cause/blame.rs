@@ -36,7 +36,7 @@ pub(super) struct CauseSearch {
     /// The replay in progress.
     replay: Option<(Trial, Replay)>,
     /// How many more events may be replayed.
-    budget: u64,
+    event_budget: u64,
 }
 
 pub(super) enum Progress {
@@ -55,7 +55,7 @@ impl Builder<'_> {
 
     /// Whether a significant factor would explain one of the chain's clues, as a partition explains a missing
     /// heartbeat.
-    pub fn has_observed(&self, factor: &Factor) -> bool {
+    pub fn matches_a_clue(&self, factor: &Factor) -> bool {
         !factor.is_negligible(self.session.base()) && self.clues.iter().any(|clue| factor.explains(clue))
     }
 
@@ -67,10 +67,10 @@ impl Builder<'_> {
             (Effect::Violation, FactorKind::DataLoss | FactorKind::SyncInterval) => {
                 factor.is_active_during(&(onset..end))
             }
-            (Effect::Violation, FactorKind::Clock) => self.has_observed(factor),
+            (Effect::Violation, FactorKind::Clock) => self.matches_a_clue(factor),
             (Effect::Violation, _) => false,
             _ if factor.is_negligible(self.session.base()) => false,
-            _ if self.has_observed(factor) => true,
+            _ if self.matches_a_clue(factor) => true,
             // A lost quorum or a stall is a state, so only faults that are still active at the end can explain it.
             // Random message loss never cuts off a quorum for good.
             (Effect::NoQuorum, _) if factor.is_random() => false,
@@ -88,7 +88,7 @@ impl Builder<'_> {
             |action| matches!(action, Action::Command(Command::ChangeMembers { .. } | Command::Shutdown { .. }));
         effect == Effect::NoQuorum
             && !self.session.sim().has_lost_a_disk()
-            && !self.session.actions().iter().any(|placed| is_gradual(placed.command))
+            && !self.session.actions().iter().any(|placed_action| is_gradual(placed_action.command))
     }
 
     /// The position at which the replays branch off the run: `onset`, or just before a suspect if that is earlier. It
@@ -96,22 +96,23 @@ impl Builder<'_> {
     /// action.
     fn start_of_replays(&self, suspects: &[Factor], effect: Effect, onset: u64) -> u64 {
         let is_independent_of_timing = self.is_independent_of_timing(effect);
-        let election = self
+        let last_election = self
             .journal
-            .last(onset, &|fact| !is_independent_of_timing && matches!(fact.change, Change::Elected { .. }));
-        let earliest = election.map_or(0, |fact| fact.step).max(onset.saturating_sub(EVENTS_BEFORE_ONSET_MAX));
-        let starts = suspects.iter().filter_map(|factor| {
-            let first =
+            .last_fact(onset, &|fact| !is_independent_of_timing && matches!(fact.change, Change::Elected { .. }));
+        let earliest_start =
+            last_election.map_or(0, |fact| fact.step).max(onset.saturating_sub(EVENTS_BEFORE_ONSET_MAX));
+        let candidate_starts = suspects.iter().filter_map(|factor| {
+            let first_active_part =
                 factor.parts.iter().find(|part| part.is_active_during(&(onset..u64::MAX))).unwrap_or(&factor.parts[0]);
             // An instantaneous fault can be omitted only by starting before it. A lasting one can also be ended at the
             // start, so the replays go back for it only if it is relevant and recent.
-            let should_omit_entirely = self.has_observed(factor) || is_independent_of_timing;
-            first
+            let should_omit_entirely = self.matches_a_clue(factor) || is_independent_of_timing;
+            first_active_part
                 .step
                 .checked_sub(1)
-                .filter(|&step| !factor.kind.is_lasting() || should_omit_entirely && step >= earliest)
+                .filter(|&step| !factor.kind.is_lasting() || should_omit_entirely && step >= earliest_start)
         });
-        starts.fold(onset, u64::min).max(self.earliest_replay_start())
+        candidate_starts.fold(onset, u64::min).max(self.earliest_replay_start())
     }
 
     /// Prepares the search for the causes of an effect. `end` is the position after the effect. Returns `None` if there
@@ -128,85 +129,89 @@ impl Builder<'_> {
         let start = self.start_of_replays(&suspects, effect, onset);
         let mut factors = self.factors(&(start..end));
         factors.retain(|factor| factor.kind != FactorKind::MembershipChange || is_suspect(factor));
-        let set_where = |test: &dyn Fn(&Factor) -> bool| {
+        let factor_set_where = |predicate: &dyn Fn(&Factor) -> bool| {
             (0..FactorSet::BITS)
                 .zip(&factors)
-                .filter(|(_, factor)| test(factor))
-                .fold(0, |set, (index, _)| set | 1 << index)
+                .filter(|(_, factor)| predicate(factor))
+                .fold(0, |factor_set, (index, _)| factor_set | 1 << index)
         };
-        let last_observed = factors.iter().rfind(|factor| self.has_observed(factor)).map_or(0, Factor::step);
+        let last_observed_step = factors.iter().rfind(|factor| self.matches_a_clue(factor)).map_or(0, Factor::step);
         let evidence = Evidence {
-            all: set_where(&|_| true),
-            suspects: set_where(&is_suspect),
-            observed: set_where(&|factor| is_suspect(factor) && self.has_observed(factor)),
+            all_factors: factor_set_where(&|_| true),
+            suspects: factor_set_where(&is_suspect),
+            observed_factors: factor_set_where(&|factor| is_suspect(factor) && self.matches_a_clue(factor)),
             // These are plausible causes even though no clue points to them.
-            evident: set_where(&|factor| {
-                effect == Effect::Stall || factor.kind.disconnects() && factor.step() < last_observed
+            evident_factors: factor_set_where(&|factor| {
+                effect == Effect::Stall || factor.kind.disconnects() && factor.step() < last_observed_step
             }),
-            random: set_where(&Factor::is_random),
+            random_factors: factor_set_where(&Factor::is_random),
             // These effects are tested only with the run's own random numbers.
             is_exact: matches!(effect, Effect::NoQuorum | Effect::Violation),
             // If timing does not matter, one other seed beside the run's own is confirmation enough.
-            continuations: if self.is_independent_of_timing(effect) { 2 } else { CONTINUATIONS },
+            continuation_count: if self.is_independent_of_timing(effect) { 2 } else { CONTINUATIONS },
             results: BTreeMap::new(),
         };
         // With too many factors for a set, the empty budget abandons the search at once.
-        let budget = if factors.len() > FactorSet::BITS as usize { 0 } else { REPLAYED_EVENTS_MAX };
+        let event_budget = if factors.len() > FactorSet::BITS as usize { 0 } else { REPLAYED_EVENTS_MAX };
         Some(CauseSearch {
             episode: Episode::new(session, journal, effect, start, end),
             factors,
             evidence,
             replay: None,
-            budget,
+            event_budget,
         })
     }
 }
 
 impl CauseSearch {
-    fn factors_in(&self, set: FactorSet) -> Vec<Factor> {
+    fn factors_in(&self, factor_set: FactorSet) -> Vec<Factor> {
         (0..FactorSet::BITS)
             .zip(&self.factors)
-            .filter(|(index, _)| set >> index & 1 == 1)
+            .filter(|(index, _)| factor_set >> index & 1 == 1)
             .map(|(_, factor)| factor.clone())
             .collect()
     }
 
     /// Replays about this many events. The verdict does not depend on how the work is divided.
-    pub fn advance(&mut self, events: u64) -> Progress {
-        let budget_after_slice = self.budget.saturating_sub(events);
-        while self.budget > budget_after_slice {
+    pub fn advance(&mut self, event_count: u64) -> Progress {
+        let budget_after_slice = self.event_budget.saturating_sub(event_count);
+        while self.event_budget > budget_after_slice {
             if let Some((trial, replay)) = &mut self.replay {
-                let mut slice_budget = self.budget - budget_after_slice;
+                let mut slice_budget = self.event_budget - budget_after_slice;
                 if let Some(has_effect) = replay.advance(&self.episode, &mut slice_budget) {
                     self.evidence.results.insert(*trial, has_effect);
                     self.replay = None;
                 }
-                self.budget = budget_after_slice + slice_budget;
+                self.event_budget = budget_after_slice + slice_budget;
                 continue;
             }
             match self.evidence.verdict() {
                 Ok(verdict) => {
-                    let Episode { effect, ref start, end_us, .. } = self.episode;
+                    let Episode { effect, start_session: ref start, end_us, .. } = self.episode;
                     // The page already shows a diagnosis for a stall, so its causes must include a factor that this
                     // diagnosis points to.
-                    let agrees_with_diagnosis =
-                        |set: FactorSet| effect != Effect::Stall || set & self.evidence.observed != 0;
-                    let blame = |(set, claim)| Blame {
+                    let agrees_with_diagnosis = |factor_set: FactorSet| {
+                        effect != Effect::Stall || factor_set & self.evidence.observed_factors != 0
+                    };
+                    let to_blame = |(factor_set, claim)| Blame {
                         effect,
                         claim,
-                        causes: self.factors_in(set),
-                        start: start.position(),
+                        causes: self.factors_in(factor_set),
+                        branch_step: start.position(),
                         end_us,
                     };
-                    return Progress::Finished(verdict.filter(|&(set, _)| agrees_with_diagnosis(set)).map(blame));
+                    return Progress::Finished(
+                        verdict.filter(|&(factor_set, _)| agrees_with_diagnosis(factor_set)).map(to_blame),
+                    );
                 }
                 // The verdict needs the result of one more replay.
-                Err(trial @ (omitted, continuation)) => {
-                    self.replay = Some((trial, Replay::new(&self.episode, self.factors_in(omitted), continuation)));
-                    self.budget = self.budget.saturating_sub(REPLAY_SETUP_EVENTS);
+                Err(trial @ (omitted_factors, continuation)) => {
+                    self.replay =
+                        Some((trial, Replay::new(&self.episode, self.factors_in(omitted_factors), continuation)));
+                    self.event_budget = self.event_budget.saturating_sub(REPLAY_SETUP_EVENTS);
                 }
             }
         }
-        if self.budget == 0 { Progress::Abandoned } else { Progress::Unfinished }
+        if self.event_budget == 0 { Progress::Abandoned } else { Progress::Unfinished }
     }
 }

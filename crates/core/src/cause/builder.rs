@@ -40,8 +40,8 @@ pub(super) struct Builder<'a> {
 fn event_node(trace: StepTrace<'_>) -> Option<ReplicaId> {
     match (trace.action(), trace.events.first()) {
         (Some(action), _) => node_of(action),
-        (None, Some(first)) if let TraceEventKind::Command(command) = first.what => node_of(command.into()),
-        (None, first) => first.map(|event| event.replica),
+        (None, Some(first_event)) if let TraceEventKind::Command(command) = first_event.what => node_of(command.into()),
+        (None, first_event) => first_event.map(|event| event.replica),
     }
 }
 
@@ -139,14 +139,14 @@ impl<'a> Builder<'a> {
         if link.hops.is_empty() {
             link.hops.extend(hop);
         }
-        if let Some(hop) = hop.filter(|hop| depth > 0 && hop.sent > 0) {
-            self.add_with_origins(hop.sent, weight.min(CONTEXT), depth - 1);
+        if let Some(hop) = hop.filter(|hop| depth > 0 && hop.sent_step > 0) {
+            self.add_with_origins(hop.sent_step, weight.min(CONTEXT), depth - 1);
         }
     }
 
     /// The arguments of a message, if it is an AppendEntries request.
     fn append_entries_event(&self, hop: Hop) -> Option<Event> {
-        let sim = self.sim_after(hop.delivered - 1);
+        let sim = self.sim_after(hop.delivered_step - 1);
         let (_, flight) =
             sim.flights().find(|(key, _)| (key.from, key.to, key.number) == (hop.from, hop.to, hop.number))?;
         let NetworkMessage::Peer(message) = &flight.message else { return None };
@@ -167,17 +167,17 @@ impl<'a> Builder<'a> {
     /// Adds the event that sent a message whose handling went wrong.
     pub fn add_origin(&mut self, hop: Hop) {
         // No event has sent a message of the initial state.
-        if hop.sent == 0 {
+        if hop.sent_step == 0 {
             return;
         }
         if (hop.summary.traffic(), hop.summary.verdict) == (Traffic::Votes, Verdict::REQUEST)
-            && let Some(campaign) = self.campaign(Some(hop.from), hop.summary.epoch, hop.sent)
+            && let Some(campaign) = self.campaign(Some(hop.from), hop.summary.epoch, hop.sent_step)
         {
             return self.add_campaign(campaign, DETAIL);
         }
         match self.append_entries_event(hop) {
-            Some(event) => _ = self.add_link(hop.sent, Some(hop.from), event, DETAIL),
-            None => self.add_with_origins(hop.sent, DETAIL, 0),
+            Some(event) => _ = self.add_link(hop.sent_step, Some(hop.from), event, DETAIL),
+            None => self.add_with_origins(hop.sent_step, DETAIL, 0),
         }
     }
 

@@ -290,8 +290,8 @@ pub struct Hop {
     pub from: ReplicaId,
     pub to: ReplicaId,
     pub number: u32,
-    pub sent: u64,
-    pub delivered: u64,
+    pub sent_step: u64,
+    pub delivered_step: u64,
     pub summary: MessageSummary<AnyKind>,
 }
 
@@ -315,7 +315,7 @@ pub struct Link {
     /// The delivered messages that the event depends on.
     pub hops: Vec<Hop>,
     /// The messages that it reports as lost. Their `delivered_step` is the position after the loss.
-    pub lost: Vec<Hop>,
+    pub lost_hops: Vec<Hop>,
     /// The fault, request or setting that it describes.
     pub factor: Option<Factor>,
     /// Whether it is one of the causes of [`Chain::blame`], or a setting of the protocol that is at fault.
@@ -344,7 +344,7 @@ impl Link {
             node,
             event,
             hops: Vec::new(),
-            lost: Vec::new(),
+            lost_hops: Vec::new(),
             factor: None,
             is_cause: false,
             remark: None,
@@ -422,7 +422,7 @@ pub struct Blame {
     /// In the order of the run. Never empty.
     pub causes: Vec<Factor>,
     /// The position at which the replays branch off the run.
-    pub start: u64,
+    pub branch_step: u64,
     /// The time at which they end.
     pub end_us: u64,
 }

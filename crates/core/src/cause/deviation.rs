@@ -71,17 +71,17 @@ fn variables(sim: &Sim, id: ReplicaId) -> Vec<Variable> {
 }
 
 /// The first difference between a node's states in the two clusters.
-fn state_difference(standard: &Sim, actual: &Sim, id: ReplicaId) -> Option<Difference> {
-    let actual_variables = variables(actual, id);
+fn state_difference(standard_sim: &Sim, actual_sim: &Sim, id: ReplicaId) -> Option<Difference> {
+    let actual_variables = variables(actual_sim, id);
     let differing_pair =
         |variable: Variable| Some([variable, *actual_variables.iter().find(|&&other| variable.differs_from(other))?]);
     let last_entry = |sim: &Sim| sim.log(id).and_then(|log| log.get(log.end_offset().checked_sub(1)?));
     let is_joint = |sim| {
         last_entry(sim).is_some_and(|entry| matches!(entry.payload, Payload::Members { old, .. } if !old.is_empty()))
     };
-    match variables(standard, id).into_iter().find_map(differing_pair) {
-        Some(pair) => Some(Difference::State(id, pair)),
-        None => (is_joint(standard) && !is_joint(actual)).then_some(Difference::Joint(id)),
+    match variables(standard_sim, id).into_iter().find_map(differing_pair) {
+        Some(differing_values) => Some(Difference::State(id, differing_values)),
+        None => (is_joint(standard_sim) && !is_joint(actual_sim)).then_some(Difference::Joint(id)),
     }
 }
 
@@ -93,59 +93,65 @@ fn effects(sim: &Sim) -> impl Iterator<Item = &TraceEvent> {
 }
 
 /// The most informative difference between the last steps of the two clusters.
-fn difference(standard: &Sim, actual: &Sim) -> Option<Difference> {
+fn difference(standard_sim: &Sim, actual_sim: &Sim) -> Option<Difference> {
     let client_answer =
         |sim| effects(sim).find(|event| matches!(event.what, TraceEventKind::Note(note) if note.answer().is_some()));
-    if let (None, Some(event)) = (client_answer(standard), client_answer(actual)) {
+    if let (None, Some(event)) = (client_answer(standard_sim), client_answer(actual_sim)) {
         return Some(Difference::NoAnswer(event.replica));
     }
     // A node reports each decision as a *note*. Look for one that only the standard cluster has, other than a change of
     // role.
-    let decision = effects(standard).find_map(|event| match event.what {
-        TraceEventKind::Refused(_) if !actual.last_step().contains(event) => Some(Difference::Rejection(*event)),
+    let decision_difference = effects(standard_sim).find_map(|event| match event.what {
+        TraceEventKind::Refused(_) if !actual_sim.last_step().contains(event) => Some(Difference::Rejection(*event)),
         TraceEventKind::Note(note)
-            if note.summary().theme != NoteCategory::Role && !actual.last_step().contains(event) =>
+            if note.summary().theme != NoteCategory::Role && !actual_sim.last_step().contains(event) =>
         {
             Some(Difference::Decision(event.replica, note))
         }
         _ => None,
     });
-    let state = || actual.ids().find_map(|id| state_difference(standard, actual, id));
+    let find_state_difference = || actual_sim.ids().find_map(|id| state_difference(standard_sim, actual_sim, id));
     // If the decision is routine, or both runs make it with different values, a differing variable is more informative.
     let is_also_in_actual = |note: &AnyNote| {
-        effects(actual).any(|event| matches!(event.what, TraceEventKind::Note(own) if own.summary() == note.summary()))
+        effects(actual_sim).any(
+            |event| matches!(event.what, TraceEventKind::Note(actual_note) if actual_note.summary() == note.summary()),
+        )
     };
     let messages = |sim| effects(sim).filter(|event| !matches!(event.what, TraceEventKind::Note(_)));
-    match &decision {
+    match &decision_difference {
         Some(Difference::Decision(_, note))
             if note.summary().theme == NoteCategory::Other || is_also_in_actual(note) =>
         {
-            state().or(decision)
+            find_state_difference().or(decision_difference)
         }
-        Some(_) => decision,
-        None => state().or_else(|| messages(standard).ne(messages(actual)).then_some(Difference::Other)),
+        Some(_) => decision_difference,
+        None => find_state_difference()
+            .or_else(|| messages(standard_sim).ne(messages(actual_sim)).then_some(Difference::Other)),
     }
 }
 
 /// Finds the first event up to `end_position` that differs under the standard rules. Returns the position after it, and
 /// the difference.
-pub(super) fn first(session: &Session, end: u64) -> Option<(u64, Difference)> {
+pub(super) fn first_difference(session: &Session, end_position: u64) -> Option<(u64, Difference)> {
     let mut run = session.base().at_start(session.base().seed);
     run.protocol.clear_changes();
-    let mut standard = Session::from_run(run).ok()?.sim().clone();
-    let (mut actions, mut found) = (session.actions().iter().peekable(), None);
-    session.visit_states(1, end, &mut |actual| {
-        if found.is_some() {
+    let mut standard_sim = Session::from_run(run).ok()?.sim().clone();
+    let (mut actions, mut deviation) = (session.actions().iter().peekable(), None);
+    session.visit_states(1, end_position, &mut |actual_sim| {
+        if deviation.is_some() {
             return;
         }
         // The standard cluster repeats the user's actions. An action can interrupt an event, after `tasks` of its
         // tasks.
-        let has_stepped = match actions.next_if(|placed| placed.step == standard.steps()) {
-            Some(&placed) => (0..placed.tasks).all(|_| standard.step_task()) && standard.perform(placed).is_ok(),
-            None => standard.step(),
+        let has_stepped = match actions.next_if(|placed_action| placed_action.step == standard_sim.steps()) {
+            Some(&placed_action) => {
+                (0..placed_action.tasks).all(|_| standard_sim.step_task())
+                    && standard_sim.perform(placed_action).is_ok()
+            }
+            None => standard_sim.step(),
         };
-        let difference = if has_stepped { difference(&standard, actual) } else { Some(Difference::Other) };
-        found = difference.map(|difference| (actual.steps(), difference));
+        let difference = if has_stepped { difference(&standard_sim, actual_sim) } else { Some(Difference::Other) };
+        deviation = difference.map(|difference| (actual_sim.steps(), difference));
     });
-    found
+    deviation
 }

@@ -40,7 +40,7 @@ impl<'a> Election<'a> {
 impl<'a> Builder<'a> {
     /// The latest event up to `step` in which `node` became a candidate in `term`. `None` matches any node.
     pub fn campaign(&self, node: Option<ReplicaId>, term: u32, step: u64) -> Option<&'a Fact> {
-        self.journal.last(step, &|fact| {
+        self.journal.last_fact(step, &|fact| {
             node.is_none_or(|id| id == fact.node)
                 && matches!(fact.change, Change::Campaigned { term: fact_term, .. } if fact_term == term)
         })
@@ -49,26 +49,28 @@ impl<'a> Builder<'a> {
     /// The latest election up to `step` that `node` won in `term`. `None` matches any node.
     pub fn election(&self, node: Option<ReplicaId>, term: u32, step: u64) -> Option<Election<'a>> {
         let journal = self.journal;
-        let win = journal.last(step, &|fact| {
+        let win = journal.last_fact(step, &|fact| {
             node.is_none_or(|id| id == fact.node)
                 && matches!(fact.change, Change::Elected { term: fact_term } if fact_term == term)
         })?;
         let campaign = self.campaign(Some(win.node), term, win.step);
         // Without a campaign, this range is empty, and no votes are found.
-        let steps = campaign.map_or(u64::MAX, |fact| fact.step)..=win.step;
+        let campaign_steps = campaign.map_or(u64::MAX, |fact| fact.step)..=win.step;
         let members = self.sim_after(win.step).votes(win.node).map(|votes| votes.voters.all());
         let mut voters = campaign.map(|_| ReplicaSet::only(win.node)).unwrap_or_default();
         let mut votes = Vec::new();
-        for fact in journal.facts.iter().filter(|fact| fact.node == win.node && steps.contains(&fact.step)) {
+        for fact in journal.facts.iter().filter(|fact| fact.node == win.node && campaign_steps.contains(&fact.step)) {
             let Change::Counted { voter } = fact.change else { continue };
-            let is_vote = |earlier: &Fact| {
-                earlier.node == voter
-                    && matches!(earlier.change, Change::Voted { candidate, .. } if candidate == win.node)
+            let is_vote = |earlier_fact: &Fact| {
+                earlier_fact.node == voter
+                    && matches!(earlier_fact.change, Change::Voted { candidate, .. } if candidate == win.node)
             };
             // Only a voter's first response counts. It leads back to the event that granted the vote.
             let response = journal.handled_message(fact.step, Some(voter)).filter(|_| !voters.contains(voter));
             votes.extend(
-                response.and_then(|response| Some(Vote { grant: journal.last(response.sent, &is_vote)?, response })),
+                response.and_then(|response| {
+                    Some(Vote { grant: journal.last_fact(response.sent_step, &is_vote)?, response })
+                }),
             );
             voters.insert(voter);
         }
@@ -82,9 +84,9 @@ impl<'a> Builder<'a> {
     }
 
     /// The position after a node's last restart up to a step, or else 0.
-    pub fn last_start(&self, node: ReplicaId, step: u64) -> u64 {
+    pub fn last_restart_step(&self, node: ReplicaId, step: u64) -> u64 {
         self.journal
-            .last(step, &|fact| fact.node == node && matches!(fact.change, Change::Started))
+            .last_fact(step, &|fact| fact.node == node && matches!(fact.change, Change::Started))
             .map_or(0, |fact| fact.step)
     }
 
@@ -92,44 +94,46 @@ impl<'a> Builder<'a> {
     pub fn add_campaign(&mut self, fact: &Fact, weight: u8) {
         let (Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger }) = fact.change else { return };
         // A KRaft node that stopped as a candidate restarts as one, without a timeout.
-        if self.last_start(fact.node, fact.step) == fact.step
+        if self.last_restart_step(fact.node, fact.step) == fact.step
             && self.sim_after(fact.step).status(fact.node).is_some_and(|status| status.leader != Some(fact.node))
         {
             self.add_link(fact.step, Some(fact.node), Event::Other, weight);
             return;
         }
         let Trigger { contact, is_forced, handover_request: request, .. } = trigger;
-        let (leader, told_by) = (contact.map(|last_contact| last_contact.leader), request.map(|hop| hop.from));
+        let (leader, handover_sender) = (contact.map(|last_contact| last_contact.leader), request.map(|hop| hop.from));
         let silent_us = contact.map_or(0, |last_contact| fact.at_us - last_contact.at_us);
         let event = match fact.change {
-            Change::Campaigned { term, .. } => Event::StartedElection { term, leader, silent_us, is_forced, told_by },
-            _ => Event::RequestedPreVotes { is_forced, told_by },
+            Change::Campaigned { term, .. } => {
+                Event::StartedElection { term, leader, silent_us, is_forced, told_by: handover_sender }
+            }
+            _ => Event::RequestedPreVotes { is_forced, told_by: handover_sender },
         };
         self.add_fact_with_hops(fact, event, weight, request);
     }
 
     /// Adds a granted vote, with the ends of the two logs that the voter compared.
     pub fn add_vote(&mut self, fact: &Fact, weight: u8) {
-        let Change::Voted { candidate, term, log: own } = fact.change else { return };
-        let Some(Fact { change: Change::Campaigned { log: theirs, .. }, .. }) =
+        let Change::Voted { candidate, term, log: voter_log_end } = fact.change else { return };
+        let Some(Fact { change: Change::Campaigned { log: candidate_log_end, .. }, .. }) =
             self.campaign(Some(candidate), term, fact.step)
         else {
             // The candidate's log is unknown, so the vote is added as a plain event.
             return self.add_with_origins(fact.step, weight, 0);
         };
         // A node that campaigns votes for itself.
-        let is_other_vote = |earlier: &Fact| match earlier.change {
-            Change::Voted { candidate: other, term: other_term, .. } => {
-                earlier.node == fact.node && other_term == term && other != candidate
+        let is_other_vote = |earlier_fact: &Fact| match earlier_fact.change {
+            Change::Voted { candidate: other_candidate, term: other_term, .. } => {
+                earlier_fact.node == fact.node && other_term == term && other_candidate != candidate
             }
-            Change::Campaigned { term: other_term, .. } => earlier.node == fact.node && other_term == term,
+            Change::Campaigned { term: other_term, .. } => earlier_fact.node == fact.node && other_term == term,
             _ => false,
         };
-        let is_second = self.journal.last(fact.step, &is_other_vote).is_some();
+        let is_second_vote = self.journal.last_fact(fact.step, &is_other_vote).is_some();
         let request = self.journal.handled_message(fact.step, Some(candidate));
         self.add_fact_with_hops(
             fact,
-            Event::Voted { candidate, term, own, theirs: *theirs, is_second },
+            Event::Voted { candidate, term, own: voter_log_end, theirs: *candidate_log_end, is_second: is_second_vote },
             weight,
             request,
         );
@@ -144,17 +148,18 @@ impl<'a> Builder<'a> {
         shown_voters: ReplicaSet,
         weight: u8,
     ) {
-        let mut hops: Vec<Hop> = election.votes.iter().map(|vote| vote.response).collect();
-        if hops.iter().any(|hop| shown_voters.contains(hop.from)) {
-            hops.retain(|hop| shown_voters.contains(hop.from));
+        let mut responses: Vec<Hop> = election.votes.iter().map(|vote| vote.response).collect();
+        if responses.iter().any(|hop| shown_voters.contains(hop.from)) {
+            responses.retain(|hop| shown_voters.contains(hop.from));
         } else {
-            hops.drain(..hops.len().saturating_sub(1));
+            responses.drain(..responses.len().saturating_sub(1));
         }
         // Only a changed rule lets a candidate count a vote from an earlier term.
-        let stale = election.votes.iter().map(|vote| vote.response).find(|hop| hop.summary.epoch < election.term);
-        let stale_vote = stale.map(|hop| Response { from: hop.from, term: hop.summary.epoch });
+        let stale_response =
+            election.votes.iter().map(|vote| vote.response).find(|hop| hop.summary.epoch < election.term);
+        let stale_vote = stale_response.map(|hop| Response { from: hop.from, term: hop.summary.epoch });
         let event = Event::Elected { term: election.term, voters: election.voters, lacks: missing_entry, stale_vote };
-        self.add_fact_with_hops(election.win, event, weight, hops);
+        self.add_fact_with_hops(election.win, event, weight, responses);
     }
 
     /// Builds the chain for the win in `fact`. If the winner replaced a leader, it returns that change of leader, so
@@ -165,12 +170,12 @@ impl<'a> Builder<'a> {
         let previous_leadership =
             election.campaign.and_then(|campaign| self.latest_leadership(term.checked_sub(1)?, campaign.step));
         if let Some(campaign) = election.campaign {
-            previous_leadership.into_iter().for_each(|leader| self.add_election_reason(campaign, leader));
+            previous_leadership.into_iter().for_each(|leadership| self.add_election_reason(campaign, leadership));
             self.add_campaign(campaign, ESSENTIAL);
         }
         let shown_votes = &election.votes[election.votes.len().saturating_sub(VOTES_SHOWN)..];
         shown_votes.iter().for_each(|vote| self.add_vote(vote.grant, DETAIL));
         self.add_win(&election, None, shown_votes.iter().map(|vote| vote.grant.node).collect(), ESSENTIAL);
-        previous_leadership.map(|leader| Effect::Election { node: leader.node, term: leader.term })
+        previous_leadership.map(|leadership| Effect::Election { node: leadership.node, term: leadership.term })
     }
 }

@@ -19,14 +19,14 @@ const FOLLOWERS_SHOWN: usize = 2;
 /// How many later elections are searched for the first leader that lacks an entry.
 const ELECTIONS_MAX: usize = 16;
 
-fn gains(fact: &Fact, entry: EntryId) -> bool {
+fn gains_entry(fact: &Fact, entry: EntryId) -> bool {
     matches!(&fact.change, Change::Gained(entries) if entries.contains(&entry))
 }
 
 impl<'a> Builder<'a> {
     /// The event in which a node last lost an entry, up to a step.
     pub fn last_loss(&self, node: ReplicaId, entry: EntryId, step: u64) -> Option<&'a Fact> {
-        self.journal.last(step, &|fact| {
+        self.journal.last_fact(step, &|fact| {
             fact.node == node && matches!(&fact.change, Change::Lost(entries) if entries.contains(&entry))
         })
     }
@@ -34,9 +34,10 @@ impl<'a> Builder<'a> {
     /// The first event in which any node's commit index covered an offset. `None` if that happened before the journal
     /// begins.
     pub fn first_commit(&self, offset: u64) -> Option<&'a Fact> {
-        let fact = self.journal.first(&|fact| matches!(fact.change, Change::Committed { end, .. } if end > offset))?;
-        let was_known = || self.sim_after(fact.step - 1).ever_committed(offset).is_some();
-        (!was_known()).then_some(fact)
+        let fact =
+            self.journal.first_fact(&|fact| matches!(fact.change, Change::Committed { end, .. } if end > offset))?;
+        let was_already_committed = || self.sim_after(fact.step - 1).ever_committed(offset).is_some();
+        (!was_already_committed()).then_some(fact)
     }
 
     /// The entry at an offset of a node's log after a step.
@@ -46,7 +47,7 @@ impl<'a> Builder<'a> {
 
     /// The first event in which any node gained an entry.
     pub fn creation(&self, entry: EntryId) -> Option<&'a Fact> {
-        self.journal.first(&|fact| gains(fact, entry))
+        self.journal.first_fact(&|fact| gains_entry(fact, entry))
     }
 
     /// Adds the event in which a leader created an entry.
@@ -67,19 +68,21 @@ impl<'a> Builder<'a> {
         let request =
             self.journal.handled_message(fact.step, None).filter(|hop| hop.from.0 >= self.session.sim().replicas());
         let is_configuration = matches!(entry.payload, Payload::Members { .. } | Payload::Voters { .. });
-        let voters = |step| self.sim_after(step).votes(fact.node).map(|votes| votes.voters);
-        let previous_voters = is_configuration.then(|| voters(fact.step - 1)).flatten();
+        let voters_after = |step| self.sim_after(step).votes(fact.node).map(|votes| votes.voters);
+        let previous_voters = is_configuration.then(|| voters_after(fact.step - 1)).flatten();
         // The previous voters are mentioned only if the entry changes them, and they were not a joint configuration.
-        let replaces = previous_voters
-            .filter(|previous| previous.both().is_none() && Some(*previous) != voters(fact.step))
+        let replaced_voters = previous_voters
+            .filter(|previous| previous.both().is_none() && Some(*previous) != voters_after(fact.step))
             .map(|previous| previous.all());
-        self.add_fact_with_hops(fact, Event::Appended { entry, replaces }, weight, request);
+        self.add_fact_with_hops(fact, Event::Appended { entry, replaces: replaced_voters }, weight, request);
         Some(fact)
     }
 
     /// Adds the event in which a follower last stored an entry, up to a step.
     pub fn add_store(&mut self, node: ReplicaId, entry: EntryId, step: u64, weight: u8) {
-        let Some(fact) = self.journal.last(step, &|fact| fact.node == node && gains(fact, entry)) else { return };
+        let Some(fact) = self.journal.last_fact(step, &|fact| fact.node == node && gains_entry(fact, entry)) else {
+            return;
+        };
         let is_leader = self.sim_after(fact.step).status(node).is_some_and(|status| status.leader == Some(node));
         if let Some(hop) = self.journal.handled_message(fact.step, None).filter(|_| !is_leader) {
             self.add_fact(fact, Event::Stored { entry, from: hop.from }, weight);
@@ -87,17 +90,25 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds the event in which a node's commit index covered an entry, and returns the nodes that stored it then.
-    pub fn add_commit(&mut self, fact: &Fact, entry: EntryId, against: Option<EntryId>, weight: u8) -> ReplicaSet {
+    pub fn add_commit(
+        &mut self,
+        fact: &Fact,
+        entry: EntryId,
+        contradicted_entry: Option<EntryId>,
+        weight: u8,
+    ) -> ReplicaSet {
         let sim = self.sim_after(fact.step);
         let holders = holders(&sim, entry.offset, entry.entry());
         // After a violation, the node may have committed another entry at this index.
-        if holders.is_empty() || self.entry_of(fact.node, entry.offset, fact.step).is_some_and(|own| own != entry) {
+        if holders.is_empty()
+            || self.entry_of(fact.node, entry.offset, fact.step).is_some_and(|own_entry| own_entry != entry)
+        {
             return holders;
         }
         // A leader that is deposed by this very message commits as a follower.
-        let term = |sim: &Sim| sim.status(fact.node).map(|status| status.epoch);
-        let is_deposed =
-            term(&self.sim_after(fact.step - 1)) < term(&sim) && sim.leader().is_none_or(|(id, _)| id != fact.node);
+        let term_in = |sim: &Sim| sim.status(fact.node).map(|status| status.epoch);
+        let is_deposed = term_in(&self.sim_after(fact.step - 1)) < term_in(&sim)
+            && sim.leader().is_none_or(|(id, _)| id != fact.node);
         let event = if matches!(fact.change, Change::Committed { is_leader: true, .. }) && !is_deposed {
             let voters = sim.votes(fact.node).map_or_else(|| sim.voters(), |votes| votes.voters);
             let is_on_majority = crate::raft::Voters::new(voters.all()).is_majority(holders);
@@ -107,14 +118,14 @@ impl<'a> Builder<'a> {
                 !holders.contains(hop.from)
                     && peers.iter().any(|peer| peer.id == hop.from && peer.matched > Some(entry.offset))
             };
-            let response = self.journal.handled_message(fact.step, None).filter(is_miscounted);
+            let miscounted_response = self.journal.handled_message(fact.step, None).filter(is_miscounted);
             Event::Committed {
                 entry,
                 term: sim.status(fact.node).map_or(0, |status| status.epoch),
                 holders,
                 is_on_majority,
-                miscounted: response.map(|hop| Response { from: hop.from, term: hop.summary.epoch }),
-                against,
+                miscounted: miscounted_response.map(|hop| Response { from: hop.from, term: hop.summary.epoch }),
+                against: contradicted_entry,
             }
         } else {
             // Under changed rules, a follower can take the commit index from a request that it rejects. That is
@@ -125,12 +136,13 @@ impl<'a> Builder<'a> {
             if self.journal.handled_message(fact.step, None).is_some_and(|hop| hop.summary.verdict == Verdict::REQUEST)
             {
                 self.session.visit_traces(fact.step, fact.step, &mut |_, trace| {
-                    let mut sent =
+                    let mut send_events =
                         trace.events.iter().filter(|event| matches!(event.what, TraceEventKind::Sent { .. }));
-                    has_rejected = sent.next().is_some_and(|event| is_rejection(event.what)) && sent.next().is_none();
+                    has_rejected = send_events.next().is_some_and(|event| is_rejection(event.what))
+                        && send_events.next().is_none();
                 });
             }
-            Event::LearnedCommit { entry, has_rejected, against }
+            Event::LearnedCommit { entry, has_rejected, against: contradicted_entry }
         };
         self.add_fact(fact, event, weight);
         holders
@@ -171,11 +183,12 @@ impl<'a> Builder<'a> {
         }
         let deciding_entry = deciding_entry.unwrap_or(entry);
         // Show first the follower whose acknowledgement completed the majority.
-        let others = holders(&sim, deciding_entry.offset, deciding_entry.entry()).without(ReplicaSet::only(fact.node));
-        let deciding_follower = last_hop.map(|hop| hop.from).filter(|&id| others.contains(id));
+        let other_holders =
+            holders(&sim, deciding_entry.offset, deciding_entry.entry()).without(ReplicaSet::only(fact.node));
+        let deciding_follower = last_hop.map(|hop| hop.from).filter(|&id| other_holders.contains(id));
         let followers = deciding_follower
             .into_iter()
-            .chain(others.iter().filter(|&id| Some(id) != deciding_follower && sim.is_voter(id)));
+            .chain(other_holders.iter().filter(|&id| Some(id) != deciding_follower && sim.is_voter(id)));
         let followers_needed = sim.committers().majority().saturating_sub(1) as usize;
         for follower in followers.take(followers_needed.min(FOLLOWERS_SHOWN)) {
             self.add_store(follower, deciding_entry, fact.step, CONTEXT);
@@ -184,7 +197,7 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds the first leader of a later term, up to a step, that lacks an uncommitted entry.
-    fn add_successor(&mut self, entry: EntryId, appended: Option<&Fact>, step: u64) {
+    fn add_leader_without_entry(&mut self, entry: EntryId, append_fact: Option<&Fact>, step: u64) {
         let later_wins =
             self.journal.facts.iter().take_while(|fact| fact.step <= step).filter_map(|fact| match fact.change {
                 Change::Elected { term } if term > entry.term => Some((fact, term)),
@@ -199,37 +212,46 @@ impl<'a> Builder<'a> {
                 .for_each(|leader| self.add_election_reason(campaign, leader));
             self.add_campaign(campaign, DETAIL);
         }
-        let existed_at_election = appended.is_none_or(|append| append.step < fact.step);
+        let existed_at_election = append_fact.is_none_or(|append| append.step < fact.step);
         self.add_win(&election, existed_at_election.then_some(entry), ReplicaSet::default(), ESSENTIAL);
-        if let Some(appended) = appended {
-            self.onset = self.onset.min(appended.step - 1);
-            if existed_at_election && appended.node != fact.node {
-                self.add_failed_replication(entry, appended, fact);
+        if let Some(append_fact) = append_fact {
+            self.onset = self.onset.min(append_fact.step - 1);
+            if existed_at_election && append_fact.node != fact.node {
+                self.add_failed_replication(entry, append_fact, fact);
             }
         }
     }
 
     /// Adds what kept an entry from the next leader, which need not be what caused the election.
-    fn add_failed_replication(&mut self, entry: EntryId, appended: &Fact, elected: &Fact) {
+    fn add_failed_replication(&mut self, entry: EntryId, append_fact: &Fact, election_fact: &Fact) {
         let ends_replication = |fact: &Fact| {
-            fact.step > appended.step
-                && (fact.node == appended.node && matches!(fact.change, Change::SteppedDown { .. } | Change::Stopped)
-                    || fact.node == elected.node && matches!(fact.change, Change::Campaigned { .. }))
+            fact.step > append_fact.step
+                && (fact.node == append_fact.node
+                    && matches!(fact.change, Change::SteppedDown { .. } | Change::Stopped)
+                    || fact.node == election_fact.node && matches!(fact.change, Change::Campaigned { .. }))
         };
-        let end = self.journal.first(&ends_replication).map_or(elected.step, |fact| fact.step.min(elected.step)) - 1;
-        let period = self.period(appended.node, appended.step..end);
-        let sim = self.sim_after(end);
+        let end_step = self
+            .journal
+            .first_fact(&ends_replication)
+            .map_or(election_fact.step, |fact| fact.step.min(election_fact.step))
+            - 1;
+        let period = self.period(append_fact.node, append_fact.step..end_step);
+        let sim = self.sim_after(end_step);
         // A leader that had not synced the entry could not send it, so the obstacle was its own.
-        let finding = if awaits_sync(&sim, appended.node, entry.offset) && !sim.is_blocked(appended.node, elected.node)
+        let finding = if awaits_sync(&sim, append_fact.node, entry.offset)
+            && !sim.is_blocked(append_fact.node, election_fact.node)
         {
-            period.final_outage(appended.node)
+            period.final_outage(append_fact.node)
         } else {
-            period.main_obstacle(elected.node, self.awaited_replication())
+            period.main_obstacle(election_fact.node, self.awaited_replication())
         };
-        let is_new = |found| {
-            !self.links.iter().any(|link| matches!(link.event, Event::Unheard { obstacle, .. } if obstacle == found))
+        let is_new = |new_obstacle| {
+            !self
+                .links
+                .iter()
+                .any(|link| matches!(link.event, Event::Unheard { obstacle, .. } if obstacle == new_obstacle))
         };
-        let finding = finding.filter(|found| found.obstacle != Obstacle::InFlight && is_new(found.obstacle));
+        let finding = finding.filter(|finding| finding.obstacle != Obstacle::InFlight && is_new(finding.obstacle));
         self.add_obstacles(&period, finding.into_iter().collect());
     }
 
@@ -238,7 +260,7 @@ impl<'a> Builder<'a> {
     pub fn explain_loss(&mut self, entry: EntryId, removal: Option<&Fact>) {
         self.entry = Some(entry);
         let step = removal.map_or(self.session.position(), |fact| fact.step);
-        let (appended, sim) = (self.add_append(entry, ESSENTIAL), self.sim_after(step));
+        let (append_fact, sim) = (self.add_append(entry, ESSENTIAL), self.sim_after(step));
         let committed_log = sim.committed_log();
         // Compare with the entry committed at the same offset, or with the last one if the committed log is shorter.
         let offset = entry.offset.min(committed_log.end_offset().saturating_sub(1));
@@ -246,7 +268,7 @@ impl<'a> Builder<'a> {
         // A leader's message removed the entry, or will remove it. Otherwise a crash or a disk fault did.
         let is_truncated = removal.is_none_or(|fact| self.journal.handled_message(fact.step, None).is_some());
         if is_truncated {
-            self.add_successor(entry, appended, step);
+            self.add_leader_without_entry(entry, append_fact, step);
         }
         if let Some((committed_entry, fact)) = committed_entry.zip(self.first_commit(offset)) {
             if committed_entry == entry {
@@ -263,7 +285,7 @@ impl<'a> Builder<'a> {
     /// Explains the result of a read by the last write to its key that the node had applied. For a stale read,
     /// `missed_entry` is the committed entry that the result should have reflected.
     pub fn explain_read(&mut self, fact: &Fact, missed_entry: Option<EntryId>) {
-        let Change::Read { key, value, applied } = fact.change else { return };
+        let Change::Read { key, value, applied_count: applied } = fact.change else { return };
         let sim = self.sim_after(fact.step);
         let mut entries =
             (0..applied).rev().map_while(|offset| Some(EntryId::new(offset, entry_on(&sim, fact.node, offset)?)));
@@ -279,8 +301,8 @@ impl<'a> Builder<'a> {
                     && matches!(commit_fact.change, Change::Committed { start, end, is_leader: false }
                         if (start..end).contains(&entry.offset))
             };
-            let learned = self.journal.last(fact.step, &learns_commit).filter(is_about_entry);
-            for fact in commit.into_iter().chain(learned) {
+            let follower_commit = self.journal.last_fact(fact.step, &learns_commit).filter(is_about_entry);
+            for fact in commit.into_iter().chain(follower_commit) {
                 self.add_commit(fact, entry, None, weight);
             }
         }

@@ -82,7 +82,7 @@ pub struct Part {
     /// The run's position (its number of steps) right after the action.
     pub step: u64,
     /// The first position at which it is no longer active. `u64::MAX` if it never ends.
-    pub(super) until: u64,
+    pub(super) end_step: u64,
     /// The position of an earlier fault that this one overwrote, as a second partition replaces the first.
     pub(super) replaced_step: Option<u64>,
 }
@@ -90,15 +90,15 @@ pub struct Part {
 impl Part {
     /// Whether it is active at some time between two positions, both inclusive.
     pub(super) const fn is_active_during(&self, steps: &Range<u64>) -> bool {
-        self.step <= steps.end && self.until > steps.start
+        self.step <= steps.end && self.end_step > steps.start
     }
 
     /// Whether it disturbs one of two nodes, or the link between them.
-    pub(super) fn affects(&self, [one, other]: [ReplicaId; 2]) -> bool {
+    pub(super) fn affects(&self, [first_node, second_node]: [ReplicaId; 2]) -> bool {
         match (self.action.as_command(), self.network_link()) {
-            (Some(Command::Partition { groups }), _) => groups.are_apart(one, other),
-            (_, Some(link)) => link == (one, other) || link == (other, one),
-            _ => node_of(self.action).is_none_or(|id| id == one || id == other),
+            (Some(Command::Partition { groups }), _) => groups.are_apart(first_node, second_node),
+            (_, Some(link)) => link == (first_node, second_node) || link == (second_node, first_node),
+            _ => node_of(self.action).is_none_or(|id| id == first_node || id == second_node),
         }
     }
 
@@ -148,10 +148,18 @@ impl Factor {
 
     /// The position of an earlier fault that this factor overwrote, unless that fault is among `omitted_factors`. A
     /// replay without this factor does not restore the earlier fault.
-    pub fn replaced_step(&self, omitted: &[Self]) -> Option<u64> {
-        let parts =
-            || omitted.iter().chain([self]).filter(|factor| factor.kind == self.kind).flat_map(|factor| &factor.parts);
-        self.parts.iter().filter_map(|part| part.replaced_step).find(|&step| parts().all(|part| part.step != step))
+    pub fn replaced_step(&self, omitted_factors: &[Self]) -> Option<u64> {
+        let omitted_parts = || {
+            omitted_factors
+                .iter()
+                .chain([self])
+                .filter(|factor| factor.kind == self.kind)
+                .flat_map(|factor| &factor.parts)
+        };
+        self.parts
+            .iter()
+            .filter_map(|part| part.replaced_step)
+            .find(|&step| omitted_parts().all(|part| part.step != step))
     }
 
     /// Whether it takes effect at random, which is true of message loss below 100%.
@@ -206,15 +214,17 @@ pub(super) fn high_latency_us(run: &Run) -> u32 {
 
 /// The kinds of the factors that an action introduces. Empty for a harmless action, such as a write.
 pub(super) fn factor_kinds(run: &Run, action: Action) -> Vec<FactorKind> {
-    let applicable =
-        |all: &[(FactorKind, bool)]| all.iter().filter_map(|&(kind, applies)| applies.then_some(kind)).collect();
+    let applicable_kinds = |candidates: &[(FactorKind, bool)]| {
+        candidates.iter().filter_map(|&(kind, applies)| applies.then_some(kind)).collect()
+    };
     vec![match action {
         Action::SetDurations { durations, .. } => {
-            let (sync, apply, snapshot) = (durations.sync_us > 0, durations.apply_us > 0, durations.snapshot_us > 0);
-            return applicable(&[
-                (FactorKind::SyncTime, sync),
-                (FactorKind::ApplyTime, apply),
-                (FactorKind::SnapshotTime, snapshot),
+            let (has_sync_time, has_apply_time, has_snapshot_time) =
+                (durations.sync_us > 0, durations.apply_us > 0, durations.snapshot_us > 0);
+            return applicable_kinds(&[
+                (FactorKind::SyncTime, has_sync_time),
+                (FactorKind::ApplyTime, has_apply_time),
+                (FactorKind::SnapshotTime, has_snapshot_time),
             ]);
         }
         Action::StallDisk { duration_us: 1.., .. } => FactorKind::DiskStall,
@@ -224,7 +234,7 @@ pub(super) fn factor_kinds(run: &Run, action: Action) -> Vec<FactorKind> {
         Action::Command(command) => match command {
             Command::SetLink { conditions, .. } => {
                 let is_slow = conditions.latency_max_us > high_latency_us(run);
-                return applicable(&[
+                return applicable_kinds(&[
                     (FactorKind::MessageLoss, conditions.loss_ppm > 0),
                     (FactorKind::Latency, is_slow),
                 ]);

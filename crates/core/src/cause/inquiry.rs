@@ -44,7 +44,7 @@ fn first_write_or_entry(entries: &[EntryId]) -> Option<EntryId> {
 }
 
 /// The topics for which `priority` returns a value, the highest first. Ties keep the order of [`Topic::ALL`].
-fn ranked(priority: impl Fn(Topic) -> Option<u64>) -> Vec<Topic> {
+fn ranked_topics(priority: impl Fn(Topic) -> Option<u64>) -> Vec<Topic> {
     let mut sort_keys: Vec<(u64, usize)> =
         Topic::ALL.into_iter().filter_map(|topic| Some((u64::MAX - priority(topic)?, topic as usize))).collect();
     sort_keys.sort();
@@ -111,37 +111,38 @@ impl Inquiry {
         sim.ids().filter(|&id| sim.is_voter(id) && sim.replica(id).is_some()).find_map(|id| {
             let log = stored_log(sim, id)?;
             let entries = (0..log.end_offset()).rev().map_while(|offset| Some(EntryId::new(offset, log.get(offset)?)));
-            let lost = entries.take_while(|entry| is_superseded(sim, entry.offset, entry.entry()));
-            lost.filter(|entry| entry.is_write() && self.matches_focus(Topic::Loss, *entry)).last()
+            let superseded_entries = entries.take_while(|entry| is_superseded(sim, entry.offset, entry.entry()));
+            superseded_entries.filter(|entry| entry.is_write() && self.matches_focus(Topic::Loss, *entry)).last()
         })
     }
 
     /// The latest committed write, or the one that the headline names, with the event that first committed it.
     fn committed_write(&self) -> Option<(&Fact, EntryId)> {
-        let committed = self.session.sim().committed_log();
-        let mut entries =
-            (0..committed.end_offset()).rev().map_while(|offset| Some(EntryId::new(offset, committed.get(offset)?)));
+        let committed_log = self.session.sim().committed_log();
+        let mut entries = (0..committed_log.end_offset())
+            .rev()
+            .map_while(|offset| Some(EntryId::new(offset, committed_log.get(offset)?)));
         let entry = entries.find(|entry| entry.is_write() && self.matches_focus(Topic::Commit, *entry))?;
         Some((Builder::new(&self.session, &self.journal).first_commit(entry.offset)?, entry))
     }
 
     /// The fact that a topic is about.
-    fn fact(&self, topic: Topic) -> Option<&Fact> {
+    fn fact_for(&self, topic: Topic) -> Option<&Fact> {
         if topic == Topic::Commit {
             return self.committed_write().map(|(fact, _)| fact);
         }
         if topic == Topic::Election {
             let is_in_focus = |id| self.focus.node.is_none_or(|node| node == id) && self.seeks_votes(id);
-            return self.journal.last(ANY_STEP, &|fact| starts_campaign(fact) && is_in_focus(fact.node));
+            return self.journal.last_fact(ANY_STEP, &|fact| starts_campaign(fact) && is_in_focus(fact.node));
         }
         if topic == Topic::Leader && self.focus.topic == topic {
             let leader = self.session.sim().leader();
-            return self.journal.last(
+            return self.journal.last_fact(
                 ANY_STEP,
                 &|fact| matches!(fact.change, Change::Elected { term } if leader == Some((fact.node, term))),
             );
         }
-        self.journal.last(ANY_STEP, &|fact| {
+        self.journal.last_fact(ANY_STEP, &|fact| {
             matches!(
                 (topic, &fact.change),
                 (Topic::Loss, Change::Lost(_))
@@ -170,7 +171,7 @@ impl Inquiry {
             Topic::Election if self.has_no_leader_or_candidate() => Some(position),
             Topic::Event if self.session.last_step().iter().any(is_vote) => Some(position),
             Topic::Event => (position > 0).then_some(0),
-            _ => self.fact(topic).map(|fact| fact.step),
+            _ => self.fact_for(topic).map(|fact| fact.step),
         }
     }
 
@@ -185,7 +186,7 @@ impl Inquiry {
     /// the lowest priority.
     #[must_use]
     pub fn stable_topics(&self) -> Vec<Topic> {
-        ranked(|topic| {
+        ranked_topics(|topic| {
             let step = self.recency(topic)?;
             Some(match topic {
                 Topic::Loss if self.superseded_write().is_some() => u64::MAX,
@@ -222,17 +223,17 @@ impl Inquiry {
                 0
             }))
         };
-        ranked(priority)
+        ranked_topics(priority)
     }
 
     /// The node and the entry that a topic is about, without the cost of its chain.
     #[must_use]
     pub fn subject(&self, topic: Topic) -> (Option<ReplicaId>, Option<EntryId>) {
-        match (topic, self.fact(topic)) {
+        match (topic, self.fact_for(topic)) {
             (Topic::Loss, _) if let Some(entry) = self.superseded_write() => (None, Some(entry)),
             (_, Some(Fact { node, change: Change::Lost(entries), .. })) => {
-                let named = entries.iter().find(|entry| entry.is_write() && self.matches_focus(topic, **entry));
-                (Some(*node), named.copied().or_else(|| first_write_or_entry(entries)))
+                let focused_entry = entries.iter().find(|entry| entry.is_write() && self.matches_focus(topic, **entry));
+                (Some(*node), focused_entry.copied().or_else(|| first_write_or_entry(entries)))
             }
             (Topic::Uncommitted, _) => (None, self.uncommitted_write()),
             (Topic::Commit, Some(fact)) => (Some(fact.node), self.committed_write().map(|(_, entry)| entry)),
@@ -243,7 +244,7 @@ impl Inquiry {
     /// Adds the links of a topic's chain of causes. Returns the outcome, such as a lost entry, if replays should test
     /// which faults caused it.
     fn build_chain(&self, topic: Topic, builder: &mut Builder<'_>) -> Option<Effect> {
-        let (sim, position, fact) = (self.session.sim(), self.session.position(), self.fact(topic));
+        let (sim, position, fact) = (self.session.sim(), self.session.position(), self.fact_for(topic));
         match topic {
             Topic::Violation => {
                 builder.explain_violation(*sim.violations().first()?);
@@ -280,8 +281,9 @@ impl Inquiry {
     }
 
     /// Marks the first event in which the standard rules act differently.
-    fn add_deviation(&self, builder: &mut Builder<'_>, end: u64) -> Option<()> {
-        let (step, difference) = (end <= EVENTS_MAX).then(|| deviation::first(&self.session, end))??;
+    fn add_deviation(&self, builder: &mut Builder<'_>, last_step: u64) -> Option<()> {
+        let (step, difference) =
+            (last_step <= EVENTS_MAX).then(|| deviation::first_difference(&self.session, last_step))??;
         builder.add_with_origins(step, ESSENTIAL, 0);
         let links = builder.links.iter_mut().filter(|link| link.step == step);
         // Prefer the link that says what the node did to the one that only reports the violation.
@@ -316,18 +318,19 @@ impl Inquiry {
         let session = &self.session;
         let mut builder = Builder::new(session, &self.journal);
         let effect = self.build_chain(topic, &mut builder);
-        let end = builder.links.iter().map(|link| link.step).max()?;
+        let last_step = builder.links.iter().map(|link| link.step).max()?;
         let has_changed_rules =
             !session.base().protocol.changes().is_empty() && !self.holds_under_standard_rules(&builder, topic, effect);
-        let shows_deviation =
-            has_changed_rules && effect == Some(Effect::Violation) && self.add_deviation(&mut builder, end).is_some();
+        let shows_deviation = has_changed_rules
+            && effect == Some(Effect::Violation)
+            && self.add_deviation(&mut builder, last_step).is_some();
         // Once a changed rule has acted, a reader must not take the events for those of the standard protocol.
         if has_changed_rules
             && !shows_deviation
-            && (end > COMPARED_EVENTS_MAX || deviation::first(session, end).is_some())
+            && (last_step > COMPARED_EVENTS_MAX || deviation::first_difference(session, last_step).is_some())
         {
             builder.add_premise(Premise::ChangedRules, false);
         }
-        Some(Investigation::new(builder, topic, effect, end))
+        Some(Investigation::new(builder, topic, effect, last_step))
     }
 }

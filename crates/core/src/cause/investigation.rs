@@ -31,11 +31,11 @@ fn find_or_add_link<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Li
     let (kind, step, nodes) = (factor.kind, factor.step(), factor.nodes());
     for link in links.iter_mut() {
         // "Node 1 crashes" says more than "node 1 is down".
-        if let Event::Unheard { obstacle, nodes: subjects, .. } = &mut link.event
+        if let Event::Unheard { obstacle, nodes: unheard_nodes, .. } = &mut link.event
             && matches!((*obstacle, kind), (Obstacle::Down, FactorKind::Crash) | (Obstacle::Paused, FactorKind::Pause))
         {
-            *subjects = subjects.without(nodes);
-            link.node = subjects.iter().next();
+            *unheard_nodes = unheard_nodes.without(nodes);
+            link.node = unheard_nodes.iter().next();
         }
     }
     // Drop the links that have no node left, and the generic link for the step of this crash.
@@ -67,15 +67,15 @@ fn find_or_add_link<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Li
 /// faults that remain.
 fn shorten(links: Vec<Link>, endings: &Endings) -> Vec<Link> {
     // Sorting keys instead of links keeps the page's code small.
-    let mut order: Vec<(u64, usize)> = links.iter().map(|link| link.step).zip(0..).collect();
-    order.sort();
+    let mut sort_keys: Vec<(u64, usize)> = links.iter().map(|link| link.step).zip(0..).collect();
+    sort_keys.sort();
     let mut links: Vec<Option<Link>> = links.into_iter().map(Some).collect();
-    let mut links: Vec<Link> = order.into_iter().filter_map(|(_, index)| links[index].take()).collect();
+    let mut links: Vec<Link> = sort_keys.into_iter().filter_map(|(_, index)| links[index].take()).collect();
     // A single voter appends and commits an entry in one step. The append must come first.
     for index in 1..links.len() {
-        if let [Event::Committed { entry, .. }, Event::Appended { entry: appended, .. }] =
+        if let [Event::Committed { entry, .. }, Event::Appended { entry: appended_entry, .. }] =
             [links[index - 1].event, links[index].event]
-            && entry == appended
+            && entry == appended_entry
         {
             links.swap(index - 1, index);
         }
@@ -84,8 +84,8 @@ fn shorten(links: Vec<Link>, endings: &Endings) -> Vec<Link> {
         > SENTENCES_MAX
     {
         // The last link is the event that the chain explains, so it always stays.
-        let optional = links[..links.len() - 1].iter().enumerate().filter(|(_, link)| link.weight < ESSENTIAL);
-        let Some((index, _)) = optional.min_by_key(|(_, link)| link.weight) else { break };
+        let optional_links = links[..links.len() - 1].iter().enumerate().filter(|(_, link)| link.weight < ESSENTIAL);
+        let Some((index, _)) = optional_links.min_by_key(|(_, link)| link.weight) else { break };
         links.remove(index);
     }
     for ending in endings.missing_from(&links) {
@@ -97,17 +97,17 @@ fn shorten(links: Vec<Link>, endings: &Endings) -> Vec<Link> {
 impl Investigation {
     /// Builds the provisional chain, and prepares the search for the causes of `effect`. `end_position` is the position
     /// after the effect.
-    pub(super) fn new(builder: Builder<'_>, topic: Topic, effect: Option<Effect>, end: u64) -> Self {
-        let search = effect.and_then(|effect| builder.search_for_causes(effect, end));
+    pub(super) fn new(builder: Builder<'_>, topic: Topic, effect: Option<Effect>, end_position: u64) -> Self {
+        let search = effect.and_then(|effect| builder.search_for_causes(effect, end_position));
         // Until causes are established, the chain shows the factors that would explain its events, as a partition
         // explains a missing heartbeat. It does not call them causes yet.
         let (mut links, mut provisional_links) = (builder.links.clone(), builder.links.clone());
-        let factors = builder.factors(&(builder.journal.start..end));
+        let factors = builder.factors(&(builder.journal.start..end_position));
         let is_circumstance = |factor: &Factor| {
             !factor.is_negligible(builder.session.base())
                 && builder.circumstances.iter().any(|clue| factor.explains(clue))
         };
-        for factor in factors.iter().filter(|factor| builder.has_observed(factor) || is_circumstance(factor)) {
+        for factor in factors.iter().filter(|factor| builder.matches_a_clue(factor) || is_circumstance(factor)) {
             // Raft tolerates every fault but a loss of data. In the chain of a violation, the other faults are mere
             // context, and may be dropped for space.
             let is_context =
@@ -125,11 +125,15 @@ impl Investigation {
             effect == Some(Effect::Stall) && !factor.is_negligible(builder.session.base())
                 || topic == Topic::Election && (factor.kind.disconnects() || factor.kind == FactorKind::MessageLoss)
         };
-        let now = builder.session.position();
-        for factor in factors.iter().filter(may_hinder).filter(|factor| factor.is_active_during(&(now..now))) {
+        let current_position = builder.session.position();
+        for factor in factors
+            .iter()
+            .filter(may_hinder)
+            .filter(|factor| factor.is_active_during(&(current_position..current_position)))
+        {
             find_or_add_link(&mut provisional_links, factor);
         }
-        let endings = Endings::new(&builder, factors, end);
+        let endings = Endings::new(&builder, factors, end_position);
         let chain = Chain {
             topic,
             entry: builder.entry,
@@ -159,8 +163,8 @@ impl Investigation {
     }
 
     /// Continues the replays for about this many events.
-    pub fn advance(&mut self, events: u64) {
-        match self.search.as_mut().filter(|_| !self.is_finished).map(|search| search.advance(events)) {
+    pub fn advance(&mut self, event_count: u64) {
+        match self.search.as_mut().filter(|_| !self.is_finished).map(|search| search.advance(event_count)) {
             Some(Progress::Unfinished) => return,
             Some(Progress::Abandoned) => self.chain.has_untested_faults = true,
             Some(Progress::Finished(Some(blame))) => self.mark_causes(blame),
@@ -175,7 +179,7 @@ impl Investigation {
         self
     }
 
-    /// The run without some of the chain's causes. It leaves the original run at [`Blame::start`].
+    /// The run without some of the chain's causes. It leaves the original run at [`Blame::branch_step`].
     #[must_use]
     pub fn replay_without(&self, causes: &[Factor]) -> Option<Session> {
         let episode = &self.search.as_ref()?.episode;

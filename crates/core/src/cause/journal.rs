@@ -4,7 +4,7 @@
 //! [`Journal`], and each message that a node handled becomes a [`Hop`].
 
 use super::chain::{EntryId, Hop};
-use crate::explain::{entry_on, is_same, stored_log};
+use crate::explain::{entry_on, is_same_entry, stored_log};
 use crate::raft::{
     AnyKind, AnyNote, ClientResponse, Entry, Log, LogEnd, MessageSummary, NoteCategory, Payload, ReplicaId, ReplicaSet,
     RoleKind, StateMachineRequest, TaskKind, TimerKind, Traffic, Verdict,
@@ -26,7 +26,7 @@ pub(super) struct Contact {
     pub step: u64,
     pub at_us: u64,
     /// The position after the leader sent that message.
-    pub sent: u64,
+    pub sent_step: u64,
 }
 
 /// The events that preceded a node's request for votes or pre-votes.
@@ -35,7 +35,7 @@ pub(super) struct Trigger {
     pub contact: Option<Contact>,
     /// The last contact through a replication message, even an empty one. Other messages do not reset KRaft's fetch
     /// timer.
-    pub replication: Option<Contact>,
+    pub replication_contact: Option<Contact>,
     /// Whether the user made the timer fire.
     pub is_forced: bool,
     /// A TimeoutNow or EndQuorumEpoch request.
@@ -85,7 +85,7 @@ pub(super) enum Change {
     Read {
         key: u16,
         value: Option<u64>,
-        applied: u64,
+        applied_count: u64,
     },
 }
 
@@ -118,7 +118,7 @@ pub(super) struct Journal {
 #[derive(Clone, Copy, Debug, Default)]
 struct Instant {
     at_us: u64,
-    events: u32,
+    event_count: u32,
 }
 
 /// The state of a node that is kept from one step to the next.
@@ -126,7 +126,7 @@ struct Instant {
 struct NodeState {
     log: Vec<Entry>,
     term: u32,
-    committed: u64,
+    commit_end: u64,
     is_leader: bool,
     is_running: bool,
     trigger: Trigger,
@@ -166,7 +166,7 @@ pub(super) fn reason_code(note: AnyNote) -> String {
 }
 
 impl Recorder {
-    fn push(&mut self, sim: &Sim, node: ReplicaId, change: Change) {
+    fn push_fact(&mut self, sim: &Sim, node: ReplicaId, change: Change) {
         self.journal.facts.push(Fact { step: sim.steps(), at_us: sim.now_us(), node, change });
     }
 
@@ -178,9 +178,9 @@ impl Recorder {
         let is_first = self.nodes.is_empty();
         self.nodes.resize(sim.replicas().into(), NodeState::default());
         if self.instant.at_us != sim.now_us() {
-            self.instant = Instant { at_us: sim.now_us(), events: 0 };
+            self.instant = Instant { at_us: sim.now_us(), event_count: 0 };
         }
-        self.instant.events += u32::from(!is_action && step > 0);
+        self.instant.event_count += u32::from(!is_action && step > 0);
         self.journal.instants.push(self.instant);
         // A restart from a backup or with a truncated log can be impossible. That counts as a refusal too.
         let stays_down = |(_, note)| matches!(note, ExtendedNote::NoBackup | ExtendedNote::EntryNotInLog { .. });
@@ -215,10 +215,10 @@ impl Recorder {
         match kind {
             TraceEventKind::Sent { to, number, .. } => _ = self.sent_steps.insert((id, to, number), step),
             TraceEventKind::Delivered { from, number, summary, is_wasted: false } => {
-                if let (Some(node), Some(&sent_step)) =
+                if let (Some(node_state), Some(&sent_step)) =
                     (self.nodes.get_mut(id.index()), self.sent_steps.get(&(from, id, number)))
                 {
-                    node.inbox.push(Hop { from, to: id, number, sent: sent_step, delivered: step, summary });
+                    node_state.inbox.push(Hop { from, to: id, number, sent_step, delivered_step: step, summary });
                 }
             }
             TraceEventKind::Task { kind: TaskKind::Message(from), .. } => {
@@ -243,7 +243,7 @@ impl Recorder {
             TraceEventKind::Command(
                 Command::Ask { ask: StateMachineRequest::Read { key }, .. } | Command::ClientRead { key, .. },
             ) => {
-                self.read_keys.retain(|&other| other != key);
+                self.read_keys.retain(|&other_key| other_key != key);
                 self.read_keys.push(key);
             }
             TraceEventKind::Note(note) => self.record_note(sim, id, note),
@@ -253,129 +253,137 @@ impl Recorder {
 
     /// Records the change of role or the vote that a node's note reports.
     fn record_note(&mut self, sim: &Sim, id: ReplicaId, note: AnyNote) {
-        let node = &mut self.nodes[id.index()];
-        let (log, term) = (log_end(&node.log), node.term);
+        let node_state = &mut self.nodes[id.index()];
+        let (last_entry, term) = (log_end(&node_state.log), node_state.term);
         if let Some(role_change) = note.role_change() {
             // The leader hands over with EndQuorumEpoch in KRaft, and in Raft with TimeoutNow, whose code is "told".
             let is_handover =
                 |hop: &Hop| is_resignation(hop) || role_change.to == RoleKind::Candidate && reason_code(note) == "told";
-            node.trigger.handover_request =
-                self.journal.handled_message(sim.steps(), None).filter(is_handover).or(node.trigger.handover_request);
-            let trigger = node.trigger;
+            node_state.trigger.handover_request = self
+                .journal
+                .handled_message(sim.steps(), None)
+                .filter(is_handover)
+                .or(node_state.trigger.handover_request);
+            let trigger = node_state.trigger;
             // A change of role uses up the trigger, except that a pre-vote passes it on to its election. The contacts
             // are kept, unless the node has just started and so has no previous role.
             if role_change.to != RoleKind::Prospective {
-                node.trigger = role_change
+                node_state.trigger = role_change
                     .from
                     .map(|_| Trigger { is_forced: false, handover_request: None, ..trigger })
                     .unwrap_or_default();
             }
             if role_change.from == Some(RoleKind::Leader) {
-                self.push(sim, id, Change::SteppedDown { term, later_term: role_change.epoch, note });
+                self.push_fact(sim, id, Change::SteppedDown { term, later_term: role_change.epoch, note });
             }
             match role_change.to {
                 RoleKind::Candidate => {
-                    self.push(sim, id, Change::Campaigned { term: role_change.epoch, log, trigger });
+                    self.push_fact(sim, id, Change::Campaigned { term: role_change.epoch, log: last_entry, trigger });
                 }
-                RoleKind::Prospective => self.push(sim, id, Change::RequestedPreVotes { trigger }),
+                RoleKind::Prospective => self.push_fact(sim, id, Change::RequestedPreVotes { trigger }),
                 RoleKind::Leader => {
                     self.nodes[id.index()].trigger = Trigger::default();
-                    self.push(sim, id, Change::Elected { term: role_change.epoch });
+                    self.push_fact(sim, id, Change::Elected { term: role_change.epoch });
                 }
                 _ => {}
             }
-        } else if let Some((other, true)) = note.vote().filter(|_| !note.is_pre_vote()) {
+        } else if let Some((peer, true)) = note.vote().filter(|_| !note.is_pre_vote()) {
             // A granted vote is noted twice: by the voter, and by the candidate that counts it.
             let term = sim.status(id).map_or(term, |status| status.epoch);
             let is_count = note.summary().theme == NoteCategory::Count;
-            let change =
-                if is_count { Change::Counted { voter: other } } else { Change::Voted { candidate: other, term, log } };
-            self.push(sim, id, change);
+            let change = if is_count {
+                Change::Counted { voter: peer }
+            } else {
+                Change::Voted { candidate: peer, term, log: last_entry }
+            };
+            self.push_fact(sim, id, change);
         }
     }
 
     /// Records how a node's log and commit index have changed.
     fn record_state_changes(&mut self, sim: &Sim, id: ReplicaId) {
         let Some(status) = sim.status(id) else { return };
-        let (node, is_running) = (&mut self.nodes[id.index()], sim.replica(id).is_some());
+        let (node_state, is_running) = (&mut self.nodes[id.index()], sim.replica(id).is_some());
         let end = stored_log(sim, id).map_or(0, Log::end_offset);
         // Find the prefix that the old and the new log share. The old rest was lost, and the new rest was gained.
-        let mut common_length = node.log.len().min(usize::try_from(end).unwrap_or(usize::MAX));
+        let mut common_length = node_state.log.len().min(usize::try_from(end).unwrap_or(usize::MAX));
         while common_length > 0
             && entry_on(sim, id, common_length as u64 - 1)
-                .is_some_and(|entry| !is_same(entry, node.log[common_length - 1]))
+                .is_some_and(|entry| !is_same_entry(entry, node_state.log[common_length - 1]))
         {
             common_length -= 1;
         }
-        let lost: Vec<_> = (common_length as u64..)
-            .zip(node.log.drain(common_length..))
+        let lost_entries: Vec<_> = (common_length as u64..)
+            .zip(node_state.log.drain(common_length..))
             .map(|(offset, entry)| EntryId::new(offset, entry))
             .collect();
-        let gained: Vec<_> = (common_length as u64..end)
+        let gained_entries: Vec<_> = (common_length as u64..end)
             .map_while(|offset| Some(EntryId::new(offset, entry_on(sim, id, offset)?)))
             .collect();
-        node.log.extend(gained.iter().map(|entry| entry.entry()));
-        let committed = status.committed.filter(|_| is_running).unwrap_or(0);
+        node_state.log.extend(gained_entries.iter().map(|entry| entry.entry()));
+        let commit_end = status.committed.filter(|_| is_running).unwrap_or(0);
         // A node commits as the leader if it leads before or after the step.
-        let (start, is_leader) = (node.committed, node.is_leader || status.role == RoleKind::Leader);
-        (node.term, node.committed, node.is_leader) =
-            (status.epoch, committed, is_running && status.role == RoleKind::Leader);
+        let (old_commit_end, is_leader) =
+            (node_state.commit_end, node_state.is_leader || status.role == RoleKind::Leader);
+        (node_state.term, node_state.commit_end, node_state.is_leader) =
+            (status.epoch, commit_end, is_running && status.role == RoleKind::Leader);
         // A message from the leader of the node's term counts as a contact.
-        let handled = self.journal.hops.last().filter(|(step, hop)| *step == sim.steps() && hop.to == id);
+        let handled_hop = self.journal.hops.last().filter(|(step, hop)| *step == sim.steps() && hop.to == id);
         if let Some((step, hop)) =
-            handled.filter(|(_, hop)| status.leader == Some(hop.from) && hop.summary.epoch == status.epoch)
+            handled_hop.filter(|(_, hop)| status.leader == Some(hop.from) && hop.summary.epoch == status.epoch)
         {
-            node.trigger.contact = Some(Contact { leader: hop.from, step: *step, at_us: sim.now_us(), sent: hop.sent });
+            node_state.trigger.contact =
+                Some(Contact { leader: hop.from, step: *step, at_us: sim.now_us(), sent_step: hop.sent_step });
             if is_replication(hop.summary) {
-                node.trigger.replication = node.trigger.contact;
+                node_state.trigger.replication_contact = node_state.trigger.contact;
             }
-            node.trigger.handover_request = Some(*hop)
+            node_state.trigger.handover_request = Some(*hop)
                 .filter(is_resignation)
-                .or(node.trigger.handover_request.filter(|request| request.from == hop.from));
+                .or(node_state.trigger.handover_request.filter(|request| request.from == hop.from));
         }
         // An idle node has no message left to handle.
         if !sim.has_unfinished_work(id) && sim.raft_client(id).is_none_or(|client| client.next_due_us() > sim.now_us())
         {
-            node.inbox.clear();
+            node_state.inbox.clear();
         }
-        if std::mem::replace(&mut node.is_running, is_running) != is_running {
-            self.push(sim, id, if is_running { Change::Started } else { Change::Stopped });
+        if std::mem::replace(&mut node_state.is_running, is_running) != is_running {
+            self.push_fact(sim, id, if is_running { Change::Started } else { Change::Stopped });
         }
-        if !lost.is_empty() {
-            self.push(sim, id, Change::Lost(lost));
+        if !lost_entries.is_empty() {
+            self.push_fact(sim, id, Change::Lost(lost_entries));
         }
-        if !gained.is_empty() {
-            self.push(sim, id, Change::Gained(gained));
+        if !gained_entries.is_empty() {
+            self.push_fact(sim, id, Change::Gained(gained_entries));
         }
-        if committed > start {
-            self.push(sim, id, Change::Committed { start, end: committed, is_leader });
+        if commit_end > old_commit_end {
+            self.push_fact(sim, id, Change::Committed { start: old_commit_end, end: commit_end, is_leader });
         }
     }
 
     /// Records a response to a client if it answers a read. A response does not name its request, so it counts as a
     /// read unless it is the result of the last applied entry. The key is inferred from the value.
-    fn record_read(&mut self, sim: &Sim, id: ReplicaId, applied: u64, value: Option<u64>) {
-        let node = &mut self.nodes[id.index()];
-        let log = node.log.get(..usize::try_from(applied).unwrap_or(usize::MAX)).unwrap_or(&node.log);
+    fn record_read(&mut self, sim: &Sim, id: ReplicaId, applied_count: u64, value: Option<u64>) {
+        let node_state = &mut self.nodes[id.index()];
+        let log = node_state.log.get(..usize::try_from(applied_count).unwrap_or(usize::MAX)).unwrap_or(&node_state.log);
         let has_result =
             log.last().is_some_and(|entry| matches!(entry.payload, Payload::Register | Payload::Add { .. }));
         // The first response after such an entry carries its result. Any further one answers a read.
-        if has_result && std::mem::replace(&mut node.answered_end, applied) != applied {
+        if has_result && std::mem::replace(&mut node_state.answered_end, applied_count) != applied_count {
             return;
         }
         let has_this_value = |key: &u16| match log.iter().rev().find(|entry| writes_key(entry.payload, *key)) {
-            Some(Entry { payload: Payload::Set { value: set, .. }, .. }) => value == Some(*set),
-            last => last.is_some() == value.is_some(),
+            Some(Entry { payload: Payload::Set { value: written_value, .. }, .. }) => value == Some(*written_value),
+            last_write => last_write.is_some() == value.is_some(),
         };
         if let Some(key) = self.read_keys.iter().copied().rfind(has_this_value) {
-            self.push(sim, id, Change::Read { key, value, applied });
+            self.push_fact(sim, id, Change::Read { key, value, applied_count });
         }
     }
 }
 
 /// Whether an entry changes the value of a key.
-pub(super) const fn writes_key(payload: Payload, wanted: u16) -> bool {
-    matches!(payload, Payload::Set { key, .. } | Payload::Add { key, .. } if key == wanted)
+pub(super) const fn writes_key(payload: Payload, target_key: u16) -> bool {
+    matches!(payload, Payload::Set { key, .. } | Payload::Add { key, .. } if key == target_key)
 }
 
 impl Journal {
@@ -388,18 +396,19 @@ impl Journal {
     }
 
     /// The latest fact up to a step that passes a test.
-    pub fn last(&self, step: u64, test: &dyn Fn(&Fact) -> bool) -> Option<&Fact> {
-        self.facts[..self.facts.partition_point(|fact| fact.step <= step)].iter().rfind(|fact| test(fact))
+    pub fn last_fact(&self, step: u64, predicate: &dyn Fn(&Fact) -> bool) -> Option<&Fact> {
+        self.facts[..self.facts.partition_point(|fact| fact.step <= step)].iter().rfind(|fact| predicate(fact))
     }
 
-    pub fn first(&self, test: &dyn Fn(&Fact) -> bool) -> Option<&Fact> {
-        self.facts.iter().find(|fact| test(fact))
+    pub fn first_fact(&self, predicate: &dyn Fn(&Fact) -> bool) -> Option<&Fact> {
+        self.facts.iter().find(|fact| predicate(fact))
     }
 
     /// The last message that a step handled, or the last one from a sender.
     pub fn handled_message(&self, step: u64, from: Option<ReplicaId>) -> Option<Hop> {
-        let earlier = self.hops[..self.hops.partition_point(|&(handled_step, _)| handled_step <= step)].iter().rev();
-        earlier
+        let earlier_hops =
+            self.hops[..self.hops.partition_point(|&(handled_step, _)| handled_step <= step)].iter().rev();
+        earlier_hops
             .take_while(|&&(handled_step, _)| handled_step == step)
             .map(|&(_, hop)| hop)
             .find(|hop| from.is_none_or(|id| id == hop.from))
@@ -410,15 +419,18 @@ impl Journal {
         &self,
         to: ReplicaId,
         steps: &Range<u64>,
-        test: &dyn Fn(MessageSummary<AnyKind>) -> bool,
+        predicate: &dyn Fn(MessageSummary<AnyKind>) -> bool,
     ) -> ReplicaSet {
         let hops = self.hops.iter().filter(|(step, hop)| *step > steps.start && *step <= steps.end && hop.to == to);
-        hops.filter(|(_, hop)| test(hop.summary)).map(|(_, hop)| hop.from).collect()
+        hops.filter(|(_, hop)| predicate(hop.summary)).map(|(_, hop)| hop.from).collect()
     }
 
     /// Finds the last message that `node` handled up to `step`, and returns the position at which it was sent.
     pub fn last_contact(&self, node: ReplicaId, step: u64) -> Option<u64> {
-        self.hops.iter().rfind(|(handled, hop)| *handled <= step && hop.to == node).map(|(_, hop)| hop.sent)
+        self.hops
+            .iter()
+            .rfind(|(handled_step, hop)| *handled_step <= step && hop.to == node)
+            .map(|(_, hop)| hop.sent_step)
     }
 
     fn instant(&self, step: u64) -> Instant {
@@ -432,7 +444,7 @@ impl Journal {
 
     /// The number of events up to a position that happened at its instant. Actions do not count.
     pub fn events_at(&self, step: u64) -> u32 {
-        self.instant(step).events
+        self.instant(step).event_count
     }
 
     /// The last position before a time, or else the first.

@@ -28,19 +28,19 @@ impl TimedAction {
 }
 
 /// Whether a later action ends or replaces a lasting one.
-fn is_ended_by(fault: Action, later: Action) -> bool {
+fn is_ended_by(fault: Action, later_action: Action) -> bool {
     use Command::{Crash, Heal, Partition, Pause, Restart, Resume, SetClock, SetCut, SetHeld, SetLink, Shutdown};
-    let is_same_node = fault.place() == later.place();
+    let is_same_node = fault.place() == later_action.place();
     // A failed task leaves its node down, like a crash.
     let fault = match fault {
         Action::FailTask { replica, .. } => Crash { replica, keep_unflushed: false }.into(),
         other => other,
     };
-    match (fault.as_command(), later.as_command()) {
+    match (fault.as_command(), later_action.as_command()) {
         // The faults that are not commands are disk settings and stalls. The next one of its kind replaces each.
-        (None, _) => is_same_node && std::mem::discriminant(&fault) == std::mem::discriminant(&later),
+        (None, _) => is_same_node && std::mem::discriminant(&fault) == std::mem::discriminant(&later_action),
         (Some(Crash { .. } | Shutdown { .. }), None) => {
-            is_same_node && matches!(later, Action::RestartFromBackup { .. } | Action::RestartTruncated { .. })
+            is_same_node && matches!(later_action, Action::RestartFromBackup { .. } | Action::RestartTruncated { .. })
         }
         (Some(Crash { .. } | Shutdown { .. }), Some(Restart { .. }))
         | (Some(Pause { .. }), Some(Resume { .. } | Crash { .. }))
@@ -48,9 +48,9 @@ fn is_ended_by(fault: Action, later: Action) -> bool {
         (Some(Partition { .. }), Some(Partition { .. } | Heal)) | (Some(SetCut { .. }), Some(Heal)) => true,
         // `link: None` sets all links.
         (Some(SetLink { link, .. }), Some(SetLink { link: other, .. })) => other.is_none() || other == link,
-        (Some(SetCut { to, .. }), Some(SetCut { to: other, .. })) => is_same_node && to == other,
-        (Some(SetHeld { from, to, number, is_copy, .. }), later) => {
-            later == Some(SetHeld { from, to, number, is_copy, is_held: false })
+        (Some(SetCut { to, .. }), Some(SetCut { to: later_to, .. })) => is_same_node && to == later_to,
+        (Some(SetHeld { from, to, number, is_copy, .. }), later_action) => {
+            later_action == Some(SetHeld { from, to, number, is_copy, is_held: false })
         }
         _ => false,
     }
@@ -68,45 +68,50 @@ fn without_target(mut action: Action) -> Action {
 }
 
 /// Whether two actions give one setting the same value.
-fn set_same_value(kind: FactorKind, one: Action, other: Action) -> bool {
+fn sets_same_value(kind: FactorKind, first_action: Action, second_action: Action) -> bool {
     use Command::SetLink;
-    match (one, other) {
-        (Action::Command(SetLink { conditions: a, .. }), Action::Command(SetLink { conditions: b, .. })) => {
+    match (first_action, second_action) {
+        (Action::Command(SetLink { conditions: first, .. }), Action::Command(SetLink { conditions: second, .. })) => {
             match kind {
-                FactorKind::MessageLoss => a.loss_ppm == b.loss_ppm,
-                _ => (a.latency_min_us, a.latency_max_us) == (b.latency_min_us, b.latency_max_us),
+                FactorKind::MessageLoss => first.loss_ppm == second.loss_ppm,
+                _ => (first.latency_min_us, first.latency_max_us) == (second.latency_min_us, second.latency_max_us),
             }
         }
-        (Action::SetDurations { durations: a, .. }, Action::SetDurations { durations: b, .. }) => match kind {
-            FactorKind::SyncTime => (a.sync_us, a.sync_mode) == (b.sync_us, b.sync_mode),
-            FactorKind::ApplyTime => a.apply_us == b.apply_us,
-            _ => a.snapshot_us == b.snapshot_us,
+        (Action::SetDurations { durations: first, .. }, Action::SetDurations { durations: second, .. }) => match kind {
+            FactorKind::SyncTime => (first.sync_us, first.sync_mode) == (second.sync_us, second.sync_mode),
+            FactorKind::ApplyTime => first.apply_us == second.apply_us,
+            _ => first.snapshot_us == second.snapshot_us,
         },
-        _ => matches!(kind, FactorKind::SyncInterval | FactorKind::Clock | FactorKind::Partition) && one == other,
+        _ => {
+            matches!(kind, FactorKind::SyncInterval | FactorKind::Clock | FactorKind::Partition)
+                && first_action == second_action
+        }
     }
 }
 
 /// The indexes of the actions whose values an action overwrites, the latest first.
-fn overwritten(earlier: &[TimedAction], action: Action) -> Vec<usize> {
-    let mut found: Vec<usize> = Vec::new();
+fn overwritten_indexes(earlier_actions: &[TimedAction], action: Action) -> Vec<usize> {
+    let mut indexes: Vec<usize> = Vec::new();
     // Only a setting for all links can overwrite several actions.
-    let is_for_all = matches!(action, Action::Command(Command::SetLink { link: None, .. }));
-    for (index, earlier_action) in earlier.iter().enumerate().rev() {
+    let is_for_all_links = matches!(action, Action::Command(Command::SetLink { link: None, .. }));
+    for (index, earlier_action) in earlier_actions.iter().enumerate().rev() {
         // The arguments are reversed on purpose: this earlier action set everything that `action` sets, so nothing
         // before it is left to overwrite.
         if is_ended_by(action, earlier_action.action) {
-            found.push(index);
+            indexes.push(index);
             break;
         }
         // A setting for one link is overwritten, unless a later one had already replaced it.
-        if is_for_all
+        if is_for_all_links
             && is_ended_by(earlier_action.action, action)
-            && !found.iter().any(|&later| is_ended_by(earlier_action.action, earlier[later].action))
+            && !indexes
+                .iter()
+                .any(|&later_index| is_ended_by(earlier_action.action, earlier_actions[later_index].action))
         {
-            found.push(index);
+            indexes.push(index);
         }
     }
-    found
+    indexes
 }
 
 /// Traces the setting at `index` back through the actions that set the same value. Returns their indexes, the latest
@@ -120,16 +125,17 @@ fn trace_repetitions(
     let mut indexes = vec![index];
     while kind.is_lasting() {
         let TimedAction { action, at_us, .. } = actions[index];
-        let old_indexes = overwritten(&actions[..index], action);
-        let Some(&previous) = old_indexes
+        let old_indexes = overwritten_indexes(&actions[..index], action);
+        let Some(&previous_index) = old_indexes
             .last()
-            .filter(|_| old_indexes.iter().all(|&old_index| set_same_value(kind, actions[old_index].action, action)))
+            .filter(|_| old_indexes.iter().all(|&old_index| sets_same_value(kind, actions[old_index].action, action)))
         else {
             // The value was new here. What it overwrote was a fault if it was significant and had not expired.
             let is_fault = |old_action: &TimedAction| {
                 // An action that sets a latency can also end a loss of messages.
                 let is_replaced = |old_kind: FactorKind| {
-                    old_kind == kind || old_kind.is_collective() && !set_same_value(old_kind, old_action.action, action)
+                    old_kind == kind
+                        || old_kind.is_collective() && !sets_same_value(old_kind, old_action.action, action)
                 };
                 factor_kinds(run, old_action.action)
                     .into_iter()
@@ -145,29 +151,29 @@ fn trace_repetitions(
                     .map(|old_action| old_action.step),
             );
         };
-        index = previous;
+        index = previous_index;
         indexes.push(index);
     }
     (indexes, None)
 }
 
 /// The initial disk and network settings as actions, followed by the run's actions that were not refused.
-fn timed_actions(session: &Session, refused: &[u64]) -> Vec<TimedAction> {
+fn timed_actions(session: &Session, refused_steps: &[u64]) -> Vec<TimedAction> {
     let (run, disk) = (session.base(), session.base().extensions.disk);
-    let disks = session.sim().ids().flat_map(|replica| {
+    let disk_settings = session.sim().ids().flat_map(|replica| {
         [
             Action::SetDurations { replica, durations: disk.durations },
             Action::SetSyncInterval { replica, interval_us: disk.sync_interval_us },
         ]
     });
-    let settings = disks.chain([Command::SetLink { link: None, conditions: run.links }.into()]);
+    let settings = disk_settings.chain([Command::SetLink { link: None, conditions: run.links }.into()]);
     let actions = session.actions().iter().map(|placed| TimedAction {
         action: placed.command,
         step: placed.step + 1,
         at_us: Some(placed.at_us),
     });
-    let accepted = actions.filter(|action| refused.binary_search(&action.step).is_err());
-    settings.map(|action| TimedAction { action, step: 0, at_us: None }).chain(accepted).collect()
+    let accepted_actions = actions.filter(|action| refused_steps.binary_search(&action.step).is_err());
+    settings.map(|action| TimedAction { action, step: 0, at_us: None }).chain(accepted_actions).collect()
 }
 
 /// The factors that act between two positions, in the order of the run. All dropped messages are one factor.
@@ -175,61 +181,61 @@ fn timed_actions(session: &Session, refused: &[u64]) -> Vec<TimedAction> {
 /// time.
 pub(super) fn factors(
     session: &Session,
-    refused: &[u64],
+    refused_steps: &[u64],
     position_at: &dyn Fn(u64) -> u64,
     steps: &Range<u64>,
 ) -> Vec<Factor> {
-    let (run, actions) = (session.base(), timed_actions(session, refused));
+    let (run, actions) = (session.base(), timed_actions(session, refused_steps));
     let part_at = |index: usize, kind: FactorKind, replaced_step| {
         let TimedAction { action, step, .. } = actions[index];
-        let expiry = actions[index].expiry_us().map_or(u64::MAX, |at_us| position_at(at_us) + 1);
-        let end = || {
+        let expiry_step = actions[index].expiry_us().map_or(u64::MAX, |at_us| position_at(at_us) + 1);
+        let end_step = || {
             actions[index + 1..]
                 .iter()
-                .find(|later| is_ended_by(action, later.action))
-                .map_or(expiry, |later| expiry.min(later.step))
+                .find(|later_action| is_ended_by(action, later_action.action))
+                .map_or(expiry_step, |later_action| expiry_step.min(later_action.step))
         };
-        Part { action, step, until: if kind.is_lasting() { end() } else { step }, replaced_step }
+        Part { action, step, end_step: if kind.is_lasting() { end_step() } else { step }, replaced_step }
     };
     // Each factor is paired with the time of its first action.
     let mut timed_factors: Vec<(Option<u64>, Factor)> = Vec::new();
-    for (index, timed) in actions.iter().enumerate().take_while(|(_, action)| action.step <= steps.end) {
-        for kind in factor_kinds(run, timed.action)
+    for (index, timed_action) in actions.iter().enumerate().take_while(|(_, action)| action.step <= steps.end) {
+        for kind in factor_kinds(run, timed_action.action)
             .into_iter()
             .filter(|&kind| part_at(index, kind, None).is_active_during(steps))
         {
             // A value that an action leaves unchanged belongs to the action that first set it.
             let (indexes, replaced_step) = trace_repetitions(run, &actions, index, kind);
-            let first = actions[indexes[indexes.len() - 1]];
+            let first_action = actions[indexes[indexes.len() - 1]];
             // The same setting for several links or nodes at one time forms one factor, if its kind is *collective*.
             let is_same_factor = |(start_us, factor): &(Option<u64>, Factor)| {
-                let is_alike =
-                    *start_us == first.at_us && without_target(factor.parts[0].action) == without_target(first.action);
+                let is_alike = *start_us == first_action.at_us
+                    && without_target(factor.parts[0].action) == without_target(first_action.action);
                 factor.kind == kind
                     && (kind == FactorKind::DroppedMessages
-                        || is_alike && (kind.is_collective() || factor.step() == first.step))
+                        || is_alike && (kind.is_collective() || factor.step() == first_action.step))
             };
             let factor_index = timed_factors.iter().rposition(is_same_factor).unwrap_or_else(|| {
                 let factor_index = timed_factors
                     .iter()
-                    .rposition(|(_, factor)| factor.step() <= first.step)
+                    .rposition(|(_, factor)| factor.step() <= first_action.step)
                     .map_or(0, |earlier_index| earlier_index + 1);
-                timed_factors.insert(factor_index, (first.at_us, Factor { kind, parts: Vec::new() }));
+                timed_factors.insert(factor_index, (first_action.at_us, Factor { kind, parts: Vec::new() }));
                 factor_index
             });
             let (_, Factor { parts, .. }) = &mut timed_factors[factor_index];
             // Keep the parts ordered by step. Once a part is already known, so are the earlier repetitions.
             for new_part in indexes.into_iter().map(|earlier_index| part_at(earlier_index, kind, replaced_step)) {
-                let end = parts.partition_point(|known| known.step <= new_part.step);
-                if parts[..end]
+                let insert_index = parts.partition_point(|known_part| known_part.step <= new_part.step);
+                if parts[..insert_index]
                     .iter()
                     .rev()
-                    .take_while(|known| known.step == new_part.step)
-                    .any(|known| *known == new_part)
+                    .take_while(|known_part| known_part.step == new_part.step)
+                    .any(|known_part| *known_part == new_part)
                 {
                     break;
                 }
-                parts.insert(end, new_part);
+                parts.insert(insert_index, new_part);
             }
         }
     }

@@ -20,7 +20,7 @@ const LOSSES_MAX: usize = 32;
 
 /// The kind of message that a node was waiting for.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Awaited {
+pub(super) enum AwaitedMessage {
     /// A follower waited for a message that the leader sends without a request.
     Heartbeat,
     /// A node waited for the response to its request, so both directions matter.
@@ -36,7 +36,8 @@ pub(super) enum Awaited {
 /// Whether a node has an entry in its log, but must still sync it before it can send or acknowledge it. A node that
 /// syncs only at intervals does not wait.
 pub fn awaits_sync(sim: &Sim, id: ReplicaId, offset: u64) -> bool {
-    sim.sync_interval_us(id) == 0 && sim.first_unsynced(id, sim.now_us()).is_some_and(|first| first <= offset)
+    sim.sync_interval_us(id) == 0
+        && sim.first_unsynced(id, sim.now_us()).is_some_and(|first_unsynced| first_unsynced <= offset)
 }
 
 /// A state in which a node sends nothing, with the step at which it was first seen and its total duration in a period.
@@ -62,8 +63,8 @@ pub(super) struct Period {
     steps: Range<u64>,
     length_us: u64,
     outages: Vec<Outage>,
-    lost: Vec<(Obstacle, Hop)>,
-    sent: Vec<Hop>,
+    lost_messages: Vec<(Obstacle, Hop)>,
+    sent_messages: Vec<Hop>,
     sim_at_start: Sim,
     sim_at_end: Sim,
 }
@@ -87,8 +88,8 @@ fn node_obstacle(sim: &Sim, id: ReplicaId) -> Option<Obstacle> {
 
 /// The partition or blocked link that stops messages in one direction.
 fn network_obstacle(sim: &Sim, [from, to]: [ReplicaId; 2]) -> Option<Obstacle> {
-    let kind = if sim.groups().are_apart(from, to) { Obstacle::Partitioned } else { Obstacle::Blocked };
-    (from != to && sim.is_blocked(from, to)).then_some(kind)
+    let obstacle = if sim.groups().are_apart(from, to) { Obstacle::Partitioned } else { Obstacle::Blocked };
+    (from != to && sim.is_blocked(from, to)).then_some(obstacle)
 }
 
 /// The factors that can produce an obstacle.
@@ -110,7 +111,7 @@ pub(super) const fn possible_causes(obstacle: Obstacle) -> &'static [FactorKind]
 impl Period {
     /// Ignores all lost messages but the candidate's requests for votes and the responses to them.
     pub fn only_votes(mut self) -> Self {
-        self.lost.retain(|(_, Hop { from, summary, .. })| {
+        self.lost_messages.retain(|(_, Hop { from, summary, .. })| {
             summary.traffic() == Traffic::Votes && (*from == self.leader) == (summary.verdict == Verdict::REQUEST)
         });
         self
@@ -118,7 +119,7 @@ impl Period {
 
     /// Ignores lost votes and requests for them.
     pub fn without_votes(mut self) -> Self {
-        self.lost.retain(|(_, hop)| hop.summary.traffic() != Traffic::Votes);
+        self.lost_messages.retain(|(_, hop)| hop.summary.traffic() != Traffic::Votes);
         self
     }
 
@@ -130,52 +131,59 @@ impl Period {
     /// The finding that the leader has sent a peer nothing.
     pub fn silence(&self, peer: ReplicaId) -> Option<Finding> {
         let endpoints = [self.leader, peer];
-        let is_silent = self.sent.iter().all(|hop| [hop.from, hop.to] != endpoints || hop.sent == self.steps.start);
+        let is_silent =
+            self.sent_messages.iter().all(|hop| [hop.from, hop.to] != endpoints || hop.sent_step == self.steps.start);
         is_silent.then_some(Finding { obstacle: Obstacle::Unsent, endpoints, step: self.steps.end })
     }
 
     /// The main obstacle between the leader and one peer. Each closure looks for one kind of obstacle, and they are
     /// tried from the most convincing to the least.
-    pub fn main_obstacle(&self, peer: ReplicaId, awaited: Awaited) -> Option<Finding> {
-        let (leader, end) = (self.leader, self.steps.end);
+    pub fn main_obstacle(&self, peer: ReplicaId, awaited: AwaitedMessage) -> Option<Finding> {
+        let (leader, end_step) = (self.leader, self.steps.end);
         // A heartbeat travels only from the leader to the peer.
-        let directions = &[[leader, peer], [peer, leader]][..if awaited == Awaited::Heartbeat { 1 } else { 2 }];
-        let at_end = |endpoints, obstacle| Finding { obstacle, endpoints, step: end };
+        let directions = &[[leader, peer], [peer, leader]][..if awaited == AwaitedMessage::Heartbeat { 1 } else { 2 }];
+        let finding_at_end = |endpoints, obstacle| Finding { obstacle, endpoints, step: end_step };
         let most_frequent_loss = || {
             let is_relevant = |hop: &Hop| directions.contains(&[hop.from, hop.to]);
             let count_similar = |(obstacle, hop): &&(Obstacle, Hop)| {
-                self.lost
+                self.lost_messages
                     .iter()
-                    .filter(|(kind, other)| (*kind, other.from, other.to) == (*obstacle, hop.from, hop.to))
+                    .filter(|(loss_obstacle, other_hop)| {
+                        (*loss_obstacle, other_hop.from, other_hop.to) == (*obstacle, hop.from, hop.to)
+                    })
                     .count()
             };
-            let (obstacle, hop) =
-                *self.lost.iter().filter(|(_, hop)| is_relevant(hop)).take(LOSSES_MAX).max_by_key(count_similar)?;
-            Some(Finding { obstacle, endpoints: [hop.from, hop.to], step: hop.delivered })
+            let (obstacle, hop) = *self
+                .lost_messages
+                .iter()
+                .filter(|(_, hop)| is_relevant(hop))
+                .take(LOSSES_MAX)
+                .max_by_key(count_similar)?;
+            Some(Finding { obstacle, endpoints: [hop.from, hop.to], step: hop.delivered_step })
         };
-        let blocked = || {
+        let blocked_link = || {
             directions
                 .iter()
-                .find_map(|&endpoints| Some(at_end(endpoints, network_obstacle(&self.sim_at_end, endpoints)?)))
+                .find_map(|&endpoints| Some(finding_at_end(endpoints, network_obstacle(&self.sim_at_end, endpoints)?)))
         };
         // If one particular message is still awaited, this node has to send it.
         let sender = match awaited {
-            Awaited::Delivery | Awaited::LeaderSync => Some(leader),
-            Awaited::Response => Some(peer),
-            Awaited::Heartbeat | Awaited::Exchange => None,
+            AwaitedMessage::Delivery | AwaitedMessage::LeaderSync => Some(leader),
+            AwaitedMessage::Response => Some(peer),
+            AwaitedMessage::Heartbeat | AwaitedMessage::Exchange => None,
         };
-        let in_flight = || {
+        let message_in_flight = || {
             let flights = self.sim_at_end.flights().filter(|(key, _)| directions.contains(&[key.from, key.to]));
             // The oldest message, preferably from that sender.
             let (key, _) = flights.min_by_key(|(key, flight)| (Some(key.from) != sender, flight.sent_us))?;
-            Some(at_end([key.from, key.to], Obstacle::InFlight))
+            Some(finding_at_end([key.from, key.to], Obstacle::InFlight))
         };
         // On a link that is too slow, a message that was lost would have been late anyway.
         let is_slow =
             |[from, to]: [ReplicaId; 2]| u64::from(self.sim_at_end.link(from, to).latency_min_us) > self.length_us;
-        let lost = || {
+        let message_loss = || {
             most_frequent_loss().map(|finding| {
-                in_flight()
+                message_in_flight()
                     .filter(|_| finding.obstacle == Obstacle::Lost && is_slow(finding.endpoints))
                     .unwrap_or(finding)
             })
@@ -183,17 +191,17 @@ impl Period {
         // A message that is still awaited is held up by the present state. Otherwise the whole period counts.
         if sender.is_some() {
             let final_outage = |id| self.final_outage(id);
-            let stopped = final_outage(peer).filter(|finding| finding.obstacle == Obstacle::Down);
-            if awaited == Awaited::LeaderSync {
-                return stopped.or_else(blocked);
+            let stopped_peer = final_outage(peer).filter(|finding| finding.obstacle == Obstacle::Down);
+            if awaited == AwaitedMessage::LeaderSync {
+                return stopped_peer.or_else(blocked_link);
             }
             let leader_outage = || final_outage(leader).filter(|finding| finding.obstacle != Obstacle::Unsynced);
-            return stopped
-                .or_else(blocked)
+            return stopped_peer
+                .or_else(blocked_link)
                 .or_else(|| final_outage(peer))
                 .or_else(leader_outage)
-                .or_else(lost)
-                .or_else(in_flight);
+                .or_else(message_loss)
+                .or_else(message_in_flight);
         }
         // A busy disk or state machine explains nothing on a link that was blocked all along.
         let is_cut_off = directions.iter().any(|&endpoints| {
@@ -213,15 +221,24 @@ impl Period {
                 self.outages.iter().filter(is_relevant).filter(is_long).max_by_key(|outage| outage.total_us)?;
             Some(Finding { obstacle: outage.obstacle, endpoints: [outage.node; 2], step: outage.step })
         };
-        let late = || in_flight().filter(|finding| is_slow(finding.endpoints));
-        longest_outage(2).or_else(lost).or_else(late).or_else(blocked).or_else(|| longest_outage(4)).or_else(in_flight)
+        let late_message = || message_in_flight().filter(|finding| is_slow(finding.endpoints));
+        longest_outage(2)
+            .or_else(message_loss)
+            .or_else(late_message)
+            .or_else(blocked_link)
+            .or_else(|| longest_outage(4))
+            .or_else(message_in_flight)
     }
 }
 
 impl Builder<'_> {
     /// How entries and heartbeats reach a follower in this protocol.
-    pub fn awaited_replication(&self) -> Awaited {
-        if self.session.base().protocol.family() == Family::PAPER { Awaited::Heartbeat } else { Awaited::Exchange }
+    pub fn awaited_replication(&self) -> AwaitedMessage {
+        if self.session.base().protocol.family() == Family::PAPER {
+            AwaitedMessage::Heartbeat
+        } else {
+            AwaitedMessage::Exchange
+        }
     }
 
     /// Replays `steps`, and collects the nodes' outages and the sent and lost messages. `leader` may also be a
@@ -229,7 +246,7 @@ impl Builder<'_> {
     pub fn period(&self, leader: ReplicaId, steps: Range<u64>) -> Period {
         let journal = self.journal;
         let steps = steps.start.max(steps.end.saturating_sub(EVENTS_MAX)).max(journal.start).min(steps.end)..steps.end;
-        let (mut outages, mut lost, mut sent) = (Vec::<Outage>::new(), Vec::new(), Vec::<Hop>::new());
+        let (mut outages, mut lost_messages, mut sent_messages) = (Vec::<Outage>::new(), Vec::new(), Vec::<Hop>::new());
         self.session.visit_states(steps.start, steps.end, &mut |sim| {
             let step = sim.steps();
             let step_duration_us = journal.time_us(step + 1).saturating_sub(sim.now_us());
@@ -237,27 +254,28 @@ impl Builder<'_> {
                 sim.ids().filter(|_| step_duration_us > 0).filter_map(|id| Some((id, node_obstacle(sim, id)?)))
             {
                 match outages.iter_mut().find(|outage| (outage.node, outage.obstacle) == (node, obstacle)) {
-                    Some(known) => known.total_us += step_duration_us,
+                    Some(outage) => outage.total_us += step_duration_us,
                     None => outages.push(Outage { node, obstacle, step, total_us: step_duration_us }),
                 }
             }
             for event in sim.last_step() {
                 match event.what {
                     TraceEventKind::Sent { to, number, fate: outcome, summary, .. } => {
-                        let hop = Hop { from: event.replica, to, number, sent: step, delivered: step, summary };
-                        sent.push(hop);
+                        let hop =
+                            Hop { from: event.replica, to, number, sent_step: step, delivered_step: step, summary };
+                        sent_messages.push(hop);
                         match outcome {
                             _ if summary.traffic() == Traffic::Clients => {}
-                            SendOutcome::Lost => lost.push((Obstacle::Lost, hop)),
-                            SendOutcome::Cut => {
-                                lost.extend(network_obstacle(sim, [hop.from, to]).map(|obstacle| (obstacle, hop)))
-                            }
+                            SendOutcome::Lost => lost_messages.push((Obstacle::Lost, hop)),
+                            SendOutcome::Cut => lost_messages
+                                .extend(network_obstacle(sim, [hop.from, to]).map(|obstacle| (obstacle, hop))),
                             _ => {}
                         }
                     }
                     TraceEventKind::Command(Command::Drop { from, to, number, .. }) => {
-                        let hop = sent.iter().rfind(|hop| (hop.from, hop.to, hop.number) == (from, to, number));
-                        lost.extend(hop.map(|&hop| (Obstacle::Lost, Hop { delivered: step, ..hop })));
+                        let hop =
+                            sent_messages.iter().rfind(|hop| (hop.from, hop.to, hop.number) == (from, to, number));
+                        lost_messages.extend(hop.map(|&hop| (Obstacle::Lost, Hop { delivered_step: step, ..hop })));
                     }
                     _ => {}
                 }
@@ -271,72 +289,79 @@ impl Builder<'_> {
             steps,
             length_us,
             outages,
-            lost,
-            sent,
+            lost_messages,
+            sent_messages,
         }
     }
 
     /// Adds the findings to the chain. Those with the same obstacle and direction share one sentence, such as "Nodes 2
     /// and 3 are down".
     pub fn add_obstacles(&mut self, period: &Period, mut findings: Vec<Finding>) {
-        let group = |finding: &Finding| {
+        let group_key = |finding: &Finding| {
             (finding.obstacle, finding.endpoints[0] == period.leader && finding.endpoints[1] != period.leader)
         };
-        while let Some(&first) = findings.first() {
-            let similar: Vec<Finding> = findings.extract_if(.., |finding| group(finding) == group(&first)).collect();
-            let obstacle = first.obstacle;
-            let [nodes, to] =
-                [0, 1].map(|end| similar.iter().map(|finding| finding.endpoints[end]).collect::<ReplicaSet>());
-            let lost = period
-                .lost
-                .iter()
-                .filter(|(kind, hop)| *kind == obstacle && nodes.contains(hop.from) && to.contains(hop.to));
-            let mut lost: Vec<Hop> = lost.map(|&(_, hop)| hop).collect();
+        while let Some(&first_finding) = findings.first() {
+            let similar_findings: Vec<Finding> =
+                findings.extract_if(.., |finding| group_key(finding) == group_key(&first_finding)).collect();
+            let obstacle = first_finding.obstacle;
+            let [nodes, receivers] = [0, 1].map(|endpoint_index| {
+                similar_findings.iter().map(|finding| finding.endpoints[endpoint_index]).collect::<ReplicaSet>()
+            });
+            let lost_messages = period.lost_messages.iter().filter(|(loss_obstacle, hop)| {
+                *loss_obstacle == obstacle && nodes.contains(hop.from) && receivers.contains(hop.to)
+            });
+            let mut lost_messages: Vec<Hop> = lost_messages.map(|&(_, hop)| hop).collect();
             // If all these links are still blocked but some have dropped nothing yet, the sentence reports the block
             // instead of a number of lost messages.
-            if similar.iter().any(|finding| lost.iter().all(|hop| [hop.from, hop.to] != finding.endpoints))
-                && similar
+            if similar_findings
+                .iter()
+                .any(|finding| lost_messages.iter().all(|hop| [hop.from, hop.to] != finding.endpoints))
+                && similar_findings
                     .iter()
                     .all(|finding| network_obstacle(&period.sim_at_end, finding.endpoints) == Some(obstacle))
             {
-                lost.clear();
+                lost_messages.clear();
             }
-            let step = similar
+            let step = similar_findings
                 .iter()
                 .map(|finding| finding.step)
-                .chain(lost.last().map(|hop| hop.delivered))
+                .chain(lost_messages.last().map(|hop| hop.delivered_step))
                 .max()
                 .unwrap_or(0);
-            for finding in &similar {
+            for finding in &similar_findings {
                 if obstacle == Obstacle::Down {
                     self.add_fatal_error(finding.endpoints[0], finding.step);
                 }
                 // An obstacle found at the end of the period points only to faults that are active then. A message in
                 // flight is the exception: it may have been delayed at any time in the period.
-                let start = if finding.step == period.steps.end && obstacle != Obstacle::InFlight {
+                let start_step = if finding.step == period.steps.end && obstacle != Obstacle::InFlight {
                     finding.step
                 } else {
                     period.steps.start
                 };
-                let end =
+                let end_step =
                     if matches!(obstacle, Obstacle::Down | Obstacle::Paused) { finding.step } else { period.steps.end };
-                self.add_clue(possible_causes(obstacle), finding.endpoints, start.min(end.saturating_sub(1))..end);
+                self.add_clue(
+                    possible_causes(obstacle),
+                    finding.endpoints,
+                    start_step.min(end_step.saturating_sub(1))..end_step,
+                );
             }
             let event = Event::Unheard {
                 obstacle,
                 nodes,
-                to: to.without(nodes),
-                messages: lost.len(),
+                to: receivers.without(nodes),
+                messages: lost_messages.len(),
                 since: period.steps.start,
             };
             // An outage, such as "Node 2 is down", is reported only once in a chain.
-            let is_outage = to == nodes;
+            let is_outage = receivers == nodes;
             let is_repeated = self.links.iter().any(|link| {
-                matches!(link.event, Event::Unheard { obstacle: known, nodes: known_nodes, .. }
-                    if is_outage && known == obstacle && known_nodes == nodes)
+                matches!(link.event, Event::Unheard { obstacle: reported_obstacle, nodes: reported_nodes, .. }
+                    if is_outage && reported_obstacle == obstacle && reported_nodes == nodes)
             });
             if !is_repeated {
-                self.add_link(step, Some(first.endpoints[0]), event, ESSENTIAL).lost = lost;
+                self.add_link(step, Some(first_finding.endpoints[0]), event, ESSENTIAL).lost_hops = lost_messages;
             }
         }
     }

@@ -9,25 +9,26 @@ use crate::session::Session;
 use crate::sim::{Action, Command, Groups, LinkConditions, PPM, client_id};
 
 /// A link's conditions without its message loss or without its high latency, depending on `kind`.
-fn healthy_conditions(run: &Run, kind: FactorKind, link: LinkConditions) -> LinkConditions {
+fn healthy_conditions(run: &Run, kind: FactorKind, conditions: LinkConditions) -> LinkConditions {
     if kind == FactorKind::MessageLoss {
-        return LinkConditions { loss_ppm: 0, ..link };
+        return LinkConditions { loss_ppm: 0, ..conditions };
     }
     // Use the run's initial latency or the default one. If both count as high, use one well below that threshold.
-    let high_us = high_latency_us(run);
-    let usual = [run.links, LinkConditions::default()].into_iter().find(|usual| usual.latency_max_us <= high_us);
-    let (latency_min_us, latency_max_us) =
-        usual.map_or((high_us / 8, high_us / 4), |usual| (usual.latency_min_us, usual.latency_max_us));
-    LinkConditions { latency_min_us, latency_max_us, ..link }
+    let threshold_us = high_latency_us(run);
+    let baseline =
+        [run.links, LinkConditions::default()].into_iter().find(|baseline| baseline.latency_max_us <= threshold_us);
+    let (latency_min_us, latency_max_us) = baseline
+        .map_or((threshold_us / 8, threshold_us / 4), |baseline| (baseline.latency_min_us, baseline.latency_max_us));
+    LinkConditions { latency_min_us, latency_max_us, ..conditions }
 }
 
 /// The action to perform instead of `action` when its factor of this kind is omitted, or `None` to skip it. Skipping is
 /// not always enough: the action may have replaced an earlier fault of its kind, which must still end.
 pub(super) fn harmless_replacement(session: &Session, kind: FactorKind, mut action: Action) -> Option<Action> {
     // An action's `place` is the node or client that it affects.
-    let (sim, id) = (session.sim(), action.place());
+    let (sim, target_id) = (session.sim(), action.place());
     match (&mut action, kind) {
-        (_, FactorKind::DataLoss) => return Some(Command::Restart { replica: id, is_wiped: false }.into()),
+        (_, FactorKind::DataLoss) => return Some(Command::Restart { replica: target_id, is_wiped: false }.into()),
         (Action::SetDurations { durations, .. }, FactorKind::SyncTime) => durations.sync_us = 0,
         (Action::SetDurations { durations, .. }, FactorKind::ApplyTime) => durations.apply_us = 0,
         (Action::SetDurations { durations, .. }, _) => durations.snapshot_us = 0,
@@ -35,17 +36,23 @@ pub(super) fn harmless_replacement(session: &Session, kind: FactorKind, mut acti
             *conditions = healthy_conditions(session.base(), kind, *conditions);
         }
         // Such an id belongs to a client, which has links but no disk or clock.
-        _ if id.0 >= sim.replicas() && kind != FactorKind::BlockedLinks => return None,
+        _ if target_id.0 >= sim.replicas() && kind != FactorKind::BlockedLinks => return None,
         // In the remaining cases, an earlier fault of the same kind is active, and the action now ends it.
-        (Action::StallDisk { duration_us, .. }, _) if sim.stalled_until_us(id, session.playhead_us()).is_some() => {
+        (Action::StallDisk { duration_us, .. }, _)
+            if sim.stalled_until_us(target_id, session.playhead_us()).is_some() =>
+        {
             *duration_us = 0;
         }
-        (Action::SetSyncInterval { interval_us, .. }, _) if sim.sync_interval_us(id) > 0 => *interval_us = 0,
-        (Action::Command(Command::SetClock { rate_ppm, .. }), _) if sim.clock(id).rate_ppm != PPM => *rate_ppm = PPM,
+        (Action::SetSyncInterval { interval_us, .. }, _) if sim.sync_interval_us(target_id) > 0 => *interval_us = 0,
+        (Action::Command(Command::SetClock { rate_ppm, .. }), _) if sim.clock(target_id).rate_ppm != PPM => {
+            *rate_ppm = PPM
+        }
         (Action::Command(Command::Partition { groups }), _) if *sim.groups() != Groups::default() => {
             *groups = Groups::default();
         }
-        (Action::Command(Command::SetCut { to, is_cut, .. }), _) if sim.has_link(id, *to) && sim.is_cut(id, *to) => {
+        (Action::Command(Command::SetCut { to, is_cut, .. }), _)
+            if sim.has_link(target_id, *to) && sim.is_cut(target_id, *to) =>
+        {
             *is_cut = false;
         }
         _ => return None,
@@ -54,7 +61,7 @@ pub(super) fn harmless_replacement(session: &Session, kind: FactorKind, mut acti
 }
 
 /// Ends the loss or the latency that was set for all links, except where a link has another value by now.
-fn end_on_all_links(session: &Session, kind: FactorKind, faulty: LinkConditions) -> Vec<Action> {
+fn end_on_all_links(session: &Session, kind: FactorKind, faulty_conditions: LinkConditions) -> Vec<Action> {
     let sim = session.sim();
     let severity = |conditions: LinkConditions| {
         if kind == FactorKind::MessageLoss { conditions.loss_ppm } else { conditions.latency_max_us }
@@ -63,18 +70,24 @@ fn end_on_all_links(session: &Session, kind: FactorKind, faulty: LinkConditions)
     let links = || {
         endpoints().flat_map(|from| endpoints().map(move |to| (from, to))).filter(|&(from, to)| sim.has_link(from, to))
     };
-    let repaired = |(from, to)| {
-        let current = sim.link(from, to);
-        if severity(current) == severity(faulty) { healthy_conditions(session.base(), kind, current) } else { current }
+    let repaired_conditions = |(from, to)| {
+        let conditions = sim.link(from, to);
+        if severity(conditions) == severity(faulty_conditions) {
+            healthy_conditions(session.base(), kind, conditions)
+        } else {
+            conditions
+        }
     };
     // One action sets all links to the repaired conditions. Further actions restore the links that differ.
-    let Some(common_conditions) =
-        links().find(|&(from, to)| severity(sim.link(from, to)) == severity(faulty)).map(repaired)
+    let Some(common_conditions) = links()
+        .find(|&(from, to)| severity(sim.link(from, to)) == severity(faulty_conditions))
+        .map(repaired_conditions)
     else {
         return Vec::new();
     };
-    let exceptions =
-        links().filter(|&link| repaired(link) != common_conditions).map(|link| (Some(link), repaired(link)));
+    let exceptions = links()
+        .filter(|&link| repaired_conditions(link) != common_conditions)
+        .map(|link| (Some(link), repaired_conditions(link)));
     [(None, common_conditions)]
         .into_iter()
         .chain(exceptions)

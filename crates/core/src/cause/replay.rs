@@ -23,7 +23,7 @@ const EXTRA_EVENTS_PER_NODE: u64 = 600;
 struct ScriptedAction {
     action: Action,
     /// The position after it in the original run.
-    step: u64,
+    position_after: u64,
     at_us: u64,
     /// The number of events that preceded it at the same instant.
     events_at_instant: u32,
@@ -34,7 +34,7 @@ struct ScriptedAction {
 pub(super) struct Episode {
     pub effect: Effect,
     /// The run up to the position at which the replays branch off.
-    pub start: Session,
+    pub start_session: Session,
     /// The number of events at the instant at which `start_session` ends.
     events_at_instant: u32,
     script: Vec<ScriptedAction>,
@@ -44,30 +44,31 @@ pub(super) struct Episode {
 }
 
 impl Episode {
-    pub fn new(session: &Session, journal: &Journal, effect: Effect, start: u64, end: u64) -> Self {
-        let effect_us = if end == session.position() { session.playhead_us() } else { journal.time_us(end) };
+    pub fn new(session: &Session, journal: &Journal, effect: Effect, start_session: u64, end_position: u64) -> Self {
+        let effect_us =
+            if end_position == session.position() { session.playhead_us() } else { journal.time_us(end_position) };
         // How long the replays continue after the effect. A lost quorum shows at once.
-        let timeouts = match effect {
+        let extra_timeouts = match effect {
             Effect::NoQuorum => 0,
             Effect::Violation | Effect::Wait { .. } => 1,
             _ => EXTRA_TIMEOUTS,
         };
-        let end_us = effect_us + timeouts * session.base().protocol.longest_timeout_us();
+        let end_us = effect_us + extra_timeouts * session.base().protocol.longest_timeout_us();
         // After the effect, faults still end, but no new ones begin.
-        let actions = session.actions().iter().filter(|placed| placed.step >= start && placed.at_us <= end_us);
+        let actions = session.actions().iter().filter(|action| action.step >= start_session && action.at_us <= end_us);
         let script = actions
-            .filter(|placed| placed.step < end || factor_kinds(session.base(), placed.command).is_empty())
-            .map(|placed| ScriptedAction {
-                action: placed.command,
-                step: placed.step + 1,
-                at_us: placed.at_us,
-                events_at_instant: journal.events_at(placed.step + 1),
+            .filter(|action| action.step < end_position || factor_kinds(session.base(), action.command).is_empty())
+            .map(|action| ScriptedAction {
+                action: action.command,
+                position_after: action.step + 1,
+                at_us: action.at_us,
+                events_at_instant: journal.events_at(action.step + 1),
             })
             .collect();
         Self {
             effect,
-            start: session.ending_at(start),
-            events_at_instant: journal.events_at(start),
+            start_session: session.ending_at(start_session),
+            events_at_instant: journal.events_at(start_session),
             script,
             effect_us,
             end_us,
@@ -78,17 +79,19 @@ impl Episode {
     /// role.
     fn has_effect(&self, session: &Session) -> bool {
         let (sim, marks) = (session.sim(), session.marks());
-        let new_marks = &marks[marks.partition_point(|mark| mark.step <= self.start.position())..];
+        let new_marks = &marks[marks.partition_point(|mark| mark.step <= self.start_session.position())..];
         let mut role_changes = new_marks.iter().filter_map(|mark| match mark.what {
             MarkKind::Became { role, epoch } => Some((mark.replica, role, epoch)),
             _ => None,
         });
         // Whether a log has the entry at any index, since a write can get another one in a replay. The term must match:
         // the same write in another term is a retry.
-        let holds = |log: &Log, entry: EntryId| {
-            let first = self.start.sim().committed_log().end_offset().min(entry.offset);
-            (first..log.end_offset()).any(|offset| {
-                log.get(offset).is_some_and(|stored| (stored.epoch, stored.payload) == (entry.term, entry.payload))
+        let has_entry = |log: &Log, entry: EntryId| {
+            let first_offset = self.start_session.sim().committed_log().end_offset().min(entry.offset);
+            (first_offset..log.end_offset()).any(|offset| {
+                log.get(offset).is_some_and(|stored_entry| {
+                    (stored_entry.epoch, stored_entry.payload) == (entry.term, entry.payload)
+                })
             })
         };
         match self.effect {
@@ -97,10 +100,10 @@ impl Episode {
             Effect::Stall => {
                 has_symptom(sim, Past { now_us: session.playhead_us(), marks, actions: session.actions() })
             }
-            Effect::Wait { entry } => !holds(sim.committed_log(), entry),
+            Effect::Wait { entry } => !has_entry(sim.committed_log(), entry),
             Effect::Loss { entry } => {
                 let leader_log = sim.leader().and_then(|(id, _)| sim.log(id));
-                !holds(sim.committed_log(), entry) && !leader_log.is_some_and(|log| holds(log, entry))
+                !has_entry(sim.committed_log(), entry) && !leader_log.is_some_and(|log| has_entry(log, entry))
             }
             Effect::Election { node, term } => {
                 sim.leader() != Some((node, term))
@@ -123,8 +126,8 @@ impl Episode {
 #[derive(Clone, Debug)]
 pub(super) struct Replay {
     pub session: Session,
-    omitted: Vec<Factor>,
-    next_action: usize,
+    omitted_factors: Vec<Factor>,
+    next_action_index: usize,
     /// The number of events at the present instant.
     events_at_instant: u32,
     /// The position at which the replay stops at the latest. It is set once the time of the effect has passed.
@@ -134,23 +137,29 @@ pub(super) struct Replay {
 impl Replay {
     /// Starts a replay. An omitted factor that began before the episode ends at its start. `seed_variant` selects the
     /// random numbers: 0 keeps the run's own, and each other value gives another seed.
-    pub fn new(episode: &Episode, omitted: Vec<Factor>, continuation: u32) -> Self {
-        let (mut session, start) = (episode.start.clone(), episode.start.position());
-        if continuation > 0 {
-            let _ = session.perform_without_undo(Action::Reseed { seed: u32::MAX - continuation });
+    pub fn new(episode: &Episode, omitted_factors: Vec<Factor>, seed_variant: u32) -> Self {
+        let (mut session, start_position) = (episode.start_session.clone(), episode.start_session.position());
+        if seed_variant > 0 {
+            let _ = session.perform_without_undo(Action::Reseed { seed: u32::MAX - seed_variant });
         }
-        for factor in &omitted {
-            for part in factor.parts.iter().filter(|part| part.is_active_during(&(start..start))) {
+        for factor in &omitted_factors {
+            for part in factor.parts.iter().filter(|part| part.is_active_during(&(start_position..start_position))) {
                 repair::ending_actions(&session, factor.kind, part.action)
                     .into_iter()
                     .for_each(|action| _ = session.perform_without_undo(action));
             }
         }
-        Self { session, omitted, next_action: 0, events_at_instant: episode.events_at_instant, last_position: None }
+        Self {
+            session,
+            omitted_factors,
+            next_action_index: 0,
+            events_at_instant: episode.events_at_instant,
+            last_position: None,
+        }
     }
 
     /// Runs the events before `at_us`, and the first `events_at_instant` at that time. `None` if the budget ends first.
-    fn run_to(&mut self, at_us: u64, events_at_instant: u32, budget: &mut u64) -> Option<()> {
+    fn run_to(&mut self, at_us: u64, events_at_instant: u32, event_budget: &mut u64) -> Option<()> {
         loop {
             let (due_us, now_us) = (self.session.next_due_us(), self.session.sim().now_us());
             // How many events have already run at the time of the next one.
@@ -160,7 +169,7 @@ impl Replay {
             {
                 break;
             }
-            *budget = budget.checked_sub(1)?;
+            *event_budget = event_budget.checked_sub(1)?;
             if !self.session.step_unseen() {
                 break;
             }
@@ -174,10 +183,11 @@ impl Replay {
     }
 
     /// Repeats an action without its omitted factors. An action that has become impossible is left out.
-    fn perform(&mut self, ScriptedAction { action, step, .. }: ScriptedAction) {
-        let mut omitted = self.omitted.iter().filter(|factor| factor.parts.iter().any(|part| part.step == step));
-        let Some(action) =
-            omitted.try_fold(action, |action, factor| repair::harmless_replacement(&self.session, factor.kind, action))
+    fn perform(&mut self, ScriptedAction { action, position_after, .. }: ScriptedAction) {
+        let mut omitted_factors =
+            self.omitted_factors.iter().filter(|factor| factor.parts.iter().any(|part| part.step == position_after));
+        let Some(action) = omitted_factors
+            .try_fold(action, |action, factor| repair::harmless_replacement(&self.session, factor.kind, action))
         else {
             return;
         };
@@ -192,20 +202,22 @@ impl Replay {
     }
 
     /// Runs all events and scripted actions up to and including `end_us`. `None` if the budget ends first.
-    fn play_to(&mut self, episode: &Episode, end_us: u64, budget: &mut u64) -> Option<()> {
-        while let Some(&next) = episode.script.get(self.next_action).filter(|action| action.at_us <= end_us) {
-            self.run_to(next.at_us, next.events_at_instant, budget)?;
-            *budget = budget.checked_sub(1)?;
-            self.perform(next);
-            self.next_action += 1;
+    fn play_to(&mut self, episode: &Episode, end_us: u64, event_budget: &mut u64) -> Option<()> {
+        while let Some(&scripted_action) =
+            episode.script.get(self.next_action_index).filter(|action| action.at_us <= end_us)
+        {
+            self.run_to(scripted_action.at_us, scripted_action.events_at_instant, event_budget)?;
+            *event_budget = event_budget.checked_sub(1)?;
+            self.perform(scripted_action);
+            self.next_action_index += 1;
         }
-        self.run_to(end_us, u32::MAX, budget)
+        self.run_to(end_us, u32::MAX, event_budget)
     }
 
     /// Whether the replay has the effect. `None` if the budget of events ends first; another call then continues.
-    pub fn advance(&mut self, episode: &Episode, budget: &mut u64) -> Option<bool> {
+    pub fn advance(&mut self, episode: &Episode, event_budget: &mut u64) -> Option<bool> {
         if self.last_position.is_none() {
-            self.play_to(episode, episode.effect_us, budget)?;
+            self.play_to(episode, episode.effect_us, event_budget)?;
             // An entry that is uncommitted or missing now may still be committed in the extra time.
             let is_final = !matches!(episode.effect, Effect::Wait { .. } | Effect::Loss { .. });
             if is_final && episode.has_effect(&self.session) {
@@ -214,7 +226,7 @@ impl Replay {
             self.last_position =
                 Some(self.session.position() + EXTRA_EVENTS_PER_NODE * u64::from(self.session.sim().replicas()));
         }
-        self.play_to(episode, episode.end_us, budget)?;
+        self.play_to(episode, episode.end_us, event_budget)?;
         Some(episode.has_effect(&self.session))
     }
 }

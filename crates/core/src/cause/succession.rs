@@ -10,7 +10,7 @@ use super::builder::{Builder, CONTEXT, ESSENTIAL};
 use super::chain::{Event, Obstacle, Premise};
 use super::factor::{FactorKind, factor_kinds};
 use super::journal::{Change, Fact, is_replication, reason_code};
-use super::obstacles::Awaited;
+use super::obstacles::AwaitedMessage;
 use crate::raft::{Family, ReplicaId, ReplicaSet};
 
 /// An upper bound on the term that lets a search include every term.
@@ -22,7 +22,7 @@ pub(super) struct Leadership {
     pub node: ReplicaId,
     pub term: u32,
     /// The position after its election, or else the start of the journal.
-    pub since: u64,
+    pub start_step: u64,
 }
 
 /// Whether a node began to seek votes or pre-votes.
@@ -33,56 +33,64 @@ pub(super) const fn starts_campaign(fact: &Fact) -> bool {
 impl<'a> Builder<'a> {
     /// The leadership with the highest term up to `term` that began before a step.
     pub fn latest_leadership(&self, term: u32, step: u64) -> Option<Leadership> {
-        let elected =
+        let elected_leaderships =
             self.journal.facts.iter().take_while(|fact| fact.step < step).filter_map(|fact| match fact.change {
-                Change::Elected { term } => Some(Leadership { node: fact.node, term, since: fact.step }),
+                Change::Elected { term } => Some(Leadership { node: fact.node, term, start_step: fact.step }),
                 _ => None,
             });
-        let first = self.journal.first_leader.map(|(node, term)| Leadership { node, term, since: self.journal.start });
-        first
+        let initial_leadership =
+            self.journal.first_leader.map(|(node, term)| Leadership { node, term, start_step: self.journal.start });
+        initial_leadership
             .into_iter()
-            .chain(elected)
+            .chain(elected_leaderships)
             .filter(|leadership| leadership.term <= term)
             .max_by_key(|leadership| leadership.term)
     }
 
     /// The step-down or the stop that ended a leadership.
-    pub fn end_of(&self, leader: Leadership) -> Option<&'a Fact> {
-        self.journal.first(&|fact| {
-            fact.node == leader.node
-                && fact.step > leader.since
+    pub fn leadership_end(&self, leadership: Leadership) -> Option<&'a Fact> {
+        self.journal.first_fact(&|fact| {
+            fact.node == leadership.node
+                && fact.step > leadership.start_step
                 && matches!(fact.change, Change::SteppedDown { .. } | Change::Stopped)
         })
     }
 
     /// Records a clue that points to the last accepted action of one of these kinds, up to `step`. With a `node`, only
     /// actions on that node count.
-    pub fn suspect_last_action(&mut self, wanted: &'static [FactorKind], node: Option<ReplicaId>, step: u64) {
-        let found = self.session.actions().iter().rfind(|placed| {
-            placed.step < step
-                && node.is_none_or(|id| id == placed.command.place())
-                && !self.journal.refused_steps.contains(&(placed.step + 1))
-                && factor_kinds(self.session.base(), placed.command).iter().any(|kind| wanted.contains(kind))
+    pub fn suspect_last_action(&mut self, suspect_kinds: &'static [FactorKind], node: Option<ReplicaId>, step: u64) {
+        let last_action = self.session.actions().iter().rfind(|placed_action| {
+            placed_action.step < step
+                && node.is_none_or(|id| id == placed_action.command.place())
+                && !self.journal.refused_steps.contains(&(placed_action.step + 1))
+                && factor_kinds(self.session.base(), placed_action.command)
+                    .iter()
+                    .any(|kind| suspect_kinds.contains(kind))
         });
-        if let Some(placed) = found {
-            self.add_clue(wanted, [placed.command.place(); 2], placed.step..placed.step + 1);
+        if let Some(placed_action) = last_action {
+            self.add_clue(
+                suspect_kinds,
+                [placed_action.command.place(); 2],
+                placed_action.step..placed_action.step + 1,
+            );
         }
     }
 
-    pub fn add_election_of(&mut self, leader: Leadership, weight: u8) {
-        if let Some(election) = self.election(Some(leader.node), leader.term, leader.since) {
+    pub fn add_election_of(&mut self, leadership: Leadership, weight: u8) {
+        if let Some(election) = self.election(Some(leadership.node), leadership.term, leadership.start_step) {
             self.add_win(&election, None, ReplicaSet::default(), weight);
         }
     }
 
     /// If a node is down at a step because of a fatal error, adds that error and the loss of data that preceded it.
     pub fn add_fatal_error(&mut self, node: ReplicaId, step: u64) {
-        let stop = self.journal.last(step, &|fact| fact.node == node && matches!(fact.change, Change::Stopped));
-        if let Some((stop, failure)) = stop.zip(self.sim_after(step).fault(node)) {
-            self.add_with_origins(stop.step, ESSENTIAL, 0);
+        let stop_fact =
+            self.journal.last_fact(step, &|fact| fact.node == node && matches!(fact.change, Change::Stopped));
+        if let Some((stop_fact, failure)) = stop_fact.zip(self.sim_after(step).fault(node)) {
+            self.add_with_origins(stop_fact.step, ESSENTIAL, 0);
             // A full executor has nothing to do with the node's data.
             if failure.fault != crate::raft::Fault::ExecutorFull {
-                self.suspect_last_action(&[FactorKind::DataLoss], Some(node), stop.step);
+                self.suspect_last_action(&[FactorKind::DataLoss], Some(node), stop_fact.step);
             }
         }
     }
@@ -98,20 +106,23 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds what kept the leader's messages from a follower until its timer expired.
-    fn add_silence(&mut self, leader: Leadership, timeout: &Fact, since: u64) {
+    fn add_silence(&mut self, leadership: Leadership, timeout_fact: &Fact, silence_start_step: u64) {
         let protocol = &self.session.base().protocol;
-        let (timing, node) = (protocol.timing(), timeout.node);
-        let (period, steps) = (self.period(leader.node, since..timeout.step - 1), since..timeout.step);
-        let silent_ms = (timeout.at_us - self.journal.time_us(since)) / 1_000;
+        let (timing, node) = (protocol.timing(), timeout_fact.node);
+        let (period, silent_steps) = (
+            self.period(leadership.node, silence_start_step..timeout_fact.step - 1),
+            silence_start_step..timeout_fact.step,
+        );
+        let silent_ms = (timeout_fact.at_us - self.journal.time_us(silence_start_step)) / 1_000;
         // The follower timed out sooner than its settings allow. Then a message in flight is not to blame, and without
         // another obstacle, the follower's own clock or timer is.
-        let is_early = since > leader.since && silent_ms < timing.idle_timeout_ms.into();
+        let is_early = silence_start_step > leadership.start_step && silent_ms < timing.idle_timeout_ms.into();
         let finding = period
             .main_obstacle(node, self.awaited_replication())
             .filter(|finding| !is_early || finding.obstacle != Obstacle::InFlight);
         if is_early && finding.is_none() {
-            self.add_clue(&[FactorKind::Clock, FactorKind::ChangedTimer], [node; 2], steps);
-        } else if !is_early && finding.is_none_or(|found| found.obstacle == Obstacle::InFlight) {
+            self.add_clue(&[FactorKind::Clock, FactorKind::ChangedTimer], [node; 2], silent_steps);
+        } else if !is_early && finding.is_none_or(|finding| finding.obstacle == Obstacle::InFlight) {
             // The timeout was regular, and nothing stopped the messages. Either the heartbeat interval is too long, or
             // the leader's clock or timer kept it from sending.
             if timing.idle_interval_ms >= timing.idle_timeout_ms {
@@ -120,8 +131,8 @@ impl<'a> Builder<'a> {
             if finding.is_none() {
                 self.add_clue(
                     &[FactorKind::Clock, FactorKind::ChangedTimer, FactorKind::CancelledTask],
-                    [leader.node; 2],
-                    steps,
+                    [leadership.node; 2],
+                    silent_steps,
                 );
             }
         }
@@ -136,74 +147,90 @@ impl<'a> Builder<'a> {
     }
 
     /// Adds why a node sought votes although a leader had been elected.
-    pub fn add_election_reason(&mut self, campaign: &Fact, leader: Leadership) {
+    pub fn add_election_reason(&mut self, campaign: &Fact, leadership: Leadership) {
         let (Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger, .. }) = campaign.change else {
             return;
         };
         let node = campaign.node;
-        self.leader_since.get_or_insert(leader.since);
-        let end = self.end_of(leader).filter(|fact| fact.step <= campaign.step);
+        self.leader_since.get_or_insert(leadership.start_step);
+        let leadership_end = self.leadership_end(leadership).filter(|fact| fact.step <= campaign.step);
         if self.is_transfer(campaign) {
             return self.suspect_last_action(&[FactorKind::Transfer], None, campaign.step);
         }
-        let contact =
-            trigger.replication.filter(|contact| contact.leader == leader.node && contact.step > leader.since);
-        let last_heard_step = contact
-            .map_or_else(|| self.last_start(node, campaign.step).max(leader.since), |last_contact| last_contact.step);
+        let contact = trigger
+            .replication_contact
+            .filter(|contact| contact.leader == leadership.node && contact.step > leadership.start_step);
+        let last_heard_step = contact.map_or_else(
+            || self.last_restart_step(node, campaign.step).max(leadership.start_step),
+            |last_contact| last_contact.step,
+        );
         // The node may have campaigned several times since it heard from the leader. The first time needs explaining.
-        let timeout = self
+        let timeout_fact = self
             .journal
-            .first(&|fact| fact.node == node && fact.step > last_heard_step && starts_campaign(fact))
+            .first_fact(&|fact| fact.node == node && fact.step > last_heard_step && starts_campaign(fact))
             .unwrap_or(campaign);
-        if timeout.step < campaign.step && self.is_transfer(timeout) {
-            self.add_campaign(timeout, ESSENTIAL);
-            return self.suspect_last_action(&[FactorKind::Transfer], None, timeout.step);
+        if timeout_fact.step < campaign.step && self.is_transfer(timeout_fact) {
+            self.add_campaign(timeout_fact, ESSENTIAL);
+            return self.suspect_last_action(&[FactorKind::Transfer], None, timeout_fact.step);
         }
-        let since = contact.map_or(last_heard_step, |last_contact| last_contact.sent);
-        let is_forced = matches!(timeout.change,
+        let silence_start_step = contact.map_or(last_heard_step, |last_contact| last_contact.sent_step);
+        let is_forced = matches!(timeout_fact.change,
             Change::Campaigned { trigger, .. } | Change::RequestedPreVotes { trigger } if trigger.is_forced);
         // The trouble began when the leader sent the last message that got through.
-        if node != leader.node {
-            self.onset = self.onset.min(since);
+        if node != leadership.node {
+            self.onset = self.onset.min(silence_start_step);
         }
         if is_forced {
-            self.suspect_last_action(&[FactorKind::ForcedTimeout], Some(node), timeout.step);
+            self.suspect_last_action(&[FactorKind::ForcedTimeout], Some(node), timeout_fact.step);
         }
-        let has_ended = end.is_some_and(|fact| fact.step <= timeout.step);
+        let has_ended = leadership_end.is_some_and(|fact| fact.step <= timeout_fact.step);
         // A crash in the second half of the wait does not explain the silence that preceded it.
         let is_late_stop = |fact: &Fact| {
-            matches!(fact.change, Change::Stopped) && fact.at_us > self.journal.time_us(since).midpoint(timeout.at_us)
+            matches!(fact.change, Change::Stopped)
+                && fact.at_us > self.journal.time_us(silence_start_step).midpoint(timeout_fact.at_us)
         };
-        if (!has_ended || end.is_some_and(is_late_stop)) && !is_forced && node != leader.node && since < timeout.step {
-            self.add_silence(leader, timeout, since);
+        if (!has_ended || leadership_end.is_some_and(is_late_stop))
+            && !is_forced
+            && node != leadership.node
+            && silence_start_step < timeout_fact.step
+        {
+            self.add_silence(leadership, timeout_fact, silence_start_step);
         }
         // The end of the leadership matters if it preceded the timeout, was a handover, or took the leader down.
-        if let Some(end) =
-            end.filter(|fact| has_ended || trigger.handover_request.is_some() || matches!(fact.change, Change::Stopped))
+        if let Some(leadership_end) = leadership_end
+            .filter(|fact| has_ended || trigger.handover_request.is_some() || matches!(fact.change, Change::Stopped))
         {
-            self.add_leadership_end(end);
+            self.add_leadership_end(leadership_end);
         }
     }
 
     /// Adds what kept the voters' messages from a leader that then gave up.
-    fn add_lost_quorum(&mut self, leader: Leadership, fact: &Fact) {
+    fn add_lost_quorum(&mut self, leadership: Leadership, step_down: &Fact) {
         let (journal, protocol) = (self.journal, &self.session.base().protocol);
-        let position_before =
-            |us: u64| journal.position_at(fact.at_us.saturating_sub(us)).clamp(leader.since, fact.step - 1);
-        let recent_steps = position_before(u64::from(protocol.timing().idle_timeout_ms) * 1_000)..fact.step - 1;
-        let voters = self.sim_after(fact.step - 1).votes(fact.node).map(|votes| votes.voters.all()).unwrap_or_default();
+        let position_before = |lookback_us: u64| {
+            journal
+                .position_at(step_down.at_us.saturating_sub(lookback_us))
+                .clamp(leadership.start_step, step_down.step - 1)
+        };
+        let recent_steps = position_before(u64::from(protocol.timing().idle_timeout_ms) * 1_000)..step_down.step - 1;
+        let voters = self
+            .sim_after(step_down.step - 1)
+            .votes(step_down.node)
+            .map(|votes| votes.voters.all())
+            .unwrap_or_default();
         let silent_voters = voters
-            .without(journal.senders(fact.node, &recent_steps, &is_replication))
-            .without(ReplicaSet::only(fact.node));
-        let period =
-            self.period(fact.node, position_before(protocol.longest_timeout_us())..recent_steps.end).without_votes();
+            .without(journal.senders(step_down.node, &recent_steps, &is_replication))
+            .without(ReplicaSet::only(step_down.node));
+        let period = self
+            .period(step_down.node, position_before(protocol.longest_timeout_us())..recent_steps.end)
+            .without_votes();
         let findings: Vec<_> =
-            silent_voters.iter().filter_map(|peer| period.main_obstacle(peer, Awaited::Exchange)).collect();
+            silent_voters.iter().filter_map(|peer| period.main_obstacle(peer, AwaitedMessage::Exchange)).collect();
         if findings.is_empty() {
             self.add_clue(
                 &[FactorKind::Clock, FactorKind::ChangedTimer],
-                [fact.node; 2],
-                recent_steps.start..fact.step,
+                [step_down.node; 2],
+                recent_steps.start..step_down.step,
             );
         }
         let timing = protocol.timing();
@@ -212,55 +239,70 @@ impl<'a> Builder<'a> {
         }
         self.add_obstacles(&period, findings);
         // A leader that is paused or busy notices the silence only afterwards, however long ago it began.
-        let last_contact = journal.last_contact(fact.node, recent_steps.start).unwrap_or(leader.since);
+        let last_contact = journal.last_contact(step_down.node, recent_steps.start).unwrap_or(leadership.start_step);
         self.onset = self.onset.min(position_before(2 * protocol.longest_timeout_us())).min(last_contact);
     }
 
     /// Adds a step-down and what led to it, and returns the leadership that it ends.
-    pub fn add_step_down(&mut self, fact: &Fact) -> Option<Leadership> {
-        let Change::SteppedDown { term, later_term, note } = fact.change else { return None };
-        let since =
-            self.election(Some(fact.node), term, fact.step).map_or(self.journal.start, |election| election.win.step);
-        let leader = Leadership { node: fact.node, term, since: since.min(fact.step - 1) };
-        self.leader_since.get_or_insert(since);
-        let Some(hop) = self.journal.handled_message(fact.step, None).filter(|_| later_term > term) else {
+    pub fn add_step_down(&mut self, step_down: &Fact) -> Option<Leadership> {
+        let Change::SteppedDown { term, later_term, note } = step_down.change else { return None };
+        let elected_step = self
+            .election(Some(step_down.node), term, step_down.step)
+            .map_or(self.journal.start, |election| election.win.step);
+        let leadership = Leadership { node: step_down.node, term, start_step: elected_step.min(step_down.step - 1) };
+        self.leader_since.get_or_insert(elected_step);
+        let Some(deposing_message) = self.journal.handled_message(step_down.step, None).filter(|_| later_term > term)
+        else {
             // No message brought a later term, so the leader gave up by itself.
             match reason_code(note).as_str() {
-                "quorum_lost" => self.add_lost_quorum(leader, fact),
-                "removed" => self.suspect_last_action(&[FactorKind::MembershipChange], Some(fact.node), fact.step),
-                "shutting_down" => self.suspect_last_action(&[FactorKind::Shutdown], Some(fact.node), fact.step),
+                "quorum_lost" => self.add_lost_quorum(leadership, step_down),
+                "removed" => {
+                    self.suspect_last_action(&[FactorKind::MembershipChange], Some(step_down.node), step_down.step)
+                }
+                "shutting_down" => {
+                    self.suspect_last_action(&[FactorKind::Shutdown], Some(step_down.node), step_down.step)
+                }
                 "resign_asked" => self.suspect_last_action(
                     &[FactorKind::Resignation, FactorKind::Transfer],
-                    Some(fact.node),
-                    fact.step,
+                    Some(step_down.node),
+                    step_down.step,
                 ),
                 _ => {}
             }
-            self.add_fact_with_hops(fact, Event::Resigned { term, note }, ESSENTIAL, None);
-            return Some(leader);
+            self.add_fact_with_hops(step_down, Event::Resigned { term, note }, ESSENTIAL, None);
+            return Some(leadership);
         };
         // A message with a later term deposed it. The campaign behind that term is the one of the next leader, or else
         // of the sender, or else the first in that term.
-        let successor =
-            self.journal.facts.iter().take_while(|other| other.step <= hop.sent).find_map(|other| match other.change {
-                Change::Elected { term: next } if next > term => self.election(Some(other.node), next, other.step),
-                _ => None,
-            });
-        let campaigns_in_later_term = |other: &Fact| {
-            other.step < fact.step && matches!(other.change, Change::Campaigned { term, .. } if term == later_term)
+        let successor_election =
+            self.journal.facts.iter().take_while(|other_fact| other_fact.step <= deposing_message.sent_step).find_map(
+                |other_fact| match other_fact.change {
+                    Change::Elected { term: next_term } if next_term > term => {
+                        self.election(Some(other_fact.node), next_term, other_fact.step)
+                    }
+                    _ => None,
+                },
+            );
+        let campaigns_in_later_term = |other_fact: &Fact| {
+            other_fact.step < step_down.step
+                && matches!(other_fact.change, Change::Campaigned { term, .. } if term == later_term)
         };
-        let campaign = successor.as_ref().and_then(|election| election.campaign);
+        let campaign = successor_election.as_ref().and_then(|election| election.campaign);
         let campaign = campaign
-            .or_else(|| self.campaign(Some(hop.from), later_term, hop.sent))
-            .or_else(|| self.journal.first(&campaigns_in_later_term));
+            .or_else(|| self.campaign(Some(deposing_message.from), later_term, deposing_message.sent_step))
+            .or_else(|| self.journal.first_fact(&campaigns_in_later_term));
         if let Some(campaign) = campaign {
-            if campaign.step > since && self.end_of(leader).is_none_or(|end| end.step > campaign.step) {
-                self.add_election_reason(campaign, leader);
+            if campaign.step > elected_step
+                && self.leadership_end(leadership).is_none_or(|leadership_end| leadership_end.step > campaign.step)
+            {
+                self.add_election_reason(campaign, leadership);
             }
             self.add_campaign(campaign, ESSENTIAL);
         }
-        successor.iter().for_each(|successor| self.add_win(successor, None, ReplicaSet::default(), CONTEXT));
-        self.add_fact(fact, Event::SteppedDown { term, later_term, from: hop.from }, ESSENTIAL);
-        Some(leader)
+        successor_election
+            .iter()
+            .for_each(|successor_election| self.add_win(successor_election, None, ReplicaSet::default(), CONTEXT));
+        self.add_fact(step_down, Event::SteppedDown { term, later_term, from: deposing_message.from }, ESSENTIAL);
+        Some(leadership)
     }
 }

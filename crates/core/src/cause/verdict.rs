@@ -22,7 +22,7 @@ const SAMPLE_SIZE: u32 = 8;
 /// An effect that occurs at least this often in a sample does not depend on chance.
 const RELIABLE_FREQUENCY: u32 = 7;
 /// "Any k of these suffice" is tested only for sets up to this size.
-const COMBINED_MAX: u32 = 9;
+const SUBSET_TEST_SIZE_MAX: u32 = 9;
 
 /// Each factor of a set, as a set of one.
 pub(super) fn members(set: FactorSet) -> impl DoubleEndedIterator<Item = FactorSet> {
@@ -30,7 +30,7 @@ pub(super) fn members(set: FactorSet) -> impl DoubleEndedIterator<Item = FactorS
 }
 
 /// Like [`Iterator::all`], for a test that may need another replay.
-fn every(
+fn try_all(
     sets: impl Iterator<Item = FactorSet>,
     test: &dyn Fn(FactorSet) -> Result<bool, Trial>,
 ) -> Result<bool, Trial> {
@@ -40,92 +40,99 @@ fn every(
 /// The factors of a run by category, and the results of the replays so far.
 #[derive(Clone, Debug)]
 pub(super) struct Evidence {
-    pub all: FactorSet,
+    pub all_factors: FactorSet,
     /// The factors that may be reported as causes.
     pub suspects: FactorSet,
     /// The suspects that left a visible trace in the events being explained, such as a partition that dropped
     /// heartbeats.
-    pub observed: FactorSet,
+    pub observed_factors: FactorSet,
     /// The factors that a reader would accept as causes without such a trace, such as an earlier crash.
-    pub evident: FactorSet,
+    pub evident_factors: FactorSet,
     /// The factors that take effect at random. They never suffice, and while one remains, samples are larger.
-    pub random: FactorSet,
+    pub random_factors: FactorSet,
     /// Whether the search needs only the run's own random numbers.
     pub is_exact: bool,
     /// The number of continuations in which a claim must hold.
-    pub continuations: u32,
+    pub continuation_count: u32,
     /// Whether each replay had the effect.
     pub results: BTreeMap<Trial, bool>,
 }
 
 impl Evidence {
-    fn occurs(&self, omitted: FactorSet, continuation: u32) -> Result<bool, Trial> {
-        self.results.get(&(omitted, continuation)).copied().ok_or((omitted, continuation))
+    fn effect_occurs(&self, omitted_factors: FactorSet, continuation: u32) -> Result<bool, Trial> {
+        self.results.get(&(omitted_factors, continuation)).copied().ok_or((omitted_factors, continuation))
     }
 
-    fn occurrences(&self, omitted: FactorSet, continuations: u32) -> Result<u32, Trial> {
-        (0..continuations).map(|continuation| self.occurs(omitted, continuation).map(u32::from)).sum()
+    fn occurrences(&self, omitted_factors: FactorSet, continuation_count: u32) -> Result<u32, Trial> {
+        (0..continuation_count)
+            .map(|continuation| self.effect_occurs(omitted_factors, continuation).map(u32::from))
+            .sum()
     }
 
     /// In how many of [`SAMPLE_SIZE`] continuations the effect occurs if all suspects but `kept_factors` are omitted.
-    fn frequency(&self, kept: FactorSet) -> Result<u32, Trial> {
-        let omitted = self.suspects & !kept;
+    fn frequency(&self, kept_factors: FactorSet) -> Result<u32, Trial> {
+        let omitted_factors = self.suspects & !kept_factors;
         // To save replays, a smaller sample that is unanimous stands for the full one.
-        let initial_sample = if self.is_exact {
+        let initial_sample_size = if self.is_exact {
             1
-        } else if self.random & !omitted == 0 {
+        } else if self.random_factors & !omitted_factors == 0 {
             SAMPLE_SIZE / 2
         } else {
             SAMPLE_SIZE
         };
-        match self.occurrences(omitted, initial_sample)? {
+        match self.occurrences(omitted_factors, initial_sample_size)? {
             0 => Ok(0),
-            count if count == initial_sample => Ok(SAMPLE_SIZE),
-            _ => self.occurrences(omitted, SAMPLE_SIZE),
+            count if count == initial_sample_size => Ok(SAMPLE_SIZE),
+            _ => self.occurrences(omitted_factors, SAMPLE_SIZE),
         }
     }
 
     /// Whether the effect occurs in every continuation (`expects_effect` is true) or in none (false).
-    fn is_always(&self, omitted: FactorSet, expected: bool) -> Result<bool, Trial> {
+    fn always_has_result(&self, omitted_factors: FactorSet, expects_effect: bool) -> Result<bool, Trial> {
         // Twice as many are needed while a random factor remains in the replay.
-        let continuations = self.continuations * if self.random & !omitted == 0 { 1 } else { 2 };
-        for continuation in 0..continuations {
-            if self.occurs(omitted, continuation)? != expected {
+        let continuation_count =
+            self.continuation_count * if self.random_factors & !omitted_factors == 0 { 1 } else { 2 };
+        for continuation in 0..continuation_count {
+            if self.effect_occurs(omitted_factors, continuation)? != expects_effect {
                 return Ok(false);
             }
         }
         Ok(true)
     }
 
-    fn prevents(&self, omitted: FactorSet) -> Result<bool, Trial> {
-        self.is_always(omitted, false)
+    fn prevents(&self, omitted_factors: FactorSet) -> Result<bool, Trial> {
+        self.always_has_result(omitted_factors, false)
     }
 
     /// Whether these factors always produce the effect when all others are omitted.
-    fn suffices(&self, kept: FactorSet) -> Result<bool, Trial> {
-        Ok(kept & self.random == 0 && self.is_always(self.all & !kept, true)?)
+    fn suffices(&self, kept_factors: FactorSet) -> Result<bool, Trial> {
+        Ok(kept_factors & self.random_factors == 0 && self.always_has_result(self.all_factors & !kept_factors, true)?)
     }
 
     /// A subset of `kept_factors` that still has the effect, and in which each member makes a large difference. Empty
     /// if the effect occurs in less than half of a sample.
-    fn minimal_subset(&self, mut kept: FactorSet) -> Result<FactorSet, Trial> {
-        if self.frequency(kept & self.observed)? >= RELIABLE_FREQUENCY {
-            kept &= self.observed;
+    fn minimal_subset(&self, mut kept_factors: FactorSet) -> Result<FactorSet, Trial> {
+        if self.frequency(kept_factors & self.observed_factors)? >= RELIABLE_FREQUENCY {
+            kept_factors &= self.observed_factors;
         }
         loop {
-            let before = kept;
+            let kept_before = kept_factors;
             // Try to drop each factor: the unobserved ones first, and later ones before earlier ones. A factor stays if
             // the effect vanishes without it, or its frequency falls by at least `tolerance`, which is higher for an
             // unobserved factor.
-            for factor in members(kept & !self.observed).rev().chain(members(kept & self.observed).rev()) {
-                let tolerance = if factor & self.observed == 0 { RELIABLE_FREQUENCY - 1 } else { SAMPLE_SIZE / 2 };
-                let frequency_without = self.frequency(kept & !factor)?;
-                if frequency_without + tolerance > self.frequency(kept)? && frequency_without > 0 {
-                    kept &= !factor;
+            for factor in members(kept_factors & !self.observed_factors)
+                .rev()
+                .chain(members(kept_factors & self.observed_factors).rev())
+            {
+                let tolerance =
+                    if factor & self.observed_factors == 0 { RELIABLE_FREQUENCY - 1 } else { SAMPLE_SIZE / 2 };
+                let frequency_without = self.frequency(kept_factors & !factor)?;
+                if frequency_without + tolerance > self.frequency(kept_factors)? && frequency_without > 0 {
+                    kept_factors &= !factor;
                 }
             }
-            if kept == before {
-                return Ok(if self.frequency(kept)? >= SAMPLE_SIZE / 2 { kept } else { 0 });
+            if kept_factors == kept_before {
+                return Ok(if self.frequency(kept_factors)? >= SAMPLE_SIZE / 2 { kept_factors } else { 0 });
             }
         }
     }
@@ -136,55 +143,62 @@ impl Evidence {
         let (mut causes, mut minimal_set) = (0, first_minimal_set);
         while minimal_set != 0 {
             causes |= minimal_set;
-            for other in members(self.suspects & !causes) {
+            for substitute in members(self.suspects & !causes) {
                 // `substitute` replaces a member if the effect vanishes without that member, and always returns with
                 // `substitute`.
                 let is_irreplaceable = |member: FactorSet| {
                     Ok(self.frequency(minimal_set & !member)? > 0
-                        || self.frequency(minimal_set & !member | other)? < SAMPLE_SIZE)
+                        || self.frequency(minimal_set & !member | substitute)? < SAMPLE_SIZE)
                 };
-                if !every(members(minimal_set), &is_irreplaceable)? {
-                    causes |= other;
+                if !try_all(members(minimal_set), &is_irreplaceable)? {
+                    causes |= substitute;
                 }
             }
-            let rest = self.suspects & !causes;
-            minimal_set = if self.frequency(rest)? == SAMPLE_SIZE { self.minimal_subset(rest)? } else { 0 };
+            let remaining_suspects = self.suspects & !causes;
+            minimal_set = if self.frequency(remaining_suspects)? == SAMPLE_SIZE {
+                self.minimal_subset(remaining_suspects)?
+            } else {
+                0
+            };
         }
         Ok(causes)
     }
 
     /// The strongest claim that holds about the causes.
-    fn claim(&self, causes: FactorSet, size: u32) -> Result<Option<Claim>, Trial> {
-        if every(members(causes), &|subset| self.prevents(subset))? {
+    fn claim(&self, causes: FactorSet, minimal_size: u32) -> Result<Option<Claim>, Trial> {
+        if try_all(members(causes), &|subset| self.prevents(subset))? {
             return Ok(Some(Claim::EachNeeded));
         }
         if !self.prevents(causes)? {
-            return Ok((self.suffices(causes)? && self.prevents(self.all)?).then_some(Claim::Sufficient));
+            return Ok((self.suffices(causes)? && self.prevents(self.all_factors)?).then_some(Claim::Sufficient));
         }
         // Subtracting 1 and masking enumerates all subsets of a bit set.
         let subsets = std::iter::successors(Some(causes), |subset| Some(subset.checked_sub(1)? & causes));
-        let any_subset_suffices = (size + 1..=COMBINED_MAX).contains(&causes.count_ones())
-            && every(subsets.filter(|subset| subset.count_ones() == size), &|subset| self.suffices(subset))?;
-        Ok(Some(if any_subset_suffices { Claim::AnySufficient(size) } else { Claim::Together }))
+        let any_subset_suffices = (minimal_size + 1..=SUBSET_TEST_SIZE_MAX).contains(&causes.count_ones())
+            && try_all(subsets.filter(|subset| subset.count_ones() == minimal_size), &|subset| self.suffices(subset))?;
+        Ok(Some(if any_subset_suffices { Claim::AnySufficient(minimal_size) } else { Claim::Together }))
     }
 
     /// A claim that omits the causes that left no visible trace, such as the partition of a crashed node.
     /// They are left out if the others suffice, unless they are evident and can have the effect by themselves.
-    fn narrow_claim(&self, causes: FactorSet, size: u32) -> Result<Option<(FactorSet, Claim)>, Trial> {
-        let observed_causes = causes & self.observed;
+    fn narrow_claim(&self, causes: FactorSet, minimal_size: u32) -> Result<Option<(FactorSet, Claim)>, Trial> {
+        let observed_causes = causes & self.observed_factors;
         if observed_causes == 0 || observed_causes == causes || !self.suffices(observed_causes)? {
             return Ok(None);
         }
-        let kept =
-            if self.prevents(observed_causes)? { observed_causes } else { causes & (observed_causes | self.evident) };
-        Ok(self.claim(kept, size)?.map(|claim| (kept, claim)))
+        let kept_factors = if self.prevents(observed_causes)? {
+            observed_causes
+        } else {
+            causes & (observed_causes | self.evident_factors)
+        };
+        Ok(self.claim(kept_factors, minimal_size)?.map(|claim| (kept_factors, claim)))
     }
 
     /// The causes, if any are established.
     pub fn verdict(&self) -> Result<Option<(FactorSet, Claim)>, Trial> {
         // First check that the effect recurs with nothing omitted. A replay repeats actions by their time, so it can
         // differ from the run, for example if an action interrupted an event.
-        if !self.occurs(0, 0)? {
+        if !self.effect_occurs(0, 0)? {
             return Ok(None);
         }
         if self.is_exact || self.occurrences(0, SAMPLE_SIZE)? >= RELIABLE_FREQUENCY {
@@ -200,7 +214,8 @@ impl Evidence {
             }
         }
         // Any shift of the timing prevents an effect that depends on chance, so only observed factors can be named.
-        let claim = if self.observed.count_ones() == 1 { Claim::EachNeeded } else { Claim::Together };
-        Ok((self.observed != 0 && self.prevents(self.observed)?).then_some((self.observed, claim)))
+        let claim = if self.observed_factors.count_ones() == 1 { Claim::EachNeeded } else { Claim::Together };
+        Ok((self.observed_factors != 0 && self.prevents(self.observed_factors)?)
+            .then_some((self.observed_factors, claim)))
     }
 }

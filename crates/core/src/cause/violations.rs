@@ -12,7 +12,7 @@ use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
 use super::chain::{EntryId, Event};
 use super::factor::FactorKind;
 use super::journal::{Change, Fact};
-use super::obstacles::Awaited;
+use super::obstacles::AwaitedMessage;
 use crate::explain::{entry_on, holders};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::{Property, Violation};
@@ -23,22 +23,26 @@ impl Builder<'_> {
     /// Builds the chain of a violation. If the property's own method does not reach the violating step, that step is
     /// added with the message that it handled.
     pub fn explain_violation(&mut self, violation: Violation) {
-        let Violation { property, step, replica, other, epoch, offset } = violation;
-        let _ = match (property, offset, other) {
-            (Property::ElectionSafety, _, Some(other)) => self.explain_two_leaders([other, replica], epoch, step),
+        let Violation { property, step, replica, other: other_node, epoch, offset } = violation;
+        let _ = match (property, offset, other_node) {
+            (Property::ElectionSafety, _, Some(other_node)) => {
+                self.explain_two_leaders([other_node, replica], epoch, step)
+            }
             (Property::LeaderCompleteness, Some(offset), _) => {
                 self.explain_incomplete_leader(replica, epoch, offset, step)
             }
             (Property::LeaderHighWatermark, Some(offset), _) => self
                 .explain_incomplete_leader(replica, epoch, offset, step)
                 .or_else(|| self.explain_low_watermark(replica, epoch, step)),
-            (Property::HighWatermarkOnMajority, Some(end @ 1..), _) => self.explain_minority(replica, end - 1, step),
+            (Property::HighWatermarkOnMajority, Some(high_watermark @ 1..), _) => {
+                self.explain_minority(replica, high_watermark - 1, step)
+            }
             (Property::StateMachineSafety, Some(offset), None) => self.explain_two_commits(replica, offset, step),
             (Property::LinearizableReads, Some(offset), _) => self.explain_stale_read(replica, offset, step),
             _ => None,
         };
         if self.links.iter().all(|link| link.step != step) {
-            if let Some(entry) = offset.and_then(|offset| self.entry_of(other.unwrap_or(replica), offset, step)) {
+            if let Some(entry) = offset.and_then(|offset| self.entry_of(other_node.unwrap_or(replica), offset, step)) {
                 self.add_append(entry, DETAIL);
                 if property == Property::ExactlyOnce {
                     self.add_first_attempt(replica, entry, step);
@@ -77,10 +81,10 @@ impl Builder<'_> {
     /// Adds the earlier entry with the same command as a retry.
     fn add_first_attempt(&mut self, node: ReplicaId, retry: EntryId, step: u64) {
         let sim = self.sim_after(step);
-        let mut earlier =
+        let mut earlier_entries =
             (0..retry.offset).filter_map(|offset| Some(EntryId::new(offset, entry_on(&sim, node, offset)?)));
-        if let Some(first) = earlier.find(|entry| entry.payload == retry.payload) {
-            self.add_append(first, CONTEXT);
+        if let Some(first_attempt) = earlier_entries.find(|entry| entry.payload == retry.payload) {
+            self.add_append(first_attempt, CONTEXT);
         }
     }
 
@@ -117,11 +121,12 @@ impl Builder<'_> {
         let is_stop = |fact: &Fact| {
             fact.node == voter && fact.step > between_votes.start && matches!(fact.change, Change::Stopped)
         };
-        let stop = self.journal.last(between_votes.end, &|fact| is_stop(fact) && remembers_vote(fact.step - 1));
-        if let Some(stop) = stop.or_else(|| self.journal.last(between_votes.end, &is_stop)) {
+        let stop_fact =
+            self.journal.last_fact(between_votes.end, &|fact| is_stop(fact) && remembers_vote(fact.step - 1));
+        if let Some(stop_fact) = stop_fact.or_else(|| self.journal.last_fact(between_votes.end, &is_stop)) {
             // With periodic syncs, the crash itself can lose the vote.
-            if self.sim_after(stop.step).sync_interval_us(voter) > 0 {
-                self.add_with_origins(stop.step, ESSENTIAL, 0);
+            if self.sim_after(stop_fact.step).sync_interval_us(voter) > 0 {
+                self.add_with_origins(stop_fact.step, ESSENTIAL, 0);
             }
             for voter in elections[0].voters.intersection(elections[1].voters).iter() {
                 self.add_clue(DATA_LOSS_KINDS, [voter; 2], between_votes.clone());
@@ -143,15 +148,16 @@ impl Builder<'_> {
         let sim = self.sim_after(step);
         // Choose the missing entry to show: preferably a client's write, searching from the reported offset upwards and
         // then downwards.
-        let committed = (reported_offset..sim.committed_log().end_offset()).chain((0..reported_offset).rev());
-        let entries = committed.filter_map(|offset| Some(EntryId::new(offset, sim.ever_committed(offset)?)));
-        let mut missing = entries.filter(|entry| {
+        let committed_offsets = (reported_offset..sim.committed_log().end_offset()).chain((0..reported_offset).rev());
+        let committed_entries =
+            committed_offsets.filter_map(|offset| Some(EntryId::new(offset, sim.ever_committed(offset)?)));
+        let mut missing_entries = committed_entries.filter(|entry| {
             entry_on(&sim, leader, entry.offset).is_none_or(|own_entry| EntryId::new(entry.offset, own_entry) != *entry)
         });
-        let entry = missing.clone().find(|entry| entry.is_write()).or_else(|| missing.next())?;
+        let entry = missing_entries.clone().find(|entry| entry.is_write()).or_else(|| missing_entries.next())?;
         self.entry = Some(entry);
-        let commit = self.first_commit(entry.offset);
-        let holders_at_commit = match commit {
+        let commit_fact = self.first_commit(entry.offset);
+        let holders_at_commit = match commit_fact {
             Some(fact) => self.add_commit(fact, entry, None, ESSENTIAL),
             None => holders(&self.sim_after(self.journal.start), entry.offset, entry.entry()),
         };
@@ -193,13 +199,13 @@ impl Builder<'_> {
         let entry = self.committed_entry(offset, step)?;
         self.entry = Some(entry);
         self.add_append(entry, CONTEXT);
-        let commit = self.first_commit(offset);
-        if let Some(fact) = commit {
+        let commit_fact = self.first_commit(offset);
+        if let Some(fact) = commit_fact {
             self.add_commit(fact, entry, None, ESSENTIAL);
         }
-        let others = self.session.sim().ids().filter(|&id| id != node);
+        let other_nodes = self.session.sim().ids().filter(|&id| id != node);
         let losses: Vec<&Fact> =
-            [node].into_iter().chain(others).filter_map(|id| self.last_loss(id, entry, step)).collect();
+            [node].into_iter().chain(other_nodes).filter_map(|id| self.last_loss(id, entry, step)).collect();
         for fact in losses {
             self.add_store(fact.node, entry, fact.step, DETAIL);
             self.add_loss(fact, entry, ESSENTIAL);
@@ -209,39 +215,40 @@ impl Builder<'_> {
 
     /// Explains how `node` came to commit another entry than the one that was first committed at `offset`.
     fn explain_two_commits(&mut self, node: ReplicaId, offset: u64, step: u64) -> Option<()> {
-        let (first, own_entry) = (self.committed_entry(offset, step)?, self.entry_of(node, offset, step)?);
+        let (first_entry, own_entry) = (self.committed_entry(offset, step)?, self.entry_of(node, offset, step)?);
         let second_commit =
-            self.journal.last(step, &|fact| fact.node == node && matches!(fact.change, Change::Committed { .. }));
-        let second_commit = second_commit.filter(|fact| fact.step == step && first != own_entry)?;
+            self.journal.last_fact(step, &|fact| fact.node == node && matches!(fact.change, Change::Committed { .. }));
+        let second_commit = second_commit.filter(|fact| fact.step == step && first_entry != own_entry)?;
         self.add_append(own_entry, CONTEXT);
-        self.add_append(first, DETAIL);
+        self.add_append(first_entry, DETAIL);
         if let Some(fact) = self.first_commit(offset) {
-            for holder in self.add_commit(fact, first, None, ESSENTIAL).iter() {
-                if let Some(loss) = self.last_loss(holder, first, step) {
-                    self.add_loss(loss, first, ESSENTIAL);
+            for holder in self.add_commit(fact, first_entry, None, ESSENTIAL).iter() {
+                if let Some(loss) = self.last_loss(holder, first_entry, step) {
+                    self.add_loss(loss, first_entry, ESSENTIAL);
                 }
             }
         }
-        self.add_commit(second_commit, own_entry, Some(first), ESSENTIAL);
+        self.add_commit(second_commit, own_entry, Some(first_entry), ESSENTIAL);
         Some(())
     }
 
     /// The position at which the last candidate last heard from the previous leader.
     fn lease_start(&self, step: u64) -> u64 {
-        let contact = |fact: &Fact| match fact.change {
+        let leader_contact = |fact: &Fact| match fact.change {
             Change::Campaigned { trigger, .. } => trigger.contact,
             _ => None,
         };
         self.journal
-            .last(step, &|fact| contact(fact).is_some())
-            .and_then(contact)
-            .map_or(0, |last_contact| last_contact.sent)
+            .last_fact(step, &|fact| leader_contact(fact).is_some())
+            .and_then(leader_contact)
+            .map_or(0, |last_contact| last_contact.sent_step)
     }
 
     /// Explains why `node` answered a read without the committed entry at `offset`.
     fn explain_stale_read(&mut self, node: ReplicaId, offset: u64, step: u64) -> Option<()> {
-        let read = self.journal.last(step, &|fact| fact.node == node && matches!(fact.change, Change::Read { .. }));
-        let (read, entry) = (read.filter(|fact| fact.step == step)?, self.committed_entry(offset, step)?);
+        let read_fact =
+            self.journal.last_fact(step, &|fact| fact.node == node && matches!(fact.change, Change::Read { .. }));
+        let (read_fact, entry) = (read_fact.filter(|fact| fact.step == step)?, self.committed_entry(offset, step)?);
         self.entry = Some(entry);
         if let Some(fact) = self.first_commit(offset) {
             // Either the entry's leader has replaced this node, or this node has replaced it.
@@ -262,18 +269,21 @@ impl Builder<'_> {
                     .ids()
                     .for_each(|id| self.add_clue(&[FactorKind::Clock], [id; 2], self.lease_start(step)..step));
             }
-            let (run, restart) = (self.session.base(), self.last_start(node, step));
+            let (run, restart_step) = (self.session.base(), self.last_restart_step(node, step));
             // A restarted node may answer a local read before it has applied its log again.
-            if run.has_local_reads() && restart > fact.step {
-                self.add_link(restart, Some(node), Event::Other, ESSENTIAL);
+            if run.has_local_reads() && restart_step > fact.step {
+                self.add_link(restart_step, Some(node), Event::Other, ESSENTIAL);
             }
             // Show what kept the news of the commit from the reading node.
             if fact.node != node && fact.step < step && (run.has_local_reads() || run.protocol.changes().is_empty()) {
                 let period = self.period(fact.node, fact.step..step - 1);
-                self.add_obstacles(&period, period.main_obstacle(node, Awaited::Heartbeat).into_iter().collect());
+                self.add_obstacles(
+                    &period,
+                    period.main_obstacle(node, AwaitedMessage::Heartbeat).into_iter().collect(),
+                );
             }
         }
-        self.explain_read(read, Some(entry));
+        self.explain_read(read_fact, Some(entry));
         Some(())
     }
 }

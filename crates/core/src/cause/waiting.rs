@@ -13,7 +13,7 @@ use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
 use super::chain::{Effect, EntryId, Event, Obstacle, Premise};
 use super::factor::{Clue, FactorKind, factor_kinds};
 use super::journal::{ANY_STEP, Change, Fact};
-use super::obstacles::{Awaited, awaits_sync};
+use super::obstacles::{AwaitedMessage, awaits_sync};
 use super::succession::{ANY_TERM, starts_campaign};
 use crate::explain::slow_work::Slowness;
 use crate::explain::stall::{Cause, Repair, Stall, Symptom, WINDOW_TIMEOUTS, abandoned_leader, without_quorum};
@@ -27,7 +27,7 @@ const SLOWING_FAULTS: &[FactorKind] = &[FactorKind::SyncTime, FactorKind::Latenc
 const RIVALS_SHOWN: usize = 2;
 
 /// The kinds of faults that can be behind the diagnosed cause of a stall.
-const fn kinds_behind(cause: Cause) -> &'static [FactorKind] {
+const fn fault_kinds_behind(cause: Cause) -> &'static [FactorKind] {
     match cause {
         Cause::TooFewRunning { .. } => STOPPING_FAULTS,
         Cause::Partitioned => &[FactorKind::Partition],
@@ -42,7 +42,7 @@ const fn kinds_behind(cause: Cause) -> &'static [FactorKind] {
             Repair::RestoreLinks => &[FactorKind::BlockedLinks],
             Repair::ReduceLoss => &[FactorKind::MessageLoss],
         },
-        Cause::SlowWork(slow) => match slow.slowness {
+        Cause::SlowWork(slow_work) => match slow_work.slowness {
             Slowness::Stalled => &[FactorKind::DiskStall],
             Slowness::Duration(WorkKind::Apply) => &[FactorKind::ApplyTime],
             Slowness::Duration(WorkKind::Snapshot) => &[FactorKind::SnapshotTime],
@@ -57,25 +57,27 @@ const fn kinds_behind(cause: Cause) -> &'static [FactorKind] {
 impl Builder<'_> {
     /// Explains why the cluster makes no progress, starting from the diagnosis in `stall`.
     pub fn explain_stall(&mut self, stall: Stall) -> Effect {
-        let (session, end) = (self.session, self.session.position());
+        let (session, end_step) = (self.session, self.session.position());
         let (sim, is_quorum_lost) = (session.sim(), without_quorum(session.sim()).is_some());
-        self.clues.push(Clue { kinds: kinds_behind(stall.cause), nodes: None, steps: end..end });
-        sim.ids().filter(|&id| sim.voters().contains(id)).for_each(|id| self.add_fatal_error(id, end));
+        self.clues.push(Clue { kinds: fault_kinds_behind(stall.cause), nodes: None, steps: end_step..end_step });
+        sim.ids().filter(|&id| sim.voters().contains(id)).for_each(|id| self.add_fatal_error(id, end_step));
         match stall.cause {
-            Cause::Clocks(nodes) => nodes.iter().for_each(|id| self.add_clue(&[FactorKind::Clock], [id; 2], end..end)),
+            Cause::Clocks(nodes) => {
+                nodes.iter().for_each(|id| self.add_clue(&[FactorKind::Clock], [id; 2], end_step..end_step))
+            }
             Cause::CancelledTimers(nodes) => {
-                nodes.iter().for_each(|id| self.suspect_last_action(&[FactorKind::CancelledTask], Some(id), end));
+                nodes.iter().for_each(|id| self.suspect_last_action(&[FactorKind::CancelledTask], Some(id), end_step));
             }
             Cause::LostDisks(nodes) | Cause::Unrepaired { nodes, .. } => {
-                nodes.iter().for_each(|id| self.suspect_last_action(&[FactorKind::DataLoss], Some(id), end));
+                nodes.iter().for_each(|id| self.suspect_last_action(&[FactorKind::DataLoss], Some(id), end_step));
             }
             Cause::RemovedNode(_) | Cause::UnawareVoters(_) => {
-                self.suspect_last_action(&[FactorKind::MembershipChange], None, end)
+                self.suspect_last_action(&[FactorKind::MembershipChange], None, end_step)
             }
             // The cluster might tolerate this message loss if all voters took part, so mention why some do not.
             Cause::Loss { .. } => {
-                self.add_circumstance(STOPPING_FAULTS, end);
-                self.add_circumstance(&[FactorKind::Partition, FactorKind::BlockedLinks], end);
+                self.add_circumstance(STOPPING_FAULTS, end_step);
+                self.add_circumstance(&[FactorKind::Partition, FactorKind::BlockedLinks], end_step);
             }
             Cause::IdleInterval { .. } => self.add_premise(Premise::IdleInterval, true),
             Cause::NarrowTimeouts { .. } => self.add_premise(Premise::TimeoutRange, true),
@@ -86,15 +88,15 @@ impl Builder<'_> {
             let is_slow =
                 |from, to| 2 * u64::from(sim.link(from, to).latency_min_us) > session.base().protocol.vote_timeout_us();
             if sim.ids().all(|from| sim.ids().all(|to| from == to || is_slow(from, to))) {
-                self.add_circumstance(&[FactorKind::Latency], end);
+                self.add_circumstance(&[FactorKind::Latency], end_step);
             }
             // A node that the configuration lists, but that no longer counts as a voter, has lost its disk.
-            for wiped in sim.voters().all().iter().filter(|&id| id.0 < sim.replicas() && !sim.is_voter(id)) {
-                self.suspect_last_action(&[FactorKind::DataLoss], Some(wiped), end);
+            for wiped_voter in sim.voters().all().iter().filter(|&id| id.0 < sim.replicas() && !sim.is_voter(id)) {
+                self.suspect_last_action(&[FactorKind::DataLoss], Some(wiped_voter), end_step);
             }
             // If not all nodes vote, the reader needs to know which do.
             if sim.ids().any(|id| !sim.voters().contains(id)) {
-                self.add_link(end, None, Event::Voters { voters: sim.voters().all() }, ESSENTIAL);
+                self.add_link(end_step, None, Event::Voters { voters: sim.voters().all() }, ESSENTIAL);
             }
         } else {
             // The stall is taken to begin at the last fault, but not before the period that the diagnosis examined.
@@ -103,35 +105,36 @@ impl Builder<'_> {
                 session.actions().iter().rfind(|placed| !factor_kinds(session.base(), placed.command).is_empty());
             let window_start = self.journal.position_at(session.playhead_us().saturating_sub(window_us));
             self.onset = self.onset.min(last_fault.map_or(0, |placed| placed.step).max(window_start));
-            if let Some(leader) =
+            if let Some(leadership) =
                 self.latest_leadership(ANY_TERM, ANY_STEP).filter(|_| stall.symptom != Symptom::NoLeader)
             {
-                self.add_election_of(leader, DETAIL);
+                self.add_election_of(leadership, DETAIL);
             }
             let onset = self.onset;
-            let campaign =
-                self.journal.last(end, &|fact| fact.step > onset && matches!(fact.change, Change::Campaigned { .. }));
+            let campaign = self
+                .journal
+                .last_fact(end_step, &|fact| fact.step > onset && matches!(fact.change, Change::Campaigned { .. }));
             campaign.into_iter().for_each(|fact| self.add_campaign(fact, DETAIL));
             if campaign.is_some() && matches!(stall.cause, Cause::IsolatedLeader { .. } | Cause::NoSuccessor { .. }) {
-                self.add_circumstance(SLOWING_FAULTS, end);
-                self.add_circumstance(&[FactorKind::MessageLoss], end);
+                self.add_circumstance(SLOWING_FAULTS, end_step);
+                self.add_circumstance(&[FactorKind::MessageLoss], end_step);
             } else if abandoned_leader(sim).is_some() {
                 // These faults cut the voters off from their leader, which made the failing elections necessary.
-                self.add_circumstance(&[FactorKind::Partition, FactorKind::BlockedLinks, FactorKind::Pause], end);
+                self.add_circumstance(&[FactorKind::Partition, FactorKind::BlockedLinks, FactorKind::Pause], end_step);
             }
         }
-        self.add_link(end, None, Event::Stalled, ESSENTIAL);
+        self.add_link(end_step, None, Event::Stalled, ESSENTIAL);
         if is_quorum_lost { Effect::NoQuorum } else { Effect::Stall }
     }
 
     /// Explains why an entry in the leader's log is not committed yet: what holds up each missing acknowledgement, and
     /// how many the leader needs.
     pub fn explain_uncommitted(&mut self, entry: EntryId) -> Option<Effect> {
-        let (session, end) = (self.session, self.session.position());
+        let (session, end_step) = (self.session, self.session.position());
         let (sim, (leader, term)) = (session.sim(), session.sim().leader()?);
         self.entry = Some(entry);
         let append_step = self.add_append(entry, ESSENTIAL).map_or(0, |fact| fact.step);
-        let election = self.election(Some(leader), term, end);
+        let election = self.election(Some(leader), term, end_step);
         let election_step = election.as_ref().map_or(0, |won_election| won_election.win.step);
         self.leader_since = Some(election_step);
         election
@@ -140,72 +143,75 @@ impl Builder<'_> {
             .for_each(|won_election| self.add_win(won_election, None, ReplicaSet::default(), CONTEXT));
         // An entry from an earlier term waits for the leader's first own entry.
         let log = sim.log(leader)?;
-        let own_term_offset =
-            (entry.offset..log.end_offset()).find(|&offset| log.get(offset).is_some_and(|stored| stored.epoch == term));
+        let own_term_offset = (entry.offset..log.end_offset())
+            .find(|&offset| log.get(offset).is_some_and(|stored_entry| stored_entry.epoch == term));
         let awaited_offset = own_term_offset.unwrap_or(entry.offset);
         // `committers` are the voters, with the quorum that a commit needs.
-        let unacknowledged = sim.committers().all().without(acknowledged(sim, leader, awaited_offset));
+        let pending_voters = sim.committers().all().without(acknowledged(sim, leader, awaited_offset));
         // Look for obstacles since the append or the election, but at most two timeouts back.
-        let recent_us = session.playhead_us().saturating_sub(2 * session.base().protocol.longest_timeout_us());
-        let since = append_step.max(election_step).max(self.journal.position_at(recent_us));
-        self.onset = since.saturating_sub(1);
-        let period = self.period(leader, since..end);
+        let window_start_us = session.playhead_us().saturating_sub(2 * session.base().protocol.longest_timeout_us());
+        let start_step = append_step.max(election_step).max(self.journal.position_at(window_start_us));
+        self.onset = start_step.saturating_sub(1);
+        let period = self.period(leader, start_step..end_step);
         let holders = holders(sim, entry.offset, entry.entry());
         let is_unsynced = awaits_sync(sim, leader, awaited_offset);
-        let awaited = |peer| match () {
-            () if holders.contains(peer) => Awaited::Response,
-            () if is_unsynced => Awaited::LeaderSync,
-            () => Awaited::Delivery,
+        let awaited_from = |peer| match () {
+            () if holders.contains(peer) => AwaitedMessage::Response,
+            () if is_unsynced => AwaitedMessage::LeaderSync,
+            () => AwaitedMessage::Delivery,
         };
         // No peer is to blame if a majority already holds an old entry, and the leader has no entry of its own term.
         let peers = sim.ids().filter(|&id| {
-            unacknowledged.contains(id) && (own_term_offset.is_some() || !sim.committers().is_majority(holders))
+            pending_voters.contains(id) && (own_term_offset.is_some() || !sim.committers().is_majority(holders))
         });
-        let leader_sync = period.final_outage(leader).filter(|_| is_unsynced);
+        let leader_outage = period.final_outage(leader).filter(|_| is_unsynced);
         // Until the leader has an entry of its own term, no message in flight can lead to a commit (§5.4.2).
         let can_commit = own_term_offset.is_some() || commits_older_by_count(sim);
         let findings = peers
-            .filter_map(|peer| period.main_obstacle(peer, awaited(peer)))
+            .filter_map(|peer| period.main_obstacle(peer, awaited_from(peer)))
             .filter(|finding| can_commit || finding.obstacle != Obstacle::InFlight);
-        self.add_obstacles(&period, leader_sync.into_iter().chain(findings).collect());
-        let counted = acknowledged(sim, leader, entry.offset);
+        self.add_obstacles(&period, leader_outage.into_iter().chain(findings).collect());
+        let acknowledging_nodes = acknowledged(sim, leader, entry.offset);
         // In a joint configuration, report the set of voters that still lacks a majority.
-        let unmet_quorum = sim.committers().lacking(counted);
+        let unmet_quorum = sim.committers().lacking(acknowledging_nodes);
         let voters = unmet_quorum.unwrap_or_else(|| sim.committers());
         let event = Event::Waiting {
             entry,
             term,
             holders,
-            counted: counted.intersection(voters.all()),
+            counted: acknowledging_nodes.intersection(voters.all()),
             voters: voters.all(),
             need: voters.majority(),
         };
-        self.add_link(end, Some(leader), event, ESSENTIAL);
+        self.add_link(end_step, Some(leader), event, ESSENTIAL);
         Some(Effect::Wait { entry })
     }
 
     /// If the node that campaigns in `fact` has already tried after `start_step` and got too few responses, adds
     /// that attempt and what kept the responses from arriving.
-    fn add_failed_attempt(&mut self, fact: &Fact, since: u64) -> Option<()> {
+    fn add_failed_attempt(&mut self, fact: &Fact, start_step: u64) -> Option<()> {
         // An earlier election has always failed. An earlier pre-vote has failed only if `fact` is a pre-vote again.
-        let is_election = |earlier: &Fact| matches!(earlier.change, Change::Campaigned { .. });
-        let (node, has_failed) =
-            (fact.node, |earlier: &Fact| is_election(earlier) || starts_campaign(earlier) && !is_election(fact));
-        let since = since.max(self.last_start(node, fact.step));
-        let attempt = self
+        let is_election = |other_fact: &Fact| matches!(other_fact.change, Change::Campaigned { .. });
+        let (node, has_failed) = (fact.node, |other_fact: &Fact| {
+            is_election(other_fact) || starts_campaign(other_fact) && !is_election(fact)
+        });
+        let start_step = start_step.max(self.last_restart_step(node, fact.step));
+        let attempt = self.journal.last_fact(fact.step - 1, &|other_fact| {
+            other_fact.node == node && other_fact.step > start_step && has_failed(other_fact)
+        })?;
+        let end_step = self
             .journal
-            .last(fact.step - 1, &|earlier| earlier.node == node && earlier.step > since && has_failed(earlier))?;
-        let end = self
-            .journal
-            .first(&|earlier| earlier.node == node && earlier.step > attempt.step && starts_campaign(earlier))?
+            .first_fact(&|other_fact| {
+                other_fact.node == node && other_fact.step > attempt.step && starts_campaign(other_fact)
+            })?
             .step
             - 1;
         let voters = self.sim_after(attempt.step).votes(node)?.voters;
-        let responders = self.journal.senders(node, &(attempt.step..end + 1), &|summary| {
+        let responders = self.journal.senders(node, &(attempt.step..end_step + 1), &|summary| {
             summary.traffic() == Traffic::Votes && summary.verdict != Verdict::REQUEST
         });
-        let (period, limit_us) =
-            (self.period(node, attempt.step..end).only_votes(), self.session.base().protocol.vote_timeout_us());
+        let (period, vote_timeout_us) =
+            (self.period(node, attempt.step..end_step).only_votes(), self.session.base().protocol.vote_timeout_us());
         // If a round trip outlasts the timeout, any response from that peer belonged to an earlier attempt.
         let is_late = |peer| {
             let sim = self.session.sim();
@@ -213,7 +219,7 @@ impl Builder<'_> {
                 u64::from(sim.link(from, to).latency_min_us)
                     + u64::from(sim.disk_settings(from).wait_us(WorkKind::Sync))
             };
-            one_way_us(node, peer) + one_way_us(peer, node) > limit_us
+            one_way_us(node, peer) + one_way_us(peer, node) > vote_timeout_us
         };
         let peers = self.session.sim().ids().filter(|&id| id != node && voters.contains(id));
         let silent_voters: ReplicaSet = peers.filter(|&id| !responders.contains(id) || is_late(id)).collect();
@@ -222,11 +228,15 @@ impl Builder<'_> {
             self.add_campaign(attempt, CONTEXT);
             self.add_obstacles(
                 &period,
-                silent_voters.iter().filter_map(|peer| period.main_obstacle(peer, Awaited::Exchange)).collect(),
+                silent_voters.iter().filter_map(|peer| period.main_obstacle(peer, AwaitedMessage::Exchange)).collect(),
             );
             // These obstacles only prolonged the election, so their clues must not count towards why it began.
             self.circumstances.extend(self.clues.drain(clue_count..));
-            self.circumstances.push(Clue { kinds: &[FactorKind::Clock], nodes: Some([node; 2]), steps: end..end });
+            self.circumstances.push(Clue {
+                kinds: &[FactorKind::Clock],
+                nodes: Some([node; 2]),
+                steps: end_step..end_step,
+            });
             self.onset = onset;
         }
         Some(())
@@ -245,19 +255,19 @@ impl Builder<'_> {
             Change::Campaigned { term, .. } => self.latest_leadership(term.saturating_sub(1), fact.step),
             _ => self.latest_leadership(ANY_TERM, fact.step),
         };
-        if let Some(leader) = previous_leadership {
-            self.add_election_of(leader, DETAIL);
-            self.add_election_reason(fact, leader);
+        if let Some(leadership) = previous_leadership {
+            self.add_election_of(leadership, DETAIL);
+            self.add_election_reason(fact, leadership);
         }
         self.add_campaign(fact, ESSENTIAL);
-        if let Some(leader) = previous_leadership {
+        if let Some(leadership) = previous_leadership {
             // The chain must introduce the previous leader. If no other link does, its election has to stay.
             let mentions_leader = self.links.iter().any(|link| match link.event {
-                Event::StartedElection { leader: known, .. } => known == Some(leader.node),
+                Event::StartedElection { leader: known_leader, .. } => known_leader == Some(leadership.node),
                 event => matches!(event, Event::Resigned { .. } | Event::SteppedDown { .. }),
             });
             if !mentions_leader {
-                self.add_election_of(leader, ESSENTIAL);
+                self.add_election_of(leadership, ESSENTIAL);
             }
         } else {
             self.add_circumstance(SLOWING_FAULTS, fact.step);
@@ -269,42 +279,44 @@ impl Builder<'_> {
                     .and(sim.status(id))
                     .is_some_and(|status| (status.role, status.epoch) == (RoleKind::Candidate, term))
             });
-            let rivals: Vec<&Fact> = candidates.filter_map(|id| self.campaign(Some(id), term, ANY_STEP)).collect();
+            let campaigns: Vec<&Fact> = candidates.filter_map(|id| self.campaign(Some(id), term, ANY_STEP)).collect();
             // This node is counted too. Stopped voters make a split vote likelier, and slowness can explain both
             // competing candidates and terms without a winner.
-            if rivals.len() > 1 {
+            if campaigns.len() > 1 {
                 self.add_circumstance(STOPPING_FAULTS, self.session.position());
             }
-            if rivals.len() > 1 || term > previous_leadership.map_or(0, |leadership| leadership.term) + 1 {
+            if campaigns.len() > 1 || term > previous_leadership.map_or(0, |leadership| leadership.term) + 1 {
                 self.add_circumstance(SLOWING_FAULTS, fact.step);
             }
-            rivals
+            campaigns
                 .into_iter()
                 .filter(|rival| rival.node != fact.node)
                 .take(RIVALS_SHOWN)
                 .for_each(|rival| self.add_campaign(rival, ESSENTIAL));
         }
-        self.add_failed_attempt(fact, previous_leadership.map_or(0, |leadership| leadership.since));
-        previous_leadership.map(|leader| Effect::Timeout { node: fact.node, term: leader.term })
+        self.add_failed_attempt(fact, previous_leadership.map_or(0, |leadership| leadership.start_step));
+        previous_leadership.map(|leadership| Effect::Timeout { node: fact.node, term: leadership.term })
     }
 
     /// Why there is neither a leader nor a candidate.
     pub fn explain_no_leader(&mut self) -> Option<Effect> {
         let previous_leadership = self.latest_leadership(ANY_TERM, ANY_STEP);
-        if let Some(leader) = previous_leadership {
-            self.leader_since = Some(leader.since);
-            self.add_election_of(leader, DETAIL);
-            self.end_of(leader).into_iter().for_each(|end| self.add_leadership_end(end));
-        } else if let Some(attempt) = self.journal.last(ANY_STEP, &starts_campaign) {
+        if let Some(leadership) = previous_leadership {
+            self.leader_since = Some(leadership.start_step);
+            self.add_election_of(leadership, DETAIL);
+            self.leadership_end(leadership)
+                .into_iter()
+                .for_each(|leadership_end| self.add_leadership_end(leadership_end));
+        } else if let Some(attempt) = self.journal.last_fact(ANY_STEP, &starts_campaign) {
             self.add_campaign(attempt, ESSENTIAL);
             self.add_circumstance(SLOWING_FAULTS, attempt.step);
             self.add_circumstance(&[FactorKind::MessageLoss], attempt.step);
             let is_stop = |fact: &Fact| {
                 fact.node == attempt.node && fact.step > attempt.step && matches!(fact.change, Change::Stopped)
             };
-            self.journal.first(&is_stop).into_iter().for_each(|stop| self.add_leadership_end(stop));
+            self.journal.first_fact(&is_stop).into_iter().for_each(|stop| self.add_leadership_end(stop));
         }
         self.add_link(self.session.position(), None, Event::Leaderless, ESSENTIAL);
-        previous_leadership.map(|leader| Effect::Election { node: leader.node, term: leader.term })
+        previous_leadership.map(|leadership| Effect::Election { node: leadership.node, term: leadership.term })
     }
 }

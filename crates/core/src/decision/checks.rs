@@ -39,27 +39,27 @@ impl NamedCheck {
         self.recorded.passed == Some(false)
     }
 
-    fn value(&self, names: &[&str]) -> Option<&Value> {
-        self.recorded.values.iter().flatten().find(|(name, _)| names.contains(name)).map(|(_, value)| value)
+    fn value(&self, value_names: &[&str]) -> Option<&Value> {
+        self.recorded.values.iter().flatten().find(|(name, _)| value_names.contains(name)).map(|(_, value)| value)
     }
 
-    pub fn number(&self, names: &[&str]) -> Option<u64> {
-        number(self.value(names)?)
+    pub fn number(&self, value_names: &[&str]) -> Option<u64> {
+        number(self.value(value_names)?)
     }
 
-    pub fn node(&self, names: &[&str]) -> Option<ReplicaId> {
-        if let Value::Node(id) = *self.value(names)? { id } else { None }
+    pub fn node(&self, value_names: &[&str]) -> Option<ReplicaId> {
+        if let Value::Node(id) = *self.value(value_names)? { id } else { None }
     }
 
-    pub fn nodes(&self, names: &[&str]) -> Option<ReplicaSet> {
-        if let Value::Nodes(ids) = *self.value(names)? { Some(ids) } else { None }
+    pub fn nodes(&self, value_names: &[&str]) -> Option<ReplicaSet> {
+        if let Value::Nodes(ids) = *self.value(value_names)? { Some(ids) } else { None }
     }
 
     /// A value and the one with which it was compared. A check records these as a group of two, such as `term` and
-    /// `currentTerm`; `names` refers to the first.
-    pub fn compared(&self, names: &[&str]) -> Option<Compared> {
+    /// `currentTerm`; `value_names` refers to the first.
+    pub fn compared(&self, value_names: &[&str]) -> Option<Compared> {
         self.recorded.values.iter().find_map(|group| match group.as_slice() {
-            [(name, theirs), (_, own)] if names.contains(name) => {
+            [(name, theirs), (_, own)] if value_names.contains(name) => {
                 Some(Compared { theirs: number(theirs)?, own: number(own)? })
             }
             _ => None,
@@ -76,16 +76,16 @@ impl Checks {
         Self(checks.into_iter().map(|recorded| NamedCheck { name: recorded.rule.name, recorded }).collect())
     }
 
-    pub(super) fn of_rules<'a>(&'a self, names: &[RuleName]) -> impl DoubleEndedIterator<Item = &'a NamedCheck> {
-        self.0.iter().filter(move |check| names.contains(&check.name))
+    pub(super) fn of_rules<'a>(&'a self, rule_names: &[RuleName]) -> impl DoubleEndedIterator<Item = &'a NamedCheck> {
+        self.0.iter().filter(move |check| rule_names.contains(&check.name))
     }
 
     /// The last check of any of these rules.
-    pub fn last(&self, names: &[RuleName]) -> Option<&NamedCheck> {
-        self.of_rules(names).next_back()
+    pub fn last(&self, rule_names: &[RuleName]) -> Option<&NamedCheck> {
+        self.of_rules(rule_names).next_back()
     }
 
-    pub(super) fn last_failed(&self, names: &[RuleName]) -> Option<&NamedCheck> {
-        self.of_rules(names).rfind(|check| check.has_failed())
+    pub(super) fn last_failed(&self, rule_names: &[RuleName]) -> Option<&NamedCheck> {
+        self.of_rules(rule_names).rfind(|check| check.has_failed())
     }
 }

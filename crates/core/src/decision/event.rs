@@ -44,8 +44,8 @@ impl<'a> Event<'a> {
         Some(Self { sim, checks, node: first_note.replica })
     }
 
-    pub fn most_significant(&self) -> Option<Finding<'a>> {
-        let by_significance = [
+    pub fn most_significant_finding(&self) -> Option<Finding<'a>> {
+        let finders_by_significance = [
             Self::find_step_down,
             Self::find_vote_count,
             Self::find_vote,
@@ -54,11 +54,11 @@ impl<'a> Event<'a> {
             Self::find_commit,
             Self::find_other,
         ];
-        by_significance.into_iter().find_map(|find| find(self))
+        finders_by_significance.into_iter().find_map(|find| find(self))
     }
 
     /// A node's decision about the message that made it step down or end its election.
-    pub fn after_role_change(&self) -> Option<Finding<'a>> {
+    pub fn finding_after_role_change(&self) -> Option<Finding<'a>> {
         [Self::find_vote, Self::find_append, Self::find_rejection, Self::find_follower_update]
             .into_iter()
             .find_map(|find| find(self))
@@ -92,7 +92,7 @@ impl<'a> Event<'a> {
     }
 
     fn find_step_down(&self) -> Option<Finding<'a>> {
-        let causes = [
+        let step_down_rules = [
             RuleName::HigherTerm,
             RuleName::HigherEpoch,
             RuleName::CheckQuorum,
@@ -101,8 +101,9 @@ impl<'a> Event<'a> {
             RuleName::StepDown,
         ];
         // The cause is a condition that failed, or a rule that has no result because it only acts.
-        let cause = self.checks.of_rules(&causes).find(|check| check.recorded.passed != Some(true))?;
-        self.has_left_role(RoleKind::Leader).then(|| self.finding(Outcome::StepDown, cause))
+        let deciding_check =
+            self.checks.of_rules(&step_down_rules).find(|check| check.recorded.passed != Some(true))?;
+        self.has_left_role(RoleKind::Leader).then(|| self.finding(Outcome::StepDown, deciding_check))
     }
 
     /// The result of a candidate's count of its votes.
@@ -118,15 +119,18 @@ impl<'a> Event<'a> {
 
     fn find_vote(&self) -> Option<Finding<'a>> {
         // The node must have answered exactly one vote request: the checks of several could not be told apart.
-        let [ballot] = self.notes().filter(|note| note.ballot().is_some()).collect::<Vec<_>>()[..] else { return None };
-        let (failed, (candidate, is_granted)) = (self.checks.last_failed(&VOTE_RULES), ballot.vote().unzip());
+        let [ballot_note] = self.notes().filter(|note| note.ballot().is_some()).collect::<Vec<_>>()[..] else {
+            return None;
+        };
+        let (failed_check, (candidate, is_granted)) =
+            (self.checks.last_failed(&VOTE_RULES), ballot_note.vote().unzip());
         let finding = if is_granted == Some(true) {
             // A vote that is granted despite a failed check shows a changed rule, so that check takes precedence.
-            let passed =
+            let passed_check =
                 || self.checks.last(&[RuleName::UpToDate]).or_else(|| self.checks.last(&[RuleName::RepeatVote]));
-            self.finding(Outcome::GrantVote, failed.or_else(passed)?)
+            self.finding(Outcome::GrantVote, failed_check.or_else(passed_check)?)
         } else {
-            self.finding(Outcome::RejectVote, failed?)
+            self.finding(Outcome::RejectVote, failed_check?)
         };
         Some(Finding { peer: candidate.or(finding.peer), ..finding })
     }
@@ -135,11 +139,11 @@ impl<'a> Event<'a> {
         if let Some(check) = self.checks.last(&[RuleName::Conflict, RuleName::Truncate]) {
             return Some(self.finding(Outcome::Truncate, check));
         }
-        let append = self.checks.last(&[RuleName::Append])?;
+        let append_check = self.checks.last(&[RuleName::Append])?;
         // Report the condition that let the entries in, or the failed term check that a changed rule ignored.
-        let condition =
+        let condition_check =
             self.checks.last_failed(&[RuleName::LeaderTerm]).or_else(|| self.checks.last(&[RuleName::Consistency]));
-        Some(self.finding(Outcome::Append, condition.unwrap_or(append)))
+        Some(self.finding(Outcome::Append, condition_check.unwrap_or(append_check)))
     }
 
     fn find_rejection(&self) -> Option<Finding<'a>> {
@@ -165,14 +169,14 @@ impl<'a> Event<'a> {
             .checks
             .of_rules(&[RuleName::OwnTerm, RuleName::OwnEpoch])
             .rfind(|check| check.recorded.passed.is_some());
-        if let Some(commit) = self.checks.last(&[RuleName::Commit, RuleName::HighWatermark]) {
+        if let Some(commit_check) = self.checks.last(&[RuleName::Commit, RuleName::HighWatermark]) {
             // Under the standard rules, a failed check belongs to another attempt in the same event.
             let is_other_attempt = own_term_check?.has_failed() && self.sim.settings().protocol.changes().is_empty();
-            return Some(self.finding(Outcome::Commit, if is_other_attempt { commit } else { own_term_check? }));
+            return Some(self.finding(Outcome::Commit, if is_other_attempt { commit_check } else { own_term_check? }));
         }
         // A new KRaft leader has no high watermark, but what it has applied is committed.
         let leader = self.sim.replica(self.node)?;
-        let committed = leader.status().committed.unwrap_or_else(|| leader.listener().next_offset());
+        let committed_end = leader.status().committed.unwrap_or_else(|| leader.listener().next_offset());
         // A leader repeats these checks for every Fetch. They are a decision only if the follower acknowledges an
         // uncommitted entry.
         let acknowledged_end =
@@ -184,9 +188,9 @@ impl<'a> Event<'a> {
             RuleName::OwnEpoch,
         ])?;
         // Raft checks an entry's term only once a majority stores it. KRaft records the majority's offset.
-        let has_majority = check.name == RuleName::OwnTerm || check.number(&["majorityOffset"]) > Some(committed);
+        let has_majority = check.name == RuleName::OwnTerm || check.number(&["majorityOffset"]) > Some(committed_end);
         let outcome = if has_majority { Outcome::RefuseCommit } else { Outcome::AwaitReplicas };
-        (acknowledged_end > committed).then(|| self.finding(outcome, check))
+        (acknowledged_end > committed_end).then(|| self.finding(outcome, check))
     }
 
     /// Reports `outcome` if the node evaluated any of these rules, with the first such check.

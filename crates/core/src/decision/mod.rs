@@ -24,7 +24,7 @@ use event::{Event, Finding};
 
 /// The leader that has rejected a membership change in the last event, because an earlier one is unfinished. That is
 /// decided before any check is recorded.
-pub fn rejected_change(sim: &Sim) -> Option<ReplicaId> {
+pub fn leader_rejecting_change(sim: &Sim) -> Option<ReplicaId> {
     let is_rejection = |event: &&TraceEvent| {
         matches!(
             event.what,
@@ -51,7 +51,7 @@ impl Decision {
     pub fn of(sim: &Sim, checks: Vec<Check>) -> Option<Self> {
         let checks = Checks::new(checks);
         let event = Event::new(sim, &checks)?;
-        let Finding { outcome, check, peer } = event.most_significant()?;
+        let Finding { outcome, check, peer } = event.most_significant_finding()?;
         Some(Self { node: event.node, peer, outcome, check: check.clone(), checks })
     }
 
@@ -59,7 +59,7 @@ impl Decision {
     pub fn follow_up(&self, sim: &Sim) -> Option<Self> {
         let event =
             Event::new(sim, &self.checks).filter(|_| matches!(self.outcome, Outcome::StepDown | Outcome::Concede))?;
-        let Finding { outcome, check, peer } = event.after_role_change()?;
+        let Finding { outcome, check, peer } = event.finding_after_role_change()?;
         Some(Self { node: self.node, peer, outcome, check: check.clone(), checks: self.checks.clone() })
     }
 

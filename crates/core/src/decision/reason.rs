@@ -52,7 +52,7 @@ pub fn deciding_check(sim: &Sim, checks: &[Check]) -> Option<Check> {
     let mut events = sim.last_step().iter();
     let has_sent_rejection = events
         .any(|event| matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused));
-    let failed = checks.iter().find(|check| verdict(protocol, check) == Some(false));
+    let failed_check = checks.iter().find(|check| verdict(protocol, check) == Some(false));
     // A disabled rule can still apply in part. If the node sent a rejection although no enforced rule failed, look
     // among the rules that have an off switch.
     let failed_disabled_rule =
@@ -64,5 +64,5 @@ pub fn deciding_check(sim: &Sim, checks: &[Check]) -> Option<Check> {
             (rank.unwrap_or(ROUTINE_ACTIONS.len()), check.passed.is_some())
         })
     };
-    failed.or_else(failed_disabled_rule).or_else(main_action).cloned()
+    failed_check.or_else(failed_disabled_rule).or_else(main_action).cloned()
 }

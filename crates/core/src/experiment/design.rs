@@ -69,37 +69,37 @@ impl Preset {
     /// The settings that it compares unless others are given.
     #[must_use]
     pub fn settings(self) -> Vec<Setting> {
-        let timeouts = |range| Setting { election_timeout_ms: Some(range), ..Setting::default() };
+        let with_timeout_range = |range_ms| Setting { election_timeout_ms: Some(range_ms), ..Setting::default() };
         match self {
             // Five of the timeout ranges that the figure plots, in milliseconds.
-            Self::Figure16 => [[150, 150], [150, 155], [150, 200], [150, 300], [12, 24]].map(timeouts).into(),
+            Self::Figure16 => [[150, 150], [150, 155], [150, 200], [150, 300], [12, 24]].map(with_timeout_range).into(),
             _ => vec![Setting::default()],
         }
     }
 
     /// The values that the omitted fields of a setting take.
     #[must_use]
-    pub fn defaults_for(self, base: &Run) -> Setting {
-        let (preset_defaults, links) = (self.defaults(), base.links);
-        let timeouts = match &base.protocol {
+    pub fn defaults_for(self, base_run: &Run) -> Setting {
+        let (preset_defaults, links) = (self.base_overrides(), base_run.links);
+        let timeout_range_ms = match &base_run.protocol {
             ProtocolSettings::KRaft(kraft) => [kraft.election_timeout_ms, kraft.election_timeout_ms.saturating_mul(2)],
             ProtocolSettings::Classic(raft) => [raft.election_min_ms, raft.election_max_ms],
         };
         Setting {
-            nodes: preset_defaults.nodes.or(Some(base.replicas)),
-            election_timeout_ms: preset_defaults.election_timeout_ms.or(Some(timeouts)),
+            nodes: preset_defaults.nodes.or(Some(base_run.replicas)),
+            election_timeout_ms: preset_defaults.election_timeout_ms.or(Some(timeout_range_ms)),
             latency_ms: preset_defaults
                 .latency_ms
                 .or(Some([links.latency_min_us, links.latency_max_us].map(|us| us / 1_000))),
             loss_percent: preset_defaults.loss_percent.or(Some(links.loss_ppm / (PPM / 100))),
-            sync_ms: Some(base.extensions.disk.durations.sync_us / 1_000)
+            sync_ms: Some(base_run.extensions.disk.durations.sync_us / 1_000)
                 .filter(|&ms| ms > 0 && self != Self::Figure16),
             ..preset_defaults
         }
     }
 
     /// The defaults that this preset uses in place of the values of the base run.
-    fn defaults(self) -> Setting {
+    fn base_overrides(self) -> Setting {
         match self {
             Self::LossyNetwork => Setting { loss_percent: Some(20), ..Setting::default() },
             // The paper's cluster had five servers and a round trip of about 15 ms.
@@ -219,34 +219,39 @@ pub(super) fn check_range(path: &str, value: u32, min: u32, max: u32) -> Result<
 }
 
 /// Scales a value in proportion to a reference value. The result is at least 1.
-fn scaled(value: u32, new: u32, old: u32) -> u32 {
-    u32::try_from(u64::from(value) * u64::from(new) / u64::from(old.max(1))).unwrap_or(u32::MAX).max(1)
+fn scaled(value: u32, new_reference: u32, old_reference: u32) -> u32 {
+    u32::try_from(u64::from(value) * u64::from(new_reference) / u64::from(old_reference.max(1)))
+        .unwrap_or(u32::MAX)
+        .max(1)
 }
 
 /// Sets the election timeout, and keeps the ratio of the other timeouts to it.
-fn set_timeouts(protocol: &mut ProtocolSettings, [min, max]: [u32; 2], preset: Preset) -> Result<(), InputError> {
+fn set_timeouts(protocol: &mut ProtocolSettings, [min_ms, max_ms]: [u32; 2], preset: Preset) -> Result<(), InputError> {
     match protocol {
         ProtocolSettings::Classic(raft) => {
             // In the paper's experiment, the heartbeat interval is half of the shortest timeout.
-            let heartbeat_ms =
-                if preset == Preset::Figure16 { min / 2 } else { scaled(raft.heartbeat_ms, min, raft.election_min_ms) };
-            (raft.election_min_ms, raft.election_max_ms, raft.heartbeat_ms) = (min, max, heartbeat_ms.max(1));
+            let heartbeat_ms = if preset == Preset::Figure16 {
+                min_ms / 2
+            } else {
+                scaled(raft.heartbeat_ms, min_ms, raft.election_min_ms)
+            };
+            (raft.election_min_ms, raft.election_max_ms, raft.heartbeat_ms) = (min_ms, max_ms, heartbeat_ms.max(1));
         }
-        ProtocolSettings::KRaft(_) if max != min && max != min.saturating_mul(2) => {
+        ProtocolSettings::KRaft(_) if max_ms != min_ms && max_ms != min_ms.saturating_mul(2) => {
             let message = "KRaft draws its election timeout from a value to twice that value";
             return Err(InputError::new(Code::Contradiction, "election_timeout_ms", message));
         }
         ProtocolSettings::KRaft(settings) => {
-            let old = std::mem::replace(&mut settings.election_timeout_ms, min);
-            let others = [
+            let old_timeout_ms = std::mem::replace(&mut settings.election_timeout_ms, min_ms);
+            let other_timeouts = [
                 &mut settings.fetch_timeout_ms,
                 &mut settings.request_timeout_ms,
                 &mut settings.fetch_max_wait_ms,
                 &mut settings.retry_backoff_ms,
                 &mut settings.election_backoff_max_ms,
             ];
-            for value in others {
-                *value = scaled(*value, min, old);
+            for timeout_ms in other_timeouts {
+                *timeout_ms = scaled(*timeout_ms, min_ms, old_timeout_ms);
             }
         }
     }
@@ -255,19 +260,23 @@ fn set_timeouts(protocol: &mut ProtocolSettings, [min, max]: [u32; 2], preset: P
 
 impl Setting {
     /// This setting with one value of a sweep.
-    pub(super) fn with_swept_value(&self, sweep: Sweep, value: u32, base: &Run, preset: Preset) -> Self {
-        let defaults = preset.defaults_for(base);
-        let [min, max] = self.election_timeout_ms.or(defaults.election_timeout_ms).unwrap_or_default();
-        let family = self.protocol.or(defaults.protocol).map_or(base.protocol.family(), Family::from);
+    pub(super) fn with_swept_value(&self, sweep: Sweep, value: u32, base_run: &Run, preset: Preset) -> Self {
+        let defaults = preset.defaults_for(base_run);
+        let [min_timeout_ms, max_timeout_ms] =
+            self.election_timeout_ms.or(defaults.election_timeout_ms).unwrap_or_default();
+        let family = self.protocol.or(defaults.protocol).map_or(base_run.protocol.family(), Family::from);
         let mut setting = self.clone();
         match sweep.field {
             SweptParameter::NodeTimeoutMs => setting.node_timeout = Some(NodeTimeout { node: sweep.node, ms: value }),
             SweptParameter::ElectionTimeoutMs => {
                 // Raft keeps the width of its range. KRaft's range always ends at twice its start.
-                let width = if family == Family::PAPER { max.saturating_sub(min) } else { value };
-                setting.election_timeout_ms = Some([value, value.saturating_add(width)]);
+                let range_width_ms =
+                    if family == Family::PAPER { max_timeout_ms.saturating_sub(min_timeout_ms) } else { value };
+                setting.election_timeout_ms = Some([value, value.saturating_add(range_width_ms)]);
             }
-            SweptParameter::TimeoutRangeMs => setting.election_timeout_ms = Some([min, min.saturating_add(value)]),
+            SweptParameter::TimeoutRangeMs => {
+                setting.election_timeout_ms = Some([min_timeout_ms, min_timeout_ms.saturating_add(value)])
+            }
             SweptParameter::LatencyMs => setting.latency_ms = Some([value, value]),
             SweptParameter::LossPercent => setting.loss_percent = Some(value),
             SweptParameter::SyncMs => setting.sync_ms = Some(value),
@@ -278,30 +287,30 @@ impl Setting {
 
     /// Applies this setting to the base run, and returns the result at its start. The path of an error is relative to
     /// the setting.
-    pub(super) fn cluster(&self, base: &Run, preset: Preset) -> Result<Run, InputError> {
-        let defaults = preset.defaults();
+    pub(super) fn to_run(&self, base_run: &Run, preset: Preset) -> Result<Run, InputError> {
+        let defaults = preset.base_overrides();
         let contradiction = |path, message: &str| Err(InputError::new(Code::Contradiction, path, message));
-        let family = self.protocol.or(defaults.protocol).map_or(base.protocol.family(), Family::from);
+        let family = self.protocol.or(defaults.protocol).map_or(base_run.protocol.family(), Family::from);
         // Keep the base run's settings, but not its initial logs and names. Each trial replaces the seed 0.
-        let mut run = Run { starts: Vec::new(), names: Vec::new(), title: String::new(), ..base.at_start(0) };
+        let mut run = Run { starts: Vec::new(), names: Vec::new(), title: String::new(), ..base_run.at_start(0) };
         if preset == Preset::Figure16 {
             if family != Family::PAPER {
                 return contradiction("protocol", "Figure 16 is an experiment with the paper's Raft");
             }
             run = Run::of(family).into_new_run();
-        } else if family != base.protocol.family() {
+        } else if family != base_run.protocol.family() {
             // Convert the base run to the other protocol.
             run = run.under(family).into_new_run();
         }
         run.replicas = self.nodes.or(defaults.nodes).unwrap_or(run.replicas);
-        if preset == Preset::CurrentMoment && run.replicas != base.replicas {
+        if preset == Preset::CurrentMoment && run.replicas != base_run.replicas {
             return contradiction("nodes", "the current moment has a fixed number of nodes");
         }
-        if let Some(range) = self.election_timeout_ms.or(defaults.election_timeout_ms) {
-            set_timeouts(&mut run.protocol, range, preset)?;
+        if let Some(range_ms) = self.election_timeout_ms.or(defaults.election_timeout_ms) {
+            set_timeouts(&mut run.protocol, range_ms, preset)?;
         }
-        if let Some(range) = self.latency_ms.or(defaults.latency_ms) {
-            [run.links.latency_min_us, run.links.latency_max_us] = range.map(|ms| ms.saturating_mul(1_000));
+        if let Some(range_ms) = self.latency_ms.or(defaults.latency_ms) {
+            [run.links.latency_min_us, run.links.latency_max_us] = range_ms.map(|ms| ms.saturating_mul(1_000));
         }
         if let Some(percent) = self.loss_percent.or(defaults.loss_percent) {
             check_range("loss_percent", percent, 0, 100)?;

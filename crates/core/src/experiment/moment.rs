@@ -24,66 +24,71 @@ pub(super) struct Moment {
 }
 
 /// The nodes whose running election timers the user has set or moved.
-fn fixed_timers(session: &Session) -> ReplicaSet {
-    let is_fixed = |&id: &ReplicaId| {
-        let last_timer_action = session.actions().iter().rfind(|placed| match placed.command.as_command() {
-            Some(
-                Command::SetTimeout { replica, .. } | Command::PushBack { event: EventName::Timer { replica, .. }, .. },
-            ) => replica == id,
-            command => matches!(command, Some(Command::SpaceTimers { .. })),
-        });
+fn nodes_with_fixed_timers(session: &Session) -> ReplicaSet {
+    let has_fixed_timer = |&id: &ReplicaId| {
+        let last_timer_action =
+            session.actions().iter().rfind(|placed_action| match placed_action.command.as_command() {
+                Some(
+                    Command::SetTimeout { replica, .. }
+                    | Command::PushBack { event: EventName::Timer { replica, .. }, .. },
+                ) => replica == id,
+                command => matches!(command, Some(Command::SpaceTimers { .. })),
+            });
         // A run that was built from a table edits the roles right after setting the timers, so look after those edits.
-        let is_edit = |placed: &&Placed<Action>| matches!(placed.command.as_command(), Some(Command::Edit { .. }));
+        let is_edit =
+            |placed_action: &&Placed<Action>| matches!(placed_action.command.as_command(), Some(Command::Edit { .. }));
         let Some(&Placed { step, at_us, .. }) = last_timer_action else { return false };
-        let last_edit = session.actions().iter().filter(is_edit).rfind(|placed| placed.at_us == at_us);
+        let last_edit = session.actions().iter().filter(is_edit).rfind(|placed_action| placed_action.at_us == at_us);
         let set_at_step = last_edit.map_or(step, |edit| edit.step.max(step));
         // `campaign` identifies the node's pending election timer, which must still be the one that the user set.
         let timer = session.after_step(set_at_step + 1).and_then(|sim| sim.campaign(id));
         timer.is_some() && timer == session.sim().campaign(id)
     };
-    session.sim().ids().filter(is_fixed).collect()
+    session.sim().ids().filter(has_fixed_timer).collect()
 }
 
 impl Moment {
-    pub fn of(base: &Run, design: &Design) -> Result<Self, InputError> {
-        let session = Session::from_run(base.clone())?;
+    pub fn capture(base_run: &Run, design: &Design) -> Result<Self, InputError> {
+        let session = Session::from_run(base_run.clone())?;
         let session = session.ending_at(session.position());
         let (sim, mut table) = (session.sim(), Table::at_moment(&session));
-        let kept_timers = if design.keep_timers { fixed_timers(&session) } else { ReplicaSet::default() };
+        let nodes_with_kept_timers =
+            if design.keep_timers { nodes_with_fixed_timers(&session) } else { ReplicaSet::default() };
         // A node whose timeout cell is empty draws a random timeout.
-        for (_, row) in sim.ids().zip(&mut table.rows).filter(|&(id, _)| !kept_timers.contains(id)) {
+        for (_, row) in sim.ids().zip(&mut table.rows).filter(|&(id, _)| !nodes_with_kept_timers.contains(id)) {
             row.set(Column::Timeout, "");
         }
         // The fetch timeout of a KRaft follower is not random.
-        let is_random = |id| {
-            base.protocol.family() == Family::PAPER
+        let has_random_timeout = |id| {
+            base_run.protocol.family() == Family::PAPER
                 || sim.status(id).is_some_and(|status| status.role != RoleKind::Follower)
         };
-        let nodes_with_new_timers = sim.ids().filter(|&id| !kept_timers.contains(id) && is_random(id)).collect();
+        let nodes_with_new_timers =
+            sim.ids().filter(|&id| !nodes_with_kept_timers.contains(id) && has_random_timeout(id)).collect();
         let original =
             design.keep_messages.then(|| (Run { chapters: Vec::new(), ..session.run() }, nodes_with_new_timers));
         Ok(Self { table, extension_changes: sim.extension_changes(), original })
     }
 
     /// The base run with the link conditions of this moment.
-    pub fn base(&self, base: &Run) -> Run {
-        Run { links: self.table.settings().links, ..base.clone() }
+    pub fn run_with_links(&self, base_run: &Run) -> Run {
+        Run { links: self.table.settings().links, ..base_run.clone() }
     }
 
     /// The run from which one trial starts: the captured state, with the settings and the seed of `trial_run`.
-    pub fn start(&self, cluster: &Run, setting: &Setting) -> Result<Run, InputError> {
+    pub fn trial_start(&self, trial_run: &Run, setting: &Setting) -> Result<Run, InputError> {
         let extension_changes = self.extension_changes.iter().map(|&action| match action {
             Action::SetDurations { replica, mut durations } if setting.sync_ms.is_some() => {
-                durations.sync_us = cluster.extensions.disk.durations.sync_us;
+                durations.sync_us = trial_run.extensions.disk.durations.sync_us;
                 Action::SetDurations { replica, durations }
             }
             action => action,
         });
-        if let Some((original, nodes_with_new_timers)) = &self.original {
-            return continuation(original, *nodes_with_new_timers, cluster, setting);
+        if let Some((original_run, nodes_with_new_timers)) = &self.original {
+            return continuation(original_run, *nodes_with_new_timers, trial_run, setting);
         }
         let mut table = self.table.clone();
-        table.set_settings(cluster);
+        table.set_settings(trial_run);
         let message = "a run with this setting cannot start from the current moment";
         let mut run = evaluate(&table).run.ok_or_else(|| InputError::new(Code::CannotBeDone, "protocol", message))?;
         for action in extension_changes {
@@ -99,10 +104,10 @@ impl Moment {
 fn continuation(
     run: &Run,
     nodes_with_new_timers: ReplicaSet,
-    cluster: &Run,
+    trial_run: &Run,
     setting: &Setting,
 ) -> Result<Run, InputError> {
-    if cluster.protocol != run.protocol {
+    if trial_run.protocol != run.protocol {
         let message =
             "with the messages in flight kept, a setting cannot change the protocol, its rules or its timeouts";
         return Err(InputError::new(Code::Contradiction, "protocol", message));
@@ -110,23 +115,29 @@ fn continuation(
     let mut session = Session::from_run(run.clone())?;
     let mut actions = Vec::new();
     if setting.latency_ms.is_some() || setting.loss_percent.is_some() {
-        actions.push(Command::SetLink { link: None, conditions: cluster.links }.into());
+        actions.push(Command::SetLink { link: None, conditions: trial_run.links }.into());
     }
     for replica in session.sim().ids().filter(|_| setting.sync_ms.is_some()) {
         let mut durations = session.sim().disk_settings(replica).durations;
-        durations.sync_us = cluster.extensions.disk.durations.sync_us;
+        durations.sync_us = trial_run.extensions.disk.durations.sync_us;
         actions.push(Action::SetDurations { replica, durations });
     }
-    actions.push(Action::Reseed { seed: u32::try_from(cluster.seed % (1 << 32)).unwrap_or(0) });
-    let [min, max] = Preset::CurrentMoment
+    actions.push(Action::Reseed { seed: u32::try_from(trial_run.seed % (1 << 32)).unwrap_or(0) });
+    let [timeout_min_us, timeout_max_us] = Preset::CurrentMoment
         .defaults_for(run)
         .election_timeout_ms
         .unwrap_or_default()
         .map(|ms| ms.saturating_mul(1_000));
     // Random streams are keyed by network link. No node has these ids, so this stream is independent of the run's.
-    let mut random = Stream::of_link(cluster.seed, ReplicaId(31), ReplicaId(30));
+    let mut random = Stream::of_link(trial_run.seed, ReplicaId(31), ReplicaId(30));
     for replica in nodes_with_new_timers.iter() {
-        actions.push(Command::SetTimeout { replica, after_us: min + scale(random.draw(), max - min) }.into());
+        actions.push(
+            Command::SetTimeout {
+                replica,
+                after_us: timeout_min_us + scale(random.draw(), timeout_max_us - timeout_min_us),
+            }
+            .into(),
+        );
     }
     for action in actions {
         // A leader or a node that is down has no timer to set.

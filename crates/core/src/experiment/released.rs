@@ -15,8 +15,8 @@ impl Study {
     /// # Errors
     /// [`InputError`] if the design exceeds a limit, or a setting describes no valid cluster.
     #[deprecated(since = "1.6.0", note = "use `of`")]
-    pub fn new(base: &Record, design: Design) -> Result<Self, InputError> {
-        Self::of(&base.clone().into(), design)
+    pub fn new(base_record: &Record, design: Design) -> Result<Self, InputError> {
+        Self::of(&base_record.clone().into(), design)
     }
 
     /// See [`trial_run`](Self::trial_run).
@@ -24,8 +24,8 @@ impl Study {
     /// # Errors
     /// [`InputError`] if there is no such trial, or it uses an extension.
     #[deprecated(since = "1.6.0", note = "use `trial_run`")]
-    pub fn run(&self, setting: usize, number: u32) -> Result<Record, InputError> {
-        self.trial_run(setting, number)?.try_into()
+    pub fn run(&self, setting_index: usize, trial_number: u32) -> Result<Record, InputError> {
+        self.trial_run(setting_index, trial_number)?.try_into()
     }
 }
 
@@ -33,7 +33,7 @@ impl Preset {
     /// See [`defaults_for`](Self::defaults_for).
     #[must_use]
     #[deprecated(since = "1.6.0", note = "use `defaults_for`")]
-    pub fn effective_defaults(self, base: &Record) -> Setting {
-        self.defaults_for(&base.clone().into())
+    pub fn effective_defaults(self, base_record: &Record) -> Setting {
+        self.defaults_for(&base_record.clone().into())
     }
 }

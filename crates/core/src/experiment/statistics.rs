@@ -51,7 +51,7 @@ impl Measure {
             Self::Leaderless => Some(trial.leaderless_us as f64 / 1e3),
             Self::Terms => (trial.terms > 0).then_some(trial.terms.into()),
             Self::Candidates => (trial.terms > 0).then_some(trial.candidates.into()),
-            Self::CommitLatency => per_write(trial.commit_us).map(|us| us / 1e3),
+            Self::CommitLatency => per_write(trial.commit_us).map(|latency_us| latency_us / 1e3),
             Self::Messages => per_write(trial.messages),
         }
     }
@@ -61,13 +61,15 @@ impl Measure {
 /// value: they would have taken longer than any other.
 #[must_use]
 pub fn ranked(trials: &[Trial], measure: Measure) -> Vec<(u32, Option<f64>)> {
-    let mut values: Vec<_> = (0..)
+    let mut ranked_values: Vec<_> = (0..)
         .zip(trials)
         .filter(|(_, trial)| trial.is_limited || measure.of(trial).is_some())
-        .map(|(number, trial)| (number, measure.of(trial)))
+        .map(|(trial_number, trial)| (trial_number, measure.of(trial)))
         .collect();
-    values.sort_by(|(_, one), (_, other)| one.unwrap_or(f64::INFINITY).total_cmp(&other.unwrap_or(f64::INFINITY)));
-    values
+    ranked_values.sort_by(|(_, left_value), (_, right_value)| {
+        left_value.unwrap_or(f64::INFINITY).total_cmp(&right_value.unwrap_or(f64::INFINITY))
+    });
+    ranked_values
 }
 
 /// The distribution of a measured quantity. A percentile is `None` if it falls among the trials that reached the limit.
@@ -86,18 +88,22 @@ pub struct Distribution {
 impl Distribution {
     /// The item at a percentile, by the nearest-rank method.
     #[must_use]
-    pub fn at<T: Copy>(ranked: &[T], percent: usize) -> Option<T> {
-        ranked.get((ranked.len() * percent).div_ceil(100).saturating_sub(1)).copied()
+    pub fn at<T: Copy>(sorted_items: &[T], percent: usize) -> Option<T> {
+        sorted_items.get((sorted_items.len() * percent).div_ceil(100).saturating_sub(1)).copied()
     }
 
     /// `None` if no trial has measured the quantity.
     #[must_use]
     pub fn of(trials: &[Trial], measure: Measure) -> Option<Self> {
-        let values = ranked(trials, measure);
+        let ranked_values = ranked(trials, measure);
         let [p50, p90, p99, max] =
-            [50, 90, 99, 100].map(|percent| Self::at(&values, percent).and_then(|(_, value)| value));
-        let mean = values.iter().map(|&(_, value)| value).sum::<Option<f64>>().map(|sum| sum / values.len() as f64);
-        (!values.is_empty()).then_some(Self { trials: values.len(), mean, p50, p90, p99, max })
+            [50, 90, 99, 100].map(|percent| Self::at(&ranked_values, percent).and_then(|(_, value)| value));
+        let mean = ranked_values
+            .iter()
+            .map(|&(_, value)| value)
+            .sum::<Option<f64>>()
+            .map(|sum| sum / ranked_values.len() as f64);
+        (!ranked_values.is_empty()).then_some(Self { trials: ranked_values.len(), mean, p50, p90, p99, max })
     }
 }
 
@@ -112,13 +118,13 @@ pub struct Share {
 }
 
 impl Share {
-    fn of(trials: &[Trial], test: impl Fn(&Trial) -> bool) -> Self {
+    fn of(trials: &[Trial], predicate: impl Fn(&Trial) -> bool) -> Self {
         // 95% of a normal distribution lies within this many standard deviations of its mean.
-        const Z: f64 = 1.96;
-        let (count, total) = (trials.iter().filter(|trial| test(trial)).count(), trials.len().max(1) as f64);
-        let (share, correction) = (count as f64 / total, Z * Z / total);
+        const Z_SCORE: f64 = 1.96;
+        let (count, total) = (trials.iter().filter(|trial| predicate(trial)).count(), trials.len().max(1) as f64);
+        let (share, correction) = (count as f64 / total, Z_SCORE * Z_SCORE / total);
         let centre = (share + correction / 2.0) / (1.0 + correction);
-        let margin = Z * ((share * (1.0 - share) + correction / 4.0) / total).sqrt() / (1.0 + correction);
+        let margin = Z_SCORE * ((share * (1.0 - share) + correction / 4.0) / total).sqrt() / (1.0 + correction);
         Self { count, share, low: (centre - margin).max(0.0), high: (centre + margin).min(1.0) }
     }
 }

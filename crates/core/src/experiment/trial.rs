@@ -49,15 +49,15 @@ pub(super) fn time_limit_us(cluster: &Run) -> u64 {
 }
 
 /// A run that is being played and measured.
-pub(super) struct Player {
+pub(super) struct TrialRunner {
     run: Run,
     sim: Sim,
     now_us: u64,
-    limit_us: u64,
+    deadline_us: u64,
     trial: Trial,
     candidates: ReplicaSet,
     /// The first term that has had a candidate.
-    first_term: Option<u32>,
+    first_election_term: Option<u32>,
 }
 
 fn highest_term(sim: &Sim) -> u32 {
@@ -68,25 +68,25 @@ fn messages_sent(sim: &Sim) -> u64 {
     sim.sent().iter().copied().map(u64::from).sum()
 }
 
-impl Player {
+impl TrialRunner {
     fn new(run: Run) -> Result<Self, InputError> {
         let sim = Session::from_run(run.clone())?.sim().clone();
-        let (now_us, limit_us) = (sim.now_us(), sim.now_us() + time_limit_us(&run));
+        let (now_us, deadline_us) = (sim.now_us(), sim.now_us() + time_limit_us(&run));
         Ok(Self {
             run,
             sim,
             now_us,
-            limit_us,
+            deadline_us,
             trial: Trial::default(),
             candidates: ReplicaSet::default(),
-            first_term: None,
+            first_election_term: None,
         })
     }
 
     fn apply(&mut self, command: Command) {
-        let placed = Placed::by_hand(self.sim.steps(), self.now_us, command);
-        if self.sim.apply(placed).is_ok() {
-            self.run.commands.push(placed.into());
+        let placed_command = Placed::by_hand(self.sim.steps(), self.now_us, command);
+        if self.sim.apply(placed_command).is_ok() {
+            self.run.commands.push(placed_command.into());
         }
     }
 
@@ -114,10 +114,10 @@ impl Player {
                     Some((RoleKind::Candidate, term)) => {
                         self.candidates.insert(event.replica);
                         // The first election counts as split until a leader of its term appears.
-                        self.trial.is_split |= self.first_term.is_none();
-                        self.first_term.get_or_insert(term);
+                        self.trial.is_split |= self.first_election_term.is_none();
+                        self.first_election_term.get_or_insert(term);
                     }
-                    Some((RoleKind::Leader, term)) => self.trial.is_split &= self.first_term != Some(term),
+                    Some((RoleKind::Leader, term)) => self.trial.is_split &= self.first_election_term != Some(term),
                     _ => {}
                 }
             }
@@ -126,7 +126,7 @@ impl Player {
     }
 
     fn await_leader(&mut self) -> Option<(ReplicaId, u32)> {
-        self.run_until(self.limit_us, |sim| sim.leader().is_some()).then(|| self.sim.leader())?
+        self.run_until(self.deadline_us, |sim| sim.leader().is_some()).then(|| self.sim.leader())?
     }
 
     /// Submits a write, again to each new leader, until it is committed. Its latency starts at the first submission.
@@ -138,7 +138,7 @@ impl Player {
             let leader @ (replica, _) = self.await_leader()?;
             submitted_us.get_or_insert(self.now_us);
             self.apply(Command::Append { replica, key: 0, value, count: 1 });
-            let has_ended = self.run_until(self.limit_us, |sim| {
+            let is_committed_or_deposed = self.run_until(self.deadline_us, |sim| {
                 let log = sim.committed_log();
                 // Look only at the entries that were committed since the last check.
                 let mut new_entries = (std::mem::replace(&mut checked_end, log.end_offset())..log.end_offset())
@@ -146,7 +146,7 @@ impl Player {
                 is_committed |= new_entries.any(|entry| entry.payload == Payload::Set { key: 0, value });
                 is_committed || sim.leader() != Some(leader)
             });
-            if !has_ended {
+            if !is_committed_or_deposed {
                 return None;
             }
         }
@@ -158,8 +158,8 @@ impl Player {
     /// Crashes the leader at a uniformly random time within the next `within_us`.
     fn crash_leader(&mut self, within_us: u64) -> Option<()> {
         // Random streams are keyed by network link. No node has these ids, so this stream is independent of the run's.
-        let draw = Stream::of_link(self.run.seed, ReplicaId(30), ReplicaId(31)).draw();
-        let delay_us = scale(draw, u32::try_from(within_us).unwrap_or(u32::MAX));
+        let random_number = Stream::of_link(self.run.seed, ReplicaId(30), ReplicaId(31)).draw();
+        let delay_us = scale(random_number, u32::try_from(within_us).unwrap_or(u32::MAX));
         self.run_until(self.now_us + u64::from(delay_us), |_| false);
         let (replica, _) = self.await_leader()?;
         self.apply(Command::Crash { replica, keep_unflushed: false });
@@ -215,59 +215,60 @@ impl Player {
     pub(super) fn play(mut run: Run, preset: Preset, timeout: Option<NodeTimeout>) -> Result<Self, InputError> {
         if preset == Preset::Figure16 {
             // A log is given as the terms of its entries. A bare majority has two entries, and the others have one.
-            let up_to_date = usize::from(run.replicas / 2 + 1);
-            let start = |node| Start {
-                log: vec![1; if node < up_to_date { 2 } else { 1 }],
+            let up_to_date_count = usize::from(run.replicas / 2 + 1);
+            let initial_state = |node| Start {
+                log: vec![1; if node < up_to_date_count { 2 } else { 1 }],
                 epoch: 1,
                 voted: Some(ReplicaId(0)),
                 leader: None,
                 high_watermark: None,
             };
-            run.starts = (0..run.replicas.into()).map(start).collect();
+            run.starts = (0..run.replicas.into()).map(initial_state).collect();
         }
         if preset == Preset::LogRepair {
             // The last node of the majority that keeps running starts with an empty log.
-            let lagging = run.replicas / 2;
-            let start = |node| Start {
-                log: vec![1; if node == lagging { 0 } else { MISSING_ENTRIES }],
+            let lagging_node = run.replicas / 2;
+            let initial_state = |node| Start {
+                log: vec![1; if node == lagging_node { 0 } else { MISSING_ENTRIES }],
                 epoch: 1,
                 ..Start::default()
             };
-            run.starts = (0..run.replicas).map(start).collect();
+            run.starts = (0..run.replicas).map(initial_state).collect();
         }
-        let mut player = Self::new(run)?;
-        let is_prepared = player.prepare(preset).is_some();
+        let mut runner = Self::new(run)?;
+        let is_prepared = runner.prepare(preset).is_some();
         if is_prepared {
             // The measurement starts here, so discard what the preparation has counted.
-            (player.trial, player.candidates) = (Trial::default(), ReplicaSet::default());
-            player.limit_us = player.now_us + time_limit_us(&player.run);
+            (runner.trial, runner.candidates) = (Trial::default(), ReplicaSet::default());
+            runner.deadline_us = runner.now_us + time_limit_us(&runner.run);
             // An election that is already under way, and has no winner yet, counts as the first.
-            let running =
-                player.sim.ids().filter(|&id| player.sim.replica(id).is_some()).filter_map(|id| player.sim.status(id));
-            player.first_term =
-                running.filter(|status| status.role == RoleKind::Candidate).map(|status| status.epoch).max();
-            player.first_term =
-                player.first_term.filter(|&term| player.sim.leader().is_none_or(|(_, leader_term)| leader_term < term));
-            player.trial.is_split = player.first_term.is_some();
+            let running_statuses =
+                runner.sim.ids().filter(|&id| runner.sim.replica(id).is_some()).filter_map(|id| runner.sim.status(id));
+            runner.first_election_term =
+                running_statuses.filter(|status| status.role == RoleKind::Candidate).map(|status| status.epoch).max();
+            runner.first_election_term = runner
+                .first_election_term
+                .filter(|&term| runner.sim.leader().is_none_or(|(_, leader_term)| leader_term < term));
+            runner.trial.is_split = runner.first_election_term.is_some();
             if let Some(NodeTimeout { node, ms }) = timeout {
-                player.apply(Command::SetTimeout { replica: ReplicaId(node - 1), after_us: ms * 1_000 });
+                runner.apply(Command::SetTimeout { replica: ReplicaId(node - 1), after_us: ms * 1_000 });
             }
         }
-        let (term, messages_before) = (highest_term(&player.sim), messages_sent(&player.sim));
-        let was_electing = player.first_term.is_some();
-        let is_limited = !is_prepared || player.measure(preset).is_none();
-        let terms = highest_term(&player.sim).saturating_sub(term);
-        player.trial = Trial {
+        let (term, messages_before) = (highest_term(&runner.sim), messages_sent(&runner.sim));
+        let was_electing = runner.first_election_term.is_some();
+        let is_limited = !is_prepared || runner.measure(preset).is_none();
+        let terms = highest_term(&runner.sim).saturating_sub(term);
+        runner.trial = Trial {
             is_limited,
-            is_violated: !player.sim.violations().is_empty(),
+            is_violated: !runner.sim.violations().is_empty(),
             terms,
-            candidates: player.candidates.len(),
-            winner: player.sim.leader().filter(|_| (terms > 0 || was_electing) && !is_limited).map(|(id, _)| id.0 + 1),
-            messages: messages_sent(&player.sim) - messages_before,
-            events: player.sim.steps(),
-            ..player.trial
+            candidates: runner.candidates.len(),
+            winner: runner.sim.leader().filter(|_| (terms > 0 || was_electing) && !is_limited).map(|(id, _)| id.0 + 1),
+            messages: messages_sent(&runner.sim) - messages_before,
+            events: runner.sim.steps(),
+            ..runner.trial
         };
-        Ok(player)
+        Ok(runner)
     }
 
     pub(super) const fn trial(&self) -> Trial {

@@ -32,7 +32,7 @@ pub enum Question {
 pub fn ask<'a>(
     sim: &Sim,
     now_us: u64,
-    steps: impl IntoIterator<Item = &'a [TraceEvent]>,
+    recent_traces: impl IntoIterator<Item = &'a [TraceEvent]>,
     question: Question,
 ) -> QuestionAnswer {
     match question {
@@ -42,16 +42,17 @@ pub fn ask<'a>(
                     && matches!(event.what, TraceEventKind::Sent { to: receiver, number: sent_number, .. }
                         if (receiver, sent_number) == (to, number))
             };
-            let mut steps = steps.into_iter();
-            let Some(trace) = steps.find(|trace| trace.iter().any(sends_response)) else {
+            let mut recent_traces = recent_traces.into_iter();
+            let Some(trace) = recent_traces.find(|trace| trace.iter().any(sends_response)) else {
                 return QuestionAnswer::Forgotten;
             };
             let is_rejection = |event: &TraceEvent| match event.what {
                 TraceEventKind::Sent { summary, .. } => summary.verdict == Verdict::Refused,
                 _ => false,
             };
-            let mut before_tasks = trace.iter().take_while(|event| !matches!(event.what, TraceEventKind::Task { .. }));
-            if !before_tasks.any(|event| sends_response(event) && is_rejection(event)) {
+            let mut events_before_tasks =
+                trace.iter().take_while(|event| !matches!(event.what, TraceEventKind::Task { .. }));
+            if !events_before_tasks.any(|event| sends_response(event) && is_rejection(event)) {
                 return why_refused(trace, by);
             }
             // The rejection was sent before any task ran, so it had been waiting for a disk sync. Its reason is in the
@@ -63,7 +64,7 @@ pub fn ask<'a>(
                 _ => false,
             };
             let mut reasons =
-                steps.filter(|trace| trace.iter().any(receives_request)).map(|trace| why_refused(trace, by));
+                recent_traces.filter(|trace| trace.iter().any(receives_request)).map(|trace| why_refused(trace, by));
             reasons.find(|reason| *reason != QuestionAnswer::NotRefused).unwrap_or(QuestionAnswer::Forgotten)
         }
         Question::WhyNotCommitted { offset } => {
@@ -75,11 +76,11 @@ pub fn ask<'a>(
 }
 
 /// The reason that a node noted for a rejection in this step.
-fn why_refused(trace: &[TraceEvent], by: ReplicaId) -> QuestionAnswer {
+fn why_refused(trace: &[TraceEvent], rejecter: ReplicaId) -> QuestionAnswer {
     let is_refusal = |note: &AnyNote| matches!(note.summary().theme, NoteCategory::Refusal | NoteCategory::VoteRefused);
     let note = trace.iter().find_map(|event| match event.what {
-        TraceEventKind::Note(note) if event.replica == by && is_refusal(&note) => Some(note),
+        TraceEventKind::Note(note) if event.replica == rejecter && is_refusal(&note) => Some(note),
         _ => None,
     });
-    note.map_or(QuestionAnswer::NotRefused, |note| QuestionAnswer::Refused { by, note })
+    note.map_or(QuestionAnswer::NotRefused, |note| QuestionAnswer::Refused { by: rejecter, note })
 }

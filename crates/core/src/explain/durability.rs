@@ -16,8 +16,8 @@ use std::collections::BTreeMap;
 /// Consecutive entries of one term that the same nodes hold.
 #[derive(Clone, Copy, Debug)]
 pub struct Segment {
-    pub first: u64,
-    pub last: u64,
+    pub first_offset: u64,
+    pub last_offset: u64,
     /// The last entry.
     pub entry: Entry,
     pub holders: ReplicaSet,
@@ -31,35 +31,35 @@ pub fn committed_end(sim: &Sim) -> u64 {
 /// The offset from which a node's entries are not committed.
 fn uncommitted_from(sim: &Sim, id: ReplicaId) -> u64 {
     let Some(log) = stored_log(sim, id) else { return 0 };
-    let end = committed_end(sim).min(log.end_offset());
+    let end_offset = committed_end(sim).min(log.end_offset());
     let is_stale =
         |offset: &u64| log.get(*offset).is_some_and(|entry| super::entry::is_superseded(sim, *offset, entry));
-    (0..end).rev().take_while(is_stale).last().unwrap_or(end)
+    (0..end_offset).rev().take_while(is_stale).last().unwrap_or(end_offset)
 }
 
 /// All entries that are not committed, ordered by offset and term.
-pub fn segments(sim: &Sim) -> Vec<Segment> {
+pub fn uncommitted_segments(sim: &Sim) -> Vec<Segment> {
     // Collect each node's range of offsets for each term, keyed by the term and the last offset.
     let mut term_ranges = BTreeMap::new();
     for (id, log) in sim.ids().filter_map(|id| Some((id, stored_log(sim, id)?))) {
-        let mut first = uncommitted_from(sim, id);
-        while let Some(term) = log.get(first).map(|entry| entry.epoch) {
-            let last = log.end_offset_for_epoch(term).end_offset.max(first + 1) - 1;
-            term_ranges.extend(log.get(last).map(|entry| ((term, last), (first, entry))));
-            first = last + 1;
+        let mut first_offset = uncommitted_from(sim, id);
+        while let Some(term) = log.get(first_offset).map(|entry| entry.epoch) {
+            let last_offset = log.end_offset_for_epoch(term).end_offset.max(first_offset + 1) - 1;
+            term_ranges.extend(log.get(last_offset).map(|entry| ((term, last_offset), (first_offset, entry))));
+            first_offset = last_offset + 1;
         }
     }
     // The ranges of one term overlap, so each segment starts after the previous one. For example, the ranges 3 to 4 and
     // 3 to 6 give the segments 3 to 4 and 5 to 6.
     let mut segments: Vec<Segment> = Vec::new();
-    for ((term, last), (first, entry)) in term_ranges {
-        let first = segments
+    for ((term, last_offset), (first_offset, entry)) in term_ranges {
+        let first_offset = segments
             .last()
             .filter(|segment| segment.entry.epoch == term)
-            .map_or(first, |segment| first.max(segment.last + 1));
-        segments.push(Segment { first, last, entry, holders: holders(sim, last, entry) });
+            .map_or(first_offset, |segment| first_offset.max(segment.last_offset + 1));
+        segments.push(Segment { first_offset, last_offset, entry, holders: holders(sim, last_offset, entry) });
     }
-    segments.sort_by_key(|segment| (segment.first, segment.entry.epoch));
+    segments.sort_by_key(|segment| (segment.first_offset, segment.entry.epoch));
     segments
 }
 
@@ -81,27 +81,31 @@ pub fn is_provable(sim: &Sim) -> bool {
 }
 
 /// A copy of the cluster in which the stopped nodes have restarted, so that their configurations can be read.
-pub fn restarted(sim: &Sim) -> Sim {
-    let mut copy = sim.clone();
+pub fn with_all_restarted(sim: &Sim) -> Sim {
+    let mut restarted_sim = sim.clone();
     for replica in sim.ids().filter(|&id| sim.replica(id).is_none()) {
-        let _ = copy.apply(Placed::by_hand(copy.steps(), copy.now_us(), Command::Restart { replica, is_wiped: false }));
+        let _ = restarted_sim.apply(Placed::by_hand(
+            restarted_sim.steps(),
+            restarted_sim.now_us(),
+            Command::Restart { replica, is_wiped: false },
+        ));
     }
-    copy
+    restarted_sim
 }
 
 /// Whether every future leader holds a segment, in a cluster that [`is_provable`].
-pub fn is_protected(sim: &Sim, &Segment { last, entry, holders, .. }: &Segment) -> bool {
+pub fn is_protected(sim: &Sim, &Segment { last_offset, entry, holders, .. }: &Segment) -> bool {
     let Some(voters) = holders.iter().find_map(|id| sim.votes(id)).map(|votes| votes.voters) else { return false };
-    let lacking: ReplicaSet = sim.ids().filter(|&id| !holders.contains(id)).collect();
+    let non_holders: ReplicaSet = sim.ids().filter(|&id| !holders.contains(id)).collect();
     // A KRaft leader loses the records that it has not flushed if it crashes.
     let keep_unflushed = false;
-    let durable: ReplicaSet = holders
+    let durable_holders: ReplicaSet = holders
         .iter()
         .filter(|&id| {
-            sim.replica(id).is_none_or(|replica| replica.clone().stop(keep_unflushed).log().end_offset() > last)
+            sim.replica(id).is_none_or(|replica| replica.clone().stop(keep_unflushed).log().end_offset() > last_offset)
         })
         .collect();
-    let without_durable_copy = voters.all().without(durable);
+    let voters_without_durable_copy = voters.all().without(durable_holders);
     // A node without the entry threatens it if it leads a later term, may win one, or has a log that holders would vote
     // for.
     let is_threat = |id: ReplicaId| {
@@ -110,12 +114,14 @@ pub fn is_protected(sim: &Sim, &Segment { last, entry, holders, .. }: &Segment) 
             RoleKind::Leader => sim.replica(id).is_some(),
             // A holder may have voted before it received the entry, and moved on to a later term since.
             RoleKind::Candidate => {
-                let in_later_term = sim
+                let nodes_in_later_term = sim
                     .ids()
-                    .filter(|&node| sim.status(node).is_some_and(|voter| voter.epoch > status.epoch))
+                    .filter(|&node| sim.status(node).is_some_and(|voter_status| voter_status.epoch > status.epoch))
                     .collect();
                 voters.is_majority(
-                    votes_cast(sim, status.epoch, |node| node == id).union(in_later_term).union(without_durable_copy),
+                    votes_cast(sim, status.epoch, |node| node == id)
+                        .union(nodes_in_later_term)
+                        .union(voters_without_durable_copy),
                 )
             }
             _ => false,
@@ -130,14 +136,14 @@ pub fn is_protected(sim: &Sim, &Segment { last, entry, holders, .. }: &Segment) 
     };
     // A message in flight from a later term can truncate a holder's log, unless that term's leader holds the entry. In
     // KRaft, even a Fetch response without entries can.
-    let may_conflict = sim.flights().map(|(_, flight)| flight.message.summary()).any(|summary| {
+    let has_conflicting_message = sim.flights().map(|(_, flight)| flight.message.summary()).any(|summary| {
         let may_truncate = summary.traffic() == Traffic::Entries && summary.verdict != Verdict::Refused
             || sim.settings().protocol.family() != crate::raft::Family::PAPER
                 && summary.traffic() == Traffic::HEARTBEATS;
         may_truncate && summary.epoch > entry.epoch && !has_holding_leader(summary.epoch)
     });
     !voters.all().is_empty()
-        && !voters.is_majority(without_durable_copy)
-        && !lacking.iter().any(is_threat)
-        && !may_conflict
+        && !voters.is_majority(voters_without_durable_copy)
+        && !non_holders.iter().any(is_threat)
+        && !has_conflicting_message
 }

@@ -4,7 +4,7 @@
 //! candidate is judged by its own configuration (dissertation §4.1).
 
 use super::answer::{QuestionAnswer, saturating_u8};
-use super::trial::{TrialElection, is_counted, rejects_until_timer_fires};
+use super::trial::{TrialElection, counts_as_vote, rejects_until_timer_fires};
 use crate::raft::{AnyReplica, Ballot, Family, Replica, ReplicaId, ReplicaSet, RoleKind, Variant, Voters};
 use crate::sim::{PPM, Sim, WorkKind};
 
@@ -63,8 +63,8 @@ pub fn unaware_voters(sim: &Sim) -> ReplicaSet {
 
 /// Whether a node is a running leader, or keeps hearing from one.
 pub fn has_active_leader(sim: &Sim, id: ReplicaId) -> bool {
-    let followed = sim.status(id).and_then(|status| status.leader);
-    followed.or_else(|| sim.leader().map(|(leader, _)| leader)).is_some_and(|leader| {
+    let followed_leader = sim.status(id).and_then(|status| status.leader);
+    followed_leader.or_else(|| sim.leader().map(|(leader, _)| leader)).is_some_and(|leader| {
         // A KRaft follower hears from its leader only in response to its own requests.
         let leader_sends_unasked = sim.settings().protocol.family() == Family::PAPER;
         let is_in_touch =
@@ -78,9 +78,10 @@ pub fn has_active_leader(sim: &Sim, id: ReplicaId) -> bool {
 /// The voters whose terms are later than the leader's. `None` if there are none, or it can commit without them.
 pub fn deposing_voters(sim: &Sim, leader: ReplicaId) -> Option<ReplicaSet> {
     let (term, voters) = (sim.status(leader)?.epoch, sim.settings().protocol.committers(sim.votes(leader)?.voters));
-    let later: ReplicaSet =
+    let later_term_voters: ReplicaSet =
         voters.all().iter().filter(|&id| sim.status(id).is_some_and(|status| status.epoch > term)).collect();
-    (!later.is_empty() && !voters.is_majority(voters.all().without(later))).then_some(later)
+    (!later_term_voters.is_empty() && !voters.is_majority(voters.all().without(later_term_voters)))
+        .then_some(later_term_voters)
 }
 
 /// The node's leader, if it reaches too few voters to commit, yet keeps resetting the node's election timer.
@@ -127,34 +128,35 @@ pub fn prospect(sim: &Sim, now_us: u64, id: ReplicaId) -> Prospect {
 /// Simulates an election. A voter stops rejecting candidates on behalf of a lost leader once it times out, so such
 /// rejections are not reported as the obstacle.
 fn simulate_election_after_timeouts(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica) -> Prospect {
-    let immediate = simulate_election(sim, now_us, id, candidate, ReplicaSet::default());
-    let refusing = match immediate.because {
-        QuestionAnswer::OthersFollow { refusing, .. } | QuestionAnswer::LeaseActive { refusing } => refusing,
+    let immediate_prospect = simulate_election(sim, now_us, id, candidate, ReplicaSet::default());
+    let rejecting_voters = match immediate_prospect.because {
+        QuestionAnswer::OthersFollow { refusing: rejecting_voters, .. }
+        | QuestionAnswer::LeaseActive { refusing: rejecting_voters } => rejecting_voters,
         // Under a faulty variant of the rules, the election can fail for no recognised reason. Any reachable voter that
         // withheld its vote may then be one that still follows a leader.
         QuestionAnswer::Unknown if sim.settings().protocol.variants().next().is_some() => {
-            reach(sim, id, candidate.votes().voters).without(immediate.votes).without(ReplicaSet::only(id))
+            reach(sim, id, candidate.votes().voters).without(immediate_prospect.votes).without(ReplicaSet::only(id))
         }
-        _ => return immediate,
+        _ => return immediate_prospect,
     };
     let never_times_out = |voter| is_timer_cancelled(sim, voter) && rejects_until_timer_fires(sim, voter, id);
     let timed_out: ReplicaSet =
-        refusing.iter().filter(|&voter| !has_active_leader(sim, voter) && !never_times_out(voter)).collect();
+        rejecting_voters.iter().filter(|&voter| !has_active_leader(sim, voter) && !never_times_out(voter)).collect();
     if timed_out.is_empty() {
-        return immediate;
+        return immediate_prospect;
     }
-    let later = simulate_election(sim, now_us, id, candidate, timed_out);
-    Prospect { votes_after_timeout: timed_out.intersection(later.votes), ..later }
+    let later_prospect = simulate_election(sim, now_us, id, candidate, timed_out);
+    Prospect { votes_after_timeout: timed_out.intersection(later_prospect.votes), ..later_prospect }
 }
 
 /// Lets a copy of the candidate campaign until it wins or meets a lasting obstacle. The voters in `timed_out` first
 /// give up on their leader.
 fn simulate_election(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica, timed_out: ReplicaSet) -> Prospect {
     let (status, tally) = (candidate.status(), candidate.votes());
-    let (voters, reach) = (tally.voters, reach(sim, id, tally.voters));
+    let (voters, reachable_voters) = (tally.voters, reach(sim, id, tally.voters));
     let win_if_in_time =
         |votes| Prospect::new(timing_obstacle(sim, now_us, id, votes).unwrap_or(QuestionAnswer::Nothing), votes);
-    let mut trial = TrialElection::new(sim, now_us, id, candidate, reach);
+    let mut trial = TrialElection::new(sim, now_us, id, candidate, reachable_voters);
     trial.let_time_out(timed_out);
     if timed_out.is_empty() && matches!(status.role, RoleKind::Candidate | RoleKind::Prospective) {
         trial.finish_current_round();
@@ -163,12 +165,12 @@ fn simulate_election(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyRepli
         }
     }
     // `lacking` returns the voter set in which these nodes are not a majority. A joint configuration has two sets.
-    if let Some(unmet_quorum) = voters.lacking(reach) {
+    if let Some(unmet_quorum) = voters.lacking(reachable_voters) {
         let answer = QuestionAnswer::TooFewInReach {
-            reach: reach.intersection(unmet_quorum.all()),
+            reach: reachable_voters.intersection(unmet_quorum.all()),
             need: saturating_u8(unmet_quorum.majority()),
         };
-        return Prospect::new(answer, reach);
+        return Prospect::new(answer, reachable_voters);
     }
     // A round can fail merely because the candidate learns of a later term or of its leader. Two rounds per node and
     // two more allow for that.
@@ -177,7 +179,7 @@ fn simulate_election(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyRepli
         if !trial.run_round() || trial.is_won() {
             break;
         }
-        obstacle = rejection(sim, &trial, voters, reach);
+        obstacle = defeat_by_rejections(sim, &trial, voters, reachable_voters);
         // A voter that rejected only the term may still grant its vote in the next round.
         if obstacle.is_some() && trial.voters_with_ballot(Ballot::TermTaken).is_empty() {
             break;
@@ -205,27 +207,40 @@ fn simulate_election(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyRepli
 
 /// The rejections of the last round that deny the candidate a majority. Voters are subtracted cause by cause, the most
 /// lasting first, until the rest lack a majority. `None` if they never do.
-fn rejection(sim: &Sim, trial: &TrialElection<'_>, voters: Voters, reach: ReplicaSet) -> Option<Prospect> {
+fn defeat_by_rejections(
+    sim: &Sim,
+    trial: &TrialElection<'_>,
+    voters: Voters,
+    reachable_voters: ReplicaSet,
+) -> Option<Prospect> {
     let wiped = trial.voters_with_ballot(Ballot::WrongDisk);
-    let votes = reach.without(wiped);
+    let votes = reachable_voters.without(wiped);
     if let Some(unmet_quorum) = voters.lacking(votes) {
         return Some(Prospect::new(
             QuestionAnswer::DisksReplaced { wiped, need: saturating_u8(unmet_quorum.majority()) },
             votes,
         ));
     }
-    let (ahead, refusing) = (trial.voters_with_ballot(Ballot::LogBehind), trial.voters_with_ballot(Ballot::HasLeader));
-    if let Some(unmet_quorum) = voters.lacking(votes.without(ahead)) {
-        let rest = trial.supporters().intersection(votes.without(ahead)).intersection(unmet_quorum.all());
-        let answer = QuestionAnswer::LogBehind { ahead, rest, need: saturating_u8(unmet_quorum.majority()) };
-        return Some(Prospect::new(answer, votes.without(ahead)));
+    let (voters_ahead, rejecting_voters) =
+        (trial.voters_with_ballot(Ballot::LogBehind), trial.voters_with_ballot(Ballot::HasLeader));
+    if let Some(unmet_quorum) = voters.lacking(votes.without(voters_ahead)) {
+        let remaining_votes =
+            trial.supporters().intersection(votes.without(voters_ahead)).intersection(unmet_quorum.all());
+        let answer = QuestionAnswer::LogBehind {
+            ahead: voters_ahead,
+            rest: remaining_votes,
+            need: saturating_u8(unmet_quorum.majority()),
+        };
+        return Some(Prospect::new(answer, votes.without(voters_ahead)));
     }
-    let votes = votes.without(ahead).without(refusing);
+    let votes = votes.without(voters_ahead).without(rejecting_voters);
     voters.lacking(votes)?;
-    let mut leaders = refusing.iter().map(|id| sim.status(id).and_then(|status| status.leader));
+    let mut leaders = rejecting_voters.iter().map(|id| sim.status(id).and_then(|status| status.leader));
     let answer = match leaders.next()? {
-        Some(leader) if leaders.all(|other| other == Some(leader)) => QuestionAnswer::OthersFollow { refusing, leader },
-        _ => QuestionAnswer::LeaseActive { refusing },
+        Some(leader) if leaders.all(|other| other == Some(leader)) => {
+            QuestionAnswer::OthersFollow { refusing: rejecting_voters, leader }
+        }
+        _ => QuestionAnswer::LeaseActive { refusing: rejecting_voters },
     };
     Some(Prospect::new(answer, votes))
 }
@@ -239,11 +254,11 @@ fn timing_obstacle(sim: &Sim, now_us: u64, id: ReplicaId, votes: ReplicaSet) -> 
             0
         } else {
             // The request waits for the candidate's sync, and the response for the voter's.
-            let one_way = |from, to| {
+            let one_way_us = |from, to| {
                 u64::from(sim.disk_settings(from).wait_us(WorkKind::Sync))
                     + u64::from(sim.link(from, to).latency_min_us)
             };
-            one_way(id, voter) + one_way(voter, id)
+            one_way_us(id, voter) + one_way_us(voter, id)
         }
     };
     let voters_within =
@@ -256,11 +271,11 @@ fn timing_obstacle(sim: &Sim, now_us: u64, id: ReplicaId, votes: ReplicaSet) -> 
     if status.role == RoleKind::Candidate {
         // The user may have delivered messages early or delayed the timer, so the current election can still succeed.
         let deadline_us = clock.global_us(candidate.timers().deadline_us(candidate.campaigns_on()?));
-        let arriving = sim.flights().filter(|(key, flight)| {
-            key.to == id && key.at_us < deadline_us && is_counted(sim, now_us, id, key.from, &flight.message)
+        let arriving_votes = sim.flights().filter(|(key, flight)| {
+            key.to == id && key.at_us < deadline_us && counts_as_vote(sim, now_us, id, key.from, &flight.message)
         });
-        let in_time = tally.granted.union(arriving.map(|(key, _)| key.from).collect());
-        if tally.voters.is_majority(in_time.union(voters_within(deadline_us.saturating_sub(now_us)))) {
+        let votes_in_time = tally.granted.union(arriving_votes.map(|(key, _)| key.from).collect());
+        if tally.voters.is_majority(votes_in_time.union(voters_within(deadline_us.saturating_sub(now_us)))) {
             return None;
         }
     }
@@ -288,7 +303,15 @@ pub(super) fn group_by_electability(sim: &Sim, now_us: u64) -> QuestionAnswer {
         group.insert(id);
     }
     let candidates = electable.union(unreachable).union(behind).union(refused);
-    let need = candidates.iter().filter_map(|id| sim.votes(id)).map(|votes| votes.voters.majority()).max();
-    let need = saturating_u8(need.unwrap_or_else(|| sim.voters().majority()));
-    QuestionAnswer::Standings { leading, free: electable, stopped, apart: unreachable, behind, refused, need }
+    let votes_needed = candidates.iter().filter_map(|id| sim.votes(id)).map(|votes| votes.voters.majority()).max();
+    let votes_needed = saturating_u8(votes_needed.unwrap_or_else(|| sim.voters().majority()));
+    QuestionAnswer::Standings {
+        leading,
+        free: electable,
+        stopped,
+        apart: unreachable,
+        behind,
+        refused,
+        need: votes_needed,
+    }
 }

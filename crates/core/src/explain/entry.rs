@@ -6,7 +6,7 @@ use crate::sim::Sim;
 
 /// Whether two entries have the same term and payload. At one offset and term, the payloads differ only if a safety
 /// rule is disabled.
-pub fn is_same(one: Entry, other: Entry) -> bool {
+pub fn is_same_entry(one: Entry, other: Entry) -> bool {
     (one.epoch, one.payload) == (other.epoch, other.payload)
 }
 
@@ -30,8 +30,8 @@ fn knows_commit(sim: &Sim, id: ReplicaId, offset: u64) -> bool {
 
 /// The committed entry at an offset. A commit index from a custom initial state counts too.
 pub fn committed_entry(sim: &Sim, offset: u64) -> Option<Entry> {
-    let mut informed = sim.ids().filter(|&id| knows_commit(sim, id, offset));
-    sim.ever_committed(offset).or_else(|| informed.find_map(|id| sim.log(id)?.get(offset)))
+    let mut informed_nodes = sim.ids().filter(|&id| knows_commit(sim, id, offset));
+    sim.ever_committed(offset).or_else(|| informed_nodes.find_map(|id| sim.log(id)?.get(offset)))
 }
 
 /// The entry that an offset alone refers to: the committed one, or else the leader's, or else the one with the latest
@@ -46,7 +46,9 @@ pub fn entry_at(sim: &Sim, offset: u64) -> Option<Entry> {
 /// The nodes that hold an entry, whether or not they are running.
 #[must_use]
 pub fn holders(sim: &Sim, offset: u64, entry: Entry) -> ReplicaSet {
-    sim.ids().filter(|&id| entry_on(sim, id, offset).is_some_and(|stored| is_same(stored, entry))).collect()
+    sim.ids()
+        .filter(|&id| entry_on(sim, id, offset).is_some_and(|stored_entry| is_same_entry(stored_entry, entry)))
+        .collect()
 }
 
 /// The voters that hold an entry.
@@ -64,7 +66,7 @@ pub fn copies(sim: &Sim, offset: u64, entry: Entry) -> u32 {
 #[must_use]
 pub fn is_superseded(sim: &Sim, offset: u64, entry: Entry) -> bool {
     committed_entry(sim, offset)
-        .map_or(entry.epoch < sim.committed_log().last_epoch(), |committed| !is_same(committed, entry))
+        .map_or(entry.epoch < sim.committed_log().last_epoch(), |committed| !is_same_entry(committed, entry))
 }
 
 /// The voters that a leader knows to hold its entry at an offset.
@@ -87,7 +89,7 @@ pub fn commit_status(sim: &Sim, offset: u64, entry: Entry) -> QuestionAnswer {
     // `commits_from` is the first offset that the leader may commit by counting replicas (§5.4.2).
     let leader_and_epoch_start = sim.leader().and_then(|(id, _)| Some((id, sim.replica(id)?.commits_from()?)));
     // The entry was committed, but no running holder knows that any more.
-    if committed_entry(sim, offset).is_some_and(|committed| is_same(committed, entry)) {
+    if committed_entry(sim, offset).is_some_and(|committed| is_same_entry(committed, entry)) {
         return match leader_and_epoch_start {
             Some((leader, epoch_start)) if holders.contains(leader) && offset < epoch_start => {
                 QuestionAnswer::WasCommitted { leader, epoch_start }
@@ -113,11 +115,11 @@ pub fn commit_status(sim: &Sim, offset: u64, entry: Entry) -> QuestionAnswer {
 
 /// The first offset in `start..end` at which a node's log differs from the leader's. By Log Matching they differ from
 /// there on.
-pub(super) fn divergence(sim: &Sim, leader: ReplicaId, id: ReplicaId, (mut start, mut end): (u64, u64)) -> u64 {
+pub(super) fn divergence_offset(sim: &Sim, leader: ReplicaId, id: ReplicaId, (mut start, mut end): (u64, u64)) -> u64 {
     while start < end {
         let middle = start.midpoint(end);
         match (entry_on(sim, leader, middle), entry_on(sim, id, middle)) {
-            (Some(one), Some(other)) if is_same(one, other) => start = middle + 1,
+            (Some(one), Some(other)) if is_same_entry(one, other) => start = middle + 1,
             _ => end = middle,
         }
     }

@@ -35,7 +35,7 @@ pub use election::{
     wiped_voters,
 };
 #[doc(hidden)]
-pub use entry::{acknowledged, commits_older_by_count, committed_entry, is_same, stored_log};
+pub use entry::{acknowledged, commits_older_by_count, committed_entry, is_same_entry, stored_log};
 pub use entry::{commit_status, copies, entry_at, entry_on, holders, is_superseded};
 pub use moment::{Change, Headline, Write, change, headline};
 pub use reason::{Reason, reason};
@@ -140,12 +140,12 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
         _ => None,
     });
     let notes: Vec<_> = notes.collect();
-    let category = |(_, note): &(ReplicaId, AnyNote)| note.summary().theme;
-    let role_note = notes.iter().copied().rfind(|note| category(note) == NoteCategory::Role);
-    let other_notes = notes.iter().copied().filter(|note| category(note) != NoteCategory::Role);
+    let category_of = |(_, note): &(ReplicaId, AnyNote)| note.summary().theme;
+    let role_note = notes.iter().copied().rfind(|note| category_of(note) == NoteCategory::Role);
+    let other_notes = notes.iter().copied().filter(|note| category_of(note) != NoteCategory::Role);
     let main_note = other_notes.max_by_key(|(_, note)| note.summary().weight);
     let main_note_after = |cause: Option<_>| if cause.is_some() { (cause, main_note) } else { (main_note, None) };
-    let (why, consequence) = match (role_note, main_note.as_ref().map(category)) {
+    let (reason_note, consequence_note) = match (role_note, main_note.as_ref().map(category_of)) {
         _ if matches!(trigger, Trigger::Began) => (None, None),
         // The counted vote is the reason for the new role.
         (Some(_), Some(NoteCategory::Count)) => (main_note, role_note),
@@ -164,13 +164,16 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
         (Some(_), _) => (role_note, None),
         // The node appended entries, and learned in the same step that more entries are committed.
         (None, Some(NoteCategory::Commit)) => {
-            let changes_log = |note: &_| matches!(category(note), NoteCategory::Log | NoteCategory::TRUNCATION);
+            let changes_log = |note: &_| matches!(category_of(note), NoteCategory::Log | NoteCategory::TRUNCATION);
             main_note_after(notes.iter().copied().rfind(changes_log))
         }
         // A commit can trigger a snapshot.
         (None, Some(NoteCategory::Snapshot)) => {
-            let snapshot = notes.iter().rposition(|note| category(note) == NoteCategory::Snapshot).unwrap_or(0);
-            main_note_after(notes[..snapshot].iter().copied().rfind(|note| category(note) == NoteCategory::Commit))
+            let snapshot_note_index =
+                notes.iter().rposition(|note| category_of(note) == NoteCategory::Snapshot).unwrap_or(0);
+            main_note_after(
+                notes[..snapshot_note_index].iter().copied().rfind(|note| category_of(note) == NoteCategory::Commit),
+            )
         }
         (None, _) => (main_note, None),
     };
@@ -178,7 +181,7 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
         TraceEventKind::Failed(fault, _) => Some((event.replica, fault)),
         _ => None,
     });
-    let refused = trace.iter().find_map(|event| match event.what {
+    let rejection = trace.iter().find_map(|event| match event.what {
         TraceEventKind::Refused(error) => Some((event.replica, error)),
         _ => None,
     });
@@ -186,9 +189,18 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
         TraceEventKind::Call(note) => Some((event.replica, note)),
         _ => None,
     };
-    let calls = trace.iter().filter_map(client_note).collect();
-    let sent = trace.iter().filter(|event| matches!(event.what, TraceEventKind::Sent { .. })).count();
-    Explanation { trigger, why, then: consequence, fault, refused, calls, sent, is_open }
+    let client_notes = trace.iter().filter_map(client_note).collect();
+    let sent_count = trace.iter().filter(|event| matches!(event.what, TraceEventKind::Sent { .. })).count();
+    Explanation {
+        trigger,
+        why: reason_note,
+        then: consequence_note,
+        fault,
+        refused: rejection,
+        calls: client_notes,
+        sent: sent_count,
+        is_open,
+    }
 }
 
 /// Whether the user fired a node's timer in this step, directly or by running the timer's task.
@@ -232,7 +244,7 @@ mod tests {
             ours: LogEnd { epoch: 0, end: 0 },
         }));
         let trace = [event(delivered), event(became(RoleKind::Unattached, Cause::HigherEpoch)), event(granted)];
-        let vote = explain(&trace, false);
+        let vote = explain_step(StepTrace::new(&trace, &[]), false);
         assert!(matches!(vote.why, Some((_, Either::KRaft(Note::Became { .. })))));
         assert!(matches!(vote.then, Some((_, Either::KRaft(Note::Granted { .. })))));
         let counted = TraceEventKind::Note(Either::KRaft(Note::Counted {
@@ -243,7 +255,7 @@ mod tests {
             need: 2,
         }));
         let trace = [event(delivered), event(counted), event(became(RoleKind::Leader, Cause::MajorityGranted))];
-        let election = explain(&trace, false);
+        let election = explain_step(StepTrace::new(&trace, &[]), false);
         assert!(matches!(election.why, Some((_, Either::KRaft(Note::Counted { .. })))));
         assert!(matches!(election.then, Some((_, Either::KRaft(Note::Became { to: RoleKind::Leader, .. })))));
     }

@@ -7,7 +7,7 @@
 //! An *epoch* is a term, and a *note* is a node's record of something that it did and why.
 
 use super::election::{has_quorum, votes_cast};
-use super::entry::{divergence, voting_holders};
+use super::entry::{divergence_offset, voting_holders};
 use crate::raft::{
     AnyNote, Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RequestError, RoleKind, Status, Verdict,
     Votes,
@@ -65,7 +65,7 @@ pub enum Change {
 /// committed entries for the first time. A follower that only learns of a commit makes no change.
 #[must_use]
 pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
-    let delivered = trace.iter().find_map(|event| match event.what {
+    let delivered_vote = trace.iter().find_map(|event| match event.what {
         TraceEventKind::Delivered { from, summary, .. } => Some((from, summary.verdict == Verdict::Granted)),
         _ => None,
     });
@@ -75,8 +75,8 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
         let id = event.replica;
         // The other node and the result of a vote. The node's note takes precedence, because a message that waited for
         // a busy node was delivered in an earlier step. Only the changes about votes use these values.
-        let vote = if let TraceEventKind::Note(note) = event.what { note.vote() } else { None };
-        let (sender, is_granted) = vote.or(delivered).unwrap_or((ReplicaId(0), false));
+        let noted_vote = if let TraceEventKind::Note(note) = event.what { note.vote() } else { None };
+        let (sender, is_granted) = noted_vote.or(delivered_vote).unwrap_or((ReplicaId(0), false));
         Some(match event.what {
             TraceEventKind::Failed(..) | TraceEventKind::Ended(_) => Change::Stopped(id),
             TraceEventKind::Command(Command::Crash { replica, .. } | Command::Pause { replica }) => {
@@ -95,8 +95,8 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
                 Change::Started(id)
             }
             TraceEventKind::Note(note) => {
-                let role = note.role_change().filter(|change| change.from.is_some());
-                match (role, note.summary().theme) {
+                let role_change = note.role_change().filter(|change| change.from.is_some());
+                match (role_change, note.summary().theme) {
                     (_, NoteCategory::Request) => Change::Noted { by: id, note },
                     (Some(change), _) if change.to == RoleKind::Leader => {
                         Change::Elected { leader: id, epoch: change.epoch }
@@ -256,10 +256,10 @@ fn uncommitted_write_headline(sim: &Sim, leader: ReplicaId, last_change: Option<
     let (status, log) = (sim.status(leader)?, sim.log(leader)?);
     // A new leader does not know yet what earlier leaders committed.
     let (start, end) = (status.committed.unwrap_or(0).max(sim.committed_log().end_offset()), log.end_offset());
-    let first_write = |from| (from..end).find_map(|offset| write_at(sim, leader, offset));
-    let mut write = first_write(start)?;
+    let first_write_from = |from| (from..end).find_map(|offset| write_at(sim, leader, offset));
+    let mut write = first_write_from(start)?;
     if log.get(write.offset)?.epoch < status.epoch {
-        let matching_end = |id| divergence(sim, leader, id, (start, end));
+        let matching_end = |id| divergence_offset(sim, leader, id, (start, end));
         let offset = match last_change {
             Some(Change::Log(id) | Change::Cut(id)) if id != leader => matching_end(id).saturating_sub(1),
             _ => sim
@@ -270,8 +270,8 @@ fn uncommitted_write_headline(sim: &Sim, leader: ReplicaId, last_change: Option<
                 .unwrap_or(start),
         };
         let offset = offset.clamp(start, end - 1);
-        write =
-            first_write(offset).or_else(|| (start..offset).rev().find_map(|earlier| write_at(sim, leader, earlier)))?;
+        write = first_write_from(offset)
+            .or_else(|| (start..offset).rev().find_map(|earlier_offset| write_at(sim, leader, earlier_offset)))?;
     }
     let entry = log.get(write.offset)?;
     let holders = voting_holders(sim, write.offset, entry);
@@ -285,45 +285,47 @@ fn uncommitted_write_headline(sim: &Sim, leader: ReplicaId, last_change: Option<
 
 /// Whether each candidate lacks a majority in `epoch` only because of the votes that its rivals got. That is never
 /// certain under the changed rules that let a node vote twice or a stale vote count.
-fn is_split(sim: &Sim, epoch: u32, candidates: ReplicaSet) -> bool {
+fn is_split_vote(sim: &Sim, epoch: u32, candidates: ReplicaSet) -> bool {
     let had_leader =
         sim.ids().filter_map(|id| sim.status(id)).any(|status| status.epoch == epoch && status.leader.is_some());
-    let running: ReplicaSet = sim.ids().filter(|&id| sim.replica(id).is_some()).collect();
-    let is_blocked = |id: ReplicaId| {
+    let running_nodes: ReplicaSet = sim.ids().filter(|&id| sim.replica(id).is_some()).collect();
+    let is_blocked_by_rivals = |id: ReplicaId| {
         let Votes { granted, refused, voters } = sim.votes(id).unwrap_or_default();
-        let (own, rivals) = (votes_cast(sim, epoch, |node| node == id), votes_cast(sim, epoch, |node| node != id));
-        let possible = running.without(rivals).without(refused).union(own).union(granted);
-        !voters.is_majority(possible) && voters.is_majority(possible.union(rivals))
+        let (own_voters, rival_voters) =
+            (votes_cast(sim, epoch, |node| node == id), votes_cast(sim, epoch, |node| node != id));
+        let possible_voters = running_nodes.without(rival_voters).without(refused).union(own_voters).union(granted);
+        !voters.is_majority(possible_voters) && voters.is_majority(possible_voters.union(rival_voters))
     };
     candidates.len() > 1
         && !had_leader
-        && candidates.iter().all(is_blocked)
+        && candidates.iter().all(is_blocked_by_rivals)
         && !sim.settings().protocol.changes().iter().any(|rule| {
             ["one_vote", "volatile_vote", "volatile_term", "clear_vote_on_append", "count_stale_votes"].contains(rule)
         })
 }
 
 /// The latest epoch with an election or a pre-vote in progress, and its headline. `None` if there is neither.
-fn election_headline(sim: &Sim, running: &[(ReplicaId, Status, Votes)]) -> Option<(u32, Headline)> {
+fn election_headline(sim: &Sim, running_states: &[(ReplicaId, Status, Votes)]) -> Option<(u32, Headline)> {
     // A later epoch takes precedence, and within one epoch, an election over a pre-vote.
     let phase = |status: &Status| (status.epoch, status.role == RoleKind::Candidate);
-    let campaigners =
-        running.iter().filter(|(_, status, _)| matches!(status.role, RoleKind::Candidate | RoleKind::Prospective));
+    let campaigners = running_states
+        .iter()
+        .filter(|(_, status, _)| matches!(status.role, RoleKind::Candidate | RoleKind::Prospective));
     let (epoch, is_real_vote) = campaigners.clone().map(|(_, status, _)| phase(status)).max()?;
     let votes_and_needed =
         |votes: &Votes| (votes.granted.intersection(votes.voters.all()).len(), votes.voters.needed_with(votes.granted));
-    let rivals: Vec<_> = campaigners
+    let tallies: Vec<_> = campaigners
         .filter(|(_, status, _)| phase(status) == (epoch, is_real_vote))
         .map(|(id, _, votes)| (*id, votes_and_needed(votes)))
         .collect();
-    let &(candidate, (votes, need)) = rivals.iter().max_by_key(|(_, (votes, _))| votes)?;
-    let candidates = rivals.iter().map(|(id, _)| *id).collect();
-    let is_tie = rivals.iter().any(|&(id, (theirs, _))| id != candidate && theirs == votes);
+    let &(candidate, (votes, need)) = tallies.iter().max_by_key(|(_, (votes, _))| votes)?;
+    let candidates = tallies.iter().map(|(id, _)| *id).collect();
+    let is_tie = tallies.iter().any(|&(id, (rival_count, _))| id != candidate && rival_count == votes);
     let headline = if !is_real_vote {
         Headline::PreVote { candidates, votes, need }
-    } else if is_split(sim, epoch, candidates) {
+    } else if is_split_vote(sim, epoch, candidates) {
         Headline::SplitVote { candidates, epoch }
-    } else if is_tie && rivals.iter().all(|&(_, (_, theirs))| theirs == need) {
+    } else if is_tie && tallies.iter().all(|&(_, (_, rival_count))| rival_count == need) {
         Headline::Rivals { candidates, need }
     } else {
         Headline::Asks { candidate, votes, need }
@@ -351,20 +353,21 @@ pub fn headline(sim: &Sim, last_change: Option<Change>) -> Headline {
     }
     let voters = sim.voters();
     let running_state = |id: ReplicaId| sim.replica(id).map(|replica| (id, replica.status(), replica.votes()));
-    let running: Vec<_> = sim.ids().filter_map(running_state).collect();
-    let mut leaders: Vec<(ReplicaId, u32)> = running
+    let running_states: Vec<_> = sim.ids().filter_map(running_state).collect();
+    let mut leaders: Vec<(ReplicaId, u32)> = running_states
         .iter()
         .filter(|(_, status, _)| status.role == RoleKind::Leader)
         .map(|(id, status, _)| (*id, status.epoch))
         .collect();
     leaders.sort_by_key(|&(id, epoch)| (std::cmp::Reverse(epoch), id));
-    let election = election_headline(sim, &running);
+    let election = election_headline(sim, &running_states);
     match leaders[..] {
         [] => {
-            let up: ReplicaSet = running.iter().map(|(id, ..)| *id).collect();
-            let running_voters: ReplicaSet = up.iter().filter(|&id| sim.is_voter(id)).collect();
+            let running_nodes: ReplicaSet = running_states.iter().map(|(id, ..)| *id).collect();
+            let running_voters: ReplicaSet = running_nodes.iter().filter(|&id| sim.is_voter(id)).collect();
             // During a membership change, a node may still have a majority under its own configuration.
-            let has_too_few = !voters.is_majority(running_voters) && !up.iter().any(|id| has_quorum(sim, id, |_| up));
+            let has_too_few = !voters.is_majority(running_voters)
+                && !running_nodes.iter().any(|id| has_quorum(sim, id, |_| running_nodes));
             match election {
                 _ if has_too_few => {
                     Headline::TooFew { left: running_voters.len(), need: voters.needed_with(running_voters) }
@@ -377,8 +380,9 @@ pub fn headline(sim: &Sim, last_change: Option<Change>) -> Headline {
             // The others are already electing its successor.
             Some((election_epoch, headline)) if election_epoch > epoch => headline,
             _ => {
-                let uncommitted = uncommitted_write_headline(sim, leader, last_change).filter(|_| !has_steady_writes);
-                uncommitted.unwrap_or(Headline::Leads {
+                let write_headline =
+                    uncommitted_write_headline(sim, leader, last_change).filter(|_| !has_steady_writes);
+                write_headline.unwrap_or(Headline::Leads {
                     leader,
                     epoch,
                     is_alone: voters.all() == ReplicaSet::only(leader),

@@ -79,9 +79,13 @@ pub enum Reason {
 impl Reason {
     /// The reason for a node that `voters_ahead` reject, because their logs are more up-to-date.
     #[doc(hidden)]
-    pub fn log_behind(sim: &Sim, id: ReplicaId, ahead: ReplicaSet) -> Self {
+    pub fn log_behind(sim: &Sim, id: ReplicaId, voters_ahead: ReplicaSet) -> Self {
         let log_end = |id| sim.log(id).map_or((0, 0), |log| log.last());
-        Self::LogBehind { own: log_end(id), ahead, theirs: ahead.iter().map(log_end).min().unwrap_or_default() }
+        Self::LogBehind {
+            own: log_end(id),
+            ahead: voters_ahead,
+            theirs: voters_ahead.iter().map(log_end).min().unwrap_or_default(),
+        }
     }
 }
 
@@ -105,31 +109,37 @@ pub fn reason(sim: &Sim, id: ReplicaId) -> Reason {
             // The same voters, with the quorum size that a commit needs. A run can set another size for elections.
             let voters = sim.settings().protocol.committers(voters);
             // The leader is stale if another node leads a later epoch, or if voters that it needs have reached one.
-            let deposing = deposing_voters(sim, id).unwrap_or_default().iter().filter_map(|id| sim.status(id));
-            let latest_epoch = deposing
+            let deposing_statuses = deposing_voters(sim, id).unwrap_or_default().iter().filter_map(|id| sim.status(id));
+            let latest_epoch = deposing_statuses
                 .map(|peer_status| peer_status.epoch)
                 .fold(sim.leader().map_or(0, |(_, epoch)| epoch), u32::max);
-            let (reach, voter_count) = (reach(sim, id, voters).without(wiped_voters(sim, replica)), voters.all().len());
-            match voters.lacking(reach) {
+            let (reachable_voters, voter_count) =
+                (reach(sim, id, voters).without(wiped_voters(sim, replica)), voters.all().len());
+            match voters.lacking(reachable_voters) {
                 _ if latest_epoch > status.epoch => Reason::LeftBehind { epoch: latest_epoch },
                 // During a membership change, the voters that count are not obvious, so they are named: there are two
                 // sets, or the leader is removing itself.
                 Some(unmet_quorum) if unmet_quorum != voters || !voters.contains(id) => {
                     Reason::LacksMajorityOf(unmet_quorum.all())
                 }
-                Some(_) => Reason::LeadsInVain { with: reach.without(ReplicaSet::only(id)), of: voter_count },
+                Some(_) => {
+                    Reason::LeadsInVain { with: reachable_voters.without(ReplicaSet::only(id)), of: voter_count }
+                }
                 None => Reason::Leads { need: voters.needed_with(ReplicaSet::default()), of: voter_count },
             }
         }
         RoleKind::Candidate | RoleKind::Prospective => {
-            let (votes, need) = (votes.granted.intersection(voters.all()).len(), voters.needed_with(votes.granted));
+            let (vote_count, votes_needed) =
+                (votes.granted.intersection(voters.all()).len(), voters.needed_with(votes.granted));
             match election_obstacle() {
                 QuestionAnswer::VotesAreGone { .. } => Reason::CannotWin,
                 QuestionAnswer::LogBehind { ahead, .. } if has_standard_log_comparison => {
                     Reason::log_behind(sim, id, ahead)
                 }
-                _ if status.role == RoleKind::Prospective => Reason::AsksPreVotes { votes, need },
-                _ => Reason::Asks { votes, need },
+                _ if status.role == RoleKind::Prospective => {
+                    Reason::AsksPreVotes { votes: vote_count, need: votes_needed }
+                }
+                _ => Reason::Asks { votes: vote_count, need: votes_needed },
             }
         }
         _ if !sim.voters().contains(id) => Reason::Observes { voters: sim.voters().all() },

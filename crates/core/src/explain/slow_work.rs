@@ -26,7 +26,7 @@ pub struct SlowNodes {
 
 /// The delay from which work counts as slow: a quarter of the shortest timeout, because an election takes two syncs and
 /// a round trip.
-fn threshold_us(sim: &Sim) -> u64 {
+fn slow_threshold_us(sim: &Sim) -> u64 {
     u64::from(sim.settings().protocol.timing().shortest_timeout_ms) * MICROS_PER_MILLI / 4
 }
 
@@ -37,9 +37,9 @@ pub fn current_slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slownes
     }
     let node_work = sim.node_work(id, now_us);
     // How long the first task in the node's queue has been overdue.
-    let waited_us = node_work.ready.first().map_or(0, |task| now_us - task.due_us);
-    let mut in_progress = node_work.busy.into_iter().chain(node_work.background_sync);
-    let kind = in_progress.find(|work| waited_us.max(work.end_us - work.start_us) >= threshold_us(sim))?.kind;
+    let queued_us = node_work.ready.first().map_or(0, |task| now_us - task.due_us);
+    let mut work_in_progress = node_work.busy.into_iter().chain(node_work.background_sync);
+    let kind = work_in_progress.find(|work| queued_us.max(work.end_us - work.start_us) >= slow_threshold_us(sim))?.kind;
     // Applying entries does not use the disk, so a stall cannot be what delays it.
     if kind != WorkKind::Apply && node_work.stalled_until_us.is_some() {
         return Some(Slowness::Stalled);
@@ -51,20 +51,20 @@ pub fn current_slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slownes
 /// The longest delay, in microseconds, that a node's work in progress or its next write causes, and the reason for it.
 /// `None` if the node is not slow. Future applies and snapshots count only if the cluster `is_committing`. A stalled
 /// disk counts as a practically endless delay.
-pub(crate) fn delay_us(sim: &Sim, now_us: u64, id: ReplicaId, is_committing: bool) -> Option<(u64, Slowness)> {
-    let current = current_slowness(sim, now_us, id);
+pub(crate) fn longest_delay(sim: &Sim, now_us: u64, id: ReplicaId, is_committing: bool) -> Option<(u64, Slowness)> {
+    let slowness_now = current_slowness(sim, now_us, id);
     // A node whose disk syncs periodically does not wait for its writes, so a stall does not delay them.
     let is_stalled = sim.stalled_until_us(id, now_us).is_some() && sim.sync_interval_us(id) == 0;
-    if is_stalled || current == Some(Slowness::Stalled) {
+    if is_stalled || slowness_now == Some(Slowness::Stalled) {
         return is_running(sim, id).then_some((u32::MAX.into(), Slowness::Stalled));
     }
     let delay_of = |kind| {
-        let (slowness, wait_us) = (Slowness::Duration(kind), u64::from(sim.disk_settings(id).wait_us(kind)));
-        if current == Some(slowness) {
+        let (slowness, configured_us) = (Slowness::Duration(kind), u64::from(sim.disk_settings(id).wait_us(kind)));
+        if slowness_now == Some(slowness) {
             let node_work = sim.node_work(id, now_us);
-            let waited_us = node_work.ready.first().map_or(0, |task| now_us - task.due_us);
+            let queued_us = node_work.ready.first().map_or(0, |task| now_us - task.due_us);
             let busy_us = node_work.busy.filter(|work| work.kind == kind).map_or(0, |work| work.end_us - work.start_us);
-            return Some((wait_us.max(waited_us).max(busy_us), slowness));
+            return Some((configured_us.max(queued_us).max(busy_us), slowness));
         }
         // This work is not what slows the node now. Applies and snapshots are expected only if there have been some
         // before.
@@ -73,14 +73,18 @@ pub(crate) fn delay_us(sim: &Sim, now_us: u64, id: ReplicaId, is_committing: boo
             WorkKind::Snapshot => is_committing && sim.latest_snapshot(id).is_some(),
             _ => true,
         };
-        (is_expected && is_running(sim, id) && wait_us >= threshold_us(sim).max(1)).then_some((wait_us, slowness))
+        (is_expected && is_running(sim, id) && configured_us >= slow_threshold_us(sim).max(1))
+            .then_some((configured_us, slowness))
     };
-    [WorkKind::Snapshot, WorkKind::Apply, WorkKind::Sync].into_iter().filter_map(delay_of).max_by_key(|&(us, _)| us)
+    [WorkKind::Snapshot, WorkKind::Apply, WorkKind::Sync]
+        .into_iter()
+        .filter_map(delay_of)
+        .max_by_key(|&(duration_us, _)| duration_us)
 }
 
 /// The reason for a node's longest delay, assuming that the cluster keeps committing.
 pub fn slowness(sim: &Sim, now_us: u64, id: ReplicaId) -> Option<Slowness> {
-    delay_us(sim, now_us, id, true).map(|(_, slowness)| slowness)
+    longest_delay(sim, now_us, id, true).map(|(_, slowness)| slowness)
 }
 
 impl SlowNodes {

@@ -28,14 +28,14 @@ pub(super) struct TrialElection<'a> {
     /// The latest response of each voter in this round, by index.
     ballots: Vec<Option<Ballot>>,
     /// The votes that the candidate had counted before this round.
-    counted: ReplicaSet,
+    counted_votes: ReplicaSet,
     /// The voters that were sent a request since the candidate's last transition. KRaft would retry some requests
     /// indefinitely.
-    asked: ReplicaSet,
+    asked_voters: ReplicaSet,
     /// The responses that the candidate has yet to receive, each with its sender.
     responses: VecDeque<(ReplicaId, AnyMessage)>,
     /// The voters that receive the request only after they have timed out.
-    timed_out: ReplicaSet,
+    timed_out_voters: ReplicaSet,
     /// Whether the candidate has stopped with a fatal error, as it can after losing its disk.
     has_failed: bool,
 }
@@ -46,27 +46,29 @@ impl<'a> TrialElection<'a> {
         now_us: u64,
         candidate_id: ReplicaId,
         candidate: &AnyReplica,
-        reach: ReplicaSet,
+        reachable_nodes: ReplicaSet,
     ) -> Self {
-        let copy = |voter| sim.replica(voter).filter(|_| voter != candidate_id && reach.contains(voter)).cloned();
+        let copy_voter = |voter_id| {
+            sim.replica(voter_id).filter(|_| voter_id != candidate_id && reachable_nodes.contains(voter_id)).cloned()
+        };
         Self {
             sim,
             now_us,
             candidate_id,
             candidate: candidate.clone(),
-            voters: sim.ids().map(copy).collect(),
+            voters: sim.ids().map(copy_voter).collect(),
             ballots: vec![None; sim.replicas().into()],
-            counted: candidate.votes().granted,
-            asked: ReplicaSet::default(),
+            counted_votes: candidate.votes().granted,
+            asked_voters: ReplicaSet::default(),
             responses: VecDeque::new(),
-            timed_out: ReplicaSet::default(),
+            timed_out_voters: ReplicaSet::default(),
             has_failed: false,
         }
     }
 
     /// Lets voters time out on their leader. A voter that rejects candidates until its timer fires becomes prospective.
     pub(super) fn let_time_out(&mut self, voters: ReplicaSet) {
-        self.timed_out = voters;
+        self.timed_out_voters = voters;
         for voter_id in voters.iter() {
             let now_us = self.request_time_us(voter_id);
             let Some(voter) = &mut self.voters[voter_id.index()] else { continue };
@@ -82,9 +84,9 @@ impl<'a> TrialElection<'a> {
     }
 
     /// The time at which a voter receives the request, in global microseconds.
-    fn request_time_us(&self, voter: ReplicaId) -> u64 {
-        let (clock, timeout_us) = (self.sim.clock(voter), self.sim.settings().protocol.longest_timeout_us());
-        if self.timed_out.contains(voter) {
+    fn request_time_us(&self, voter_id: ReplicaId) -> u64 {
+        let (clock, timeout_us) = (self.sim.clock(voter_id), self.sim.settings().protocol.longest_timeout_us());
+        if self.timed_out_voters.contains(voter_id) {
             clock.global_us(clock.local_us(self.now_us) + timeout_us)
         } else {
             self.now_us
@@ -102,7 +104,9 @@ impl<'a> TrialElection<'a> {
 
     /// The voters that voted for the candidate in the last round, including the candidate if its own vote counts.
     pub(super) fn supporters(&self) -> ReplicaSet {
-        self.voters_with_ballot(Ballot::Granted).union(self.counted).intersection(self.candidate.votes().voters.all())
+        self.voters_with_ballot(Ballot::Granted)
+            .union(self.counted_votes)
+            .intersection(self.candidate.votes().voters.all())
     }
 
     /// Completes the election that is in progress by delivering its messages.
@@ -120,8 +124,8 @@ impl<'a> TrialElection<'a> {
                     self.deliver_request(key.to, message.clone());
                 }
                 (Traffic::Votes, Verdict::Granted | Verdict::Refused) if key.to == self.candidate_id => {
-                    if is_counted(self.sim, self.now_us, self.candidate_id, key.from, &flight.message) {
-                        self.counted.insert(key.from);
+                    if counts_as_vote(self.sim, self.now_us, self.candidate_id, key.from, &flight.message) {
+                        self.counted_votes.insert(key.from);
                     }
                     self.responses.push_back((key.from, message.clone()));
                 }
@@ -134,7 +138,7 @@ impl<'a> TrialElection<'a> {
     /// Expires the candidate's timer and completes the election that follows. False if it has no such timer.
     pub(super) fn run_round(&mut self) -> bool {
         let Some(timer) = self.candidate.campaigns_on() else { return false };
-        self.drive(|candidate, cx| _ = candidate.fire(timer, cx));
+        self.drive_candidate(|candidate, cx| _ = candidate.fire(timer, cx));
         self.deliver_responses();
         true
     }
@@ -143,12 +147,12 @@ impl<'a> TrialElection<'a> {
         while !self.is_won()
             && let Some((from, message)) = self.responses.pop_front()
         {
-            self.drive(|candidate, cx| candidate.handle(from, message, cx));
+            self.drive_candidate(|candidate, cx| candidate.handle(from, message, cx));
         }
     }
 
     /// Calls the candidate, polls it as its executor would, and delivers the vote requests that it sends.
-    fn drive(&mut self, call: impl FnOnce(&mut AnyReplica, &mut Cx<'_>)) {
+    fn drive_candidate(&mut self, call: impl FnOnce(&mut AnyReplica, &mut Cx<'_>)) {
         let effects = with_context(self.sim, self.now_us, self.candidate_id, |cx| {
             call(&mut self.candidate, cx);
             while self.candidate.status().role != RoleKind::Leader && self.candidate.poll_state(cx) {}
@@ -158,11 +162,11 @@ impl<'a> TrialElection<'a> {
         // A pre-vote or a vote has begun, so the tally starts again with the candidate's own vote.
         if transitions.any(|change| matches!(change.to, RoleKind::Prospective | RoleKind::Candidate)) {
             self.ballots.fill(None);
-            (self.asked, self.counted) = (ReplicaSet::default(), ReplicaSet::only(self.candidate_id));
+            (self.asked_voters, self.counted_votes) = (ReplicaSet::default(), ReplicaSet::only(self.candidate_id));
         }
         for (to, message) in effects.sends {
-            if message.summary().traffic() == Traffic::Votes && !self.asked.contains(to) {
-                self.asked.insert(to);
+            if message.summary().traffic() == Traffic::Votes && !self.asked_voters.contains(to) {
+                self.asked_voters.insert(to);
                 self.deliver_request(to, message);
             }
         }
@@ -183,17 +187,24 @@ impl<'a> TrialElection<'a> {
 }
 
 /// Whether a voter rejects a candidate, however much time passes, until its own timer fires.
-pub(crate) fn rejects_until_timer_fires(sim: &Sim, voter: ReplicaId, candidate: ReplicaId) -> bool {
+pub(crate) fn rejects_until_timer_fires(sim: &Sim, voter_id: ReplicaId, candidate: ReplicaId) -> bool {
     // Asks whether the voter would still stick to its leader at the end of time.
-    sim.replica(voter).is_some_and(|replica| replica.loyal_to(&sim.settings().protocol, u64::MAX, candidate).is_some())
+    sim.replica(voter_id)
+        .is_some_and(|replica| replica.loyal_to(&sim.settings().protocol, u64::MAX, candidate).is_some())
 }
 
 /// Whether a node would count a message as a vote in its current round. A late pre-vote looks much like a vote.
-pub(super) fn is_counted(sim: &Sim, now_us: u64, id: ReplicaId, from: ReplicaId, message: &NetworkMessage) -> bool {
-    let (NetworkMessage::Peer(message), Some(candidate)) = (message, sim.replica(id)) else { return false };
+pub(super) fn counts_as_vote(
+    sim: &Sim,
+    now_us: u64,
+    candidate_id: ReplicaId,
+    from: ReplicaId,
+    message: &NetworkMessage,
+) -> bool {
+    let (NetworkMessage::Peer(message), Some(candidate)) = (message, sim.replica(candidate_id)) else { return false };
     let summary = message.summary();
     (summary.traffic(), summary.verdict) == (Traffic::Votes, Verdict::Granted) && {
-        let effects = with_context(sim, now_us, id, |cx| candidate.clone().handle(from, message.clone(), cx));
+        let effects = with_context(sim, now_us, candidate_id, |cx| candidate.clone().handle(from, message.clone(), cx));
         effects.notes.iter().any(|note| note.summary().theme == NoteCategory::Count)
     }
 }

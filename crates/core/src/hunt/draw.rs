@@ -19,39 +19,39 @@ use crate::sim::{
 pub fn random_record(seed: u64) -> Run {
     // The constants only select a random stream that is independent of the simulation's own.
     let mut random = Stream::of_link(seed ^ 0xa5a5, ReplicaId(20), ReplicaId(21));
-    let mut draw = |bound| scale(random.draw(), bound);
-    let bootstrap = if draw(2) == 0 { Bootstrap::Voters } else { Bootstrap::Nobody };
+    let mut draw_below = |bound| scale(random.draw(), bound);
+    let bootstrap = if draw_below(2) == 0 { Bootstrap::Voters } else { Bootstrap::Nobody };
     let rules = Rules {
-        pre_vote: draw(4) != 0,
-        check_quorum: draw(4) != 0,
-        fetched_refuses_pre_vote: draw(4) != 0,
+        pre_vote: draw_below(4) != 0,
+        check_quorum: draw_below(4) != 0,
+        fetched_refuses_pre_vote: draw_below(4) != 0,
         ..Rules::default()
     };
-    let links = LinkConditions {
-        latency_min_us: 1_000 * (1 + draw(50)),
-        latency_max_us: 60_000 + 1_000 * draw(60),
-        loss_ppm: 100_000 * draw(3),
-        duplicate_ppm: 50_000 * draw(3),
-        reorder_ppm: 50_000 * draw(3),
+    let link_conditions = LinkConditions {
+        latency_min_us: 1_000 * (1 + draw_below(50)),
+        latency_max_us: 60_000 + 1_000 * draw_below(60),
+        loss_ppm: 100_000 * draw_below(3),
+        duplicate_ppm: 50_000 * draw_below(3),
+        reorder_ppm: 50_000 * draw_below(3),
     };
-    let replicas = 1 + u8::try_from(draw(9)).expect("below 9");
-    let kraft = KRaftSettings {
+    let replica_count = 1 + u8::try_from(draw_below(9)).expect("below 9");
+    let kraft_settings = KRaftSettings {
         bootstrap,
         rules,
         voters_from: [VoterSource::Configured, VoterSource::Upgradable, VoterSource::Log, VoterSource::Log]
-            [draw(4) as usize],
-        auto_join: draw(2) == 0,
-        snapshot_every: [0, 5, 20][draw(3) as usize],
+            [draw_below(4) as usize],
+        auto_join: draw_below(2) == 0,
+        snapshot_every: [0, 5, 20][draw_below(3) as usize],
         ..KRaftSettings::default()
     };
     let protocol = if seed.is_multiple_of(2) {
-        ProtocolSettings::KRaft(kraft)
+        ProtocolSettings::KRaft(kraft_settings)
     } else {
-        ProtocolSettings::Classic(random_classic_settings(&mut random, replicas))
+        ProtocolSettings::Classic(random_classic_settings(&mut random, replica_count))
     };
-    let mode = if uses_separate_events(seed) { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll };
-    let client = ClientSettings { form: mode, ..ClientSettings::default() };
-    Run { replicas, seed, links, client, protocol, ..Run::default() }
+    let executor_mode = if uses_separate_events(seed) { ExecutorMode::SeparateEvents } else { ExecutorMode::OnePoll };
+    let client_settings = ClientSettings { form: executor_mode, ..ClientSettings::default() };
+    Run { replicas: replica_count, seed, links: link_conditions, client: client_settings, protocol, ..Run::default() }
 }
 
 /// The cluster for a seed with one rule disabled or varied, or `None` if its protocol does not have the rule. The
@@ -81,12 +81,12 @@ pub fn random_record_without_rule(rule: &str, seed: u64) -> Option<Run> {
 /// `disabled_rule`.
 #[must_use]
 pub fn minimal_cluster(family: Family, disabled_rule: Option<&str>) -> Option<Run> {
-    let links = LinkConditions { latency_min_us: 1_000, latency_max_us: 1_000, ..LinkConditions::default() };
+    let link_conditions = LinkConditions { latency_min_us: 1_000, latency_max_us: 1_000, ..LinkConditions::default() };
     let mut protocol = ProtocolSettings::of(family);
     if let ProtocolSettings::KRaft(settings) = &mut protocol {
         settings.rules.pre_vote = false;
     }
-    let mut run = Run { replicas: 3, links, protocol, ..Run::default() };
+    let mut run = Run { replicas: 3, links: link_conditions, protocol, ..Run::default() };
     disabled_rule.is_none_or(|rule| run.protocol.apply_change(rule)).then_some(run)
 }
 
@@ -96,23 +96,28 @@ const fn uses_separate_events(seed: u64) -> bool {
 }
 
 /// Random settings for the paper's Raft.
-fn random_classic_settings(random: &mut Stream, replicas: u8) -> ClassicSettings {
-    let mut draw = |bound| scale(random.draw(), bound);
-    let backtracking = [Backtracking::OneByOne, Backtracking::TermHint, Backtracking::TwoSidedHint][draw(3) as usize];
-    let check_quorum = draw(2) == 0;
+fn random_classic_settings(random: &mut Stream, replica_count: u8) -> ClassicSettings {
+    let mut draw_below = |bound| scale(random.draw(), bound);
+    let backtracking =
+        [Backtracking::OneByOne, Backtracking::TermHint, Backtracking::TwoSidedHint][draw_below(3) as usize];
+    let check_quorum = draw_below(2) == 0;
     ClassicSettings {
-        batch: [1, 4, 16][draw(3) as usize],
+        batch: [1, 4, 16][draw_below(3) as usize],
         backtracking,
-        refused: [WhenRefused::Waits, WhenRefused::StepsDown][draw(2) as usize],
-        rules: classic::Rules { pre_vote: draw(2) == 0, check_quorum, no_op: draw(2) == 0 },
-        snapshot_every: [0, 5, 20][draw(3) as usize],
-        snapshot_keep: [0, 3][draw(2) as usize],
-        snapshot_chunks: [1, 4][draw(2) as usize],
+        refused: [WhenRefused::Waits, WhenRefused::StepsDown][draw_below(2) as usize],
+        rules: classic::Rules { pre_vote: draw_below(2) == 0, check_quorum, no_op: draw_below(2) == 0 },
+        snapshot_every: [0, 5, 20][draw_below(3) as usize],
+        snapshot_keep: [0, 3][draw_below(2) as usize],
+        snapshot_chunks: [1, 4][draw_below(2) as usize],
         // Leases require CheckQuorum.
-        reads: if check_quorum { Reads::Lease } else { [Reads::Index, Reads::Log][draw(2) as usize] },
-        sessions_max: [2, 8][draw(2) as usize],
+        reads: if check_quorum { Reads::Lease } else { [Reads::Index, Reads::Log][draw_below(2) as usize] },
+        sessions_max: [2, 8][draw_below(2) as usize],
         // In half of the larger clusters, the fourth node starts outside the configuration, so that it can be added.
-        newcomers: if replicas > 3 && draw(2) == 0 { ReplicaSet::only(ReplicaId(3)) } else { ReplicaSet::default() },
+        newcomers: if replica_count > 3 && draw_below(2) == 0 {
+            ReplicaSet::only(ReplicaId(3))
+        } else {
+            ReplicaSet::default()
+        },
         ..ClassicSettings::default()
     }
 }
@@ -121,14 +126,14 @@ fn random_classic_settings(random: &mut Stream, replicas: u8) -> ClassicSettings
 pub(super) fn random_member_change(
     random: &mut Stream,
     target: ReplicaSet,
-    replicas: u8,
+    replica_count: u8,
 ) -> (MemberChange, ReplicaSet) {
     match scale(random.draw(), 8) {
         0..=3 => (MemberChange::Add, target),
         4 | 5 => (MemberChange::Remove, target),
         6 => (MemberChange::Learn, target),
         // The new members are the target and a random subset, which is drawn as a bit mask.
-        _ => (MemberChange::Replace, ReplicaSet(scale(random.draw(), 1 << replicas)).union(target)),
+        _ => (MemberChange::Replace, ReplicaSet(scale(random.draw(), 1 << replica_count)).union(target)),
     }
 }
 
@@ -141,25 +146,25 @@ pub fn random_command(
     (replica, from, to): (ReplicaId, ReplicaId, ReplicaId),
     with_tasks: bool,
 ) -> Command {
-    let pending = sim.pending();
-    let event_index = scale(random.draw(), u32::try_from(pending.len()).expect("few"));
-    let event = pending.get(event_index as usize).map(|event| event.name);
-    let deliveries: Vec<FlightName> = pending
+    let pending_events = sim.pending();
+    let event_index = scale(random.draw(), u32::try_from(pending_events.len()).expect("few"));
+    let event = pending_events.get(event_index as usize).map(|event| event.name);
+    let deliveries: Vec<FlightName> = pending_events
         .iter()
         .filter_map(|event| match event.name {
             EventName::Delivery { from, to, number, is_copy } => Some((from, to, number, is_copy)),
             EventName::Timer { .. } | EventName::Task { .. } | EventName::Client { .. } => None,
         })
         .collect();
-    let delivery = deliveries.first().copied();
-    let queue = sim.raft_client(replica).map(|client| client.queue()).unwrap_or_default();
-    let task = queue.first().map(|&(_, number, _)| u32::try_from(number).expect("few"));
-    let client = u8::try_from(scale(random.draw(), 3)).expect("small");
+    let first_delivery = deliveries.first().copied();
+    let task_queue = sim.raft_client(replica).map(|client| client.queue()).unwrap_or_default();
+    let first_task_number = task_queue.first().map(|&(_, number, _)| u32::try_from(number).expect("few"));
+    let client_index = u8::try_from(scale(random.draw(), 3)).expect("small");
     let leader = sim.leader().map_or(replica, |(leader, _)| leader);
     // Each number is one chance in 40. A command that lacks its event or message falls through to the last arm. Client
     // requests all use the same key, 7, so that reads and writes can conflict.
-    match (scale(random.draw(), 40), event, delivery) {
-        (0 | 1, ..) if with_tasks && let Some(number) = task => match scale(random.draw(), 2) {
+    match (scale(random.draw(), 40), event, first_delivery) {
+        (0 | 1, ..) if with_tasks && let Some(number) = first_task_number => match scale(random.draw(), 2) {
             0 => Command::Cancel { replica, number },
             _ => Command::RunNow { event: EventName::Task { replica, number } },
         },
@@ -182,21 +187,21 @@ pub fn random_command(
         (13, _, Some((from, to, number, is_copy))) => {
             Command::Delay { from, to, number, is_copy, by_us: scale(random.draw(), 500_000) }
         }
-        (14, _, Some(one)) => Command::Swap { one, other: deliveries[deliveries.len() - 1] },
+        (14, _, Some(first_flight)) => Command::Swap { one: first_flight, other: deliveries[deliveries.len() - 1] },
         (15, Some(event @ (EventName::Timer { .. } | EventName::Client { .. })), _) => {
             Command::PushBack { event, by_us: scale(random.draw(), 2_000_000) }
         }
         (16, ..) => Command::SpaceTimers { apart_us: scale(random.draw(), 3) * 150_000 },
         (17, ..) => Command::Pause { replica },
         (18 | 19, ..) => {
-            let paused = sim.ids().find(|&id| sim.is_paused(id));
-            Command::Resume { replica: paused.unwrap_or(replica) }
+            let paused_replica = sim.ids().find(|&id| sim.is_paused(id));
+            Command::Resume { replica: paused_replica.unwrap_or(replica) }
         }
         (20, ..) => Command::SetClock { replica, rate_ppm: 500_000 + scale(random.draw(), 1_500_000) },
         (21, ..) => {
             // Puts each node and each client on one of two sides.
             let mut groups = Groups::default();
-            let client_ids = (0..).zip(sim.clients()).map(|(client, _)| client_id(client));
+            let client_ids = (0..).zip(sim.clients()).map(|(client_index, _)| client_id(client_index));
             for id in sim.ids().chain(client_ids) {
                 groups.put(id, u8::try_from(scale(random.draw(), 2)).expect("small"));
             }
@@ -210,7 +215,7 @@ pub fn random_command(
                 ..ClientOptions::default()
             },
         },
-        (34 | 35, ..) => Command::ClientRead { client, key: 7 },
+        (34 | 35, ..) => Command::ClientRead { client: client_index, key: 7 },
         (36, ..) => {
             let to = (scale(random.draw(), 3) > 0).then_some(to);
             Command::Transfer { replica, to }
@@ -228,14 +233,16 @@ pub fn random_command(
             ];
             Command::Ask { replica, ask: requests[scale(random.draw(), 3) as usize] }
         }
-        (25 | 26, ..) => Command::ClientRequest { client, key: 7, value: scale(random.draw(), 1_000).into() },
+        (25 | 26, ..) => {
+            Command::ClientRequest { client: client_index, key: 7, value: scale(random.draw(), 1_000).into() }
+        }
         (28 | 29, ..) => {
             let (change, members) = random_member_change(random, ReplicaSet::only(to), sim.replicas());
             Command::ChangeMembers { replica: leader, how: change, who: members }
         }
         (30 | 31, ..) => Command::TakeSnapshot { replica },
         (32, ..) => Command::Upgrade { replica: leader },
-        (27, ..) => Command::SetRate { client, every_us: scale(random.draw(), 3) * 200_000 },
+        (27, ..) => Command::SetRate { client: client_index, every_us: scale(random.draw(), 3) * 200_000 },
         _ => Command::SetLink {
             link: Some((from, to)),
             conditions: LinkConditions { loss_ppm: 300_000, ..LinkConditions::default() },

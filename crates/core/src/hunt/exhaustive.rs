@@ -29,8 +29,8 @@ struct State {
     sim: Sim,
     /// The state's index in [`ExhaustiveSearch::predecessors`].
     index: usize,
-    writes: u8,
-    restarts: u8,
+    write_count: u8,
+    restart_count: u8,
     /// Every leader so far, with its epoch. The safety properties depend on this history too.
     leaders: Vec<(u32, ReplicaId)>,
 }
@@ -43,7 +43,7 @@ pub struct ExhaustiveSearch {
     /// The states of the current level.
     frontier: Vec<State>,
     /// The digests of all visited states.
-    seen: BTreeSet<u64>,
+    seen_digests: BTreeSet<u64>,
     /// For each state, the index of its predecessor and the command that led to it. The first entry stands for the
     /// initial state, and is never read.
     predecessors: Vec<(usize, Command)>,
@@ -60,15 +60,22 @@ impl ExhaustiveSearch {
     pub fn of(mut run: Run, bounds: Bounds) -> Self {
         run.extensions.disk.durations = Durations::default();
         let sim = Session::from_run(run.clone()).expect("the record is good").sim().clone();
-        let start = State { sim, index: 0, writes: 0, restarts: 0, leaders: Vec::new() };
-        let seen = BTreeSet::from([digest(&start)]);
-        Self { run, bounds, frontier: vec![start], seen, predecessors: vec![(0, Command::Heal)], depth: 0 }
+        let initial_state = State { sim, index: 0, write_count: 0, restart_count: 0, leaders: Vec::new() };
+        let seen_digests = BTreeSet::from([digest(&initial_state)]);
+        Self {
+            run,
+            bounds,
+            frontier: vec![initial_state],
+            seen_digests,
+            predecessors: vec![(0, Command::Heal)],
+            depth: 0,
+        }
     }
 
     /// The number of distinct states visited.
     #[must_use]
     pub fn states(&self) -> usize {
-        self.seen.len()
+        self.seen_digests.len()
     }
 
     /// The number of transitions from the initial state to the current level.
@@ -88,28 +95,28 @@ impl ExhaustiveSearch {
         self.depth += 1;
         for state in std::mem::take(&mut self.frontier) {
             for command in enabled_transitions(&state, self.bounds) {
-                let mut next = state.clone();
-                if apply_transition(&mut next.sim, command).is_none() {
+                let mut successor = state.clone();
+                if apply_transition(&mut successor.sim, command).is_none() {
                     continue;
                 }
-                next.writes += u8::from(matches!(command, Command::Append { .. }));
-                next.restarts += u8::from(matches!(command, Command::Crash { .. }));
-                for id in next.sim.ids() {
-                    let leader_status = next.sim.status(id).filter(|status| status.role == RoleKind::Leader);
+                successor.write_count += u8::from(matches!(command, Command::Append { .. }));
+                successor.restart_count += u8::from(matches!(command, Command::Crash { .. }));
+                for id in successor.sim.ids() {
+                    let leader_status = successor.sim.status(id).filter(|status| status.role == RoleKind::Leader);
                     let leadership = leader_status.map(|status| (status.epoch, id));
-                    next.leaders.extend(leadership.filter(|leadership| !next.leaders.contains(leadership)));
+                    successor.leaders.extend(leadership.filter(|leadership| !successor.leaders.contains(leadership)));
                 }
-                next.leaders.sort();
-                let violated = next.sim.violations().first().map(|violation| violation.property);
-                if violated.is_none() && !self.seen.insert(digest(&next)) {
+                successor.leaders.sort();
+                let violated_property = successor.sim.violations().first().map(|violation| violation.property);
+                if violated_property.is_none() && !self.seen_digests.insert(digest(&successor)) {
                     continue;
                 }
-                next.index = self.predecessors.len();
+                successor.index = self.predecessors.len();
                 self.predecessors.push((state.index, command));
-                if let Some(property) = violated {
-                    return Some(FoundRun::new(SearchFinding::Broken(property), self.run_to(next.index)));
+                if let Some(property) = violated_property {
+                    return Some(FoundRun::new(SearchFinding::Broken(property), self.run_to(successor.index)));
                 }
-                self.frontier.push(next);
+                self.frontier.push(successor);
             }
         }
         None
@@ -151,11 +158,11 @@ fn enabled_transitions(state: &State, bounds: Bounds) -> Vec<Command> {
         }
     }
     for replica in sim.ids() {
-        let leads = sim.status(replica).is_some_and(|status| status.role == RoleKind::Leader);
-        if leads && state.writes < bounds.writes {
-            transitions.push(Command::Append { replica, key: 0, value: u64::from(state.writes) + 1, count: 1 });
+        let is_leader = sim.status(replica).is_some_and(|status| status.role == RoleKind::Leader);
+        if is_leader && state.write_count < bounds.writes {
+            transitions.push(Command::Append { replica, key: 0, value: u64::from(state.write_count) + 1, count: 1 });
         }
-        if state.restarts < bounds.restarts {
+        if state.restart_count < bounds.restarts {
             transitions.push(Command::Crash { replica, keep_unflushed: false });
         }
     }
@@ -175,23 +182,23 @@ fn transition_commands(command: Command) -> impl Iterator<Item = Command> {
 /// Applies a transition and runs the events that are due immediately. Returns the applied commands, or `None` if the
 /// transition is impossible.
 fn apply_transition(sim: &mut Sim, command: Command) -> Option<Vec<Placed>> {
-    let mut applied = Vec::new();
+    let mut applied_commands = Vec::new();
     for command in transition_commands(command) {
         // The command is recorded as a user's action at the current step and at time 0, where the clock stays.
-        let placed = Placed::by_hand(sim.steps(), 0, command);
-        sim.apply(placed).ok()?;
-        applied.push(placed);
+        let placed_command = Placed::by_hand(sim.steps(), 0, command);
+        sim.apply(placed_command).ok()?;
+        applied_commands.push(placed_command);
         while sim.next_due_us() == 0 && sim.step() {}
     }
-    Some(applied)
+    Some(applied_commands)
 }
 
 /// A digest of everything that determines a state's successors, excluding times.
 fn digest(state: &State) -> u64 {
     let sim = &state.sim;
     let mut encoder = Encoder::default();
-    encoder.u8(state.writes);
-    encoder.u8(state.restarts);
+    encoder.u8(state.write_count);
+    encoder.u8(state.restart_count);
     for &(epoch, leader) in &state.leaders {
         encoder.u32(epoch);
         encoder.u8(leader.0);

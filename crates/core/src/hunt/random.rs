@@ -108,8 +108,8 @@ impl RandomRun {
 
     /// Runs up to `events` more events. If one violates a safety property, stops there and returns the run.
     pub fn advance(&mut self, events: u64) -> Option<FoundRun> {
-        let end = self.events() + events;
-        while self.events() < end && self.step() {
+        let end_step = self.events() + events;
+        while self.events() < end_step && self.step() {
             let violation = self.sim.violations().iter().find(|violation| self.guarantees(violation.property));
             if let Some(violation) = violation {
                 return Some(FoundRun::new(SearchFinding::Broken(violation.property), self.run()));
@@ -138,8 +138,8 @@ impl RandomRun {
             return true;
         }
         // No event is pending, so restart a node that is down.
-        let down = self.sim.ids().find(|&id| self.sim.replica(id).is_none()).unwrap_or(ReplicaId(0));
-        self.try_perform(Command::Restart { replica: down, is_wiped: false })
+        let down_node = self.sim.ids().find(|&id| self.sim.replica(id).is_none()).unwrap_or(ReplicaId(0));
+        self.try_perform(Command::Restart { replica: down_node, is_wiped: false })
     }
 
     /// Whether the protocol guarantees a property under these faults. A node that loses its disk loses its epoch too,
@@ -165,9 +165,10 @@ impl RandomRun {
 
     /// The command that fires a node's election timer now, if the timer is pending and may fire early.
     fn early_timeout_command(&self, node: ReplicaId) -> Option<Command> {
-        let mut pending = self.sim.pending().into_iter().map(|event| event.name);
-        let event =
-            pending.find(|&name| election_timer_node(name) == Some(node)).filter(|_| !self.forbids_early_timeouts)?;
+        let mut pending_events = self.sim.pending().into_iter().map(|event| event.name);
+        let event = pending_events
+            .find(|&name| election_timer_node(name) == Some(node))
+            .filter(|_| !self.forbids_early_timeouts)?;
         Some(Command::RunNow { event })
     }
 
@@ -231,8 +232,8 @@ impl RandomRun {
         if self.sim.work_event(replica).is_some() {
             return self.crash_for_restart(replica).into();
         }
-        let longest_us = self.run.protocol.timing().shortest_timeout_ms.saturating_mul(1_000);
-        Action::StallDisk { replica, duration_us: self.random_below(longest_us) }
+        let longest_stall_us = self.run.protocol.timing().shortest_timeout_ms.saturating_mul(1_000);
+        Action::StallDisk { replica, duration_us: self.random_below(longest_stall_us) }
     }
 
     /// A random fault or request.
@@ -306,11 +307,11 @@ impl RandomRun {
 
     /// Performs and records an action. Returns false if it is impossible in the current state.
     fn try_perform(&mut self, action: impl Into<Action>) -> bool {
-        let placed = Placed::manual(self.sim.steps(), self.sim.now_us(), action.into());
-        let is_done = self.sim.perform(placed).is_ok();
-        if is_done {
-            self.actions.push(placed);
+        let placed_action = Placed::manual(self.sim.steps(), self.sim.now_us(), action.into());
+        let was_performed = self.sim.perform(placed_action).is_ok();
+        if was_performed {
+            self.actions.push(placed_action);
         }
-        is_done
+        was_performed
     }
 }

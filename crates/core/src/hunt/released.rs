@@ -33,8 +33,8 @@ impl RandomRun {
 
     /// Runs this many events, or until a safety property is violated.
     #[deprecated(since = "1.6.0", note = "use `advance`")]
-    pub fn go(&mut self, events: u64) -> Option<Found> {
-        Found::try_from_found_run(self.advance(events)?)
+    pub fn go(&mut self, event_count: u64) -> Option<Found> {
+        Found::try_from_found_run(self.advance(event_count)?)
     }
 }
 
@@ -44,8 +44,8 @@ impl RandomSearch {
     /// # Panics
     /// If the cluster was not validated.
     #[deprecated(since = "1.6.0", note = "use `search`")]
-    pub fn go(&mut self, events: u64) -> Option<Found> {
-        Found::try_from_found_run(self.search(events)?)
+    pub fn go(&mut self, event_count: u64) -> Option<Found> {
+        Found::try_from_found_run(self.search(event_count)?)
     }
 }
 
@@ -71,11 +71,11 @@ impl RunShrinker {
     /// See [`of`](Self::of).
     ///
     /// # Panics
-    /// If the run of `found` cannot be opened.
+    /// If the run of `found_run` cannot be opened.
     #[must_use]
     #[deprecated(since = "1.6.0", note = "use `of`")]
-    pub fn new(found: Found) -> Self {
-        Self::of(found.into())
+    pub fn new(found_run: Found) -> Self {
+        Self::of(found_run.into())
     }
 
     /// The [smallest run](Self::smallest) without its extensions.
@@ -89,11 +89,11 @@ impl RunShrinker {
 /// See [`FoundRun::shrunk`].
 ///
 /// # Panics
-/// If the run of `found` cannot be opened.
+/// If the run of `found_run` cannot be opened.
 #[must_use]
 #[deprecated(since = "1.6.0", note = "use `FoundRun::shrunk`")]
-pub fn shrink(found: Found) -> Found {
-    FoundRun::from(found).shrunk().without_extensions()
+pub fn shrink(found_run: Found) -> Found {
+    FoundRun::from(found_run).shrunk().without_extensions()
 }
 
 /// The same run without the command at index `action_index`, played up to the same time.

@@ -34,7 +34,7 @@ impl FoundRun {
     pub fn here(session: &Session) -> Option<Self> {
         let violation = session.sim().violations().first()?;
         let mut run = session.run();
-        run.commands.retain(|placed| placed.step < violation.step);
+        run.commands.retain(|placed_action| placed_action.step < violation.step);
         // Actions that are scheduled for later are not needed.
         run.plans.clear();
         Some(Self { shows: SearchFinding::Broken(violation.property), run: Run { position: violation.step, ..run } })
@@ -71,27 +71,28 @@ impl Player {
 
     /// Whether an action comes before the next event: its time is earlier, or it is now and enough events of this
     /// instant have run.
-    fn is_time_for(&self, action: &TimedAction) -> bool {
+    fn is_time_for(&self, timed_action: &TimedAction) -> bool {
         let now_us = self.sim.now_us();
-        action.at_us < now_us.max(self.sim.next_due_us())
-            || action.at_us == now_us && action.events_at_instant <= self.events_at_instant
+        timed_action.at_us < now_us.max(self.sim.next_due_us())
+            || timed_action.at_us == now_us && timed_action.events_at_instant <= self.events_at_instant
     }
 
     /// Performs the next action if it is due, or else runs the next event. An impossible action is skipped. Returns
     /// false if no action or event remains.
     pub fn perform_or_step<'a>(
         &mut self,
-        replicas: u8,
+        replica_count: u8,
         actions: &mut std::iter::Peekable<impl Iterator<Item = &'a TimedAction>>,
-        performed: &mut Vec<Placed<Action>>,
+        performed_actions: &mut Vec<Placed<Action>>,
     ) -> bool {
-        let Some(action) = actions.next_if(|action| self.is_time_for(action)) else {
+        let Some(timed_action) = actions.next_if(|timed_action| self.is_time_for(timed_action)) else {
             return self.sim.next_due_us() < NEVER && self.step();
         };
-        let placed = Placed::manual(self.sim.steps(), action.at_us.max(self.sim.now_us()), action.action);
+        let placed_action =
+            Placed::manual(self.sim.steps(), timed_action.at_us.max(self.sim.now_us()), timed_action.action);
         // The action may name a node that has been removed. The empty string would only label the error.
-        if validate_action("", &action.action, replicas).is_ok() && self.sim.perform(placed).is_ok() {
-            performed.push(placed);
+        if validate_action("", &timed_action.action, replica_count).is_ok() && self.sim.perform(placed_action).is_ok() {
+            performed_actions.push(placed_action);
         }
         true
     }
@@ -105,7 +106,7 @@ pub fn run_until_condition(run: &Run, condition: Condition) -> Option<FoundRun> 
         if session.holds(condition, 0) {
             let position = session.position();
             let mut run = run.clone();
-            run.commands.retain(|placed| placed.step < position);
+            run.commands.retain(|placed_action| placed_action.step < position);
             return Some(FoundRun { shows: SearchFinding::Holds(condition), run: Run { position, ..run } });
         }
     }
@@ -115,12 +116,16 @@ pub fn run_until_condition(run: &Run, condition: Condition) -> Option<FoundRun> 
 /// The actions of a run, with their times.
 pub fn timed_actions(run: &Run) -> Vec<TimedAction> {
     let mut player = Player::new(run).expect("the run can be opened");
-    let with_time = |placed: &Placed<Action>| {
-        while player.sim.steps() < placed.step && player.step() {}
-        player.sim.perform(*placed).expect("it was possible then");
-        TimedAction { at_us: placed.at_us, events_at_instant: player.events_at_instant, action: placed.command }
+    let perform_and_time = |placed_action: &Placed<Action>| {
+        while player.sim.steps() < placed_action.step && player.step() {}
+        player.sim.perform(*placed_action).expect("it was possible then");
+        TimedAction {
+            at_us: placed_action.at_us,
+            events_at_instant: player.events_at_instant,
+            action: placed_action.command,
+        }
     };
-    run.commands.iter().map(with_time).collect()
+    run.commands.iter().map(perform_and_time).collect()
 }
 
 /// Replays `actions` at their times for at most `events_max` events. Returns the resulting run if it reproduces
@@ -145,8 +150,8 @@ pub fn play(run: &Run, actions: &[TimedAction], finding: SearchFinding, events_m
 
 /// Whether the result depends on a rule change, that is, the same actions do not reproduce it under the unchanged
 /// protocol.
-pub fn depends_on_rule_change(found: &FoundRun) -> bool {
-    let mut run = found.run.clone();
+pub fn depends_on_rule_change(found_run: &FoundRun) -> bool {
+    let mut run = found_run.run.clone();
     run.protocol.clear_changes();
-    play(&run, &timed_actions(&found.run), found.shows, found.run.position).is_none()
+    play(&run, &timed_actions(&found_run.run), found_run.shows, found_run.run.position).is_none()
 }

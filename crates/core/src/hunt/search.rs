@@ -43,8 +43,8 @@ impl SearchCriteria {
                 random_record_without_rule(rule, seed).filter(|run| (3..=5).contains(&run.replicas))?
             }
         };
-        let is_wanted = self.family.is_none_or(|family| family == run.protocol.family());
-        is_wanted.then_some(run)
+        let matches_family = self.family.is_none_or(|family| family == run.protocol.family());
+        matches_family.then_some(run)
     }
 }
 
@@ -54,18 +54,18 @@ pub struct RandomSearch {
     criteria: SearchCriteria,
     /// The only cluster to search. It takes precedence over the one in `criteria`.
     cluster: Option<Run>,
-    seed: u64,
+    next_seed: u64,
     /// The current run, and its number of remaining events.
-    run: Option<(RandomRun, u64)>,
-    events: u64,
-    runs: u64,
+    current_run: Option<(RandomRun, u64)>,
+    event_count: u64,
+    run_count: u64,
 }
 
 impl RandomSearch {
     /// Creates a search whose first run uses `seed`.
     #[must_use]
     pub const fn new(criteria: SearchCriteria, seed: u64) -> Self {
-        Self { criteria, cluster: None, seed, run: None, events: 0, runs: 0 }
+        Self { criteria, cluster: None, next_seed: seed, current_run: None, event_count: 0, run_count: 0 }
     }
 
     /// Searches only this cluster, if there is one, with different seeds.
@@ -77,43 +77,42 @@ impl RandomSearch {
     /// How many events have been checked.
     #[must_use]
     pub const fn events(&self) -> u64 {
-        self.events
+        self.event_count
     }
 
     /// How many runs have been started.
     #[must_use]
     pub const fn runs(&self) -> u64 {
-        self.runs
+        self.run_count
     }
 
     /// Checks about `event_budget` more events, and returns the first matching run.
     ///
     /// # Panics
     /// If the given cluster is invalid.
-    pub fn search(&mut self, events: u64) -> Option<FoundRun> {
-        let mut end = self.events + events;
-        while self.events < end {
-            let Some((mut run, events_left)) = self.run.take().or_else(|| self.next_run()) else {
+    pub fn search(&mut self, event_count: u64) -> Option<FoundRun> {
+        let mut event_limit = self.event_count + event_count;
+        while self.event_count < event_limit {
+            let Some((mut current_run, events_left)) = self.current_run.take().or_else(|| self.next_run()) else {
                 // A skipped seed counts as an event, so that the loop ends even if no seed gives a matching cluster.
-                end -= 1;
+                event_limit -= 1;
                 continue;
             };
-            let before = run.events();
-            let found = run.advance(events_left.min(end - self.events));
-            let events_run = run.events() - before;
-            self.events += events_run;
+            let events_before = current_run.events();
+            let violating_run = current_run.advance(events_left.min(event_limit - self.event_count));
+            let events_run = current_run.events() - events_before;
+            self.event_count += events_run;
             let matching_run = match self.criteria.condition {
                 // If a rule was changed, a violation counts only if that change causes it.
-                None if found.is_some() => {
-                    found.filter(|found| self.criteria.off.is_none() || depends_on_rule_change(found))
-                }
+                None if violating_run.is_some() => violating_run
+                    .filter(|violating_run| self.criteria.off.is_none() || depends_on_rule_change(violating_run)),
                 // A condition is sought in a replay, once the run has ended.
-                Some(condition) if found.is_some() || events_run >= events_left => {
-                    run_until_condition(&run.run(), condition)
+                Some(condition) if violating_run.is_some() || events_run >= events_left => {
+                    run_until_condition(&current_run.run(), condition)
                 }
                 _ => {
                     let is_unfinished = events_run > 0 && events_run < events_left;
-                    self.run = is_unfinished.then(|| (run, events_left - events_run));
+                    self.current_run = is_unfinished.then(|| (current_run, events_left - events_run));
                     None
                 }
             };
@@ -127,14 +126,14 @@ impl RandomSearch {
     /// Starts the run for the next seed, and returns it with its length in events. `None` if that seed's cluster does
     /// not match.
     fn next_run(&mut self) -> Option<(RandomRun, u64)> {
-        let current_seed = self.seed;
-        self.seed = current_seed.wrapping_add(1);
+        let current_seed = self.next_seed;
+        self.next_seed = current_seed.wrapping_add(1);
         if self.cluster.is_none() {
             self.cluster = self.criteria.cluster.take().map(Run::from);
         }
-        let run = self.criteria.cluster_for_seed(self.cluster.as_ref(), current_seed)?;
-        let length = RUN_LENGTHS[usize::try_from(self.runs % RUN_LENGTHS.len() as u64).unwrap_or(0)];
-        self.runs += 1;
-        Some((RandomRun::starting_from(run), length))
+        let current_run = self.criteria.cluster_for_seed(self.cluster.as_ref(), current_seed)?;
+        let length = RUN_LENGTHS[usize::try_from(self.run_count % RUN_LENGTHS.len() as u64).unwrap_or(0)];
+        self.run_count += 1;
+        Some((RandomRun::starting_from(current_run), length))
     }
 }

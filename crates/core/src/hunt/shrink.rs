@@ -11,7 +11,7 @@ use crate::sim::{Durations, Extensions, LinkConditions};
 /// A simpler run may need more events than the original, up to this factor.
 const LENGTH_FACTOR_MAX: u64 = 2;
 /// How many other seeds are tried.
-const SEEDS: u64 = 30;
+const SEED_ATTEMPTS: u64 = 30;
 /// The smallest amount by which actions are moved, in microseconds.
 const SHIFT_MIN_US: u64 = 1_000;
 
@@ -25,11 +25,11 @@ enum ShrinkStep {
     /// Remove one node.
     RemoveNode,
     /// Remove `block_size` actions, starting at the index `from`.
-    RemoveActions { from: usize, size: usize },
+    RemoveActions { from: usize, block_size: usize },
     /// Move an action and all later ones earlier by `by_us`.
     MoveEarlier { action_index: usize, by_us: u64 },
     /// Try `seeds_left` more seeds, and keep one that reproduces the result in fewer events.
-    TrySeeds { left: u64 },
+    TrySeeds { seeds_left: u64 },
 }
 
 /// An incremental shrinker. When it has finished, no single action can be removed.
@@ -40,7 +40,7 @@ pub struct RunShrinker {
     #[expect(deprecated, reason = "a released call returns a reference to it")]
     pub(super) legacy_smallest: super::found::Found,
     actions: Vec<TimedAction>,
-    next: Option<ShrinkStep>,
+    next_step: Option<ShrinkStep>,
     /// The maximum length of a replay, in events.
     events_max: u64,
     /// Whether a simplification was accepted in the current pass.
@@ -53,15 +53,15 @@ impl RunShrinker {
     /// # Panics
     /// If the run of `found_run` cannot be opened.
     #[must_use]
-    pub fn of(found: FoundRun) -> Self {
-        let actions = timed_actions(&found.run);
-        let events_max = found.run.position * LENGTH_FACTOR_MAX + 100;
-        let needs_rule_change = depends_on_rule_change(&found);
+    pub fn of(found_run: FoundRun) -> Self {
+        let actions = timed_actions(&found_run.run);
+        let events_max = found_run.run.position * LENGTH_FACTOR_MAX + 100;
+        let needs_rule_change = depends_on_rule_change(&found_run);
         Self {
-            legacy_smallest: found.without_extensions(),
-            smallest: found,
+            legacy_smallest: found_run.without_extensions(),
+            smallest: found_run,
             actions,
-            next: Some(ShrinkStep::ResetLinks),
+            next_step: Some(ShrinkStep::ResetLinks),
             events_max,
             has_changed: false,
             needs_rule_change,
@@ -76,10 +76,10 @@ impl RunShrinker {
 
     /// Tries one simplification. Returns false if none is left.
     pub fn step(&mut self) -> bool {
-        let Some(next) = self.next else { return false };
+        let Some(next_step) = self.next_step else { return false };
         let half_of_actions = self.actions.len().div_ceil(2);
-        let start_removing = ShrinkStep::RemoveActions { from: 0, size: half_of_actions };
-        self.next = match next {
+        let start_removing = ShrinkStep::RemoveActions { from: 0, block_size: half_of_actions };
+        self.next_step = match next_step {
             ShrinkStep::ResetLinks => {
                 let run = &self.smallest.run;
                 let links = LinkConditions::default();
@@ -92,11 +92,11 @@ impl RunShrinker {
                 let run = self.smallest.run.clone();
                 let (mut instant_disks, mut reliable_disks) = (run.extensions.clone(), run.extensions.clone());
                 (instant_disks.disk.durations, reliable_disks.disk.sync_interval_us) = (Durations::default(), 0);
-                let mut simpler = [Extensions::default(), instant_disks, reliable_disks]
+                let mut simpler_extensions = [Extensions::default(), instant_disks, reliable_disks]
                     .into_iter()
                     .filter(|extensions| *extensions != run.extensions);
                 // Stops at the first one that is accepted.
-                let _ = simpler
+                let _ = simpler_extensions
                     .any(|extensions| self.try_candidate(Run { extensions, ..run.clone() }, self.actions.clone()));
                 Some(ShrinkStep::RemoveNode)
             }
@@ -108,67 +108,69 @@ impl RunShrinker {
                 run.names.truncate(run.replicas.into());
                 run.starts.truncate(run.replicas.into());
                 let is_accepted = run.replicas > 0 && self.try_candidate(run, self.actions.clone());
-                Some(if is_accepted { next } else { start_removing })
+                Some(if is_accepted { next_step } else { start_removing })
             }
             // All block sizes have been tried. A success may have enabled other simplifications, so the pass starts
             // again.
-            ShrinkStep::RemoveActions { size: 0, .. } if std::mem::take(&mut self.has_changed) => {
+            ShrinkStep::RemoveActions { block_size: 0, .. } if std::mem::take(&mut self.has_changed) => {
                 Some(ShrinkStep::ResetLinks)
             }
-            ShrinkStep::RemoveActions { size: 0, .. } => Some(self.shift_attempt(0)),
+            ShrinkStep::RemoveActions { block_size: 0, .. } => Some(self.largest_shift(0)),
             // The end of the actions is reached, so blocks of half the size are next.
-            ShrinkStep::RemoveActions { from, size } if from >= self.actions.len() => {
-                Some(ShrinkStep::RemoveActions { from: 0, size: size.min(half_of_actions) / 2 })
+            ShrinkStep::RemoveActions { from, block_size } if from >= self.actions.len() => {
+                Some(ShrinkStep::RemoveActions { from: 0, block_size: block_size.min(half_of_actions) / 2 })
             }
-            ShrinkStep::RemoveActions { from, size } => {
-                let mut fewer = self.actions.clone();
-                fewer.drain(from..(from + size).min(fewer.len()));
-                let is_accepted = self.try_candidate(self.smallest.run.clone(), fewer);
-                Some(ShrinkStep::RemoveActions { from: if is_accepted { from } else { from + size }, size })
+            ShrinkStep::RemoveActions { from, block_size } => {
+                let mut remaining_actions = self.actions.clone();
+                remaining_actions.drain(from..(from + block_size).min(remaining_actions.len()));
+                let is_accepted = self.try_candidate(self.smallest.run.clone(), remaining_actions);
+                Some(ShrinkStep::RemoveActions { from: if is_accepted { from } else { from + block_size }, block_size })
             }
             ShrinkStep::MoveEarlier { action_index, by_us } if by_us < SHIFT_MIN_US => {
-                Some(self.shift_attempt(action_index + 1))
+                Some(self.largest_shift(action_index + 1))
             }
             ShrinkStep::MoveEarlier { action_index, by_us } => {
-                let mut earlier = self.actions.clone();
-                earlier[action_index..].iter_mut().for_each(|action| action.at_us -= by_us);
-                let is_accepted = self.try_candidate(self.smallest.run.clone(), earlier);
+                let mut shifted_actions = self.actions.clone();
+                shifted_actions[action_index..].iter_mut().for_each(|action| action.at_us -= by_us);
+                let is_accepted = self.try_candidate(self.smallest.run.clone(), shifted_actions);
                 Some(if is_accepted {
-                    self.shift_attempt(action_index + 1)
+                    self.largest_shift(action_index + 1)
                 } else {
                     ShrinkStep::MoveEarlier { action_index, by_us: by_us / 2 }
                 })
             }
-            ShrinkStep::TrySeeds { left: 0 } => self.has_changed.then_some(ShrinkStep::ResetLinks),
-            ShrinkStep::TrySeeds { left } => {
+            ShrinkStep::TrySeeds { seeds_left: 0 } => self.has_changed.then_some(ShrinkStep::ResetLinks),
+            ShrinkStep::TrySeeds { seeds_left } => {
                 let run = self.smallest.run.clone();
                 // For this one replay, the limit admits only a shorter run.
                 let events_max = std::mem::replace(&mut self.events_max, run.position - 1);
                 let is_accepted =
-                    self.try_candidate(Run { seed: run.seed.wrapping_add(left), ..run }, self.actions.clone());
+                    self.try_candidate(Run { seed: run.seed.wrapping_add(seeds_left), ..run }, self.actions.clone());
                 self.events_max = events_max;
-                Some(if is_accepted { start_removing } else { ShrinkStep::TrySeeds { left: left - 1 } })
+                Some(if is_accepted { start_removing } else { ShrinkStep::TrySeeds { seeds_left: seeds_left - 1 } })
             }
         };
         true
     }
 
     /// The attempt to move an action to the time of its predecessor. After the last action, other seeds are tried.
-    fn shift_attempt(&self, action_index: usize) -> ShrinkStep {
+    fn largest_shift(&self, action_index: usize) -> ShrinkStep {
         let Some(&TimedAction { at_us, .. }) = self.actions.get(action_index) else {
-            return ShrinkStep::TrySeeds { left: SEEDS };
+            return ShrinkStep::TrySeeds { seeds_left: SEED_ATTEMPTS };
         };
-        let before_us = action_index.checked_sub(1).map_or(0, |before| self.actions[before].at_us);
-        ShrinkStep::MoveEarlier { action_index, by_us: at_us - before_us }
+        let previous_us = action_index.checked_sub(1).map_or(0, |previous_index| self.actions[previous_index].at_us);
+        ShrinkStep::MoveEarlier { action_index, by_us: at_us - previous_us }
     }
 
     /// Replays a candidate, and accepts it as the smallest run if it reproduces the result.
     fn try_candidate(&mut self, run: Run, actions: Vec<TimedAction>) -> bool {
-        let found = play(&run, &actions, self.smallest.shows, self.events_max);
-        let Some(found) = found.filter(|found| !self.needs_rule_change || depends_on_rule_change(found)) else {
+        let found_run = play(&run, &actions, self.smallest.shows, self.events_max);
+        let Some(found_run) =
+            found_run.filter(|found_run| !self.needs_rule_change || depends_on_rule_change(found_run))
+        else {
             return false;
         };
-        (self.smallest, self.actions, self.has_changed) = (found, actions, true);
+        (self.smallest, self.actions, self.has_changed) = (found_run, actions, true);
         self.legacy_smallest = self.smallest.without_extensions();
         true
     }
@@ -194,13 +196,13 @@ impl FoundRun {
 #[must_use]
 pub fn without_action(run: &Run, action_index: usize) -> Run {
     // The original run is played only to find the time at which it ends.
-    let mut original = Player::new(run).expect("the run can be opened");
+    let mut original_player = Player::new(run).expect("the run can be opened");
     let mut actions = timed_actions(run);
     let mut original_actions = actions.iter().peekable();
-    while original.sim.steps() < run.position
-        && original.perform_or_step(run.replicas, &mut original_actions, &mut Vec::new())
+    while original_player.sim.steps() < run.position
+        && original_player.perform_or_step(run.replicas, &mut original_actions, &mut Vec::new())
     {}
-    let end_us = original.sim.now_us();
+    let end_us = original_player.sim.now_us();
     actions.remove(action_index);
     let (mut player, mut commands) = (Player::new(run).expect("the run can be opened"), Vec::new());
     let mut actions = actions.iter().peekable();

@@ -75,6 +75,6 @@ pub struct BeatWording {
 
 /// Splits English or Chinese text into sentences.
 pub fn sentences(text: &str) -> Vec<&str> {
-    let parts = text.split_inclusive(['。', '？', '?']).flat_map(|part| part.split_inclusive(". "));
-    parts.map(str::trim).filter(|sentence| !sentence.is_empty()).collect()
+    let untrimmed_sentences = text.split_inclusive(['。', '？', '?']).flat_map(|part| part.split_inclusive(". "));
+    untrimmed_sentences.map(str::trim).filter(|sentence| !sentence.is_empty()).collect()
 }

@@ -14,13 +14,16 @@ const CLUSTER_GOALS: [(&str, Condition); 5] = [
 
 /// All goals for a cluster of these nodes, with their names.
 fn all_goals(ids: impl Iterator<Item = ReplicaId>) -> impl Iterator<Item = (String, Condition)> {
-    let elect = |node| (format!("elect-{node}"), Condition::Role { node, role: RoleKind::Leader });
-    CLUSTER_GOALS.into_iter().map(|(name, goal)| (name.to_owned(), goal)).chain(ids.map(move |id| elect(id.0 + 1)))
+    let election_goal = |node| (format!("elect-{node}"), Condition::Role { node, role: RoleKind::Leader });
+    CLUSTER_GOALS
+        .into_iter()
+        .map(|(name, goal)| (name.to_owned(), goal))
+        .chain(ids.map(move |id| election_goal(id.0 + 1)))
 }
 
 /// The goal with this name, in a cluster with this many nodes.
 pub fn named(name: &str, node_count: u8) -> Option<Condition> {
-    all_goals((0..node_count).map(ReplicaId)).find(|(other, _)| other == name).map(|(_, goal)| goal)
+    all_goals((0..node_count).map(ReplicaId)).find(|(goal_name, _)| goal_name == name).map(|(_, goal)| goal)
 }
 
 /// The goals that are not met at the current moment, with their names.

@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 pub const NODES: u8 = 5;
 pub const MAJORITY: u32 = 3;
 /// The value that the entry writes to the key x.
-pub const VALUE: u64 = 7;
+pub const ENTRY_VALUE: u64 = 7;
 /// Bounds each phase of the run.
 const STEPS_MAX: usize = 200;
 
@@ -39,9 +39,9 @@ pub struct Majorities {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Demonstration {
     pub link: String,
-    pub start: u64,
+    pub start_position: u64,
     /// The position after the deciding event.
-    pub end: u64,
+    pub end_position: u64,
 }
 
 /// A cluster of five nodes with one committed entry. Its election timeouts are too long to expire during the run.
@@ -63,15 +63,15 @@ pub fn cluster(seed: u64) -> Option<Session> {
 
 /// Runs until `is_over` holds, and drops every message to a node outside the group. `is_over` also gets what a node
 /// decided in the last event, such as to commit. Returns the position reached.
-fn run_within(
+fn run_within_group(
     session: &mut Session,
     group: ReplicaSet,
     is_over: impl Fn(&Session, Option<Outcome>) -> bool,
 ) -> Option<u64> {
     for _ in 0..STEPS_MAX {
-        let outbound: Vec<_> =
+        let outbound_flights: Vec<_> =
             session.sim().flights().map(|(key, _)| key).filter(|key| !group.contains(key.to)).collect();
-        for key in outbound {
+        for key in outbound_flights {
             session.act(Command::Drop { from: key.from, to: key.to, number: key.number, is_copy: key.is_copy }).ok()?;
         }
         let (_, decision) = Decision::step(session);
@@ -87,8 +87,8 @@ fn is_idle(session: &Session) -> bool {
 }
 
 fn start_election(session: &mut Session, candidate: ReplicaId) -> Option<()> {
-    let event = session.sim().campaign(candidate)?;
-    session.act(Command::RunNow { event }).ok()
+    let timeout_event = session.sim().campaign(candidate)?;
+    session.act(Command::RunNow { event: timeout_event }).ok()
 }
 
 impl Majorities {
@@ -134,11 +134,12 @@ impl Majorities {
 
     /// Fills a group up to a majority. For the voters, it prefers nodes that lack the entry.
     pub fn complete(&mut self, group: Group) {
-        let (all, holders) = (ReplicaSet::first(NODES), self.holders);
-        let lacking = if group == Group::Voters { all.without(holders) } else { all };
+        let (all_nodes, holders) = (ReplicaSet::first(NODES), self.holders);
+        let preferred_nodes = if group == Group::Voters { all_nodes.without(holders) } else { all_nodes };
         // If the nodes without the entry are too few, holders follow, from the highest id down.
-        let preferred: Vec<_> = lacking.iter().chain(Vec::from_iter(holders.iter()).into_iter().rev()).collect();
-        for id in preferred {
+        let nodes_by_preference: Vec<_> =
+            preferred_nodes.iter().chain(Vec::from_iter(holders.iter()).into_iter().rev()).collect();
+        for id in nodes_by_preference {
             if !self.is_complete(group) {
                 self.nodes_mut(group).insert(id);
             }
@@ -150,39 +151,39 @@ impl Majorities {
     pub fn demonstration(self, group: Group, seed: u64) -> Option<Demonstration> {
         let mut session = cluster(seed)?;
         let leader = self.holders.iter().next().filter(|_| self.is_complete(Group::Holders));
-        let (mut start, mut end) = (session.position(), session.position());
+        let (mut start_position, mut end_position) = (session.position(), session.position());
         if let Some(leader) = leader {
             start_election(&mut session, leader)?;
-            start = run_within(&mut session, ReplicaSet::first(NODES), |session, _| {
+            start_position = run_within_group(&mut session, ReplicaSet::first(NODES), |session, _| {
                 session.leader().is_some() && is_idle(session)
             })?;
-            session.act(Command::Append { replica: leader, key: 0, value: VALUE, count: 1 }).ok()?;
-            end = run_within(&mut session, self.holders, |_, outcome| outcome == Some(Outcome::Commit))?;
+            session.act(Command::Append { replica: leader, key: 0, value: ENTRY_VALUE, count: 1 }).ok()?;
+            end_position = run_within_group(&mut session, self.holders, |_, outcome| outcome == Some(Outcome::Commit))?;
             if group == Group::Voters {
-                (start, end) = self.elect(&mut session, leader)?;
+                (start_position, end_position) = self.elect(&mut session, leader)?;
             }
         }
-        Some(Demonstration { link: session.run().rewound().to_link(), start, end })
+        Some(Demonstration { link: session.run().rewound().to_link(), start_position, end_position })
     }
 
     /// Restarts the leader, and holds an election among the voters. Returns the positions before the election and after
     /// its deciding event.
     fn elect(self, session: &mut Session, leader: ReplicaId) -> Option<(u64, u64)> {
         let has_applied = |session: &Session, id| {
-            session.sim().replica(id).is_some_and(|node| node.listener().value(0) == Some(VALUE))
+            session.sim().replica(id).is_some_and(|node| node.listener().value(0) == Some(ENTRY_VALUE))
         };
-        run_within(session, self.holders, |session, _| {
+        run_within_group(session, self.holders, |session, _| {
             is_idle(session) && self.holders.iter().all(|id| has_applied(session, id))
         })?;
         session.act(Command::Crash { replica: leader, keep_unflushed: false }).ok()?;
         session.act(Command::Restart { replica: leader, is_wiped: false }).ok()?;
-        let start = session.position();
+        let start_position = session.position();
         let Some(candidate) = self.candidate().filter(|_| self.is_complete(Group::Voters)) else {
-            return Some((start, start));
+            return Some((start_position, start_position));
         };
         start_election(session, candidate)?;
         let is_decided = |_: &Session, outcome| matches!(outcome, Some(Outcome::RejectVote | Outcome::Win));
-        Some((start, run_within(session, self.voters, is_decided)?))
+        Some((start_position, run_within_group(session, self.voters, is_decided)?))
     }
 }
 
@@ -200,24 +201,28 @@ mod tests {
 
     fn stores_entry(session: &Session, id: ReplicaId) -> bool {
         let entry = session.sim().log(id).unwrap().get(1);
-        entry.is_some_and(|entry| entry.payload == Payload::Set { key: 0, value: VALUE })
+        entry.is_some_and(|entry| entry.payload == Payload::Set { key: 0, value: ENTRY_VALUE })
     }
 
     #[test]
     fn every_choice_of_both_majorities_ends_with_a_rejection_by_a_shared_node_or_a_leader_with_the_entry() {
-        let all = all_majorities();
-        assert_eq!(all.len(), 10);
+        let majorities = all_majorities();
+        assert_eq!(majorities.len(), 10);
         for (seed, (&holders, &voters)) in
-            (1..).zip(all.iter().flat_map(|one| all.iter().map(move |other| (one, other))))
+            (1..).zip(majorities.iter().flat_map(|holders| majorities.iter().map(move |voters| (holders, voters))))
         {
             let choice = Majorities { holders, voters };
-            let Demonstration { link, start, end } = choice.demonstration(Group::Voters, seed).unwrap();
-            let before = replay(&link, start).unwrap();
-            assert_eq!(before.sim().committed_log().end_offset(), 2, "{choice:?}");
-            assert!(before.sim().ids().filter(|&id| stores_entry(&before, id)).eq(holders.iter()), "{choice:?}");
+            let Demonstration { link, start_position, end_position } =
+                choice.demonstration(Group::Voters, seed).unwrap();
+            let before_election = replay(&link, start_position).unwrap();
+            assert_eq!(before_election.sim().committed_log().end_offset(), 2, "{choice:?}");
+            assert!(
+                before_election.sim().ids().filter(|&id| stores_entry(&before_election, id)).eq(holders.iter()),
+                "{choice:?}"
+            );
 
-            let mut session = replay(&link, end).unwrap();
-            let (_, decision) = Decision::since(&session, end - 1).pop().unwrap();
+            let mut session = replay(&link, end_position).unwrap();
+            let (_, decision) = Decision::since(&session, end_position - 1).pop().unwrap();
             if holders == voters {
                 assert!(decision.outcome == Outcome::Win && stores_entry(&session, decision.node), "{choice:?}");
                 continue;

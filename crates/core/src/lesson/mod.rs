@@ -73,14 +73,15 @@ impl Lesson {
     #[doc(hidden)]
     #[must_use]
     pub fn fragment(&self, wording: &LessonWording) -> String {
-        let translated = walkthrough::Walkthrough::from_link(&self.still).ok().flatten().and_then(|mut walkthrough| {
-            walkthrough.title.clone_from(&wording.title);
-            for (step, chapter) in walkthrough.steps.iter_mut().zip(&wording.chapters) {
-                step.note.clone_from(&chapter.says);
-            }
-            walkthrough.link().ok()
-        });
-        translated.unwrap_or_else(|| self.still.clone())
+        let translated_link =
+            walkthrough::Walkthrough::from_link(&self.still).ok().flatten().and_then(|mut walkthrough| {
+                walkthrough.title.clone_from(&wording.title);
+                for (step, chapter) in walkthrough.steps.iter_mut().zip(&wording.chapters) {
+                    step.note.clone_from(&chapter.says);
+                }
+                walkthrough.link().ok()
+            });
+        translated_link.unwrap_or_else(|| self.still.clone())
     }
 }
 
@@ -171,9 +172,9 @@ impl LessonWording {
     /// word before it, as in "figure 2", because most lessons contain most digits.
     #[must_use]
     pub fn matches(&self, query: &str) -> bool {
-        let chapters = self.chapters.iter().flat_map(|wording| [&wording.says, &wording.asks, &wording.then]);
+        let chapter_texts = self.chapters.iter().flat_map(|wording| [&wording.says, &wording.asks, &wording.then]);
         let texts: Vec<_> =
-            [&self.title, &self.found_by].into_iter().chain(chapters).map(|text| text.to_lowercase()).collect();
+            [&self.title, &self.found_by].into_iter().chain(chapter_texts).map(|text| text.to_lowercase()).collect();
         let query = query.to_lowercase();
         let words: Vec<_> = query.split_whitespace().collect();
         let mut phrases = words.chunk_by(|_, next| next.parse::<u32>().is_ok()).map(|phrase| phrase.join(" "));
@@ -202,8 +203,8 @@ pub struct ChapterWording {
 
 /// Parses the lessons file and the text file of one language. `None` if a file is damaged or a lesson has no text.
 #[must_use]
-pub fn all(lessons: &str, wording_json: &str) -> Option<Vec<(Lesson, LessonWording)>> {
-    let lessons: Vec<Lesson> = serde_json::from_str(lessons).ok()?;
+pub fn all(lessons_json: &str, wording_json: &str) -> Option<Vec<(Lesson, LessonWording)>> {
+    let lessons: Vec<Lesson> = serde_json::from_str(lessons_json).ok()?;
     let mut wordings: BTreeMap<String, LessonWording> = serde_json::from_str(wording_json).ok()?;
     lessons.into_iter().map(|lesson| wordings.remove(&lesson.name).map(|wording| (lesson, wording))).collect()
 }

@@ -27,15 +27,15 @@ pub const STEPS: [&str; 10] = [
 ];
 
 /// The number of a step, from 1.
-pub fn number(name: &str) -> Option<usize> {
+pub fn step_number(name: &str) -> Option<usize> {
     STEPS.iter().position(|&step| step == name).map(|index| index + 1)
 }
 
 /// The steps after the named one. `None` if it is not on the path.
-pub fn after(name: &str) -> Option<&'static [&'static str]> {
-    Some(&STEPS[number(name)?..])
+pub fn steps_after(name: &str) -> Option<&'static [&'static str]> {
+    Some(&STEPS[step_number(name)?..])
 }
 
 /// The course *From Raft to KRaft*. Each of these lessons names the following one as its next.
-pub const KRAFT: [&str; 5] =
+pub const KRAFT_LESSONS: [&str; 5] =
     ["who-asks-whom", "kraft-election", "kraft-log-repair", "kraft-resignation", "event-executor"];

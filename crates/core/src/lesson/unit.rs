@@ -134,8 +134,8 @@ pub struct ChallengeWording {
 }
 
 /// Replaces each role, such as `{2}`, with the name of its node.
-fn fill_roles(text: &str, name: impl Fn(u8) -> String) -> String {
-    (1..=9).fold(text.to_owned(), |text, role| text.replace(&format!("{{{role}}}"), &name(role)))
+fn fill_roles(text: &str, node_name_of: impl Fn(u8) -> String) -> String {
+    (1..=9).fold(text.to_owned(), |text, role| text.replace(&format!("{{{role}}}"), &node_name_of(role)))
 }
 
 impl ChallengeWording {
@@ -148,9 +148,10 @@ impl ChallengeWording {
     #[must_use]
     pub fn with_roles(&self, roles: &[u8]) -> Self {
         let mut wording = self.clone();
-        let lists = [&mut wording.hints, &mut wording.lacks, &mut wording.failures].into_iter().flatten();
-        for text in
-            lists.chain([&mut wording.says, &mut wording.asks, &mut wording.then]).filter(|text| text.contains('{'))
+        let list_texts = [&mut wording.hints, &mut wording.lacks, &mut wording.failures].into_iter().flatten();
+        for text in list_texts
+            .chain([&mut wording.says, &mut wording.asks, &mut wording.then])
+            .filter(|text| text.contains('{'))
         {
             *text = fill_roles(text, |role| roles.get(usize::from(role) - 1).unwrap_or(&role).to_string());
         }
@@ -262,8 +263,8 @@ impl From<Story> for Unit {
 
 /// All lessons. `None` if a file is damaged or lacks a lesson.
 #[must_use]
-pub fn all(lessons: &str, wording_json: &str) -> Option<Vec<Unit>> {
-    let lessons: Vec<LessonEntry> = serde_json::from_str(lessons).ok()?;
+pub fn all(lessons_json: &str, wording_json: &str) -> Option<Vec<Unit>> {
+    let lessons: Vec<LessonEntry> = serde_json::from_str(lessons_json).ok()?;
     let mut texts: BTreeMap<String, TextEntry> = serde_json::from_str(wording_json).ok()?;
     lessons.into_iter().map(|entry| texts.remove(&entry.lesson.name).map(|text| build_unit(entry, text))).collect()
 }

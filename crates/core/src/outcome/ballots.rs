@@ -44,8 +44,8 @@ pub(super) fn supporters(sim: &Sim, candidate: ReplicaId, term: u32) -> ReplicaS
 
 /// The highest term that has a candidate, unless that term or a later one has a leader.
 pub(super) fn contested_term(sim: &Sim) -> Option<u32> {
-    let running = sim.ids().filter(|&id| sim.replica(id).is_some()).filter_map(|id| sim.status(id));
-    let term = running.filter(|status| status.role == RoleKind::Candidate).map(|status| status.epoch).max()?;
+    let running_statuses = sim.ids().filter(|&id| sim.replica(id).is_some()).filter_map(|id| sim.status(id));
+    let term = running_statuses.filter(|status| status.role == RoleKind::Candidate).map(|status| status.epoch).max()?;
     let mut statuses = sim.ids().filter_map(|id| sim.status(id));
     (!statuses.any(|status| status.epoch >= term && status.leader.is_some())).then_some(term)
 }
@@ -55,12 +55,12 @@ pub(super) fn contested_term(sim: &Sim) -> Option<u32> {
 struct Candidacy {
     /// The voters according to this node. `None` unless it was seen as a candidate.
     voters: Option<Voters>,
-    reachable: ReplicaSet,
+    reachable_voters: ReplicaSet,
     /// The voters that have voted for it.
-    cast: ReplicaSet,
+    votes_cast: ReplicaSet,
     /// The voters whose votes have reached it.
-    received: ReplicaSet,
-    rejecting_log: ReplicaSet,
+    votes_received: ReplicaSet,
+    voters_rejecting_log: ReplicaSet,
 }
 
 /// The votes of one term so far.
@@ -71,7 +71,7 @@ pub(super) struct Ballots {
     /// By the index of the node.
     candidacies: Vec<Candidacy>,
     /// The voters that have ignored a request because they still hear from a leader.
-    following_leader: ReplicaSet,
+    voters_with_leader: ReplicaSet,
     /// Whether each voter has exactly one vote per term. The user can change that rule.
     is_vote_final: bool,
 }
@@ -80,23 +80,23 @@ impl Ballots {
     /// Reads the responses so far from the state.
     pub fn new(sim: &Sim, term: u32) -> Self {
         let (protocol, candidacies) = (&sim.settings().protocol, vec![Candidacy::default(); sim.replicas().into()]);
-        let is_changed = |name| protocol.changes().contains(&name);
-        let is_vote_final = !is_changed("one_vote") && !is_changed("keep_vote_across_terms");
-        let compares_logs = !is_changed("compare_logs") && !protocol.changes_log_comparison();
+        let is_rule_changed = |name| protocol.changes().contains(&name);
+        let is_vote_final = !is_rule_changed("one_vote") && !is_rule_changed("keep_vote_across_terms");
+        let compares_logs = !is_rule_changed("compare_logs") && !protocol.changes_log_comparison();
         let mut ballots =
-            Self { term, winner: None, candidacies, following_leader: ReplicaSet::default(), is_vote_final };
+            Self { term, winner: None, candidacies, voters_with_leader: ReplicaSet::default(), is_vote_final };
         let votes_in_term =
             || sim.ids().filter_map(|id| Some((id, sim.status(id).filter(|status| status.epoch == term)?.voted)));
-        for (voter, candidate) in votes_in_term().filter_map(|(id, voted)| Some((id, voted?))) {
-            ballots.candidacies[candidate.index()].cast.insert(voter);
+        for (voter, candidate) in votes_in_term().filter_map(|(id, voted_for)| Some((id, voted_for?))) {
+            ballots.candidacies[candidate.index()].votes_cast.insert(voter);
         }
         for id in candidates(sim, term).iter() {
             ballots.add_candidate(sim, id);
             // Rejections are not stored. A node in this term that has not voted and has a better log is taken to have
             // rejected the candidate.
             let is_ahead = |node| compares_logs && sim.log(node).map(Log::last) > sim.log(id).map(Log::last);
-            ballots.candidacies[id.index()].rejecting_log = votes_in_term()
-                .filter(|&(node, voted)| voted.is_none() && is_ahead(node))
+            ballots.candidacies[id.index()].voters_rejecting_log = votes_in_term()
+                .filter(|&(node, voted_for)| voted_for.is_none() && is_ahead(node))
                 .map(|(node, _)| node)
                 .collect();
         }
@@ -106,9 +106,10 @@ impl Ballots {
     fn add_candidate(&mut self, sim: &Sim, id: ReplicaId) {
         let (candidacy, tally) = (&mut self.candidacies[id.index()], sim.votes(id).unwrap_or_default());
         candidacy.voters = Some(tally.voters);
-        candidacy.reachable = if is_running(sim, id) { reach(sim, id, tally.voters) } else { ReplicaSet::default() };
-        candidacy.received = tally.granted.union(ReplicaSet::only(id));
-        candidacy.cast = candidacy.cast.union(candidacy.received);
+        candidacy.reachable_voters =
+            if is_running(sim, id) { reach(sim, id, tally.voters) } else { ReplicaSet::default() };
+        candidacy.votes_received = tally.granted.union(ReplicaSet::only(id));
+        candidacy.votes_cast = candidacy.votes_cast.union(candidacy.votes_received);
     }
 
     /// Adds the last event of `sim`.
@@ -127,59 +128,59 @@ impl Ballots {
             Some(RoleKind::Leader) => self.winner = self.winner.or(Some(id)),
             _ => {}
         }
-        let term = || sim.status(id).map_or(0, |status| status.epoch);
+        let node_term = || sim.status(id).map_or(0, |status| status.epoch);
         // A note with a ballot is a voter's decision, and `peer` is the candidate. A vote without a ballot is a
         // response that a candidate has received, and `peer` is the voter.
         match (note.ballot(), note.vote()) {
             _ if note.is_pre_vote() => {}
-            (Some(Ballot::HasLeader), _) if term() < self.term && !candidates(sim, self.term).is_empty() => {
-                self.following_leader.insert(id);
+            (Some(Ballot::HasLeader), _) if node_term() < self.term && !candidates(sim, self.term).is_empty() => {
+                self.voters_with_leader.insert(id);
             }
-            (ballot, Some((other, is_granted))) if term() == self.term => match ballot {
-                Some(Ballot::Granted) => self.candidacies[other.index()].cast.insert(id),
-                Some(Ballot::LogBehind) => self.candidacies[other.index()].rejecting_log.insert(id),
-                None if is_granted => self.candidacies[id.index()].received.insert(other),
+            (ballot, Some((peer, is_granted))) if node_term() == self.term => match ballot {
+                Some(Ballot::Granted) => self.candidacies[peer.index()].votes_cast.insert(id),
+                Some(Ballot::LogBehind) => self.candidacies[peer.index()].voters_rejecting_log.insert(id),
+                None if is_granted => self.candidacies[id.index()].votes_received.insert(peer),
                 _ => {}
             },
             _ => {}
         }
     }
 
-    fn nodes_where(&self, test: impl Fn(&Candidacy) -> bool) -> ReplicaSet {
-        let indexed = (0..).zip(&self.candidacies);
-        indexed.filter_map(|(index, candidacy)| test(candidacy).then_some(ReplicaId(index))).collect()
+    fn nodes_where(&self, predicate: impl Fn(&Candidacy) -> bool) -> ReplicaSet {
+        let indexed_candidacies = (0..).zip(&self.candidacies);
+        indexed_candidacies.filter_map(|(index, candidacy)| predicate(candidacy).then_some(ReplicaId(index))).collect()
     }
 
     /// Why a candidate loses. Voters are subtracted for one reason after another, until the rest are no majority.
     /// `None` if the node was no candidate.
     fn defeat(&self, candidacy: &Candidacy) -> Option<Defeat> {
-        let (voters, mut remaining) = (candidacy.voters?, candidacy.reachable);
+        let (voters, mut remaining_voters) = (candidacy.voters?, candidacy.reachable_voters);
         let spent_votes =
-            self.candidacies.iter().filter(|_| self.is_vote_final).flat_map(|other| other.cast.iter()).collect();
+            self.candidacies.iter().filter(|_| self.is_vote_final).flat_map(|other| other.votes_cast.iter()).collect();
         let losses = [
             // `remaining_voters` starts without the unreachable voters.
             (Defeat::Unreachable, ReplicaSet::default()),
-            (Defeat::LogRejected, candidacy.rejecting_log),
-            (Defeat::LeaderActive, self.following_leader),
+            (Defeat::LogRejected, candidacy.voters_rejecting_log),
+            (Defeat::LeaderActive, self.voters_with_leader),
             (Defeat::SplitVote, spent_votes),
         ];
-        let decisive = losses.into_iter().find(|&(_, lost)| {
-            remaining = remaining.without(lost);
-            !voters.is_majority(remaining.union(candidacy.cast))
+        let decisive_loss = losses.into_iter().find(|&(_, lost_voters)| {
+            remaining_voters = remaining_voters.without(lost_voters);
+            !voters.is_majority(remaining_voters.union(candidacy.votes_cast))
         });
-        Some(decisive.map_or(Defeat::VotesMissing, |(defeat, _)| defeat))
+        Some(decisive_loss.map_or(Defeat::VotesMissing, |(defeat, _)| defeat))
     }
 
     /// The outcome if the term ends now, with the winner's voters or else the candidates that lose in this way.
     pub fn outcome(&self) -> (Outcome, ReplicaSet) {
         if let Some(id) = self.winner {
-            let Candidacy { voters, received, .. } = self.candidacies[id.index()];
-            return (Outcome::Winner(id), received.intersection(voters.unwrap_or_default().all()));
+            let Candidacy { voters, votes_received, .. } = self.candidacies[id.index()];
+            return (Outcome::Winner(id), votes_received.intersection(voters.unwrap_or_default().all()));
         }
         let defeats = self.candidacies.iter().filter_map(|candidacy| self.defeat(candidacy));
         let defeat = defeats.max().unwrap_or(Defeat::VotesMissing);
         let losers = match defeat {
-            Defeat::SplitVote => self.nodes_where(|candidacy| !candidacy.cast.is_empty()),
+            Defeat::SplitVote => self.nodes_where(|candidacy| !candidacy.votes_cast.is_empty()),
             _ => self.nodes_where(|candidacy| self.defeat(candidacy) == Some(defeat)),
         };
         (Outcome::NoWinner(defeat), losers)

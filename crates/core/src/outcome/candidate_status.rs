@@ -4,7 +4,7 @@
 //! proven. In every other case, it is [`CandidateStatus::Unknown`].
 
 use super::obstacle::{Obstacle, Proofs};
-use super::script::{BUDGET, deliver_vote_messages};
+use super::script::{PHASE_BUDGET, deliver_vote_messages};
 use crate::explain::{is_running, reach};
 use crate::raft::{Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::session::{Driver, DryRun, Session};
@@ -40,31 +40,31 @@ pub enum CandidateStatus {
 }
 
 /// The voters that have rejected a node in its current round, and from which no grant can follow.
-fn final_rejections(sim: &Sim, id: ReplicaId) -> ReplicaSet {
-    let tally = sim.votes(id).unwrap_or_default();
-    let is_pending = |from, to, verdict| {
+fn final_rejections(sim: &Sim, candidate: ReplicaId) -> ReplicaSet {
+    let tally = sim.votes(candidate).unwrap_or_default();
+    let is_in_flight = |from, to, verdict| {
         sim.flights().any(|(key, flight)| {
             let summary = flight.message.summary();
             (key.from, key.to, summary.traffic(), summary.verdict) == (from, to, Traffic::Votes, verdict)
         })
     };
     let may_grant = |voter| {
-        is_pending(id, voter, Verdict::REQUEST)
-            || is_pending(voter, id, Verdict::Granted)
-            || [id, voter].into_iter().any(|node| sim.has_unfinished_work(node))
+        is_in_flight(candidate, voter, Verdict::REQUEST)
+            || is_in_flight(voter, candidate, Verdict::Granted)
+            || [candidate, voter].into_iter().any(|node| sim.has_unfinished_work(node))
     };
     tally.refused.without(tally.granted).iter().filter(|&voter| !may_grant(voter)).collect()
 }
 
 /// The most lasting reason why a voter does not vote for a node.
-fn vote_obstacle(session: &Session, id: ReplicaId, voter: ReplicaId) -> Option<VoteObstacle> {
+fn vote_obstacle(session: &Session, candidate: ReplicaId, voter: ReplicaId) -> Option<VoteObstacle> {
     let (sim, protocol) = (session.sim(), &session.base().protocol);
-    let (own_status, tally, voter_status) = (sim.status(id)?, sim.votes(id)?, sim.status(voter)?);
+    let (own_status, tally, voter_status) = (sim.status(candidate)?, sim.votes(candidate)?, sim.status(voter)?);
     let is_pre_vote = own_status.role == RoleKind::Prospective;
     let has_changed_rules = !protocol.changes().is_empty();
     let now_us = sim.clock(voter).local_us(session.playhead_us());
     // `loyal_to` is the leader that the voter believes to be alive, if that makes it reject the request.
-    let has_leader = || sim.replica(voter).and_then(|replica| replica.loyal_to(protocol, now_us, id)).is_some();
+    let has_leader = || sim.replica(voter).and_then(|replica| replica.loyal_to(protocol, now_us, candidate)).is_some();
     let has_rejected = tally.refused.contains(voter);
     Some(match has_rejected {
         // Under changed rules, the reason for a rejection cannot be inferred from the voter's state.
@@ -72,38 +72,39 @@ fn vote_obstacle(session: &Session, id: ReplicaId, voter: ReplicaId) -> Option<V
         _ if voter_status.epoch > own_status.epoch => VoteObstacle::LaterTerm,
         _ if !is_pre_vote
             && voter_status.epoch == own_status.epoch
-            && voter_status.voted.is_some_and(|voted| voted != id) =>
+            && voter_status.voted.is_some_and(|voted| voted != candidate) =>
         {
             VoteObstacle::VotedForRival
         }
-        _ if sim.log(voter).map(Log::last) > sim.log(id).map(Log::last) => VoteObstacle::LogAhead,
+        _ if sim.log(voter).map(Log::last) > sim.log(candidate).map(Log::last) => VoteObstacle::LogAhead,
         true if is_pre_vote && has_leader() => VoteObstacle::HasLeader,
         true => VoteObstacle::Rejected,
         false if sim.replica(voter).is_none() => VoteObstacle::Down,
-        false if !reach(sim, id, tally.voters).contains(voter) => VoteObstacle::Unreachable,
+        false if !reach(sim, candidate, tally.voters).contains(voter) => VoteObstacle::Unreachable,
         false => VoteObstacle::Silent,
     })
 }
 
 /// Names the most lasting reasons that together defeat a node, given the voters that will not vote for it.
-fn defeat(session: &Session, id: ReplicaId, unavailable: ReplicaSet) -> CandidateStatus {
+fn explain_defeat(session: &Session, id: ReplicaId, unavailable_voters: ReplicaSet) -> CandidateStatus {
     let voters = session.sim().votes(id).unwrap_or_default().voters;
     let mut voters_by_obstacle = std::collections::BTreeMap::<VoteObstacle, ReplicaSet>::new();
-    for voter in unavailable.iter() {
+    for voter in unavailable_voters.iter() {
         voters_by_obstacle
             .entry(vote_obstacle(session, id, voter).unwrap_or(VoteObstacle::Down))
             .or_default()
             .insert(voter);
     }
-    let denies_majority = |lost: ReplicaSet| !voters.is_majority(voters.all().without(lost));
-    if voters_by_obstacle.get(&VoteObstacle::LogAhead).is_some_and(|&ahead| denies_majority(ahead)) {
+    let denies_majority = |lost_votes: ReplicaSet| !voters.is_majority(voters.all().without(lost_votes));
+    if voters_by_obstacle.get(&VoteObstacle::LogAhead).is_some_and(|&voters_ahead| denies_majority(voters_ahead)) {
         return CandidateStatus::LogBehind;
     }
     // Leaves out each reason without which the others still suffice, starting with the least lasting.
-    let (mut reasons, mut lost): (Vec<_>, _) = (voters_by_obstacle.into_iter().rev().collect(), unavailable);
+    let (mut reasons, mut lost_votes): (Vec<_>, _) =
+        (voters_by_obstacle.into_iter().rev().collect(), unavailable_voters);
     reasons.retain(|&(_, nodes)| {
-        let is_needed = !denies_majority(lost.without(nodes));
-        lost = if is_needed { lost } else { lost.without(nodes) };
+        let is_needed = !denies_majority(lost_votes.without(nodes));
+        lost_votes = if is_needed { lost_votes } else { lost_votes.without(nodes) };
         is_needed
     });
     reasons.reverse();
@@ -117,7 +118,7 @@ fn wins_by_delivery(session: &Session, id: ReplicaId) -> bool {
     deliver_vote_messages(&mut dry_run, |message| (message.from, message.verdict) == (id, Verdict::REQUEST));
     deliver_vote_messages(&mut dry_run, |message| (message.to, message.verdict) == (id, Verdict::Granted));
     // The candidate may have to finish a disk sync before it handles the votes.
-    dry_run.finish_work(BUDGET, |_, node| node == id);
+    dry_run.finish_work(PHASE_BUDGET, |_, node| node == id);
     dry_run.sim().status(id).is_some_and(|status| status.role == RoleKind::Leader && Some(status.epoch) == term)
 }
 
@@ -129,15 +130,15 @@ pub fn candidate_status(session: &Session, id: ReplicaId) -> CandidateStatus {
         return CandidateStatus::Unknown;
     };
     let is_candidate = status.role == RoleKind::Candidate;
-    let mut unavailable = final_rejections(sim, id);
+    let mut unavailable_voters = final_rejections(sim, id);
     if is_candidate {
         let proofs = Proofs::new(session, status.epoch);
         if matches!(proofs.obstacle(id), Some(Obstacle::TooFewVotes { .. } | Obstacle::LogBehind { .. })) {
-            unavailable = proofs.unavailable_votes(id).union(proofs.voters_ahead(id));
+            unavailable_voters = proofs.unavailable_votes(id).union(proofs.voters_ahead(id));
         }
     }
-    if !tally.voters.is_majority(tally.voters.all().without(unavailable)) {
-        defeat(session, id, unavailable.intersection(tally.voters.all()))
+    if !tally.voters.is_majority(tally.voters.all().without(unavailable_voters)) {
+        explain_defeat(session, id, unavailable_voters.intersection(tally.voters.all()))
     } else if is_candidate && wins_by_delivery(session, id) {
         CandidateStatus::CanWin
     } else {

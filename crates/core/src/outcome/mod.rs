@@ -20,7 +20,7 @@ mod win;
 
 pub use ballots::{Defeat, Outcome};
 pub use obstacle::Obstacle;
-pub use shares::{RUNS, Share, Shares, shares, wait_us};
+pub use shares::{RUNS, Share, Shares, election_wait_limit_us, shares};
 
 use crate::explain::{QuestionAnswer, is_timer_cancelled, prospect, reach};
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -80,19 +80,19 @@ impl Outcomes {
     /// Adds what happened in random runs. Such a run is also the better example of an election without a winner.
     #[must_use]
     pub fn with_samples(&self, shares: &Shares) -> Self {
-        let mut merged = self.clone();
+        let mut merged_outcomes = self.clone();
         for &Share { outcome, nodes, seed, .. } in &shares.outcomes {
             // A node that has won a random run is not excluded after all.
-            merged.excluded.retain(|&(id, _)| outcome != Outcome::Winner(id));
-            merged
+            merged_outcomes.excluded.retain(|&(id, _)| outcome != Outcome::Winner(id));
+            merged_outcomes
                 .possible
                 .retain(|possibility| possibility.outcome != outcome || possibility.example != Example::NoWinner);
-            if merged.possible.iter().all(|possibility| possibility.outcome != outcome) {
-                merged.possible.push(Possibility { outcome, nodes, example: Example::Sample(seed) });
+            if merged_outcomes.possible.iter().all(|possibility| possibility.outcome != outcome) {
+                merged_outcomes.possible.push(Possibility { outcome, nodes, example: Example::Sample(seed) });
             }
         }
-        merged.possible.sort_by_key(|possibility| possibility.outcome);
-        merged
+        merged_outcomes.possible.sort_by_key(|possibility| possibility.outcome);
+        merged_outcomes
     }
 }
 
@@ -102,13 +102,13 @@ fn scripted_win(session: &Session, id: ReplicaId, term: u32) -> Option<Possibili
 }
 
 /// Whether a node can be elected next, if no election is in progress.
-fn next_winner(session: &Session, id: ReplicaId) -> Result<Possibility, Obstacle> {
+fn next_election_win(session: &Session, id: ReplicaId) -> Result<Possibility, Obstacle> {
     let (sim, example) = (session.sim(), Example::Campaign(id));
     // The prospect predicts the result if this node times out first. `because` is what stops it, so `Nothing` means
     // that it wins.
     let prospect = prospect(sim, session.playhead_us(), id);
     // The prospect covers neither the states after a violation nor messages that wait at a busy node.
-    let is_doubtful = !sim.violations().is_empty() || sim.ids().any(|id| sim.has_unfinished_work(id));
+    let is_prospect_unreliable = !sim.violations().is_empty() || sim.ids().any(|id| sim.has_unfinished_work(id));
     let obstacle = match prospect.because {
         QuestionAnswer::IsDown => return Err(Obstacle::Down),
         QuestionAnswer::IsPaused => return Err(Obstacle::Paused),
@@ -116,7 +116,7 @@ fn next_winner(session: &Session, id: ReplicaId) -> Result<Possibility, Obstacle
             return Err(Obstacle::Now(answer));
         }
         QuestionAnswer::Nothing if is_timer_cancelled(sim, id) => Obstacle::Now(QuestionAnswer::Nothing),
-        QuestionAnswer::Nothing if is_doubtful && example.play(session).is_none() => Obstacle::NotFound,
+        QuestionAnswer::Nothing if is_prospect_unreliable && example.play(session).is_none() => Obstacle::NotFound,
         QuestionAnswer::Nothing => {
             return Ok(Possibility { outcome: Outcome::Winner(id), nodes: prospect.votes, example });
         }
@@ -124,8 +124,8 @@ fn next_winner(session: &Session, id: ReplicaId) -> Result<Possibility, Obstacle
     };
     // The obstacle may be temporary. Unless that is proven futile, try to steer the node to a win in the first term
     // that neither it nor its peers have reached.
-    let peers = reach(sim, id, sim.votes(id).unwrap_or_default().voters);
-    let term = peers.iter().chain([id]).filter_map(|node| Some(sim.status(node)?.epoch + 1)).max();
+    let reachable_voters = reach(sim, id, sim.votes(id).unwrap_or_default().voters);
+    let term = reachable_voters.iter().chain([id]).filter_map(|node| Some(sim.status(node)?.epoch + 1)).max();
     let term = term.filter(|&term| Proofs::new(session, term).obstacle(id).is_none());
     term.and_then(|term| scripted_win(session, id, term)).ok_or(obstacle)
 }
@@ -134,11 +134,11 @@ fn next_winner(session: &Session, id: ReplicaId) -> Result<Possibility, Obstacle
 #[must_use]
 pub fn outcomes(session: &Session) -> Outcomes {
     let (sim, term) = (session.sim(), contested_term(session.sim()));
-    let election = term.map(|term| (term, Proofs::new(session, term)));
+    let term_and_proofs = term.map(|term| (term, Proofs::new(session, term)));
     let (mut possible, mut excluded) = (Vec::new(), Vec::new());
     for id in sim.ids() {
-        let verdict = match &election {
-            None => next_winner(session, id),
+        let verdict = match &term_and_proofs {
+            None => next_election_win(session, id),
             Some((_, proofs)) if let Some(obstacle) = proofs.obstacle(id) => Err(obstacle),
             Some((term, _)) => scripted_win(session, id, *term).ok_or(Obstacle::NotFound),
         };
@@ -147,12 +147,16 @@ pub fn outcomes(session: &Session) -> Outcomes {
             Err(obstacle) => excluded.push((id, obstacle)),
         }
     }
-    let without_winner = no_winner(session).map(|script| script.ballots.outcome());
-    possible.extend(without_winner.map(|(outcome, nodes)| Possibility { outcome, nodes, example: Example::NoWinner }));
+    let no_winner_outcome = no_winner(session).map(|script| script.ballots.outcome());
+    possible.extend(no_winner_outcome.map(|(outcome, nodes)| Possibility {
+        outcome,
+        nodes,
+        example: Example::NoWinner,
+    }));
     // Every exclusion must be proven, and no scheduled action may interfere. A single node needs no example without a
     // winner.
     let is_exhaustive = excluded.iter().all(|(_, obstacle)| !matches!(obstacle, Obstacle::NotFound | Obstacle::Now(_)))
-        && (without_winner.is_some() || sim.replicas() == 1)
+        && (no_winner_outcome.is_some() || sim.replicas() == 1)
         && session.scheduled().is_empty();
     Outcomes { term, possible, excluded, is_exhaustive }
 }

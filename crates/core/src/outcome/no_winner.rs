@@ -1,14 +1,14 @@
 //! Shows that an election can end without a winner, by steering a copy of the cluster (a [`Script`]) to such an end.
 
 use super::ballots::{Defeat, Outcome, candidates, contested_term, supporters};
-use super::script::{BUDGET, Script, VoteMessage, deliver_vote_messages, flush_vote_messages, is_vote_message};
+use super::script::{PHASE_BUDGET, Script, VoteMessage, deliver_vote_messages, flush_vote_messages, is_vote_message};
 use crate::raft::{ReplicaSet, Verdict};
 use crate::session::{Driver, DryRun, Session};
 use crate::sim::{Command, EventName, NextEvent, Sim};
 
 /// What happens to the election's messages during the rest of the term.
 #[derive(Clone, Copy, PartialEq)]
-enum VoteMessages {
+enum VoteMessageFate {
     Delivered,
     Dropped,
 }
@@ -36,12 +36,12 @@ fn divide_votes(script: &mut Script, term: u32) {
             .filter(|message| (message.to, message.verdict) == (voter, Verdict::REQUEST));
         let sim = script.sim();
         let stays_below_majority = |message: &VoteMessage| {
-            let with_voter = supporters(sim, message.from, term).union(ReplicaSet::only(voter));
+            let supporters_with_voter = supporters(sim, message.from, term).union(ReplicaSet::only(voter));
             candidates(sim, term).contains(message.from)
-                && sim.votes(message.from).is_some_and(|tally| !tally.voters.is_majority(with_voter))
+                && sim.votes(message.from).is_some_and(|tally| !tally.voters.is_majority(supporters_with_voter))
         };
         match requests.filter(stays_below_majority).min_by_key(|message| supporters(sim, message.from, term).len()) {
-            Some(request) => _ = script.run_now(request.event),
+            Some(request) => _ = script.run_now(request.delivery_event),
             // No candidate can be given this vote, so the voter times out to spend it on itself.
             None if sim.status(voter).is_some_and(|status| status.epoch + 1 == term) => _ = script.time_out(voter),
             None => {}
@@ -50,17 +50,17 @@ fn divide_votes(script: &mut Script, term: u32) {
 }
 
 /// Runs until the term has no candidate left. `None` if it has a winner, or does not end.
-fn end_term(mut script: Script, votes: VoteMessages) -> Option<Script> {
+fn end_term(mut script: Script, message_fate: VoteMessageFate) -> Option<Script> {
     let is_over = |script: &Script| {
         script.ballots.winner.is_some()
             || candidates(script.sim(), script.ballots.term).iter().all(|id| script.sim().is_paused(id))
     };
-    let drop_vote = |sim: &Sim, next: NextEvent| {
-        let EventName::Delivery { from, to, number, is_copy } = next.name else { return None };
-        let is_dropped = votes == VoteMessages::Dropped && is_vote_message(sim, (from, to, number, is_copy));
+    let drop_vote_message = |sim: &Sim, next_event: NextEvent| {
+        let EventName::Delivery { from, to, number, is_copy } = next_event.name else { return None };
+        let is_dropped = message_fate == VoteMessageFate::Dropped && is_vote_message(sim, (from, to, number, is_copy));
         is_dropped.then_some(Command::Drop { from, to, number, is_copy })
     };
-    (script.drive_until(BUDGET, is_over, drop_vote) && script.ballots.winner.is_none()).then_some(script)
+    (script.drive_until(PHASE_BUDGET, is_over, drop_vote_message) && script.ballots.winner.is_none()).then_some(script)
 }
 
 /// Ends the election by a split vote if that is possible, or else by waiting, or else by losing its messages.
@@ -68,10 +68,10 @@ pub(super) fn no_winner(session: &Session) -> Option<Script> {
     let mut dry_run = DryRun::new(session);
     let term = contested_term(dry_run.sim()).or_else(|| start_election(&mut dry_run))?;
     let script = Script::new(dry_run, term);
-    let mut split = script.clone();
-    divide_votes(&mut split, term);
-    end_term(split, VoteMessages::Delivered)
-        .filter(|ended| matches!(ended.ballots.outcome(), (Outcome::NoWinner(Defeat::SplitVote), _)))
-        .or_else(|| end_term(script.clone(), VoteMessages::Delivered))
-        .or_else(|| end_term(script, VoteMessages::Dropped))
+    let mut split_vote_script = script.clone();
+    divide_votes(&mut split_vote_script, term);
+    end_term(split_vote_script, VoteMessageFate::Delivered)
+        .filter(|ended_script| matches!(ended_script.ballots.outcome(), (Outcome::NoWinner(Defeat::SplitVote), _)))
+        .or_else(|| end_term(script.clone(), VoteMessageFate::Delivered))
+        .or_else(|| end_term(script, VoteMessageFate::Dropped))
 }

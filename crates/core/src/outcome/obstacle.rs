@@ -49,40 +49,40 @@ pub(super) struct Proofs<'a> {
     /// Whether no node's voter set can change.
     are_voters_fixed: bool,
     /// The nodes that have received messages and not handled them yet.
-    queueing: ReplicaSet,
+    queueing_nodes: ReplicaSet,
     /// The nodes whose messages wait for their disks.
-    withholding: ReplicaSet,
+    withholding_nodes: ReplicaSet,
     /// The nodes whose logs can change before they reach the term.
-    changing_logs: ReplicaSet,
+    nodes_with_changing_logs: ReplicaSet,
 }
 
 impl<'a> Proofs<'a> {
     pub fn new(session: &'a Session, term: u32) -> Self {
         let sim = session.sim();
         let is_classic_raft = sim.settings().protocol.family() == Family::PAPER;
-        let has_changed_members = session.actions().iter().any(|placed| {
-            placed.step < session.position() && matches!(placed.command, Action::Command(Command::ChangeMembers { .. }))
+        let has_changed_members = session.actions().iter().any(|action| {
+            action.step < session.position() && matches!(action.command, Action::Command(Command::ChangeMembers { .. }))
         });
         // An observer of a dynamic quorum can join by itself.
         let can_join = !is_classic_raft && sim.ids().any(|id| !sim.is_voter(id));
         let agree_on_voters = sim.ids().filter_map(|id| sim.votes(id)).all(|votes| votes.voters == sim.voters());
-        let work = |id| sim.node_work(id, sim.now_us());
+        let work_of = |id| sim.node_work(id, sim.now_us());
         let mut proofs = Self {
             sim,
             term,
             is_classic_raft,
             are_voters_fixed: !sim.settings().protocol.changes_voters()
                 || agree_on_voters && !has_changed_members && !can_join,
-            queueing: sim.ids().filter(|&id| work(id).inbox > 0 || !work(id).ready.is_empty()).collect(),
-            withholding: sim.ids().filter(|&id| work(id).withheld > 0).collect(),
-            changing_logs: ReplicaSet::default(),
+            queueing_nodes: sim.ids().filter(|&id| work_of(id).inbox > 0 || !work_of(id).ready.is_empty()).collect(),
+            withholding_nodes: sim.ids().filter(|&id| work_of(id).withheld > 0).collect(),
+            nodes_with_changing_logs: ReplicaSet::default(),
         };
-        proofs.changing_logs = proofs.find_changing_logs();
+        proofs.nodes_with_changing_logs = proofs.find_changing_logs();
         proofs
     }
 
-    fn status_satisfies(&self, id: ReplicaId, test: impl FnOnce(Status) -> bool) -> bool {
-        self.sim.status(id).is_some_and(test)
+    fn status_satisfies(&self, id: ReplicaId, predicate: impl FnOnce(Status) -> bool) -> bool {
+        self.sim.status(id).is_some_and(predicate)
     }
 
     /// The nodes in earlier terms that may still append or truncate: entries are on their way to them, or a leader of
@@ -97,7 +97,8 @@ impl<'a> Proofs<'a> {
         let possible_senders: ReplicaSet = sim
             .ids()
             .filter(|&id| {
-                is_running(sim, id) && (self.status_satisfies(id, may_lead_earlier) || self.withholding.contains(id))
+                is_running(sim, id)
+                    && (self.status_satisfies(id, may_lead_earlier) || self.withholding_nodes.contains(id))
             })
             .collect();
         let log_messages = sim.flights().filter(|(_, flight)| {
@@ -110,17 +111,18 @@ impl<'a> Proofs<'a> {
                 _ => false,
             }
         });
-        let receiving = self.queueing.union(log_messages.map(|(key, _)| key.to).collect());
-        let can_change =
-            |id| receiving.contains(id) || possible_senders.iter().any(|node| node == id || delivers(sim, node, id));
+        let receiving_nodes = self.queueing_nodes.union(log_messages.map(|(key, _)| key.to).collect());
+        let can_change = |id| {
+            receiving_nodes.contains(id) || possible_senders.iter().any(|node| node == id || delivers(sim, node, id))
+        };
         sim.ids().filter(|&id| self.status_satisfies(id, |status| status.epoch < term) && can_change(id)).collect()
     }
 
     /// Whether an election message of this kind may be on its way: withheld, in flight or queued.
-    fn is_pending(&self, from: ReplicaId, to: ReplicaId, verdict: Verdict, term: u32) -> bool {
+    fn is_vote_message_pending(&self, from: ReplicaId, to: ReplicaId, verdict: Verdict, term: u32) -> bool {
         let mut flights = self.sim.flights().filter(|(key, _)| (key.from, key.to) == (from, to));
-        self.queueing.contains(to)
-            || self.withholding.contains(from) && delivers(self.sim, from, to)
+        self.queueing_nodes.contains(to)
+            || self.withholding_nodes.contains(from) && delivers(self.sim, from, to)
             || flights.any(|(_, flight)| {
                 let summary = flight.message.summary();
                 (summary.traffic(), summary.verdict, summary.epoch) == (Traffic::Votes, verdict, term)
@@ -135,7 +137,8 @@ impl<'a> Proofs<'a> {
         let may_grant_pre_vote = |&voter: &ReplicaId| {
             is_running(sim, voter) && self.status_satisfies(voter, |voter_status| voter_status.epoch < self.term)
                 || status.role == RoleKind::Prospective
-                    && (tally.granted.contains(voter) || self.is_pending(voter, id, Verdict::Granted, status.epoch))
+                    && (tally.granted.contains(voter)
+                        || self.is_vote_message_pending(voter, id, Verdict::Granted, status.epoch))
         };
         status.epoch + 1 == self.term
             && match status.role {
@@ -149,52 +152,58 @@ impl<'a> Proofs<'a> {
     }
 
     /// Whether a voter's log is more up-to-date than a node's, and stays so until the term.
-    fn stays_ahead(&self, voter: ReplicaId, id: ReplicaId) -> bool {
-        let [theirs, own] = [voter, id].map(|node| self.sim.log(node).map(Log::last));
+    fn stays_ahead(&self, voter: ReplicaId, candidate: ReplicaId) -> bool {
+        let [voter_log_end, candidate_log_end] = [voter, candidate].map(|node| self.sim.log(node).map(Log::last));
         // No leader before this term deletes an entry of the previous one.
-        let only_grows = theirs.is_some_and(|(last_term, _)| last_term + 1 == self.term);
-        theirs > own && !self.changing_logs.contains(id) && (only_grows || !self.changing_logs.contains(voter))
+        let only_grows = voter_log_end.is_some_and(|(last_term, _)| last_term + 1 == self.term);
+        voter_log_end > candidate_log_end
+            && !self.nodes_with_changing_logs.contains(candidate)
+            && (only_grows || !self.nodes_with_changing_logs.contains(voter))
     }
 
     fn is_candidate(&self, id: ReplicaId) -> bool {
         self.status_satisfies(id, |status| (status.role, status.epoch) == (RoleKind::Candidate, self.term))
     }
 
-    /// Whether `voter` may already have voted for `id` in the term. A voter in a later term no longer shows how it
+    /// Whether `voter` may already have voted for `candidate` in the term. A voter in a later term no longer shows how it
     /// voted.
-    fn may_have_voted(&self, voter: ReplicaId, id: ReplicaId) -> bool {
+    fn may_have_voted(&self, voter: ReplicaId, candidate: ReplicaId) -> bool {
         let is_possible =
-            |status: Status| status.epoch > self.term || (status.epoch, status.voted) == (self.term, Some(id));
-        voter == id || self.is_candidate(id) && self.status_satisfies(voter, is_possible)
+            |status: Status| status.epoch > self.term || (status.epoch, status.voted) == (self.term, Some(candidate));
+        voter == candidate || self.is_candidate(candidate) && self.status_satisfies(voter, is_possible)
     }
 
     /// The voters whose vote a node neither has nor can get, whatever its log. Assumes the standard rules.
-    pub fn unavailable_votes(&self, id: ReplicaId) -> ReplicaSet {
+    pub fn unavailable_votes(&self, candidate: ReplicaId) -> ReplicaSet {
         let Self { sim, term, .. } = *self;
-        let (tally, is_candidate) = (sim.votes(id).unwrap_or_default(), self.is_candidate(id));
+        let (tally, is_candidate) = (sim.votes(candidate).unwrap_or_default(), self.is_candidate(candidate));
         let has_granted = |voter| {
-            voter == id
-                || self.may_have_voted(voter, id)
-                    && (tally.granted.contains(voter) || self.is_pending(voter, id, Verdict::Granted, term))
+            voter == candidate
+                || self.may_have_voted(voter, candidate)
+                    && (tally.granted.contains(voter)
+                        || self.is_vote_message_pending(voter, candidate, Verdict::Granted, term))
         };
         // A Raft candidate sends each request once.
-        let can_ask = !is_candidate || !self.is_classic_raft;
+        let can_send_request = !is_candidate || !self.is_classic_raft;
         let can_still_grant = |voter| {
             is_running(sim, voter)
                 && self.status_satisfies(voter, |status| {
-                    status.epoch < term || status.epoch == term && status.voted.is_none_or(|node| node == id)
+                    status.epoch < term || status.epoch == term && status.voted.is_none_or(|node| node == candidate)
                 })
-                && delivers(sim, voter, id)
-                && (can_ask && delivers(sim, id, voter)
-                    || is_candidate && self.is_pending(id, voter, Verdict::REQUEST, term))
+                && delivers(sim, voter, candidate)
+                && (can_send_request && delivers(sim, candidate, voter)
+                    || is_candidate && self.is_vote_message_pending(candidate, voter, Verdict::REQUEST, term))
         };
         tally.voters.all().iter().filter(|&voter| !has_granted(voter) && !can_still_grant(voter)).collect()
     }
 
     /// The voters that will reject a node's log. Assumes the standard rules.
-    pub fn voters_ahead(&self, id: ReplicaId) -> ReplicaSet {
-        let voters = self.sim.votes(id).unwrap_or_default().voters.all();
-        voters.iter().filter(|&voter| !self.may_have_voted(voter, id) && self.stays_ahead(voter, id)).collect()
+    pub fn voters_ahead(&self, candidate: ReplicaId) -> ReplicaSet {
+        let voters = self.sim.votes(candidate).unwrap_or_default().voters.all();
+        voters
+            .iter()
+            .filter(|&voter| !self.may_have_voted(voter, candidate) && self.stays_ahead(voter, candidate))
+            .collect()
     }
 
     /// The proven reason why a node cannot win the term. `None` does not mean that it can.
@@ -207,28 +216,28 @@ impl<'a> Proofs<'a> {
         let (status, tally) = (replica.status(), replica.votes());
         let is_candidate = self.is_candidate(id);
         if status.epoch >= term && !is_candidate {
-            let vote = status.voted.filter(|&candidate| status.epoch == term && candidate != id);
-            return Some(vote.map_or(Obstacle::PastTerm, |candidate| Obstacle::Voted { candidate }));
+            let rival = status.voted.filter(|&candidate| status.epoch == term && candidate != id);
+            return Some(rival.map_or(Obstacle::PastTerm, |candidate| Obstacle::Voted { candidate }));
         }
         let is_standard = has_guarantees(sim) && sim.settings().protocol.changes().is_empty();
         // A node that can still receive entries can also get another configuration.
-        if !is_standard || !self.are_voters_fixed && self.changing_logs.contains(id) {
+        if !is_standard || !self.are_voters_fixed && self.nodes_with_changing_logs.contains(id) {
             return None;
         }
         if !is_candidate && !replica.may_campaign() {
             return Some(Obstacle::NotAVoter);
         }
-        let available = tally.voters.all().without(self.unavailable_votes(id));
-        if let Some(unmet_quorum) = tally.voters.lacking(available) {
-            let available = available.intersection(unmet_quorum.all());
+        let available_voters = tally.voters.all().without(self.unavailable_votes(id));
+        if let Some(unmet_quorum) = tally.voters.lacking(available_voters) {
+            let available_voters = available_voters.intersection(unmet_quorum.all());
             return Some(Obstacle::TooFewVotes {
-                unavailable: unmet_quorum.all().without(available),
-                left: available.len(),
+                unavailable: unmet_quorum.all().without(available_voters),
+                left: available_voters.len(),
                 need: unmet_quorum.majority(),
             });
         }
-        let ahead = self.voters_ahead(id).intersection(available);
-        if !tally.voters.is_majority(available.without(ahead)) {
+        let ahead = self.voters_ahead(id).intersection(available_voters);
+        if !tally.voters.is_majority(available_voters.without(ahead)) {
             return Some(Obstacle::LogBehind { ahead });
         }
         self.skips_term(id, status).then_some(Obstacle::PastTerm)

@@ -9,7 +9,7 @@ use crate::session::{Budget, Driver, DryRun};
 use crate::sim::{Command, EventName, FlightName, Sim};
 
 /// How many events each phase of a script may take, such as the rest of a term without a winner.
-pub(super) const BUDGET: Budget = Budget(2_000);
+pub(super) const PHASE_BUDGET: Budget = Budget(2_000);
 
 /// A throwaway copy of the cluster, with a tally of one term's votes that is updated after each step.
 #[derive(Clone)]
@@ -39,9 +39,10 @@ impl Driver for Script {
 }
 
 /// Whether a message belongs to an election.
-pub(super) fn is_vote_message(sim: &Sim, name: FlightName) -> bool {
+pub(super) fn is_vote_message(sim: &Sim, flight_name: FlightName) -> bool {
     sim.flights().any(|(key, flight)| {
-        (key.from, key.to, key.number, key.is_copy) == name && flight.message.summary().traffic() == Traffic::Votes
+        (key.from, key.to, key.number, key.is_copy) == flight_name
+            && flight.message.summary().traffic() == Traffic::Votes
     })
 }
 
@@ -49,7 +50,7 @@ pub(super) fn is_vote_message(sim: &Sim, name: FlightName) -> bool {
 #[derive(Clone, Copy)]
 pub(super) struct VoteMessage {
     /// The event that delivers it.
-    pub event: EventName,
+    pub delivery_event: EventName,
     pub from: ReplicaId,
     pub to: ReplicaId,
     /// Whether it is a request, a granted vote or a rejection.
@@ -60,12 +61,12 @@ pub(super) struct VoteMessage {
 /// Completes the nodes' disk syncs and other work, which may release messages. Then returns the election's messages in
 /// the order in which they are due.
 pub(super) fn flush_vote_messages(driver: &mut impl Driver) -> Vec<VoteMessage> {
-    driver.finish_work(BUDGET, |_, _| true);
+    driver.finish_work(PHASE_BUDGET, |_, _| true);
     let mut flights: Vec<_> =
         driver.sim().flights().filter(|(_, flight)| flight.message.summary().traffic() == Traffic::Votes).collect();
     flights.sort_by_key(|(key, _)| (key.at_us, key.to, key.from));
     let messages = flights.into_iter().map(|(key, flight)| VoteMessage {
-        event: (key.from, key.to, key.number, key.is_copy).into(),
+        delivery_event: (key.from, key.to, key.number, key.is_copy).into(),
         from: key.from,
         to: key.to,
         verdict: flight.message.summary().verdict,
@@ -77,6 +78,6 @@ pub(super) fn flush_vote_messages(driver: &mut impl Driver) -> Vec<VoteMessage> 
 /// Delivers the selected ones of the election's messages at once. Any responses to them are not delivered.
 pub(super) fn deliver_vote_messages(driver: &mut impl Driver, is_selected: impl Fn(&VoteMessage) -> bool) {
     for message in flush_vote_messages(driver).into_iter().filter(is_selected) {
-        driver.run_now(message.event);
+        driver.run_now(message.delivery_event);
     }
 }

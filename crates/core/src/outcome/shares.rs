@@ -3,7 +3,7 @@
 
 use super::ballots::{Ballots, Outcome, candidates, contested_term};
 use crate::raft::{ReplicaId, ReplicaSet};
-use crate::session::{Session, elected};
+use crate::session::{Session, just_elected};
 use crate::sim::{Action, Placed, Sim};
 use serde::{Deserialize, Serialize};
 
@@ -14,7 +14,7 @@ const EVENTS_MAX: u64 = 2_000_000;
 
 /// How long a run waits for an election to begin, then for it to end, and then for a leader.
 #[must_use]
-pub fn wait_us(session: &Session) -> u64 {
+pub fn election_wait_limit_us(session: &Session) -> u64 {
     2 * session.base().protocol.longest_timeout_us()
 }
 
@@ -54,25 +54,25 @@ struct Sample<'a> {
     session: &'a Session,
     sim: Sim,
     /// The first node that was elected in this continuation, and its term.
-    elected: Option<(ReplicaId, u32)>,
+    first_leader: Option<(ReplicaId, u32)>,
 }
 
 impl<'a> Sample<'a> {
     fn new(session: &'a Session, seed: u32) -> Self {
         let mut sim = session.sim().clone();
         let _ = sim.perform(Placed::manual(sim.steps(), session.playhead_us(), Action::Reseed { seed }));
-        Self { session, sim, elected: None }
+        Self { session, sim, first_leader: None }
     }
 
-    fn events(&self) -> u64 {
+    fn event_count(&self) -> u64 {
         self.sim.steps() - self.session.position()
     }
 
     /// Runs until `is_done` holds after an event, or until the time limit for waiting has passed.
     fn run_until(&mut self, mut is_done: impl FnMut(&Self) -> bool) {
-        let end_us = self.sim.now_us() + wait_us(self.session);
-        while self.sim.next_due_us() <= end_us && self.events() < EVENTS_MAX && self.sim.step() {
-            self.elected = self.elected.or_else(|| elected(&self.sim));
+        let end_us = self.sim.now_us() + election_wait_limit_us(self.session);
+        while self.sim.next_due_us() <= end_us && self.event_count() < EVENTS_MAX && self.sim.step() {
+            self.first_leader = self.first_leader.or_else(|| just_elected(&self.sim));
             if is_done(self) {
                 break;
             }
@@ -82,40 +82,41 @@ impl<'a> Sample<'a> {
     /// Runs to the end of the election in progress, or of the next one. `None` if none begins.
     fn finish_election(&mut self) -> Option<(Outcome, ReplicaSet)> {
         if contested_term(&self.sim).is_none() {
-            self.run_until(|sample| sample.elected.is_some() || contested_term(&sample.sim).is_some());
+            self.run_until(|sample| sample.first_leader.is_some() || contested_term(&sample.sim).is_some());
         }
-        let term = self.elected.map(|(_, term)| term).or_else(|| contested_term(&self.sim))?;
+        let term = self.first_leader.map(|(_, term)| term).or_else(|| contested_term(&self.sim))?;
         let mut ballots = Ballots::new(&self.sim, term);
         // A node has won without being seen as a candidate between two events, as a sole voter does.
-        if self.elected.is_some() {
+        if self.first_leader.is_some() {
             ballots.observe(&self.sim);
             return Some(ballots.outcome());
         }
-        self.run_until(|Sample { sim, elected, .. }| {
+        self.run_until(|Sample { sim, first_leader, .. }| {
             ballots.observe(sim);
             // A term without candidates is not over yet while a node in an earlier term could still become one, unless
             // a later term has been won.
             let is_behind = |id| sim.replica(id).is_some() && sim.status(id).is_some_and(|status| status.epoch < term);
-            let is_term_over = || elected.is_some_and(|(_, won_term)| won_term > term) || !sim.ids().any(is_behind);
+            let is_term_over =
+                || first_leader.is_some_and(|(_, won_term)| won_term > term) || !sim.ids().any(is_behind);
             ballots.winner.is_some() || candidates(sim, term).is_empty() && is_term_over()
         });
         Some(ballots.outcome())
     }
 
     fn await_leader(&mut self) -> Option<ReplicaId> {
-        if self.elected.is_none() {
-            self.run_until(|sample| sample.elected.is_some());
+        if self.first_leader.is_none() {
+            self.run_until(|sample| sample.first_leader.is_some());
         }
-        self.elected.map(|(id, _)| id)
+        self.first_leader.map(|(id, _)| id)
     }
 }
 
 /// Counts the outcomes of up to `max_runs` continuations. Messages in flight and running timers stay. The messages'
 /// remaining latencies, and all later random numbers, differ.
 #[must_use]
-pub fn shares(session: &Session, runs: u32) -> Shares {
-    let (mut shares, mut events) = (Shares::default(), 0);
-    while shares.runs < runs && events < EVENTS_MAX {
+pub fn shares(session: &Session, max_runs: u32) -> Shares {
+    let (mut shares, mut total_events) = (Shares::default(), 0);
+    while shares.runs < max_runs && total_events < EVENTS_MAX {
         let mut sample = Sample::new(session, shares.runs);
         if let Some((outcome, nodes)) = sample.finish_election() {
             let index = shares.outcomes.iter().position(|share| share.outcome == outcome).unwrap_or_else(|| {
@@ -135,7 +136,7 @@ pub fn shares(session: &Session, runs: u32) -> Shares {
             shares.no_election += 1;
         }
         shares.runs += 1;
-        events += sample.events();
+        total_events += sample.event_count();
     }
     shares
 }

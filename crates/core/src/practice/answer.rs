@@ -39,13 +39,18 @@ pub type Answer = Vec<(Field, Vec<u64>)>;
 impl Problem {
     /// Pairs each [question of the problem](Self::decisions) with its fields in the student's answer. It ends at the
     /// first question that has not been answered.
-    pub fn split_answer<'a>(&'a self, mut given: &'a [Vec<u64>]) -> impl Iterator<Item = (&'a Self, &'a [Vec<u64>])> {
-        self.decisions().iter().map_while(move |decision| Some((decision, given.split_off(..decision.answer().len())?)))
+    pub fn split_answer<'a>(
+        &'a self,
+        mut student_answer: &'a [Vec<u64>],
+    ) -> impl Iterator<Item = (&'a Self, &'a [Vec<u64>])> {
+        self.decisions()
+            .iter()
+            .map_while(move |decision| Some((decision, student_answer.split_off(..decision.answer().len())?)))
     }
 
     #[must_use]
-    pub fn is_solved_by(&self, given: &[Vec<u64>]) -> bool {
-        given.iter().eq(self.answer().iter().map(|(_, values)| values))
+    pub fn is_solved_by(&self, student_answer: &[Vec<u64>]) -> bool {
+        student_answer.iter().eq(self.answer().iter().map(|(_, values)| values))
     }
 
     /// The correct value of each field, in the order of the form.
@@ -54,15 +59,15 @@ impl Problem {
         match &self.question {
             Question::Delivery(delivery) => {
                 let state = &delivery.correct.state;
-                let reply = delivery.correct.reply.into_iter().map(u64::from).collect();
-                let term = (Field::Term, vec![state.term.into()]);
-                let log = (Field::Log, state.log.iter().copied().map(u64::from).collect());
-                let commit = (Field::CommitIndex, vec![state.commit_index]);
+                let reply_value = delivery.correct.reply.into_iter().map(u64::from).collect();
+                let term_field = (Field::Term, vec![state.term.into()]);
+                let log_field = (Field::Log, state.log.iter().copied().map(u64::from).collect());
+                let commit_field = (Field::CommitIndex, vec![state.commit_index]);
                 match self.kind {
-                    Kind::Vote => vec![(Field::VoteGranted, reply), term],
-                    Kind::Append => vec![(Field::Success, reply), term, log, commit],
+                    Kind::Vote => vec![(Field::VoteGranted, reply_value), term_field],
+                    Kind::Append => vec![(Field::Success, reply_value), term_field, log_field, commit_field],
                     // `Kind::Commit` is the only other kind that asks about a delivery.
-                    _ => vec![commit],
+                    _ => vec![commit_field],
                 }
             }
             Question::Run { decisions, .. } => decisions.iter().flat_map(Self::answer).collect(),
@@ -77,10 +82,10 @@ impl Problem {
             Question::Election(election) => {
                 vec![(Field::Winners, election.winners().iter().map(|id| u64::from(id.0) + 1).collect())]
             }
-            Question::Bug { violation, .. } => {
+            Question::Bug { violation_index: violating_event_index, .. } => {
                 let rule = (1..).zip(Kind::Bug.rules()).filter(|(_, rule)| *rule == self.case.rule());
                 vec![
-                    (Field::Event, vec![*violation as u64 + 1]),
+                    (Field::Event, vec![*violating_event_index as u64 + 1]),
                     (Field::Rule, rule.map(|(number, _)| number).collect()),
                 ]
             }

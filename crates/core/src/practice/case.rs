@@ -156,7 +156,7 @@ impl Case {
     #[must_use]
     pub fn rule(self) -> &'static ProtocolRule {
         use Case::*;
-        let id = match self {
+        let rule_id = match self {
             StaleCandidate => "raft-current-term",
             AlreadyVoted | RepeatedRequest => "raft-one-vote",
             OlderLastTerm | ShorterLog | NewerLastTerm | LongEnoughLog | LongerLogLoses | ShorterLogLoses => {
@@ -175,6 +175,6 @@ impl Case {
             }
         };
         let mut rules = Family::Classic.rulebook().iter().flat_map(|(_, rules)| rules.iter());
-        rules.find(|rule| rule.id == id).expect("the rulebook has every deciding rule")
+        rules.find(|rule| rule.id == rule_id).expect("the rulebook has every deciding rule")
     }
 }

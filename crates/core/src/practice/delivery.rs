@@ -141,12 +141,16 @@ impl Delivery {
             .replica(to)
             .filter(|replica| replica.last_index() >= 2 && replica.term() >= 2 && !sim.is_blocked(to, from))?;
         let (_, flight) = sim.flights().find(|(key, _)| (key.from, key.to, key.number) == (from, to, number))?;
-        let NetworkMessage::Peer(Either::Classic(sent)) = &flight.message else { return None };
-        let (message, before) = (Message::of(sent)?, NodeState::of(to, replica));
+        let NetworkMessage::Peer(Either::Classic(engine_message)) = &flight.message else { return None };
+        let (message, before) = (Message::of(engine_message)?, NodeState::of(to, replica));
         let case = classify(&before, from, &message).filter(|&case| is_wanted(case))?;
         let outcome = |settings: &ClassicSettings| {
-            let (mut copy, effects, now_us) = (replica.clone(), &mut Effects::default(), sim.next_due_us());
-            copy.handle(from, sent.clone(), &mut Context { now_us, settings, random: &mut NoJitter, effects });
+            let (mut replica_copy, effects, now_us) = (replica.clone(), &mut Effects::default(), sim.next_due_us());
+            replica_copy.handle(
+                from,
+                engine_message.clone(),
+                &mut Context { now_us, settings, random: &mut NoJitter, effects },
+            );
             let reply = effects.sends.iter().find_map(|(_, reply)| match *reply {
                 Either::Classic(ClassicMessage::Vote { granted, .. }) => Some(granted),
                 Either::Classic(ClassicMessage::Appended { outcome, .. }) => {
@@ -154,7 +158,7 @@ impl Delivery {
                 }
                 _ => None,
             });
-            effects.fault.is_none().then(|| Outcome { reply, state: NodeState::of(to, &copy) })
+            effects.fault.is_none().then(|| Outcome { reply, state: NodeState::of(to, &replica_copy) })
         };
         let ProtocolSettings::Classic(settings) = &sim.settings().protocol else { return None };
         let (actual, correct) = (outcome(settings)?, outcome(correct_settings())?);
@@ -168,81 +172,88 @@ impl Delivery {
 }
 
 /// `None` if no single rule decides the outcome, or if Figure 2 leaves it open.
-fn classify(node: &NodeState, from: ReplicaId, message: &Message) -> Option<Case> {
+fn classify(receiver: &NodeState, from: ReplicaId, message: &Message) -> Option<Case> {
     match *message {
-        Message::RequestVote { term, last_term, last_index } => vote_case(node, from, term, (last_term, last_index)),
-        Message::AppendEntries { term, prev_term, prev_index, ref entries, commit } => {
-            append_case(node, term, (prev_term, prev_index), entries, commit)
+        Message::RequestVote { term, last_term, last_index } => {
+            vote_case(receiver, from, term, (last_term, last_index))
         }
-        Message::Acknowledgement { term, index } => commit_case(node, from, index).filter(|_| term == node.term),
+        Message::AppendEntries { term, prev_term, prev_index, ref entries, commit } => {
+            append_case(receiver, term, (prev_term, prev_index), entries, commit)
+        }
+        Message::Acknowledgement { term, index } => {
+            commit_case(receiver, from, index).filter(|_| term == receiver.term)
+        }
     }
 }
 
 /// Classifies a RequestVote, whose candidate's last entry is given as (term, index). A rejection must have only one
 /// reason. If the last terms differ, the lengths must not favour the same log, or comparing lengths would give the
 /// right answer too.
-fn vote_case(node: &NodeState, from: ReplicaId, term: u32, candidate_last_entry: (u32, u64)) -> Option<Case> {
-    let (own_last_entry, has_voted_for_rival) = (node.last_entry(), node.voted_for.is_some_and(|id| id != from));
+fn vote_case(receiver: &NodeState, from: ReplicaId, term: u32, candidate_last_entry: (u32, u64)) -> Option<Case> {
+    let (own_last_entry, has_voted_for_rival) =
+        (receiver.last_entry(), receiver.voted_for.is_some_and(|id| id != from));
     let (their_term, their_index) = candidate_last_entry;
-    match term.cmp(&node.term) {
+    match term.cmp(&receiver.term) {
         _ if their_index == 0 => None,
         Ordering::Less => (candidate_last_entry >= own_last_entry).then_some(Case::StaleCandidate),
         Ordering::Equal if has_voted_for_rival => {
             (candidate_last_entry >= own_last_entry).then_some(Case::AlreadyVoted)
         }
-        Ordering::Equal if node.voted_for.is_some() => {
+        Ordering::Equal if receiver.voted_for.is_some() => {
             (candidate_last_entry >= own_last_entry).then_some(Case::RepeatedRequest)
         }
-        _ if their_term < node.last_term() => (their_index >= node.last_index()).then_some(Case::OlderLastTerm),
-        _ if their_term > node.last_term() => (their_index <= node.last_index()).then_some(Case::NewerLastTerm),
-        _ if their_index < node.last_index() => Some(Case::ShorterLog),
+        _ if their_term < receiver.last_term() => (their_index >= receiver.last_index()).then_some(Case::OlderLastTerm),
+        _ if their_term > receiver.last_term() => (their_index <= receiver.last_index()).then_some(Case::NewerLastTerm),
+        _ if their_index < receiver.last_index() => Some(Case::ShorterLog),
         _ if has_voted_for_rival => Some(Case::VoteInNewTerm),
         _ => Some(Case::LongEnoughLog),
     }
 }
 
 fn append_case(
-    node: &NodeState,
+    receiver: &NodeState,
     term: u32,
     (prev_term, prev_index): (u32, u64),
-    entries: &[u32],
-    commit: u64,
+    entry_terms: &[u32],
+    leader_commit: u64,
 ) -> Option<Case> {
-    let last_new_index = prev_index + entries.len() as u64;
+    let last_new_index = prev_index + entry_terms.len() as u64;
     // Read literally, Figure 2 would lower commitIndex here.
-    let lowers_commit = commit > node.commit_index && last_new_index < node.commit_index;
-    if node.role != RoleKind::Follower || prev_index == 0 || lowers_commit {
+    let lowers_commit = leader_commit > receiver.commit_index && last_new_index < receiver.commit_index;
+    if receiver.role != RoleKind::Follower || prev_index == 0 || lowers_commit {
         return None;
     }
-    let conflicts = (prev_index + 1..)
-        .zip(entries)
-        .any(|(index, &new_term)| node.term_at(index).is_some_and(|own_term| own_term != new_term));
-    match node.term_at(prev_index) {
+    let has_conflict = (prev_index + 1..)
+        .zip(entry_terms)
+        .any(|(index, &new_term)| receiver.term_at(index).is_some_and(|own_term| own_term != new_term));
+    match receiver.term_at(prev_index) {
         // The logs must match, so that the stale term is the only reason for the rejection.
-        own_term if term < node.term => (own_term == Some(prev_term)).then_some(Case::StaleLeader),
+        own_term if term < receiver.term => (own_term == Some(prev_term)).then_some(Case::StaleLeader),
         None => Some(Case::MissingEntry),
         Some(own_term) if own_term != prev_term => Some(Case::TermMismatch),
-        _ if conflicts => Some(Case::Conflict),
-        _ if last_new_index < node.last_index() => Some(Case::KnownEntries),
-        _ if commit > last_new_index && last_new_index > node.commit_index => Some(Case::CommitLimited),
-        _ => (last_new_index > node.last_index()).then_some(Case::NewEntries),
+        _ if has_conflict => Some(Case::Conflict),
+        _ if last_new_index < receiver.last_index() => Some(Case::KnownEntries),
+        _ if leader_commit > last_new_index && last_new_index > receiver.commit_index => Some(Case::CommitLimited),
+        _ => (last_new_index > receiver.last_index()).then_some(Case::NewEntries),
     }
 }
 
 /// Classifies a follower's acknowledgement of the log up to `index`. It must tell the leader something new about an
 /// uncommitted entry.
-fn commit_case(node: &NodeState, from: ReplicaId, index: u64) -> Option<Case> {
-    if index <= node.commit_index.max(*node.match_index.get(from.index())?) || index > node.last_index() {
+fn commit_case(receiver: &NodeState, from: ReplicaId, index: u64) -> Option<Case> {
+    if index <= receiver.commit_index.max(*receiver.match_index.get(from.index())?) || index > receiver.last_index() {
         return None;
     }
-    let mut updated = node.clone();
-    updated.match_index[from.index()] = index;
-    let is_of_current_term = |index| node.term_at(index) == Some(node.term);
-    match updated.majority_index() {
-        majority_index if majority_index <= node.commit_index => is_of_current_term(index).then_some(Case::NoMajority),
+    let mut updated_state = receiver.clone();
+    updated_state.match_index[from.index()] = index;
+    let is_of_current_term = |index| receiver.term_at(index) == Some(receiver.term);
+    match updated_state.majority_index() {
+        majority_index if majority_index <= receiver.commit_index => {
+            is_of_current_term(index).then_some(Case::NoMajority)
+        }
         majority_index if !is_of_current_term(majority_index) => Some(Case::OldTermEntry),
         majority_index if majority_index < index => Some(Case::MajorityBehind),
-        _ if !is_of_current_term(node.commit_index + 1) => Some(Case::IndirectCommit),
+        _ if !is_of_current_term(receiver.commit_index + 1) => Some(Case::IndirectCommit),
         _ => Some(Case::MajorityReached),
     }
 }

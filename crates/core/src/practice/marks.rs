@@ -42,17 +42,17 @@ impl Problem {
     ///
     /// A [`Kind::Node`] problem is a series of questions, and each gets one mark. A wrong answer counts against the
     /// first rule that it breaks, and a correct one counts for the rule that the question tests.
-    pub fn marks(&self, given: &[Vec<u64>]) -> Vec<Mark> {
+    pub fn marks(&self, student_answer: &[Vec<u64>]) -> Vec<Mark> {
         if self.kind == Kind::Node {
-            let mark = |(decision, given): (&Self, _)| {
-                let first_mistake = decision.marks(given).into_iter().find(|mark| !mark.is_correct);
+            let mark = |(decision, student_answer): (&Self, _)| {
+                let first_mistake = decision.marks(student_answer).into_iter().find(|mark| !mark.is_correct);
                 first_mistake.unwrap_or_else(|| Mark { rule: decision.case.rule(), is_correct: true })
             };
-            return self.split_answer(given).map(mark).collect();
+            return self.split_answer(student_answer).map(mark).collect();
         }
         let (mut marks, mut is_reply_wrong) = (Vec::<Mark>::new(), false);
-        for ((field, correct), given) in self.answer().into_iter().zip(given) {
-            let is_correct = *given == correct;
+        for ((field, correct_answer), student_answer) in self.answer().into_iter().zip(student_answer) {
+            let is_correct = *student_answer == correct_answer;
             is_reply_wrong |= field == Field::Success && !is_correct;
             // If the student wrongly accepts or rejects the request, errors in the log and commitIndex follow from
             // that, and are not graded.
@@ -63,9 +63,9 @@ impl Problem {
                 _ if field == Field::Term => Some(Case::VoteInNewTerm),
                 Question::Delivery(_) if self.kind == Kind::Append => append_case(self.case, field),
                 Question::Delivery(delivery) if self.kind == Kind::Commit && !is_correct => {
-                    commit_mistake(delivery, given)
+                    commit_mistake(delivery, student_answer)
                 }
-                Question::Election(election) if !is_correct => election_mistake(election, given),
+                Question::Election(election) if !is_correct => election_mistake(election, student_answer),
                 _ => None,
             };
             let rule = case.unwrap_or(self.case).rule();
@@ -100,29 +100,29 @@ fn append_case(case: Case, field: Field) -> Option<Case> {
 
 /// The rule that a wrong commitIndex violates: that only entries of the current term are committed by counting, or that
 /// a majority is needed. `None` if the student did not advance commitIndex.
-fn commit_mistake(Delivery { before, correct, .. }: &Delivery, given: &[u64]) -> Option<Case> {
-    let index = *given.first().filter(|&&index| index > before.commit_index)?;
+fn commit_mistake(Delivery { before, correct, .. }: &Delivery, student_answer: &[u64]) -> Option<Case> {
+    let index = *student_answer.first().filter(|&&index| index > before.commit_index)?;
     let is_replicated_but_old = index <= correct.state.majority_index() && before.term_at(index) != Some(before.term);
     Some(if is_replicated_but_old { Case::OldTermEntry } else { Case::NoMajority })
 }
 
 /// The rule that a wrong selection of winners points to: the comparison of logs, or that a majority suffices. `None` if
 /// it suggests neither. The answer lists node numbers, from 1.
-fn election_mistake(election: &Election, given: &[u64]) -> Option<Case> {
+fn election_mistake(election: &Election, student_answer: &[u64]) -> Option<Case> {
     let last_entry = |id: ReplicaId| election.nodes[id.index()].last_entry();
-    let logs = |is_selected| {
+    let last_entries = |is_selected| {
         let ids = election.candidacies.iter().map(|candidacy| candidacy.id);
-        ids.filter(move |id| given.contains(&(u64::from(id.0) + 1)) == is_selected).map(last_entry)
+        ids.filter(move |id| student_answer.contains(&(u64::from(id.0) + 1)) == is_selected).map(last_entry)
     };
-    let (selected, omitted) = (|| logs(true), || logs(false));
-    let worst_selected = selected().min()?;
-    if omitted().any(|other| other >= worst_selected) {
+    let (selected_logs, omitted_logs) = (|| last_entries(true), || last_entries(false));
+    let worst_selected = selected_logs().min()?;
+    if omitted_logs().any(|omitted_log| omitted_log >= worst_selected) {
         // A selected log is no better than one that was left out, which no count of votes explains.
         Some(Case::LongerLogLoses)
     } else {
         // Only the most up-to-date log is selected, as if a candidate needed every vote.
         let winner_count = election.candidacies.iter().filter(|candidacy| candidacy.wins).count();
-        (selected().all(|log| log == worst_selected) && given.len() < winner_count)
+        (selected_logs().all(|log| log == worst_selected) && student_answer.len() < winner_count)
             .then_some(Case::WinsDespiteRejection)
     }
 }

@@ -22,9 +22,9 @@ const DECISIONS: RangeInclusive<usize> = 8..=12;
 const FOLLOWER_DECISIONS: RangeInclusive<usize> = 4..=6;
 /// The maximum number of events in one phase, and how often a phase is tried from the same state.
 const EVENTS_MAX: u32 = 120;
-const TRIES: u32 = 6;
+const PHASE_TRIES: u32 = 6;
 /// An answer that is one higher than this still has a single digit.
-const NUMBER_MAX: u32 = 8;
+const TERM_AND_INDEX_MAX: u32 = 8;
 
 #[derive(Clone)]
 pub(super) enum Decision {
@@ -98,7 +98,7 @@ impl Play {
         Some(NodeState::of(id, self.run.replica(id)?))
     }
 
-    fn others(&self) -> impl Iterator<Item = ReplicaId> {
+    fn peers(&self) -> impl Iterator<Item = ReplicaId> {
         self.run.sim.ids().filter(|&id| id != self.student)
     }
 
@@ -123,15 +123,16 @@ impl Play {
             EventName::Delivery { from, to, number, is_copy } if to == self.student => (from, to, number, is_copy),
             _ => return self.run.sim.step().then_some(()),
         };
-        let mut later = self.run.clone();
-        later.sim.step();
+        let mut run_after_delivery = self.run.clone();
+        run_after_delivery.sim.step();
         let delivery = Delivery::peek(&self.run, |_| true).map(|delivery| Decision::Delivery(delivery.into()));
-        let decision =
-            delivery.or_else(|| Response::peek(&self.run, &later).map(|response| Decision::Response(response.into())));
-        let decision = decision.filter(|next| !self.has_asked(next.case()) && is_wanted(self, next));
-        if decision.is_some() || decided_state(&self.run, to) == decided_state(&later, to) {
+        let decision = delivery.or_else(|| {
+            Response::peek(&self.run, &run_after_delivery).map(|response| Decision::Response(response.into()))
+        });
+        let decision = decision.filter(|decision| !self.has_asked(decision.case()) && is_wanted(self, decision));
+        if decision.is_some() || decided_state(&self.run, to) == decided_state(&run_after_delivery, to) {
             self.decisions.extend(decision);
-            self.run = later;
+            self.run = run_after_delivery;
         } else {
             self.run.apply(Command::Drop { from, to, number, is_copy });
         }
@@ -140,8 +141,9 @@ impl Play {
 
     /// Duplicates the message of the next event, if that is a delivery to the student. Returns whether it is.
     fn duplicate_next(&mut self, after_us: u32) -> bool {
-        let name = self.run.sim.next_event().map(|event| event.name).filter(|name| name.place() == self.student);
-        let Some(EventName::Delivery { from, to, number, .. }) = name else { return false };
+        let event_name =
+            self.run.sim.next_event().map(|event| event.name).filter(|event_name| event_name.place() == self.student);
+        let Some(EventName::Delivery { from, to, number, .. }) = event_name else { return false };
         self.run.apply(Command::Duplicate { from, to, number, after_us });
         true
     }
@@ -152,7 +154,7 @@ impl Play {
         random: &mut RandomStream,
         phase: impl Fn(Self, &mut RandomStream) -> Option<Self>,
     ) -> Option<Self> {
-        (0..TRIES).find_map(|_| phase(self.clone(), random))
+        (0..PHASE_TRIES).find_map(|_| phase(self.clone(), random))
     }
 
     /// Elects a leader while the student and `old_leader` are isolated. If `case` is given, the RequestVote can still
@@ -164,7 +166,7 @@ impl Play {
         };
         partition_off(&mut self.run, &[old_leader]);
         self.run.time_out(leader);
-        while self.run.flights().iter().any(|&(from, to, ..)| (from, to) == (leader, self.student))
+        while self.run.flight_names().iter().any(|&(from, to, ..)| (from, to) == (leader, self.student))
             && !self.run.is_leader(leader)
         {
             self.step(|_, decision| decision.case() == case)?;
@@ -177,18 +179,18 @@ impl Play {
     /// Plays the opening, in which the student's node misses some elections and then rejoins the cluster. With
     /// `has_conflict`, the node stores entries that the next leader lacks.
     fn prepare(&mut self, random: &mut RandomStream, has_conflict: bool) -> Option<()> {
-        let first_leader = random.pick(self.others())?;
-        let second_leader = random.pick(self.others().filter(|&id| id != first_leader))?;
+        let first_leader = random.pick(self.peers())?;
+        let second_leader = random.pick(self.peers().filter(|&id| id != first_leader))?;
 
         // Whether the student will judge a candidate with a shorter log, and one with a newer last term. Both need the
         // node's extra entries, so they hardly occur once it has caught up.
-        let asks_shorter = has_conflict && random.below(2) == 0;
-        let asks_newer = has_conflict && random.below(2) == 0;
+        let asks_shorter_log = has_conflict && random.below(2) == 0;
+        let asks_newer_term = has_conflict && random.below(2) == 0;
         let run = &mut self.run;
         for leader in [first_leader, second_leader] {
             elect(run, leader);
             if has_conflict && leader == second_leader {
-                if asks_shorter {
+                if asks_shorter_log {
                     run.write(leader, 1);
                     deliver_all(run);
                 }
@@ -200,27 +202,27 @@ impl Play {
         // The node misses one or two elections. After two, the leader's first request fails the consistency check.
         let missed_elections = random.pick([1, 2, 2, 2])?;
         partition_off(run, &[second_leader, self.student]);
-        let mut isolated = vec![second_leader];
+        let mut isolated_nodes = vec![second_leader];
         for round in 1..=missed_elections {
             let run = &mut self.run;
             deliver_all(run);
             let leader = random
                 .pick(run.sim.ids().filter(|&id| ![second_leader, self.student].contains(&id) && !run.is_leader(id)))?;
             let case = if round == 1 {
-                asks_shorter.then_some(Case::ShorterLog)
+                asks_shorter_log.then_some(Case::ShorterLog)
             } else {
-                asks_newer.then_some(Case::NewerLastTerm)
+                asks_newer_term.then_some(Case::NewerLastTerm)
             };
             self.elect_without_student(leader, second_leader, case)?;
             let run = &mut self.run;
             if round == missed_elections {
                 // The old leader stays behind, so that the student will have a follower to repair. If another node does
                 // too, the last entry is not committed before the student stores it.
-                let other =
+                let other_follower =
                     random.pick(run.sim.ids().filter(|id| ![second_leader, leader, self.student].contains(id)))?;
-                isolated.extend((random.below(4) > 0).then_some(other));
+                isolated_nodes.extend((random.below(4) > 0).then_some(other_follower));
                 run.apply(Command::Heal);
-                isolated.iter().for_each(|&to| run.apply(Command::SetCut { from: leader, to, is_cut: true }));
+                isolated_nodes.iter().for_each(|&to| run.apply(Command::SetCut { from: leader, to, is_cut: true }));
             }
             run.write(leader, random.pick([1, 1, 1, 1, 2])?);
         }
@@ -233,7 +235,7 @@ impl Play {
         if self.run.sim.campaign(self.student) == Some(self.run.sim.next_event()?.name) {
             self.run.apply(Command::SetTimeout { replica: self.student, after_us: 1_000_000 });
         }
-        match self.run.draw_command(random) {
+        match self.run.random_command(random) {
             Some(command @ Command::Delay { to, .. }) if to == self.student => self.run.apply(command),
             Some(command @ Command::Append { .. }) if random.below(8) == 0 => self.run.apply(command),
             _ => {}
@@ -265,21 +267,21 @@ impl Play {
     /// would then have a follower to repair.
     fn vote(mut self, random: &mut RandomStream) -> Option<Self> {
         // The student may grant at most `surplus_max` more votes than they reject.
-        let (surplus_max, earlier_votes) = (random.pick([0, 0, 1])?, self.decision_count(Kind::Vote));
-        for event in 0..EVENTS_MAX / 2 {
+        let (surplus_max, earlier_vote_count) = (random.pick([0, 0, 1])?, self.decision_count(Kind::Vote));
+        for event_index in 0..EVENTS_MAX / 2 {
             // Two more terms must fit: the one that the student wins, and the one that deposes them.
-            let own = self
+            let student_state = self
                 .state(self.student)
-                .filter(|state| state.role == RoleKind::Follower && state.term + 2 <= NUMBER_MAX)?;
+                .filter(|state| state.role == RoleKind::Follower && state.term + 2 <= TERM_AND_INDEX_MAX)?;
             if FOLLOWER_DECISIONS.contains(&self.decisions.len())
-                && self.decision_count(Kind::Vote) > earlier_votes
+                && self.decision_count(Kind::Vote) > earlier_vote_count
                 && self.positive_reply_surplus(Kind::Vote) <= surplus_max
             {
-                let logs: Vec<_> =
-                    self.others().filter_map(|id| self.state(id)).map(|state| state.last_entry()).collect();
+                let peer_last_entries: Vec<_> =
+                    self.peers().filter_map(|id| self.state(id)).map(|state| state.last_entry()).collect();
                 // Two votes besides its own are a majority of five, and a log that is behind will need repair.
-                if logs.iter().filter(|&&last| last <= own.last_entry()).count() >= 2
-                    && logs.iter().any(|&last| last < own.last_entry())
+                if peer_last_entries.iter().filter(|&&last_entry| last_entry <= student_state.last_entry()).count() >= 2
+                    && peer_last_entries.iter().any(|&last_entry| last_entry < student_state.last_entry())
                 {
                     return Some(self);
                 }
@@ -288,8 +290,8 @@ impl Play {
                 break;
             }
             // Every 20 events, about two thirds of the other nodes start an election.
-            if event % 20 == 0 {
-                let candidates: Vec<_> = self.others().filter(|_| random.below(3) > 0).collect();
+            if event_index % 20 == 0 {
+                let candidates: Vec<_> = self.peers().filter(|_| random.below(3) > 0).collect();
                 candidates.into_iter().for_each(|id| self.run.time_out(id));
             }
             self.step_as_follower(random)?;
@@ -319,14 +321,14 @@ impl Play {
 
     /// Ends when the node has lowered a nextIndex and committed an entry.
     fn lead(mut self, random: &mut RandomStream) -> Option<Self> {
-        let (committed, write_at) = (self.state(self.student)?.commit_index, random.below(24));
+        let (initial_commit_index, write_event_index) = (self.state(self.student)?.commit_index, random.below(24));
         // Whether the student also gets one acknowledgement that commits nothing.
         let asks_before_commit = random.below(3) > 0;
-        for event in 0..EVENTS_MAX {
-            if event == write_at {
+        for event_index in 0..EVENTS_MAX {
+            if event_index == write_event_index {
                 self.run.write(self.student, random.pick([1, 1, 2])?);
             }
-            if self.state(self.student)?.commit_index > committed && self.has_asked(Case::Backtracks) {
+            if self.state(self.student)?.commit_index > initial_commit_index && self.has_asked(Case::Backtracks) {
                 return Some(self);
             }
             self.step(|play, decision| match decision.case() {
@@ -339,13 +341,14 @@ impl Play {
 
     /// Another node starts an election, of which the leader learns from a response.
     fn step_down(mut self, random: &mut RandomStream) -> Option<Self> {
-        self.run.time_out(random.pick(self.others())?);
+        self.run.time_out(random.pick(self.peers())?);
         for _ in 0..EVENTS_MAX {
             self.step(|_, decision| decision.case() == Case::StepsDown)?;
             if self.has_asked(Case::StepsDown) {
-                let own = self.state(self.student)?;
-                let is_short = own.term <= NUMBER_MAX && own.last_index() <= NUMBER_MAX.into();
-                return (is_short && DECISIONS.contains(&self.decisions.len())).then_some(self);
+                let student_state = self.state(self.student)?;
+                let has_small_numbers =
+                    student_state.term <= TERM_AND_INDEX_MAX && student_state.last_index() <= TERM_AND_INDEX_MAX.into();
+                return (has_small_numbers && DECISIONS.contains(&self.decisions.len())).then_some(self);
             }
         }
         None
@@ -357,10 +360,10 @@ impl Play {
 pub(super) fn play(run: &mut PracticeRun, random: &mut RandomStream, case: Case) -> Option<(ReplicaId, Vec<Decision>)> {
     let mut play = Play { run: run.clone(), student: random.pick(run.sim.ids())?, decisions: Vec::new() };
     play.prepare(random, case == Case::Conflict)?;
-    let elected = play
+    let play_after_election = play
         .try_phase(random, Play::catch_up)?
-        .try_phase(random, |copy, random| copy.vote(random)?.campaign(random))?;
-    let end = elected.try_phase(random, |copy, random| copy.lead(random)?.step_down(random))?;
-    *run = end.run;
-    Some((end.student, end.decisions))
+        .try_phase(random, |play, random| play.vote(random)?.campaign(random))?;
+    let finished_play = play_after_election.try_phase(random, |play, random| play.lead(random)?.step_down(random))?;
+    *run = finished_play.run;
+    Some((finished_play.student, finished_play.decisions))
 }

@@ -16,7 +16,7 @@ use std::ops::Range;
 /// Far more runs than the rarest case needs.
 const RUNS_MAX: u32 = 5_000;
 /// The number of events in a `bug` problem.
-const BUG_EVENTS: usize = 5;
+const BUG_EVENT_COUNT: usize = 5;
 /// The number of steps between attempts to pose an election question. Logs change too slowly to try at every step.
 const ELECTION_INTERVAL: u64 = 8;
 
@@ -27,7 +27,7 @@ pub enum Question {
     /// Which nodes can win an election?
     Election(Election),
     /// Which of these events violates a rule? Only the one at `violation_index` does.
-    Bug { events: Vec<Delivery>, violation: usize },
+    Bug { events: Vec<Delivery>, violation_index: usize },
     /// What does a candidate or a leader do with this response? It is only asked as part of [`Question::Run`].
     Response(Box<Response>),
     /// The student acts as this node throughout a run. Each decision is a problem of its own, whose kind is the one
@@ -55,7 +55,7 @@ impl Problem {
         let disabled_rules = Rule::ALL.into_iter().filter(is_disabled).collect();
         // The index of the faulty event in a bug problem. It is drawn before the search, so that every index is equally
         // likely.
-        let violation = random.index(BUG_EVENTS);
+        let violation_index = random.index(BUG_EVENT_COUNT);
         (0..RUNS_MAX).find_map(|_| {
             let mut run = PracticeRun::new(random.below(u32::MAX).into(), disabled_rules);
             let question = match kind {
@@ -65,12 +65,17 @@ impl Problem {
                     Question::Run { node, decisions: (0..).zip(decisions).map(to_problem).collect() }
                 }
                 Kind::Vote | Kind::Append | Kind::Commit => Question::Delivery(
-                    search(&mut run, &mut random, |run, _| Delivery::peek(run, |next_case| next_case == case))?.into(),
+                    play_until_found(&mut run, &mut random, |run, _| {
+                        Delivery::peek(run, |next_case| next_case == case)
+                    })?
+                    .into(),
                 ),
-                Kind::Election => Question::Election(search(&mut run, &mut random, |run, random| {
+                Kind::Election => Question::Election(play_until_found(&mut run, &mut random, |run, random| {
                     run.sim.steps().is_multiple_of(ELECTION_INTERVAL).then(|| Election::generate(run, case, random))?
                 })?),
-                Kind::Bug => Question::Bug { events: bug_events(&mut run, &mut random, case, violation)?, violation },
+                Kind::Bug => {
+                    Question::Bug { events: bug_events(&mut run, &mut random, case, violation_index)?, violation_index }
+                }
             };
             Some(Self { kind, seed, case, question, run: run.to_run() })
         })
@@ -101,7 +106,7 @@ impl Problem {
     pub fn delivery(&self) -> Option<&Delivery> {
         match &self.question {
             Question::Delivery(delivery) => Some(delivery),
-            Question::Bug { events, violation } => events.get(*violation),
+            Question::Bug { events, violation_index } => events.get(*violation_index),
             Question::Election(_) | Question::Response(_) | Question::Run { .. } => None,
         }
     }
@@ -110,12 +115,12 @@ impl Problem {
     /// each candidate or listed event.
     #[must_use]
     pub fn demonstrations(&self) -> Vec<(&scenario::Run, Range<u64>)> {
-        let event = |delivery: &Delivery| (&self.run, delivery.position..delivery.position + 1);
+        let demonstration_of = |delivery: &Delivery| (&self.run, delivery.position..delivery.position + 1);
         match &self.question {
-            Question::Delivery(delivery) => vec![event(delivery)],
+            Question::Delivery(delivery) => vec![demonstration_of(delivery)],
             Question::Response(response) => vec![(&self.run, response.position..response.position + 1)],
             Question::Run { decisions, .. } => vec![(&self.run, decisions[0].run.position..self.run.position)],
-            Question::Bug { events, .. } => events.iter().map(event).collect(),
+            Question::Bug { events, .. } => events.iter().map(demonstration_of).collect(),
             Question::Election(election) => election
                 .candidacies
                 .iter()
@@ -129,22 +134,22 @@ impl Problem {
     pub const fn deciding_demonstration(&self) -> usize {
         match &self.question {
             Question::Delivery(_) | Question::Response(_) | Question::Run { .. } => 0,
-            Question::Bug { violation, .. } => *violation,
-            Question::Election(election) => election.example,
+            Question::Bug { violation_index, .. } => *violation_index,
+            Question::Election(election) => election.example_index,
         }
     }
 }
 
 /// Plays a run until `inspect`, which is called before each event, finds something.
-fn search<T>(
+fn play_until_found<T>(
     run: &mut PracticeRun,
     random: &mut RandomStream,
     mut inspect: impl FnMut(&PracticeRun, &mut RandomStream) -> Option<T>,
 ) -> Option<T> {
     while !run.is_over() {
         run.disturb(random);
-        if let Some(found) = inspect(run, random) {
-            return Some(found);
+        if let Some(finding) = inspect(run, random) {
+            return Some(finding);
         }
         run.sim.step();
     }
@@ -153,13 +158,18 @@ fn search<T>(
 
 /// Picks the events of a bug problem from a run, in order. The one at `violation_index` breaks a rule. The others are
 /// correct, and each shows a different case.
-fn bug_events(run: &mut PracticeRun, random: &mut RandomStream, case: Case, violation: usize) -> Option<Vec<Delivery>> {
+fn bug_events(
+    run: &mut PracticeRun,
+    random: &mut RandomStream,
+    case: Case,
+    violation_index: usize,
+) -> Option<Vec<Delivery>> {
     let (mut events, mut has_violation) = (Vec::<Delivery>::new(), false);
-    search(run, random, |run, random| {
+    play_until_found(run, random, |run, random| {
         // The violation is wanted once, after enough correct events. Any other case is wanted if it is not listed yet.
         let event = Delivery::peek(run, |next_case| {
             if next_case == case {
-                !has_violation && events.len() >= violation
+                !has_violation && events.len() >= violation_index
             } else {
                 events.iter().all(|delivery| delivery.case != next_case)
             }
@@ -169,12 +179,12 @@ fn bug_events(run: &mut PracticeRun, random: &mut RandomStream, case: Case, viol
         if event.is_violation() {
             has_violation = true;
             // Surplus events are removed, so that the violation lands at its index.
-            while events.len() > violation {
+            while events.len() > violation_index {
                 events.remove(random.index(events.len()));
             }
         }
         events.push(event);
-        (has_violation && events.len() == BUG_EVENTS).then_some(())
+        (has_violation && events.len() == BUG_EVENT_COUNT).then_some(())
     })?;
     Some(events)
 }

@@ -34,12 +34,12 @@ pub struct Response {
 
 impl Response {
     /// The run's next event, if it delivers a response about which one of these questions can be asked.
-    pub(super) fn peek(run: &PracticeRun, later: &PracticeRun) -> Option<Self> {
+    pub(super) fn peek(run: &PracticeRun, run_after: &PracticeRun) -> Option<Self> {
         let EventName::Delivery { from, to, number, .. } = run.sim.next_event()?.name else { return None };
         let (_, flight) = run.sim.flights().find(|(key, _)| (key.from, key.to, key.number) == (from, to, number))?;
         let NetworkMessage::Peer(Either::Classic(message)) = &flight.message else { return None };
-        let (before, after) = (NodeState::of(to, run.replica(to)?), NodeState::of(to, later.replica(to)?));
-        let votes = run.replica(to)?.votes().granted;
+        let (before, after) = (NodeState::of(to, run.replica(to)?), NodeState::of(to, run_after.replica(to)?));
+        let granted_votes = run.replica(to)?.votes().granted;
         // The leader's nextIndex for the sender. The engine reports an offset from 0, and the paper counts from 1.
         let next_index_in =
             |run: &PracticeRun| Some(run.replica(to)?.peers()?.into_iter().find(|peer| peer.id == from)?.next? + 1);
@@ -55,21 +55,30 @@ impl Response {
                 match after.role {
                     RoleKind::Leader => Case::Elected,
                     _ if !granted => Case::VoteRejected,
-                    _ if votes.contains(from) => Case::VoteRepeated,
+                    _ if granted_votes.contains(from) => Case::VoteRepeated,
                     _ => Case::VoteCounted,
                 }
             }
             // `prev` is the rejected prevLogIndex. It must belong to the latest request, and nextIndex must drop by
             // one: Figure 2 does not say what to do with the rejection of an earlier request.
             (&ClassicMessage::Appended { outcome: AppendOutcome::Refused { prev, .. }, .. }, RoleKind::Leader)
-                if next_index_in(run)? == prev + 1 && next_index_in(later)? == prev =>
+                if next_index_in(run)? == prev + 1 && next_index_in(run_after)? == prev =>
             {
                 Case::Backtracks
             }
             _ => return None,
         };
         let reply = if before.role == RoleKind::Leader { Reply::AppendEntries } else { Reply::RequestVote };
-        let next_index = next_index_in(later).filter(|_| case == Case::Backtracks);
-        Some(Self { position: run.sim.steps(), from, reply, before, after, votes: votes.len(), next_index, case })
+        let next_index = next_index_in(run_after).filter(|_| case == Case::Backtracks);
+        Some(Self {
+            position: run.sim.steps(),
+            from,
+            reply,
+            before,
+            after,
+            votes: granted_votes.len(),
+            next_index,
+            case,
+        })
     }
 }

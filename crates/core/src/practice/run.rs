@@ -12,12 +12,12 @@ const ENTRIES_MAX: u64 = 8;
 const TERM_MAX: u32 = 8;
 const STEPS_MAX: u64 = 400;
 
-static CLUSTER: LazyLock<scenario::Run> =
+static BASE_RUN: LazyLock<scenario::Run> =
     LazyLock::new(|| scenario::Run::from_json(include_str!("cluster.json")).expect("cluster.json is a valid scenario"));
 
 /// The settings with every rule enabled.
 pub(super) fn correct_settings() -> &'static ClassicSettings {
-    let ProtocolSettings::Classic(settings) = &CLUSTER.protocol else { unreachable!("cluster.json specifies Raft") };
+    let ProtocolSettings::Classic(settings) = &BASE_RUN.protocol else { unreachable!("cluster.json specifies Raft") };
     settings
 }
 
@@ -32,7 +32,7 @@ pub(super) struct PracticeRun {
 
 impl PracticeRun {
     pub fn new(seed: u64, disabled_rules: RuleOptions) -> Self {
-        let scenario::Run { replicas, links, client, .. } = *CLUSTER;
+        let scenario::Run { replicas, links, client, .. } = *BASE_RUN;
         let protocol = ProtocolSettings::Classic(ClassicSettings { off: disabled_rules, ..correct_settings().clone() });
         let settings = SimSettings { replicas, seed, links, client, protocol, disks: Vec::new() };
         let sim = Sim::with_extensions(settings, Extensions::default());
@@ -46,7 +46,7 @@ impl PracticeRun {
             protocol: self.sim.settings().protocol.clone(),
             commands: self.commands.iter().copied().map(Into::into).collect(),
             position: self.sim.steps(),
-            ..CLUSTER.clone()
+            ..BASE_RUN.clone()
         }
     }
 
@@ -59,7 +59,7 @@ impl PracticeRun {
     }
 
     /// The messages in flight, in a fixed order.
-    pub fn flights(&self) -> Vec<FlightName> {
+    pub fn flight_names(&self) -> Vec<FlightName> {
         let mut flights: Vec<_> =
             self.sim.flights().map(|(key, _)| (key.from, key.to, key.number, key.is_copy)).collect();
         flights.sort();
@@ -68,14 +68,14 @@ impl PracticeRun {
 
     /// Applies a command, unless the state does not allow it.
     pub fn apply(&mut self, command: Command) {
-        let placed = Placed::by_hand(self.sim.steps(), self.sim.now_us(), command);
-        if self.sim.apply(placed).is_ok() {
-            self.commands.push(placed);
+        let placed_command = Placed::by_hand(self.sim.steps(), self.sim.now_us(), command);
+        if self.sim.apply(placed_command).is_ok() {
+            self.commands.push(placed_command);
         }
     }
 
     pub fn drop_messages(&mut self) {
-        for (from, to, number, is_copy) in self.flights() {
+        for (from, to, number, is_copy) in self.flight_names() {
             self.apply(Command::Drop { from, to, number, is_copy });
         }
     }
@@ -101,13 +101,13 @@ impl PracticeRun {
 
     /// Sometimes injects a fault or a client command.
     pub fn disturb(&mut self, random: &mut RandomStream) {
-        if let Some(command) = self.draw_command(random) {
+        if let Some(command) = self.random_command(random) {
             self.apply(command);
         }
     }
 
     /// A random write, timeout or network fault, or most often `None`. The ranges are percentages.
-    pub fn draw_command(&mut self, random: &mut RandomStream) -> Option<Command> {
+    pub fn random_command(&mut self, random: &mut RandomStream) -> Option<Command> {
         let ids = self.sim.ids();
         Some(match random.below(100) {
             0..7 => {
@@ -132,10 +132,10 @@ impl PracticeRun {
                 Command::Partition { groups }
             }
             12..15 => Command::Heal,
-            fault @ 15..31 => {
-                let (from, to, number, is_copy) = random.pick(self.flights())?;
+            roll @ 15..31 => {
+                let (from, to, number, is_copy) = random.pick(self.flight_names())?;
                 let by_us = (1 + random.below(8)) * 100_000;
-                match fault {
+                match roll {
                     15..23 => Command::Drop { from, to, number, is_copy },
                     23..29 => Command::Delay { from, to, number, is_copy, by_us },
                     _ => Command::Duplicate { from, to, number, after_us: by_us },
@@ -143,14 +143,14 @@ impl PracticeRun {
             }
             // A late copy of an AppendEntries, because entries that arrive after their successors are otherwise rare.
             31..37 => {
-                let has_entries = |name: &FlightName| {
+                let has_entries = |flight_name: &FlightName| {
                     self.sim.flights().any(|(key, flight)| {
                         let NetworkMessage::Peer(Either::Classic(message)) = &flight.message else { return false };
-                        (key.from, key.to, key.number, key.is_copy) == *name
+                        (key.from, key.to, key.number, key.is_copy) == *flight_name
                             && matches!(message, ClassicMessage::AppendEntries { records: Some(_), .. })
                     })
                 };
-                let (from, to, number, _) = random.pick(self.flights().into_iter().filter(has_entries))?;
+                let (from, to, number, _) = random.pick(self.flight_names().into_iter().filter(has_entries))?;
                 Command::Duplicate { from, to, number, after_us: (1 + random.below(4)) * 100_000 }
             }
             _ => return None,

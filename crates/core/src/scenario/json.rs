@@ -13,7 +13,7 @@ use serde_json::error::Category;
 use serde_path_to_error::Track;
 
 /// The maximum size of the input, in bytes.
-const TEXT_MAX: usize = 8_000_000;
+const TEXT_BYTES_MAX: usize = 8_000_000;
 /// The maximum lengths of an error's path and message, in characters.
 const PATH_CHARS_MAX: usize = 120;
 const MESSAGE_CHARS_MAX: usize = 600;
@@ -64,12 +64,16 @@ fn omits_behaviour(text: &str) -> bool {
 /// # Errors
 /// As with [`from_json`](super::from_json).
 pub fn read_json<T: DeserializeOwned>(root_path: &str, text: &str) -> Result<T, InputError> {
-    if text.len() > TEXT_MAX {
-        return Err(InputError::new(Code::TooMuch, root_path, format!("the text is longer than {TEXT_MAX} bytes")));
+    if text.len() > TEXT_BYTES_MAX {
+        return Err(InputError::new(
+            Code::TooMuch,
+            root_path,
+            format!("the text is longer than {TEXT_BYTES_MAX} bytes"),
+        ));
     }
     let mut reader = serde_json::Deserializer::from_str(text);
-    let mut track = Track::new();
-    let value = T::deserialize(serde_path_to_error::Deserializer::new(&mut reader, &mut track));
+    let mut path_tracker = Track::new();
+    let value = T::deserialize(serde_path_to_error::Deserializer::new(&mut reader, &mut path_tracker));
     value.and_then(|value| reader.end().map(|()| value)).map_err(|error| {
         let mut message = error.to_string();
         if error.classify() != Category::Data {
@@ -79,11 +83,11 @@ pub fn read_json<T: DeserializeOwned>(root_path: &str, text: &str) -> Result<T, 
         message.truncate(message.rfind(" at line ").unwrap_or(message.len()));
         // Serde's list of all expected names does not help a user who mistyped one.
         message.truncate(message.find(", expected one of").unwrap_or(message.len()));
-        let mut path = track.path().to_string();
+        let mut path = path_tracker.path().to_string();
         if path == "." {
             path.clear();
         }
-        if let Some(key) = unknown_key(text, &message, &error) {
+        if let Some(key) = unknown_variant_key(text, &message, &error) {
             path = if path.is_empty() { key.to_owned() } else { format!("{path}.{key}") };
         }
         let path = if path.is_empty() { root_path } else { &path };
@@ -94,16 +98,16 @@ pub fn read_json<T: DeserializeOwned>(root_path: &str, text: &str) -> Result<T, 
 
 /// The name of an unknown enum variant, if it is the key of an object, like `paxos` in `"protocol": {"paxos": {}}`.
 /// Serde's path ends at `protocol`, so the caller appends the key.
-fn unknown_key<'a>(text: &str, message: &'a str, error: &serde_json::Error) -> Option<&'a str> {
+fn unknown_variant_key<'a>(text: &str, message: &'a str, error: &serde_json::Error) -> Option<&'a str> {
     let (name, _) = message.strip_prefix("unknown variant `")?.split_once('`')?;
-    let rest = text.lines().nth(error.line().checked_sub(1)?)?.get(error.column()..)?;
-    rest.trim_start().starts_with(':').then_some(name)
+    let text_after_error = text.lines().nth(error.line().checked_sub(1)?)?.get(error.column()..)?;
+    text_after_error.trim_start().starts_with(':').then_some(name)
 }
 
 /// Converts a deserialised scenario to a run, and validates it.
 #[doc(hidden)]
-pub fn run_from_wire(wire: v1::CurrentScenario) -> Result<Run, InputError> {
-    let run = v1::run_in(wire)?;
+pub fn run_from_wire(scenario: v1::CurrentScenario) -> Result<Run, InputError> {
+    let run = v1::run_in(scenario)?;
     run.validate()?;
     Ok(run)
 }
@@ -115,8 +119,8 @@ pub fn run_to_wire(run: &Run) -> v1::CurrentScenario {
 
 /// Reads an action. Whether its nodes exist is checked when it is performed.
 #[doc(hidden)]
-pub fn action_from_wire(wire: &v1::CurrentCommand) -> Result<Action, InputError> {
-    v1::action_in("command", wire)
+pub fn action_from_wire(command: &v1::CurrentCommand) -> Result<Action, InputError> {
+    v1::action_in("command", command)
 }
 
 #[doc(hidden)]

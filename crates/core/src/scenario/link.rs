@@ -60,8 +60,8 @@ fn checksum(text: &str) -> String {
 /// Wraps a payload in the envelope.
 pub(super) fn wrap_payload(bytes: &[u8]) -> String {
     let text = format!("{VERSION}.{}", URL_SAFE_NO_PAD.encode(bytes));
-    let sum = checksum(&text);
-    text + &sum
+    let checksum_text = checksum(&text);
+    text + &checksum_text
 }
 
 /// The fragment of a URL. Text without `#` is itself the fragment, unless it contains `/`: then it is a URL with an
@@ -89,18 +89,18 @@ impl Run {
             let message = "this is a state table, not a run; it opens in the page's state editor";
             return Err(InputError::new(Code::Shape, "link", message).into());
         }
-        let Some(bytes) = v1::first_run(bytes).map_err(payload_error)? else {
+        let Some(bytes) = v1::first_run(bytes).map_err(to_link_error)? else {
             let message = "this walkthrough only refers to lessons, so it contains no run";
             return Err(InputError::new(Code::Shape, "link", message).into());
         };
         // `unpack` gives the format's own types, and `run_in` converts them to the simulation's.
-        let run = v1::run_in(v1::unpack(&bytes).map_err(payload_error)?)?;
+        let run = v1::run_in(v1::unpack(&bytes).map_err(to_link_error)?)?;
         run.validate()?;
         Ok(Some(run))
     }
 }
 
-pub(super) fn payload_error(error: v1::PayloadError) -> LinkError {
+pub(super) fn to_link_error(error: v1::PayloadError) -> LinkError {
     match error {
         v1::PayloadError::Unknown => LinkError::Unknown(VERSION.to_owned()),
         v1::PayloadError::Malformed => {
@@ -119,7 +119,7 @@ pub(super) fn unwrap_payload(fragment: &str) -> Result<Option<Vec<u8>>, LinkErro
     if text.is_empty() {
         return Ok(None);
     }
-    let text = &unescape(trim_tail(text));
+    let text = &unescape(trim_appended_punctuation(text));
     if text.len() > FRAGMENT_MAX {
         let message = format!("the link exceeds the limit of {FRAGMENT_MAX} characters");
         return Err(InputError::new(Code::TooMuch, "link", message).into());
@@ -127,9 +127,9 @@ pub(super) fn unwrap_payload(fragment: &str) -> Result<Option<Vec<u8>>, LinkErro
     if !text.is_ascii() {
         return Err(LinkError::Damaged);
     }
-    let (version, body) = text.split_once('.').ok_or(LinkError::Damaged)?;
-    let is_version = !version.is_empty() && version.len() <= 9 && version.bytes().all(|b| b.is_ascii_digit());
-    if !is_version || body.len() < CHECKSUM_LEN {
+    let (version, payload_and_checksum) = text.split_once('.').ok_or(LinkError::Damaged)?;
+    let is_valid_version = !version.is_empty() && version.len() <= 9 && version.bytes().all(|b| b.is_ascii_digit());
+    if !is_valid_version || payload_and_checksum.len() < CHECKSUM_LEN {
         return Err(LinkError::Damaged);
     }
     let (checked_text, stated_checksum) = text.split_at(text.len() - CHECKSUM_LEN);
@@ -139,7 +139,7 @@ pub(super) fn unwrap_payload(fragment: &str) -> Result<Option<Vec<u8>>, LinkErro
     if version != VERSION {
         return Err(LinkError::Unknown(version.to_owned()));
     }
-    let payload = &body[..body.len() - CHECKSUM_LEN];
+    let payload = &payload_and_checksum[..payload_and_checksum.len() - CHECKSUM_LEN];
     let bytes = URL_SAFE_NO_PAD.decode(payload).map_err(|_| LinkError::Damaged)?;
     Ok(Some(bytes))
 }
@@ -148,19 +148,19 @@ pub(super) fn unwrap_payload(fragment: &str) -> Result<Option<Vec<u8>>, LinkErro
 #[doc(hidden)]
 pub fn unescape(text: &str) -> String {
     let escapes = [("%2E", "."), ("%2e", "."), ("%2D", "-"), ("%2d", "-"), ("%5F", "_"), ("%5f", "_")];
-    escapes.into_iter().fold(text.to_owned(), |text, (escaped, letter)| text.replace(escaped, letter))
+    escapes.into_iter().fold(text.to_owned(), |text, (escaped, character)| text.replace(escaped, character))
 }
 
 /// Removes the trailing punctuation and whitespace that programs append to a URL, even if they are percent-encoded.
-fn trim_tail(mut text: &str) -> &str {
-    let is_appended = |letter: char| letter.is_whitespace() || ".,;:!?)]>'\"*".contains(letter);
+fn trim_appended_punctuation(mut text: &str) -> &str {
+    let is_appended = |character: char| character.is_whitespace() || ".,;:!?)]>'\"*".contains(character);
     loop {
         text = text.trim_end_matches(is_appended);
         // A final escape, such as `%20` for a space.
-        let Some((before, digits)) = text.rsplit_once('%') else { return text };
+        let Some((before_escape, digits)) = text.rsplit_once('%') else { return text };
         let is_escape = digits.len() == 2 && digits.bytes().all(|byte| byte.is_ascii_hexdigit());
         match u8::from_str_radix(digits, 16) {
-            Ok(byte) if is_escape && is_appended(char::from(byte)) => text = before,
+            Ok(byte) if is_escape && is_appended(char::from(byte)) => text = before_escape,
             _ => return text,
         }
     }
@@ -180,15 +180,19 @@ mod tests {
     fn cutting_or_changing_any_character_is_noticed() {
         let link = Run { title: "a title".into(), seed: u64::MAX, ..Run::default() }.to_link();
         assert_eq!(Run::from_link(&link).map(|r| r.map(|r| r.seed)), Ok(Some(u64::MAX)));
-        for cut in 1..link.len() {
-            assert!(Run::from_link(&link[..link.len() - cut]).is_err(), "cut {cut}");
-            assert_eq!(Run::from_link(&link[cut..]).err(), Some(LinkError::Damaged), "cut {cut} in front");
+        for cut_length in 1..link.len() {
+            assert!(Run::from_link(&link[..link.len() - cut_length]).is_err(), "cut {cut_length}");
+            assert_eq!(
+                Run::from_link(&link[cut_length..]).err(),
+                Some(LinkError::Damaged),
+                "cut {cut_length} in front"
+            );
         }
         for offset in 0..link.len() {
-            for with in ["A", "b", "_", "9", ".", "%"] {
-                let mut changed = link.clone();
-                changed.replace_range(offset..=offset, with);
-                assert!(changed == link || Run::from_link(&changed).is_err(), "{with} at {offset}");
+            for replacement in ["A", "b", "_", "9", ".", "%"] {
+                let mut changed_link = link.clone();
+                changed_link.replace_range(offset..=offset, replacement);
+                assert!(changed_link == link || Run::from_link(&changed_link).is_err(), "{replacement} at {offset}");
             }
         }
     }

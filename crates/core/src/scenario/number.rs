@@ -12,20 +12,23 @@ pub fn format_decimal(value: u32, unit: u32) -> String {
     if fraction == 0 {
         return whole.to_string();
     }
-    let digits = unit.ilog10() as usize;
-    format!("{whole}.{fraction:0digits$}").trim_end_matches('0').to_owned()
+    let decimal_places = unit.ilog10() as usize;
+    format!("{whole}.{fraction:0decimal_places$}").trim_end_matches('0').to_owned()
 }
 
 /// Converts the digits and decimal points of East Asian and Arabic keyboards to ASCII.
 pub fn ascii_number(text: &str) -> String {
-    let digit = |letter: char, zero: char| char::from_digit(u32::from(letter).checked_sub(zero.into())?, 10);
-    let convert = |letter| match letter {
+    let ascii_digit =
+        |character: char, zero: char| char::from_digit(u32::from(character).checked_sub(zero.into())?, 10);
+    let to_ascii = |character| match character {
         // The full-width and ideographic full stops, and the Arabic decimal separator.
         '．' | '。' | '\u{66b}' => '.',
         // The full-width, Arabic and Persian zeros. In Unicode, each is followed by its digits 1 to 9.
-        _ => ['０', '\u{660}', '\u{6f0}'].into_iter().find_map(|zero| digit(letter, zero)).unwrap_or(letter),
+        _ => {
+            ['０', '\u{660}', '\u{6f0}'].into_iter().find_map(|zero| ascii_digit(character, zero)).unwrap_or(character)
+        }
     };
-    let text: String = text.chars().map(convert).collect();
+    let text: String = text.chars().map(to_ascii).collect();
     // Many phone keypads offer only a decimal comma. "1,000" is ambiguous and stays an error.
     match text.split_once(',') {
         Some((whole, fraction)) if fraction.len() != 3 || whole == "0" => format!("{whole}.{fraction}"),
@@ -38,22 +41,26 @@ pub fn ascii_number(text: &str) -> String {
 /// # Errors
 /// [`InputError`] for the field at `path`.
 pub fn parse_decimal(path: &str, text: &str, unit: u32) -> Result<u32, InputError> {
-    let invalid =
+    let invalid_number_error =
         || InputError::new(Code::Shape, path, format!("“{}” is not a valid number for this field", text.trim()));
     let text = ascii_number(text.trim());
     let (whole, fraction) = text.split_once('.').unwrap_or((&text, "0"));
-    let digits = unit.ilog10() as usize;
+    let decimal_places = unit.ilog10() as usize;
     let is_digits = |part: &str| !part.is_empty() && part.bytes().all(|byte| byte.is_ascii_digit());
     // One decimal place always passes here, so that a field for integers accepts "7.0".
-    if !is_digits(whole) || !is_digits(fraction) || fraction.len() > digits.max(1) {
-        return Err(invalid());
+    if !is_digits(whole) || !is_digits(fraction) || fraction.len() > decimal_places.max(1) {
+        return Err(invalid_number_error());
     }
     // Pad on the right: with a unit of 1000, the fraction of "1.5" is 500.
-    let fraction: u32 = format!("{fraction:0<digits$}").parse().map_err(|_| invalid())?;
+    let fraction: u32 = format!("{fraction:0<decimal_places$}").parse().map_err(|_| invalid_number_error())?;
     if unit == 1 && fraction != 0 {
-        return Err(invalid());
+        return Err(invalid_number_error());
     }
-    whole.parse::<u32>().ok().and_then(|whole| whole.checked_mul(unit)?.checked_add(fraction)).ok_or_else(invalid)
+    whole
+        .parse::<u32>()
+        .ok()
+        .and_then(|whole| whole.checked_mul(unit)?.checked_add(fraction))
+        .ok_or_else(invalid_number_error)
 }
 
 #[cfg(test)]

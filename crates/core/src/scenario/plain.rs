@@ -6,45 +6,46 @@ const NAME_CHARS_MAX: usize = 16;
 
 /// Whether a character is invisible or changes the text direction. The zero-width joiner is excluded, because emoji
 /// sequences need it.
-fn is_invisible(letter: char) -> bool {
-    letter.is_control()
+fn is_invisible(character: char) -> bool {
+    character.is_control()
         // The soft hyphen, zero-width characters and direction marks.
-        || matches!(letter, '\u{ad}' | '\u{61c}' | '\u{180e}' | '\u{200b}' | '\u{200c}' | '\u{200e}' | '\u{200f}')
+        || matches!(character, '\u{ad}' | '\u{61c}' | '\u{180e}' | '\u{200b}' | '\u{200c}' | '\u{200e}' | '\u{200f}')
         // Line separators, direction overrides and isolates, and invisible operators.
-        || matches!(letter, '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}')
+        || matches!(character, '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{206f}')
         // The byte order mark, non-characters and tags.
-        || matches!(letter, '\u{feff}' | '\u{fffe}'..='\u{ffff}' | '\u{e0000}'..='\u{e007f}')
+        || matches!(character, '\u{feff}' | '\u{fffe}'..='\u{ffff}' | '\u{e0000}'..='\u{e007f}')
 }
 
 /// Whether a character is in a Unicode block for Hebrew, Arabic or another right-to-left script.
-const fn is_right_to_left(letter: char) -> bool {
-    matches!(letter, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefe}')
-        || matches!(letter, '\u{10800}'..='\u{10fff}' | '\u{1e800}'..='\u{1efff}')
+const fn is_right_to_left(character: char) -> bool {
+    matches!(character, '\u{590}'..='\u{8ff}' | '\u{fb1d}'..='\u{fdff}' | '\u{fe70}'..='\u{fefe}')
+        || matches!(character, '\u{10800}'..='\u{10fff}' | '\u{1e800}'..='\u{1efff}')
 }
 
 /// Whether a character combines with the preceding one: the zero-width joiner, a mark such as an accent, a variation
 /// selector, or an emoji's skin tone.
-const fn is_combining(letter: char) -> bool {
-    matches!(letter, '\u{200d}' | '\u{300}'..='\u{36f}' | '\u{20d0}'..='\u{20ff}' | '\u{fe00}'..='\u{fe0f}')
-        || matches!(letter, '\u{1f3fb}'..='\u{1f3ff}')
+const fn is_combining(character: char) -> bool {
+    matches!(character, '\u{200d}' | '\u{300}'..='\u{36f}' | '\u{20d0}'..='\u{20ff}' | '\u{fe00}'..='\u{fe0f}')
+        || matches!(character, '\u{1f3fb}'..='\u{1f3ff}')
 }
 
 /// Sanitises `text` to a single line of at most `max_chars` characters. Truncated text ends in an ellipsis.
 /// Right-to-left text is enclosed in Unicode isolates, so that it cannot reorder the surrounding text.
 #[must_use]
 pub fn plain(text: &str, max_chars: usize) -> String {
-    let single_line = text.chars().map(|letter| if letter.is_whitespace() { ' ' } else { letter });
-    let mut letters: Vec<char> = single_line.filter(|&letter| !is_invisible(letter)).take(max_chars + 1).collect();
-    if letters.len() > max_chars {
-        letters.truncate(max_chars);
+    let single_line = text.chars().map(|character| if character.is_whitespace() { ' ' } else { character });
+    let mut characters: Vec<char> =
+        single_line.filter(|&character| !is_invisible(character)).take(max_chars + 1).collect();
+    if characters.len() > max_chars {
+        characters.truncate(max_chars);
         // Avoid truncating inside a combining or emoji sequence.
-        while letters.last().is_some_and(|&last| is_combining(last)) {
-            letters.pop();
+        while characters.last().is_some_and(|&last_character| is_combining(last_character)) {
+            characters.pop();
         }
-        letters.pop();
-        letters.push('…');
+        characters.pop();
+        characters.push('…');
     }
-    let text: String = letters.iter().collect();
+    let text: String = characters.iter().collect();
     let text = text.trim();
     if text.chars().any(is_right_to_left) { format!("\u{2068}{text}\u{2069}") } else { text.to_owned() }
 }

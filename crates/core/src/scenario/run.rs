@@ -123,8 +123,8 @@ impl Run {
     /// is wiped or the user raises its matchIndex. Any disabled rule or extension is assumed to allow that. Only such a
     /// run can tell Raft's revisions apart.
     pub(super) fn can_lose_entries(&self) -> bool {
-        let planned = self.plans.iter().map(|plan| plan.command);
-        let mut actions = self.commands.iter().map(|placed| placed.command).chain(planned);
+        let planned_actions = self.plans.iter().map(|plan| plan.command);
+        let mut actions = self.commands.iter().map(|placed| placed.command).chain(planned_actions);
         !self.protocol.switched_off().is_empty()
             || self.extensions != Extensions::default()
             || actions.any(|action| {
@@ -142,15 +142,16 @@ impl Run {
     /// gets `Original`. These choices must stay when revisions are added, or existing files would change their meaning.
     #[doc(hidden)]
     pub fn with_unspecified_behaviour(self) -> Self {
-        let kraft = if self.is_recorded() { Behaviour::Unspecified } else { Behaviour::V4 };
-        let raft = if self.protocol.switched_off().is_empty() { Revision::Unspecified } else { Revision::Original };
-        self.with_behaviour(kraft, raft)
+        let kraft_revision = if self.is_recorded() { Behaviour::Unspecified } else { Behaviour::V4 };
+        let raft_revision =
+            if self.protocol.switched_off().is_empty() { Revision::Unspecified } else { Revision::Original };
+        self.with_behaviour(kraft_revision, raft_revision)
     }
 
     /// The run to replay first, and the fallbacks to try if that replay differs from the recording. There are fallbacks
     /// only if the revision is unspecified: KRaft tries `V2`, `V4` and `V1`, and Raft tries `Repairing` and `Original`.
     /// Several revisions may fit the recording and still continue differently, so the order must not change.
-    pub(crate) fn into_candidates(self) -> (Self, Vec<Self>) {
+    pub(crate) fn into_replay_candidates(self) -> (Self, Vec<Self>) {
         let fallbacks: &[Behaviour] = match &self.protocol {
             ProtocolSettings::KRaft(settings) if settings.behaviour == Behaviour::Unspecified => {
                 &[Behaviour::V4, Behaviour::V1]
@@ -165,15 +166,18 @@ impl Run {
             }
             _ => return (self, Vec::new()),
         };
-        let fallbacks = fallbacks.iter().map(|&kraft| self.clone().with_behaviour(kraft, Revision::Original)).collect();
+        let fallbacks = fallbacks
+            .iter()
+            .map(|&kraft_revision| self.clone().with_behaviour(kraft_revision, Revision::Original))
+            .collect();
         (self.with_behaviour(Behaviour::V2, Revision::Repairing), fallbacks)
     }
 
     /// Sets the revision of the run's protocol. The argument for the other protocol is ignored.
-    fn with_behaviour(mut self, kraft: Behaviour, raft: Revision) -> Self {
+    fn with_behaviour(mut self, kraft_revision: Behaviour, raft_revision: Revision) -> Self {
         match &mut self.protocol {
-            ProtocolSettings::KRaft(settings) => settings.behaviour = kraft,
-            ProtocolSettings::Classic(settings) => settings.off.set_revision(raft),
+            ProtocolSettings::KRaft(settings) => settings.behaviour = kraft_revision,
+            ProtocolSettings::Classic(settings) => settings.off.set_revision(raft_revision),
         }
         self
     }
@@ -227,16 +231,19 @@ impl Run {
     /// is scheduled for its original time, and the others are dropped.
     #[must_use]
     pub fn under(&self, family: Family) -> Self {
-        let performed = self.commands.iter().map(|placed| Plan { at_us: placed.at_us, command: placed.command });
-        let transferable = performed.chain(self.plans.iter().copied()).filter(|plan| plan.command.suits_any_run());
-        let mut plans: Vec<_> = transferable.collect();
+        let performed_actions =
+            self.commands.iter().map(|placed| Plan { at_us: placed.at_us, command: placed.command });
+        let transferable_plans =
+            performed_actions.chain(self.plans.iter().copied()).filter(|plan| plan.command.suits_any_run());
+        let mut plans: Vec<_> = transferable_plans.collect();
         plans.sort_by_key(|plan| plan.at_us);
         let changes_protocol = self.protocol.family() != family;
         // Only KRaft persists the leader, so it cannot carry over to the other protocol.
-        let start = |start: &Start| Start { leader: start.leader.filter(|_| !changes_protocol), ..start.clone() };
+        let convert_start =
+            |start: &Start| Start { leader: start.leader.filter(|_| !changes_protocol), ..start.clone() };
         Self {
             protocol: self.protocol.under(family),
-            starts: self.starts.iter().map(start).collect(),
+            starts: self.starts.iter().map(convert_start).collect(),
             commands: Vec::new(),
             plans,
             // Their positions refer to the original run.

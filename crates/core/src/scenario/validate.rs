@@ -21,13 +21,13 @@ const LATENCY_US_MAX: u32 = 600_000_000;
 /// The maximum time, in microseconds: about 300 years.
 pub(crate) const AT_US_MAX: u64 = 10_000_000_000_000_000;
 /// The lowest value allowed for a link's `latency_max_us`.
-const LATENCY_MAX_US_MIN: u32 = 100;
+const LOWEST_LATENCY_MAX_US: u32 = 100;
 /// The maximum number of applied commands in a run, and also of scheduled ones.
 pub(crate) const COMMANDS_MAX: usize = 100_000;
 /// The maximum number of records in an initial log.
 pub(super) const START_RECORDS_MAX: u64 = 10_000;
 /// The maximum size of a title, a name or a chapter's text, in bytes. Long text is truncated when it is displayed.
-const TEXT_MAX: usize = 400_000;
+const TEXT_BYTES_MAX: usize = 400_000;
 const CHAPTERS_MAX: usize = 1_000;
 /// The maximum position of a run, in steps. A run stops there, and replaying it takes about ten seconds.
 pub const POSITION_MAX: u64 = 10_000_000;
@@ -98,12 +98,12 @@ fn check_range(path: &str, value: u64, low: u64, high: u64) -> Result<(), InputE
     }
 }
 
-fn check_links(path: &str, conditions: &LinkConditions) -> Result<(), InputError> {
-    if conditions.latency_max_us < LATENCY_MAX_US_MIN {
+fn check_link_conditions(path: &str, conditions: &LinkConditions) -> Result<(), InputError> {
+    if conditions.latency_max_us < LOWEST_LATENCY_MAX_US {
         return contradiction(
             format!("{path}.latency_max_us"),
             format!(
-                "the maximum latency must be at least {LATENCY_MAX_US_MIN} µs, or leader discovery could loop \
+                "the maximum latency must be at least {LOWEST_LATENCY_MAX_US} µs, or leader discovery could loop \
                  without time advancing"
             ),
         );
@@ -150,7 +150,7 @@ fn check_kraft(path: &str, settings: &KRaftSettings) -> Result<(), InputError> {
 const RATE_PPM_MIN: u32 = PPM / 10;
 const RATE_PPM_MAX: u32 = PPM * 10;
 /// The highest group number of a partition. With group 0, there is one group for each letter of the alphabet.
-const GROUPS_MAX: u64 = 25;
+const GROUP_NUMBER_MAX: u64 = 25;
 /// The minimum interval between a client's continuous writes: one millisecond.
 const WRITE_INTERVAL_US_MIN: u32 = 1_000;
 
@@ -201,7 +201,7 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
         EventName::Client { client, .. } => check_client("client", *client),
     };
     let check_delay =
-        |field: &str, us: u32| check_range(&format!("{path}.{field}"), us.into(), 0, LATENCY_US_MAX.into());
+        |field: &str, delay_us: u32| check_range(&format!("{path}.{field}"), delay_us.into(), 0, LATENCY_US_MAX.into());
     match command {
         Command::Crash { replica, .. }
         | Command::Restart { replica, .. }
@@ -232,10 +232,10 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
             check_node("replica", *replica)?;
             check_range(&format!("{path}.rate_ppm"), (*rate_ppm).into(), RATE_PPM_MIN.into(), RATE_PPM_MAX.into())
         }
-        Command::RunNow { event: name } => check_event(name),
-        Command::PushBack { event: name, by_us } => {
-            check_event(name)?;
-            if matches!(name, EventName::Delivery { .. } | EventName::Task { .. }) {
+        Command::RunNow { event } => check_event(event),
+        Command::PushBack { event, by_us } => {
+            check_event(event)?;
+            if matches!(event, EventName::Delivery { .. } | EventName::Task { .. }) {
                 return contradiction(format!("{path}.event"), "only timers can be postponed");
             }
             check_delay("by_us", *by_us)
@@ -259,7 +259,7 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
         Command::Partition { groups } => {
             // Check the members outside the default group 0, and then the highest group number.
             groups.apart().try_for_each(|(id, _)| check_endpoint("groups", id))?;
-            check_range(&format!("{path}.groups"), groups.last().into(), 0, GROUPS_MAX)
+            check_range(&format!("{path}.groups"), groups.last().into(), 0, GROUP_NUMBER_MAX)
         }
         Command::Heal | Command::NumberEntries => Ok(()),
         Command::SetTimeout { replica, after_us } => {
@@ -293,7 +293,7 @@ pub fn validate_command(path: &str, command: &Command, replicas: u8) -> Result<(
             if let Some((from, to)) = endpoints {
                 check_link(*from, *to)?;
             }
-            check_links(&format!("{path}.conditions"), conditions)
+            check_link_conditions(&format!("{path}.conditions"), conditions)
         }
     }
 }
@@ -325,10 +325,10 @@ fn check_variants(raft: &ClassicSettings, replicas: u8) -> Result<(), InputError
     for variant in raft.off.variants() {
         // The rule that this variant alters must be neither altered by another one nor disabled.
         let rule = variant.standard_rule();
-        let variants =
+        let rival_variants =
             raft.off.variants().filter(|&other| other != variant && other.standard_rule() == rule).map(Variant::name);
-        let disabled = raft.off.iter().map(Rule::name).filter(|&name| rule.switch == Some(name));
-        if let Some(other) = variants.chain(disabled).next() {
+        let disabled_rules = raft.off.iter().map(Rule::name).filter(|&name| rule.switch == Some(name));
+        if let Some(other) = rival_variants.chain(disabled_rules).next() {
             return conflict("variants", format!("{} and {other} change the same rule", variant.name()));
         }
         if raft.reads == Reads::Lease && !variant.supports_leases() {
@@ -418,8 +418,8 @@ fn check_names(run: &Run) -> Result<(), InputError> {
 }
 
 fn check_text(path: &str, text: &str) -> Result<(), InputError> {
-    if text.len() > TEXT_MAX {
-        return Err(InputError::new(Code::TooMuch, path, format!("the text is longer than {TEXT_MAX} bytes")));
+    if text.len() > TEXT_BYTES_MAX {
+        return Err(InputError::new(Code::TooMuch, path, format!("the text is longer than {TEXT_BYTES_MAX} bytes")));
     }
     Ok(())
 }
@@ -440,7 +440,7 @@ fn check_chapters(run: &Run) -> Result<(), InputError> {
         for (choice_index, choice) in chapter.choices.iter().enumerate() {
             check_text(&format!("{path}.choices[{choice_index}]"), choice)?;
         }
-        if chapter.right.is_some_and(|right| usize::from(right) >= chapter.choices.len()) {
+        if chapter.right.is_some_and(|correct_index| usize::from(correct_index) >= chapter.choices.len()) {
             return Err(InputError::new(Code::NoSuch, format!("{path}.right"), "there is no such choice"));
         }
     }
@@ -475,12 +475,12 @@ fn check_starts(run: &Run) -> Result<(), InputError> {
     }
     // Log Matching: logs with the same epoch at an offset are identical up to that offset.
     for (index, start) in run.starts.iter().enumerate() {
-        for (other, theirs) in run.starts[..index].iter().enumerate() {
-            let last = start.log.iter().zip(&theirs.log).rposition(|(one, other)| one == other);
-            let shared = last.map_or(0, |last| last + 1);
-            if start.log[..shared] != theirs.log[..shared] {
+        for (other, other_start) in run.starts[..index].iter().enumerate() {
+            let last_match = start.log.iter().zip(&other_start.log).rposition(|(epoch, other)| epoch == other);
+            let shared_length = last_match.map_or(0, |last_match| last_match + 1);
+            if start.log[..shared_length] != other_start.log[..shared_length] {
                 let message = format!(
-                    "this log matches the log of node {} at position {shared} but differs earlier, which \
+                    "this log matches the log of node {} at position {shared_length} but differs earlier, which \
                      violates Log Matching",
                     other + 1
                 );
@@ -489,24 +489,26 @@ fn check_starts(run: &Run) -> Result<(), InputError> {
         }
     }
     // All nodes agree on the committed records, and a majority stores them.
-    let furthest = run.starts.iter().max_by_key(|start| start.high_watermark);
-    let Some((committed, most_committed)) = furthest.and_then(|start| Some((start.high_watermark?, start))) else {
+    let most_committed_start = run.starts.iter().max_by_key(|start| start.high_watermark);
+    let Some((committed_end, most_committed_start)) =
+        most_committed_start.and_then(|start| Some((start.high_watermark?, start)))
+    else {
         return Ok(());
     };
     let prefix =
         |start: &Start, end: u64| usize::try_from(end).ok().and_then(|end| start.log.get(..end).map(<[u32]>::to_vec));
     for (index, start) in run.starts.iter().enumerate() {
-        let known = start.high_watermark.unwrap_or(0);
-        if prefix(start, known) != prefix(most_committed, known) {
-            let message = format!("this log conflicts with a log that is committed up to {committed}");
+        let high_watermark = start.high_watermark.unwrap_or(0);
+        if prefix(start, high_watermark) != prefix(most_committed_start, high_watermark) {
+            let message = format!("this log conflicts with a log that is committed up to {committed_end}");
             return contradiction(format!("starts[{index}].high_watermark"), message);
         }
     }
     let has_committed_records =
-        |id: &ReplicaId| prefix(&run.starts[id.index()], committed) == prefix(most_committed, committed);
+        |id: &ReplicaId| prefix(&run.starts[id.index()], committed_end) == prefix(most_committed_start, committed_end);
     if !run.protocol.committers(voters).is_majority(voters.all().iter().filter(has_committed_records).collect()) {
-        let index = run.starts.iter().position(|start| start == most_committed).unwrap_or(0);
-        let message = format!("no majority of the voters holds the records below {committed}");
+        let index = run.starts.iter().position(|start| start == most_committed_start).unwrap_or(0);
+        let message = format!("no majority of the voters holds the records below {committed_end}");
         return contradiction(format!("starts[{index}].high_watermark"), message);
     }
     Ok(())
@@ -520,9 +522,9 @@ fn check_start(path: &str, id: ReplicaId, start: &Start, replicas: u8, voters: V
     if start.log.first() == Some(&0) || start.log.windows(2).any(|pair| pair[0] > pair[1]) {
         return error("log", "terms must be at least 1 and must not decrease".into());
     }
-    let last = start.log.last().copied().unwrap_or(0);
-    if start.epoch < last {
-        return error("epoch", format!("the epoch is lower than that of the last record ({last})"));
+    let last_epoch = start.log.last().copied().unwrap_or(0);
+    if start.epoch < last_epoch {
+        return error("epoch", format!("the epoch is lower than that of the last record ({last_epoch})"));
     }
     check_range(&format!("{path}.epoch"), start.epoch.into(), 0, EPOCH_MAX.into())?;
     if start.epoch == 0 && (start.leader.is_some() || start.voted.is_some()) {
@@ -599,13 +601,13 @@ impl Run {
 fn check_run(run: &Run) -> Result<(), InputError> {
     check_text("title", &run.title)?;
     check_range("replicas", run.replicas.into(), 1, REPLICAS_MAX.into())?;
-    check_links("links", &run.links)?;
+    check_link_conditions("links", &run.links)?;
     let age_ms = run.client.poll_state_max_age_ms;
     check_range("raft_client.poll_state_max_age_ms", age_ms.into(), 0, TIMEOUT_MS_MAX.into())?;
     check_duration("disk.sync_interval_us", run.extensions.disk.sync_interval_us)?;
     check_durations("disk", run.extensions.disk.durations)?;
     check_range("reserve_nodes", run.extensions.reserve_nodes.into(), 0, (REPLICAS_MAX - 1).into())?;
-    let capacity = run.extensions.capacity(run.replicas);
+    let node_capacity = run.extensions.capacity(run.replicas);
     check_names(run)?;
     check_protocol(run)?;
     check_starts(run)?;
@@ -616,16 +618,16 @@ fn check_run(run: &Run) -> Result<(), InputError> {
         return Err(InputError::new(Code::TooMuch, "commands", format!("there are more than {COMMANDS_MAX} items")));
     }
     let (mut earliest_step, mut earliest_us) = (0, 0);
-    for (index, placed) in run.commands.iter().enumerate() {
+    for (index, placed_action) in run.commands.iter().enumerate() {
         let path = format!("commands[{index}]");
-        if placed.step < earliest_step || placed.at_us < earliest_us {
+        if placed_action.step < earliest_step || placed_action.at_us < earliest_us {
             return contradiction(path, "commands must be in chronological order");
         }
-        check_range(&format!("{path}.step"), placed.step, 0, POSITION_MAX)?;
-        check_range(&format!("{path}.tasks"), placed.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;
-        check_range(&format!("{path}.at_us"), placed.at_us, 0, AT_US_MAX)?;
-        (earliest_step, earliest_us) = (placed.step + 1, placed.at_us);
-        validate_action(&format!("{path}.command"), &placed.command, capacity)?;
+        check_range(&format!("{path}.step"), placed_action.step, 0, POSITION_MAX)?;
+        check_range(&format!("{path}.tasks"), placed_action.tasks.into(), 0, TASKS_AT_ONCE_MAX.into())?;
+        check_range(&format!("{path}.at_us"), placed_action.at_us, 0, AT_US_MAX)?;
+        (earliest_step, earliest_us) = (placed_action.step + 1, placed_action.at_us);
+        validate_action(&format!("{path}.command"), &placed_action.command, node_capacity)?;
     }
     if run.plans.len() > COMMANDS_MAX {
         return Err(InputError::new(Code::TooMuch, "plans", format!("there are more than {COMMANDS_MAX} items")));
@@ -634,7 +636,7 @@ fn check_run(run: &Run) -> Result<(), InputError> {
     for (index, plan) in run.plans.iter().enumerate() {
         let path = format!("plans[{index}]");
         check_range(&format!("{path}.at_us"), plan.at_us, 0, AT_US_MAX)?;
-        validate_action(&format!("{path}.command"), &plan.command, capacity)?;
+        validate_action(&format!("{path}.command"), &plan.command, node_capacity)?;
     }
     Ok(())
 }

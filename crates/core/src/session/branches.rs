@@ -30,35 +30,39 @@ impl Session {
     pub fn forget_ahead(&mut self) {
         self.history.forget_ahead();
         // Drop the cached traces of those steps too. `begun` is the position, counting a partly executed step.
-        self.recent.truncate_after(self.begun());
+        self.recent_traces.truncate_after(self.begun());
     }
 
     /// Discards all other branches, and the undo and redo history.
     pub fn forget_others(&mut self) {
         self.other_branches.clear();
-        self.undo.clear();
-        self.redo.clear();
+        self.undo_stack.clear();
+        self.redo_stack.clear();
     }
 
     fn current_branch_state(&self) -> Rc<Branch> {
-        Rc::new(Branch { header: self.header.clone(), history: self.history.clone(), playhead_us: self.playhead_us })
+        Rc::new(Branch {
+            header: self.branch_header.clone(),
+            history: self.history.clone(),
+            playhead_us: self.playhead_us,
+        })
     }
 
     /// Pushes the state before an edit onto the undo stack, and clears the redo stack.
     fn push_undo(&mut self, edit: Edit, branch: Rc<Branch>) {
-        self.redo.clear();
-        if self.undo.len() == UNDO_MAX {
-            self.undo.remove(0);
+        self.redo_stack.clear();
+        if self.undo_stack.len() == UNDO_MAX {
+            self.undo_stack.remove(0);
         }
-        self.undo.push(UndoState { edit, branch, other_branches: self.other_branches.clone() });
+        self.undo_stack.push(UndoState { edit, branch, other_branches: self.other_branches.clone() });
     }
 
     /// Stores the current branch as it was before `action`, and continues under a new id.
     fn start_branch(&mut self, branch: Rc<Branch>, step: u64, at_us: u64, action: Option<Action>) {
-        let from = self.header.id;
-        self.other_branches.insert(self.other_branches.partition_point(|branch| branch.header.id < from), branch);
-        let fork = action.map(|command| Fork { from, step, at_us, command });
-        self.header = BranchHeader { id: self.next_branch_id, name: String::new(), fork };
+        let parent_id = self.branch_header.id;
+        self.other_branches.insert(self.other_branches.partition_point(|branch| branch.header.id < parent_id), branch);
+        let fork = action.map(|command| Fork { from: parent_id, step, at_us, command });
+        self.branch_header = BranchHeader { id: self.next_branch_id, name: String::new(), fork };
         self.next_branch_id += 1;
     }
 
@@ -83,13 +87,13 @@ impl Session {
         }
         let (step, at_us) = (self.position(), self.playhead_us);
         let branch = self.current_branch_state();
-        let before = Arc::new(self.sim().clone());
+        let sim_before = Arc::new(self.sim().clone());
         self.perform_without_undo(action)?;
         self.push_undo(Edit::from_action(action, Edit::Act), Rc::clone(&branch));
         if starts_branch {
             self.start_branch(branch, step, at_us, Some(action));
         }
-        self.before = Some(before);
+        self.before = Some(sim_before);
         Ok(())
     }
 
@@ -99,11 +103,11 @@ impl Session {
     pub fn perform_without_undo(&mut self, command: impl Into<Action>) -> Result<(), ActError> {
         self.check_capacity("command")?;
         // The user may have stopped within a step, after this many of its executor tasks.
-        let (step, tasks) = (self.position(), self.sim().tasks_into());
-        self.history.perform(Placed { tasks, ..Placed::manual(step, self.playhead_us, command.into()) })?;
+        let (step, tasks_done) = (self.position(), self.sim().tasks_into());
+        self.history.perform(Placed { tasks: tasks_done, ..Placed::manual(step, self.playhead_us, command.into()) })?;
         self.before = None;
         self.playhead_us = self.sim().now_us();
-        self.recent.truncate_after(step + u64::from(tasks > 0));
+        self.recent_traces.truncate_after(step + u64::from(tasks_done > 0));
         self.retain_last_trace();
         Ok(())
     }
@@ -139,13 +143,16 @@ impl Session {
             return Err(ActError::TooManyBranches);
         }
         let (step, at_us, branch) = (self.position(), self.playhead_us, self.current_branch_state());
-        let first_action =
-            continuation.actions().iter().find(|placed| placed.step >= step).map(|placed| placed.command);
+        let first_action = continuation
+            .actions()
+            .iter()
+            .find(|placed_action| placed_action.step >= step)
+            .map(|placed_action| placed_action.command);
         self.push_undo(Edit::Search, Rc::clone(&branch));
         self.start_branch(branch, step, at_us, first_action);
-        self.header.name = name;
+        self.branch_header.name = name;
         self.history = continuation.history;
-        self.recent.truncate_after(step);
+        self.recent_traces.truncate_after(step);
         self.seek(step);
         self.look_back();
         self.set_playhead(at_us);
@@ -153,11 +160,11 @@ impl Session {
     }
 
     /// Rejects a further command if the run would become too large to open.
-    fn check_capacity(&self, path: &str) -> Result<(), InputError> {
-        let past_action_count = self.actions().partition_point(|placed| placed.step < self.position());
+    fn check_capacity(&self, field_path: &str) -> Result<(), InputError> {
+        let past_action_count = self.actions().partition_point(|placed_action| placed_action.step < self.position());
         if self.is_full() || past_action_count + self.scheduled().len() >= COMMANDS_MAX {
             let message = format!("a run is limited to {POSITION_MAX} events and {COMMANDS_MAX} commands");
-            return Err(InputError::new(Code::TooMuch, path, message));
+            return Err(InputError::new(Code::TooMuch, field_path, message));
         }
         Ok(())
     }
@@ -179,7 +186,7 @@ impl Session {
     /// Returns to the [marked place](Self::mark_place), if that is the last edit, and forgets the steps since then.
     #[doc(hidden)]
     pub fn return_to_marked_place(&mut self) {
-        if let Some(undo_state) = self.undo.pop_if(|undo_state| matches!(undo_state.edit, Edit::Search)) {
+        if let Some(undo_state) = self.undo_stack.pop_if(|undo_state| matches!(undo_state.edit, Edit::Search)) {
             self.restore(undo_state);
         }
     }
@@ -189,18 +196,18 @@ impl Session {
     /// # Errors
     /// [`ActError`] if one of them is impossible. The session is then unchanged.
     pub fn perform_all(&mut self, actions: &[Action]) -> Result<(), ActError> {
-        let Some((&first, rest)) = actions.split_first() else { return Ok(()) };
+        let Some((&first_action, later_actions)) = actions.split_first() else { return Ok(()) };
         self.transaction(|session| {
-            session.perform(first)?;
-            for &action in rest {
+            session.perform(first_action)?;
+            for &action in later_actions {
                 validate_action("command", &action, session.sim().capacity())?;
-                let before = Arc::new(session.sim().clone());
+                let sim_before = Arc::new(session.sim().clone());
                 session.perform_without_undo(action)?;
-                session.before = Some(before);
+                session.before = Some(sim_before);
             }
             // The first action has created the undo entry, but the last one describes it.
-            if let (Some(undo_state), Some(&last)) = (session.undo.last_mut(), rest.last()) {
-                undo_state.edit = Edit::from_action(last, Edit::Act);
+            if let (Some(undo_state), Some(&last_action)) = (session.undo_stack.last_mut(), later_actions.last()) {
+                undo_state.edit = Edit::from_action(last_action, Edit::Act);
             }
             Ok(())
         })
@@ -235,7 +242,7 @@ impl Session {
             let (step, at_us) = (self.position(), self.playhead_us);
             self.start_branch(branch, step, at_us, Some(plan.command));
         }
-        self.recent.truncate_after(self.begun());
+        self.recent_traces.truncate_after(self.begun());
         Ok(())
     }
 
@@ -248,29 +255,29 @@ impl Session {
     /// The edit that can be undone next.
     #[must_use]
     pub fn to_undo(&self) -> Option<&Edit> {
-        self.undo.last().map(|undo_state| &undo_state.edit)
+        self.undo_stack.last().map(|undo_state| &undo_state.edit)
     }
 
     /// The edit that can be redone next.
     #[must_use]
     pub fn to_redo(&self) -> Option<&Edit> {
-        self.redo.last().map(|undo_state| &undo_state.edit)
+        self.redo_stack.last().map(|undo_state| &undo_state.edit)
     }
 
     /// Restores a saved state, and returns the state that it replaces.
     fn restore(&mut self, undo_state: UndoState) -> UndoState {
         let UndoState { edit, branch, other_branches } = undo_state;
-        let replaced = UndoState {
+        let replaced_state = UndoState {
             edit,
             branch: self.current_branch_state(),
             other_branches: std::mem::replace(&mut self.other_branches, other_branches),
         };
         self.load_branch(&branch);
-        replaced
+        replaced_state
     }
 
     fn load_branch(&mut self, branch: &Branch) {
-        self.header = branch.header.clone();
+        self.branch_header = branch.header.clone();
         self.history = branch.history.clone();
         self.playhead_us = branch.playhead_us;
         // Rebuild the traces of the recent steps, which a stored branch does not keep.
@@ -280,17 +287,17 @@ impl Session {
 
     /// Undoes the last edit; false if there is none.
     pub fn undo(&mut self) -> bool {
-        let Some(undo_state) = self.undo.pop() else { return false };
-        let replaced = self.restore(undo_state);
-        self.redo.push(replaced);
+        let Some(undo_state) = self.undo_stack.pop() else { return false };
+        let replaced_state = self.restore(undo_state);
+        self.redo_stack.push(replaced_state);
         true
     }
 
     /// Redoes the edit that was undone last; false if there is none.
     pub fn redo(&mut self) -> bool {
-        let Some(undo_state) = self.redo.pop() else { return false };
-        let replaced = self.restore(undo_state);
-        self.undo.push(replaced);
+        let Some(undo_state) = self.redo_stack.pop() else { return false };
+        let replaced_state = self.restore(undo_state);
+        self.undo_stack.push(replaced_state);
         true
     }
 
@@ -308,9 +315,9 @@ impl Session {
         };
         let mut views: Vec<BranchView> =
             self.other_branches.iter().map(|branch| view(&branch.header, &branch.history, false)).collect();
-        let current = view(&self.header, &self.history, true);
-        let index = views.iter().position(|branch| branch.id > current.id).unwrap_or(views.len());
-        views.insert(index, current);
+        let current_view = view(&self.branch_header, &self.history, true);
+        let index = views.iter().position(|branch| branch.id > current_view.id).unwrap_or(views.len());
+        views.insert(index, current_view);
         views
     }
 
@@ -318,7 +325,7 @@ impl Session {
     /// no such branch.
     #[must_use]
     pub fn fork_of(&self, id: u32) -> Option<Fork<Action>> {
-        let mut headers = self.other_branches.iter().map(|branch| &branch.header).chain([&self.header]);
+        let mut headers = self.other_branches.iter().map(|branch| &branch.header).chain([&self.branch_header]);
         headers.find(|header| header.id == id)?.fork
     }
 
@@ -331,7 +338,7 @@ impl Session {
     /// The id of the current branch.
     #[must_use]
     pub const fn branch(&self) -> u32 {
-        self.header.id
+        self.branch_header.id
     }
 
     /// Switches to another branch, at the moment where it was left. Returns false if no other branch has this id.
@@ -340,9 +347,10 @@ impl Session {
             return false;
         };
         let branch = self.other_branches.remove(index);
-        let previous = self.current_branch_state();
-        let previous_index = self.other_branches.partition_point(|branch| branch.header.id <= previous.header.id);
-        self.other_branches.insert(previous_index, previous);
+        let previous_branch = self.current_branch_state();
+        let previous_index =
+            self.other_branches.partition_point(|branch| branch.header.id <= previous_branch.header.id);
+        self.other_branches.insert(previous_index, previous_branch);
         self.load_branch(&branch);
         true
     }
@@ -351,9 +359,10 @@ impl Session {
     #[must_use]
     pub fn beside(&self, id: u32) -> Option<Self> {
         let branch = self.other_branches.iter().find(|branch| branch.header.id == id)?;
-        let mut other = Self { other_branches: Vec::new(), undo: Vec::new(), redo: Vec::new(), ..self.clone() };
-        other.load_branch(branch);
-        Some(other)
+        let mut branch_session =
+            Self { other_branches: Vec::new(), undo_stack: Vec::new(), redo_stack: Vec::new(), ..self.clone() };
+        branch_session.load_branch(branch);
+        Some(branch_session)
     }
 
     /// Renames a branch. A name that is too long is truncated.
@@ -363,9 +372,9 @@ impl Session {
             name.pop();
         }
         let branch = self.current_branch_state();
-        if id == self.header.id {
+        if id == self.branch_header.id {
             self.push_undo(Edit::Name(id), branch);
-            self.header.name = name;
+            self.branch_header.name = name;
         } else if let Some(index) = self.other_branches.iter().position(|branch| branch.header.id == id) {
             self.push_undo(Edit::Name(id), branch);
             Rc::make_mut(&mut self.other_branches[index]).header.name = name;
@@ -384,14 +393,19 @@ impl Session {
     /// prefix of the other.
     #[must_use]
     pub fn first_difference(&self, other: &Self) -> Option<u64> {
-        let (ours, theirs) = (self.history.actions(), other.history.actions());
-        let common_count = ours.iter().zip(theirs).take_while(|(one, other)| one == other).count();
-        let step = |actions: &[Placed<Action>]| actions.get(common_count).map(|placed| placed.step);
+        let (our_actions, their_actions) = (self.history.actions(), other.history.actions());
+        let common_count = our_actions
+            .iter()
+            .zip(their_actions)
+            .take_while(|(our_action, their_action)| our_action == their_action)
+            .count();
+        let first_differing_step =
+            |actions: &[Placed<Action>]| actions.get(common_count).map(|placed_action| placed_action.step);
         // An action that only one run has is a difference only if the other run has gone past its position.
-        match (step(ours), step(theirs)) {
-            (Some(one), Some(other)) => Some(one.min(other)),
-            (Some(one), None) if other.history.end() > one => Some(one),
-            (None, Some(other)) if self.history.end() > other => Some(other),
+        match (first_differing_step(our_actions), first_differing_step(their_actions)) {
+            (Some(our_step), Some(their_step)) => Some(our_step.min(their_step)),
+            (Some(our_step), None) if other.history.end() > our_step => Some(our_step),
+            (None, Some(their_step)) if self.history.end() > their_step => Some(their_step),
             _ => None,
         }
     }

@@ -108,19 +108,19 @@ pub enum Condition {
 }
 
 /// Reads a 64-bit number that is given as a number or as decimal text.
-fn number_or_text<'de, D: Deserializer<'de>>(source: D) -> Result<u64, D::Error> {
+fn number_or_text<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u64, D::Error> {
     #[derive(Deserialize)]
     #[serde(untagged, expecting = "expected a whole number below 2^64, as a number or as text")]
     enum Whole {
         Number(u64),
         Text(Big),
     }
-    let (Whole::Number(number) | Whole::Text(Big(number))) = Whole::deserialize(source)?;
+    let (Whole::Number(number) | Whole::Text(Big(number))) = Whole::deserialize(deserializer)?;
     Ok(number)
 }
 
-fn node_or_null<'de, D: Deserializer<'de>>(source: D) -> Result<u8, D::Error> {
-    Option::deserialize(source).map(Option::unwrap_or_default)
+fn node_or_null<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u8, D::Error> {
+    Option::deserialize(deserializer).map(Option::unwrap_or_default)
 }
 
 /// The names of roles in files and in the package.
@@ -163,40 +163,42 @@ impl Condition {
     /// Converts the condition's entry index, counted from `first_index`, to an offset. Returns `None` if the index is
     /// below `first_index`.
     #[must_use]
-    pub fn counted_from(mut self, first: u64) -> Option<Self> {
+    pub fn counted_from(mut self, first_index: u64) -> Option<Self> {
         if let Self::Committed { offset, .. } | Self::Copies { offset, .. } | Self::EntryTerm { offset, .. } = &mut self
         {
-            *offset = offset.checked_sub(first)?;
+            *offset = offset.checked_sub(first_index)?;
         }
         Some(self)
     }
 
     /// Whether the condition's node, if it names one, exists in a cluster of `node_count` nodes.
     #[must_use]
-    pub fn suits(mut self, replicas: u8) -> bool {
-        self.node_mut().is_none_or(|node| *node <= replicas)
+    pub fn suits(mut self, node_count: u8) -> bool {
+        self.node_mut().is_none_or(|node| *node <= node_count)
     }
 }
 
 impl Session {
     /// Whether a condition holds now. Events count only if they happened after `since_step`.
     #[must_use]
-    pub fn holds(&self, condition: Condition, since: u64) -> bool {
+    pub fn holds(&self, condition: Condition, since_step: u64) -> bool {
         let sim = self.sim();
         let node_satisfies = |node: u8, predicate: &dyn Fn(ReplicaId) -> bool| {
             sim.ids().any(|id| (node == ANY_NODE || id.0 + 1 == node) && predicate(id))
         };
-        let role = |id: ReplicaId| sim.replica(id).map(|replica| replica.status().role);
-        let log = |id: ReplicaId| sim.log(id).or_else(|| sim.disk_log(id));
+        let role_of = |id: ReplicaId| sim.replica(id).map(|replica| replica.status().role);
+        let log_of = |id: ReplicaId| sim.log(id).or_else(|| sim.disk_log(id));
         let new_marks = || {
             let marks = self.marks();
-            let from = marks.partition_point(|mark| mark.step <= since);
-            marks[from..].iter().take_while(|mark| mark.step <= self.position())
+            let first_new_mark = marks.partition_point(|mark| mark.step <= since_step);
+            marks[first_new_mark..].iter().take_while(|mark| mark.step <= self.position())
         };
         match condition {
-            Condition::Role { node, role: wanted } => node_satisfies(node, &|id| role(id) == Some(wanted)),
+            Condition::Role { node, role: required_role } => {
+                node_satisfies(node, &|id| role_of(id) == Some(required_role))
+            }
             Condition::Leaders(count) => {
-                sim.ids().filter(|&id| role(id) == Some(RoleKind::Leader)).count() == count as usize
+                sim.ids().filter(|&id| role_of(id) == Some(RoleKind::Leader)).count() == count as usize
             }
             // Ask why the node could not be elected. It can win if `Nothing` prevents it, or it leads already.
             Condition::CanWin { node } => node_satisfies(node, &|id| {
@@ -209,10 +211,11 @@ impl Session {
                 !sim.is_paused(id) && has_quorum(sim, id, |voters| reach(sim, id, voters))
             }),
             Condition::Spare(count) => {
-                let running: ReplicaSet =
+                let running_voters: ReplicaSet =
                     sim.ids().filter(|&id| sim.is_voter(id) && sim.replica(id).is_some()).collect();
-                let tolerated_failures =
-                    |set: ReplicaSet| set.intersection(running).len().saturating_sub(Voters::new(set).majority());
+                let tolerated_failures = |voter_set: ReplicaSet| {
+                    voter_set.intersection(running_voters).len().saturating_sub(Voters::new(voter_set).majority())
+                };
                 let voters = sim.voters();
                 // During joint consensus, both configurations must keep their majority.
                 voters.both().map_or(tolerated_failures(voters.all()), |[old, new]| {
@@ -221,28 +224,28 @@ impl Session {
             }
             Condition::Idle => self.is_idle(),
             Condition::Committed { node, offset } => node_satisfies(node, &|id| {
-                let committed = sim.replica(id).and_then(|replica| replica.status().committed);
-                committed.is_some_and(|committed| committed > offset)
+                let commit_index = sim.replica(id).and_then(|replica| replica.status().committed);
+                commit_index.is_some_and(|commit_index| commit_index > offset)
             }),
             Condition::Copies { offset, count } => {
                 let has_entry = |id: &ReplicaId| {
                     // An entry before the start of the log is in the snapshot.
-                    log(*id).is_some_and(|log| offset < log.start().end_offset || log.get(offset).is_some())
+                    log_of(*id).is_some_and(|log| offset < log.start().end_offset || log.get(offset).is_some())
                 };
                 sim.ids().filter(has_entry).count() == count as usize
             }
             Condition::Entries { node, count } => {
-                node_satisfies(node, &|id| log(id).is_some_and(|log| log.end_offset() == count))
+                node_satisfies(node, &|id| log_of(id).is_some_and(|log| log.end_offset() == count))
             }
             Condition::EntryTerm { node, offset, term } => node_satisfies(node, &|id| {
-                log(id).and_then(|log| log.get(offset)).is_some_and(|entry| entry.epoch == term)
+                log_of(id).and_then(|log| log.get(offset)).is_some_and(|entry| entry.epoch == term)
             }),
-            Condition::Vanished => (0..).zip(sim.clients()).any(|(client, state)| {
-                state.requests().any(|request| {
+            Condition::Vanished => (0..).zip(sim.clients()).any(|(client, client_state)| {
+                client_state.requests().any(|request| {
                     // `request.taken` lists the log entries that were created for it. `fate` tells what became of one.
-                    let is_gone = |&taken: &_| {
+                    let is_gone = |&appended_entry: &_| {
                         matches!(
-                            fate(sim, client, request.number, taken),
+                            fate(sim, client, request.number, appended_entry),
                             RequestResult::Lost | RequestResult::Overwritten
                         )
                     };
@@ -268,7 +271,7 @@ impl Session {
             Condition::NothingLeft => self.next_due_us() == crate::executor::NEVER,
             Condition::Next(jump) => {
                 new_marks().any(|mark| jump.matches_mark(mark))
-                    || self.position() > since && jump.matches_last_step(self)
+                    || self.position() > since_step && jump.matches_last_step(self)
             }
         }
     }

@@ -55,11 +55,11 @@ impl Campaign {
 
     /// Runs until a condition holds, and postpones the election timeouts of all other nodes.
     fn run_until(&mut self, is_reached: impl Fn(&Sim) -> bool) {
-        let after_us = u32::try_from(self.session.base().protocol.longest_timeout_us()).unwrap_or(u32::MAX);
+        let postponement_us = u32::try_from(self.session.base().protocol.longest_timeout_us()).unwrap_or(u32::MAX);
         let intercept = |sim: &Sim, next: NextEvent| match next.name {
             // `Sim::campaign` is the timer event that would make that node start an election.
             event if next.replica != self.node && sim.campaign(next.replica) == Some(event) => {
-                Some(Command::PushBack { event, by_us: after_us })
+                Some(Command::PushBack { event, by_us: postponement_us })
             }
             EventName::Delivery { from, to, number, is_copy } if self.drops_while_waiting => {
                 Some(Command::Drop { from, to, number, is_copy })
@@ -100,11 +100,11 @@ impl Campaign {
 
     /// Finishes the election that the node is in, if any, and starts up to `max_elections` more, until it wins. With
     /// `is_instant`, the vote messages are delivered at once, ahead of all other events.
-    fn elect(&mut self, elections: u32, is_instant: bool) {
+    fn elect(&mut self, max_elections: u32, is_instant: bool) {
         let node = self.node;
         let leads = |sim: &Sim| role(sim, node) == Some(RoleKind::Leader);
-        for election in 0..=elections {
-            if election > 0 {
+        for attempt in 0..=max_elections {
+            if attempt > 0 {
                 self.session.time_out(node);
             } else if !matches!(role(self.session.sim(), node), Some(RoleKind::Candidate | RoleKind::Prospective)) {
                 continue;
@@ -117,10 +117,10 @@ impl Campaign {
                     self.session.deliver_where(|sim, message| !leads(sim) && is_vote_message(sim, node, message));
                 }
             } else {
-                let limit_us = self.session.playhead_us() + self.session.base().protocol.longest_timeout_us();
+                let deadline_us = self.session.playhead_us() + self.session.base().protocol.longest_timeout_us();
                 self.run_until(|sim| {
                     leads(sim)
-                        || sim.now_us() > limit_us
+                        || sim.now_us() > deadline_us
                         || !in_flight(sim).any(|message| is_vote_message(sim, node, message))
                             && !sim.ids().any(|id| is_working(sim, id))
                 });
@@ -159,10 +159,10 @@ impl Campaign {
         let (replica, sim) = (self.node, self.session.sim());
         let last_entries =
             sim.ids().filter_map(|id| sim.log(id)).filter_map(|log| log.get(log.end_offset().checked_sub(1)?));
-        let values = last_entries
+        let last_values = last_entries
             .filter_map(|entry| if let Payload::Set { value, .. } = entry.payload { Some(value) } else { None });
         // The new entry gets a value that sets it apart from the last entry of every log.
-        let value = values.max().unwrap_or(0).wrapping_add(1);
+        let value = last_values.max().unwrap_or(0).wrapping_add(1);
         let new_offset = sim.log(replica).map_or(0, crate::raft::Log::end_offset);
         self.session.apply(Command::Append { replica, key: 0, value, count: 1 });
         let is_replicated = |sim: &Sim| {
@@ -179,16 +179,16 @@ impl Session {
     /// A continuation in which `node` leads and every voter has its log, or `is_goal_reached` holds before that.
     #[doc(hidden)]
     pub fn takeover(&self, node: ReplicaId, is_goal_reached: impl Fn(&Sim) -> bool) -> Option<Self> {
-        self.as_leader(node, |campaign| campaign.replicate(&is_goal_reached))
+        self.continue_with_leader(node, |campaign| campaign.replicate(&is_goal_reached))
     }
 
     /// A continuation in which `node` leads and commits all entries of its log.
     #[doc(hidden)]
     #[must_use]
     pub fn commit_log_of(&self, node: ReplicaId) -> Option<Self> {
-        let end = stored_log(self.sim(), node)?.end_offset();
-        let is_committed = |sim: &Sim| sim.status(node).and_then(|status| status.committed) >= Some(end);
-        self.ending_at(self.position()).as_leader(node, |campaign| {
+        let end_offset = stored_log(self.sim(), node)?.end_offset();
+        let is_committed = |sim: &Sim| sim.status(node).and_then(|status| status.committed) >= Some(end_offset);
+        self.ending_at(self.position()).continue_with_leader(node, |campaign| {
             if campaign.replicate(&is_committed) {
                 campaign.run_until(|sim| is_committed(sim) || role(sim, node) != Some(RoleKind::Leader));
             }
@@ -196,20 +196,20 @@ impl Session {
         })
     }
 
-    /// A continuation in which `node` leads, and then `achieve` succeeds. It first tries with the fewest interventions.
-    fn as_leader(&self, node: ReplicaId, achieve: impl Fn(&mut Campaign) -> bool) -> Option<Self> {
+    /// A continuation in which `node` leads, and then `reach_goal` succeeds. It first tries with the fewest interventions.
+    fn continue_with_leader(&self, node: ReplicaId, reach_goal: impl Fn(&mut Campaign) -> bool) -> Option<Self> {
         [false, true].into_iter().find_map(|is_thorough| {
             let mut campaign = Campaign { session: self.detached(), node, drops_while_waiting: false };
             campaign.remove_obstacles(is_thorough);
             if !campaign.leads() {
-                let answer = prospect(campaign.session.sim(), campaign.session.playhead_us(), node).because;
-                if matches!(answer, QuestionAnswer::LogBehind { .. } | QuestionAnswer::IsObserver) {
+                let obstacle = prospect(campaign.session.sim(), campaign.session.playhead_us(), node).because;
+                if matches!(obstacle, QuestionAnswer::LogBehind { .. } | QuestionAnswer::IsObserver) {
                     return None;
                 }
                 let is_instant = false;
                 campaign.elect(ELECTIONS_MAX, is_instant);
             }
-            (campaign.leads() && achieve(&mut campaign)).then_some(campaign.session)
+            (campaign.leads() && reach_goal(&mut campaign)).then_some(campaign.session)
         })
     }
 

@@ -12,8 +12,8 @@ use crate::sim::{Command, EventName, FlightName, NextEvent, Sim};
 pub(crate) struct Budget(pub u64);
 
 impl Budget {
-    pub const fn allows_more_after(self, events: u64) -> bool {
-        events < self.0
+    pub const fn allows_more_after(self, event_count: u64) -> bool {
+        event_count < self.0
     }
 }
 
@@ -55,8 +55,8 @@ pub(crate) trait Driver: Sized {
     /// for it. `is_selected` is asked again before each event.
     fn finish_work(&mut self, budget: Budget, is_selected: impl Fn(&Sim, ReplicaId) -> bool) {
         let next_busy_node = |sim: &Sim| sim.ids().find(|&id| is_working(sim, id) && is_selected(sim, id));
-        let finish = |sim: &Sim, _| Some(Command::RunNow { event: sim.work_event(next_busy_node(sim)?)? });
-        self.drive_until(budget, |run| next_busy_node(run.sim()).is_none(), finish);
+        let run_pending_work = |sim: &Sim, _| Some(Command::RunNow { event: sim.work_event(next_busy_node(sim)?)? });
+        self.drive_until(budget, |driver| next_busy_node(driver.sim()).is_none(), run_pending_work);
     }
 
     /// Lets events happen until `is_reached` holds. `intercept` can give a command to perform instead of the next
@@ -71,8 +71,8 @@ pub(crate) trait Driver: Sized {
             if is_reached(self) {
                 return true;
             }
-            let Some(next) = self.sim().next_event() else { break };
-            let is_intercepted = intercept(self.sim(), next).is_some_and(|command| self.apply(command));
+            let Some(next_event) = self.sim().next_event() else { break };
+            let is_intercepted = intercept(self.sim(), next_event).is_some_and(|command| self.apply(command));
             if !is_intercepted && !self.step() {
                 break;
             }
@@ -102,7 +102,7 @@ pub(super) fn is_working(sim: &Sim, id: ReplicaId) -> bool {
 
 /// The messages in the order in which they are due.
 pub(super) fn in_flight(sim: &Sim) -> impl Iterator<Item = FlightName> + use<> {
-    sim.pending().into_iter().filter_map(|next| match next.name {
+    sim.pending().into_iter().filter_map(|next_event| match next_event.name {
         EventName::Delivery { from, to, number, is_copy } => Some((from, to, number, is_copy)),
         _ => None,
     })

@@ -16,7 +16,7 @@ pub(crate) struct DryRun {
 }
 
 /// The node that the last event has elected, and its term.
-pub(crate) fn elected(sim: &Sim) -> Option<(ReplicaId, u32)> {
+pub(crate) fn just_elected(sim: &Sim) -> Option<(ReplicaId, u32)> {
     sim.last_step().iter().find_map(|event| match event.what {
         TraceEventKind::Note(note) => note
             .role_change()
@@ -44,23 +44,23 @@ impl DryRun {
     /// a move fails.
     pub fn replay(&self, session: &Session) -> Option<Session> {
         let mut session = session.ending_at(session.position());
-        let is_replayed = self.moves.iter().all(|placed| match placed {
-            Some(placed) => {
-                session.set_playhead(placed.at_us);
-                session.apply(placed.command)
+        let is_replayed = self.moves.iter().all(|placed_command| match placed_command {
+            Some(placed_command) => {
+                session.set_playhead(placed_command.at_us);
+                session.apply(placed_command.command)
             }
             None => session.step(),
         });
         is_replayed.then_some(session)
     }
 
-    fn advance(&mut self, placed: Option<Placed>) -> bool {
-        let has_moved = match placed {
-            Some(placed) => self.sim.apply(placed).is_ok(),
+    fn make_move(&mut self, placed_command: Option<Placed>) -> bool {
+        let has_moved = match placed_command {
+            Some(placed_command) => self.sim.apply(placed_command).is_ok(),
             None => self.sim.step(),
         };
         if has_moved {
-            self.moves.push(placed);
+            self.moves.push(placed_command);
             self.now_us = self.sim.now_us();
         }
         has_moved
@@ -73,10 +73,10 @@ impl Driver for DryRun {
     }
 
     fn apply(&mut self, command: Command) -> bool {
-        self.advance(Some(Placed::by_hand(self.sim.steps(), self.now_us, command)))
+        self.make_move(Some(Placed::by_hand(self.sim.steps(), self.now_us, command)))
     }
 
     fn step(&mut self) -> bool {
-        self.advance(None)
+        self.make_move(None)
     }
 }

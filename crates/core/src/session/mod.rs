@@ -44,7 +44,7 @@ pub use condition::Condition;
 #[doc(hidden)]
 pub use demonstration::Demonstration;
 pub(crate) use driver::{Budget, Driver};
-pub(crate) use dry_run::{DryRun, elected};
+pub(crate) use dry_run::{DryRun, just_elected};
 pub use opening::{Difference, Opening};
 #[doc(hidden)]
 pub use saved::SavedBranch;
@@ -63,7 +63,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 /// The maximum number of steps that [`Session::elect`] waits for an election.
-const ELECTION_STEPS: u32 = 2_000;
+const ELECTION_STEPS_MAX: u32 = 2_000;
 
 /// A message that was lost in flight and is still drawn.
 #[derive(Clone, Copy, Debug)]
@@ -86,18 +86,18 @@ pub struct Session {
     names: Vec<String>,
     history: History,
     playhead_us: u64,
-    lost: Vec<LostFlight>,
+    lost_flights: Vec<LostFlight>,
     last_trace: Vec<TraceEvent>,
     /// The rest of the last trace: the events for which [`TraceEvent`] has no variant.
-    last_extended: Vec<ExtendedEvent>,
-    recent: RecentTraces,
+    last_extended_events: Vec<ExtendedEvent>,
+    recent_traces: RecentTraces,
     /// The cluster before the last step, for showing what the step changed. `None` while the run plays.
     before: Option<Arc<Sim>>,
     /// The id, the name and the origin of the current branch.
-    header: branch::BranchHeader,
+    branch_header: branch::BranchHeader,
     other_branches: Vec<Rc<Branch>>,
-    undo: Vec<UndoState>,
-    redo: Vec<UndoState>,
+    undo_stack: Vec<UndoState>,
+    redo_stack: Vec<UndoState>,
     /// The number of branches created so far, which is also the id of the next one.
     next_branch_id: u32,
     /// Where the replay departed from the stored run when the session was opened, if it did.
@@ -154,18 +154,18 @@ impl Session {
 
     /// Makes a node start an election, and runs until the election ends. Returns whether the node is the leader.
     pub fn elect(&mut self, id: ReplicaId) -> bool {
-        let role = |sim: &Sim| sim.replica(id).map(|replica| replica.status().role);
+        let role_in = |sim: &Sim| sim.replica(id).map(|replica| replica.status().role);
         if let Some(event) = self.sim().campaign(id)
             && self.act(Command::RunNow { event }).is_err()
         {
             return false;
         }
-        for _ in 0..ELECTION_STEPS {
-            if !matches!(role(self.sim()), Some(RoleKind::Candidate | RoleKind::Prospective)) || !self.step() {
+        for _ in 0..ELECTION_STEPS_MAX {
+            if !matches!(role_in(self.sim()), Some(RoleKind::Candidate | RoleKind::Prospective)) || !self.step() {
                 break;
             }
         }
-        role(self.sim()) == Some(RoleKind::Leader)
+        role_in(self.sim()) == Some(RoleKind::Leader)
     }
 
     /// The default session, which the page opens when there is no link.
@@ -186,15 +186,15 @@ impl Session {
             base: Run { commands: Vec::new(), plans: Vec::new(), ..run },
             history,
             playhead_us,
-            lost: Vec::new(),
+            lost_flights: Vec::new(),
             last_trace: Vec::new(),
-            last_extended: Vec::new(),
-            recent: RecentTraces::default(),
+            last_extended_events: Vec::new(),
+            recent_traces: RecentTraces::default(),
             before: None,
-            header: branch::BranchHeader::default(),
+            branch_header: branch::BranchHeader::default(),
             other_branches: Vec::new(),
-            undo: Vec::new(),
-            redo: Vec::new(),
+            undo_stack: Vec::new(),
+            redo_stack: Vec::new(),
             next_branch_id: 1,
             difference: None,
         };
@@ -278,7 +278,7 @@ impl Session {
     /// The lost messages that are still drawn, because they would not have arrived yet.
     #[must_use]
     pub fn lost(&self) -> &[LostFlight] {
-        &self.lost
+        &self.lost_flights
     }
 
     /// The number of steps that have begun: the position, plus one if a step [is open](Self::is_open).
@@ -296,27 +296,27 @@ impl Session {
     /// Like [`recent`](Self::recent), with the [extended events](ExtendedEvent).
     #[doc(hidden)]
     pub fn traces(&self) -> impl DoubleEndedIterator<Item = (u64, StepTrace<'_>)> {
-        self.recent.iter()
+        self.recent_traces.iter()
     }
 
     /// The trace of the step that ends at a position, if it is retained.
     #[doc(hidden)]
     pub fn trace_at(&self, step: u64) -> Option<StepTrace<'_>> {
-        self.recent.get(step)
+        self.recent_traces.get(step)
     }
 
     /// Like [`last_step`](Self::last_step), with the [extended events](ExtendedEvent).
     #[doc(hidden)]
     #[must_use]
     pub fn last_trace(&self) -> StepTrace<'_> {
-        StepTrace::new(&self.last_trace, &self.last_extended)
+        StepTrace::new(&self.last_trace, &self.last_extended_events)
     }
 
     /// The messages in the retained traces that were sent up to the current position, in order.
     pub fn sent(&self) -> impl Iterator<Item = &TraceEvent> {
         let position = self.begun();
-        let past = self.recent().take_while(move |&(step, _)| step <= position);
-        past.flat_map(|(_, trace)| trace).filter(|event| matches!(event.what, TraceEventKind::Sent { .. }))
+        let past_steps = self.recent().take_while(move |&(step, _)| step <= position);
+        past_steps.flat_map(|(_, trace)| trace).filter(|event| matches!(event.what, TraceEventKind::Sent { .. }))
     }
 
     /// The cluster before the last step; `None` while the run plays.
@@ -328,27 +328,27 @@ impl Session {
     /// Replays the run and returns the cluster right after a step, or `None` if the run has not reached that step.
     #[must_use]
     pub fn after_step(&self, step: u64) -> Option<Sim> {
-        let mut found = None;
-        self.history.visit(step, step, |sim, _| found = Some(sim.clone()));
-        found
+        let mut sim_after_step = None;
+        self.history.visit(step, step, |sim, _| sim_after_step = Some(sim.clone()));
+        sim_after_step
     }
 
     /// Replays the recorded steps from `first_step` to `last_step`, and passes the trace of each to `visitor`. A step
     /// is identified by the position after it. The session's position does not change.
-    pub fn visit(&self, first: u64, last: u64, each: &mut dyn FnMut(u64, &[TraceEvent])) {
-        self.visit_traces(first, last, &mut |step, trace| each(step, trace.events));
+    pub fn visit(&self, first_step: u64, last_step: u64, visitor: &mut dyn FnMut(u64, &[TraceEvent])) {
+        self.visit_traces(first_step, last_step, &mut |step, trace| visitor(step, trace.events));
     }
 
     /// Like [`visit`](Self::visit), with the [extended events](ExtendedEvent).
     #[doc(hidden)]
-    pub fn visit_traces(&self, first: u64, last: u64, each: &mut dyn FnMut(u64, StepTrace<'_>)) {
-        let last = last.min(self.length());
-        self.history.visit(first.max(1), last, |sim, _| each(sim.steps(), sim.last_trace()));
+    pub fn visit_traces(&self, first_step: u64, last_step: u64, visitor: &mut dyn FnMut(u64, StepTrace<'_>)) {
+        let last_step = last_step.min(self.length());
+        self.history.visit(first_step.max(1), last_step, |sim, _| visitor(sim.steps(), sim.last_trace()));
     }
 
     /// Like [`visit`](Self::visit), with the cluster after each step. Position 0 is the start.
-    pub(crate) fn visit_states(&self, first: u64, last: u64, each: &mut dyn FnMut(&Sim)) {
-        self.history.visit(first, last.min(self.length()), |sim, _| each(sim));
+    pub(crate) fn visit_states(&self, first_step: u64, last_step: u64, visitor: &mut dyn FnMut(&Sim)) {
+        self.history.visit(first_step, last_step.min(self.length()), |sim, _| visitor(sim));
     }
 
     #[expect(deprecated, reason = "the released `settings` returns the title too")]
@@ -402,7 +402,8 @@ impl Session {
         let is_in_flight = |held: Option<(u64, u64)>, queued_us: Option<u64>| {
             held.is_none() && queued_us.is_none_or(|at_us| at_us > now_us)
         };
-        self.sim().flights().any(|(_, flight)| is_in_flight(flight.held, flight.door_us)) || !self.lost.is_empty()
+        self.sim().flights().any(|(_, flight)| is_in_flight(flight.held, flight.door_us))
+            || !self.lost_flights.is_empty()
     }
 
     /// The leader with the highest epoch, and that epoch.
@@ -466,7 +467,7 @@ impl Session {
             return false;
         }
         self.playhead_us = self.sim().now_us();
-        self.lost.retain(|lost| lost.at_us > self.playhead_us);
+        self.lost_flights.retain(|flight| flight.at_us > self.playhead_us);
         self.retain_last_trace();
         true
     }
@@ -474,14 +475,14 @@ impl Session {
     fn copy_last_trace(&mut self) {
         let trace = self.history.now().last_trace();
         trace.events.clone_into(&mut self.last_trace);
-        trace.extended.clone_into(&mut self.last_extended);
+        trace.extended.clone_into(&mut self.last_extended_events);
     }
 
     /// Retains the trace of the last step for display.
     fn retain_last_trace(&mut self) {
         self.copy_last_trace();
-        collect_lost(&mut self.lost, &self.last_trace);
-        self.recent.put(self.begun(), self.history.now().last_trace());
+        collect_lost(&mut self.lost_flights, &self.last_trace);
+        self.recent_traces.put(self.begun(), self.history.now().last_trace());
     }
 
     /// Seeks to a position.
@@ -505,22 +506,24 @@ impl Session {
     /// only if their traces are not retained.
     fn refresh_traces(&mut self) {
         let position = self.position();
-        if self.is_open() || !self.recent.covers(position.saturating_sub(LOST_MESSAGE_WINDOW_STEPS), position) {
+        if self.is_open() || !self.recent_traces.covers(position.saturating_sub(LOST_MESSAGE_WINDOW_STEPS), position) {
             self.look_back();
             return;
         }
         let now_us = self.sim().now_us();
         // Use the previous state if the history still has it, and otherwise replay up to it.
-        let before = self.history.before().filter(|before| before.steps() + 1 == position);
-        self.before = before.cloned().or_else(|| self.after_step(position.checked_sub(1)?)).map(Arc::new);
-        self.lost.clear();
-        let nearby_traces =
-            self.recent.iter().filter(|&(step, _)| step + LOST_MESSAGE_WINDOW_STEPS > position && step <= position);
+        let previous_sim = self.history.before().filter(|previous_sim| previous_sim.steps() + 1 == position);
+        self.before = previous_sim.cloned().or_else(|| self.after_step(position.checked_sub(1)?)).map(Arc::new);
+        self.lost_flights.clear();
+        let nearby_traces = self
+            .recent_traces
+            .iter()
+            .filter(|&(step, _)| step + LOST_MESSAGE_WINDOW_STEPS > position && step <= position);
         for (_, trace) in nearby_traces {
-            collect_lost(&mut self.lost, trace.events);
+            collect_lost(&mut self.lost_flights, trace.events);
         }
         self.copy_last_trace();
-        self.lost.retain(|flight| flight.at_us > now_us);
+        self.lost_flights.retain(|flight| flight.at_us > now_us);
     }
 
     /// Replays the steps around the current position, to rebuild the retained traces, the lost messages and the
@@ -528,32 +531,32 @@ impl Session {
     pub fn look_back(&mut self) {
         let position = self.position();
         let now_us = self.sim().now_us();
-        let mut lost = Vec::new();
-        let mut recent = RecentTraces::default();
-        let mut before = None;
+        let mut lost_flights = Vec::new();
+        let mut recent_traces = RecentTraces::default();
+        let mut previous_sim = None;
         let is_open = self.is_open();
-        let last = if is_open { position } else { self.length().min(position + REPLAY_STEPS_AFTER) };
-        self.history.visit(position.saturating_sub(REPLAY_STEPS_BEFORE), last, |sim, trace| {
+        let last_step = if is_open { position } else { self.length().min(position + REPLAY_STEPS_AFTER) };
+        self.history.visit(position.saturating_sub(REPLAY_STEPS_BEFORE), last_step, |sim, trace| {
             let step = sim.steps();
             if step + LOST_MESSAGE_WINDOW_STEPS > position && step <= position {
-                collect_lost(&mut lost, trace);
+                collect_lost(&mut lost_flights, trace);
             }
             if step + 1 == self.begun() {
-                before = Some(Arc::new(sim.clone()));
+                previous_sim = Some(Arc::new(sim.clone()));
             }
             if step > 0 {
-                recent.put(step, sim.last_trace());
+                recent_traces.put(step, sim.last_trace());
             }
         });
-        self.recent = recent;
-        self.before = before;
-        self.lost = lost;
+        self.recent_traces = recent_traces;
+        self.before = previous_sim;
+        self.lost_flights = lost_flights;
         if is_open {
             self.retain_last_trace();
         } else {
             self.copy_last_trace();
         }
-        self.lost.retain(|flight| flight.at_us > now_us);
+        self.lost_flights.retain(|flight| flight.at_us > now_us);
     }
 }
 
@@ -564,10 +567,10 @@ const LOST_MESSAGE_WINDOW_STEPS: u64 = 200;
 const REPLAY_STEPS_BEFORE: u64 = 800;
 const REPLAY_STEPS_AFTER: u64 = 200;
 
-fn collect_lost(lost: &mut Vec<LostFlight>, trace: &[TraceEvent]) {
+fn collect_lost(lost_flights: &mut Vec<LostFlight>, trace: &[TraceEvent]) {
     for event in trace {
         if let TraceEventKind::Sent { at_us, fate: SendOutcome::Lost | SendOutcome::Cut, .. } = event.what {
-            lost.push(LostFlight { sent: *event, at_us });
+            lost_flights.push(LostFlight { sent: *event, at_us });
         }
     }
 }

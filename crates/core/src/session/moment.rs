@@ -9,16 +9,16 @@ impl Session {
     #[doc(hidden)]
     pub fn at_moment_of(&self, other: &Self) -> Option<Self> {
         // The run without its title, actions and position, which leaves the settings and the seed.
-        let settings = |session: &Self| Run { title: String::new(), ..session.base.at_start(session.base.seed) };
-        if other.position() > self.length() || settings(self) != settings(other) {
+        let settings_of = |session: &Self| Run { title: String::new(), ..session.base.at_start(session.base.seed) };
+        if other.position() > self.length() || settings_of(self) != settings_of(other) {
             return None;
         }
-        let mut copy = self.clone();
+        let mut session_copy = self.clone();
         let tasks_into_step = other.sim().tasks_into();
-        copy.seek_task(other.position(), tasks_into_step);
-        copy.set_playhead(other.playhead_us());
+        session_copy.seek_task(other.position(), tasks_into_step);
+        session_copy.set_playhead(other.playhead_us());
         // The sessions may have had different actions, so compare the hashes of their runs and states.
-        (copy.digests() == other.digests()).then_some(copy)
+        (session_copy.digests() == other.digests()).then_some(session_copy)
     }
 
     /// Like [`at_moment_of`](Self::at_moment_of), but searches all branches, starting with the current one.
@@ -26,9 +26,9 @@ impl Session {
     pub fn find_moment(&self, other: &Self) -> Option<Self> {
         self.at_moment_of(other).or_else(|| {
             self.other_branches.iter().find_map(|branch| {
-                let mut copy = self.clone();
-                copy.switch(branch.header.id);
-                copy.at_moment_of(other)
+                let mut session_copy = self.clone();
+                session_copy.switch(branch.header.id);
+                session_copy.at_moment_of(other)
             })
         })
     }

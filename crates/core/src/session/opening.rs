@@ -61,27 +61,27 @@ impl Opening {
     /// [`InputError`] if the run is invalid.
     pub fn of(run: Run) -> Result<Self, InputError> {
         run.validate()?;
-        let (run, fallbacks) = run.into_candidates();
+        let (run, fallbacks) = run.into_replay_candidates();
         let history = initial_history(&run);
-        let last_position = run.commands.last().map_or(0, |placed| placed.step + 1);
+        let last_position = run.commands.last().map_or(0, |command| command.step + 1);
         Ok(Self { run, history, last_position, phase: Phase::Replaying, fallbacks })
     }
 
     /// Also replays the history that had been played beyond the run's moment, up to the position `length`.
     #[doc(hidden)]
-    pub fn through(self, length: u64) -> Self {
+    pub fn extended_to(self, length: u64) -> Self {
         Self { last_position: self.last_position.max(length), ..self }
     }
 
     /// How many steps have been replayed, and how many there are to replay in all.
     #[must_use]
     pub fn progress(&self) -> (u64, u64) {
-        let total = self.last_position.max(self.run.position);
+        let total_steps = self.last_position.max(self.run.position);
         match &self.phase {
-            Phase::Replaying | Phase::Migrated(_) => (self.history.now().steps(), total),
-            Phase::Migrating(migration, _) => (migration.steps().min(total), total),
+            Phase::Replaying | Phase::Migrated(_) => (self.history.now().steps(), total_steps),
+            Phase::Migrating(migration, _) => (migration.steps().min(total_steps), total_steps),
             Phase::Retrying(fallback, _) => fallback.progress(),
-            Phase::Done(_) => (total, total),
+            Phase::Done(_) => (total_steps, total_steps),
         }
     }
 
@@ -92,27 +92,27 @@ impl Opening {
     pub fn go_on(&mut self, steps_max: u64) -> Result<bool, InputError> {
         match &mut self.phase {
             Phase::Replaying => {
-                let outcome = match self.replay(steps_max) {
+                let replay_mismatch = match self.replay(steps_max) {
                     Ok(false) => return Ok(false),
                     Ok(true) => self.difference().map(Ok),
                     Err(error) => Some(Err(error)),
                 };
-                self.phase = match outcome {
-                    Some(outcome) => self.after_mismatch(outcome)?,
+                self.phase = match replay_mismatch {
+                    Some(replay_mismatch) => self.phase_after_mismatch(replay_mismatch)?,
                     None => Phase::Done(None),
                 };
             }
-            Phase::Retrying(fallback, outcome) => match fallback.go_on(steps_max) {
+            Phase::Retrying(fallback, replay_mismatch) => match fallback.go_on(steps_max) {
                 Ok(false) => return Ok(false),
-                Ok(true) if fallback.improves_on(outcome) => *self = Self::clone(fallback),
-                Ok(true) | Err(_) => self.phase = Phase::Done(Some(outcome.clone()?)),
+                Ok(true) if fallback.improves_on(replay_mismatch) => *self = Self::clone(fallback),
+                Ok(true) | Err(_) => self.phase = Phase::Done(Some(replay_mismatch.clone()?)),
             },
-            Phase::Migrating(migration, outcome) => {
+            Phase::Migrating(migration, replay_mismatch) => {
                 if (0..steps_max).all(|_| migration.step()) {
                     return Ok(false);
                 }
-                let (migration, outcome) = (Migration::clone(migration), outcome.clone());
-                self.choose_migration(migration, outcome)?;
+                let (migration, replay_mismatch) = (Migration::clone(migration), replay_mismatch.clone());
+                self.choose_migration(migration, replay_mismatch)?;
             }
             &mut Phase::Migrated(difference) => {
                 if !self.replay(steps_max)? {
@@ -127,15 +127,16 @@ impl Opening {
     }
 
     /// The phase that follows a first replay with a difference or an error.
-    fn after_mismatch(&mut self, outcome: Mismatch) -> Result<Phase, InputError> {
+    fn phase_after_mismatch(&mut self, replay_mismatch: Mismatch) -> Result<Phase, InputError> {
         let mut fallbacks = std::mem::take(&mut self.fallbacks).into_iter();
         if let Some(fallback) = fallbacks.next() {
-            let fallback = Self { fallbacks: fallbacks.collect(), ..Self::of(fallback)?.through(self.last_position) };
-            return Ok(Phase::Retrying(Box::new(fallback), outcome));
+            let fallback =
+                Self { fallbacks: fallbacks.collect(), ..Self::of(fallback)?.extended_to(self.last_position) };
+            return Ok(Phase::Retrying(Box::new(fallback), replay_mismatch));
         }
         Ok(match Migration::new(&self.run, sim_settings(&self.run)) {
-            Some(migration) => Phase::Migrating(Box::new(migration), outcome),
-            None => Phase::Done(Some(outcome?)),
+            Some(migration) => Phase::Migrating(Box::new(migration), replay_mismatch),
+            None => Phase::Done(Some(replay_mismatch?)),
         })
     }
 
@@ -146,44 +147,46 @@ impl Opening {
             Difference::Moment => usize::MAX,
         };
         match (&self.phase, other) {
-            (Phase::Done(Some(own)), Ok(other)) => matching_commands(own) > matching_commands(other),
+            (Phase::Done(Some(own_difference)), Ok(other_difference)) => {
+                matching_commands(own_difference) > matching_commands(other_difference)
+            }
             _ => true,
         }
     }
 
     /// Continues with the migrated run if the recorded digests fit the preview release better than the current one.
-    fn choose_migration(&mut self, migration: Migration, outcome: Mismatch) -> Result<(), InputError> {
+    fn choose_migration(&mut self, migration: Migration, replay_mismatch: Mismatch) -> Result<(), InputError> {
         let command_count = self.run.commands.len();
-        let replayed_count = self.run.commands.partition_point(|placed| placed.step < self.history.end());
-        let mismatch = self.first_mismatch();
+        let replayed_count = self.run.commands.partition_point(|command| command.step < self.history.end());
+        let mismatch_index = self.first_mismatching_command();
         // How many commands replay as recorded, under each of the two releases.
         let (matching_as_current, matching_as_preview) =
-            (mismatch.unwrap_or(replayed_count), migration.diverges_at.unwrap_or(command_count));
+            (mismatch_index.unwrap_or(replayed_count), migration.diverges_at.unwrap_or(command_count));
         // If both match equally many, the digests do not reveal the release. The run is then migrated only if it would
         // not open otherwise, and its error looks like a divergence: a wrong check byte, or a missing or mistimed
         // event.
         let mut lacks_event =
             || matches!(self.history.step(), Err(CommandError::WrongTime { .. } | CommandError::NoSuchEvent));
         let is_undecided = matching_as_preview == matching_as_current
-            && outcome.is_err()
+            && replay_mismatch.is_err()
             && self.run.digest.is_some()
-            && (mismatch.is_some() || lacks_event());
+            && (mismatch_index.is_some() || lacks_event());
         if migration.is_moment_verified || matching_as_preview > matching_as_current || is_undecided {
             // The check byte of a command covers everything before it, so a later command also verifies the moment.
             let is_verified = migration.is_moment_verified || self.run.position < self.last_position;
-            let moment = (self.run.digest.is_some() && !is_verified).then_some(Difference::Moment);
-            let difference = migration.diverges_at.map(Difference::Command).or(moment);
+            let moment_difference = (self.run.digest.is_some() && !is_verified).then_some(Difference::Moment);
+            let difference = migration.diverges_at.map(Difference::Command).or(moment_difference);
             *self = Self { phase: Phase::Migrated(difference), ..Self::of(migration.into_run())? };
         } else {
-            self.phase = Phase::Done(Some(outcome?));
+            self.phase = Phase::Done(Some(replay_mismatch?));
         }
         Ok(())
     }
 
     /// Replays at most `steps_max` steps. After the last one it goes to the run's moment and returns true.
     fn replay(&mut self, steps_max: u64) -> Result<bool, InputError> {
-        let (position, furthest) = self.progress();
-        let target_position = furthest.min(position.saturating_add(steps_max));
+        let (position, final_position) = self.progress();
+        let target_position = final_position.min(position.saturating_add(steps_max));
         self.seek(target_position, 0)?;
         let reached_position = self.history.now().steps();
         if reached_position < target_position {
@@ -192,7 +195,7 @@ impl Opening {
             }
             return Err(InputError::new(Code::CannotBeDone, "view.position", "the run ends before that position"));
         }
-        if reached_position < furthest {
+        if reached_position < final_position {
             return Ok(false);
         }
         self.seek(self.run.position, self.run.tasks)?;
@@ -216,25 +219,27 @@ impl Opening {
     }
 
     /// The first command whose check byte differs from that of the replay.
-    fn first_mismatch(&self) -> Option<usize> {
-        let pairs = self.run.commands.iter().zip(self.history.actions());
+    fn first_mismatching_command(&self) -> Option<usize> {
+        let command_pairs = self.run.commands.iter().zip(self.history.actions());
         let differs = |recorded: Option<u8>, replayed: Option<u8>| recorded.is_some() && recorded != replayed;
-        pairs.into_iter().position(|(recorded, replayed)| differs(recorded.check, replayed.check))
+        command_pairs.into_iter().position(|(recorded, replayed)| differs(recorded.check, replayed.check))
     }
 
     fn difference(&self) -> Option<Difference> {
         let moment_differs = self.run.digest.is_some_and(|digest| digest != self.history.now().short_digest());
-        self.first_mismatch().map(Difference::Command).or(moment_differs.then_some(Difference::Moment))
+        self.first_mismatching_command().map(Difference::Command).or(moment_differs.then_some(Difference::Moment))
     }
 
-    fn seek(&mut self, step: u64, tasks: u32) -> Result<(), InputError> {
-        self.history.seek(step, tasks).map_err(|error| self.command_error(error))
+    fn seek(&mut self, step: u64, tasks_into_step: u32) -> Result<(), InputError> {
+        self.history.seek(step, tasks_into_step).map_err(|error| self.command_error(error))
     }
 
     /// The error for the next command, which cannot be applied.
     fn command_error(&self, error: CommandError) -> InputError {
-        let next = self.history.next_action();
-        let index = next.and_then(|next| self.history.actions().iter().position(|&known| known == next)).unwrap_or(0);
+        let next_action = self.history.next_action();
+        let index = next_action
+            .and_then(|next_action| self.history.actions().iter().position(|&action| action == next_action))
+            .unwrap_or(0);
         InputError::new(Code::CannotBeDone, format!("commands[{index}]"), error.to_string())
     }
 }

@@ -16,17 +16,17 @@ const DRIFT_MAX: u64 = 100_000;
 #[derive(Clone, Debug)]
 pub(super) struct Migration {
     /// The run as the preview release stored it.
-    source: Run,
+    source_run: Run,
     /// The replay with the preview's numbers and digests.
-    preview: Sim,
+    preview_sim: Sim,
     /// The same replay with the current ones.
-    current: Sim,
+    current_sim: Sim,
     /// The commands of `source_run`, each with its position and time.
-    recorded: Vec<Placed>,
+    recorded_commands: Vec<Placed>,
     /// The renumbered commands that have been applied.
-    migrated: Vec<Placed>,
+    migrated_commands: Vec<Placed>,
     /// The commands that have become impossible.
-    skipped: Vec<Plan>,
+    skipped_commands: Vec<Plan>,
     /// The position after each command so far: as recorded, and in the replay.
     positions: Vec<(u64, u64)>,
     /// The first command that does not replay as recorded.
@@ -37,19 +37,21 @@ pub(super) struct Migration {
 
 impl Migration {
     /// `None` if the preview release cannot have written the run.
-    pub(super) fn new(source: &Run, settings: SimSettings) -> Option<Self> {
+    pub(super) fn new(source_run: &Run, settings: SimSettings) -> Option<Self> {
         // The preview had no extensions, such as slow disks, and stored a byte of the digest (`check`) with each
         // command.
-        if source.extensions != Extensions::default() || source.commands.iter().any(|placed| placed.check.is_none()) {
+        if source_run.extensions != Extensions::default()
+            || source_run.commands.iter().any(|placed| placed.check.is_none())
+        {
             return None;
         }
         Some(Self {
-            preview: Sim::with_preview_names(settings.clone())?,
-            current: Sim::with_extensions(settings, Extensions::default()),
-            recorded: source.commands.iter().map(Placed::as_command).collect::<Option<_>>()?,
-            source: source.clone(),
-            migrated: Vec::new(),
-            skipped: Vec::new(),
+            preview_sim: Sim::with_preview_names(settings.clone())?,
+            current_sim: Sim::with_extensions(settings, Extensions::default()),
+            recorded_commands: source_run.commands.iter().map(Placed::as_command).collect::<Option<_>>()?,
+            source_run: source_run.clone(),
+            migrated_commands: Vec::new(),
+            skipped_commands: Vec::new(),
             positions: Vec::new(),
             diverges_at: None,
             is_moment_verified: false,
@@ -57,37 +59,40 @@ impl Migration {
     }
 
     pub(super) const fn steps(&self) -> u64 {
-        self.current.steps()
+        self.current_sim.steps()
     }
 
     /// The position in the replay that corresponds to a recorded one. It is as many steps after the preceding command
     /// as it was in the recording, but does not go past the next command.
-    fn replayed_position(&self, recorded: u64) -> u64 {
-        let (before, after) = self.positions.split_at(self.positions.partition_point(|&(old, _)| old <= recorded));
-        let (old, new) = before.last().copied().unwrap_or_default();
-        (new + (recorded - old)).min(after.first().map_or(POSITION_MAX, |&(_, next)| next))
+    fn replayed_position(&self, recorded_position: u64) -> u64 {
+        let (before, after) = self
+            .positions
+            .split_at(self.positions.partition_point(|&(recorded_anchor, _)| recorded_anchor <= recorded_position));
+        let (recorded_anchor, replayed_anchor) = before.last().copied().unwrap_or_default();
+        (replayed_anchor + (recorded_position - recorded_anchor))
+            .min(after.first().map_or(POSITION_MAX, |&(_, next)| next))
     }
 
     /// Replays one event or command; false at the end.
     pub(super) fn step(&mut self) -> bool {
-        if self.steps() == self.source.position && self.diverges_at.is_none() {
-            let mut moment = self.preview.clone();
-            for _ in 0..self.source.tasks {
-                moment.step_task();
+        if self.steps() == self.source_run.position && self.diverges_at.is_none() {
+            let mut opening_sim = self.preview_sim.clone();
+            for _ in 0..self.source_run.tasks {
+                opening_sim.step_task();
             }
-            self.is_moment_verified = self.source.digest == Some(moment.short_digest());
+            self.is_moment_verified = self.source_run.digest == Some(opening_sim.short_digest());
         }
         // After the last command, continue to the position at which the run opens.
-        let Some(&placed) = self.recorded.get(self.positions.len()) else {
-            return self.steps() < self.replayed_position(self.source.position)
-                && self.preview.step()
-                && self.current.step();
+        let Some(&placed) = self.recorded_commands.get(self.positions.len()) else {
+            return self.steps() < self.replayed_position(self.source_run.position)
+                && self.preview_sim.step()
+                && self.current_sim.step();
         };
         // The time decides whether the next event precedes the command, and the position breaks a tie.
         let is_event_first =
-            (self.current.next_due_us(), self.steps()) < (placed.at_us, self.replayed_position(placed.step));
+            (self.current_sim.next_due_us(), self.steps()) < (placed.at_us, self.replayed_position(placed.step));
         if is_event_first && self.steps() < placed.step + DRIFT_MAX {
-            return self.preview.step() && self.current.step();
+            return self.preview_sim.step() && self.current_sim.step();
         }
         self.apply(placed);
         true
@@ -97,20 +102,25 @@ impl Migration {
     fn apply(&mut self, recorded: Placed) {
         // The command may have interrupted a step, after this many of the step's executor tasks.
         for _ in 0..recorded.tasks {
-            if self.current.next_due_us() <= recorded.at_us {
-                self.preview.step_task();
-                self.current.step_task();
+            if self.current_sim.next_due_us() <= recorded.at_us {
+                self.preview_sim.step_task();
+                self.current_sim.step_task();
             }
         }
-        let old = Placed { step: self.steps(), tasks: self.current.tasks_into(), ..recorded };
-        let new = Placed { command: self.renumber(old.command).unwrap_or(old.command), check: None, ..old };
-        let is_applied = self.preview.apply(old).is_ok() && self.current.apply(new).is_ok();
+        let preview_command = Placed { step: self.steps(), tasks: self.current_sim.tasks_into(), ..recorded };
+        let current_command = Placed {
+            command: self.renumber(preview_command.command).unwrap_or(preview_command.command),
+            check: None,
+            ..preview_command
+        };
+        let is_applied =
+            self.preview_sim.apply(preview_command).is_ok() && self.current_sim.apply(current_command).is_ok();
         if is_applied {
-            self.migrated.push(new);
+            self.migrated_commands.push(current_command);
         } else {
-            self.skipped.push(Plan { at_us: new.at_us, command: new.command });
+            self.skipped_commands.push(Plan { at_us: current_command.at_us, command: current_command.command });
         }
-        if !is_applied || old != recorded || recorded.check != Some(self.preview.check_byte()) {
+        if !is_applied || preview_command != recorded || recorded.check != Some(self.preview_sim.check_byte()) {
             self.diverges_at.get_or_insert(self.positions.len());
         }
         self.positions.push((recorded.step + 1, self.steps()));
@@ -123,23 +133,24 @@ impl Migration {
             | Command::PushBack { event: EventName::Timer { replica, timer, number }, .. } => {
                 // Shift the number by as much as the timer's current number is ahead of the preview's.
                 let timer_number = |sim: &Sim| sim.timers(*replica).map(|(timers, ..)| timers.get(*timer).number);
-                *number =
-                    number.checked_add(timer_number(&self.current)?.checked_sub(timer_number(&self.preview)?)?)?;
+                *number = number
+                    .checked_add(timer_number(&self.current_sim)?.checked_sub(timer_number(&self.preview_sim)?)?)?;
             }
             Command::RunNow { event: EventName::Task { replica, number } } | Command::Cancel { replica, number } => {
                 let submitted_tasks =
                     |sim: &Sim| u32::try_from(sim.raft_client(*replica)?.executor().counters().0).ok();
                 // The task has the same place in the queues of both replays.
                 let queue = |sim: &Sim| Some(sim.raft_client(*replica)?.queue());
-                *number = match queue(&self.preview)?
+                *number = match queue(&self.preview_sim)?
                     .iter()
                     .position(|&(_, task_number, _)| task_number == u64::from(*number))
                 {
                     Some(index) => {
-                        u32::try_from(queue(&self.current)?.get(index).map(|&(_, task_number, _)| task_number)?).ok()?
+                        u32::try_from(queue(&self.current_sim)?.get(index).map(|&(_, task_number, _)| task_number)?)
+                            .ok()?
                     }
                     // The task does not exist, and its old number must not name another one.
-                    None => submitted_tasks(&self.current)?.saturating_add(*number),
+                    None => submitted_tasks(&self.current_sim)?.saturating_add(*number),
                 };
             }
             _ => {}
@@ -150,16 +161,16 @@ impl Migration {
     /// The run with current numbers and positions, and without digests.
     pub(super) fn into_run(self) -> Run {
         let mut run = Run {
-            position: self.replayed_position(self.source.position).min(self.steps()),
-            tasks: if self.is_moment_verified { self.source.tasks } else { 0 },
+            position: self.replayed_position(self.source_run.position).min(self.steps()),
+            tasks: if self.is_moment_verified { self.source_run.tasks } else { 0 },
             digest: None,
-            ..self.source.clone()
+            ..self.source_run.clone()
         };
         for chapter in &mut run.chapters {
             chapter.position = self.replayed_position(chapter.position);
         }
-        run.commands = self.migrated.into_iter().map(Into::into).collect();
-        run.plans.extend(self.skipped.into_iter().map(Plan::<Action>::from));
+        run.commands = self.migrated_commands.into_iter().map(Into::into).collect();
+        run.plans.extend(self.skipped_commands.into_iter().map(Plan::<Action>::from));
         run
     }
 }

@@ -24,7 +24,7 @@ impl Session {
         let replica = ReplicaId(self.sim().replicas());
         self.act(Command::Restart { replica, is_wiped: false })?;
         // The undo entry should not call this a restart. `Search` stands for any edit without a variant of its own.
-        if let Some(undo_state) = self.undo.last_mut() {
+        if let Some(undo_state) = self.undo_stack.last_mut() {
             undo_state.edit = Edit::Search;
         }
         Ok(replica)
@@ -34,12 +34,15 @@ impl Session {
     /// hash of the state changes, so the stored one (`digest`) is dropped.
     fn with_more_reserve(&self) -> Result<Self, InputError> {
         let reserve_nodes = (self.sim().capacity() - self.base.replicas + RESERVED_AT_ONCE).min(RESERVED_MAX);
-        let mut branches = self.save_branches().into_iter().map(|mut saved| {
-            (saved.run.extensions.reserve_nodes, saved.run.digest) = (reserve_nodes, None);
-            Ok(Opening::of(saved.run.clone())?.through(saved.length).finish()?.into_branch(&saved))
+        let mut replayed_branches = self.save_branches().into_iter().map(|mut saved_branch| {
+            (saved_branch.run.extensions.reserve_nodes, saved_branch.run.digest) = (reserve_nodes, None);
+            Ok(Opening::of(saved_branch.run.clone())?
+                .extended_to(saved_branch.length)
+                .finish()?
+                .into_branch(&saved_branch))
         });
-        let mut session: Self = branches.next().expect("a run has at least one branch")?;
-        for branch in branches {
+        let mut session: Self = replayed_branches.next().expect("a run has at least one branch")?;
+        for branch in replayed_branches {
             session.add_branch(branch?);
         }
         Ok(session)

@@ -38,22 +38,24 @@ impl Session {
             length: history.end(),
             run: self.run_of(history, playhead_us),
         };
-        let others = self.other_branches.iter().map(|branch| save(&branch.header, &branch.history, branch.playhead_us));
-        iter::once(save(&self.header, &self.history, self.playhead_us)).chain(others).collect()
+        let other_branches =
+            self.other_branches.iter().map(|branch| save(&branch.header, &branch.history, branch.playhead_us));
+        iter::once(save(&self.branch_header, &self.history, self.playhead_us)).chain(other_branches).collect()
     }
 
     /// Gives a session that was replayed from `saved_branch.run` the id, name and origin of that branch.
     #[doc(hidden)]
-    pub fn into_branch(mut self, saved: &SavedBranch) -> Self {
-        self.header = BranchHeader { id: saved.id, name: saved.name.clone(), fork: saved.fork };
-        self.next_branch_id = saved.id + 1;
+    pub fn into_branch(mut self, saved_branch: &SavedBranch) -> Self {
+        self.branch_header =
+            BranchHeader { id: saved_branch.id, name: saved_branch.name.clone(), fork: saved_branch.fork };
+        self.next_branch_id = saved_branch.id + 1;
         self
     }
 
     /// Adds the current branch of `other`, which has the same settings and an unused id.
     #[doc(hidden)]
     pub fn add_branch(&mut self, other: Self) {
-        let Self { header, history, playhead_us, next_branch_id, .. } = other;
+        let Self { branch_header: header, history, playhead_us, next_branch_id, .. } = other;
         self.next_branch_id = self.next_branch_id.max(next_branch_id);
         let index = self.other_branches.partition_point(|branch| branch.header.id < header.id);
         self.other_branches.insert(index, Rc::new(Branch { header, history, playhead_us }));

@@ -86,11 +86,11 @@ impl Session {
 
     /// Runs at most `steps_max` steps, and stops when the condition holds. Events count only if they happen after
     /// `since_step`. The search also ends when a safety property is violated.
-    pub fn search(&mut self, condition: Condition, since: u64, steps_max: u32) -> Search {
+    pub fn search(&mut self, condition: Condition, since_step: u64, steps_max: u32) -> Search {
         let violations_before = self.sim().violations().len();
         for _ in 0..steps_max {
             let has_stepped = self.step();
-            if self.holds(condition, since) {
+            if self.holds(condition, since_step) {
                 return Search::Found;
             }
             if !has_stepped || self.sim().violations().len() > violations_before {
@@ -106,7 +106,7 @@ impl Session {
     pub fn last_before(&self, jump: Jump) -> Option<u64> {
         let position = self.position();
         let marks = self.marks();
-        let before = &marks[..marks.partition_point(|mark| mark.step < position)];
-        before.iter().rev().find(|mark| jump.matches_mark(mark)).map(|mark| mark.step)
+        let earlier_marks = &marks[..marks.partition_point(|mark| mark.step < position)];
+        earlier_marks.iter().rev().find(|mark| jump.matches_mark(mark)).map(|mark| mark.step)
     }
 }

@@ -17,14 +17,15 @@ impl Table {
     #[must_use]
     pub fn at_moment(session: &Session) -> Self {
         // The default link conditions are those last set for all links (`link: None`), or else the initial ones.
-        let mut past = session.actions().iter().rev().filter(|placed| placed.step < session.position());
-        let links = past.find_map(|placed| match placed.command {
+        let mut past_actions =
+            session.actions().iter().rev().filter(|placed_action| placed_action.step < session.position());
+        let link_conditions = past_actions.find_map(|placed_action| match placed_action.command {
             Action::Command(Command::SetLink { link: None, conditions }) => Some(conditions),
             _ => None,
         });
-        let links = links.unwrap_or(session.base().links);
-        let mut table = Self::empty(&Run { links, ..session.base().clone() });
-        table.rows = session.sim().ids().map(|id| row(session, id, links)).collect();
+        let link_conditions = link_conditions.unwrap_or(session.base().links);
+        let mut table = Self::empty(&Run { links: link_conditions, ..session.base().clone() });
+        table.rows = session.sim().ids().map(|id| node_row(session, id, link_conditions)).collect();
         // Either of these invalidates the checks that rely on majorities.
         table.voters_changed = session.sim().has_lost_a_disk() || has_changed_membership(session.sim());
         table.omit_what_cannot_start();
@@ -35,8 +36,8 @@ impl Table {
     /// one: KRaft has to elect its leader, and commit indexes and replication progress must fit the initial voters and
     /// the logs.
     fn omit_what_cannot_start(&mut self) {
-        let has_problem = |table: &Self, test: fn(&Problem) -> bool| {
-            evaluate(table).findings.iter().any(|finding| test(&finding.problem))
+        let has_problem = |table: &Self, predicate: fn(&Problem) -> bool| {
+            evaluate(table).findings.iter().any(|finding| predicate(&finding.problem))
         };
         let is_refused =
             |table: &Self| table.voters_changed && has_problem(table, |problem| matches!(problem, Problem::Invalid(_)));
@@ -56,20 +57,20 @@ impl Table {
     /// The state after the commands that set up the run.
     #[must_use]
     pub fn at_start(session: &Session) -> Self {
-        let mut start = session.clone();
-        start.seek(setup_commands(session).count() as u64);
-        Self::at_moment(&start)
+        let mut start_session = session.clone();
+        start_session.seek(setup_commands(session).count() as u64);
+        Self::at_moment(&start_session)
     }
 }
 
 fn has_changed_membership(sim: &Sim) -> bool {
-    let initial = sim.settings().protocol.voters(sim.replicas());
+    let initial_voters = sim.settings().protocol.voters(sim.replicas());
     let logs = sim.ids().filter_map(|id| stored_log(sim, id)).chain([sim.committed_log()]);
     let mut entries =
         logs.flat_map(|log| (log.start().end_offset..log.end_offset()).filter_map(|offset| log.get(offset)));
     entries.any(|entry| match entry.payload {
         // KRaft may also log its initial voters, whereas Raft's `Members` entry is always a change.
-        Payload::Voters { members, .. } => members != initial.all(),
+        Payload::Voters { members, .. } => members != initial_voters.all(),
         payload => matches!(payload, Payload::Members { .. }),
     })
 }
@@ -77,8 +78,8 @@ fn has_changed_membership(sim: &Sim) -> bool {
 /// The commands at the start of a run that may stem from a state table. A table sets up its faults first, and then
 /// timers and roles, so a fault after those ends the list.
 fn setup_commands(session: &Session) -> impl Iterator<Item = Command> {
-    (0..).zip(session.actions()).scan(false, |is_past_faults, (step, placed): (u64, &Placed<Action>)| {
-        let command = placed.command.as_command()?;
+    (0..).zip(session.actions()).scan(false, |is_past_faults, (step, placed_action): (u64, &Placed<Action>)| {
+        let command = placed_action.command.as_command()?;
         match command {
             Command::SetTimeout { .. } | Command::Edit { .. } => *is_past_faults = true,
             Command::NumberEntries
@@ -90,11 +91,11 @@ fn setup_commands(session: &Session) -> impl Iterator<Item = Command> {
             _ => return None,
         }
         // Setup commands follow each other at time 0, with no event in between.
-        ((placed.step, placed.at_us) == (step, 0)).then_some(command)
+        ((placed_action.step, placed_action.at_us) == (step, 0)).then_some(command)
     })
 }
 
-fn role(sim: &Sim, id: ReplicaId) -> Role {
+fn table_role(sim: &Sim, id: ReplicaId) -> Role {
     match sim.replica(id).map(|replica| replica.status().role) {
         _ if !sim.voters().contains(id) => Role::Spare,
         None => Role::Crashed,
@@ -106,7 +107,7 @@ fn role(sim: &Sim, id: ReplicaId) -> Role {
 
 /// The time left on a node's election timer. At the very start it is `None` unless a command has set it, so that the
 /// new run draws its own timeout.
-fn timeout_us(session: &Session, id: ReplicaId) -> Option<u32> {
+fn remaining_timeout_us(session: &Session, id: ReplicaId) -> Option<u32> {
     let was_set = || {
         setup_commands(session).any(|command| matches!(command, Command::SetTimeout { replica, .. } if replica == id))
     };
@@ -118,41 +119,45 @@ fn timeout_us(session: &Session, id: ReplicaId) -> Option<u32> {
 
 /// Describes one node. The delay of a link is only listed if it differs from `default_conditions` or from the opposite
 /// direction.
-fn row(session: &Session, id: ReplicaId, default_conditions: LinkConditions) -> Row {
+fn node_row(session: &Session, id: ReplicaId, default_conditions: LinkConditions) -> Row {
     let (sim, mut row) = (session.sim(), Row::default());
-    row.choose_role(Some(role(sim, id)));
+    row.choose_role(Some(table_role(sim, id)));
     row.set(Column::Name, session.base().names.get(id.index()).cloned().unwrap_or_default());
     // One entry beyond the limit is enough for the parser to report it.
     let terms = (0..).map_while(|offset| Some(entry_on(sim, id, offset)?.epoch.to_string())).take(ENTRIES_MAX + 1);
     row.set(Column::Log, terms.collect::<Vec<_>>().join(" "));
-    let mut set =
+    let mut set_number =
         |column, value: Option<u64>| row.set(column, value.map(|number| number.to_string()).unwrap_or_default());
     // Before the first election, these cells stay empty.
     let has_terms = sim.ids().any(|id| sim.status(id).is_some_and(|status| status.epoch > 0));
     if let Some(status) = sim.status(id).filter(|_| has_terms) {
-        set(Column::Term, Some(status.epoch.into()));
-        set(Column::Vote, status.voted.filter(|&vote| sim.voters().contains(vote)).map(|vote| u64::from(vote.0) + 1));
-        set(Column::Commit, status.committed.filter(|&index| index > 0 && sim.replica(id).is_some()));
+        set_number(Column::Term, Some(status.epoch.into()));
+        set_number(
+            Column::Vote,
+            status.voted.filter(|&vote| sim.voters().contains(vote)).map(|vote| u64::from(vote.0) + 1),
+        );
+        set_number(Column::Commit, status.committed.filter(|&index| index > 0 && sim.replica(id).is_some()));
     }
     // The leader's nextIndex and matchIndex for this node.
     let peers = sim.leader().filter(|&(leader, _)| leader != id).and_then(|(leader, _)| sim.replica(leader)?.peers());
     if let Some(peer) = peers.into_iter().flatten().find(|peer| peer.id == id && peer.next.is_some()) {
-        set(Column::Next, peer.next.map(|offset| offset + 1));
-        set(Column::Match, peer.matched.filter(|&index| index > 0));
+        set_number(Column::Next, peer.next.map(|offset| offset + 1));
+        set_number(Column::Match, peer.matched.filter(|&index| index > 0));
     }
     // The node's side of the partition, if there is more than group 0.
-    set(Column::Side, (sim.groups().last() > 0).then(|| u64::from(sim.groups().of(id)) + 1));
-    row.set(Column::Timeout, timeout_us(session, id).map(|us| format_decimal(us, 1_000)).unwrap_or_default());
+    set_number(Column::Side, (sim.groups().last() > 0).then(|| u64::from(sim.groups().of(id)) + 1));
+    row.set(Column::Timeout, remaining_timeout_us(session, id).map(|us| format_decimal(us, 1_000)).unwrap_or_default());
     // In milliseconds, such as `10` or `60-120`.
-    let latency = |conditions: LinkConditions| {
+    let latency_text = |conditions: LinkConditions| {
         let [min, max] = [conditions.latency_min_us, conditions.latency_max_us].map(|us| format_decimal(us, 1_000));
         if min == max { min } else { format!("{min}-{max}") }
     };
-    let delay = |from, to| if sim.is_cut(from, to) { BLOCKED.to_owned() } else { latency(sim.link(from, to)) };
+    let delay_text =
+        |from, to| if sim.is_cut(from, to) { BLOCKED.to_owned() } else { latency_text(sim.link(from, to)) };
     for to in sim.ids().filter(|&to| to != id) {
-        let text = delay(id, to);
+        let text = delay_text(id, to);
         // An empty cell takes the delay of the opposite direction, so a symmetric link is listed only once.
-        if text != delay(to, id) || id < to && text != latency(default_conditions) {
+        if text != delay_text(to, id) || id < to && text != latency_text(default_conditions) {
             row.delays.insert(to.index(), text);
         }
     }

@@ -29,31 +29,34 @@ pub(super) fn check_logs_and_roles(state: &State) -> Vec<Finding> {
 
 /// The findings of the first group of checks that has any, because later groups assume that the earlier ones pass.
 fn first_findings(state: &State, groups: &[&[Check]]) -> Vec<Finding> {
-    let run = |checks: &[Check]| -> Vec<Finding> {
+    let run_checks = |checks: &[Check]| -> Vec<Finding> {
         state.nodes.iter().flat_map(|node| checks.iter().filter_map(move |check| check(state, node))).collect()
     };
-    groups.iter().copied().map(run).find(|findings| !findings.is_empty()).unwrap_or_default()
+    groups.iter().copied().map(run_checks).find(|findings| !findings.is_empty()).unwrap_or_default()
 }
 
 /// Log Matching: two logs that contain a term are identical up to its first entry.
 fn check_log_matching(state: &State, node: &Node) -> Option<Finding> {
-    let compare = |other: &Node| {
-        let common = node.common_prefix(other);
-        if let Some(offset) = (common..node.log.len()).find(|&offset| other.log.get(offset) == node.log.get(offset)) {
+    let conflict_with = |other: &Node| {
+        let common_length = node.common_prefix_length(other);
+        if let Some(offset) =
+            (common_length..node.log.len()).find(|&offset| other.log.get(offset) == node.log.get(offset))
+        {
             return Some(Problem::PrefixDiffers {
-                first: common + 1,
+                first: common_length + 1,
                 other: other.id,
                 index: offset + 1,
                 term: node.log[offset],
             });
         }
         // A term that occurs in both logs after they diverge must start at different indexes.
-        let &term = node.log[common..].iter().find(|term| other.log[common..].binary_search(term).is_ok())?;
+        let &term =
+            node.log[common_length..].iter().find(|term| other.log[common_length..].binary_search(term).is_ok())?;
         let [index, other_index] = [node, other].map(|owner| owner.entries_before(term).len() + 1);
         Some(Problem::TermStartsTwice { other: other.id, index, other_index, term })
     };
     // Compare only with earlier rows, so that each conflict is reported once.
-    Some(state.nodes[..node.id.index()].iter().find_map(compare)?.at(node.cell(Column::Log)))
+    Some(state.nodes[..node.id.index()].iter().find_map(conflict_with)?.at(node.cell(Column::Log)))
 }
 
 fn check_term(_: &State, node: &Node) -> Option<Finding> {
@@ -69,7 +72,7 @@ fn check_role(state: &State, node: &Node) -> Option<Finding> {
             return Some(Problem::TwoLeaders { other: other.id, term });
         }
         let (last_term, index) = log_recency(other.entries_before(term + 1));
-        (last_term == term && index > node.common_prefix(other)).then_some(Problem::LeaderLacksOwnEntry {
+        (last_term == term && index > node.common_prefix_length(other)).then_some(Problem::LeaderLacksOwnEntry {
             other: other.id,
             index,
             term,
@@ -88,17 +91,19 @@ fn check_vote(state: &State, node: &Node) -> Option<Finding> {
     if matches!(node.role, Role::Leader | Role::Candidate) && node.vote != Some(node.id) {
         return Some(Problem::NoOwnVote.at(node.cell(Column::Vote)));
     }
-    let (other, term) = (&state.nodes[node.vote?.index()], node.term);
-    let was_no_candidate =
-        term == 0 || other.term < term || other.term == term && other.has_vote && other.vote != Some(other.id);
-    was_no_candidate.then(|| Problem::VoteWithoutCandidate { other: other.id, term }.at(node.cell(Column::Vote)))
+    let (candidate, term) = (&state.nodes[node.vote?.index()], node.term);
+    let was_no_candidate = term == 0
+        || candidate.term < term
+        || candidate.term == term && candidate.has_explicit_vote && candidate.vote != Some(candidate.id);
+    was_no_candidate.then(|| Problem::VoteWithoutCandidate { other: candidate.id, term }.at(node.cell(Column::Vote)))
 }
 
 /// Committed entries agree on all nodes, are on a majority, and are on every node that can be the leader.
 fn check_commit(state: &State, node: &Node) -> Option<Finding> {
     let index = node.commit_index;
-    let lacks_committed = |other: &Node| node.common_prefix(other) < index;
-    let conflicts = |other: &&Node| node.common_prefix(other) < index.min(other.commit_index).min(other.log.len());
+    let lacks_committed = |other: &Node| node.common_prefix_length(other) < index;
+    let has_conflicting_commit =
+        |other: &&Node| node.common_prefix_length(other) < index.min(other.commit_index).min(other.log.len());
     let can_lead = |other: &Node| match other.role {
         Role::Leader if other.term >= node.term => true,
         Role::Spare => false,
@@ -106,8 +111,8 @@ fn check_commit(state: &State, node: &Node) -> Option<Finding> {
     };
     let problem = if index > node.log.len() {
         Problem::CommitBeyondLog
-    } else if let Some(other) = state.nodes.iter().find(conflicts) {
-        Problem::CommitsConflict { other: other.id, index: node.common_prefix(other) + 1 }
+    } else if let Some(other) = state.nodes.iter().find(has_conflicting_commit) {
+        Problem::CommitsConflict { other: other.id, index: node.common_prefix_length(other) + 1 }
     } else if index > 0 && !state.is_majority(|other| !lacks_committed(other)) {
         Problem::CommitOnMinority { index }
     } else {
@@ -123,9 +128,9 @@ fn check_commit(state: &State, node: &Node) -> Option<Finding> {
 fn check_match_index(state: &State, node: &Node) -> Option<Finding> {
     let leader = state.leader().filter(|leader| leader.id != node.id)?;
     // A later leader may have truncated the follower's log since it acknowledged.
-    let limit = if node.term > leader.term { leader.log.len() } else { node.common_prefix(leader) };
-    (node.match_index? as usize > limit)
-        .then(|| Problem::MatchTooHigh { index: limit + 1 }.at(node.cell(Column::Match)))
+    let max_match_index = if node.term > leader.term { leader.log.len() } else { node.common_prefix_length(leader) };
+    (node.match_index? as usize > max_match_index)
+        .then(|| Problem::MatchTooHigh { index: max_match_index + 1 }.at(node.cell(Column::Match)))
 }
 
 /// Nodes that are now in a later term, but count as votes against the leader of `term`. `witness` is that leader or has
@@ -142,8 +147,8 @@ fn objectors(state: &State, witness: &Node, term: u32) -> ReplicaSet {
     };
     // Whether `other`'s log already accounts for `node`'s, because it extends it. Of equal logs, the first row counts.
     let covers = |other: &Node, node: &Node| {
-        let (own, theirs) = (node.entries_before(term), other.entries_before(term));
-        theirs.starts_with(own) && (theirs.len() > own.len() || other.id < node.id)
+        let (node_entries, other_entries) = (node.entries_before(term), other.entries_before(term));
+        other_entries.starts_with(node_entries) && (other_entries.len() > node_entries.len() || other.id < node.id)
     };
     state.nodes_where(|node| is_ahead(node) && !state.nodes.iter().any(|other| is_ahead(other) && covers(other, node)))
 }
@@ -153,8 +158,9 @@ fn check_elections(state: &State, node: &Node) -> Option<Finding> {
     // `winner` is `None` if the leader is unknown, and only an entry shows that the term had one.
     let check_election = |term: u32, winner: Option<&Node>| {
         // The voter has voted for the winner, or the user has left its vote empty (`!has_vote`).
-        let has_vote_available =
-            |voter: &Node| winner.is_none_or(|leader| voter.vote.map_or(!voter.has_vote, |vote| vote == leader.id));
+        let has_vote_available = |voter: &Node| {
+            winner.is_none_or(|leader| voter.vote.map_or(!voter.has_explicit_vote, |vote| vote == leader.id))
+        };
         let took_part = |voter: &Node| voter.term > term || voter.term == term && has_vote_available(voter);
         if !state.is_majority(took_part) {
             return Some(Problem::NoMajority { term });
@@ -170,6 +176,9 @@ fn check_elections(state: &State, node: &Node) -> Option<Finding> {
     }
     // Check each distinct term of the log.
     Some(
-        node.log.chunk_by(u32::eq).find_map(|same_term| check_election(same_term[0], None))?.at(node.cell(Column::Log)),
+        node.log
+            .chunk_by(u32::eq)
+            .find_map(|entries_of_term| check_election(entries_of_term[0], None))?
+            .at(node.cell(Column::Log)),
     )
 }

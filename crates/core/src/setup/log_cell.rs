@@ -12,13 +12,13 @@ pub(super) const GAP: &str = "_";
 pub(super) fn entry_words(text: &str) -> Vec<String> {
     let text = text.replace(DECORATION, " ");
     let cells = text.split(SEPARATORS).map(|cell| if cell.trim().is_empty() { GAP } else { cell });
-    let entry = |word: &str| match word.strip_prefix(['t', 'T']) {
+    let normalise_word = |word: &str| match word.strip_prefix(['t', 'T']) {
         _ if EMPTY_WORDS.contains(&word) => GAP.to_owned(),
         Some(term) if is_number(term) => term.to_owned(),
         _ => word.to_owned(),
     };
-    let mut words: Vec<String> = cells.flat_map(str::split_whitespace).map(entry).collect();
-    while words.pop_if(|last| last == GAP).is_some() {}
+    let mut words: Vec<String> = cells.flat_map(str::split_whitespace).map(normalise_word).collect();
+    while words.pop_if(|last_word| last_word == GAP).is_some() {}
     words
 }
 

@@ -22,20 +22,20 @@ pub(super) const BLOCKED: &str = "x";
 pub(super) struct Node {
     pub id: ReplicaId,
     pub role: Role,
-    pub has_role: bool,
+    pub has_explicit_role: bool,
     /// The term of each entry.
     pub log: Vec<u32>,
     pub term: u32,
-    pub has_term: bool,
+    pub has_explicit_term: bool,
     pub vote: Option<ReplicaId>,
-    pub has_vote: bool,
+    pub has_explicit_vote: bool,
     pub commit_index: usize,
-    pub has_commit: bool,
+    pub has_explicit_commit: bool,
     pub next_index: Option<u32>,
     pub match_index: Option<u32>,
     pub timeout_us: Option<u32>,
     /// Counted from 1.
-    pub side: u32,
+    pub partition_side: u32,
 }
 
 /// The last term and the length, which order logs by how up-to-date they are.
@@ -53,8 +53,8 @@ impl Node {
         &self.log[..self.log.partition_point(|&entry_term| entry_term < term)]
     }
 
-    pub fn common_prefix(&self, other: &Self) -> usize {
-        self.log.iter().zip(&other.log).take_while(|(ours, theirs)| ours == theirs).count()
+    pub fn common_prefix_length(&self, other: &Self) -> usize {
+        self.log.iter().zip(&other.log).take_while(|(our_term, their_term)| our_term == their_term).count()
     }
 
     /// Whether this node's log allowed it to vote for the leader of `term`. `witness` is that leader or has one of its
@@ -78,12 +78,12 @@ pub(super) struct State {
 }
 
 impl State {
-    pub fn nodes_where(&self, test: impl Fn(&Node) -> bool) -> ReplicaSet {
-        self.nodes.iter().filter(|node| test(node)).map(|node| node.id).collect()
+    pub fn nodes_where(&self, predicate: impl Fn(&Node) -> bool) -> ReplicaSet {
+        self.nodes.iter().filter(|node| predicate(node)).map(|node| node.id).collect()
     }
 
-    pub fn is_majority(&self, test: impl Fn(&Node) -> bool) -> bool {
-        Voters::new(self.nodes_where(|node| node.role != Role::Spare)).is_majority(self.nodes_where(test))
+    pub fn is_majority(&self, predicate: impl Fn(&Node) -> bool) -> bool {
+        Voters::new(self.nodes_where(|node| node.role != Role::Spare)).is_majority(self.nodes_where(predicate))
     }
 
     /// The leader with the highest term, to which nextIndex and matchIndex belong.
@@ -93,13 +93,17 @@ impl State {
 
     /// Sets the empty terms to the highest term in the table, or to the next one if the logs require another election.
     fn fill_terms(&mut self) {
-        let newest = self.nodes.iter().max_by_key(|node| log_recency(&node.log)).expect("a table has rows");
-        let log_term = last_term(&newest.log);
+        let most_up_to_date_node =
+            self.nodes.iter().max_by_key(|node| log_recency(&node.log)).expect("a table has rows");
+        let highest_log_term = last_term(&most_up_to_date_node.log);
         // A leader that lacks the newest log cannot have led that log's last term, and nobody leads term 0.
-        let is_new_leader =
-            |node: &Node| node.role == Role::Leader && !node.has_term && (log_term == 0 || node.log != newest.log);
-        let needs_election =
-            self.nodes.iter().any(is_new_leader) || !self.is_majority(|node| node.could_elect(newest, log_term));
+        let is_new_leader = |node: &Node| {
+            node.role == Role::Leader
+                && !node.has_explicit_term
+                && (highest_log_term == 0 || node.log != most_up_to_date_node.log)
+        };
+        let needs_election = self.nodes.iter().any(is_new_leader)
+            || !self.is_majority(|node| node.could_elect(most_up_to_date_node, highest_log_term));
         // Empty terms are still 0. A candidate is one term ahead of the others, here and below.
         let highest_typed_term = self
             .nodes
@@ -107,15 +111,16 @@ impl State {
             .map(|node| node.term.saturating_sub(u32::from(node.role == Role::Candidate)))
             .max()
             .unwrap_or(0);
-        let leader_term = self.leader().filter(|node| node.has_term).map(|node| node.term);
+        let leader_term = self.leader().filter(|node| node.has_explicit_term).map(|node| node.term);
         // Move on by one term for that election, unless the user has put the leader in the last term of the logs.
-        let term = highest_typed_term.max(log_term + u32::from(needs_election && leader_term != Some(log_term)));
-        for node in self.nodes.iter_mut().filter(|node| !node.has_term) {
+        let term = highest_typed_term
+            .max(highest_log_term + u32::from(needs_election && leader_term != Some(highest_log_term)));
+        for node in self.nodes.iter_mut().filter(|node| !node.has_explicit_term) {
             node.term = term + u32::from(node.role == Role::Candidate);
         }
         // A node that has voted is at least in its candidate's term.
         for index in 0..self.nodes.len() {
-            if let Node { has_term: false, vote: Some(candidate), term, .. } = self.nodes[index] {
+            if let Node { has_explicit_term: false, vote: Some(candidate), term, .. } = self.nodes[index] {
                 self.nodes[index].term = term.max(self.nodes[candidate.index()].term).max(1);
             }
         }
@@ -123,8 +128,10 @@ impl State {
 
     /// Fills in the votes that elected each leader, so that no other node can win the same term.
     fn fill_votes(&mut self) {
-        for node in
-            self.nodes.iter_mut().filter(|node| !node.has_vote && matches!(node.role, Role::Leader | Role::Candidate))
+        for node in self
+            .nodes
+            .iter_mut()
+            .filter(|node| !node.has_explicit_vote && matches!(node.role, Role::Leader | Role::Candidate))
         {
             node.vote = Some(node.id);
         }
@@ -138,7 +145,7 @@ impl State {
                 && is_contested(node.term)
         };
         // This excludes an explicit "no vote", and a candidate's own vote that was filled in above.
-        let is_vote_typed_or_empty = |node: &Node| node.has_vote == node.vote.is_some();
+        let is_vote_typed_or_empty = |node: &Node| node.has_explicit_vote == node.vote.is_some();
         let may_have_won = |node: &&Node| {
             node.role == Role::Leader || node.role != Role::Spare && may_have_led(node) && is_vote_typed_or_empty(node)
         };
@@ -149,7 +156,7 @@ impl State {
         });
         winners.dedup_by_key(|node| node.term);
         for winner in winners {
-            for node in self.nodes.iter_mut().filter(|node| !node.has_vote && node.role != Role::Spare) {
+            for node in self.nodes.iter_mut().filter(|node| !node.has_explicit_vote && node.role != Role::Spare) {
                 if node.term == winner.term && node.could_elect(&winner, winner.term) {
                     node.vote.get_or_insert(winner.id);
                 }
@@ -178,9 +185,9 @@ pub(super) fn parse_log(text: &str) -> Result<Vec<u32>, Problem> {
     // Text that is not a term is reported first, because it may be the cause of an apparent violation.
     let terms = words.iter().map(|word| (word != GAP).then(|| parse_number(word, 1, TERM_MAX)).transpose());
     for (index, term) in (1..).zip(terms.collect::<Result<Vec<_>, _>>()?) {
-        let (term, previous) = (term.ok_or(Problem::Gap { index })?, last_term(&log));
-        if term < previous {
-            return Err(Problem::TermDecreases { index, term, previous });
+        let (term, previous_term) = (term.ok_or(Problem::Gap { index })?, last_term(&log));
+        if term < previous_term {
+            return Err(Problem::TermDecreases { index, term, previous: previous_term });
         }
         log.push(term);
     }
@@ -189,9 +196,9 @@ pub(super) fn parse_log(text: &str) -> Result<Vec<u32>, Problem> {
 
 /// Parses a node's name, its number (`3` or `S3`), or an explicit "no vote", such as `-` or `null`.
 fn parse_vote(table: &Table, text: &str) -> Result<Option<ReplicaId>, Problem> {
-    let named = (0..).zip(&table.rows).find(|(_, row)| row.get(Column::Name).trim().eq_ignore_ascii_case(text));
+    let named_row = (0..).zip(&table.rows).find(|(_, row)| row.get(Column::Name).trim().eq_ignore_ascii_case(text));
     let node_number = parse_decimal("", text.trim_start_matches(['s', 'S']), 1).ok();
-    match named.or_else(|| (0..).zip(&table.rows).find(|(id, _)| Some(u32::from(*id) + 1) == node_number)) {
+    match named_row.or_else(|| (0..).zip(&table.rows).find(|(id, _)| Some(u32::from(*id) + 1) == node_number)) {
         Some((id, _)) => Ok(Some(ReplicaId(id))),
         None if text == "null" || entry_words(text).is_empty() => Ok(None),
         None => Err(Problem::UnknownNode(text.to_owned())),
@@ -233,21 +240,21 @@ impl Parser<'_> {
         Node {
             id,
             role,
-            has_role: table.rows[id.index()].chosen_role().is_some(),
+            has_explicit_role: table.rows[id.index()].chosen_role().is_some(),
             log: self.cell(id, Column::Log, parse_log).unwrap_or_default(),
             term: term.unwrap_or(0),
-            has_term: term.is_some(),
+            has_explicit_term: term.is_some(),
             vote: vote.flatten(),
-            has_vote: vote.is_some(),
+            has_explicit_vote: vote.is_some(),
             commit_index: commit_index.unwrap_or(0) as usize,
-            has_commit: commit_index.is_some(),
+            has_explicit_commit: commit_index.is_some(),
             next_index: self.cell(id, Column::Next, |text| parse_number(text, 1, INDEX_MAX)),
             match_index: self.cell(id, Column::Match, |text| parse_number(text, 0, INDEX_MAX)),
             timeout_us: self.cell(id, Column::Timeout, |text| {
                 parse_time_us(text).ok_or_else(|| Problem::NotATime(text.to_owned()))
             }),
             // At most one side for each of 25 nodes.
-            side: self.cell(id, Column::Side, |text| parse_number(text, 1, 25)).unwrap_or(1),
+            partition_side: self.cell(id, Column::Side, |text| parse_number(text, 1, 25)).unwrap_or(1),
         }
     }
 }

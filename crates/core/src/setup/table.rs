@@ -151,9 +151,9 @@ impl Table {
     /// The network delay between the nodes in two rows. An empty cell takes the value of the opposite direction.
     #[must_use]
     pub fn delay(&self, from: usize, to: usize) -> Option<&str> {
-        let cell =
+        let delay_text =
             |from: usize, to| self.rows[from].delays.get(&to).map(|text| text.trim()).filter(|text| !text.is_empty());
-        cell(from, to).or_else(|| cell(to, from))
+        delay_text(from, to).or_else(|| delay_text(to, from))
     }
 
     /// The URL fragment that opens this table in the editor.

@@ -3,48 +3,50 @@
 
 use crate::nodes::ids;
 use crate::script::{Script, Timeouts, initial_state};
-use crate::steps::latency;
+use crate::steps::link_with_latency;
 use raftwerk::raft::classic::ClassicSettings;
 use raftwerk::raft::kraft::KRaftSettings;
 use raftwerk::scenario::Run;
 
 /// A Raft cluster in which no election timeout expires during a challenge.
-pub fn raft_with_manual_elections(nodes: u8, change: impl FnOnce(&mut ClassicSettings)) -> Run {
-    raft_with_timeouts(nodes, |raft| {
+pub fn raft_with_manual_elections(node_count: u8, configure: impl FnOnce(&mut ClassicSettings)) -> Run {
+    raft_with_timeouts(node_count, |raft| {
         (raft.election_min_ms, raft.election_max_ms, raft.heartbeat_ms) = (60_000, 120_000, 2_000);
-        change(raft);
+        configure(raft);
     })
 }
 
 /// A Raft cluster with election timeouts of 1.5 to 3 s.
-pub fn raft_with_timeouts(nodes: u8, change: impl FnOnce(&mut ClassicSettings)) -> Run {
-    Script::new(nodes, 1, Timeouts::Natural).configure(change).session.base().clone()
+pub fn raft_with_timeouts(node_count: u8, configure: impl FnOnce(&mut ClassicSettings)) -> Run {
+    Script::new(node_count, 1, Timeouts::Natural).configure(configure).session.base().clone()
 }
 
 /// Three KRaft controllers and some brokers. Node 1 usually leads after 3 s.
-pub fn kraft_with_brokers(brokers: u8, change: impl FnOnce(&mut KRaftSettings)) -> Run {
+pub fn kraft_with_brokers(broker_count: u8, configure: impl FnOnce(&mut KRaftSettings)) -> Run {
     let mut settings = KRaftSettings::default();
-    change(&mut settings);
-    Script::kraft(1, brokers, settings).session.base().clone()
+    configure(&mut settings);
+    Script::kraft(1, broker_count, settings).session.base().clone()
 }
 
-pub fn without_rule(mut cluster: Run, rule: &str) -> Run {
-    cluster.protocol.switch(rule, false);
+pub fn without_rule(mut cluster: Run, rule_name: &str) -> Run {
+    cluster.protocol.switch(rule_name, false);
     cluster
 }
 
 /// A cluster with a range of election timeouts and a range of latencies.
-pub fn raft_with_timing(nodes: u8, (min_ms, max_ms): (u32, u32), latency_ms: (u32, u32)) -> Run {
-    let mut run = raft_with_timeouts(nodes, |raft| {
+pub fn raft_with_timing(node_count: u8, (min_ms, max_ms): (u32, u32), latency_ms: (u32, u32)) -> Run {
+    let mut run = raft_with_timeouts(node_count, |raft| {
         (raft.election_min_ms, raft.election_max_ms, raft.heartbeat_ms) = (min_ms, max_ms, min_ms / 3);
     });
-    run.links = latency(latency_ms.0, latency_ms.1);
+    run.links = link_with_latency(latency_ms.0, latency_ms.1);
     run
 }
 
 /// A cluster in which `joining_nodes` are running, but are not members yet.
-pub fn raft_with_newcomers(nodes: u8, joining: &[u8]) -> Run {
-    raft_with_manual_elections(nodes, |raft| (raft.rules.no_op, raft.newcomers) = (true, ids(joining).collect()))
+pub fn raft_with_newcomers(node_count: u8, joining_nodes: &[u8]) -> Run {
+    raft_with_manual_elections(node_count, |raft| {
+        (raft.rules.no_op, raft.newcomers) = (true, ids(joining_nodes).collect())
+    })
 }
 
 /// One node for each log, which lists the terms of its entries. All are in `term`, and have committed the first entry.
@@ -60,10 +62,10 @@ pub fn kraft_with_manual_elections() -> Run {
 }
 
 /// Three Raft nodes with election timeouts of 1.5 to 3 s, whose leaders append a no-op entry.
-pub fn production_raft(change: impl FnOnce(&mut ClassicSettings)) -> Run {
+pub fn production_raft(configure: impl FnOnce(&mut ClassicSettings)) -> Run {
     raft_with_timeouts(3, |raft| {
         (raft.heartbeat_ms, raft.rules.no_op) = (750, true);
-        change(raft);
+        configure(raft);
     })
 }
 

@@ -1,13 +1,13 @@
 //! The names that the challenge of a lesson uses.
 
-pub use super::cases::{CASES, concat_steps};
+pub use super::cases::{CASE_COUNT, concat_steps};
 pub use super::clusters::*;
 pub use super::spec::{ChallengeSpec, choice_of_settings, defaults_for, leader, not};
 pub use crate::conditions::*;
 pub use crate::nodes::{ANY_NODE, CLIENT};
 pub use crate::script::initial_state;
 pub use crate::steps::Step::{self, *};
-pub use crate::steps::latency;
+pub use crate::steps::link_with_latency;
 pub use raftwerk::lesson::challenge::Check::{self, *};
 pub use raftwerk::lesson::challenge::Tool;
 pub use raftwerk::raft::MemberChange::{Add, Learn, Remove, Replace};

@@ -14,7 +14,7 @@ use raftwerk::session::Condition;
 
 pub struct Renumbering {
     /// The new number of node 1, of node 2, and so on.
-    pub roles: &'static [u8],
+    pub new_numbers: &'static [u8],
     /// The number of entries from term 1 to put before each voter's log. Offsets and values shift by as much.
     pub prefix_length: u8,
 }
@@ -23,8 +23,9 @@ impl Renumbering {
     pub fn apply(&self, spec: ChallengeSpec) -> ChallengeSpec {
         // The added entries are from term 1. If the cluster would have started empty, all later terms shift by one.
         let term_shift = u32::from(self.prefix_length > 0 && spec.clusters[0].starts.is_empty());
-        let map_steps = |all: &[Step]| &*Vec::leak(all.iter().map(|&step| self.map_step(step)).collect());
-        let map_checks = |all: &[Check]| all.iter().map(|check| self.map_check(check, term_shift)).collect();
+        let map_steps = |originals: &[Step]| &*Vec::leak(originals.iter().map(|&step| self.map_step(step)).collect());
+        let map_checks =
+            |originals: &[Check]| originals.iter().map(|check| self.map_check(check, term_shift)).collect();
         ChallengeSpec {
             clusters: spec.clusters.iter().map(|run| self.map_cluster(run.clone())).collect(),
             setup: map_steps(spec.setup),
@@ -38,28 +39,29 @@ impl Renumbering {
     }
 
     /// Clients, and the 0 that means any node, stay as they are.
-    fn map_node(&self, role: u8) -> u8 {
-        self.roles.get(usize::from(role.wrapping_sub(1))).copied().unwrap_or(role)
+    fn map_node(&self, old_number: u8) -> u8 {
+        self.new_numbers.get(usize::from(old_number.wrapping_sub(1))).copied().unwrap_or(old_number)
     }
 
-    fn map_nodes(&self, roles: &[u8]) -> &'static [u8] {
-        Vec::leak(roles.iter().map(|&role| self.map_node(role)).collect())
+    fn map_nodes(&self, old_numbers: &[u8]) -> &'static [u8] {
+        Vec::leak(old_numbers.iter().map(|&old_number| self.map_node(old_number)).collect())
     }
 
     fn map_cluster(&self, mut run: Run) -> Run {
-        let ProtocolSettings::Classic(raft) = &mut run.protocol else { panic!("expected a Raft cluster") };
+        let ProtocolSettings::Classic(raft_settings) = &mut run.protocol else { panic!("expected a Raft cluster") };
         // Newcomers are not voters yet, so their logs stay empty. Their ids count from 0, and node numbers from 1.
-        raft.newcomers = raft.newcomers.iter().map(|node| id(self.map_node(node.0 + 1))).collect();
+        raft_settings.newcomers = raft_settings.newcomers.iter().map(|node| id(self.map_node(node.0 + 1))).collect();
         if self.prefix_length > 0 || !run.starts.is_empty() {
-            let mut starts = vec![Start::default(); self.roles.len()];
-            let voters = self.roles.iter().enumerate().filter(|&(_, &node)| !raft.newcomers.contains(id(node)));
+            let mut initial_states = vec![Start::default(); self.new_numbers.len()];
+            let voters =
+                self.new_numbers.iter().enumerate().filter(|&(_, &node)| !raft_settings.newcomers.contains(id(node)));
             for (index, &node) in voters {
-                let original = run.starts.get(index).cloned().unwrap_or_default();
-                let log = [vec![1; self.prefix_length.into()], original.log].concat();
-                let committed = original.high_watermark.unwrap_or(0) + u64::from(self.prefix_length);
-                starts[usize::from(node - 1)] = initial_state(&log, original.epoch.max(1), committed);
+                let original_state = run.starts.get(index).cloned().unwrap_or_default();
+                let log = [vec![1; self.prefix_length.into()], original_state.log].concat();
+                let commit_index = original_state.high_watermark.unwrap_or(0) + u64::from(self.prefix_length);
+                initial_states[usize::from(node - 1)] = initial_state(&log, original_state.epoch.max(1), commit_index);
             }
-            run.starts = starts;
+            run.starts = initial_states;
         }
         run
     }
@@ -101,8 +103,8 @@ impl Renumbering {
             Condition::Leaders(_) | Condition::Spare(_) | Condition::Broken => {}
             Condition::Role { node, .. } => *node = self.map_node(*node),
             Condition::Copies { offset, .. } => *offset += shift,
-            Condition::Committed { node, offset: number } | Condition::Value { node, x: number } => {
-                (*node, *number) = (self.map_node(*node), *number + shift);
+            Condition::Committed { node, offset: offset_or_value } | Condition::Value { node, x: offset_or_value } => {
+                (*node, *offset_or_value) = (self.map_node(*node), *offset_or_value + shift);
             }
             Condition::EntryTerm { node, offset, term } => {
                 (*node, *offset, *term) = (self.map_node(*node), *offset + shift, *term + term_shift);

@@ -109,26 +109,26 @@ impl ChallengeSpec {
     }
 
     /// Keeps the first `seed_count` fair seeds from `first_seed` onward.
-    pub fn build_with_seeds(self, first_seed: u64, count: usize) -> Result<Challenge, String> {
-        let (setup, end_ms) = assign_times(self.setup, 0, 0);
+    pub fn build_with_seeds(self, first_seed: u64, seed_count: usize) -> Result<Challenge, String> {
+        let (setup_steps, setup_end_ms) = assign_times(self.setup, 0, 0);
         // The student takes over just after the last step of the setup.
-        let start_ms = end_ms + 10;
+        let start_ms = setup_end_ms + 10;
         let (scheduled_steps, _) = assign_times(self.scheduled_steps, start_ms, 0);
         let (solution_steps, _) = assign_times(self.solution, start_ms, self.play_after_action_ms);
         // The run contains all steps. The flag tells which of them belong to the solution.
-        let mut steps: Vec<_> = setup.into_iter().chain(scheduled_steps).map(|step| (step, false)).collect();
+        let mut steps: Vec<_> = setup_steps.into_iter().chain(scheduled_steps).map(|step| (step, false)).collect();
         steps.extend(solution_steps.into_iter().map(|step| (step, true)));
         steps.sort_by_key(|&((at_ms, _), _)| at_ms);
 
         // A plan is a command with its time.
-        let (mut plans, mut solution) = (Vec::new(), Vec::new());
+        let (mut plans, mut solution_plan_indexes) = (Vec::new(), Vec::new());
         for ((at_ms, step), is_solution) in steps {
             // Some steps name a message, so they need the run up to their time.
             let run = with_plans(&self.clusters[self.solution_setting], &plans);
             let mut script = Script { session: Session::from_run(run).map_err(|error| error.to_string())? };
             script.wait_ms(at_ms);
             for action in step.actions(script.session.sim()) {
-                solution.extend(is_solution.then_some(plans.len()));
+                solution_plan_indexes.extend(is_solution.then_some(plans.len()));
                 plans.push(Plan { at_us: at_ms * 1_000, command: action });
             }
         }
@@ -146,13 +146,13 @@ impl ChallengeSpec {
             is_unsafe: self.allows_violation,
             settles: self.awaits_messages,
             setting: self.solution_setting,
-            solution,
+            solution: solution_plan_indexes,
             ..Challenge::default()
         };
         let check_seed = |seed| check_fairness(&challenge, &self.true_at_start, seed);
         let seeds: Vec<u64> =
-            (first_seed..first_seed + SEEDS_TRIED).filter(|&seed| check_seed(seed).is_ok()).take(count).collect();
-        if seeds.len() < count {
+            (first_seed..first_seed + SEEDS_TRIED).filter(|&seed| check_seed(seed).is_ok()).take(seed_count).collect();
+        if seeds.len() < seed_count {
             // Two examples keep the message short.
             let errors: Vec<_> =
                 (first_seed..first_seed + SEEDS_TRIED).filter_map(|seed| check_seed(seed).err()).take(2).collect();
@@ -169,25 +169,25 @@ fn with_plans(cluster: &Run, plans: &[Plan<raftwerk::sim::Action>]) -> Run {
     run
 }
 
-fn describe(attempt: &str, outcome: Outcome, session: &Session) -> String {
+fn describe_ending(attempt_name: &str, outcome: Outcome, session: &Session) -> String {
     let sim = session.sim();
     let summarize = |id| sim.status(id).map(|status| (status.role, status.epoch, status.end_offset, status.committed));
-    let nodes: Vec<_> = sim.ids().map(summarize).collect();
-    format!("{attempt} ends with {outcome:?} at {} ms: {nodes:?}", session.playhead_us() / 1_000)
+    let node_summaries: Vec<_> = sim.ids().map(summarize).collect();
+    format!("{attempt_name} ends with {outcome:?} at {} ms: {node_summaries:?}", session.playhead_us() / 1_000)
 }
 
 /// Checks that a seed is fair. Waiting may succeed only under the right setting, if choosing it is the whole solution.
 fn check_fairness(challenge: &Challenge, true_at_start: &[Check], seed: u64) -> Result<(), String> {
-    for setting in 0..challenge.runs.len() {
-        let mut session = challenge.start(setting, seed).ok_or("the run is invalid")?;
+    for setting_index in 0..challenge.runs.len() {
+        let mut session = challenge.start(setting_index, seed).ok_or("the run is invalid")?;
         claim(session.skipped().next().is_none(), "every step of the setup is possible")?;
         claim(true_at_start.iter().all(|check| check.holds(&session, RUN_START)), "the start is as described")?;
         claim(challenge.evaluate(&session).is_none(), "the challenge is open at its start")?;
         let outcome = challenge.play_to_end(&mut session);
-        if outcome == Outcome::Solved && (setting != challenge.setting || !challenge.solution.is_empty()) {
-            return Err(describe(&format!("waiting under setting {setting}"), outcome, &session));
+        if outcome == Outcome::Solved && (setting_index != challenge.setting || !challenge.solution.is_empty()) {
+            return Err(describe_ending(&format!("waiting under setting {setting_index}"), outcome, &session));
         }
     }
     let (session, outcome) = challenge.solve(seed).ok_or("a step of the solution is impossible")?;
-    claim(outcome == Outcome::Solved, &describe("the solution", outcome, &session))
+    claim(outcome == Outcome::Solved, &describe_ending("the solution", outcome, &session))
 }

@@ -26,7 +26,7 @@ pub const DEMOS: [Demo; 6] = [
 ];
 
 /// The settings of a demo, with its rule on or off.
-pub fn settings((rule, servers, observers, ..): &Demo, is_on: bool) -> ProtocolSettings {
+pub fn settings((rule, node_count, observer_count, ..): &Demo, is_rule_on: bool) -> ProtocolSettings {
     let mut settings = ProtocolSettings::KRaft(KRaftSettings {
         // No election starts by itself.
         election_timeout_ms: 1_800_000,
@@ -35,17 +35,20 @@ pub fn settings((rule, servers, observers, ..): &Demo, is_on: bool) -> ProtocolS
         request_timeout_ms: 1_000,
         linger_ms: 0,
         // Observers must find the leader.
-        bootstrap: if *observers > 0 { Bootstrap::Voters } else { Bootstrap::Nobody },
-        observers: ReplicaSet::first(*servers).without(ReplicaSet::first(servers - observers)),
+        bootstrap: if *observer_count > 0 { Bootstrap::Voters } else { Bootstrap::Nobody },
+        observers: ReplicaSet::first(*node_count).without(ReplicaSet::first(node_count - observer_count)),
         voters_from: VoterSource::Log,
         rules: Rules { pre_vote: false, ..Rules::ON },
         ..KRaftSettings::default()
     });
-    settings.switch(rule, is_on);
+    settings.switch(rule, is_rule_on);
     settings
 }
 
 /// For each demo: its rule, the settings without that rule, the number of nodes, and the events.
 pub(super) fn demos() -> Vec<(&'static str, ProtocolSettings, u8, &'static str)> {
-    DEMOS.iter().map(|demo @ &(rule, nodes, _, events, _)| (rule, settings(demo, false), nodes, events)).collect()
+    DEMOS
+        .iter()
+        .map(|demo @ &(rule, node_count, _, events, _)| (rule, settings(demo, false), node_count, events))
+        .collect()
 }

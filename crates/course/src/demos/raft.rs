@@ -17,27 +17,27 @@ use raftwerk::sim::Property;
 
 /// The cluster on which a sequence is played.
 pub struct Cluster {
-    pub servers: u8,
+    pub node_count: u8,
     /// How many nodes are voters at the start.
-    members: u8,
+    voter_count: u8,
     /// Adjusts the default settings.
-    change: fn(&mut ClassicSettings),
+    configure: fn(&mut ClassicSettings),
 }
 
-pub const THREE_NODES: Cluster = Cluster { servers: 3, members: 3, change: |_| () };
+pub const THREE_NODES: Cluster = Cluster { node_count: 3, voter_count: 3, configure: |_| () };
 
 /// A cluster whose first `voter_count` nodes are voters. The others are running too, and can be added later.
-pub const fn members(members: u8, servers: u8) -> Cluster {
-    Cluster { servers, members, change: |_| () }
+pub const fn cluster_with_voters(voter_count: u8, node_count: u8) -> Cluster {
+    Cluster { node_count, voter_count, configure: |_| () }
 }
 
-pub const LEASES: Cluster =
-    Cluster { change: |raft| (raft.reads, raft.rules.check_quorum) = (Reads::Lease, true), ..THREE_NODES };
+pub const WITH_LEASE_READS: Cluster =
+    Cluster { configure: |raft| (raft.reads, raft.rules.check_quorum) = (Reads::Lease, true), ..THREE_NODES };
 
 pub fn settings(cluster: &Cluster, disabled_rule: Option<Rule>) -> ClassicSettings {
     let mut raft = default_settings();
-    raft.newcomers = ReplicaSet::first(cluster.servers).without(ReplicaSet::first(cluster.members));
-    (cluster.change)(&mut raft);
+    raft.newcomers = ReplicaSet::first(cluster.node_count).without(ReplicaSet::first(cluster.voter_count));
+    (cluster.configure)(&mut raft);
     if let Some(rule) = disabled_rule {
         raft.off.set(rule, true);
     }
@@ -52,7 +52,7 @@ pub const SAFETY_DEMOS: &[(Rule, Cluster, &str, Property)] = &[
     (Rule::CompareLogs, THREE_NODES, "T1 * P1 *12 K1 T3 *23", Property::LeaderCompleteness),
     (
         Rule::CountOwnTerm,
-        Cluster { change: |raft| raft.rules.no_op = false, ..THREE_NODES },
+        Cluster { configure: |raft| raft.rules.no_op = false, ..THREE_NODES },
         "T1 * P1 x K1 T3 *23 P3 x K3 U1 T1 *12 T1 *12 K1 U3 T3 *23 T3 *23",
         Property::LeaderCompleteness,
     ),
@@ -73,42 +73,52 @@ pub const SAFETY_DEMOS: &[(Rule, Cluster, &str, Property)] = &[
     (Rule::SessionsInSnapshot, THREE_NODES, "T1 * reg@1 * H1 * snap3 K3 U3 2#1@1 * H1 *", Property::StateMachineSafety),
     (
         Rule::ConfigFromLog,
-        members(3, 5),
+        cluster_with_voters(3, 5),
         "T1 * cut3 add4@1 * add5@1 * cut2 P1 * K2 U2 heal T2 *23",
         Property::LeaderCompleteness,
     ),
     (
         Rule::ConfigRollsBack,
-        members(4, 5),
+        cluster_with_voters(4, 5),
         "T1 * rm4@1 x T2 *1234 add5@2 *25 H2 *245 T1 *13 T1 *13",
         Property::LeaderCompleteness,
     ),
-    (Rule::OneChange, members(3, 5), "T1 * add4@1 *14 add5@1 *145 T2 *23", Property::LeaderCompleteness),
+    (Rule::OneChange, cluster_with_voters(3, 5), "T1 * add4@1 *14 add5@1 *145 T2 *23", Property::LeaderCompleteness),
     (
         Rule::ChangeAfterOwnEntry,
-        members(4, 5),
+        cluster_with_voters(4, 5),
         "T1 * rm4@1 x T2 2>3 3>2 2>4 4>2 x add5@2 *25 H2 *245 K1 U1 T1 *13 T1 *13",
         Property::LeaderCompleteness,
     ),
-    (Rule::Joint, members(3, 5), "T3 * set12345@3 *345 T4 *345 T1 *12", Property::ElectionSafety),
-    (Rule::BothMajorities, members(3, 5), "T1 * set145@1 *145 T2 *23", Property::LeaderCompleteness),
+    (Rule::Joint, cluster_with_voters(3, 5), "T3 * set12345@3 *345 T4 *345 T1 *12", Property::ElectionSafety),
+    (Rule::BothMajorities, cluster_with_voters(3, 5), "T1 * set145@1 *145 T2 *23", Property::LeaderCompleteness),
     (
         Rule::RemovedDoesNotCount,
-        members(4, 4),
+        cluster_with_voters(4, 4),
         "T1 * rm1@1 P1 1>3 1>4 1>2 1>2 2>1x 2>1 x K1 T3 *34",
         Property::LeaderCompleteness,
     ),
     (Rule::RoundForReads, THREE_NODES, "T1 * P1 * cut1 T2 *23 P2 *23 R1", Property::LinearizableReads),
     (Rule::OwnEntryForReads, THREE_NODES, "T1 * P1 1>2 2>1 x K1 T2 2>3 3>2 x R2 2>3 3>2", Property::LinearizableReads),
-    (Rule::LeaseNeedsVotes, LEASES, "T1 * P1 * H1 * cut13 T3 *23 P3 *23 R1", Property::LinearizableReads),
-    (Rule::LeaseAndRestart, LEASES, "T1 * P1 * H1 * cut13 K2 U2 T3 *23 P3 *23 R1", Property::LinearizableReads),
+    (Rule::LeaseNeedsVotes, WITH_LEASE_READS, "T1 * P1 * H1 * cut13 T3 *23 P3 *23 R1", Property::LinearizableReads),
+    (
+        Rule::LeaseAndRestart,
+        WITH_LEASE_READS,
+        "T1 * P1 * H1 * cut13 K2 U2 T3 *23 P3 *23 R1",
+        Property::LinearizableReads,
+    ),
     (
         Rule::LeaseAndTerms,
-        LEASES,
+        WITH_LEASE_READS,
         "T2 2>3=a x T1 T1 * P1 * H1 * cut13 T3 x ~a 3>2 T3 *23 P3 *23 R1",
         Property::LinearizableReads,
     ),
-    (Rule::LeaseAndTransfer, LEASES, "T1 * P1 * H1 * to2@1 1>2 cut1 *23 P2 *23 R1", Property::LinearizableReads),
+    (
+        Rule::LeaseAndTransfer,
+        WITH_LEASE_READS,
+        "T1 * P1 * H1 * to2@1 1>2 cut1 *23 P2 *23 R1",
+        Property::LinearizableReads,
+    ),
     (Rule::RunOnce, THREE_NODES, "T1 * reg@1 * 2#1@1 2#1@1 *", Property::ExactlyOnce),
 ];
 
@@ -116,60 +126,60 @@ pub const SAFETY_DEMOS: &[(Rule, Cluster, &str, Property)] = &[
 pub const LIVENESS_DEMOS: [(Rule, Cluster, &str); 3] = [
     (
         Rule::PreVoteLease,
-        Cluster { change: |raft| raft.rules.pre_vote = true, ..THREE_NODES },
+        Cluster { configure: |raft| raft.rules.pre_vote = true, ..THREE_NODES },
         "T1 * H1 * cut13 T3 *23 H1 *12",
     ),
-    (Rule::CatchUp, Cluster { servers: 4, ..THREE_NODES }, "T1 * K3 add4@1 *12 P1 *12"),
+    (Rule::CatchUp, Cluster { node_count: 4, ..THREE_NODES }, "T1 * K3 add4@1 *12 P1 *12"),
     (Rule::TransferWhenCaughtUp, THREE_NODES, "T1 * P1 *12 to3@1 *"),
 ];
 
 /// For each demo: its rule, the settings without that rule, the number of nodes, and the events.
 pub(super) fn demos() -> Vec<(&'static str, ProtocolSettings, u8, &'static str)> {
     let demo = |rule: Rule, cluster: &Cluster, events| {
-        (rule.name(), ProtocolSettings::Classic(settings(cluster, Some(rule))), cluster.servers, events)
+        (rule.name(), ProtocolSettings::Classic(settings(cluster, Some(rule))), cluster.node_count, events)
     };
     let safety_demos = SAFETY_DEMOS.iter().map(|(rule, cluster, events, _)| demo(*rule, cluster, *events));
     safety_demos.chain(LIVENESS_DEMOS.iter().map(|(rule, cluster, events)| demo(*rule, cluster, *events))).collect()
 }
 
 /// The Raft of Figure 2, on three nodes.
-const PLAIN: Cluster =
-    Cluster { change: |raft| (raft.rules.no_op, raft.refused) = (false, WhenRefused::Waits), ..THREE_NODES };
+const FIGURE_2_RAFT: Cluster =
+    Cluster { configure: |raft| (raft.rules.no_op, raft.refused) = (false, WhenRefused::Waits), ..THREE_NODES };
 
 /// A sequence for each unsafe [`Variant`], a typical bug in an implementation. It uses only the features and the faults
 /// that the bug needs.
 pub const VARIANT_DEMOS: [(Variant, Cluster, &str); 12] = [
-    (Variant::VolatileTerm, PLAIN, "T1 1>3 3>1 x K3 U3 T2 2>3 3>2"),
-    (Variant::VolatileVote, PLAIN, "T1 1>3 3>1 x K3 U3 T2 2>3 3>2"),
-    (Variant::VolatileLog, PLAIN, "T1 * P1 1>2 2>1 x K2 U2 T3 3>2 2>3"),
-    (Variant::LongestLogWins, PLAIN, "T1 * P1 P1 x T2 *23 P2 *23 H1 1>3 3>1 x T1 1>3 3>1"),
-    (Variant::LastTermOnly, PLAIN, "T1 * P1 * P1 *12 T3 3>2 2>3"),
-    (Variant::ClearVoteOnAppend, PLAIN, "T1 T2 1>3 3>1 1>3 2>3 3>2"),
+    (Variant::VolatileTerm, FIGURE_2_RAFT, "T1 1>3 3>1 x K3 U3 T2 2>3 3>2"),
+    (Variant::VolatileVote, FIGURE_2_RAFT, "T1 1>3 3>1 x K3 U3 T2 2>3 3>2"),
+    (Variant::VolatileLog, FIGURE_2_RAFT, "T1 * P1 1>2 2>1 x K2 U2 T3 3>2 2>3"),
+    (Variant::LongestLogWins, FIGURE_2_RAFT, "T1 * P1 P1 x T2 *23 P2 *23 H1 1>3 3>1 x T1 1>3 3>1"),
+    (Variant::LastTermOnly, FIGURE_2_RAFT, "T1 * P1 * P1 *12 T3 3>2 2>3"),
+    (Variant::ClearVoteOnAppend, FIGURE_2_RAFT, "T1 T2 1>3 3>1 1>3 2>3 3>2"),
     // A request must end before the follower's conflicting entry, which needs a term hint and a small batch.
     (
         Variant::CommitToLogEnd,
         Cluster {
-            change: |raft| {
-                (PLAIN.change)(raft);
+            configure: |raft| {
+                (FIGURE_2_RAFT.configure)(raft);
                 (raft.backtracking, raft.batch) = (Backtracking::TermHint, 1);
             },
             ..THREE_NODES
         },
         "T1 * P1 * P1 x T2 *23 P2 *23 H2 *23 T3 *23 H3 3>1 1>3 3>1",
     ),
-    (Variant::CommitBeforeCheck, PLAIN, "T1 * P1 x T2 *23 P2 *23 H2 *23 T3 *23 H3 3>1"),
-    (Variant::MatchFromLogEnd, PLAIN, "T1 * P1 1>2 P1 2>1"),
-    (Variant::CountStaleVotes, PLAIN, "T1 1>2 1>3 3>1x T1 1>2x 1>3x T3 3>2 2>3 2>1"),
+    (Variant::CommitBeforeCheck, FIGURE_2_RAFT, "T1 * P1 x T2 *23 P2 *23 H2 *23 T3 *23 H3 3>1"),
+    (Variant::MatchFromLogEnd, FIGURE_2_RAFT, "T1 * P1 1>2 P1 2>1"),
+    (Variant::CountStaleVotes, FIGURE_2_RAFT, "T1 1>2 1>3 3>1x T1 1>2x 1>3x T3 3>2 2>3 2>1"),
     // Node 2 acknowledges index 3 in term 1. The response arrives in term 3, when node 1 has another entry there.
     (
         Variant::UseStaleResponses,
-        members(5, 5),
+        cluster_with_voters(5, 5),
         "T1 * P1 P1 1>2 1>2 2>1x 2>1=a T3 *345 H3 *1345 T1 1>3 3>1 1>4 4>1 1>3 3>1 ~a K1 K3 T4 *245",
     ),
     // Figure 8 with node 2 as S1. S5 is node 4, whose addition node 2 never learns of.
     (
         Variant::CommitIfOnAll,
-        Cluster { change: |raft| raft.rules.no_op = false, ..members(3, 4) },
+        Cluster { configure: |raft| raft.rules.no_op = false, ..cluster_with_voters(3, 4) },
         "T1 * P1 * add4@1 *14 K1 U1 T2 *23 P2 x K2 T4 x T4 4>1 4>3 1>4 3>4 x P4 x K4 \
          U2 T2 x T2 *123 K2 U4 T4 x T4 *134",
     ),

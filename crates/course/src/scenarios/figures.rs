@@ -10,14 +10,14 @@ use raftwerk::lesson::walkthrough::Step;
 use raftwerk::view::say::who_can_win;
 
 fn with_node_names(script: &Script, names: &[&str]) -> Script {
-    let mut base = script.session.base().clone();
-    base.names = names.iter().map(|&name| name.to_owned()).collect();
-    Script::from_run(base)
+    let mut run = script.session.base().clone();
+    run.names = names.iter().map(|&name| name.to_owned()).collect();
+    Script::from_run(run)
 }
 
 /// Captures the current moment, to be shown in the view with this name.
-fn capture(script: &Script, view: &str) -> Step {
-    Step { view: view.to_owned(), ..Step::at(&script.session) }
+fn capture_step(script: &Script, view_name: &str) -> Step {
+    Step { view: view_name.to_owned(), ..Step::at(&script.session) }
 }
 
 fn has_logs(script: &Script, logs: &[&[u32]]) -> bool {
@@ -41,32 +41,32 @@ pub fn figure_7() -> Result<Vec<Step>, String> {
     script.assign_entry_values();
     script.force_timeout(1);
     script.run_until("L is elected", |script| script.leaders() == [1])?;
-    let mut steps = vec![capture(&script, "simple")];
+    let mut steps = vec![capture_step(&script, "simple")];
 
     // A side branch of the run shows who could be elected if L crashed now. Ids count from 0, so 1 is node a.
-    let mut without_leader = Script { session: script.session.clone() };
-    without_leader.drop_messages(1, &[2, 3, 4, 5, 6, 7]);
-    without_leader.crash(1);
-    without_leader.await_all_messages();
-    let winners = who_can_win(&without_leader.session)
+    let mut leaderless_script = Script { session: script.session.clone() };
+    leaderless_script.drop_messages(1, &[2, 3, 4, 5, 6, 7]);
+    leaderless_script.crash(1);
+    leaderless_script.await_all_messages();
+    let possible_winners = who_can_win(&leaderless_script.session)
         .into_iter()
         .filter(|candidacy| candidacy.can_win)
         .map(|candidacy| candidacy.id.0);
-    claim(winners.eq([1, 3, 4]), "only a, c and d can win")?;
-    steps.push(capture(&without_leader, "election"));
+    claim(possible_winners.eq([1, 3, 4]), "only a, c and d can win")?;
+    steps.push(capture_step(&leaderless_script, "election"));
 
     claim(
         script.term(1) == 8 && (2..=7).all(|node| script.next_and_match_index(1, node) == Some((11, 0))),
         "every nextIndex is 11",
     )?;
-    steps.push(capture(&script, "state"));
+    steps.push(capture_step(&script, "state"));
 
     script.await_all_messages();
     claim(
         has_logs(&script, &[logs[0], logs[0], logs[0], logs[3], logs[4], logs[0], logs[0]]),
         "only c and d still differ",
     )?;
-    steps.push(capture(&script, "state"));
+    steps.push(capture_step(&script, "state"));
 
     // The extra entries of c and d are removed only when a new entry conflicts with them.
     script.write(1, 30);
@@ -75,7 +75,7 @@ pub fn figure_7() -> Result<Vec<Step>, String> {
         script.nodes().all(|node| script.log(node) == script.log(1)) && script.commit_index(1) == 11,
         "all logs match and are committed",
     )?;
-    steps.push(capture(&script, "state"));
+    steps.push(capture_step(&script, "state"));
     Ok(steps)
 }
 
@@ -101,7 +101,7 @@ pub fn figure_8() -> Result<Vec<Step>, String> {
     script.drop_messages(1, &[3, 4, 5]);
     script.await_all_messages();
     claim(has_logs(&script, &[&[1, 2], &[1, 2], &[1], &[1], &[1]]), "(a)")?;
-    let mut steps = vec![capture(&script, "simple")];
+    let mut steps = vec![capture_step(&script, "simple")];
 
     script.crash(1);
     // (b) S5 wins term 3, and appends another entry at index 2, which reaches nobody.
@@ -110,7 +110,7 @@ pub fn figure_8() -> Result<Vec<Step>, String> {
     script.write(5, 3);
     script.drop_messages(5, &[1, 2, 3, 4]);
     claim(has_logs(&script, &[&[1, 2], &[1, 2], &[1], &[1], &[1, 3]]), "(b)")?;
-    steps.push(capture(&script, "simple"));
+    steps.push(capture_step(&script, "simple"));
 
     // (c) S1 wins term 4, and replicates its old entry to a majority.
     script.crash(5);
@@ -121,18 +121,21 @@ pub fn figure_8() -> Result<Vec<Step>, String> {
     script.write(1, 4);
     script.drop_messages(1, &[4]);
     claim(has_logs(&script, &[&[1, 2, 4], &[1, 2], &[1, 2], &[1], &[1, 3]]) && script.commit_index(1) < 2, "(c)")?;
-    steps.push(capture(&script, "simple"));
+    steps.push(capture_step(&script, "simple"));
 
     // (d) In a copy of the run, S1 crashes, and S5 overwrites that entry.
-    let mut lost = Script { session: script.session.clone() };
-    lost.drop_messages(1, &[2, 3, 4, 5]);
-    lost.crash(1);
-    restart_and_run_for_leader(&mut lost, 5);
-    lost.run_until("S5 is elected", |script| script.leaders() == [5])?;
-    lost.restart(1);
-    lost.await_all_messages();
-    claim(lost.term(5) == 5 && lost.nodes().all(|node| lost.log(node) == [1, 3]), "(d)")?;
-    steps.push(capture(&lost, "simple"));
+    let mut overwrite_script = Script { session: script.session.clone() };
+    overwrite_script.drop_messages(1, &[2, 3, 4, 5]);
+    overwrite_script.crash(1);
+    restart_and_run_for_leader(&mut overwrite_script, 5);
+    overwrite_script.run_until("S5 is elected", |script| script.leaders() == [5])?;
+    overwrite_script.restart(1);
+    overwrite_script.await_all_messages();
+    claim(
+        overwrite_script.term(5) == 5 && overwrite_script.nodes().all(|node| overwrite_script.log(node) == [1, 3]),
+        "(d)",
+    )?;
+    steps.push(capture_step(&overwrite_script, "simple"));
 
     // (e) In the original run, the entry of term 4 reaches a majority, which commits the old entry too.
     script.await_all_messages();
@@ -142,6 +145,6 @@ pub fn figure_8() -> Result<Vec<Step>, String> {
     )?;
     script.restart(5);
     claim(!who_can_win(&script.session)[4].can_win, "S5 cannot win")?;
-    steps.push(capture(&script, "simple"));
+    steps.push(capture_step(&script, "simple"));
     Ok(steps)
 }

@@ -25,11 +25,11 @@ pub const ALL: [&str; 8] = [
 /// A scenario's entry in the list: a [`Lesson`] without chapters. Its field `still`, from which a lesson's thumbnail is
 /// drawn, holds the link that the scenario opens.
 pub fn card(name: &str) -> Lesson {
-    let walkthrough =
+    let walkthrough_link =
         |steps: Result<_, String>| Walkthrough::new(String::new(), steps.expect(name)).link().expect(name);
     let link = match name {
-        "figure-7" => walkthrough(figures::figure_7()),
-        "figure-8" => walkthrough(figures::figure_8()),
+        "figure-7" => walkthrough_link(figures::figure_7()),
+        "figure-8" => walkthrough_link(figures::figure_8()),
         _ => Run::from_json(&files::read(format!("scenarios/{name}.json"))).expect("a valid scenario").to_link(),
     };
     Lesson {

@@ -48,9 +48,10 @@ impl Script {
 
     /// Appends consecutive values, which one request carries together.
     pub fn write_batch(&mut self, leader: u8, first_value: u64, count: u8) {
-        let length = self.log(leader).len();
+        let length_before = self.log(leader).len();
         self.act(Command::Append { replica: id(leader), key: 0, value: first_value, count });
-        self.run_until("the write", |script| script.log(leader).len() > length).expect("the node accepts it at once");
+        self.run_until("the write", |script| script.log(leader).len() > length_before)
+            .expect("the node accepts it at once");
     }
 
     /// A client, counted from 1, sends a request to write x.
@@ -65,8 +66,11 @@ impl Script {
     /// Makes the first task in a node's executor queue fail, and claims that the fault handler stops the node.
     pub fn fail_next_task(&mut self, node: u8) -> Claim {
         let queue = self.session.sim().raft_client(id(node)).ok_or("the node is running")?.queue();
-        let number = queue.first().and_then(|&(_, number, _)| number.try_into().ok()).ok_or("it has a task")?;
-        self.session.perform(Action::FailTask { replica: id(node), number }).map_err(|error| error.to_string())?;
+        let task_number =
+            queue.first().and_then(|&(_, task_number, _)| task_number.try_into().ok()).ok_or("it has a task")?;
+        self.session
+            .perform(Action::FailTask { replica: id(node), number: task_number })
+            .map_err(|error| error.to_string())?;
         claim(self.session.sim().fault(id(node)).is_some(), "the node stops with a fault")
     }
 
@@ -82,10 +86,10 @@ impl Script {
     /// Identifies the message in flight on a link by its sender, its receiver, its number on the link, and whether it
     /// is a duplicate. Fails unless there is exactly one.
     fn only_message(&self, from: u8, to: u8) -> Result<FlightName, String> {
-        let &[name] = self.in_flight(from, to).as_slice() else {
+        let &[flight_name] = self.in_flight(from, to).as_slice() else {
             return Err(format!("one message is in flight from {from} to {to}"));
         };
-        Ok(name)
+        Ok(flight_name)
     }
 
     /// Delivers the only message from one node to another.
@@ -97,9 +101,9 @@ impl Script {
 
     /// Holds back the only message from one node to another, until it is [released](Self::release).
     pub fn hold(&mut self, from: u8, to: u8) -> Result<FlightName, String> {
-        let name @ (from, to, number, is_copy) = self.only_message(from, to)?;
+        let flight_name @ (from, to, number, is_copy) = self.only_message(from, to)?;
         self.act(Command::SetHeld { from, to, number, is_copy, is_held: true });
-        Ok(name)
+        Ok(flight_name)
     }
 
     pub fn release(&mut self, (from, to, number, is_copy): FlightName) {
@@ -123,8 +127,8 @@ impl Script {
     }
 
     /// Blocks a link in both directions.
-    pub fn block(&mut self, one: u8, other: u8) {
-        self.perform(Step::Block(one, other));
+    pub fn block(&mut self, node: u8, peer: u8) {
+        self.perform(Step::Block(node, peer));
     }
 
     pub fn crash(&mut self, node: u8) {
@@ -161,8 +165,8 @@ impl Script {
         self.perform(Step::Transfer(leader, target));
     }
 
-    pub fn set_latency(&mut self, from: u8, to: u8, ms: u32) {
-        self.perform(Step::SetLatency(from, to, ms));
+    pub fn set_latency(&mut self, from: u8, to: u8, latency_ms: u32) {
+        self.perform(Step::SetLatency(from, to, latency_ms));
     }
 
     pub fn set_clock_rate(&mut self, node: u8, percent: u32) {
@@ -179,7 +183,7 @@ impl Script {
     }
 
     /// The first client writes at this interval.
-    pub fn write_every_ms(&mut self, ms: u32) {
-        self.perform(Step::WriteEveryMs(ms));
+    pub fn write_every_ms(&mut self, interval_ms: u32) {
+        self.perform(Step::WriteEveryMs(interval_ms));
     }
 }

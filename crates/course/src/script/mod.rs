@@ -45,11 +45,11 @@ pub struct Script {
 
 impl Script {
     /// A Raft cluster.
-    pub fn new(nodes: u8, seed: u64, timeouts: Timeouts) -> Self {
+    pub fn new(node_count: u8, seed: u64, timeouts: Timeouts) -> Self {
         let (election_min_ms, election_max_ms, heartbeat_ms) =
             if timeouts == Timeouts::Forced { (20_000, 40_000, 5_000) } else { (1_500, 3_000, 1_000) };
         let settings = ClassicSettings { election_min_ms, election_max_ms, heartbeat_ms, ..ClassicSettings::default() };
-        Self::from_run(Run::new(ProtocolSettings::Classic(settings), nodes, seed))
+        Self::from_run(Run::new(ProtocolSettings::Classic(settings), node_count, seed))
     }
 
     /// Starts from a run, with the rules that new runs on the page have.
@@ -66,18 +66,18 @@ impl Script {
     }
 
     /// Three KRaft controllers and some brokers with the default settings, after 3 s.
-    pub fn kraft_with_brokers(seed: u64, brokers: u8) -> Self {
-        Self::kraft(seed, brokers, KRaftSettings::default())
+    pub fn kraft_with_brokers(seed: u64, broker_count: u8) -> Self {
+        Self::kraft(seed, broker_count, KRaftSettings::default())
     }
 
     /// Like [`Self::kraft_with_brokers`], with any settings. Node 1 starts as a candidate, so it is usually the leader.
-    pub fn kraft(seed: u64, brokers: u8, mut settings: KRaftSettings) -> Self {
-        let nodes = 3 + brokers;
-        (3..nodes).for_each(|broker| settings.observers.insert(ReplicaId(broker)));
+    pub fn kraft(seed: u64, broker_count: u8, mut settings: KRaftSettings) -> Self {
+        let node_count = 3 + broker_count;
+        (3..node_count).for_each(|broker| settings.observers.insert(ReplicaId(broker)));
         // Node 1, whose id is 0, has already voted for itself in epoch 1.
-        let start = |node: u8| Start { epoch: 1, voted: (node == 0).then_some(ReplicaId(0)), ..Start::default() };
-        let mut run = Run::new(ProtocolSettings::KRaft(settings), nodes, seed);
-        run.starts = (0..nodes).map(start).collect();
+        let start_of = |node: u8| Start { epoch: 1, voted: (node == 0).then_some(ReplicaId(0)), ..Start::default() };
+        let mut run = Run::new(ProtocolSettings::KRaft(settings), node_count, seed);
+        run.starts = (0..node_count).map(start_of).collect();
         let mut script = Self { session: Session::from_run(run).expect("a valid run") };
         script.wait_ms(3_000);
         script

@@ -10,9 +10,9 @@ use raftwerk::sim::{FlightName, NetworkMessage, Outcome, Property, TraceEventKin
 impl Script {
     /// The messages in flight from one node to another, without those that are held.
     pub fn in_flight(&self, from: u8, to: u8) -> Vec<FlightName> {
-        let moving = self.session.sim().flights().filter(|(_, flight)| flight.held.is_none());
-        let on_link = moving.filter(|(key, _)| (key.from, key.to) == (id(from), id(to)));
-        on_link.map(|(key, _)| (key.from, key.to, key.number, key.is_copy)).collect()
+        let unheld_flights = self.session.sim().flights().filter(|(_, flight)| flight.held.is_none());
+        let flights_on_link = unheld_flights.filter(|(key, _)| (key.from, key.to) == (id(from), id(to)));
+        flights_on_link.map(|(key, _)| (key.from, key.to, key.number, key.is_copy)).collect()
     }
 
     /// `None` if the node is down.
@@ -53,19 +53,19 @@ impl Script {
 
     /// The nodes whose votes a candidate or leader has.
     pub fn votes(&self, node: u8) -> Vec<u8> {
-        let summary = self.session.sim().replica(id(node)).map(Replica::votes);
-        summary.map_or_else(Vec::new, |summary| summary.granted.iter().map(|id| id.0 + 1).collect())
+        let tally = self.session.sim().replica(id(node)).map(Replica::votes);
+        tally.map_or_else(Vec::new, |tally| tally.granted.iter().map(|id| id.0 + 1).collect())
     }
 
     /// The value of x in a node's state machine.
     pub fn value_of_x(&self, node: u8) -> Option<u64> {
         // The listener is the state machine. Scripts write no other key, so x is the first.
-        let map = self.session.sim().replica(id(node))?.listener().map();
-        map.first().map(|&(_, value)| value)
+        let key_values = self.session.sim().replica(id(node))?.listener().map();
+        key_values.first().map(|&(_, value)| value)
     }
 
     /// `None` if the node is down, or runs KRaft instead of the paper's Raft.
-    pub fn raft(&self, node: u8) -> Option<&ClassicReplica> {
+    pub fn raft_replica(&self, node: u8) -> Option<&ClassicReplica> {
         self.session.sim().replica(id(node))?.classic()
     }
 
@@ -75,12 +75,12 @@ impl Script {
 
     /// A leader's nextIndex and matchIndex for a follower.
     pub fn next_and_match_index(&self, leader: u8, follower: u8) -> Option<(u64, u64)> {
-        let Role::Leader { progress, .. } = self.raft(leader)?.role() else { return None };
+        let Role::Leader { progress, .. } = self.raft_replica(leader)?.role() else { return None };
         progress.get(id(follower)).map(|progress| (progress.next, progress.matched))
     }
 
     /// The last Raft message in flight on a link.
-    pub fn message(&self, from: u8, to: u8) -> Option<&ClassicMessage> {
+    pub fn last_message_in_flight(&self, from: u8, to: u8) -> Option<&ClassicMessage> {
         let (_, flight) =
             self.session.sim().flights().filter(|(key, _)| (key.from, key.to) == (id(from), id(to))).last()?;
         let NetworkMessage::Peer(Either::Classic(message)) = &flight.message else { return None };
@@ -99,14 +99,14 @@ impl Script {
     }
 
     pub fn deadline_us(&self, node: u8, task: TaskKind) -> Result<u64, String> {
-        let found = self.tasks(node).into_iter().find(|&(_, kind)| kind == task);
-        found.map(|(due_us, _)| due_us).ok_or(format!("node {node} has no task {task:?}"))
+        let queued_task = self.tasks(node).into_iter().find(|&(_, kind)| kind == task);
+        queued_task.map(|(due_us, _)| due_us).ok_or(format!("node {node} has no task {task:?}"))
     }
 
     /// Whether a client, counted from 1, has been told that its last request succeeded.
     pub fn is_answered(&self, client: usize) -> bool {
-        let last = self.session.sim().clients()[client - 1].requests().next_back();
-        last.is_some_and(|request| matches!(request.outcome, Outcome::Acknowledged { .. }))
+        let last_request = self.session.sim().clients()[client - 1].requests().next_back();
+        last_request.is_some_and(|request| matches!(request.outcome, Outcome::Acknowledged { .. }))
     }
 
     pub fn violates(&self, property: Property) -> bool {

@@ -10,8 +10,8 @@ use raftwerk::raft::{RoleKind, Timer, TimerKind};
 const WAIT_LIMIT_US: u64 = 120_000_000;
 
 impl Script {
-    pub fn wait_ms(&mut self, ms: u64) {
-        let until_us = self.session.playhead_us() + ms * 1_000;
+    pub fn wait_ms(&mut self, duration_ms: u64) {
+        let until_us = self.session.playhead_us() + duration_ms * 1_000;
         while self.session.next_due_us() <= until_us {
             assert!(self.session.step());
         }
@@ -32,11 +32,11 @@ impl Script {
     }
 
     /// Runs event by event until a condition holds. `description` is for the error message.
-    pub fn run_until(&mut self, awaited: &str, holds: impl Fn(&Self) -> bool) -> Claim {
+    pub fn run_until(&mut self, description: &str, condition: impl Fn(&Self) -> bool) -> Claim {
         let end_us = self.session.playhead_us() + WAIT_LIMIT_US;
-        while !holds(self) {
+        while !condition(self) {
             if self.session.playhead_us() > end_us || !self.session.step() {
-                return Err(format!("the run reaches {awaited}"));
+                return Err(format!("the run reaches {description}"));
             }
         }
         Ok(())
@@ -45,16 +45,18 @@ impl Script {
     /// Runs until the next election starts by itself, and claims that it is this node's.
     pub fn await_timeout(&mut self, node: u8) -> Claim {
         let highest_term = |script: &Self| script.nodes().map(|node| script.term(node)).max();
-        let before = highest_term(self);
-        self.run_until("an election timeout", |script| highest_term(script) > before)?;
-        let is_first = self.role(node) == Some(RoleKind::Candidate) && Some(self.term(node)) > before;
-        claim(is_first, &format!("node {node} times out first"))
+        let highest_term_before = highest_term(self);
+        self.run_until("an election timeout", |script| highest_term(script) > highest_term_before)?;
+        let has_timed_out_first =
+            self.role(node) == Some(RoleKind::Candidate) && Some(self.term(node)) > highest_term_before;
+        claim(has_timed_out_first, &format!("node {node} times out first"))
     }
 
     /// Runs until the messages that are now in flight on a link have arrived.
     pub fn await_delivery(&mut self, from: u8, to: u8) -> Claim {
-        let last = self.in_flight(from, to).pop().ok_or(format!("a message is in flight from {from} to {to}"))?;
-        self.run_until("the delivery", |script| !script.in_flight(from, to).contains(&last))
+        let last_message =
+            self.in_flight(from, to).pop().ok_or(format!("a message is in flight from {from} to {to}"))?;
+        self.run_until("the delivery", |script| !script.in_flight(from, to).contains(&last_message))
     }
 
     /// Runs until no message is in flight, except those that are held.
@@ -78,8 +80,9 @@ impl Script {
         let timer_number = |script: &Self| {
             script.session.sim().timers(leader).map(|(timers, _)| timers.get(Timer::new(TimerKind::Heartbeat)).number)
         };
-        let before = timer_number(self);
-        self.run_until("a heartbeat", |script| timer_number(script) != before).expect("the leader is running");
+        let timer_number_before = timer_number(self);
+        self.run_until("a heartbeat", |script| timer_number(script) != timer_number_before)
+            .expect("the leader is running");
     }
 
     /// Runs until one follower has received the next heartbeat, so that its response is in flight.

@@ -30,22 +30,22 @@ const NO_BID: &[Step] = &[ForceTimeout(1), WaitMs(300)];
 const TAKEOVER_MS: u64 = 2_100;
 
 /// The primary answers without waiting for a copy: one server suffices both to lead and to commit.
-fn copied_later(servers: u8) -> ProtocolDesign {
-    ProtocolDesign::naive(servers, Vocabulary::Backups).with_quorums(1, 1)
+fn async_copy_design(server_count: u8) -> ProtocolDesign {
+    ProtocolDesign::naive(server_count, Vocabulary::Backups).with_quorums(1, 1)
 }
 
 /// One server suffices to lead, but a bid is saved only once all of them store it.
-fn confirmed_by_all(servers: u8) -> ProtocolDesign {
-    ProtocolDesign::naive(servers, Vocabulary::Confirmations).with_quorums(1, servers)
+fn wait_for_all_design(server_count: u8) -> ProtocolDesign {
+    ProtocolDesign::naive(server_count, Vocabulary::Confirmations).with_quorums(1, server_count)
 }
 
 /// The backup takes over after two seconds without a heartbeat.
-fn with_takeover() -> ProtocolDesign {
-    copied_later(2).with_timeout_ms(2_000).with_vocabulary(Vocabulary::Heartbeats)
+fn takeover_design() -> ProtocolDesign {
+    async_copy_design(2).with_timeout_ms(2_000).with_vocabulary(Vocabulary::Heartbeats)
 }
 
 /// A retest that ends when one of two servers has crashed, and every saved bid is on the other.
-fn surviving_a_crash(design: &ProtocolDesign, tools: &'static [Tool]) -> ChallengeSpec {
+fn crash_retest(design: &ProtocolDesign, tools: &'static [Tool]) -> ChallengeSpec {
     let goal = vec![Check::Running(1), not(Check::Flaw(Unavailable))];
     ChallengeSpec {
         allowed_tools: tools,
@@ -60,7 +60,7 @@ fn surviving_a_crash(design: &ProtocolDesign, tools: &'static [Tool]) -> Challen
 /// them.
 pub fn one_server() -> Vec<Chapter> {
     let design = ProtocolDesign::naive(1, Vocabulary::Server);
-    let auction = design.clip(
+    let auction_clip = design.clip(
         NO_BID,
         &[SHORT_WAIT, Write(1, 1)],
         &[
@@ -81,17 +81,17 @@ pub fn one_server() -> Vec<Chapter> {
         &[same_moment()],
         &[at(HasFlaw(Unavailable))],
     );
-    let spare = design.clip(
+    let spare_server_clip = design.clip(
         FIRST_BID,
         &[Crash(1), SHORT_WAIT, RestartWiped(1), ForceTimeout(1)],
         &[same_moment(), at(Crashed(1)), at(Leads(1)).marking_bidder(Bob)],
     );
-    let archive = design.clip(
+    let archive_clip = design.clip(
         &[FIRST_BID, &[TakeBackup(1)]].concat(),
         &[SHORT_WAIT, Write(1, 2), SHORT_WAIT, Crash(1), SHORT_WAIT, RestoreBackup(1), ForceTimeout(1)],
         &[same_moment(), at(Saved(2)).marking_bidder(Alice), at(Crashed(1)), at(Leads(1)).marking_bidder(Alice)],
     );
-    let copy = copied_later(2).clip(
+    let live_copy_clip = async_copy_design(2).clip(
         FIRST_BID,
         &[SHORT_WAIT, Write(1, 2), SHORT_WAIT, Crash(1)],
         &[
@@ -104,15 +104,15 @@ pub fn one_server() -> Vec<Chapter> {
     let repair = repair_chapter(
         "copy",
         clip_after_attack(&attack, &[same_moment().marking_bidder(Bob)]),
-        [spare.ending_with(Erased), archive.ending_with(Erased), copy],
-        surviving_a_crash(&copied_later(2), &[Tool::Write, Tool::Crash]),
+        [spare_server_clip.ending_with(Erased), archive_clip.ending_with(Erased), live_copy_clip],
+        crash_retest(&async_copy_design(2), &[Tool::Write, Tool::Crash]),
     );
-    vec![watch_chapter("auction", auction), attack, repair]
+    vec![watch_chapter("auction", auction_clip), attack, repair]
 }
 
 /// Part 2: the primary answers before its copy arrives, so a bid can be lost. It must wait for a confirmation.
 pub fn backup() -> Vec<Chapter> {
-    let design = copied_later(2);
+    let design = async_copy_design(2);
     let partition_intro = design.clip(
         FIRST_BID,
         &[SPLIT_SERVERS, SHORT_WAIT, Write(1, 2)],
@@ -137,15 +137,15 @@ pub fn backup() -> Vec<Chapter> {
         &[same_moment()],
         &[at(Partitioned), at(Saved(2)).marking_bidder(Alice).with_callout(), at(HasFlaw(Unavailable))],
     );
-    let steps = |partition| [partition, SHORT_WAIT, Write(1, 2), SHORT_WAIT, Crash(1)];
-    let frequent_resends = design.configure(|raft| raft.heartbeat_ms = 20).clip(
+    let bid_and_crash_after = |partition| [partition, SHORT_WAIT, Write(1, 2), SHORT_WAIT, Crash(1)];
+    let frequent_resends_clip = design.configure(|raft| raft.heartbeat_ms = 20).clip(
         FIRST_BID,
-        &steps(SPLIT_SERVERS),
+        &bid_and_crash_after(SPLIT_SERVERS),
         &[at(Saved(2)).marking_bidder(Alice), at(Sends(1)), at(HasFlaw(Unavailable)).marking_bidder(Alice)],
     );
-    let confirmed = confirmed_by_all(2).clip(
+    let confirmation_clip = wait_for_all_design(2).clip(
         NO_BID,
-        &[&[SHORT_WAIT, Write(1, 1), SHORT_WAIT][..], &steps(SPLIT_SERVERS)].concat(),
+        &[&[SHORT_WAIT, Write(1, 1), SHORT_WAIT][..], &bid_and_crash_after(SPLIT_SERVERS)].concat(),
         &[
             at(Stored(2, 1)).marking(&[2]),
             at(Saved(1)).with_callout(),
@@ -154,9 +154,9 @@ pub fn backup() -> Vec<Chapter> {
             at(Crashed(1)).marking_bidder(Alice),
         ],
     );
-    let two_backups = copied_later(3).clip(
+    let two_backups_clip = async_copy_design(3).clip(
         FIRST_BID,
-        &steps(ISOLATE_FIRST),
+        &bid_and_crash_after(ISOLATE_FIRST),
         &[
             same_moment().marking(&[2, 3]),
             at(Saved(2)).marking_bidder(Alice),
@@ -166,15 +166,15 @@ pub fn backup() -> Vec<Chapter> {
     let repair = repair_chapter(
         "confirm",
         clip_after_attack(&attack, &[same_moment().marking_bidder(Alice)]),
-        [frequent_resends.ending_with(Unavailable), confirmed, two_backups.ending_with(Unavailable)],
-        surviving_a_crash(&confirmed_by_all(2), TOOLS),
+        [frequent_resends_clip.ending_with(Unavailable), confirmation_clip, two_backups_clip.ending_with(Unavailable)],
+        crash_retest(&wait_for_all_design(2), TOOLS),
     );
     vec![watch_chapter("failures", partition_intro), attack, repair]
 }
 
 /// Part 3: waiting for both servers stops all bidding when one crashes. Either must be able to continue alone.
 pub fn waiting_for_both() -> Vec<Chapter> {
-    let design = confirmed_by_all(2);
+    let design = wait_for_all_design(2);
     let attack = design.attack_chapter(
         "wait-for-both",
         Stuck,
@@ -188,10 +188,10 @@ pub fn waiting_for_both() -> Vec<Chapter> {
         &[same_moment(), same_moment()],
         &[at(Crashed(2)), at(HasFlaw(Stuck)).with_callout()],
     );
-    let each_crashes = [Crash(2), SHORT_WAIT, Write(1, 2), SHORT_WAIT, Restart(2), WaitMs(1_500), Crash(1)];
-    let either_continues = with_takeover().clip(
+    let crash_each_in_turn = [Crash(2), SHORT_WAIT, Write(1, 2), SHORT_WAIT, Restart(2), WaitMs(1_500), Crash(1)];
+    let either_continues_clip = takeover_design().clip(
         FIRST_BID,
-        &[&[WaitMs(1_000)][..], &each_crashes, &[WaitMs(TAKEOVER_MS), Write(2, 3)]].concat(),
+        &[&[WaitMs(1_000)][..], &crash_each_in_turn, &[WaitMs(TAKEOVER_MS), Write(2, 3)]].concat(),
         &[
             at(Sends(1)).defining_term(),
             at(Receives(2)).marking(&[2]),
@@ -201,12 +201,12 @@ pub fn waiting_for_both() -> Vec<Chapter> {
             at(Saved(3)).marking_bidder(Bob),
         ],
     );
-    let only_primary = copied_later(2).clip(
+    let only_primary_clip = async_copy_design(2).clip(
         FIRST_BID,
-        &each_crashes,
+        &crash_each_in_turn,
         &[at(Saved(2)).marking_bidder(Alice).with_callout(), at(Restarted(2)), at(HasFlaw(Stuck)).marking(&[2])],
     );
-    let all_three = confirmed_by_all(3).clip(
+    let three_servers_clip = wait_for_all_design(3).clip(
         FIRST_BID,
         &[Crash(2), SHORT_WAIT, Write(1, 2)],
         &[same_moment(), at(Stored(3, 2)), at(Receives(1)).marking_bidder(Alice).with_callout()],
@@ -217,13 +217,13 @@ pub fn waiting_for_both() -> Vec<Chapter> {
         goal: vec![Check::Running(1), Check::Progress],
         failures: vec![Check::Running(0)],
         solution: &[Crash(1), Write(2, 2)],
-        ..with_takeover().challenge_defaults()
+        ..takeover_design().challenge_defaults()
     };
-    let opening = clip_after_attack(&attack, &[same_moment().marking_bidder(Alice).with_callout(), same_moment()]);
+    let opening_clip = clip_after_attack(&attack, &[same_moment().marking_bidder(Alice).with_callout(), same_moment()]);
     let repair = repair_chapter(
         "takeover",
-        opening,
-        [either_continues, only_primary.ending_with(Stuck), all_three.ending_with(Stuck)],
+        opening_clip,
+        [either_continues_clip, only_primary_clip.ending_with(Stuck), three_servers_clip.ending_with(Stuck)],
         retest,
     );
     // This repair suspends the rule of part 2, to wait for a confirmation, until part 4 adds the next rule.
@@ -232,7 +232,7 @@ pub fn waiting_for_both() -> Vec<Chapter> {
 
 /// Part 4: a partition looks like a crash, so both servers continue alone and disagree. Only a majority may continue.
 pub fn going_on_alone() -> Vec<Chapter> {
-    let design = with_takeover();
+    let design = takeover_design();
     let attack = design.attack_chapter(
         "alone",
         Disagreement,
@@ -247,25 +247,25 @@ pub fn going_on_alone() -> Vec<Chapter> {
         &[at(Partitioned), at(Leads(2)).with_callout(), at(Saved(2)).marking_bidder(Alice), at(HasFlaw(Disagreement))],
     );
     // Two runs that the backup cannot tell apart, shortly before its timeout.
-    let [crashed, separated] = [Crash(1), SPLIT_SERVERS]
+    let [crash_clip, partition_clip] = [Crash(1), SPLIT_SERVERS]
         .map(|fault| design.clip(&[FIRST_BID, &[fault, WaitMs(1_800)]].concat(), &[], &[same_moment(), same_moment()]));
-    let both_bid = |steps: &[Step]| [steps, &[Write(1, 2), SHORT_WAIT, Write(2, 3)]].concat();
-    let longer_timeout = design.with_timeout_ms(4_000).clip(
+    let bid_on_both_after = |steps: &[Step]| [steps, &[Write(1, 2), SHORT_WAIT, Write(2, 3)]].concat();
+    let longer_timeout_clip = design.with_timeout_ms(4_000).clip(
         FIRST_BID,
-        &both_bid(&[SPLIT_SERVERS, WaitMs(4_100)]),
+        &bid_on_both_after(&[SPLIT_SERVERS, WaitMs(4_100)]),
         &[at(Partitioned).marking(&[2]), at(Leads(2)).with_callout(), at(HasFlaw(Disagreement))],
     );
-    let no_takeover = copied_later(2).with_vocabulary(Vocabulary::Heartbeats).clip(
+    let no_takeover_clip = async_copy_design(2).with_vocabulary(Vocabulary::Heartbeats).clip(
         FIRST_BID,
         &[SPLIT_SERVERS, WaitMs(1_000), Heal, SHORT_WAIT, Crash(1)],
         &[at(Partitioned), at(HasFlaw(Stuck))],
     );
     // Node 3's clock runs at 70 %, so that node 2 times out first. Parts 5 and 6 show what happens otherwise.
     let setup: &[Step] = [&[SetClockRate(3, 70)], FIRST_BID].concat().leak();
-    let voting = ProtocolDesign::naive(3, Vocabulary::Votes).with_timeout_ms(2_000);
-    let majority = voting.clip(
+    let voting_design = ProtocolDesign::naive(3, Vocabulary::Votes).with_timeout_ms(2_000);
+    let majority_clip = voting_design.clip(
         setup,
-        &both_bid(&[ISOLATE_FIRST, WaitMs(TAKEOVER_MS + 100)]),
+        &bid_on_both_after(&[ISOLATE_FIRST, WaitMs(TAKEOVER_MS + 100)]),
         &[
             at(Partitioned).marking(&[2, 3]).defining_term(),
             same_moment(),
@@ -282,10 +282,11 @@ pub fn going_on_alone() -> Vec<Chapter> {
         goal: vec![Check::Isolated(1), Check::Is(Condition::Leaders(2)), Check::BidWaits],
         failures: vec![Check::Isolated(2), Check::Isolated(3)],
         solution: &[ISOLATE_FIRST, Write(1, 2)],
-        ..voting.challenge_defaults()
+        ..voting_design.challenge_defaults()
     };
-    let trials = [longer_timeout.ending_with(Disagreement), no_takeover.ending_with(Stuck), majority];
+    let repair_clips =
+        [longer_timeout_clip.ending_with(Disagreement), no_takeover_clip.ending_with(Stuck), majority_clip];
     let repair =
-        repair_chapter("majority", clip_after_attack(&attack, &[same_moment(), same_moment()]), trials, retest);
-    vec![attack, chapter("silence", crashed, Activity::Compare(separated)), repair]
+        repair_chapter("majority", clip_after_attack(&attack, &[same_moment(), same_moment()]), repair_clips, retest);
+    vec![attack, chapter("silence", crash_clip, Activity::Compare(partition_clip)), repair]
 }

@@ -6,7 +6,7 @@
 use crate::nodes::id;
 use raftwerk::decision::{Decision, Outcome};
 use raftwerk::lesson::beat::Beat;
-use raftwerk::lesson::story::{Bidder, Flaw, is_saved, values};
+use raftwerk::lesson::story::{Bidder, Flaw, is_saved, values_in_log};
 use raftwerk::raft::checks::RuleName;
 use raftwerk::raft::{RoleKind, Traffic};
 use raftwerk::session::Session;
@@ -105,13 +105,13 @@ impl Event {
         let has_event = |node, predicate: &dyn Fn(TraceEventKind) -> bool| {
             sim.last_step().iter().any(|event| event.replica == id(node) && predicate(event.what))
         };
-        let becomes = |node, role| {
+        let took_role = |node, role| {
             has_event(node, &|kind| match kind {
                 TraceEventKind::Note(note) => note.role_change().is_some_and(|change| change.to == role),
                 _ => false,
             })
         };
-        let is_command = |predicate: &dyn Fn(Command) -> bool| {
+        let has_command = |predicate: &dyn Fn(Command) -> bool| {
             sim.last_step()
                 .iter()
                 .any(|event| matches!(event.what, TraceEventKind::Command(command) if predicate(command)))
@@ -120,11 +120,11 @@ impl Event {
             Self::SameMoment => true,
             Self::Crashed(node) => sim.replica(id(node)).is_none(),
             Self::Restarted(node) => {
-                is_command(&|command| matches!(command, Command::Restart { replica, .. } if replica == id(node)))
+                has_command(&|command| matches!(command, Command::Restart { replica, .. } if replica == id(node)))
             }
-            Self::Partitioned => is_command(&|command| matches!(command, Command::Partition { .. })),
-            Self::Healed => is_command(&|command| command == Command::Heal),
-            Self::Stored(node, value) => values(sim, id(node)).any(|stored_value| stored_value == value),
+            Self::Partitioned => has_command(&|command| matches!(command, Command::Partition { .. })),
+            Self::Healed => has_command(&|command| command == Command::Heal),
+            Self::Stored(node, value) => values_in_log(sim, id(node)).any(|stored_value| stored_value == value),
             Self::Saved(value) => is_saved(sim, value),
             Self::Sends(node) => has_event(
                 node,
@@ -134,8 +134,8 @@ impl Event {
             Self::Receives(node) => {
                 has_event(node, &|kind| matches!(kind, TraceEventKind::Delivered { is_wasted: false, .. }))
             }
-            Self::TimesOut(node) => becomes(node, RoleKind::Candidate),
-            Self::Leads(node) => becomes(node, RoleKind::Leader),
+            Self::TimesOut(node) => took_role(node, RoleKind::Candidate),
+            Self::Leads(node) => took_role(node, RoleKind::Leader),
             Self::Decides(node, outcome, rule) => decision
                 .filter(|decision| (decision.node, decision.outcome) == (id(node), outcome))
                 .inspect(|decision| assert_eq!(decision.check.name, rule, "the deciding rule of {self:?}"))

@@ -9,7 +9,7 @@ use crate::challenges::clusters::raft_with_timeouts;
 use crate::challenges::spec::{ChallengeSpec, defaults_for};
 use crate::plain::uncompressed_link;
 use crate::script::Script;
-use crate::steps::{Step, latency};
+use crate::steps::{Step, link_with_latency};
 use raftwerk::lesson::challenge::{Challenge, Check};
 use raftwerk::lesson::story::{Activity, Chapter, Clip, Flaw, Vocabulary};
 use raftwerk::raft::ProtocolSettings;
@@ -35,18 +35,19 @@ pub struct ProtocolDesign {
 
 impl ProtocolDesign {
     /// A design with none of the rules that the story invents, so that no hidden rule decides a result.
-    pub fn naive(nodes: u8, vocabulary: Vocabulary) -> Self {
-        let rules = [Rule::OneVote, Rule::CompareLogs, Rule::CheckPrev, Rule::CountOwnTerm];
-        let mut run = raft_with_timeouts(nodes, |raft| rules.into_iter().for_each(|rule| raft.off.set(rule, true)));
-        run.links = latency(LATENCY_MS, LATENCY_MS);
+    pub fn naive(node_count: u8, vocabulary: Vocabulary) -> Self {
+        let invented_rules = [Rule::OneVote, Rule::CompareLogs, Rule::CheckPrev, Rule::CountOwnTerm];
+        let mut run =
+            raft_with_timeouts(node_count, |raft| invented_rules.into_iter().for_each(|rule| raft.off.set(rule, true)));
+        run.links = link_with_latency(LATENCY_MS, LATENCY_MS);
         Self { run, vocabulary }.with_timeout_ms(NEVER_MS)
     }
 
     pub fn configure(&self, change: impl FnOnce(&mut ClassicSettings)) -> Self {
-        let mut changed = self.clone();
-        let ProtocolSettings::Classic(raft) = &mut changed.run.protocol else { unreachable!("all designs are Raft") };
+        let mut design = self.clone();
+        let ProtocolSettings::Classic(raft) = &mut design.run.protocol else { unreachable!("all designs are Raft") };
         change(raft);
-        changed
+        design
     }
 
     pub fn with_vocabulary(&self, vocabulary: Vocabulary) -> Self {
@@ -64,8 +65,8 @@ impl ProtocolDesign {
     }
 
     /// Sets how many nodes it takes to elect a leader, and to commit an entry.
-    pub fn with_quorums(&self, election: u8, commit: u8) -> Self {
-        self.configure(|raft| raft.off.set_quorum(Some(Quorum::new(election, commit))))
+    pub fn with_quorums(&self, election_quorum: u8, commit_quorum: u8) -> Self {
+        self.configure(|raft| raft.off.set_quorum(Some(Quorum::new(election_quorum, commit_quorum))))
     }
 
     pub fn with_timeout_ms(&self, ms: u32) -> Self {
@@ -101,11 +102,11 @@ impl ProtocolDesign {
 
     /// The clip that starts at the current position of a run.
     pub fn clip_from(&self, session: &Session, cues: &[Cue]) -> Clip {
-        let (run, start) = (uncompressed_link(&session.run().rewound().to_link()), session.position());
+        let (run_link, start) = (uncompressed_link(&session.run().rewound().to_link()), session.position());
         let vocabulary = self.vocabulary;
         // The cues are found by replaying the clip, so its end, its beats and the `deciding` beat, which the article
         // shows as a figure, are filled in afterwards.
-        let clip = Clip { run, start, end: start, vocabulary, flaw: None, beats: Vec::new(), deciding: 0 };
+        let clip = Clip { run: run_link, start, end: start, vocabulary, flaw: None, beats: Vec::new(), deciding: 0 };
         let beats = resolve_cues(&mut clip.at(start).expect("a valid run"), cues);
         Clip { end: beats[beats.len() - 1].position, beats, deciding: figure_index(cues), ..clip }
     }
@@ -139,19 +140,20 @@ impl ProtocolDesign {
         id: &str,
         flaw: Flaw,
         mut spec: ChallengeSpec,
-        opening: &[Cue],
+        opening_cues: &[Cue],
         solution_cues: &[Cue],
     ) -> Chapter {
         spec.goal.push(Check::Flaw(flaw));
         let challenge = build_challenge(id, spec);
         let seed = challenge.seeds[0];
         // The run as the student gets it, with its initial setting (0), and the same run after the author's solution.
-        let (start, (mut solved, _)) = challenge.start(0, seed).zip(challenge.solve(seed)).expect("it was solved");
-        let end = solved.position();
-        solved.seek(start.position());
-        let solution = self.clip_from(&solved, solution_cues).ending_with(flaw);
-        assert_eq!(solution.end, end, "{id}: the last beat is where the attack succeeds");
-        chapter(id, self.clip_from(&solved, opening), Activity::Attack { challenge, solution })
+        let (initial_session, (mut solved_session, _)) =
+            challenge.start(0, seed).zip(challenge.solve(seed)).expect("it was solved");
+        let end_position = solved_session.position();
+        solved_session.seek(initial_session.position());
+        let solution = self.clip_from(&solved_session, solution_cues).ending_with(flaw);
+        assert_eq!(solution.end, end_position, "{id}: the last beat is where the attack succeeds");
+        chapter(id, self.clip_from(&solved_session, opening_cues), Activity::Attack { challenge, solution })
     }
 }
 
@@ -195,6 +197,6 @@ pub fn clip_after_attack(attack: &Chapter, cues: &[Cue]) -> Clip {
 
 /// A chapter in which the student chooses among three repairs. Each has a clip in `trials`, and the one without a flaw
 /// is right. In `retest`, the student then attacks the repaired design.
-pub fn repair_chapter(id: &str, opening: Clip, trials: [Clip; 3], retest: ChallengeSpec) -> Chapter {
-    chapter(id, opening, Activity::Repair { trials: trials.into(), retest: build_challenge(id, retest) })
+pub fn repair_chapter(id: &str, opening_clip: Clip, trials: [Clip; 3], retest: ChallengeSpec) -> Chapter {
+    chapter(id, opening_clip, Activity::Repair { trials: trials.into(), retest: build_challenge(id, retest) })
 }

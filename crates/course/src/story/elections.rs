@@ -29,8 +29,8 @@ use raftwerk::session::Condition;
 pub const TWO_CANDIDATES: &[Step] = &[ForceTimeout(1), WaitMs(10), ForceTimeout(2), WaitMs(250)];
 const SECOND_TERM: Check = Check::Is(Condition::Term { node: ANY_NODE, from: 2 });
 
-pub fn with_terms(nodes: u8) -> ProtocolDesign {
-    ProtocolDesign::naive(nodes, Vocabulary::Terms).with_rule(Rule::OneVote)
+pub fn design_with_terms(node_count: u8) -> ProtocolDesign {
+    ProtocolDesign::naive(node_count, Vocabulary::Terms).with_rule(Rule::OneVote)
 }
 
 /// A challenge in which the student starts elections by hand, with hardly any time between them. It is lost once a
@@ -49,7 +49,7 @@ fn competing_elections(design: &ProtocolDesign) -> ChallengeSpec {
 /// Part 5: nodes that vote for every candidate elect two leaders. The repair is one stored vote per term.
 pub fn free_voting() -> Vec<Chapter> {
     let design = ProtocolDesign::naive(3, Vocabulary::Roles);
-    let election = design.clip(
+    let election_clip = design.clip(
         &[],
         &[ForceTimeout(1)],
         &[
@@ -71,22 +71,22 @@ pub fn free_voting() -> Vec<Chapter> {
             at(HasFlaw(TwoLeaders)),
         ],
     );
-    let both_bid = [Write(2, 1), SHORT_WAIT, Write(1, 2)];
+    let bidding_steps = [Write(2, 1), SHORT_WAIT, Write(1, 2)];
     // The clip stops before Alice's bid is answered. Node 3 already has Bob's bid at that index, and would confirm hers
     // without storing it.
     let cues = [at(Saved(1)).marking_bidder(Bob), at(Stored(1, 2)).marking_bidder(Alice), same_moment().marking(&[3])];
-    let split_brain = design.clip(TWO_CANDIDATES, &both_bid, &cues);
+    let split_brain_clip = design.clip(TWO_CANDIDATES, &bidding_steps, &cues);
     // The three repairs: require all three votes (and still two copies), vote once per term, or vote only once ever.
-    let unanimous = design.with_quorums(3, 2).clip(
+    let unanimous_vote_clip = design.with_quorums(3, 2).clip(
         &[],
         TWO_CANDIDATES,
         &[at(TimesOut(2)).marking(&[1, 2]), at(HasFlaw(TwoLeaders)).with_callout()],
     );
-    let winner_crashes =
+    let winner_crash_steps =
         [TWO_CANDIDATES, &[Write(1, 1), WaitMs(250), Crash(1), SHORT_WAIT, ForceTimeout(2), SHORT_WAIT]].concat();
-    let one_vote_per_term = with_terms(3).clip(
+    let one_vote_per_term = design_with_terms(3).clip(
         &[],
-        &winner_crashes,
+        &winner_crash_steps,
         &[
             same_moment().defining_term(),
             at(TimesOut(2)).marking(&[1, 2]),
@@ -103,12 +103,13 @@ pub fn free_voting() -> Vec<Chapter> {
     let retest = ChallengeSpec {
         goal: vec![Check::Refusal("one-vote".into())],
         awaits_messages: false,
-        ..competing_elections(&with_terms(3))
+        ..competing_elections(&design_with_terms(3))
     };
-    let trials = [unanimous.ending_with(TwoLeaders), one_vote_per_term, one_vote_forever.ending_with(NoWinner)];
-    let repair = repair_chapter("one-vote", split_brain.ending_with(TwoLeaders), trials, retest);
+    let repair_clips =
+        [unanimous_vote_clip.ending_with(TwoLeaders), one_vote_per_term, one_vote_forever.ending_with(NoWinner)];
+    let repair = repair_chapter("one-vote", split_brain_clip.ending_with(TwoLeaders), repair_clips, retest);
     // Two further clips: a restarted node forgets its vote, and an old leader learns of a later term.
-    let forgotten = with_terms(3).with_variant(Variant::VolatileVote).clip(
+    let forgotten_vote = design_with_terms(3).with_variant(Variant::VolatileVote).clip(
         &[Partition(&[&[1, 3], &[2]])],
         &[ForceTimeout(1), WaitMs(250), Crash(3), SHORT_WAIT, ISOLATE_FIRST, Restart(3), SHORT_WAIT, ForceTimeout(2)],
         &[
@@ -119,13 +120,19 @@ pub fn free_voting() -> Vec<Chapter> {
             at(HasFlaw(TwoLeaders)),
         ],
     );
-    let deposed = with_terms(3).clip(
+    let old_leader_clip = design_with_terms(3).clip(
         &[ForceTimeout(1), WaitMs(400), ISOLATE_FIRST, ForceTimeout(2), WaitMs(300)],
         &[Heal],
         &[same_moment().marking(&[1]), at(Healed), at(Decides(1, StepDown, RuleName::HigherTerm))],
     );
-    let forgotten = watch_chapter("stored-vote", forgotten.ending_with(TwoLeaders));
-    vec![watch_chapter("election", election), attack, repair, forgotten, watch_chapter("old-leader", deposed)]
+    let forgotten_vote = watch_chapter("stored-vote", forgotten_vote.ending_with(TwoLeaders));
+    vec![
+        watch_chapter("election", election_clip),
+        attack,
+        repair,
+        forgotten_vote,
+        watch_chapter("old-leader", old_leader_clip),
+    ]
 }
 
 fn crashing_the_leader(design: &ProtocolDesign) -> ChallengeSpec {
@@ -139,7 +146,7 @@ fn crashing_the_leader(design: &ProtocolDesign) -> ChallengeSpec {
 
 /// Part 6: equal timeouts split every vote. Longer timeouts or more nodes do not help, but random timeouts do.
 pub fn equal_timeouts() -> Vec<Chapter> {
-    let design = with_terms(3).with_timeout_ms(2_000);
+    let design = design_with_terms(3).with_timeout_ms(2_000);
     let attack = design.attack_chapter(
         "equal-timeouts",
         NoWinner,
@@ -152,8 +159,8 @@ pub fn equal_timeouts() -> Vec<Chapter> {
             at(HasFlaw(NoWinner)).with_callout(),
         ],
     );
-    let random = design.with_random_timeouts();
-    let staggered = random.clip(
+    let random_timeout_design = design.with_random_timeouts();
+    let random_timeout_clip = random_timeout_design.clip(
         FIRST_BID,
         &[Crash(1), WaitMs(1_900), Write(2, 2)],
         &[
@@ -164,15 +171,18 @@ pub fn equal_timeouts() -> Vec<Chapter> {
             at(Saved(2)).marking_bidder(Alice),
         ],
     );
-    let split_votes = |design: ProtocolDesign| {
+    let split_vote_clip = |design: ProtocolDesign| {
         design
             .clip(FIRST_BID, &[Crash(1)], &[at(Crashed(1)), at(HasFlaw(NoWinner)).with_callout()])
             .ending_with(NoWinner)
     };
     let goal = vec![Check::Down(1), Check::Is(Condition::Leaders(1))];
-    let retest = ChallengeSpec { goal, ..crashing_the_leader(&random) };
-    let trials =
-        [staggered, split_votes(design.with_timeout_ms(4_000)), split_votes(with_terms(5).with_timeout_ms(2_000))];
-    let repair = repair_chapter("random", clip_after_attack(&attack, &[same_moment()]), trials, retest);
+    let retest = ChallengeSpec { goal, ..crashing_the_leader(&random_timeout_design) };
+    let repair_clips = [
+        random_timeout_clip,
+        split_vote_clip(design.with_timeout_ms(4_000)),
+        split_vote_clip(design_with_terms(5).with_timeout_ms(2_000)),
+    ];
+    let repair = repair_chapter("random", clip_after_attack(&attack, &[same_moment()]), repair_clips, retest);
     vec![attack, repair]
 }

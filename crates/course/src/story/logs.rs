@@ -14,7 +14,7 @@ use super::cues::{Cue, at, same_moment};
 use super::design::{
     EndingWith, FIRST_BID, ProtocolDesign, SHORT_WAIT, clip_after_attack, repair_chapter, watch_chapter,
 };
-use super::elections::with_terms;
+use super::elections::design_with_terms;
 use crate::challenges::cases::concat_steps;
 use crate::challenges::spec::{ChallengeSpec, leader, not};
 use crate::steps::Step::{self, Crash, DropMessage, Duplicate, ForceTimeout, Heal, Restart, WaitMs, Write};
@@ -38,13 +38,13 @@ pub const STALE_CANDIDATE: &[Step] = &[Crash(1), SHORT_WAIT, Restart(3), SHORT_W
 pub const MISSED_ENTRY: &[Step] = &[Restart(3), SHORT_WAIT, Write(2, 3), WaitMs(250)];
 
 /// Node 3 is down, and has missed the second bid.
-pub fn one_behind() -> &'static [Step] {
+pub fn node_3_one_entry_behind() -> &'static [Step] {
     concat_steps(&[FIRST_BID, &[Crash(3), Write(1, 2), WaitMs(1_000)]])
 }
 
 /// Node 2 has become the leader while node 3 is down and one entry behind.
-pub fn new_leader() -> &'static [Step] {
-    concat_steps(&[one_behind(), &[ForceTimeout(2), WaitMs(250)]])
+pub fn node_2_newly_elected() -> &'static [Step] {
+    concat_steps(&[node_3_one_entry_behind(), &[ForceTimeout(2), WaitMs(250)]])
 }
 
 /// Figure 8 (b) on three nodes. Node 1 has restarted and learned of term 2.
@@ -63,18 +63,18 @@ fn conflicting_entries() -> &'static [Step] {
 const REELECTION: &[Step] = &[ForceTimeout(1), WaitMs(350)];
 
 /// Figure 8 (c): node 1 leads again, and has replicated its entry of term 1 to a majority.
-pub fn old_entry() -> &'static [Step] {
+pub fn old_entry_on_majority() -> &'static [Step] {
     concat_steps(&[conflicting_entries(), REELECTION])
 }
 
 /// Node 3 returns and times out twice, because node 2 has already voted in the first of those terms.
-pub fn second_try() -> &'static [Step] {
+pub fn node_3_campaigns_twice() -> &'static [Step] {
     concat_steps(&[STALE_CANDIDATE, &[ForceTimeout(3)]])
 }
 
 /// Three nodes with terms, one vote per term and these further rules.
 pub fn with_logs(rules: &[Rule]) -> ProtocolDesign {
-    rules.iter().fold(with_terms(3).with_vocabulary(Vocabulary::Logs), |design, &rule| design.with_rule(rule))
+    rules.iter().fold(design_with_terms(3).with_vocabulary(Vocabulary::Logs), |design, &rule| design.with_rule(rule))
 }
 
 /// Node 3 has received the second bid.
@@ -93,7 +93,7 @@ fn electing_node_3(design: &ProtocolDesign, setup: &'static [Step], solution: &'
 }
 
 /// Node 1 is isolated with the longest log, and the others have committed a later bid.
-fn long_log() -> &'static [Step] {
+fn isolated_long_log() -> &'static [Step] {
     let uncommitted_bids = &[ISOLATE_FIRST, Write(1, 2), Write(1, 3)];
     concat_steps(&[FIRST_BID, uncommitted_bids, &[ForceTimeout(2), WaitMs(250), Write(2, 4), SHORT_WAIT]])
 }
@@ -103,7 +103,7 @@ const LONG_LOG_RETURNS: &[Step] = &[Crash(2), SHORT_WAIT, Heal, WaitMs(400), For
 /// Part 7: a leader with a stale log erases a committed bid. Voters must compare last terms, and then lengths.
 pub fn anyone_may_win() -> Vec<Chapter> {
     let (design, with_log_comparison) = (with_logs(&[]), with_logs(&[Rule::CompareLogs]));
-    let log = design.clip(
+    let log_clip = design.clip(
         FIRST_BID,
         &[Crash(3), SHORT_WAIT, Write(1, 2)],
         &[
@@ -119,13 +119,13 @@ pub fn anyone_may_win() -> Vec<Chapter> {
     let attack = design.attack_chapter(
         "anyone-wins",
         Erased,
-        electing_node_3(&design, one_behind(), solution),
+        electing_node_3(&design, node_3_one_entry_behind(), solution),
         &[same_moment(), same_moment().marking_entry(&[3], 2)],
         &[at(Restarted(3)), at(Decides(2, GrantVote, RuleName::UpToDate)), at(HasFlaw(Erased)).marking_entry(&[3], 2)],
     );
     // The three repairs: compare the logs by length, by last term and then length, or by last term alone.
     let by_length = with_log_comparison.with_variant(Variant::LongestLogWins).clip(
-        long_log(),
+        isolated_long_log(),
         LONG_LOG_RETURNS,
         &[
             same_moment(),
@@ -134,8 +134,8 @@ pub fn anyone_may_win() -> Vec<Chapter> {
             at(HasFlaw(Erased)).marking_entry(&[1, 3], 2),
         ],
     );
-    let by_both = with_log_comparison.clip(
-        one_behind(),
+    let by_term_and_length = with_log_comparison.clip(
+        node_3_one_entry_behind(),
         concat_steps(&[STALE_CANDIDATE, &[ForceTimeout(2)]]),
         &[
             same_moment().defining_term(),
@@ -145,30 +145,33 @@ pub fn anyone_may_win() -> Vec<Chapter> {
         ],
     );
     let by_term = with_log_comparison.with_variant(Variant::LastTermOnly).clip(
-        one_behind(),
+        node_3_one_entry_behind(),
         STALE_CANDIDATE,
         &[same_moment(), at(Decides(2, GrantVote, RuleName::UpToDate)), at(HasFlaw(Erased)).marking_entry(&[3], 2)],
     );
     let goal = vec![Check::Refusal("up-to-date".into())];
-    let retest =
-        ChallengeSpec { goal, awaits_messages: false, ..electing_node_3(&with_log_comparison, one_behind(), solution) };
-    let cues = [
+    let retest = ChallengeSpec {
+        goal,
+        awaits_messages: false,
+        ..electing_node_3(&with_log_comparison, node_3_one_entry_behind(), solution)
+    };
+    let opening_cues = [
         at(Stored(3, 3)).marking_entry(&[2, 3], 2).marking_bidder(Bob),
         at(Stored(2, 3)).marking_entry(&[2], 2).marking_bidder(Alice),
         same_moment().marking(&[2]),
         same_moment(),
     ];
     // The leader crashes before node 2 learns of the commit. Otherwise node 2 would stop rather than lose the entry.
-    let unannounced = [FIRST_BID, &[Crash(3), Write(1, 2), SHORT_WAIT], STALE_CANDIDATE].concat();
-    let opening = design.clip(&unannounced, &[SHORT_WAIT, Write(3, 3)], &cues).ending_with(Erased);
+    let unannounced_commit = [FIRST_BID, &[Crash(3), Write(1, 2), SHORT_WAIT], STALE_CANDIDATE].concat();
+    let opening_clip = design.clip(&unannounced_commit, &[SHORT_WAIT, Write(3, 3)], &opening_cues).ending_with(Erased);
     let repair = repair_chapter(
         "compare",
-        opening,
-        [by_length.ending_with(Erased), by_both, by_term.ending_with(Erased)],
+        opening_clip,
+        [by_length.ending_with(Erased), by_term_and_length, by_term.ending_with(Erased)],
         retest,
     );
-    let term_first = with_log_comparison.clip(
-        long_log(),
+    let term_beats_length = with_log_comparison.clip(
+        isolated_long_log(),
         LONG_LOG_RETURNS,
         &[
             same_moment().marking(&[1]),
@@ -177,7 +180,7 @@ pub fn anyone_may_win() -> Vec<Chapter> {
             at(Decides(3, RejectVote, RuleName::UpToDate)),
         ],
     );
-    vec![watch_chapter("log", log), attack, repair, watch_chapter("long-log", term_first)]
+    vec![watch_chapter("log", log_clip), attack, repair, watch_chapter("long-log", term_beats_length)]
 }
 
 fn misplaced_entry() -> Cue {
@@ -188,8 +191,8 @@ fn misplaced_entry() -> Cue {
 pub fn blind_appends() -> Vec<Chapter> {
     let (design, with_consistency_check) =
         (with_logs(&[Rule::CompareLogs]), with_logs(&[Rule::CompareLogs, Rule::CheckPrev]));
-    let task = |design: &ProtocolDesign| ChallengeSpec {
-        setup: new_leader(),
+    let challenge_for = |design: &ProtocolDesign| ChallengeSpec {
+        setup: node_2_newly_elected(),
         allowed_tools: &[Tool::Write, Tool::Restart],
         solution: &[Restart(3), Write(2, 3)],
         ..design.challenge_defaults()
@@ -198,23 +201,23 @@ pub fn blind_appends() -> Vec<Chapter> {
     let attack = design.attack_chapter(
         "blind-appends",
         Disagreement,
-        task(&design),
+        challenge_for(&design),
         &[same_moment().marking_entry(&[3], 2), same_moment()],
         &[at(Restarted(3)), at(Stored(2, 3)).marking_entry(&[2], 3), disagreement().with_callout()],
     );
     // The three repairs: send each entry twice, commit only on all three nodes, or check the previous entry.
     let sent_twice = design.clip(
-        new_leader(),
+        node_2_newly_elected(),
         &[Restart(3), SHORT_WAIT, Write(2, 3), WaitMs(1), Duplicate(2, 3)],
         &[at(Stored(2, 3)).marking_bidder(Bob), misplaced_entry(), at(Receives(3)).marking_entry(&[2, 3], 2)],
     );
-    let unanimous = design.with_quorums(2, 3).clip(
-        new_leader(),
+    let unanimous_commit = design.with_quorums(2, 3).clip(
+        node_2_newly_elected(),
         MISSED_ENTRY,
         &[at(Stored(2, 3)).marking_bidder(Bob), misplaced_entry(), disagreement()],
     );
-    let consistent = with_consistency_check.clip(
-        new_leader(),
+    let checked_append = with_consistency_check.clip(
+        node_2_newly_elected(),
         MISSED_ENTRY,
         &[
             at(Stored(2, 3)).marking_entry(&[2], 2),
@@ -227,18 +230,23 @@ pub fn blind_appends() -> Vec<Chapter> {
     let retest = ChallengeSpec {
         goal: vec![Check::Refusal("consistency".into())],
         awaits_messages: false,
-        ..task(&with_consistency_check)
+        ..challenge_for(&with_consistency_check)
     };
-    let trials = [sent_twice.ending_with(Disagreement), unanimous.ending_with(Disagreement), consistent];
-    let repair =
-        repair_chapter("check", clip_after_attack(&attack, &[same_moment().marking_entry(&[2, 3], 2)]), trials, retest);
+    let repair_clips =
+        [sent_twice.ending_with(Disagreement), unanimous_commit.ending_with(Disagreement), checked_append];
+    let repair = repair_chapter(
+        "check",
+        clip_after_attack(&attack, &[same_moment().marking_entry(&[2, 3], 2)]),
+        repair_clips,
+        retest,
+    );
     vec![attack, repair]
 }
 
 /// Part 9 (Figure 8): an old entry on a majority is erased. A leader may count replicas only for its own term.
 pub fn counting_copies() -> Vec<Chapter> {
     let design = with_logs(&[Rule::CompareLogs, Rule::CheckPrev]);
-    let old_commit = design.clip(
+    let old_commit_clip = design.clip(
         conflicting_entries(),
         REELECTION,
         &[
@@ -253,7 +261,7 @@ pub fn counting_copies() -> Vec<Chapter> {
     let attack = design.attack_chapter(
         "counting",
         Erased,
-        electing_node_3(&design, old_entry(), solution),
+        electing_node_3(&design, old_entry_on_majority(), solution),
         &[same_moment().marking_entry(&[1, 2, 3], 2), same_moment()],
         &[
             at(Restarted(3)),
@@ -263,10 +271,11 @@ pub fn counting_copies() -> Vec<Chapter> {
         ],
     );
     // The three repairs: count only entries of the own term, elect the longest log, or commit only on all three nodes.
-    let (with_own_term_rule, bid) = (design.with_rule(Rule::CountOwnTerm), &[SHORT_WAIT, Write(1, 5), SHORT_WAIT]);
-    let own_term = with_own_term_rule.clip(
+    let (with_own_term_rule, new_bid_steps) =
+        (design.with_rule(Rule::CountOwnTerm), &[SHORT_WAIT, Write(1, 5), SHORT_WAIT]);
+    let own_term_only = with_own_term_rule.clip(
         conflicting_entries(),
-        &[REELECTION, bid, second_try()].concat(),
+        &[REELECTION, new_bid_steps, node_3_campaigns_twice()].concat(),
         &[
             same_moment(),
             at(Decides(1, RefuseCommit, RuleName::OwnTerm)).marking_bidder(Alice).key_moment(),
@@ -277,25 +286,26 @@ pub fn counting_copies() -> Vec<Chapter> {
         ],
     );
     let by_length = design.with_variant(Variant::LongestLogWins).clip(
-        old_entry(),
-        second_try(),
+        old_entry_on_majority(),
+        node_3_campaigns_twice(),
         &[same_moment(), at(Decides(2, GrantVote, RuleName::UpToDate)), at(HasFlaw(Erased)).marking_entry(&[2, 3], 2)],
     );
-    let unanimous = design.with_quorums(2, 3).clip(
-        old_entry(),
-        bid,
+    let unanimous_commit = design.with_quorums(2, 3).clip(
+        old_entry_on_majority(),
+        new_bid_steps,
         &[same_moment().marking_bidder(Alice), at(Stored(2, 5)).marking_bidder(Bob), at(Receives(1)).with_callout()],
     );
     let retest = ChallengeSpec {
         goal: vec![leader(3), not(CAUGHT_UP)],
-        ..electing_node_3(&with_own_term_rule, old_entry(), solution)
+        ..electing_node_3(&with_own_term_rule, old_entry_on_majority(), solution)
     };
-    let opening = clip_after_attack(&attack, &[same_moment().marking_entry(&[1, 2], 2), same_moment().marking(&[2])]);
+    let opening_clip =
+        clip_after_attack(&attack, &[same_moment().marking_entry(&[1, 2], 2), same_moment().marking(&[2])]);
     let repair = repair_chapter(
         "own-term",
-        opening,
-        [own_term, by_length.ending_with(Erased), unanimous.ending_with(Stuck)],
+        opening_clip,
+        [own_term_only, by_length.ending_with(Erased), unanimous_commit.ending_with(Stuck)],
         retest,
     );
-    vec![watch_chapter("leftovers", old_commit), attack, repair]
+    vec![watch_chapter("leftovers", old_commit_clip), attack, repair]
 }

@@ -15,17 +15,17 @@ mod tour;
 use raftwerk::lesson::story::Chapter;
 
 /// The path and content of a JSON file with one chapter per line, each with the index of its part.
-fn file(name: &str, parts: impl IntoIterator<Item = Vec<Chapter>>) -> (String, String) {
-    let in_part =
+fn json_file(name: &str, parts: impl IntoIterator<Item = Vec<Chapter>>) -> (String, String) {
+    let assign_part =
         |(part, chapters): (usize, Vec<Chapter>)| chapters.into_iter().map(move |chapter| Chapter { part, ..chapter });
-    let chapters = parts.into_iter().enumerate().flat_map(in_part);
+    let chapters = parts.into_iter().enumerate().flat_map(assign_part);
     let lines: Vec<_> = chapters.map(|chapter| serde_json::to_string(&chapter).expect("plain data")).collect();
     (format!("lessons/{name}.json"), format!("[\n{}\n]\n", lines.join(",\n")))
 }
 
 /// The path and the content of each generated file.
 pub fn generate() -> [(String, String); 2] {
-    let story = [
+    let story_parts = [
         copies::one_server(),
         copies::backup(),
         copies::waiting_for_both(),
@@ -37,5 +37,5 @@ pub fn generate() -> [(String, String); 2] {
         logs::counting_copies(),
         raft::raft(),
     ];
-    [file("story", story), file("tour", tour::parts())]
+    [json_file("story", story_parts), json_file("tour", tour::parts())]
 }

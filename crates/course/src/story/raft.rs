@@ -11,7 +11,10 @@ use super::cues::Event::{Crashed, Decides, HasFlaw, Leads, Restarted, Saved, Sto
 use super::cues::{Cue, at, same_moment};
 use super::design::{FIRST_BID, SHORT_WAIT, chapter};
 use super::elections::TWO_CANDIDATES;
-use super::logs::{MISSED_ENTRY, STALE_CANDIDATE, new_leader, old_entry, one_behind, second_try, with_logs};
+use super::logs::{
+    MISSED_ENTRY, STALE_CANDIDATE, node_2_newly_elected, node_3_campaigns_twice, node_3_one_entry_behind,
+    old_entry_on_majority, with_logs,
+};
 use crate::challenges::spec::ChallengeSpec;
 use crate::steps::Step::{Crash, Heal, WaitMs, Write};
 use raftwerk::decision::Outcome::{RejectRequest, RejectVote};
@@ -22,34 +25,34 @@ use raftwerk::raft::checks::RuleName;
 use raftwerk::raft::classic::Rule;
 
 pub fn raft() -> Vec<Chapter> {
-    let manual_elections =
+    let manually_elected_raft =
         with_logs(&[Rule::CompareLogs, Rule::CheckPrev, Rule::CountOwnTerm]).with_vocabulary(Vocabulary::Rpcs);
-    let raft = manual_elections.with_random_timeouts();
-    let uncommitted_bid = || at(Stored(1, 2)).marking_bidder(Alice).with_callout();
-    let trials = vec![
+    let raft = manually_elected_raft.with_random_timeouts();
+    let uncommitted_bid_cue = || at(Stored(1, 2)).marking_bidder(Alice).with_callout();
+    let rematch_clips = vec![
         // Parts 1 to 4: the leader crashes; it crashes before its copy arrives; a follower crashes; the network splits.
         // A new leader is elected within 1.9 s.
         raft.clip(FIRST_BID, &[Crash(1), WaitMs(1_900), Write(2, 2)], &[at(Crashed(1)), at(Saved(2)).with_callout()]),
         raft.clip(
             FIRST_BID,
             &[ISOLATE_FIRST, SHORT_WAIT, Write(1, 2), SHORT_WAIT, Crash(1)],
-            &[uncommitted_bid(), at(Leads(2)).marking_bidder(Alice)],
+            &[uncommitted_bid_cue(), at(Leads(2)).marking_bidder(Alice)],
         ),
         raft.clip(FIRST_BID, &[Crash(2), SHORT_WAIT, Write(1, 2)], &[at(Crashed(2)), at(Saved(2)).with_callout()]),
         raft.clip(
             FIRST_BID,
             &[ISOLATE_FIRST, WaitMs(1_900), Write(1, 2), SHORT_WAIT, Write(2, 3), SHORT_WAIT, Heal],
-            &[uncommitted_bid(), at(Saved(3)).marking_bidder(Bob).with_callout(), at(Stored(1, 3)).with_callout()],
+            &[uncommitted_bid_cue(), at(Saved(3)).marking_bidder(Bob).with_callout(), at(Stored(1, 3)).with_callout()],
         ),
         // Part 5: two candidates. Then parts 7 to 9: a stale candidate, a missed entry, and Figure 8.
         raft.clip(&[], TWO_CANDIDATES, &[at(TimesOut(2)), at(Decides(3, RejectVote, RuleName::OneVote))]),
-        manual_elections.clip(
-            one_behind(),
+        manually_elected_raft.clip(
+            node_3_one_entry_behind(),
             STALE_CANDIDATE,
             &[at(TimesOut(3)), at(Decides(2, RejectVote, RuleName::UpToDate))],
         ),
-        manual_elections.clip(
-            new_leader(),
+        manually_elected_raft.clip(
+            node_2_newly_elected(),
             MISSED_ENTRY,
             &[
                 at(Restarted(3)),
@@ -57,13 +60,13 @@ pub fn raft() -> Vec<Chapter> {
                 at(Stored(3, 2)).marking_entry(&[3], 2),
             ],
         ),
-        manual_elections.clip(
-            old_entry(),
-            second_try(),
+        manually_elected_raft.clip(
+            old_entry_on_majority(),
+            node_3_campaigns_twice(),
             &[same_moment().marking_entry(&[1, 2], 2), at(Leads(3)).marking_bidder(Alice)],
         ),
     ];
-    let attack = raft.attack_chapter(
+    let majority_attack = raft.attack_chapter(
         "limits",
         Flaw::Stuck,
         ChallengeSpec {
@@ -78,18 +81,22 @@ pub fn raft() -> Vec<Chapter> {
         &[at(Crashed(3)), at(HasFlaw(Flaw::Stuck)).with_callout(), same_moment()],
     );
     // The free attack has the same cluster and tools, an unreachable goal, and only one opening sentence.
-    let Activity::Attack { challenge: mut free_attack, .. } = attack.activity.clone() else {
+    let Activity::Attack { challenge: mut free_attack, .. } = majority_attack.activity.clone() else {
         unreachable!("it is an attack")
     };
     free_attack.goal = vec![Check::Flaw(Flaw::Erased)];
-    let healthy = |cues: &[Cue]| raft.clip(FIRST_BID, &[], cues);
-    let mut free_opening = attack.clip.clone();
-    free_opening.beats.truncate(1);
-    free_opening.deciding = 0; // The index of the beat that the article shows as its figure.
+    let healthy_cluster_clip = |cues: &[Cue]| raft.clip(FIRST_BID, &[], cues);
+    let mut free_attack_opening = majority_attack.clip.clone();
+    free_attack_opening.beats.truncate(1);
+    free_attack_opening.deciding = 0; // The index of the beat that the article shows as its figure.
     vec![
-        chapter("rematch", healthy(&[same_moment().defining_term(), same_moment()]), Activity::Rematch(trials)),
-        chapter("free-attack", free_opening, Activity::Explore(free_attack)),
-        attack,
-        chapter("figure-2", healthy(&[same_moment()]), Activity::Summary),
+        chapter(
+            "rematch",
+            healthy_cluster_clip(&[same_moment().defining_term(), same_moment()]),
+            Activity::Rematch(rematch_clips),
+        ),
+        chapter("free-attack", free_attack_opening, Activity::Explore(free_attack)),
+        majority_attack,
+        chapter("figure-2", healthy_cluster_clip(&[same_moment()]), Activity::Summary),
     ]
 }

@@ -21,18 +21,18 @@ use raftwerk::raft::classic::Rule;
 /// Long enough for all nodes to learn of a commit.
 const HEARTBEAT_ROUND_MS: u64 = 1_200;
 
-fn elect(script: &mut Script, node: u8) -> Result<(), String> {
+fn await_election(script: &mut Script, node: u8) -> Result<(), String> {
     script.await_timeout(node)?;
     script.await_win(node)?;
     script.perform_steps(&[WaitMs(200)])
 }
 
 /// Fails unless nodes 1, 3 and 2 win the three elections, which puts each bidder beside a leader during the partition.
-fn play(raft: &ProtocolDesign, seed: u64) -> Result<Script, String> {
-    let mut script = raft.script(seed);
-    elect(&mut script, 1)?;
+fn play(design: &ProtocolDesign, seed: u64) -> Result<Script, String> {
+    let mut script = design.script(seed);
+    await_election(&mut script, 1)?;
     script.perform_steps(&[WaitMs(HEARTBEAT_ROUND_MS), Write(1, 1), WaitMs(HEARTBEAT_ROUND_MS), Crash(1)])?;
-    elect(&mut script, 3)?;
+    await_election(&mut script, 3)?;
     script.perform_steps(&[
         Restart(1),
         WaitMs(HEARTBEAT_ROUND_MS),
@@ -40,7 +40,7 @@ fn play(raft: &ProtocolDesign, seed: u64) -> Result<Script, String> {
         SHORT_WAIT,
         Write(3, 2),
     ])?;
-    elect(&mut script, 2)?;
+    await_election(&mut script, 2)?;
     script.perform_steps(&[Write(2, 3), WaitMs(300), Heal, WaitMs(3 * HEARTBEAT_ROUND_MS)])?;
     claim(script.leaders() == [2] && script.term(2) == 3, "there were three elections")?;
     Ok(script)
@@ -48,36 +48,36 @@ fn play(raft: &ProtocolDesign, seed: u64) -> Result<Script, String> {
 
 /// The chapters, grouped into the parts of the tour.
 pub fn parts() -> Vec<Vec<Chapter>> {
-    let raft = with_logs(&[Rule::CompareLogs, Rule::CheckPrev, Rule::CountOwnTerm]).with_random_timeouts();
-    let Script { mut session } = (1..).find_map(|seed| play(&raft, seed).ok()).expect("some seed fits");
+    let design = with_logs(&[Rule::CompareLogs, Rule::CheckPrev, Rule::CountOwnTerm]).with_random_timeouts();
+    let Script { mut session } = (1..).find_map(|seed| play(&design, seed).ok()).expect("some seed fits");
     session.seek(0);
-    let mut chapter = |id, vocabulary, cues: &[Cue]| {
-        let clip = raft.with_vocabulary(vocabulary).clip_from(&session, cues);
+    let mut next_chapter = |id, vocabulary, cues: &[Cue]| {
+        let clip = design.with_vocabulary(vocabulary).clip_from(&session, cues);
         session.seek(clip.end);
         watch_chapter(id, clip)
     };
-    let grant = |node| at(Decides(node, GrantVote, RuleName::UpToDate));
-    let all = &[1, 2, 3];
+    let vote_cue = |node| at(Decides(node, GrantVote, RuleName::UpToDate));
+    let all_nodes = &[1, 2, 3];
     vec![
-        vec![chapter(
+        vec![next_chapter(
             "problem",
             Vocabulary::Server,
-            &[same_moment().marking_bidder(Alice), same_moment().marking(all), same_moment()],
+            &[same_moment().marking_bidder(Alice), same_moment().marking(all_nodes), same_moment()],
         )],
         vec![
-            chapter("roles", Vocabulary::Roles, &[same_moment(), same_moment().marking(all)]),
-            chapter(
+            next_chapter("roles", Vocabulary::Roles, &[same_moment(), same_moment().marking(all_nodes)]),
+            next_chapter(
                 "election",
                 Vocabulary::Terms,
                 &[
                     at(TimesOut(1)).marking(&[1]),
-                    grant(2),
+                    vote_cue(2),
                     at(Leads(1)).with_callout().use_as_figure(),
                     at(Sends(1)).marking(&[2, 3]),
                 ],
             ),
         ],
-        vec![chapter(
+        vec![next_chapter(
             "write",
             Vocabulary::Logs,
             &[
@@ -86,17 +86,17 @@ pub fn parts() -> Vec<Vec<Chapter>> {
                 at(Decides(1, Commit, RuleName::OwnTerm)).marking_bidder(Bob),
             ],
         )],
-        vec![chapter(
+        vec![next_chapter(
             "crash",
             Vocabulary::Logs,
             &[
                 at(Crashed(1)).marking(&[1]),
                 at(TimesOut(3)).marking(&[3]),
-                grant(2).use_as_figure(),
+                vote_cue(2).use_as_figure(),
                 at(Restarted(1)).marking_entry(&[3], 1),
             ],
         )],
-        vec![chapter(
+        vec![next_chapter(
             "partition",
             Vocabulary::Logs,
             &[
@@ -107,14 +107,14 @@ pub fn parts() -> Vec<Vec<Chapter>> {
                 at(Saved(3)).marking_bidder(Bob).with_callout(),
             ],
         )],
-        vec![chapter(
+        vec![next_chapter(
             "repair",
             Vocabulary::Logs,
             &[
                 at(Decides(3, StepDown, RuleName::HigherTerm)),
                 same_moment().marking_entry(&[2, 3], 2),
                 at(Decides(3, Truncate, RuleName::Conflict)).marking_bidder(Alice).use_as_figure(),
-                at(Sends(2)).marking_entry(all, 2),
+                at(Sends(2)).marking_entry(all_nodes, 2),
             ],
         )],
     ]

@@ -144,7 +144,7 @@ pub(super) struct Figure {
 pub(super) struct Story {
     pub name: &'static str,
     /// The paths of its runs and of its text.
-    pub files: [String; 2],
+    pub file_paths: [String; 2],
     pub chapters: Vec<StoryChapter>,
     pub text: StoryText,
 }
@@ -152,8 +152,13 @@ pub(super) struct Story {
 impl Story {
     /// `name` identifies it in URLs, such as `invent-raft`, and `stem` in file names, such as `story`.
     fn read(root: &Path, name: &'static str, stem: &str, language: &str) -> Result<Self> {
-        let (runs, text) = (format!("lessons/{stem}.json"), format!("lessons/{language}-{stem}.json"));
-        Ok(Self { name, chapters: read_json(root, &runs)?, text: read_json(root, &text)?, files: [runs, text] })
+        let (runs_path, text_path) = (format!("lessons/{stem}.json"), format!("lessons/{language}-{stem}.json"));
+        Ok(Self {
+            name,
+            chapters: read_json(root, &runs_path)?,
+            text: read_json(root, &text_path)?,
+            file_paths: [runs_path, text_path],
+        })
     }
 }
 
@@ -168,8 +173,9 @@ pub(super) struct Content {
     labels: BTreeMap<String, String>,
 }
 
-pub(super) fn read_json<T: DeserializeOwned>(root: &Path, name: &str) -> Result<T> {
-    serde_json::from_slice(&fs_err::read(root.join(name))?).with_context(|| format!("cannot read {name}"))
+pub(super) fn read_json<T: DeserializeOwned>(root: &Path, relative_path: &str) -> Result<T> {
+    serde_json::from_slice(&fs_err::read(root.join(relative_path))?)
+        .with_context(|| format!("cannot read {relative_path}"))
 }
 
 impl Content {
@@ -183,13 +189,13 @@ impl Content {
             labels.extend(messages.map(|(id, text)| (id.to_owned(), text.to_owned())));
         }
         // The figures are drawn from a built site, so a new language has none at first.
-        let figures = format!("www/figures/{language}.json");
+        let figures_path = format!("www/figures/{language}.json");
         Ok(Self {
             language: language.into(),
             lessons: lessons.filter(|(lesson, text)| lesson.minutes.is_some() && !text.chapters.is_empty()).collect(),
             story: Story::read(root, "invent-raft", "story", language)?,
             tour: Story::read(root, "tour", "tour", language)?,
-            figures: if root.join(&figures).exists() { read_json(root, &figures)? } else { BTreeMap::new() },
+            figures: if root.join(&figures_path).exists() { read_json(root, &figures_path)? } else { BTreeMap::new() },
             labels,
         })
     }

@@ -5,7 +5,7 @@
 //! the question, `then` explains the answer, and `why` is a follow-up question.
 
 use super::content::{Chapter, Content, Lesson, LessonText, OutlineLine, Successor};
-use super::markup::{ChapterRef, collapsed, element, link, prose, question};
+use super::markup::{ChapterRef, collapsed_details, element, escape_prose, link, question};
 use crate::pages::escape;
 
 /// Splits a text before its concluding “Rule:”, and renders both parts as paragraphs. The second may be empty.
@@ -15,81 +15,97 @@ fn text_and_rule(content: &Content, text: &str) -> [String; 2] {
 }
 
 /// A question that asks why, with the reason against each wrong choice.
-fn follow_up(content: &Content, follow_up_text: &Chapter) -> String {
-    let mut answer = text_and_rule(content, &follow_up_text.then).concat();
+fn follow_up_html(content: &Content, follow_up_text: &Chapter) -> String {
+    let mut answer_html = text_and_rule(content, &follow_up_text.then).concat();
     // Choices that are to be put in order are neither right nor wrong.
     if follow_up_text.order.is_empty() {
         for (choice, reason) in follow_up_text.choices.iter().zip(&follow_up_text.wrong) {
             let mark = if reason.is_empty() { "✓" } else { "✗" };
-            answer += &format!("<p class=\"verdict\"><b>{mark} {}</b> {}</p>\n", escape(choice), escape(reason));
+            answer_html += &format!("<p class=\"verdict\"><b>{mark} {}</b> {}</p>\n", escape(choice), escape(reason));
         }
     }
-    [element("p", &follow_up_text.says), question(follow_up_text), collapsed(content.label("reading-answer"), &answer)]
-        .concat()
+    [
+        element("p", &follow_up_text.says),
+        question(follow_up_text),
+        collapsed_details(content.label("reading-answer"), &answer_html),
+    ]
+    .concat()
 }
 
 /// An exercise can be solved only in the application, so the article shows its explanation without collapsing it.
-fn exercise(content: &Content, chapter_text: &Chapter) -> String {
+fn exercise_html(content: &Content, chapter_text: &Chapter) -> String {
     [element("p", &chapter_text.says), question(chapter_text), text_and_rule(content, &chapter_text.then).concat()]
         .concat()
 }
 
-fn chapter(chapter_ref: ChapterRef<'_>, chapter: &Chapter) -> String {
+fn chapter_html(chapter_ref: ChapterRef<'_>, chapter: &Chapter) -> String {
     let content = chapter_ref.content;
-    let (opening, question_html) = (text_and_rule(content, &chapter.says).concat(), question(chapter));
+    let (opening_html, question_html) = (text_and_rule(content, &chapter.says).concat(), question(chapter));
     // The opening's figure has no suffix in its name, and the answer's has `-result`. If the former is missing, an
     // empty figure still provides the link to the application.
     let mut html = chapter_ref
-        .with_figure(&opening, "", &question_html)
-        .unwrap_or_else(|| [opening, chapter_ref.figure(""), question_html].concat());
+        .with_figure(&opening_html, "", &question_html)
+        .unwrap_or_else(|| [opening_html, chapter_ref.figure(""), question_html].concat());
     if !chapter.then.is_empty() {
         // The rule concludes the lesson, so it is not collapsed.
-        let [answer, rule] = text_and_rule(content, &chapter.then);
-        let answer = element("p", &chapter.shows) + &answer;
-        html += &collapsed(content.label("reading-answer"), &chapter_ref.with_optional_figure(&answer, "-result", ""));
-        html += &rule;
+        let [answer_html, rule_html] = text_and_rule(content, &chapter.then);
+        let answer_html = element("p", &chapter.shows) + &answer_html;
+        html += &collapsed_details(
+            content.label("reading-answer"),
+            &chapter_ref.with_optional_figure(&answer_html, "-result", ""),
+        );
+        html += &rule_html;
     }
-    html.extend(chapter.why.as_ref().map(|follow_up_text| follow_up(content, follow_up_text)));
-    html.extend(chapter.exercise.as_ref().map(|chapter_text| exercise(content, chapter_text)));
+    html.extend(chapter.why.as_ref().map(|follow_up_text| follow_up_html(content, follow_up_text)));
+    html.extend(chapter.exercise.as_ref().map(|chapter_text| exercise_html(content, chapter_text)));
     chapter_ref.section(&html)
 }
 
 /// The steps of a lesson's argument as a numbered list, with the cases of each nested below it.
-fn outline(content: &Content, lines: &[OutlineLine]) -> String {
+fn outline_html(content: &Content, lines: &[OutlineLine]) -> String {
     if lines.is_empty() {
         return String::new();
     }
-    let item = |group: &[OutlineLine]| {
-        let cases: String = group[1..].iter().map(|case| element("li", &case.result)).collect();
-        let cases = if cases.is_empty() { cases } else { format!("<ul>\n{cases}</ul>") };
-        format!("<li>{}{cases}</li>\n", prose(&group[0].result))
+    let render_step = |step_and_cases: &[OutlineLine]| {
+        let cases_html: String = step_and_cases[1..].iter().map(|case| element("li", &case.result)).collect();
+        let cases_html = if cases_html.is_empty() { cases_html } else { format!("<ul>\n{cases_html}</ul>") };
+        format!("<li>{}{cases_html}</li>\n", escape_prose(&step_and_cases[0].result))
     };
-    let items: String = lines.chunk_by(|_, next| next.is_case).map(item).collect();
-    format!("{}<ol>\n{items}</ol>\n", element("h2", content.label("lessons-outline")))
+    let steps_html: String = lines.chunk_by(|_, next| next.is_case).map(render_step).collect();
+    format!("{}<ol>\n{steps_html}</ol>\n", element("h2", content.label("lessons-outline")))
 }
 
-pub(super) fn article(content: &Content, lesson: &Lesson, text: &LessonText) -> String {
-    let chapter_ref = |chapter| ChapterRef { content, lesson: &lesson.name, chapter };
-    let mut html =
-        chapter_ref(1).page_start(&text.title) + &element(r#"p class="note""#, content.label("reading-lesson-note"));
-    if let Some(Successor { name, title }) = &text.successor {
+pub(super) fn article(content: &Content, lesson: &Lesson, lesson_text: &LessonText) -> String {
+    let chapter_ref = |chapter| ChapterRef { content, lesson_name: &lesson.name, chapter_number: chapter };
+    let mut html = chapter_ref(1).page_start(&lesson_text.title)
+        + &element(r#"p class="note""#, content.label("reading-lesson-note"));
+    if let Some(Successor { name, title }) = &lesson_text.successor {
         let notice = escape(content.label("lessons-successor"));
         html += &format!("<p>{notice} {}</p>\n", link(&format!("{name}.html"), title));
     }
-    html.extend(text.chapters.iter().zip(1..).map(|(chapter_text, number)| chapter(chapter_ref(number), chapter_text)));
-    html += &outline(content, &text.outline);
-    if let Some((name, url)) = &text.source {
+    html.extend(
+        lesson_text
+            .chapters
+            .iter()
+            .zip(1..)
+            .map(|(chapter_text, number)| chapter_html(chapter_ref(number), chapter_text)),
+    );
+    html += &outline_html(content, &lesson_text.outline);
+    if let Some((name, url)) = &lesson_text.source {
         html += &format!("<p>{}</p>\n", link(url, name));
     }
     // A challenge varies with each attempt, so it has no text here.
-    let challenge = link(&chapter_ref(text.chapters.len() + 1).url(), content.label("challenge-start"));
-    let next = content.lessons.iter().find(|(other, _)| other.name == lesson.next);
-    let next = next.map(|(next, _)| link(&format!("{}.html", next.name), content.label("lessons-next-lesson")));
-    html += &format!("<p class=\"controls\">{challenge} {}</p>\n", next.unwrap_or_default());
-    if !text.answers.is_empty() {
+    let challenge_link = link(&chapter_ref(lesson_text.chapters.len() + 1).url(), content.label("challenge-start"));
+    let next = content.lessons.iter().find(|(other_lesson, _)| other_lesson.name == lesson.next);
+    let next_link =
+        next.map(|(next_lesson, _)| link(&format!("{}.html", next_lesson.name), content.label("lessons-next-lesson")));
+    html += &format!("<p class=\"controls\">{challenge_link} {}</p>\n", next_link.unwrap_or_default());
+    if !lesson_text.answers.is_empty() {
         html += &element("h2", content.label("reading-questions"));
-        for answer in &text.answers {
-            html.extend(answer.questions.first().map(|question| collapsed(question, &element("p", &answer.answer))));
+        for answer in &lesson_text.answers {
+            html.extend(
+                answer.questions.first().map(|question| collapsed_details(question, &element("p", &answer.answer))),
+            );
         }
     }
     html

@@ -5,7 +5,7 @@
 //! are written into that script, so that they need no request.
 
 use super::content::{Content, Story, read_json};
-use crate::files::{LINKED_LESSONS, Site, hash};
+use crate::files::{LINKED_LESSONS, Site, content_hash};
 use anyhow::{Context, Result};
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -44,16 +44,16 @@ struct PreviewFigure {
 
 /// The first sentence of an English or Chinese text, without the asterisks that mark a phrase.
 fn first_sentence(text: &str) -> String {
-    let parts = text.split_inclusive(['。', '？', '?']).flat_map(|part| part.split_inclusive(". "));
-    parts.take(1).collect::<String>().trim().replace('*', "")
+    let sentences = text.split_inclusive(['。', '？', '?']).flat_map(|part| part.split_inclusive(". "));
+    sentences.take(1).collect::<String>().trim().replace('*', "")
 }
 
 /// The figure of a chapter's opening, if there is one. Any other figure would give away the answer.
-fn opening_figure(content: &Content, lesson: &str, number: usize) -> Option<PreviewFigure> {
+fn opening_figure(content: &Content, lesson_name: &str, chapter_number: usize) -> Option<PreviewFigure> {
     // The opening's figure usually has no suffix. In a chapter that is only watched, the `-result` figure shows the
     // opening too, as its field `play` says.
     ["", "-result"].into_iter().find_map(|suffix| {
-        let name = format!("{lesson}-{number}{suffix}");
+        let name = format!("{lesson_name}-{chapter_number}{suffix}");
         let figure = content.figures.get(&name)?;
         let is_opening = figure.play.as_deref().map_or(suffix.is_empty(), |play| play == "opening");
         let path = format!("read/{}/figures/{name}.svg", content.language);
@@ -61,43 +61,44 @@ fn opening_figure(content: &Content, lesson: &str, number: usize) -> Option<Prev
     })
 }
 
-fn article_path(content: &Content, lesson: &str) -> String {
-    format!("read/{}/{lesson}.html", content.language)
+fn article_path(content: &Content, lesson_name: &str) -> String {
+    format!("read/{}/{lesson_name}.html", content.language)
 }
 
 fn story_file(root: &Path, content: &Content, story: &Story) -> Result<LessonFile> {
     let read_minified = |name: &str| read_json::<Value>(root, name).map(|value| value.to_string());
-    let ([runs, text], mut chapters) = (&story.files, Vec::new());
-    for (chapter, number) in story.chapters.iter().zip(1..) {
+    let ([runs_path, text_path], mut previews) = (&story.file_paths, Vec::new());
+    for (chapter, chapter_number) in story.chapters.iter().zip(1..) {
         let chapter_text = story.text.chapters.get(&chapter.id).context("a chapter of the story has no text")?;
-        chapters.push(Preview {
+        previews.push(Preview {
             title: chapter_text.title.clone(),
             sentence: chapter_text.says.first().map(|sentence| sentence.replace('*', "")).unwrap_or_default(),
-            still: opening_figure(content, story.name, number),
+            still: opening_figure(content, story.name, chapter_number),
         });
     }
     Ok(LessonFile {
         story: Some(story.name),
-        runs: read_minified(runs)?,
-        text: read_minified(text)?,
+        runs: read_minified(runs_path)?,
+        text: read_minified(text_path)?,
         article: Some(article_path(content, story.name)),
-        chapters,
+        chapters: previews,
     })
 }
 
 fn lesson_file(content: &Content, name: &str, runs: &Value, text: &Value) -> LessonFile {
     let article_text = content.lessons.iter().find(|(lesson, _)| lesson.name == name).map(|(_, text)| text);
-    let chapters = article_text.into_iter().flat_map(|text| &text.chapters).zip(1..).map(|(chapter, number)| Preview {
-        title: String::new(),
-        sentence: first_sentence(&chapter.says),
-        still: opening_figure(content, name, number),
-    });
+    let previews =
+        article_text.into_iter().flat_map(|text| &text.chapters).zip(1..).map(|(chapter, chapter_number)| Preview {
+            title: String::new(),
+            sentence: first_sentence(&chapter.says),
+            still: opening_figure(content, name, chapter_number),
+        });
     LessonFile {
         story: None,
         runs: json!([runs]).to_string(),
         text: json!({ name: text }).to_string(),
         article: article_text.map(|_| article_path(content, name)),
-        chapters: chapters.collect(),
+        chapters: previews.collect(),
     }
 }
 
@@ -108,25 +109,25 @@ impl Site {
         let mut titles: BTreeMap<String, BTreeMap<String, Value>> = BTreeMap::new();
         for content in self.read_languages(root)? {
             let texts: Value = read_json(root, &format!("lessons/{}.json", content.language))?;
-            let mut add = |name: &str, title: Value, file: LessonFile| -> Result<()> {
+            let mut add_lesson = |name: &str, title: Value, file: LessonFile| -> Result<()> {
                 files.insert(format!("{name}-{}", content.language), serde_json::to_vec(&file)?);
                 titles.entry(content.language.clone()).or_default().insert(name.to_owned(), title);
                 Ok(())
             };
             for story in [&content.story, &content.tour] {
-                add(story.name, story.text.title.clone().into(), story_file(root, &content, story)?)?;
+                add_lesson(story.name, story.text.title.clone().into(), story_file(root, &content, story)?)?;
             }
             for runs in &all_runs {
                 let name = runs["name"].as_str().context("a lesson has no name")?;
-                add(name, texts[name]["title"].clone(), lesson_file(&content, name, runs, &texts[name]))?;
+                add_lesson(name, texts[name]["title"].clone(), lesson_file(&content, name, runs, &texts[name]))?;
             }
         }
-        let version = hash(&files);
+        let version = content_hash(&files);
         self.files
             .extend(files.into_iter().map(|(stem, file)| (format!("{LINKED_LESSONS}{stem}-{version}.json"), file)));
-        let index = json!({ "version": version, "titles": titles }).to_string();
+        let index_json = json!({ "version": version, "titles": titles }).to_string();
         // The JSON is encoded a second time, because it replaces a string literal in the script.
-        self.replace("opening.js", r#""LESSON_INDEX""#, &serde_json::to_string(&index)?)
+        self.replace("opening.js", r#""LESSON_INDEX""#, &serde_json::to_string(&index_json)?)
     }
 }
 

@@ -8,28 +8,29 @@ use crate::pages::escape;
 const NARROW_FIGURE_MAX: u32 = 600;
 
 /// Escapes a sentence, and keeps each “x = 1” on one line.
-pub(super) fn prose(text: &str) -> String {
+pub(super) fn escape_prose(text: &str) -> String {
     escape(text).replace(" = ", "&nbsp;=&nbsp;")
 }
 
 /// An element with text, or nothing if the text is empty. `tag` may include attributes.
 pub(super) fn element(tag: &str, text: &str) -> String {
-    let name = tag.split(' ').next().unwrap_or(tag);
-    if text.is_empty() { String::new() } else { format!("<{tag}>{}</{name}>\n", prose(text.trim())) }
+    let tag_name = tag.split(' ').next().unwrap_or(tag);
+    if text.is_empty() { String::new() } else { format!("<{tag}>{}</{tag_name}>\n", escape_prose(text.trim())) }
 }
 
 pub(super) fn link(url: &str, text: &str) -> String {
     format!(r#"<a href="{}">{}</a>"#, escape(url), escape(text))
 }
 
-pub(super) fn collapsed(summary: &str, html: &str) -> String {
+pub(super) fn collapsed_details(summary: &str, html: &str) -> String {
     format!("<details>\n{}{html}</details>\n", element("summary", summary))
 }
 
 /// The question or task of a chapter, with its choices.
 pub(super) fn question(chapter: &Chapter) -> String {
-    let choices: String = chapter.choices.iter().map(|choice| element("li", choice)).collect();
-    let list = if choices.is_empty() { choices } else { format!("<ul class=\"choices\">\n{choices}</ul>\n") };
+    let choice_items: String = chapter.choices.iter().map(|choice| element("li", choice)).collect();
+    let list =
+        if choice_items.is_empty() { choice_items } else { format!("<ul class=\"choices\">\n{choice_items}</ul>\n") };
     element(r#"p class="question""#, &chapter.asks) + &list
 }
 
@@ -41,28 +42,28 @@ fn figure(html: &str, url: &str, caption: &str) -> String {
 #[derive(Clone, Copy)]
 pub(super) struct ChapterRef<'a> {
     pub content: &'a Content,
-    pub lesson: &'a str,
-    pub chapter: usize,
+    pub lesson_name: &'a str,
+    pub chapter_number: usize,
 }
 
 impl ChapterRef<'_> {
     /// The chapter in the application.
     pub(super) fn url(self) -> String {
-        format!("../../?lesson={}&chapter={}&lang={}", self.lesson, self.chapter, self.content.language)
+        format!("../../?lesson={}&chapter={}&lang={}", self.lesson_name, self.chapter_number, self.content.language)
     }
 
     pub(super) fn section(self, html: &str) -> String {
-        format!("<section id=\"chapter-{}\">\n{html}</section>\n", self.chapter)
+        format!("<section id=\"chapter-{}\">\n{html}</section>\n", self.chapter_number)
     }
 
     /// Renders one of the chapter's figures between two pieces of HTML. Returns `None` if there
     /// is no such figure. `name_suffix` ends the figure's name: it is empty for the opening, and `-result` for the
     /// answer. `tests/e2e/figures.mjs` draws the figures.
-    pub(super) fn with_figure(self, before: &str, suffix: &str, after: &str) -> Option<String> {
-        let name = format!("{}-{}{suffix}", self.lesson, self.chapter);
-        let Figure { width, height, description, play } = self.content.figures.get(&name)?;
+    pub(super) fn with_figure(self, html_before: &str, name_suffix: &str, html_after: &str) -> Option<String> {
+        let figure_name = format!("{}-{}{name_suffix}", self.lesson_name, self.chapter_number);
+        let Figure { width, height, description, play } = self.content.figures.get(&figure_name)?;
         let image = format!(
-            r#"<img src="figures/{name}.svg" width="{width}" height="{height}" loading="lazy" alt="{}">"#,
+            r#"<img src="figures/{figure_name}.svg" width="{width}" height="{height}" loading="lazy" alt="{}">"#,
             escape(description)
         );
         // `play` names a part of the chapter, such as `answer`, that the caption's link starts playing.
@@ -71,12 +72,12 @@ impl ChapterRef<'_> {
             None => self.figure(&image),
         };
         let class = if *width > NARROW_FIGURE_MAX { "scene wide" } else { "scene" };
-        Some(format!("<div class=\"{class}\"><div>\n{before}</div>{figure}<div>\n{after}</div></div>\n"))
+        Some(format!("<div class=\"{class}\"><div>\n{html_before}</div>{figure}<div>\n{html_after}</div></div>\n"))
     }
 
     /// Like [`Self::with_figure`], but only the text if there is no figure.
-    pub(super) fn with_optional_figure(self, before: &str, suffix: &str, after: &str) -> String {
-        self.with_figure(before, suffix, after).unwrap_or_else(|| [before, after].concat())
+    pub(super) fn with_optional_figure(self, html_before: &str, name_suffix: &str, html_after: &str) -> String {
+        self.with_figure(html_before, name_suffix, html_after).unwrap_or_else(|| [html_before, html_after].concat())
     }
 
     /// A figure whose caption opens the chapter in the application.

@@ -18,20 +18,22 @@ use std::path::Path;
 
 impl Site {
     /// The content of each language whose story is among the files of the site.
-    fn read_languages(&self, root: &Path) -> Result<Vec<Content>> {
-        let codes = self.files.keys().filter_map(|name| name.strip_prefix("lessons/")?.strip_suffix("-story.json"));
-        codes.map(|code| Content::read(root, code)).collect()
+    fn read_languages(&self, repository_root: &Path) -> Result<Vec<Content>> {
+        let language_codes =
+            self.files.keys().filter_map(|name| name.strip_prefix("lessons/")?.strip_suffix("-story.json"));
+        language_codes.map(|code| Content::read(repository_root, code)).collect()
     }
 
-    pub(crate) fn add_lessons(&mut self, root: &Path) -> Result<()> {
-        let languages = self.read_languages(root)?;
-        for content in &languages {
-            self.add_language(content, &languages)?;
+    pub(crate) fn add_lessons(&mut self, repository_root: &Path) -> Result<()> {
+        let all_translations = self.read_languages(repository_root)?;
+        for content in &all_translations {
+            self.add_language(content, &all_translations)?;
             for name in content.figures.keys() {
-                let file = fs_err::File::open(root.join(format!("www/figures/{}/{name}.svgz", content.language)))?;
-                let mut image = Vec::new();
-                GzDecoder::new(file).read_to_end(&mut image)?;
-                self.files.insert(format!("read/{}/figures/{name}.svg", content.language), image);
+                let file =
+                    fs_err::File::open(repository_root.join(format!("www/figures/{}/{name}.svgz", content.language)))?;
+                let mut svg = Vec::new();
+                GzDecoder::new(file).read_to_end(&mut svg)?;
+                self.files.insert(format!("read/{}/figures/{name}.svg", content.language), svg);
             }
         }
         self.files.insert("read/reading.js".into(), include_bytes!("../../assets/reading.js").into());
@@ -39,28 +41,40 @@ impl Site {
     }
 
     /// Adds the index and all articles of one language.
-    fn add_language(&mut self, content: &Content, languages: &[Content]) -> Result<()> {
+    fn add_language(&mut self, content: &Content, all_translations: &[Content]) -> Result<()> {
         // The navigation beside a page lists the lessons of its `section`.
-        let mut add = |name: &str, section: Option<usize>, title: &str, summary: &str, html: String| {
+        let mut add_article = |name: &str, section: Option<usize>, title: &str, summary: &str, html: String| {
             let page = Page {
                 language: &content.language,
                 title,
                 description: &description(summary),
                 content: &format!("<article>\n{html}</article>\n"),
                 navigation_label: content.label("reading-contents"),
-                navigation: &navigation::navigation(content, languages, name, section),
+                navigation: &navigation::navigation(content, all_translations, name, section),
             };
             self.add_page(&format!("read/{}/{name}.html", content.language), &page);
         };
         let (title, summary) = (content.label("reading-title"), content.label("welcome-about"));
-        add(navigation::INDEX, None, title, summary, navigation::index(content));
+        add_article(navigation::INDEX_PAGE, None, title, summary, navigation::index(content));
         let (story, tour) = (&content.story, &content.tour);
         let story_summary = content.label("welcome-story-about");
-        add(story.name, Some(COURSE_SECTION), &story.text.title, story_summary, story::article(content)?);
-        add(tour.name, Some(COURSE_SECTION), &tour.text.title, content.label("tour-about"), story::tour(content)?);
-        for (lesson, text) in &content.lessons {
-            let (section, opening_text) = (lesson.path, &text.chapters[0].says);
-            add(&lesson.name, Some(section), &text.title, opening_text, lesson::article(content, lesson, text));
+        add_article(story.name, Some(COURSE_SECTION), &story.text.title, story_summary, story::article(content)?);
+        add_article(
+            tour.name,
+            Some(COURSE_SECTION),
+            &tour.text.title,
+            content.label("tour-about"),
+            story::tour(content)?,
+        );
+        for (lesson, wording) in &content.lessons {
+            let (section, opening_text) = (lesson.path, &wording.chapters[0].says);
+            add_article(
+                &lesson.name,
+                Some(section),
+                &wording.title,
+                opening_text,
+                lesson::article(content, lesson, wording),
+            );
         }
         Ok(())
     }

@@ -17,7 +17,7 @@ pub(super) fn parse(text: &str) -> Parser<'_> {
 
 /// Whether a link starts with a scheme, such as `https:`.
 pub(super) fn is_external(link: &str) -> bool {
-    link.split(['/', '?', '#']).next().is_some_and(|start| start.contains(':'))
+    link.split(['/', '?', '#']).next().is_some_and(|first_segment| first_segment.contains(':'))
 }
 
 /// The link to the rendered form of a Markdown file. Other links are unchanged.
@@ -32,8 +32,8 @@ pub(super) fn html_path(link: &str) -> String {
 /// The plain text of the element that the first event starts.
 fn text_of(events: &[Event<'_>]) -> String {
     let [Event::Start(tag), rest @ ..] = events else { return String::new() };
-    let inside = rest.iter().take_while(|&event| *event != Event::End(tag.to_end()));
-    inside
+    let inner_events = rest.iter().take_while(|&event| *event != Event::End(tag.to_end()));
+    inner_events
         .map(|event| match event {
             Event::Text(text) | Event::Code(text) => text,
             Event::SoftBreak | Event::HardBreak => " ",
@@ -45,17 +45,17 @@ fn text_of(events: &[Event<'_>]) -> String {
 /// The first heading, and as many sentences of the first paragraph as suit a description.
 pub(super) fn summary(text: &str) -> Option<(String, String)> {
     let events: Vec<_> = parse(text).collect();
-    let heading = events.iter().position(|event| matches!(event, Event::Start(Tag::Heading { .. })))?;
+    let heading_index = events.iter().position(|event| matches!(event, Event::Start(Tag::Heading { .. })))?;
     let paragraph = text_of(&events[events.iter().position(|event| *event == Event::Start(Tag::Paragraph))?..]);
-    Some((text_of(&events[heading..]), description(&paragraph)))
+    Some((text_of(&events[heading_index..]), description(&paragraph)))
 }
 
 /// Extracts the navigation from the Markdown of the index page.
-pub(super) fn sections(index: &str) -> Vec<Section> {
+pub(super) fn sections(index_markdown: &str) -> Vec<Section> {
     // In a list with blank lines, a paragraph would come between each item and its link.
-    let events: Vec<_> = parse(index).filter(|event| *event != Event::Start(Tag::Paragraph)).collect();
+    let events: Vec<_> = parse(index_markdown).filter(|event| *event != Event::Start(Tag::Paragraph)).collect();
     let mut sections: Vec<Section> = Vec::new();
-    for rest in (0..events.len()).map(|at| &events[at..]) {
+    for rest in (0..events.len()).map(|event_index| &events[event_index..]) {
         match (rest, sections.last_mut()) {
             ([Event::Start(Tag::Heading { .. }), ..], _) => {
                 sections.push(Section { heading: text_of(rest), pages: Vec::new() });
@@ -83,10 +83,12 @@ fn anchor(heading: &str, counts: &mut BTreeMap<String, usize>) -> String {
 }
 
 pub(super) fn to_html(text: &str) -> String {
-    let (events, mut anchors): (Vec<_>, _) = (parse(text).collect(), BTreeMap::new());
-    let converted = events.iter().cloned().enumerate().map(|(at, mut event)| {
+    let (events, mut anchor_counts): (Vec<_>, _) = (parse(text).collect(), BTreeMap::new());
+    let converted_events = events.iter().cloned().enumerate().map(|(event_index, mut event)| {
         match &mut event {
-            Event::Start(Tag::Heading { id, .. }) => *id = Some(anchor(&text_of(&events[at..]), &mut anchors).into()),
+            Event::Start(Tag::Heading { id, .. }) => {
+                *id = Some(anchor(&text_of(&events[event_index..]), &mut anchor_counts).into())
+            }
             // A link into the application opens a new tab, so that the reader keeps the instructions.
             Event::Start(Tag::Link { dest_url, .. }) if dest_url.contains("../index.html?") => {
                 return Event::Html(format!(r#"<a href="{}" target="_blank">"#, escape(dest_url)).into());
@@ -101,7 +103,7 @@ pub(super) fn to_html(text: &str) -> String {
         event
     });
     let mut output = String::new();
-    html::push_html(&mut output, converted);
+    html::push_html(&mut output, converted_events);
     // For accessibility, whatever scrolls must be focusable, and a header cell needs text. The Content Security Policy
     // forbids style attributes.
     [

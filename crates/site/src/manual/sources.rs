@@ -27,30 +27,30 @@ pub fn with_published_links(text: &str) -> String {
 fn relink(page: &str, target: &str, link: &str) -> String {
     let path =
         target.strip_prefix("docs/").map_or_else(|| format!("../{target}"), |name| published_path(name).to_owned());
-    let root = "../".repeat(published_path(page).matches('/').count());
-    format!("{root}{path}{}", &link[link.find(['?', '#']).unwrap_or(link.len())..])
+    let path_to_root = "../".repeat(published_path(page).matches('/').count());
+    format!("{path_to_root}{path}{}", &link[link.find(['?', '#']).unwrap_or(link.len())..])
 }
 
 /// The path in the repository to which a link in `docs/{page}` leads.
 fn resolve(page: &str, link: &str) -> String {
-    let mut parts: Vec<_> = ["docs"].into_iter().chain(page.split('/')).collect();
-    parts.pop();
-    for part in link.split(['?', '#']).next().unwrap_or_default().split('/') {
-        match part {
-            ".." => drop(parts.pop()),
+    let mut segments: Vec<_> = ["docs"].into_iter().chain(page.split('/')).collect();
+    segments.pop();
+    for segment in link.split(['?', '#']).next().unwrap_or_default().split('/') {
+        match segment {
+            ".." => drop(segments.pop()),
             "." => {}
-            _ => parts.push(part),
+            _ => segments.push(segment),
         }
     }
-    parts.join("/")
+    segments.join("/")
 }
 
 /// The Markdown pages and the files that they use, by their published paths. A link out of `docs/` becomes text, unless
 /// `is_shipped` accepts its target.
 pub(super) fn read(root: &Path, is_shipped: impl Fn(&str) -> bool) -> Result<Site> {
-    let (all, mut docs) = (Site::read(&root.join("docs"))?, Site::default());
-    for (page, content) in all.files.iter().filter(|(name, _)| name.ends_with(".md")) {
-        let (source, mut text, mut copied_up_to) = (str::from_utf8(content)?, String::new(), 0);
+    let (source_docs, mut published_docs) = (Site::read(&root.join("docs"))?, Site::default());
+    for (page, content) in source_docs.files.iter().filter(|(name, _)| name.ends_with(".md")) {
+        let (source, mut published_text, mut copied_up_to) = (str::from_utf8(content)?, String::new(), 0);
         for (event, range) in parse(source).into_offset_iter() {
             let Event::Start(Tag::Link { dest_url: link, .. } | Tag::Image { dest_url: link, .. }) = event else {
                 continue;
@@ -60,34 +60,35 @@ pub(super) fn read(root: &Path, is_shipped: impl Fn(&str) -> bool) -> Result<Sit
             }
             let target = resolve(page, &link);
             // The application and the lessons' articles are pages of the built site, not source files.
-            let is_page = target == "index.html" || target.starts_with("read/");
-            let exists = is_page || is_shipped(&target) || root.join(&target).exists();
+            let is_site_page = target == "index.html" || target.starts_with("read/");
+            let exists = is_site_page || is_shipped(&target) || root.join(&target).exists();
             ensure!(exists, "docs/{page} links to {target}, which does not exist");
             // Of `[text](url)`, the label is `[text`. A link that starts before `copied_up_to` is inside the last one.
             let Some((label, _)) = source[range.clone()].rsplit_once("](").filter(|_| range.start >= copied_up_to)
             else {
                 bail!("docs/{page}: the link to {target} must be an inline link, outside other links");
             };
-            let file = target.strip_prefix("docs/").and_then(|name| all.files.get_key_value(name));
-            if let Some((name, content)) = file.filter(|(name, _)| !name.ends_with(".md")) {
-                docs.files.insert(published_path(name).to_owned(), content.clone());
+            let linked_file = target.strip_prefix("docs/").and_then(|name| source_docs.files.get_key_value(name));
+            if let Some((name, content)) = linked_file.filter(|(name, _)| !name.ends_with(".md")) {
+                published_docs.files.insert(published_path(name).to_owned(), content.clone());
             }
-            text += &source[copied_up_to..range.start];
-            if file.is_some() || is_shipped(&target) {
-                text += &format!("{label}]({})", relink(page, &target, &link));
+            published_text += &source[copied_up_to..range.start];
+            if linked_file.is_some() || is_shipped(&target) {
+                published_text += &format!("{label}]({})", relink(page, &target, &link));
             } else {
-                text += label.split_once('[').map_or("", |(_, link_text)| link_text);
-                if !is_page {
-                    text += &format!(" (`{target}` in the source code)");
+                published_text += label.split_once('[').map_or("", |(_, link_text)| link_text);
+                if !is_site_page {
+                    published_text += &format!(" (`{target}` in the source code)");
                 }
             }
             copied_up_to = range.end;
         }
-        let replaced =
-            docs.files.insert(published_path(page).to_owned(), (text + &source[copied_up_to..]).into_bytes());
-        ensure!(replaced.is_none(), "docs/{page} has the name of a page in another section");
+        let replaced_page = published_docs
+            .files
+            .insert(published_path(page).to_owned(), (published_text + &source[copied_up_to..]).into_bytes());
+        ensure!(replaced_page.is_none(), "docs/{page} has the name of a page in another section");
     }
-    Ok(docs)
+    Ok(published_docs)
 }
 
 /// The `docs` directory of the npm package, which also has the changelog.
@@ -101,13 +102,17 @@ mod tests {
 
     #[test]
     fn pages_and_their_links_keep_the_paths_that_were_published() {
-        let docs = read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."), |path| path == "index.html").unwrap();
-        let text = |name: &str| str::from_utf8(&docs.files[name]).unwrap();
+        let published_docs =
+            read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."), |path| path == "index.html").unwrap();
+        let text = |name: &str| str::from_utf8(&published_docs.files[name]).unwrap();
         assert!(text("README.md").contains("](api.md)") && text("README.md").contains("](../index.html?lesson="));
         assert!(
             text("guide.md").contains("](interface.md#tabs)") && text("guide.md").contains("](pictures/sandbox.png)")
         );
         assert!(text("tutorials/class.md").contains("](../hosting.md)"));
-        assert!(docs.files.contains_key("development.md") && docs.files.contains_key("scenario.schema.json"));
+        assert!(
+            published_docs.files.contains_key("development.md")
+                && published_docs.files.contains_key("scenario.schema.json")
+        );
     }
 }

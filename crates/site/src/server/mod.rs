@@ -34,11 +34,11 @@ impl Server {
             ErrorKind::AddrInUse => anyhow!("port {port} is already in use; choose another with --port"),
             _ => anyhow!("cannot listen on {host}, port {port}: {error}"),
         })?;
-        let (socket, bound) = (SockRef::from(&listener), listener.local_addr()?);
+        let (socket, bound_address) = (SockRef::from(&listener), listener.local_addr()?);
         socket.listen(BACKLOG)?;
-        let accepts_ipv4 = bound.is_ipv4() || socket.only_v6().is_ok_and(|only| !only);
-        let ips = address::reachable(bound.ip(), accepts_ipv4, address::interfaces);
-        Ok(Self { listener, addresses: ips.into_iter().map(|ip| SocketAddr::new(ip, bound.port())).collect() })
+        let accepts_ipv4 = bound_address.is_ipv4() || socket.only_v6().is_ok_and(|is_v6_only| !is_v6_only);
+        let ips = address::reachable_ips(bound_address.ip(), accepts_ipv4, address::interfaces);
+        Ok(Self { listener, addresses: ips.into_iter().map(|ip| SocketAddr::new(ip, bound_address.port())).collect() })
     }
 
     /// The URL of the page. It has a network address if the server listens on one.
@@ -70,8 +70,8 @@ impl Server {
 
     /// Serves until the process ends. `files_for_path` is called for each request; its errors become responses with
     /// status 500.
-    pub fn run(self, files: impl Fn(&str) -> Result<Files> + Send + Sync + 'static) -> Result<()> {
+    pub fn run(self, files_for_path: impl Fn(&str) -> Result<Files> + Send + Sync + 'static) -> Result<()> {
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
-        runtime.block_on(connections::accept(self.listener, std::sync::Arc::new(files)))
+        runtime.block_on(connections::accept(self.listener, std::sync::Arc::new(files_for_path)))
     }
 }

@@ -29,16 +29,16 @@ pub(super) async fn respond(files: Result<Files>, request: Request<Incoming>) ->
         Ok(files) => {
             match ServeDir::with_backend("", MemoryBackend(files)).precompressed_gzip().try_call(request).await {
                 Ok(response) => response.map(BodyExt::boxed_unsync),
-                Err(_) => failure(StatusCode::NOT_FOUND, "Not found\n".into()),
+                Err(_) => error_response(StatusCode::NOT_FOUND, "Not found\n".into()),
             }
         }
-        Err(error) => failure(StatusCode::INTERNAL_SERVER_ERROR, format!("{error:#}\n")),
+        Err(error) => error_response(StatusCode::INTERNAL_SERVER_ERROR, format!("{error:#}\n")),
     };
     let is_found = response.status().is_success() || response.status() == StatusCode::NOT_MODIFIED;
     // A file with a content hash in its name never changes, so it may be cached for a year.
-    let caching = if is_hashed && is_found { "public, max-age=31536000, immutable" } else { "no-cache" };
+    let cache_control = if is_hashed && is_found { "public, max-age=31536000, immutable" } else { "no-cache" };
     let headers = [
-        (CACHE_CONTROL, caching),
+        (CACHE_CONTROL, cache_control),
         (X_CONTENT_TYPE_OPTIONS, "nosniff"),
         (REFERRER_POLICY, "no-referrer"),
         // `ServeDir` omits it from 304 responses (RFC 9110 §15.4.5).
@@ -50,7 +50,7 @@ pub(super) async fn respond(files: Result<Files>, request: Request<Incoming>) ->
     response
 }
 
-fn failure(status: StatusCode, text: String) -> Response<Body> {
+fn error_response(status: StatusCode, text: String) -> Response<Body> {
     let mut response = Response::new(Full::from(text).map_err(|never| match never {}).boxed_unsync());
     *response.status_mut() = status;
     response.headers_mut().insert(CONTENT_TYPE, HeaderValue::from_static("text/plain; charset=utf-8"));

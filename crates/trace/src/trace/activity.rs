@@ -4,7 +4,7 @@
 //! The report lists these facts. They also determine the last row of its election table, and its hints about a cluster
 //! without a leader.
 
-use super::calls::{CallStage, Calls, stage};
+use super::calls::{CallStage, Calls, stage_and_message};
 use super::import::{Format, Trace};
 use super::line::{Event, EventKind, Kind, Message, Note, ReportedState};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
@@ -42,13 +42,13 @@ pub struct Campaign {
 }
 
 impl Campaign {
-    pub fn voters(&self, reply: Reply) -> ReplicaSet {
-        self.replies.iter().filter(|&(_, &given)| given == reply).map(|(&voter, _)| voter).collect()
+    pub fn voters_with_reply(&self, reply: Reply) -> ReplicaSet {
+        self.replies.iter().filter(|&(_, &voter_reply)| voter_reply == reply).map(|(&voter, _)| voter).collect()
     }
 
     fn record_reply(&mut self, voter: ReplicaId, reply: Reply) {
-        let known = self.replies.entry(voter).or_insert(reply);
-        *known = reply.max(*known);
+        let recorded_reply = self.replies.entry(voter).or_insert(reply);
+        *recorded_reply = reply.max(*recorded_reply);
     }
 }
 
@@ -60,9 +60,10 @@ pub struct Repetitions {
 }
 
 impl Repetitions {
-    fn extended(earlier: Option<Self>, event: usize) -> Self {
-        let (first, count) = earlier.map_or((event, 0), |repetitions| (repetitions.events[0], repetitions.count));
-        Self { events: [first, event], count: count + 1 }
+    fn extended(repetitions_so_far: Option<Self>, event_index: usize) -> Self {
+        let (first_event, count) =
+            repetitions_so_far.map_or((event_index, 0), |repetitions| (repetitions.events[0], repetitions.count));
+        Self { events: [first_event, event_index], count: count + 1 }
     }
 }
 
@@ -111,11 +112,11 @@ impl Activity {
     }
 
     /// Adopts a higher term. That deposes a leader, whose election timer then starts again.
-    fn observe_term(&mut self, term: Option<u32>, event: usize) {
+    fn observe_term(&mut self, term: Option<u32>, event_index: usize) {
         if term > self.term {
             self.term = term;
             if std::mem::take(&mut self.is_leading) {
-                self.timer_reset = Some(event);
+                self.timer_reset = Some(event_index);
             }
         }
     }
@@ -127,78 +128,83 @@ impl Activity {
     }
 
     /// Records a line which shows that the node has no leader. Several lines about one term count once.
-    fn record_no_leader(&mut self, event: usize, term: Option<u32>) {
+    fn record_no_leader(&mut self, event_index: usize, term: Option<u32>) {
         if self.leaderless.is_none() {
             // It rejected the earlier candidates because it still had a leader, so those rejections explain nothing.
-            self.rejections.retain(|_, repetitions| repetitions.events[0] == event);
+            self.rejections.retain(|_, repetitions| repetitions.events[0] == event_index);
         }
         match &mut self.leaderless {
-            Some(repetitions) if term.is_some() && term == self.leaderless_term => repetitions.events[1] = event,
-            repetitions => *repetitions = Some(Repetitions::extended(*repetitions, event)),
+            Some(repetitions) if term.is_some() && term == self.leaderless_term => repetitions.events[1] = event_index,
+            repetitions => *repetitions = Some(Repetitions::extended(*repetitions, event_index)),
         }
         self.leaderless_term = term.or(self.leaderless_term);
     }
 
-    fn start_campaign(&mut self, event: usize, term: Option<u32>, is_pre_vote: bool) {
+    fn start_campaign(&mut self, event_index: usize, term: Option<u32>, is_pre_vote: bool) {
         let replies = self.unreachable.iter().map(|peer| (peer, Reply::Unreachable)).collect();
-        (self.campaign, self.timer_reset) = (Some(Campaign { event, term, is_pre_vote, replies }), Some(event));
+        (self.campaign, self.timer_reset) =
+            (Some(Campaign { event: event_index, term, is_pre_vote, replies }), Some(event_index));
     }
 
     /// The node's latest campaign, if a message of this kind and term belongs to it. A pre-vote may carry the
     /// candidate's current term or the next, depending on the system. If either term is unknown, it is assumed to
     /// match.
-    fn campaign_of(&mut self, kind: Kind, term: Option<u32>) -> Option<&mut Campaign> {
+    fn matching_campaign(&mut self, kind: Kind, term: Option<u32>) -> Option<&mut Campaign> {
         self.campaign.as_mut().filter(|campaign| match campaign.term.zip(term) {
-            Some((own, term)) if campaign.is_pre_vote => kind == Kind::PreVote && term >= own,
-            Some((own, term)) => kind == Kind::Vote && term == own,
+            Some((campaign_term, term)) if campaign.is_pre_vote => kind == Kind::PreVote && term >= campaign_term,
+            Some((campaign_term, term)) => kind == Kind::Vote && term == campaign_term,
             None => true,
         })
     }
 
-    fn record_unreachable(&mut self, peer: ReplicaId, event: usize) {
+    fn record_unreachable(&mut self, peer: ReplicaId, event_index: usize) {
         self.unreachable.insert(peer);
         // A campaign is over once the node has had a leader after it.
-        let contact = self.contact.map(|contact| contact.event);
-        if let Some(campaign) = self.campaign.as_mut().filter(|campaign| Some(campaign.event) >= contact) {
+        let contact_event_index = self.contact.map(|contact_event_index| contact_event_index.event);
+        if let Some(campaign) = self.campaign.as_mut().filter(|campaign| Some(campaign.event) >= contact_event_index) {
             campaign.record_reply(peer, Reply::Unreachable);
         }
         if self.leaderless.is_some() {
-            self.record_no_leader(event, None);
+            self.record_no_leader(event_index, None);
         }
     }
 
-    fn read_note(&mut self, node: ReplicaId, note: Note, event: usize, term: Option<u32>) {
+    fn read_note(&mut self, node: ReplicaId, note: Note, event_index: usize, term: Option<u32>) {
         // The line in which it gives up on a leader may be the only one that names it.
         match note {
             Note::Timeout { leader: Some(leader) } => {
                 // The node's own id stands for a leader that cannot be identified.
-                self.record_leader_contact(Contact { event, leader: (leader != node).then_some(leader), term: None });
+                self.record_leader_contact(Contact {
+                    event: event_index,
+                    leader: (leader != node).then_some(leader),
+                    term: None,
+                });
             }
             Note::LostLeader(leader) if self.contact.is_none() => {
-                self.record_leader_contact(Contact { event, leader: Some(leader), term: None });
+                self.record_leader_contact(Contact { event: event_index, leader: Some(leader), term: None });
             }
             Note::SteppedDown if self.contact.is_none() => {
-                self.record_leader_contact(Contact { event, leader: Some(node), term: None });
+                self.record_leader_contact(Contact { event: event_index, leader: Some(node), term: None });
             }
             _ => {}
         }
         match note {
-            Note::Follows => self.record_leader_contact(Contact { event, leader: None, term }),
-            Note::NoLeader => self.record_no_leader(event, None),
+            Note::Follows => self.record_leader_contact(Contact { event: event_index, leader: None, term }),
+            Note::NoLeader => self.record_no_leader(event_index, None),
             Note::ElectionAborted { .. } => {
                 if self.aborted.is_none() {
-                    self.record_no_leader(event, None);
+                    self.record_no_leader(event_index, None);
                 }
-                self.aborted = Some(event);
+                self.aborted = Some(event_index);
             }
-            Note::LostLeader(_) => self.record_no_leader(event, term),
+            Note::LostLeader(_) => self.record_no_leader(event_index, term),
             Note::Unreachable(peer) | Note::RequestFailed(peer) | Note::ProbeFailed(peer) => {
-                self.record_unreachable(peer, event);
+                self.record_unreachable(peer, event_index);
             }
             Note::Reachable(peer) => self.unreachable.remove(peer),
             // An excerpt may lack the line in which the node became a candidate.
             Note::Timeout { .. } if self.campaign.as_ref().is_none_or(|campaign| campaign.term.is_none()) => {
-                self.start_campaign(event, None, false);
+                self.start_campaign(event_index, None, false);
             }
             Note::Gap => self.leaderless = None,
             _ => {}
@@ -207,7 +213,7 @@ impl Activity {
 
     /// Tracks the campaigns of a hashicorp/raft node. It enters the candidate state for a pre-vote too, so other lines
     /// must tell the two apart.
-    fn read_hashicorp_campaign(&mut self, event: usize, event_kind: &EventKind, state: &ReportedState) {
+    fn read_hashicorp_campaign(&mut self, event_index: usize, event_kind: &EventKind, state: &ReportedState) {
         match (event_kind, state.role) {
             (EventKind::Note(Note::Timeout { .. }), _) => self.has_timed_out = true,
             (_, Some(RoleKind::Candidate)) => {
@@ -216,7 +222,7 @@ impl Activity {
                 let repeats_term =
                     state.term.is_some() && self.campaign.as_ref().is_some_and(|campaign| campaign.term == state.term);
                 let has_timed_out = std::mem::take(&mut self.has_timed_out);
-                self.start_campaign(event, state.term, has_timed_out && (self.uses_pre_vote || repeats_term));
+                self.start_campaign(event_index, state.term, has_timed_out && (self.uses_pre_vote || repeats_term));
             }
             (EventKind::Note(note @ (Note::PreVoteTally(_) | Note::Tally(_))), role) => {
                 // Only the tally of a failed pre-vote has this role. After any other, the campaign is a real election.
@@ -224,7 +230,7 @@ impl Activity {
                 self.uses_pre_vote |= matches!(note, Note::PreVoteTally(_));
                 match &mut self.campaign {
                     Some(campaign) => campaign.is_pre_vote = has_failed,
-                    None if has_failed => self.start_campaign(event, None, true),
+                    None if has_failed => self.start_campaign(event_index, None, true),
                     None => {}
                 }
             }
@@ -233,21 +239,26 @@ impl Activity {
     }
 
     /// Updates the activity from the role, term and leader in one of the node's own events.
-    fn read_state(&mut self, format: Format, event: usize, Event { node, what: event_kind, now: state, .. }: &Event) {
+    fn read_state(
+        &mut self,
+        format: Format,
+        event_index: usize,
+        Event { node, what: event_kind, now: state, .. }: &Event,
+    ) {
         self.has_lines = true;
         match *event_kind {
             EventKind::Start | EventKind::Note(Note::NewServer) => {
-                (self.started, self.stopped, self.timer_reset) = (Some(event), None, Some(event));
+                (self.started, self.stopped, self.timer_reset) = (Some(event_index), None, Some(event_index));
                 (self.is_leading, self.term, self.unreachable) = (false, None, ReplicaSet::default());
             }
-            EventKind::Stop => self.stopped = Some(event),
-            EventKind::Note(note) => self.read_note(*node, note, event, state.term),
+            EventKind::Stop => self.stopped = Some(event_index),
+            EventKind::Note(note) => self.read_note(*node, note, event_index, state.term),
             _ => {}
         }
-        self.observe_term(state.term, event);
+        self.observe_term(state.term, event_index);
         let term = state.term;
         if format == Format::Hashicorp {
-            self.read_hashicorp_campaign(event, event_kind, state);
+            self.read_hashicorp_campaign(event_index, event_kind, state);
         }
         match (state.role, state.leader) {
             (Some(RoleKind::Candidate | RoleKind::Prospective), _) if format == Format::Hashicorp => {}
@@ -261,18 +272,20 @@ impl Activity {
                     .is_some_and(|campaign| (campaign.term, campaign.is_pre_vote) == (term, is_pre_vote));
                 if !is_same_campaign || *event_kind == EventKind::State && (format.is_known_system() || term.is_none())
                 {
-                    self.start_campaign(event, term, is_pre_vote);
+                    self.start_campaign(event_index, term, is_pre_vote);
                 }
             }
-            (Some(RoleKind::Leader), _) => self.record_leader_contact(Contact { event, leader: Some(*node), term }),
+            (Some(RoleKind::Leader), _) => {
+                self.record_leader_contact(Contact { event: event_index, leader: Some(*node), term })
+            }
             (_, leader @ Some(_)) => {
-                self.record_leader_contact(Contact { event, leader, term });
+                self.record_leader_contact(Contact { event: event_index, leader, term });
                 // Only etcd logs that a peer is reachable again.
                 if format != Format::Etcd {
                     self.unreachable = ReplicaSet::default();
                 }
             }
-            (Some(RoleKind::Unattached), _) => self.record_no_leader(event, term),
+            (Some(RoleKind::Unattached), _) => self.record_no_leader(event_index, term),
             // A hashicorp/raft follower does not log whether it finds a leader, so it may have one from now on.
             (Some(RoleKind::Follower), _) if format == Format::Hashicorp => {
                 (self.leaderless, self.aborted, self.unreachable) = (None, None, ReplicaSet::default());
@@ -283,17 +296,17 @@ impl Activity {
 
     /// Reads an append, heartbeat or snapshot message. A request that is not from an old term shows that its sender
     /// leads, whether this node sends it or receives it.
-    fn read_replication(&mut self, stage: CallStage, message: &Message, event: usize) {
+    fn read_replication(&mut self, stage: CallStage, message: &Message, event_index: usize) {
         let is_request = matches!(stage, CallStage::Request | CallStage::HandlerStart);
         if is_request && (message.term.is_none() || message.term >= self.term) {
-            self.record_leader_contact(Contact { event, leader: Some(message.from), term: message.term });
+            self.record_leader_contact(Contact { event: event_index, leader: Some(message.from), term: message.term });
             self.is_leading = stage == CallStage::Request;
         }
     }
 
     /// Adds a vote request to the node's campaign, or starts a new campaign with it. `logs_roles` says that the system
     /// logs the start of each campaign as a change of role.
-    fn record_vote_request(&mut self, request: &Message, event: usize, is_cut: bool, logs_roles: bool) {
+    fn record_vote_request(&mut self, request: &Message, event_index: usize, is_link_disabled: bool, logs_roles: bool) {
         let (term, is_pre_vote) = (request.term, request.kind == Kind::PreVote);
         // Rounds of pre-votes have the same term, so a new round shows only in that a voter is asked again.
         let is_next_round =
@@ -302,28 +315,28 @@ impl Activity {
         // term has begun.
         let is_earlier =
             |campaign: &Campaign| campaign.term < term || campaign.term == term && (campaign.is_pre_vote || logs_roles);
-        if self.campaign_of(request.kind, term).is_none_or(is_next_round)
+        if self.matching_campaign(request.kind, term).is_none_or(is_next_round)
             && self.campaign.as_ref().is_none_or(is_earlier)
         {
-            self.start_campaign(event, term, is_pre_vote);
+            self.start_campaign(event_index, term, is_pre_vote);
         }
-        if let Some(campaign) = self.campaign_of(request.kind, term) {
+        if let Some(campaign) = self.matching_campaign(request.kind, term) {
             campaign.term = campaign.term.or(term);
-            campaign.record_reply(request.to, if is_cut { Reply::Unreachable } else { Reply::None });
+            campaign.record_reply(request.to, if is_link_disabled { Reply::Unreachable } else { Reply::None });
         }
     }
 
     /// Records a response that this node sends as a voter. Granting a real vote resets its election timer.
-    fn record_vote_response(&mut self, response: &Message, event: usize) {
+    fn record_vote_response(&mut self, response: &Message, event_index: usize) {
         if response.ok == Some(false) {
-            let earlier = self.rejections.get(&response.to).copied();
-            self.rejections.insert(response.to, Repetitions::extended(earlier, event));
-            if earlier.is_some() && self.leaderless.is_some() {
-                self.record_no_leader(event, None);
+            let earlier_rejections = self.rejections.get(&response.to).copied();
+            self.rejections.insert(response.to, Repetitions::extended(earlier_rejections, event_index));
+            if earlier_rejections.is_some() && self.leaderless.is_some() {
+                self.record_no_leader(event_index, None);
             }
         } else if response.kind == Kind::Vote {
             self.rejections.remove(&response.to);
-            self.timer_reset = Some(event);
+            self.timer_reset = Some(event_index);
         }
     }
 }
@@ -333,61 +346,68 @@ fn read_vote(
     activities: &mut [Activity],
     trace: &Trace,
     calls: &Calls,
-    event: usize,
+    event_index: usize,
     (stage, message): (CallStage, &Message),
 ) {
     let Message { kind, from, to, ok, .. } = *message;
     let is_known_system = trace.format.is_known_system();
-    let term = calls.request(&trace.events, event).map_or(message.term, |(_, request)| request.term);
+    let term = calls.request(&trace.events, event_index).map_or(message.term, |(_, request)| request.term);
     let mut reply = ok.map_or(Reply::None, |ok| if ok { Reply::Granted } else { Reply::Rejected });
     match stage {
         CallStage::Request => {
-            return activities[from.index()].record_vote_request(message, event, calls.is_cut(event), is_known_system);
+            return activities[from.index()].record_vote_request(
+                message,
+                event_index,
+                calls.is_cut(event_index),
+                is_known_system,
+            );
         }
         CallStage::HandlerStart => return,
         CallStage::HandlerEnd => {
             let voter = &mut activities[from.index()];
-            voter.record_vote_response(message, event);
+            voter.record_vote_response(message, event_index);
             // etcd and Kafka log each leader that they accept. A voter that has entered a later term thus has none yet.
             let is_new_term = term == voter.term && term > voter.contact.and_then(|contact| contact.term);
             if matches!(trace.format, Format::Etcd | Format::Kafka) && kind == Kind::Vote && is_new_term {
-                voter.record_no_leader(event, term);
+                voter.record_no_leader(event_index, term);
             }
             // If the candidate's log is missing, a higher term or a voter's second response reveals its next campaign.
             let candidate = &mut activities[to.index()];
-            let is_next = |campaign: &Campaign| {
+            let starts_next_campaign = |campaign: &Campaign| {
                 campaign.term < term || campaign.term == term && campaign.replies.contains_key(&from)
             };
-            if !candidate.has_lines && candidate.campaign.as_ref().is_none_or(is_next) {
-                candidate.start_campaign(event, term, kind == Kind::PreVote);
+            if !candidate.has_lines && candidate.campaign.as_ref().is_none_or(starts_next_campaign) {
+                candidate.start_campaign(event_index, term, kind == Kind::PreVote);
             }
             // This recording numbers its lines, so a response without a line for its arrival was really not delivered.
-            if calls.numbering().counts_lines && !calls.is_continued(event) {
+            if calls.numbering().counts_lines && !calls.is_continued(event_index) {
                 reply = Reply::Undelivered;
             }
         }
         CallStage::Response => activities[to.index()].unreachable.remove(from),
     }
-    let (others_needed, candidate) = (activities.len() / 2, &mut activities[to.index()]);
-    let Some(campaign) = candidate.campaign_of(kind, term) else { return };
+    let (peer_votes_needed, candidate) = (activities.len() / 2, &mut activities[to.index()]);
+    let Some(campaign) = candidate.matching_campaign(kind, term) else { return };
     campaign.record_reply(from, reply);
-    let has_won = kind == Kind::Vote && campaign.voters(Reply::Granted).len() as usize >= others_needed;
+    let has_won = kind == Kind::Vote && campaign.voters_with_reply(Reply::Granted).len() as usize >= peer_votes_needed;
     candidate.is_leading |= has_won && candidate.term == term;
 }
 
 /// Returns the activity of each node, indexed by node.
 pub(super) fn activities(trace: &Trace, calls: &Calls) -> Vec<Activity> {
     let mut activities = vec![Activity::default(); trace.names.len()];
-    for (position, event) in trace.events.iter().enumerate() {
+    for (event_index, event) in trace.events.iter().enumerate() {
         let activity = &mut activities[event.node.index()];
-        activity.read_state(trace.format, position, event);
-        let Some((stage, message)) = stage(event).filter(|(_, message)| message.from != message.to) else { continue };
+        activity.read_state(trace.format, event_index, event);
+        let Some((stage, message)) = stage_and_message(event).filter(|(_, message)| message.from != message.to) else {
+            continue;
+        };
         if message.kind != Kind::PreVote {
-            activity.observe_term(message.term, position);
+            activity.observe_term(message.term, event_index);
         }
         match message.kind {
-            Kind::Vote | Kind::PreVote => read_vote(&mut activities, trace, calls, position, (stage, message)),
-            Kind::Append | Kind::Heartbeat | Kind::Snapshot => activity.read_replication(stage, message, position),
+            Kind::Vote | Kind::PreVote => read_vote(&mut activities, trace, calls, event_index, (stage, message)),
+            Kind::Append | Kind::Heartbeat | Kind::Snapshot => activity.read_replication(stage, message, event_index),
         }
     }
     activities

@@ -20,56 +20,69 @@ const STREAM_NODES_MAX: usize = 250;
 #[derive(Default)]
 struct Stream {
     /// The first and last line in which each node names itself.
-    spans: BTreeMap<String, (u32, u32)>,
+    line_spans: BTreeMap<String, (u32, u32)>,
     /// Whether some line is certainly about Raft. A shutdown message, for example, could be from any program.
     is_raft: bool,
     /// The role in the last line that has one. A start counts as unattached, and a timeout as prospective.
-    role: Option<RoleKind>,
+    last_role: Option<RoleKind>,
     /// Whether two successive lines, read in either order, cannot be from one hashicorp/raft server.
-    is_mixed: bool,
+    mixes_servers: bool,
 }
 
 impl Stream {
     /// Records the line's role, and sets `mixes_servers` if one server cannot have made that transition.
     fn track_role(&mut self, parsed_line: &ParsedLine) {
         use RoleKind::{Leader, Prospective, Unattached};
-        let role = match (&parsed_line.event_kind, parsed_line.role) {
+        let last_role = match (&parsed_line.event_kind, parsed_line.role) {
             (EventKind::Start | EventKind::Note(Note::NewServer), _) => Unattached,
             (EventKind::Note(Note::Timeout { .. }), _) => Prospective,
-            (_, Some(role)) => role,
+            (_, Some(last_role)) => last_role,
             _ => return,
         };
         // A leader does not time out, and a timeout does not lead straight to leadership. Nor does a server enter the
         // same role twice in a row, although it may time out repeatedly.
-        self.is_mixed |= match (self.role.replace(role), role) {
+        self.mixes_servers |= match (self.last_role.replace(last_role), last_role) {
             (Some(Prospective), Leader) | (Some(Leader), Prospective) => true,
-            (previous, _) => previous == Some(role) && role != Prospective,
+            (previous_role, _) => previous_role == Some(last_role) && last_role != Prospective,
         };
     }
 
     /// The author of a line that names none, unless the lines of several nodes are interleaved around it. Between the
     /// lines of two nodes, a startup message belongs to the next node, and any other to the previous one.
-    fn author(&self, line: u32, is_startup: bool) -> Option<&String> {
-        let mut enclosing = self.spans.iter().filter(|(_, (first, last))| (first..=last).contains(&&line));
-        if let Some((node, _)) = enclosing.next() {
-            return enclosing.next().is_none().then_some(node);
+    fn author(&self, line_number: u32, is_startup: bool) -> Option<&String> {
+        let mut enclosing_spans = self
+            .line_spans
+            .iter()
+            .filter(|(_, (first_line, last_line))| (first_line..=last_line).contains(&&line_number));
+        if let Some((node, _)) = enclosing_spans.next() {
+            return enclosing_spans.next().is_none().then_some(node);
         }
-        let previous = self.spans.iter().filter(|(_, (_, last))| *last < line).max_by_key(|(_, (_, last))| *last);
-        let next = self.spans.iter().filter(|(_, (first, _))| *first > line).min_by_key(|(_, (first, _))| *first);
-        let overlaps = |(node, (start, end)): (&String, &(u32, u32))| {
-            self.spans.iter().any(|(other, (first, last))| other != node && first < end && start < last)
+        let previous_span = self
+            .line_spans
+            .iter()
+            .filter(|(_, (_, last_line))| *last_line < line_number)
+            .max_by_key(|(_, (_, last_line))| *last_line);
+        let next_span = self
+            .line_spans
+            .iter()
+            .filter(|(_, (first_line, _))| *first_line > line_number)
+            .min_by_key(|(_, (first_line, _))| *first_line);
+        let overlaps_other_span = |(node, (start, end)): (&String, &(u32, u32))| {
+            self.line_spans.iter().any(|(other_node, (first_line, last_line))| {
+                other_node != node && first_line < end && start < last_line
+            })
         };
-        let nearest = if is_startup { next.or(previous) } else { previous.or(next) };
-        nearest.filter(|&nearest| !overlaps(nearest)).map(|(node, _)| node)
+        let nearest_span = if is_startup { next_span.or(previous_span) } else { previous_span.or(next_span) };
+        nearest_span.filter(|&nearest_span| !overlaps_other_span(nearest_span)).map(|(node, _)| node)
     }
 }
 
 /// Attributes log lines to nodes. The lines of one section of the input come in *parts*, one for each file, and a
 /// *record* is a line that a parser has recognised. A record's `origin` is its prefix.
 pub(super) struct Authors<'a> {
-    parts: &'a [SectionPart],
+    section_parts: &'a [SectionPart],
     /// The streams of each part, by prefix.
-    streams: Vec<BTreeMap<&'a str, Stream>>,
+    streams_by_part: Vec<BTreeMap<&'a str, Stream>>,
     sources: Sources,
     /// The nodes that name themselves in each source, in any file.
     nodes_by_source: BTreeMap<String, BTreeSet<String>>,
@@ -77,52 +90,53 @@ pub(super) struct Authors<'a> {
 }
 
 impl<'a> Authors<'a> {
-    pub(super) fn new(parts: &'a [SectionPart]) -> Result<Self, ReadError> {
-        let sources = Sources::new(parts);
-        let servers = Servers::new(parts, &sources);
+    pub(super) fn new(section_parts: &'a [SectionPart]) -> Result<Self, ReadError> {
+        let sources = Sources::new(section_parts);
+        let servers = Servers::new(section_parts, &sources);
         let (mut streams_by_part, mut nodes_by_source) = (Vec::new(), BTreeMap::<_, BTreeSet<_>>::new());
         // JSON lines always name their author. If the input has no others, the streams are not needed and stay empty.
-        let names_all_authors = parts.iter().all(|part| part.first_mentions.is_some());
-        for part in parts {
+        let names_all_authors = section_parts.iter().all(|part| part.first_mentions.is_some());
+        for part in section_parts {
             let mut streams = BTreeMap::<_, Stream>::new();
-            for Record { line, origin, parsed_line, may_lack_start, .. } in
-                part.records().take_while(|_| !names_all_authors)
+            for Record { line: line_number, origin, parsed_line, may_lack_start, .. } in
+                part.serialized_records().take_while(|_| !names_all_authors)
             {
                 let stream = streams.entry(origin).or_default();
                 stream.is_raft |= parsed_line.role.is_some();
                 stream.track_role(&parsed_line);
                 // If the start of the line may be cut off, its node's name may be incomplete.
                 if !parsed_line.node.is_empty() && !may_lack_start {
-                    let node = servers.name(&parsed_line.node, parsed_line.time).to_owned();
-                    let (_, last_line) = stream.spans.entry(node).or_insert((line, line));
-                    *last_line = line;
+                    let node = servers.server_name(&parsed_line.node, parsed_line.time).to_owned();
+                    let (_, last_line) = stream.line_spans.entry(node).or_insert((line_number, line_number));
+                    *last_line = line_number;
                 }
-                if stream.spans.len() > STREAM_NODES_MAX && part.format != Format::Kafka {
+                if stream.line_spans.len() > STREAM_NODES_MAX && part.format != Format::Kafka {
                     return Err(ReadError::TooManyNodes);
                 }
             }
-            for (origin, stream) in streams.iter().filter(|(_, stream)| !stream.spans.is_empty()) {
-                let source = sources.name(origin, &part.file).to_owned();
-                nodes_by_source.entry(source).or_default().extend(stream.spans.keys().cloned());
+            for (origin, stream) in streams.iter().filter(|(_, stream)| !stream.line_spans.is_empty()) {
+                let source = sources.name(origin, &part.file_name).to_owned();
+                nodes_by_source.entry(source).or_default().extend(stream.line_spans.keys().cloned());
             }
             streams_by_part.push(streams);
         }
-        Ok(Self { parts, streams: streams_by_part, sources, nodes_by_source, servers })
+        Ok(Self { section_parts, streams_by_part, sources, nodes_by_source, servers })
     }
 
-    fn streams(&self) -> impl Iterator<Item = &Stream> {
-        self.streams.iter().flat_map(BTreeMap::values)
+    fn streams_by_part(&self) -> impl Iterator<Item = &Stream> {
+        self.streams_by_part.iter().flat_map(BTreeMap::values)
     }
 
     /// Whether lines that name no server were attributed to one server, although they must be from several.
     pub(super) fn has_mixed_stream(&self) -> bool {
-        self.parts[0].format == Format::Hashicorp
-            && self.streams().any(|stream| stream.is_mixed && stream.spans.is_empty())
+        self.section_parts[0].format == Format::Hashicorp
+            && self.streams_by_part().any(|stream| stream.mixes_servers && stream.line_spans.is_empty())
     }
 
     /// The number of lines about Raft whose author is unknown, and the first of them.
-    pub(super) fn unattributed(&self) -> Option<(usize, u32)> {
-        let part_indexes = (0..self.parts.len()).filter(|&part_index| self.parts[part_index].format.is_known_system());
+    pub(super) fn unattributed_lines(&self) -> Option<(usize, u32)> {
+        let part_indexes =
+            (0..self.section_parts.len()).filter(|&part_index| self.section_parts[part_index].format.is_known_system());
         let records = part_indexes
             .flat_map(|part_index| self.attributed_records(part_index))
             .filter(|record| record.parsed_line.node.is_empty());
@@ -133,7 +147,7 @@ impl<'a> Authors<'a> {
             _ => parsed_line.is_event(),
         };
         let lines = records.filter(|record| is_raft(&record.parsed_line)).map(|record| (1, record.line));
-        lines.reduce(|(total, first), (count, line)| (total + count, first.min(line)))
+        lines.reduce(|(total, first_line), (count, line_number)| (total + count, first_line.min(line_number)))
     }
 
     /// The only node of a source, unless the source itself is unknown (`?`). This attributes a rotated file, which may
@@ -143,10 +157,12 @@ impl<'a> Authors<'a> {
     }
 
     /// The node that wrote a line which is not a record, or else the name of its source.
-    pub(super) fn author_of_line(&self, file: &str, origin: &str, line: u32) -> &str {
+    pub(super) fn author_of_line(&self, file: &str, origin: &str, line_number: u32) -> &str {
         let source = self.sources.name(origin, file);
-        let streams = self.parts.iter().zip(&self.streams).find(|(part, _)| part.file == file);
-        let author = streams.and_then(|(_, streams)| streams.get(origin)?.author(line, false));
+        let streams_by_part =
+            self.section_parts.iter().zip(&self.streams_by_part).find(|(part, _)| part.file_name == file);
+        let author =
+            streams_by_part.and_then(|(_, streams_by_part)| streams_by_part.get(origin)?.author(line_number, false));
         author.or_else(|| self.only_node(source)).map_or(source, String::as_str)
     }
 
@@ -159,8 +175,8 @@ impl<'a> Authors<'a> {
     /// truncated node name, or with an announced leader that cannot be identified.
     fn attributed_records(&self, part_index: usize) -> impl Iterator<Item = Record<'a>> {
         // If no node names itself anywhere, the input is taken to be a short excerpt.
-        let (part, is_excerpt) = (&self.parts[part_index], self.nodes_by_source.is_empty());
-        part.records().filter_map(move |mut record| {
+        let (part, is_excerpt) = (&self.section_parts[part_index], self.nodes_by_source.is_empty());
+        part.serialized_records().filter_map(move |mut record| {
             let parsed_line = &mut record.parsed_line;
             if parsed_line.announced_leader().is_some_and(|name| self.servers.is_ambiguous(name)) {
                 return None;
@@ -168,15 +184,15 @@ impl<'a> Authors<'a> {
             if !parsed_line.node.is_empty() {
                 // A name is truncated if it is the end of a longer ID. That holds only for long IDs, such as etcd's
                 // with about 16 digits: short names, such as `1` and `11`, may really end in one another.
-                let completes =
+                let is_full_form =
                     |id: &String| id.len() > parsed_line.node.len().max(12) && id.ends_with(&parsed_line.node);
-                let is_truncated = record.may_lack_start && self.nodes_by_source.values().flatten().any(completes);
+                let is_truncated = record.may_lack_start && self.nodes_by_source.values().flatten().any(is_full_form);
                 if part.format == Format::Hashicorp {
-                    parsed_line.node = self.servers.name(&parsed_line.node, parsed_line.time).to_owned();
+                    parsed_line.node = self.servers.server_name(&parsed_line.node, parsed_line.time).to_owned();
                 }
                 return (!is_truncated).then_some(record);
             }
-            let stream = &self.streams[part_index][record.origin];
+            let stream = &self.streams_by_part[part_index][record.origin];
             let is_startup = parsed_line.alias.as_ref().is_some_and(|alias| alias.is_banner)
                 || matches!(
                     parsed_line.event_kind,
@@ -190,14 +206,14 @@ impl<'a> Authors<'a> {
                 | EventKind::Send(_) => is_excerpt,
                 _ => false,
             };
-            let source = self.sources.name(record.origin, &part.file);
+            let source = self.sources.name(record.origin, &part.file_name);
             parsed_line.node = match stream.author(record.line, is_startup).or_else(|| self.only_node(source)) {
                 Some(node) => node.clone(),
-                None if implies_raft_node || stream.is_raft && stream.spans.is_empty() => {
+                None if implies_raft_node || stream.is_raft && stream.line_spans.is_empty() => {
                     // The node is named after its source, but its peers know it by an address. Lists of voters, and
                     // with several streams any mention of a peer, could therefore make one node appear as two.
                     parsed_line.voters = None;
-                    if !is_excerpt || self.streams().nth(1).is_some() {
+                    if !is_excerpt || self.streams_by_part().nth(1).is_some() {
                         if parsed_line.announced_leader().is_some() {
                             return None;
                         }

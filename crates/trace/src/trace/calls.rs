@@ -33,7 +33,7 @@ pub(super) enum CallStage {
 }
 
 /// The message of an event, and its stage.
-pub(super) const fn stage(event: &Event) -> Option<(CallStage, &Message)> {
+pub(super) const fn stage_and_message(event: &Event) -> Option<(CallStage, &Message)> {
     match &event.what {
         EventKind::Send(message) if message.is_answer => Some((CallStage::HandlerEnd, message)),
         EventKind::Send(message) => Some((CallStage::Request, message)),
@@ -75,13 +75,16 @@ pub struct Calls {
 const TEARDOWN_US: u64 = 250_000;
 
 /// The events that send a request with an id, in order.
-fn requests<'a>(events: &'a [Event], tags: &'a [(u32, CallTag)]) -> impl Iterator<Item = NumberedRequest> + 'a {
+fn numbered_requests<'a>(
+    events: &'a [Event],
+    tags: &'a [(u32, CallTag)],
+) -> impl Iterator<Item = NumberedRequest> + 'a {
     let (mut tags, mut event_count, mut follows_stop) = (tags.iter().peekable(), 0, false);
     (0..).zip(events).filter_map(move |(position, event)| {
         event_count += u32::from(event.what != EventKind::State);
         follows_stop |= event.what == EventKind::Stop;
-        let (_, tag) = tags.next_if(|&&(tagged, _)| tagged == position)?;
-        (stage(event)?.0 == CallStage::Request).then_some(NumberedRequest {
+        let (_, tag) = tags.next_if(|&&(tagged_position, _)| tagged_position == position)?;
+        (stage_and_message(event)?.0 == CallStage::Request).then_some(NumberedRequest {
             id: tag.id,
             event_count,
             line: event.line,
@@ -105,33 +108,36 @@ impl Calls {
     pub(super) fn new(
         events: &[Event],
         mut tags: Vec<(u32, CallTag)>,
-        is_recorded: bool,
-        lost_line: Option<u32>,
+        is_from_recorder: bool,
+        first_lost_line: Option<u32>,
     ) -> Self {
         // Orders lines by their call (id, caller and callee, kind of RPC), then by stage, and then by position.
-        let key = |&(position, tag): &(u32, CallTag)| {
-            let (stage, message) = stage(&events[position as usize]).expect("only messages have tags");
-            let ends = if message.is_answer { (message.to, message.from) } else { (message.from, message.to) };
-            ((tag.id, ends, message.kind), stage, position)
+        let sort_key = |&(position, tag): &(u32, CallTag)| {
+            let (stage, message) = stage_and_message(&events[position as usize]).expect("only messages have tags");
+            let caller_and_callee =
+                if message.is_answer { (message.to, message.from) } else { (message.from, message.to) };
+            ((tag.id, caller_and_callee, message.kind), stage, position)
         };
-        let (call_of, stage_of) = (|line: &(u32, CallTag)| key(line).0, |line: &(u32, CallTag)| key(line).1);
-        if tags.is_empty() && !is_recorded {
+        let (call_of, stage_of) = (|line: &(u32, CallTag)| sort_key(line).0, |line: &(u32, CallTag)| sort_key(line).1);
+        if tags.is_empty() && !is_from_recorder {
             return Self::default();
         }
-        let mut numbering = Numbering::new(requests(events, &tags), is_recorded);
-        numbering.missing_from = numbering.missing_from.into_iter().chain(lost_line).min();
-        let last_request = numbering.counts_lines.then(|| requests(events, &tags).last()).flatten();
+        let mut numbering = Numbering::new(numbered_requests(events, &tags), is_from_recorder);
+        numbering.missing_from = numbering.missing_from.into_iter().chain(first_lost_line).min();
+        let last_request = numbering.counts_lines.then(|| numbered_requests(events, &tags).last()).flatten();
         tags.sort_by_key(|(_, tag)| tag.id);
-        tags.chunk_by_mut(|(_, one), (_, next)| one.id == next.id).for_each(|lines| lines.sort_by_key(key));
+        tags.chunk_by_mut(|(_, current), (_, next)| current.id == next.id)
+            .for_each(|lines| lines.sort_by_key(sort_key));
         let mut links = vec![CallLink::default(); events.len()];
         // The counts for the nine-in-ten test. A request is ambiguous if another has the same id, and a response is
         // linked if its request is in the log.
-        let (mut requests, mut ambiguous, mut responses, mut linked) = (0, 0, 0, 0);
-        for call in tags.chunk_by(|one, next| call_of(one) == call_of(next)) {
-            let last @ (_, CallTag { id, .. }) = &call[call.len() - 1];
+        let (mut request_count, mut ambiguous_request_count, mut response_count, mut linked_response_count) =
+            (0, 0, 0, 0);
+        for call_lines in tags.chunk_by(|current, next| call_of(current) == call_of(next)) {
+            let last_line @ (_, CallTag { id, .. }) = &call_lines[call_lines.len() - 1];
             // A call that reaches its third stage, for example, must have three lines, unless it began before the log.
-            let lacks_line = stage_of(last) as usize >= call.len();
-            if is_recorded && lacks_line && numbering.first_call.is_some_and(|first| *id >= first) {
+            let lacks_line = stage_of(last_line) as usize >= call_lines.len();
+            if is_from_recorder && lacks_line && numbering.first_call.is_some_and(|first_id| *id >= first_id) {
                 numbering.missing_from = Some(0);
             }
             // An id above that of the last request shows that this call's request line is missing.
@@ -139,55 +145,63 @@ impl Calls {
                 numbering.missing_from = numbering.missing_from.into_iter().chain([request.line + 1]).min();
             }
             // Links the lines of each stage to those of the stage before.
-            let mut earlier: &[(u32, CallTag)] = &[];
-            for lines in call.chunk_by(|one, next| stage_of(one) == stage_of(next)) {
+            let mut previous_stage_lines: &[(u32, CallTag)] = &[];
+            for lines in call_lines.chunk_by(|current, next| stage_of(current) == stage_of(next)) {
                 let stage = stage_of(&lines[0]);
                 // The first two stages carry the request, and the last two the response.
-                if earlier.is_empty() && stage <= CallStage::HandlerStart {
-                    requests += lines.len();
+                if previous_stage_lines.is_empty() && stage <= CallStage::HandlerStart {
+                    request_count += lines.len();
                     if lines.len() > 1 {
-                        ambiguous += lines.len();
+                        ambiguous_request_count += lines.len();
                         break;
                     }
                 }
                 if stage >= CallStage::HandlerEnd {
-                    responses += lines.len();
-                    linked += if stage_of(&call[0]) <= CallStage::HandlerStart { lines.len() } else { 0 };
+                    response_count += lines.len();
+                    linked_response_count +=
+                        if stage_of(&call_lines[0]) <= CallStage::HandlerStart { lines.len() } else { 0 };
                 }
                 // The network may duplicate a message, so a later stage can have several lines.
-                for (copy, &(position, tag)) in lines.iter().enumerate() {
-                    let previous = earlier.get(copy).or(earlier.last()).map(|&(position, _)| position as usize);
+                for (copy_index, &(position, tag)) in lines.iter().enumerate() {
+                    let previous_position = previous_stage_lines
+                        .get(copy_index)
+                        .or(previous_stage_lines.last())
+                        .map(|&(position, _)| position as usize);
                     links[position as usize] = CallLink {
-                        previous: encode_position(previous),
+                        previous: encode_position(previous_position),
                         is_tagged: true,
                         is_cut: tag.is_cut,
                         is_continued: false,
                     };
-                    if let Some(previous) = previous {
-                        links[previous].is_continued = true;
+                    if let Some(previous_position) = previous_position {
+                        links[previous_position].is_continued = true;
                     }
                 }
-                earlier = lines;
+                previous_stage_lines = lines;
             }
         }
-        if !is_recorded && (ambiguous * 10 > requests || linked * 10 < responses * 9) {
+        if !is_from_recorder
+            && (ambiguous_request_count * 10 > request_count || linked_response_count * 10 < response_count * 9)
+        {
             return Self::default();
         }
-        let has_state = |event: &Event| stage(event).is_some() && event.now != ReportedState::default();
+        let has_state = |event: &Event| stage_and_message(event).is_some() && event.now != ReportedState::default();
         Self { links, has_only_messages: !events.iter().any(has_state), numbering, ..Self::default() }
     }
 
     /// Updates the links after the events were reordered. The new position of a dropped event is `None`.
-    pub(super) fn reorder(&mut self, targets: &[Option<usize>], length: usize) {
+    pub(super) fn reorder(&mut self, new_positions: &[Option<usize>], event_count: usize) {
         if self.is_empty() {
             return;
         }
-        let mut links = vec![CallLink::default(); length];
-        for (position, target) in targets.iter().enumerate() {
-            let Some(target) = target else { continue };
-            let previous =
-                self.previous(position).and_then(|previous| targets[previous]).filter(|previous| previous < target);
-            links[*target] = CallLink { previous: encode_position(previous), ..self.links[position] };
+        let mut links = vec![CallLink::default(); event_count];
+        for (position, new_position) in new_positions.iter().enumerate() {
+            let Some(new_position) = new_position else { continue };
+            let previous_position = self
+                .previous(position)
+                .and_then(|previous_position| new_positions[previous_position])
+                .filter(|previous_position| previous_position < new_position);
+            links[*new_position] = CallLink { previous: encode_position(previous_position), ..self.links[position] };
         }
         self.links = links;
     }
@@ -253,9 +267,9 @@ impl Calls {
 
     /// The latest earlier line of a call that shows its request.
     pub fn request<'a>(&self, events: &'a [Event], position: usize) -> Option<(usize, &'a Message)> {
-        let mut earlier = std::iter::successors(self.previous(position), |&position| self.previous(position));
-        earlier.find_map(|position| {
-            let (_, message) = stage(&events[position])?;
+        let mut earlier_positions = std::iter::successors(self.previous(position), |&position| self.previous(position));
+        earlier_positions.find_map(|position| {
+            let (_, message) = stage_and_message(&events[position])?;
             (!message.is_answer).then_some((position, message))
         })
     }

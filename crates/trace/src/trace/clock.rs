@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 pub struct Clock(Stamp);
 
 /// The calendar date and time at `us` microseconds since 1970.
-fn civil(us: i64) -> Option<DateTime> {
+fn date_time_at(us: i64) -> Option<DateTime> {
     Some(Offset::UTC.to_datetime(Timestamp::from_microsecond(us).ok()?))
 }
 
@@ -32,25 +32,25 @@ impl Clock {
         Self(Stamp { local_us: self.0.local_us.saturating_add_unsigned(at_us), ..self.0 })
     }
 
-    fn civil(self, at_us: u64) -> Option<DateTime> {
-        civil(self.0.local_us.checked_add_unsigned(at_us)?).filter(|_| !self.is_elapsed())
+    fn date_time_at(self, at_us: u64) -> Option<DateTime> {
+        date_time_at(self.0.local_us.checked_add_unsigned(at_us)?).filter(|_| !self.is_elapsed())
     }
 
     /// `23:01:02.095`, or `1.250 s` if the log counts from an arbitrary start.
     #[must_use]
     pub fn time(self, at_us: u64) -> String {
-        let Some(time) = self.civil(at_us) else {
+        let Some(time) = self.date_time_at(at_us) else {
             let ms = self.0.local_us.max(0).saturating_add_unsigned(at_us) / 1000;
             return format!("{}.{:03} s", ms / 1000, ms % 1000);
         };
-        let seconds = format!("{:02}:{:02}:{:02}", time.hour(), time.minute(), time.second());
-        if self.is_coarse() { seconds } else { format!("{seconds}.{:03}", time.millisecond()) }
+        let clock_time = format!("{:02}:{:02}:{:02}", time.hour(), time.minute(), time.second());
+        if self.is_coarse() { clock_time } else { format!("{clock_time}.{:03}", time.millisecond()) }
     }
 
     /// `2025-03-04`, or `03-04` if the log has no year.
     #[must_use]
     pub fn date(self, at_us: u64) -> Option<String> {
-        let date = self.civil(at_us).filter(|_| self.0.scale >= Scale::MonthAndDay)?;
+        let date = self.date_time_at(at_us).filter(|_| self.0.scale >= Scale::MonthAndDay)?;
         let year = if self.0.scale == Scale::Date { format!("{}-", date.year()) } else { String::new() };
         Some(format!("{year}{:02}-{:02}", date.month(), date.day()))
     }
@@ -59,14 +59,18 @@ impl Clock {
     #[must_use]
     pub fn zone(self) -> Option<String> {
         let minutes = self.0.offset_min?;
-        let (sign, size) = (if minutes < 0 { '-' } else { '+' }, minutes.abs());
-        Some(if size == 0 { "UTC".into() } else { format!("UTC{sign}{:02}:{:02}", size / 60, size % 60) })
+        let (sign, abs_minutes) = (if minutes < 0 { '-' } else { '+' }, minutes.abs());
+        Some(if abs_minutes == 0 {
+            "UTC".into()
+        } else {
+            format!("UTC{sign}{:02}:{:02}", abs_minutes / 60, abs_minutes % 60)
+        })
     }
 }
 
 /// Moves a date without a year to the year in which it is nearest to `reference_us`.
 fn in_nearest_year(us: i64, reference_us: i64) -> Option<i64> {
-    let (time, year) = (civil(us)?, civil(reference_us)?.year());
+    let (time, year) = (date_time_at(us)?, date_time_at(reference_us)?.year());
     let in_year = |year| Some(Offset::UTC.to_timestamp(time.with().year(year).build().ok()?).ok()?.as_microsecond());
     (year - 1..=year + 1).filter_map(in_year).min_by_key(|us| us.abs_diff(reference_us))
 }
@@ -75,8 +79,8 @@ fn in_nearest_year(us: i64, reference_us: i64) -> Option<i64> {
 ///
 /// A line without a time takes that of the line before it. A time without a zone is taken to be in the zone of the
 /// other lines, or in UTC if they differ.
-pub(super) fn align(files: &[Vec<Option<Stamp>>]) -> Option<(Clock, Vec<u64>)> {
-    let stamps = || files.iter().flatten().flatten();
+pub(super) fn align(stamps_by_file: &[Vec<Option<Stamp>>]) -> Option<(Clock, Vec<u64>)> {
+    let stamps = || stamps_by_file.iter().flatten().flatten();
     // A scale says how much a timestamp states: elapsed time, time of day, month and day, or a full date, in ascending
     // order. The first of the most complete timestamps supplies what the others lack.
     let scale = stamps().map(|stamp| stamp.scale).max()?;
@@ -85,8 +89,9 @@ pub(super) fn align(files: &[Vec<Option<Stamp>>]) -> Option<(Clock, Vec<u64>)> {
         stamps().filter_map(|stamp| stamp.offset_min).reduce(|one, other| if one == other { one } else { 0 });
     // The clock shows whole seconds if more than a quarter of the timestamps do.
     let is_coarse = stamps().filter(|stamp| stamp.is_coarse).count() * 4 > stamps().count();
-    let convert = |stamp: Stamp, previous_us: i64| {
-        let shift_min = offset_min.zip(stamp.offset_min).map_or(0, |(common, own)| common - own);
+    let to_axis_us = |stamp: Stamp, previous_us: i64| {
+        let shift_min =
+            offset_min.zip(stamp.offset_min).map_or(0, |(common_offset, stamp_offset)| common_offset - stamp_offset);
         let us = stamp.local_us + i64::from(shift_min) * MINUTE_US;
         match stamp.scale {
             Scale::MonthAndDay => in_nearest_year(us, previous_us),
@@ -96,19 +101,20 @@ pub(super) fn align(files: &[Vec<Option<Stamp>>]) -> Option<(Clock, Vec<u64>)> {
             Scale::Elapsed | Scale::Date => (stamp.scale == scale).then_some(us),
         }
     };
-    let mut times = Vec::new();
-    for file in files.iter().filter(|file| !file.is_empty()) {
+    let mut line_times_us = Vec::new();
+    for file_stamps in stamps_by_file.iter().filter(|file_stamps| !file_stamps.is_empty()) {
         // Among dated lines, a bare time of day is the remainder of a truncated line.
-        let has_dates = file.iter().flatten().any(|stamp| stamp.scale > Scale::TimeOfDay);
-        let convert = |stamp: Stamp, us| convert(stamp, us).filter(|_| !has_dates || stamp.scale > Scale::TimeOfDay);
-        let mut now_us = file.iter().flatten().find_map(|&stamp| convert(stamp, reference_us))?;
-        for stamp in file {
-            now_us = stamp.and_then(|stamp| convert(stamp, now_us)).unwrap_or(now_us);
-            times.push(now_us);
+        let has_dates = file_stamps.iter().flatten().any(|stamp| stamp.scale > Scale::TimeOfDay);
+        let to_axis_us =
+            |stamp: Stamp, us| to_axis_us(stamp, us).filter(|_| !has_dates || stamp.scale > Scale::TimeOfDay);
+        let mut line_time_us = file_stamps.iter().flatten().find_map(|&stamp| to_axis_us(stamp, reference_us))?;
+        for stamp in file_stamps {
+            line_time_us = stamp.and_then(|stamp| to_axis_us(stamp, line_time_us)).unwrap_or(line_time_us);
+            line_times_us.push(line_time_us);
         }
     }
-    let earliest_us = *times.iter().min()?;
+    let earliest_us = *line_times_us.iter().min()?;
     let local_us = earliest_us - if is_coarse { earliest_us.rem_euclid(SECOND_US) } else { 0 };
     let clock = Clock(Stamp { scale, local_us, offset_min, is_coarse });
-    Some((clock, times.into_iter().map(|us| us.abs_diff(local_us)).collect()))
+    Some((clock, line_times_us.into_iter().map(|us| us.abs_diff(local_us)).collect()))
 }

@@ -1,6 +1,6 @@
 //! Reports the checks for which a log lacks the information, so that "no findings" is not mistaken for "correct".
 
-use super::calls::{Calls, stage};
+use super::calls::{Calls, stage_and_message};
 use super::import::Trace;
 use super::line::{Event, EventKind, Kind, Message};
 use super::rpc::CheckSummary;
@@ -52,26 +52,32 @@ impl Check {
 
     /// Whether the events state the values that this check compares. `event.now` is the state that a line prints.
     fn is_possible(self, events: &[Event]) -> bool {
-        let any = |filter: fn(&Event) -> bool| events.iter().any(filter);
-        let sent = || events.iter().filter(|event| matches!(event.what, EventKind::Send(_)));
-        let received = || events.iter().filter(|event| matches!(event.what, EventKind::Receive(_)));
-        let has_grants = || messages(sent(), Kind::Vote).any(|vote| vote.ok == Some(true) && vote.term.is_some());
-        let has_appends = || messages(received(), Kind::Append).any(|message| message.index.is_some());
+        let any_event = |predicate: fn(&Event) -> bool| events.iter().any(predicate);
+        let send_events = || events.iter().filter(|event| matches!(event.what, EventKind::Send(_)));
+        let receive_events = || events.iter().filter(|event| matches!(event.what, EventKind::Receive(_)));
+        let has_grants =
+            || messages(send_events(), Kind::Vote).any(|vote| vote.ok == Some(true) && vote.term.is_some());
+        let has_appends = || messages(receive_events(), Kind::Append).any(|message| message.index.is_some());
         match self {
-            Self::OneLeader => any(|event| event.now.role == Some(RoleKind::Leader) && event.now.term.is_some()),
+            Self::OneLeader => any_event(|event| event.now.role == Some(RoleKind::Leader) && event.now.term.is_some()),
             Self::OneVote => {
-                has_grants() || any(|event| event.now.vote.flatten().is_some() && event.now.term.is_some())
+                has_grants() || any_event(|event| event.now.vote.flatten().is_some() && event.now.term.is_some())
             }
             Self::UpToDate => {
                 has_grants()
-                    && any(|event| event.now.last_term.is_some() || event.now.log.is_some())
+                    && any_event(|event| event.now.last_term.is_some() || event.now.log.is_some())
                     && messages(events, Kind::Vote).any(|message| message.log_term.is_some())
             }
-            Self::Persistence => any(|event| event.what == EventKind::Start) && any(|event| event.now.term.is_some()),
-            Self::Replication => has_appends() && any(|event| event.now.last.is_some() || event.now.log.is_some()),
-            Self::Commit | Self::FollowerCommit => has_appends() && any(|event| event.now.commit.is_some()),
+            Self::Persistence => {
+                any_event(|event| event.what == EventKind::Start) && any_event(|event| event.now.term.is_some())
+            }
+            Self::Replication => {
+                has_appends() && any_event(|event| event.now.last.is_some() || event.now.log.is_some())
+            }
+            Self::Commit | Self::FollowerCommit => has_appends() && any_event(|event| event.now.commit.is_some()),
             Self::Apply => {
-                any(|event| matches!(event.what, EventKind::Apply(_))) && any(|event| event.what == EventKind::Start)
+                any_event(|event| matches!(event.what, EventKind::Apply(_)))
+                    && any_event(|event| event.what == EventKind::Start)
             }
         }
     }
@@ -79,7 +85,11 @@ impl Check {
 
 /// The requests and responses of one kind of RPC that these events send or receive.
 fn messages<'a>(events: impl IntoIterator<Item = &'a Event>, kind: Kind) -> impl Iterator<Item = &'a Message> {
-    events.into_iter().filter_map(stage).map(|(_, message)| message).filter(move |message| message.kind == kind)
+    events
+        .into_iter()
+        .filter_map(stage_and_message)
+        .map(|(_, message)| message)
+        .filter(move |message| message.kind == kind)
 }
 
 /// Reports which checks a trace allowed, and which it did not.
@@ -120,39 +130,41 @@ impl Coverage {
             })
         };
         // `calls` pairs each response with its request, if the log gives them ids.
-        let has_handlers = !calls.is_empty()
+        let has_linked_responses = !calls.is_empty()
             && events.iter().any(|event| matches!(&event.what, EventKind::Send(message) if message.is_answer));
-        let states_results = |kind: Kind| {
-            has_handlers && !messages(events, kind).any(|message| message.is_answer && message.ok.is_none())
+        let shows_results = |kind: Kind| {
+            has_linked_responses && !messages(events, kind).any(|message| message.is_answer && message.ok.is_none())
         };
-        let (has_votes, has_acknowledgements) = (states_results(Kind::Vote), states_results(Kind::Append));
+        let (has_votes, has_acknowledgements) = (shows_results(Kind::Vote), shows_results(Kind::Append));
         // Whether no line is missing, and requests name a log entry by its index and term.
-        let states_entries = |kind| {
+        let shows_entry_ids = |kind| {
             summary.is_intact
                 && requests(kind).any(|message| message.term.and(message.index).and(message.log_term).is_some())
         };
         // The nodes' logs can be reconstructed if each append also lists the terms of all its entries.
-        let has_logs = has_acknowledgements
-            && states_entries(Kind::Append)
+        let can_rebuild_logs = has_acknowledgements
+            && shows_entry_ids(Kind::Append)
             && requests(Kind::Append).all(|message| message.entries == message.terms.len().try_into().ok());
         // A leader's commits can be verified if the log starts with the cluster, and shows up to which index each
         // acknowledgement reaches. The followers' commit indexes still appear in no message.
-        let counts_commits = summary.is_complete
+        let can_check_commits = summary.is_complete
             && has_acknowledgements
             && summary.bounds_acknowledgements
             && requests(Kind::Append).all(|message| message.commit.and(message.entries).is_some());
-        if counts_commits && self.impossible.contains(&Check::Commit) {
+        if can_check_commits && self.impossible.contains(&Check::Commit) {
             self.impossible.push(Check::FollowerCommit);
         }
         self.impossible.retain(|check| match check {
             Check::OneLeader => !requests(Kind::Append).any(|message| message.term.is_some()),
             Check::OneVote => !(has_votes && requests(Kind::Vote).all(|message| message.term.is_some())),
-            Check::UpToDate => !(has_logs && has_votes && states_entries(Kind::Vote)),
+            Check::UpToDate => !(can_rebuild_logs && has_votes && shows_entry_ids(Kind::Vote)),
             Check::Persistence => {
-                !(has_handlers && summary.is_intact && events.iter().any(|event| event.what == EventKind::Start))
+                !(has_linked_responses
+                    && summary.is_intact
+                    && events.iter().any(|event| event.what == EventKind::Start))
             }
-            Check::Replication => !has_logs,
-            Check::Commit => !counts_commits,
+            Check::Replication => !can_rebuild_logs,
+            Check::Commit => !can_check_commits,
             Check::Apply | Check::FollowerCommit => true,
         });
         self.counted_elections = self.counted_elections.max(summary.counted_elections);

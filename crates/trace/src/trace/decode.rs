@@ -23,16 +23,16 @@ type DecodeCodeUnit = fn([u8; 2]) -> u16;
 pub(super) struct Lines<'a> {
     source: Box<dyn Read + 'a>,
     /// For a UTF-16 file, the conversion for its byte order.
-    utf16: Option<DecodeCodeUnit>,
+    utf16_decoder: Option<DecodeCodeUnit>,
     /// A high surrogate whose partner is in the next chunk.
-    surrogate: Option<u16>,
+    pending_surrogate: Option<u16>,
     /// UTF-8 text. Everything before `line_start` has already been returned.
     buffer: Vec<u8>,
-    start: usize,
+    line_start: usize,
     /// Whether the last line ended with CR, so that an LF right after it belongs to the same line end.
     after_carriage_return: bool,
     /// Bytes read so far, after decompression.
-    pub bytes: usize,
+    pub bytes_read: usize,
 }
 
 pub(super) struct Line<'a> {
@@ -50,80 +50,85 @@ fn read_chunk(source: &mut dyn Read) -> Result<Vec<u8>, FileProblem> {
 impl<'a> Lines<'a> {
     /// Detects the compression and the encoding from the first chunk. Rejects archives and binary files.
     pub(super) fn new(source: &'a mut dyn Read) -> Result<Self, FileProblem> {
-        let mut head = read_chunk(source)?;
+        let mut first_chunk = read_chunk(source)?;
         let mut source: Box<dyn Read> = Box::new(source);
         // The signature of gzip.
-        if head.starts_with(b"\x1f\x8b") {
-            source = Box::new(MultiGzDecoder::new(Cursor::new(head).chain(source)));
-            head = read_chunk(&mut source)?;
+        if first_chunk.starts_with(b"\x1f\x8b") {
+            source = Box::new(MultiGzDecoder::new(Cursor::new(first_chunk).chain(source)));
+            first_chunk = read_chunk(&mut source)?;
         }
-        for (offset, signature, name) in ARCHIVES {
-            if head.get(offset..).is_some_and(|rest| rest.starts_with(signature)) && is_binary_header(&head) {
-                return Err(FileProblem::Archive(name.into()));
+        for (offset, signature, format_name) in ARCHIVES {
+            if first_chunk.get(offset..).is_some_and(|rest| rest.starts_with(signature))
+                && is_binary_header(&first_chunk)
+            {
+                return Err(FileProblem::Archive(format_name.into()));
             }
         }
         // UTF-16 shows in a byte order mark, or in the zero byte beside each of the first two characters.
-        let utf16: Option<DecodeCodeUnit> = match head[..] {
+        let utf16_decoder: Option<DecodeCodeUnit> = match first_chunk[..] {
             [0xff, 0xfe, ..] | [1..=255, 0, 1..=255, 0, ..] => Some(u16::from_le_bytes),
             [0xfe, 0xff, ..] | [0, 1..=255, 0, 1..=255, ..] => Some(u16::from_be_bytes),
             _ => None,
         };
         // A file is binary if more than 4 % of its first 4 KiB are control characters that no terminal output has. NUL
         // does not count: rotation by truncation leaves runs of it in a text log.
-        let controls = head.iter().take(4096).filter(|byte| matches!(byte, 1..=6 | 14..=26 | 28..=31)).count();
-        if head.starts_with(b"\x89PNG") || utf16.is_none() && controls * 25 > head.len().min(4096) {
+        let control_count =
+            first_chunk.iter().take(4096).filter(|byte| matches!(byte, 1..=6 | 14..=26 | 28..=31)).count();
+        if first_chunk.starts_with(b"\x89PNG")
+            || utf16_decoder.is_none() && control_count * 25 > first_chunk.len().min(4096)
+        {
             return Err(FileProblem::Binary);
         }
         let mut lines = Self {
             source,
-            utf16,
-            surrogate: None,
+            utf16_decoder,
+            pending_surrogate: None,
             buffer: Vec::new(),
-            start: 0,
+            line_start: 0,
             after_carriage_return: false,
-            bytes: 0,
+            bytes_read: 0,
         };
-        lines.append(&head);
+        lines.append(&first_chunk);
         Ok(lines)
     }
 
     fn append(&mut self, bytes: &[u8]) {
-        self.bytes += bytes.len();
-        let Some(decode) = self.utf16 else { return self.buffer.extend_from_slice(bytes) };
-        let pairs = bytes.as_chunks().0.iter().copied().map(decode);
-        let mut units: Vec<u16> = self.surrogate.into_iter().chain(pairs).collect();
-        self.surrogate = units.pop_if(|unit| (0xd800..0xdc00).contains(unit));
-        self.buffer.extend_from_slice(String::from_utf16_lossy(&units).as_bytes());
+        self.bytes_read += bytes.len();
+        let Some(decode) = self.utf16_decoder else { return self.buffer.extend_from_slice(bytes) };
+        let new_units = bytes.as_chunks().0.iter().copied().map(decode);
+        let mut code_units: Vec<u16> = self.pending_surrogate.into_iter().chain(new_units).collect();
+        self.pending_surrogate = code_units.pop_if(|unit| (0xd800..0xdc00).contains(unit));
+        self.buffer.extend_from_slice(String::from_utf16_lossy(&code_units).as_bytes());
     }
 
     /// The next line, which may end with LF, CR or both. Returns `None` at the end of the file.
     pub(super) fn next(&mut self) -> Result<Option<Line<'_>>, FileProblem> {
-        let mut length = 0;
+        let mut line_length = 0;
         let is_terminated = loop {
-            if self.start < self.buffer.len() && std::mem::take(&mut self.after_carriage_return) {
-                self.start += usize::from(self.buffer[self.start] == b'\n');
+            if self.line_start < self.buffer.len() && std::mem::take(&mut self.after_carriage_return) {
+                self.line_start += usize::from(self.buffer[self.line_start] == b'\n');
             }
-            let rest = &self.buffer[self.start + length..];
-            let end = memchr::memchr2(b'\n', b'\r', rest);
-            length += end.unwrap_or(rest.len());
-            Limit::LineLength.check(length)?;
-            if let Some(end) = end {
-                self.after_carriage_return = rest[end] == b'\r';
+            let unscanned_bytes = &self.buffer[self.line_start + line_length..];
+            let line_end = memchr::memchr2(b'\n', b'\r', unscanned_bytes);
+            line_length += line_end.unwrap_or(unscanned_bytes.len());
+            Limit::LineLength.check(line_length)?;
+            if let Some(line_end) = line_end {
+                self.after_carriage_return = unscanned_bytes[line_end] == b'\r';
                 break true;
             }
             // The buffer has no further line end. Discards the lines that were returned, and reads on.
-            self.buffer.drain(..std::mem::take(&mut self.start));
+            self.buffer.drain(..std::mem::take(&mut self.line_start));
             match read_chunk(&mut self.source)? {
-                more if !more.is_empty() => self.append(&more),
-                _ if length == 0 => return Ok(None),
+                chunk if !chunk.is_empty() => self.append(&chunk),
+                _ if line_length == 0 => return Ok(None),
                 _ => break false,
             }
         };
-        let bytes = &self.buffer[self.start..self.start + length];
-        self.start += length + usize::from(is_terminated);
+        let bytes = &self.buffer[self.line_start..self.line_start + line_length];
+        self.line_start += line_length + usize::from(is_terminated);
         let text = match str::from_utf8(bytes) {
-            Ok(text) => clean(text),
-            Err(_) => clean(&String::from_utf8_lossy(bytes)).into_owned().into(),
+            Ok(text) => strip_escapes(text),
+            Err(_) => strip_escapes(&String::from_utf8_lossy(bytes)).into_owned().into(),
         };
         Ok(Some(Line { text, is_terminated }))
     }
@@ -131,13 +136,13 @@ impl<'a> Lines<'a> {
 
 /// Whether the first 512 bytes, the size of a tar header, are not all ASCII text. A text log may contain an archive's
 /// signature by chance.
-fn is_binary_header(head: &[u8]) -> bool {
-    head.iter().take(512).any(|byte| !matches!(byte, 9..=126))
+fn is_binary_header(first_chunk: &[u8]) -> bool {
+    first_chunk.iter().take(512).any(|byte| !matches!(byte, 9..=126))
 }
 
 /// Removes terminal escape sequences, and leading byte order marks and NULs. Restores the spaces that a web
 /// page or a mail program has turned into no-break spaces.
-pub(super) fn clean(text: &str) -> Cow<'_, str> {
+pub(super) fn strip_escapes(text: &str) -> Cow<'_, str> {
     // Matches, for example, ESC followed by `[1;31m`, which selects bold red.
     static ESCAPE: LazyRegex = LazyRegex::new(r"\x1b\[[0-9;?]*[A-Za-z]");
     let text = text.trim_start_matches(['\u{feff}', '\0']);

@@ -62,7 +62,7 @@ pub(super) struct History {
     pub restart: Option<Restart>,
     pub sequences: Vec<Vec<usize>>,
     /// Nodes that were formatted again while the cluster kept running.
-    pub reformatted: ReplicaSet,
+    pub reformatted_nodes: ReplicaSet,
 }
 
 /// Finds the resets in a cluster's events, and decides which of them start a history.
@@ -86,7 +86,7 @@ impl ResetFinder<'_> {
     fn preamble_start(&self, sequence: &[usize], mut offset: usize) -> usize {
         let start_us = self.events[sequence[offset]].at_us;
         while let Some(Event { what: event_kind, now: state, at_us, .. }) =
-            offset.checked_sub(1).map(|earlier| &self.events[sequence[earlier]])
+            offset.checked_sub(1).map(|previous_offset| &self.events[sequence[previous_offset]])
         {
             let is_configuration = *event_kind == EventKind::State && state.voters.is_some() && state.term.is_none();
             let is_within_a_second = start_us.abs_diff(*at_us) <= 1_000_000;
@@ -102,60 +102,66 @@ impl ResetFinder<'_> {
     ///
     /// A restart is judged by the first term that the node states after it. Until then, `restart_offset` is set.
     fn resets(&self, sequence: &[usize]) -> Vec<Reset> {
-        let (mut resets, mut restart, mut directory) = (Vec::<Reset>::new(), None, None);
+        let (mut resets, mut restart_offset, mut directory) = (Vec::<Reset>::new(), None, None);
         // The highest terms since the last reset: of any line, and with a known leader.
         let (mut highest_term, mut highest_leader_term) = (0, 0);
         // The last start and the last reset since the directory was stated.
-        let (mut last_start, mut last_reset) = (None, None::<usize>);
-        let first_victory =
+        let (mut last_start_offset, mut last_reset_index) = (None, None::<usize>);
+        let first_victory_at =
             self.victories.iter().find(|sighting| sighting.term == FIRST_TERM).map(|sighting| sighting.at);
-        for (offset, &position) in sequence.iter().enumerate() {
-            let event = &self.events[position];
+        for (offset, &event_index) in sequence.iter().enumerate() {
+            let event = &self.events[event_index];
             if is_start(event) || event.what == EventKind::Note(Note::Gap) {
-                restart = Some(offset).filter(|&offset| offset > 0);
-                last_start = restart.filter(|_| is_start(event)).or(last_start);
+                restart_offset = Some(offset).filter(|&offset| offset > 0);
+                last_start_offset = restart_offset.filter(|_| is_start(event)).or(last_start_offset);
             }
-            let mut reason = match (event.now.term, restart) {
+            let mut reason = match (event.now.term, restart_offset) {
                 (_, Some(_)) if event.what == EventKind::Note(Note::NewServer) => Some(Restart::Empty),
-                (Some(term), Some(start)) => {
+                (Some(term), Some(start_offset)) => {
                     let is_candidate = event.now.role == Some(RoleKind::Candidate);
                     // It is behind a term whose leader it knew, campaigns in that term again, or is back at the
                     // beginning.
                     let has_term_decreased = term < highest_leader_term
                         || term == highest_leader_term && highest_leader_term > 0 && is_candidate
                         || term <= 1 && highest_term > 1;
-                    let started = moment(&self.events[sequence[start]]);
+                    let started_at = moment(&self.events[sequence[start_offset]]);
                     // It is in the term of the cluster's first election, which was won before this start. That is not a
                     // further reset if the node has had no leader since its last one.
-                    let repeats_first = term == FIRST_TERM && first_victory.is_some_and(|at| at < started);
+                    let repeats_first_term = term == FIRST_TERM && first_victory_at.is_some_and(|at| at < started_at);
                     (has_term_decreased
-                        || repeats_first && resets.last().is_none_or(|reset| reset.next_leader.is_some()))
-                    .then(|| self.reason(event))
+                        || repeats_first_term && resets.last().is_none_or(|reset| reset.next_leader.is_some()))
+                    .then(|| self.restart_reason(event))
                 }
                 _ => None,
             };
             // Kafka states its directory only in some lines. A new one explains the reset since the last such line, or
             // else shows that the last start was a reset.
-            if let Some(id) = self.directories.get(&position) {
-                let is_new = directory.replace(id).is_some_and(|old| old != id);
-                match last_reset {
-                    Some(reset) if is_new => resets[reset].reason = Restart::Reformatted,
-                    None if is_new => (reason, restart) = (Some(Restart::Reformatted), last_start.or(Some(offset))),
+            if let Some(directory_id) = self.directories.get(&event_index) {
+                let is_new_directory = directory.replace(directory_id).is_some_and(|old_id| old_id != directory_id);
+                match last_reset_index {
+                    Some(reset_index) if is_new_directory => resets[reset_index].reason = Restart::Reformatted,
+                    None if is_new_directory => {
+                        (reason, restart_offset) = (Some(Restart::Reformatted), last_start_offset.or(Some(offset)))
+                    }
                     _ => {}
                 }
             }
-            if let Some((reason, start)) = reason.zip(restart) {
-                let (node, at, offset) =
-                    (event.node, moment(&self.events[sequence[start]]), self.preamble_start(sequence, start));
+            if let Some((reason, start_offset)) = reason.zip(restart_offset) {
+                let (node, at, offset) = (
+                    event.node,
+                    moment(&self.events[sequence[start_offset]]),
+                    self.preamble_start(sequence, start_offset),
+                );
                 let old_term = highest_leader_term;
                 resets.push(Reset { node, offset, at, reason, old_term, next_leader: None, misses_entries: false });
-                (highest_term, highest_leader_term, restart, last_reset) = (0, 0, None, Some(resets.len() - 1));
+                (highest_term, highest_leader_term, restart_offset, last_reset_index) =
+                    (0, 0, None, Some(resets.len() - 1));
             }
-            if self.directories.contains_key(&position) {
-                (last_start, last_reset) = (None, None);
+            if self.directories.contains_key(&event_index) {
+                (last_start_offset, last_reset_index) = (None, None);
             }
             if let Some(term) = event.now.term {
-                (highest_term, restart) = (highest_term.max(term), None);
+                (highest_term, restart_offset) = (highest_term.max(term), None);
             }
             highest_leader_term = highest_leader_term.max(leader_sighting(event).map_or(0, |sighting| sighting.term));
             if let Some(reset) = resets.last_mut() {
@@ -167,7 +173,7 @@ impl ResetFinder<'_> {
     }
 
     /// Infers, from the first line with a term, which data its node started with.
-    fn reason(&self, event: &Event) -> Restart {
+    fn restart_reason(&self, event: &Event) -> Restart {
         match (self.format, event.now.term, event.now.last) {
             // A restored etcd member starts in term 1, but already has entries.
             (Format::Etcd, Some(1), Some(1..)) => Restart::Snapshot,
@@ -179,52 +185,56 @@ impl ResetFinder<'_> {
     /// Whether a reset starts a new history: a term is then won again, or a majority is reset together and does not
     /// rejoin an old leader. `reset_group` has the reset and its [`related_resets`]. The current history began at
     /// `history_start`.
-    fn starts_new_history(&self, reset: &Reset, group: &[Reset], since: Moment) -> bool {
+    fn starts_new_history(&self, reset: &Reset, reset_group: &[Reset], history_start: Moment) -> bool {
         let has_lines = |node: ReplicaId| !self.sequences[node.index()].is_empty();
-        let victories = &self.victories[self.victories.partition_point(|sighting| sighting.at < since)..];
+        let victories = &self.victories[self.victories.partition_point(|sighting| sighting.at < history_start)..];
         let old_terms = victories.iter().take_while(|sighting| sighting.at < reset.at).map(|sighting| sighting.term);
         let old_term = old_terms.fold(reset.old_term, u32::max);
         // A term that has had its leader can be won again only with the votes of a majority that forgot it.
-        let repeats_term = reset.next_leader.is_some_and(|next| {
-            if next.leader == reset.node {
-                next.term <= old_term
+        let repeats_term = reset.next_leader.is_some_and(|sighting| {
+            if sighting.leader == reset.node {
+                sighting.term <= old_term
             } else {
-                next.term < old_term && !has_lines(next.leader)
+                sighting.term < old_term && !has_lines(sighting.leader)
             }
         });
         if repeats_term || self.format == Format::Hashicorp {
             return repeats_term;
         }
-        let nodes: ReplicaSet = group.iter().map(|other| other.node).collect();
-        let first_leader = group.iter().filter_map(|other| other.next_leader).min_by_key(|sighting| sighting.at);
+        let reset_nodes: ReplicaSet = reset_group.iter().map(|other| other.node).collect();
+        let first_leader = reset_group.iter().filter_map(|other| other.next_leader).min_by_key(|sighting| sighting.at);
         let rejoins =
-            first_leader.is_some_and(|sighting| has_lines(sighting.leader) && !nodes.contains(sighting.leader));
-        let reset_count = group.iter().filter(|other| first_leader.is_none_or(|leader| other.at <= leader.at)).count();
+            first_leader.is_some_and(|sighting| has_lines(sighting.leader) && !reset_nodes.contains(sighting.leader));
+        let reset_count =
+            reset_group.iter().filter(|other| first_leader.is_none_or(|leader| other.at <= leader.at)).count();
         let logging_node_count = self.sequences.iter().filter(|sequence| !sequence.is_empty()).count();
         // The cluster's size is the last one that the node stated before the reset. The limit only bounds the search.
-        let before = self.sequences[reset.node.index()][..reset.offset].iter().rev().take(RESETS_MAX);
-        let voters = before.filter_map(|&earlier| self.events[earlier].now.voters).find(|voters| !voters.is_empty());
-        let voters = voters.map_or(self.sequences.len(), |voters| voters.len() as usize);
+        let earlier_event_indexes = self.sequences[reset.node.index()][..reset.offset].iter().rev().take(RESETS_MAX);
+        let voters = earlier_event_indexes
+            .filter_map(|&event_index| self.events[event_index].now.voters)
+            .find(|voters| !voters.is_empty());
+        let voter_count = voters.map_or(self.sequences.len(), |voters| voters.len() as usize);
         let is_deliberate = matches!(reset.reason, Restart::Snapshot | Restart::Reformatted);
         let is_majority =
-            reset_count > 1 && reset_count * 2 > voters || is_deliberate && reset_count == logging_node_count;
-        is_majority && !rejoins && !group.iter().any(|other| other.misses_entries)
+            reset_count > 1 && reset_count * 2 > voter_count || is_deliberate && reset_count == logging_node_count;
+        is_majority && !rejoins && !reset_group.iter().any(|other| other.misses_entries)
     }
 
     /// The offset at which a node without a reset of its own enters the history that `reset` starts, searching from
     /// `from_offset`. A node that first appears after the reset belongs to it entirely. A hashicorp/raft server enters
     /// it with its next start, because its followers log no terms that would reveal a reset.
-    fn join_offset(&self, sequence: &[usize], from: usize, reset: &Reset) -> Option<usize> {
-        let events = || sequence.iter().map(|&position| &self.events[position]).enumerate().skip(from);
-        let (_, first) = events().next()?;
-        let first_leader = || events().find_map(|(_, event)| leader_sighting(event)).map(|sighting| sighting.at);
-        let is_newcomer =
-            moment(first) >= reset.at || self.format != Format::Hashicorp && first_leader() > Some(reset.at);
-        if from == 0 && is_newcomer {
+    fn join_offset(&self, sequence: &[usize], from_offset: usize, reset: &Reset) -> Option<usize> {
+        let events = || sequence.iter().map(|&event_index| &self.events[event_index]).enumerate().skip(from_offset);
+        let (_, first_event) = events().next()?;
+        let first_leader_seen_at =
+            || events().find_map(|(_, event)| leader_sighting(event)).map(|sighting| sighting.at);
+        let is_newcomer = moment(first_event) >= reset.at
+            || self.format != Format::Hashicorp && first_leader_seen_at() > Some(reset.at);
+        if from_offset == 0 && is_newcomer {
             return Some(0);
         }
-        let restarts = |(_, event): &(usize, &Event)| is_start(event) && moment(event) >= reset.at;
-        (self.format == Format::Hashicorp).then(|| events().find(restarts)).flatten().map(|(offset, _)| offset)
+        let is_later_start = |(_, event): &(usize, &Event)| is_start(event) && moment(event) >= reset.at;
+        (self.format == Format::Hashicorp).then(|| events().find(is_later_start)).flatten().map(|(offset, _)| offset)
     }
 }
 
@@ -233,22 +243,27 @@ impl ResetFinder<'_> {
 ///
 /// A reset is left out if its node found another leader before `first_reset`. If the node of `first_reset` is reset
 /// again later, the resets that are nearer to that second time are left out too.
-fn related_resets(first: &Reset, pending: &[Reset]) -> Vec<Reset> {
-    let next_own_reset = pending.iter().find(|reset| reset.node == first.node && reset.offset > first.offset);
-    let mut nearest = BTreeMap::from([(first.node, *first)]);
-    for reset in pending {
-        let has_rejoined = reset.next_leader.is_some_and(|next| {
-            next.at < first.at && first.next_leader.is_none_or(|new| (new.leader, new.term) != (next.leader, next.term))
+fn related_resets(first_reset: &Reset, pending_resets: &[Reset]) -> Vec<Reset> {
+    let next_own_reset =
+        pending_resets.iter().find(|reset| reset.node == first_reset.node && reset.offset > first_reset.offset);
+    let mut nearest_by_node = BTreeMap::from([(first_reset.node, *first_reset)]);
+    for reset in pending_resets {
+        let has_rejoined = reset.next_leader.is_some_and(|sighting| {
+            sighting.at < first_reset.at
+                && first_reset.next_leader.is_none_or(|first_sighting| {
+                    (first_sighting.leader, first_sighting.term) != (sighting.leader, sighting.term)
+                })
         });
-        let distance_to_first = distance(reset.at, first.at);
+        let distance_to_first = distance(reset.at, first_reset.at);
         if !has_rejoined
             && next_own_reset.is_none_or(|next_own_reset| distance_to_first <= distance(reset.at, next_own_reset.at))
         {
-            let best = nearest.entry(reset.node).or_insert(*reset);
-            *best = if distance_to_first < distance(best.at, first.at) { *reset } else { *best };
+            let nearest_reset = nearest_by_node.entry(reset.node).or_insert(*reset);
+            *nearest_reset =
+                if distance_to_first < distance(nearest_reset.at, first_reset.at) { *reset } else { *nearest_reset };
         }
     }
-    nearest.into_values().collect()
+    nearest_by_node.into_values().collect()
 }
 
 /// Splits the nodes' sequences into histories. A node that was formatted again while the cluster kept running is marked
@@ -260,68 +275,76 @@ pub(super) fn split(
     directories: &BTreeMap<usize, String>,
 ) -> Vec<History> {
     if !matches!(format, Format::Etcd | Format::Kafka | Format::Hashicorp) {
-        return vec![History { restart: None, sequences, reformatted: ReplicaSet::default() }];
+        return vec![History { restart: None, sequences, reformatted_nodes: ReplicaSet::default() }];
     }
-    let wins = sequences.iter().flatten().filter(|_| format == Format::Hashicorp).map(|&position| &events[position]);
+    let hashicorp_events =
+        sequences.iter().flatten().filter(|_| format == Format::Hashicorp).map(|&event_index| &events[event_index]);
     let mut victories: Vec<_> =
-        wins.filter(|event| event.now.role == Some(RoleKind::Leader)).filter_map(leader_sighting).collect();
+        hashicorp_events.filter(|event| event.now.role == Some(RoleKind::Leader)).filter_map(leader_sighting).collect();
     victories.sort_by_key(|sighting| sighting.at);
     let finder = ResetFinder { events, sequences: &sequences, format, directories, victories };
-    let mut pending: Vec<_> = sequences.iter().flat_map(|sequence| finder.resets(sequence)).collect();
-    pending.sort_by_key(|reset| reset.at);
-    pending.truncate(RESETS_MAX);
+    let mut pending_resets: Vec<_> = sequences.iter().flat_map(|sequence| finder.resets(sequence)).collect();
+    pending_resets.sort_by_key(|reset| reset.at);
+    pending_resets.truncate(RESETS_MAX);
 
     // The reason for each history, and where it starts in each node's sequence.
-    let mut starts = vec![(None, vec![Some(0); sequences.len()])];
+    let mut history_starts = vec![(None, vec![Some(0); sequences.len()])];
     // Where each node's latest history starts in its sequence, and when the latest history began.
-    let (mut offsets, mut since) = (vec![0; sequences.len()], (0, 0));
-    for reset in pending.clone() {
-        if reset.offset <= offsets[reset.node.index()] {
+    let (mut latest_start_offsets, mut history_start) = (vec![0; sequences.len()], (0, 0));
+    for reset in pending_resets.clone() {
+        if reset.offset <= latest_start_offsets[reset.node.index()] {
             continue;
         }
-        let group = related_resets(&reset, &pending);
-        if !finder.starts_new_history(&reset, &group, since) {
+        let reset_group = related_resets(&reset, &pending_resets);
+        if !finder.starts_new_history(&reset, &reset_group, history_start) {
             continue;
         }
         let start_offset = |(node, sequence): (usize, &Vec<usize>)| {
-            let own = group.iter().find(|other| other.node.index() == node).map(|other| other.offset);
-            own.or_else(|| finder.join_offset(sequence, offsets[node], &reset))
-                .filter(|&offset| offset >= offsets[node])
+            let reset_offset = reset_group.iter().find(|other| other.node.index() == node).map(|other| other.offset);
+            reset_offset
+                .or_else(|| finder.join_offset(sequence, latest_start_offsets[node], &reset))
+                .filter(|&offset| offset >= latest_start_offsets[node])
         };
         let start_offsets: Vec<_> = sequences.iter().enumerate().map(start_offset).collect();
-        for (offset, start_offset) in offsets.iter_mut().zip(&start_offsets) {
+        for (offset, start_offset) in latest_start_offsets.iter_mut().zip(&start_offsets) {
             *offset = start_offset.unwrap_or(*offset);
         }
-        pending.retain(|other| start_offsets[other.node.index()] != Some(other.offset));
-        starts.push((group.iter().map(|other| other.reason).min(), start_offsets));
-        since = reset.at;
+        pending_resets.retain(|other| start_offsets[other.node.index()] != Some(other.offset));
+        history_starts.push((reset_group.iter().map(|other| other.reason).min(), start_offsets));
+        history_start = reset.at;
     }
 
     // Distribute the events. The resets that are still pending have started no history.
-    let empty_history =
-        |restart| History { restart, sequences: vec![Vec::new(); sequences.len()], reformatted: ReplicaSet::default() };
-    let mut histories: Vec<_> = starts.iter().map(|&(restart, _)| empty_history(restart)).collect();
+    let empty_history = |restart| History {
+        restart,
+        sequences: vec![Vec::new(); sequences.len()],
+        reformatted_nodes: ReplicaSet::default(),
+    };
+    let mut histories: Vec<_> = history_starts.iter().map(|&(restart, _)| empty_history(restart)).collect();
     for (node, sequence) in sequences.iter().enumerate() {
-        let boundaries: Vec<_> =
-            starts.iter().enumerate().filter_map(|(history, (_, at))| Some((at[node]?, history))).collect();
+        let boundaries: Vec<_> = history_starts
+            .iter()
+            .enumerate()
+            .filter_map(|(history_index, (_, start_offsets))| Some((start_offsets[node]?, history_index)))
+            .collect();
         let reformats =
-            pending.iter().filter(|reset| reset.node.index() == node && reset.reason == Restart::Reformatted);
+            pending_resets.iter().filter(|reset| reset.node.index() == node && reset.reason == Restart::Reformatted);
         let reformats: Vec<_> = reformats.map(|reset| reset.offset).collect();
-        for (offset, &position) in sequence.iter().enumerate() {
-            let (_, number) = boundaries[boundaries.partition_point(|&(start, _)| start <= offset) - 1];
-            let history = &mut histories[number];
+        for (offset, &event_index) in sequence.iter().enumerate() {
+            let (_, history_index) = boundaries[boundaries.partition_point(|&(start, _)| start <= offset) - 1];
+            let history = &mut histories[history_index];
             if reformats.contains(&offset) {
-                let Event { line, at_us, node, .. } = events[position];
+                let Event { line, at_us, node, .. } = events[event_index];
                 let state = ReportedState { voters: Some(ReplicaSet::default()), ..ReportedState::default() };
-                history.reformatted.insert(node);
+                history.reformatted_nodes.insert(node);
                 history.sequences[node.index()].push(events.len());
                 events.push(Event { line, at_us, node, what: EventKind::Note(Note::NewServer), now: state });
             }
             if history.sequences[node].is_empty() {
                 // The voters are unknown until a line states them.
-                events[position].now.voters.get_or_insert(ReplicaSet::default());
+                events[event_index].now.voters.get_or_insert(ReplicaSet::default());
             }
-            history.sequences[node].push(position);
+            history.sequences[node].push(event_index);
         }
     }
     histories

@@ -171,16 +171,18 @@ impl Import {
     /// Converts a line number that counts across all files to a file and a line within it.
     #[must_use]
     pub fn locate(&self, line: u32) -> Location<'_> {
-        let files = &self.files[..self.files.partition_point(|&(_, before)| before < line)];
-        files.last().map_or(Location { file: "", line }, |(file, before)| Location { file, line: line - before })
+        let started_files = &self.files[..self.files.partition_point(|&(_, lines_before)| lines_before < line)];
+        started_files
+            .last()
+            .map_or(Location { file: "", line }, |(file, lines_before)| Location { file, line: line - lines_before })
     }
 
     /// The names of the nodes of all sections, each once.
     #[must_use]
     pub fn nodes(&self) -> Vec<String> {
-        let mut seen = BTreeSet::new();
+        let mut seen_names = BTreeSet::new();
         let names = self.sections.iter().flat_map(|section| &section.trace.names);
-        names.filter(|name| seen.insert(*name)).cloned().collect()
+        names.filter(|name| seen_names.insert(*name)).cloned().collect()
     }
 
     /// The first rejected lines, with reasons.
@@ -201,14 +203,14 @@ pub struct Excerpts {
 
 impl Excerpts {
     /// Retained bytes per line.
-    const LINE_MAX: usize = 1_000;
+    const LINE_BYTES_MAX: usize = 1_000;
     /// Beyond this many retained bytes, only lines that were understood are added.
-    const UNRELATED_MAX: usize = 20_000_000;
-    const TOTAL_MAX: usize = 200_000_000;
+    const UNRELATED_BYTES_MAX: usize = 20_000_000;
+    const TOTAL_BYTES_MAX: usize = 200_000_000;
 
     pub(super) fn add(&mut self, line: u32, text: &str, is_understood: bool) {
-        if self.text.len() < if is_understood { Self::TOTAL_MAX } else { Self::UNRELATED_MAX } {
-            self.text.push_str(&text[..text.floor_char_boundary(Self::LINE_MAX)]);
+        if self.text.len() < if is_understood { Self::TOTAL_BYTES_MAX } else { Self::UNRELATED_BYTES_MAX } {
+            self.text.push_str(&text[..text.floor_char_boundary(Self::LINE_BYTES_MAX)]);
             self.ends.push((line, self.text.len()));
         } else {
             self.first_omitted.get_or_insert(line);
@@ -216,7 +218,7 @@ impl Excerpts {
     }
 
     /// The number and the text of the retained line with this index in `ends`.
-    fn at(&self, index: usize) -> (u32, &str) {
+    fn line_at(&self, index: usize) -> (u32, &str) {
         let (line, end) = self.ends[index];
         let start = self.ends[..index].last().map_or(0, |&(_, previous_end)| previous_end);
         (line, &self.text[start..end])
@@ -224,11 +226,11 @@ impl Excerpts {
 
     #[must_use]
     pub fn get(&self, line: u32) -> Option<&str> {
-        let (_, text) = self.at(self.ends.binary_search_by_key(&line, |&(line, _)| line).ok()?);
+        let (_, text) = self.line_at(self.ends.binary_search_by_key(&line, |&(line, _)| line).ok()?);
         Some(text)
     }
 
     pub fn iter(&self) -> impl Iterator<Item = (u32, &str)> {
-        (0..self.ends.len()).map(|index| self.at(index))
+        (0..self.ends.len()).map(|index| self.line_at(index))
     }
 }

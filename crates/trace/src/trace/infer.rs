@@ -16,26 +16,28 @@ pub(super) fn infer_missing_values(events: &mut [Event], sequence: &[usize], for
         Format::Kafka => {}
     }
     // Membership changes in real systems, so the voters are unknown until a line states them.
-    if let Some(&first) = sequence.first() {
-        events[first].now.voters.get_or_insert(ReplicaSet::default());
+    if let Some(&first_position) = sequence.first() {
+        events[first_position].now.voters.get_or_insert(ReplicaSet::default());
     }
 }
 
 /// Drops the lines in which a Kafka controller announces a leader, from the node's first Raft line on. They repeat its
 /// changes of state, but lag. `file_sequences` has the indexes of the node's events in each file.
-pub(super) fn drop_announcements(events: &[Event], files: &mut [Vec<usize>]) {
+pub(super) fn drop_announcements(events: &[Event], file_sequences: &mut [Vec<usize>]) {
     let is_announcement = |position: usize| events[position].what == EventKind::Note(Note::Announced);
-    let is_raft = |&&position: &&usize| events[position].now.term.is_some() && !is_announcement(position);
-    let Some(first_us) = files.iter().flatten().filter(is_raft).map(|&position| events[position].at_us).min() else {
+    let is_raft_line = |&&position: &&usize| events[position].now.term.is_some() && !is_announcement(position);
+    let Some(first_raft_line_us) =
+        file_sequences.iter().flatten().filter(is_raft_line).map(|&position| events[position].at_us).min()
+    else {
         return;
     };
-    for file in files {
-        let has_announcements = file.iter().any(|&position| is_announcement(position));
-        let has_raft = file.iter().any(|position| is_raft(&position));
+    for sequence in file_sequences {
+        let has_announcements = sequence.iter().any(|&position| is_announcement(position));
+        let has_raft_lines = sequence.iter().any(|position| is_raft_line(&position));
         // A file with announcements but no Raft lines is the controller's own log. Its other events, which mark pauses
         // in its output, are dropped too.
-        let is_redundant = |position: usize| is_announcement(position) || has_announcements && !has_raft;
-        file.retain(|&position| events[position].at_us < first_us || !is_redundant(position));
+        let is_redundant = |position: usize| is_announcement(position) || has_announcements && !has_raft_lines;
+        sequence.retain(|&position| events[position].at_us < first_raft_line_us || !is_redundant(position));
     }
 }
 
@@ -43,12 +45,15 @@ pub(super) fn drop_announcements(events: &[Event], files: &mut [Vec<usize>]) {
 /// happened in term 5 too, since terms never decrease.
 fn infer_enclosed_terms(events: &mut [Event], sequence: &[usize]) {
     // The last line that stated a term: its index in `sequence`, and that term.
-    let mut previous = None;
+    let mut last_stated_term = None;
     for (end, &position) in sequence.iter().enumerate() {
         let Some(term) = events[position].now.term else { continue };
-        let Some((start, _)) = previous.replace((end, term)).filter(|&(_, before)| before == term) else { continue };
-        for &between in &sequence[start + 1..end] {
-            let Event { what: event_kind, now: state, .. } = &mut events[between];
+        let Some((start, _)) = last_stated_term.replace((end, term)).filter(|&(_, earlier_term)| earlier_term == term)
+        else {
+            continue;
+        };
+        for &enclosed_position in &sequence[start + 1..end] {
+            let Event { what: event_kind, now: state, .. } = &mut events[enclosed_position];
             match event_kind {
                 EventKind::Send(vote) if vote.kind == Kind::Vote && vote.is_answer => {
                     vote.term = vote.term.or(Some(term));
@@ -65,10 +70,11 @@ fn infer_enclosed_terms(events: &mut [Event], sequence: &[usize]) {
 /// Marks a "became follower" just before a start as part of that start. etcd and raft-rs log it with the stored term.
 fn infer_initializations(events: &mut [Event], sequence: &[usize]) {
     for pair in sequence.windows(2) {
-        let (first, start) = (&events[pair[0]], &events[pair[1]]);
-        let is_transition = first.what == EventKind::State && first.now.role == Some(RoleKind::Follower);
-        let restates_stored_term = first.now.term == start.now.term && first.now.last.is_none();
-        if is_transition && start.what == EventKind::Start && restates_stored_term {
+        let (previous_event, next_event) = (&events[pair[0]], &events[pair[1]]);
+        let is_transition =
+            previous_event.what == EventKind::State && previous_event.now.role == Some(RoleKind::Follower);
+        let restates_stored_term = previous_event.now.term == next_event.now.term && previous_event.now.last.is_none();
+        if is_transition && next_event.what == EventKind::Start && restates_stored_term {
             (events[pair[0]].what, events[pair[0]].now) =
                 (EventKind::Note(Note::Initializing), ReportedState::default());
         }

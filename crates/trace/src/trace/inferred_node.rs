@@ -43,7 +43,7 @@ pub struct InferredNode {
     pub granted: ReplicaSet,
     /// Whether the node's lines state its last index, and its whole log. Otherwise `last` and `log` are inferred, and
     /// are displayed but not used as evidence.
-    pub(super) prints_last: bool,
+    pub(super) prints_last_index: bool,
     pub(super) prints_log: bool,
     /// The term of its last entry, if the latest line about its log stated it.
     pub(super) printed_last_term: Option<u32>,
@@ -63,7 +63,7 @@ pub struct InferredNode {
     pub(super) append_requests: BTreeMap<u8, (Message, Option<ActualContent>, Option<u64>)>,
     /// The last indexes of the snapshots that it has received, unless it has applied a later entry. `None` stands for a
     /// snapshot that may end anywhere.
-    pub(super) snapshots: BTreeSet<Option<u64>>,
+    pub(super) snapshot_last_indexes: BTreeSet<Option<u64>>,
     /// Whether `last` is only a lower bound.
     #[doc(hidden)]
     pub may_have_more: bool,
@@ -79,7 +79,7 @@ pub struct InferredNode {
     /// The highest term in a message that it must not ignore.
     pub(super) required_term: u32,
     /// For a leader: its last index when it was elected, and each follower's matchIndex.
-    pub(super) last_when_elected: Option<u64>,
+    pub(super) last_index_when_elected: Option<u64>,
     pub(super) match_indexes: BTreeMap<u8, u64>,
     /// The last commit index that it has printed as leader of the current term.
     pub(super) commit_as_leader: Option<u64>,
@@ -87,7 +87,7 @@ pub struct InferredNode {
     pub(super) is_term_complete: bool,
     /// Whether it has stated no term since a gap in the trace.
     pub(super) is_after_gap: bool,
-    pub(super) tally: u32,
+    pub(super) reported_vote_count: u32,
     /// Whether its voters may have changed in a gap of the trace.
     pub(super) has_stale_voters: bool,
     /// The highest term that it has provably persisted, and the same for a vote.
@@ -104,9 +104,9 @@ pub struct InferredNode {
 impl InferredNode {
     /// The term and index of the node's last entry, if it has printed them.
     pub(super) fn last_entry(&self) -> Option<(u32, u64)> {
-        let last = self.last.filter(|_| self.prints_last)?;
-        let term = if last == 0 { Some(0) } else { self.printed_last_term };
-        Some((term?, last))
+        let last_index = self.last.filter(|_| self.prints_last_index)?;
+        let term = if last_index == 0 { Some(0) } else { self.printed_last_term };
+        Some((term?, last_index))
     }
 
     /// Handles a start. Volatile state is reset, and persistent state is expected to survive.
@@ -116,7 +116,7 @@ impl InferredNode {
             self.term = self.term.min(stored_term);
             self.voted = self.voted.filter(|&(term, _)| term <= self.durable_vote_term);
         }
-        let Self { last, acknowledged_index, prints_last, prints_log, .. } = *self;
+        let Self { last, acknowledged_index, prints_last_index, prints_log, .. } = *self;
         let (has_just_restarted, match_bound, log) = (self.term.is_some(), Some(0), std::mem::take(&mut self.log));
         *self = Self {
             has_just_restarted,
@@ -125,7 +125,7 @@ impl InferredNode {
             last,
             log,
             acknowledged_index,
-            prints_last,
+            prints_last_index,
             prints_log,
             ..self.persistent_state()
         };
@@ -157,35 +157,37 @@ impl InferredNode {
         // Messages that it received in this term before the trace began are unknown.
         self.is_term_complete = self.term.is_some() && !self.is_after_gap;
         let match_bound = self.is_term_complete.then_some(0);
-        self.tally = 0;
+        self.reported_vote_count = 0;
         self.term = Some(term);
         self.role = self.role.map(|_| RoleKind::Follower);
         self.granted = ReplicaSet::default();
-        (self.last_when_elected, self.commit_as_leader, self.match_bound, self.prints_votes) =
+        (self.last_index_when_elected, self.commit_as_leader, self.match_bound, self.prints_votes) =
             (None, None, match_bound, false);
         self.match_indexes.clear();
         self.has_heard_leader = false;
-        self.unanswered_requests.values_mut().for_each(|(current, earlier)| *earlier += std::mem::take(current));
+        self.unanswered_requests
+            .values_mut()
+            .for_each(|(current_count, stale_count)| *stale_count += std::mem::take(current_count));
     }
 
     /// Records a response from a peer, and returns whether it certainly answers a request of the current term. A node
     /// may drop a stale response, whatever term it carries.
     pub(super) fn record_response(&mut self, from: ReplicaId) -> bool {
-        let (current, earlier) = self.unanswered_requests.entry(from.0).or_default();
-        let is_current_term = *earlier == 0 && *current > 0;
-        let count = if is_current_term { current } else { earlier };
+        let (current_count, stale_count) = self.unanswered_requests.entry(from.0).or_default();
+        let is_current_term = *stale_count == 0 && *current_count > 0;
+        let count = if is_current_term { current_count } else { stale_count };
         *count = count.saturating_sub(1);
         is_current_term
     }
 
     /// Sets the last index, and forgets the entries beyond it or too far before it.
-    pub(super) fn set_last(&mut self, last: u64) {
-        if self.last.replace(last) != Some(last) {
+    pub(super) fn set_last_index(&mut self, last_index: u64) {
+        if self.last.replace(last_index) != Some(last_index) {
             self.pending_effects = PendingLogEffects::default();
         }
         // `split_off` returns the upper part: the first call keeps it, and the second discards it.
-        self.log = self.log.split_off(&last.saturating_sub(TRACKED_ENTRIES_MAX));
-        self.log.split_off(&last.saturating_add(1));
+        self.log = self.log.split_off(&last_index.saturating_sub(TRACKED_ENTRIES_MAX));
+        self.log.split_off(&last_index.saturating_add(1));
     }
 
     /// Whether the log contains the entry with this index and term; `None` if unknown.
@@ -193,23 +195,23 @@ impl InferredNode {
         if index == 0 {
             return Some(true);
         }
-        if self.last.filter(|_| self.prints_last)? < index {
+        if self.last.filter(|_| self.prints_last_index)? < index {
             return Some(false);
         }
         Some(*self.log.get(&index).filter(|_| self.prints_log)? == term?)
     }
 
     /// Returns the evidence that the printed log lacks a request's previous entry, if it certainly does.
-    fn lacks_previous(&self, request: &Message) -> Option<ActualContent> {
+    fn previous_entry_mismatch(&self, request: &Message) -> Option<ActualContent> {
         let index = request.index.filter(|&index| self.has_entry(index, request.log_term) == Some(false))?;
-        let ends = self.last.filter(|&last| last < index).map(ActualContent::Ends);
-        ends.or_else(|| self.log.get(&index).copied().map(ActualContent::Term))
+        let early_end = self.last.filter(|&last_index| last_index < index).map(ActualContent::Ends);
+        early_end.or_else(|| self.log.get(&index).copied().map(ActualContent::Term))
     }
 
     /// Updates what was recorded about the node's log when this request arrived. It is needed if the line of the
     /// arrival also prints the log, which may have changed since the node's previous line.
     pub(super) fn update_log_on_arrival(&mut self, request: &Message) {
-        let (actual_content, last_entry) = (self.lacks_previous(request), self.last_entry());
+        let (actual_content, last_entry) = (self.previous_entry_mismatch(request), self.last_entry());
         let from = request.from.0;
         match (request.kind, self.append_requests.get_mut(&from), self.vote_requests.get_mut(&from)) {
             _ if request.is_answer => {}
@@ -221,78 +223,85 @@ impl InferredNode {
 
     /// Whether a snapshot explains that it applies this index next. Some programs print the snapshot's own index.
     pub(super) fn may_skip_to(&self, index: u64) -> bool {
-        let explains = |last: &Option<u64>| last.is_none_or(|last| (last..=last + 1).contains(&index));
-        self.snapshots.iter().any(|last| explains(last) && (self.applied < Some(index) || *last == Some(index)))
+        let explains = |snapshot_index: &Option<u64>| {
+            snapshot_index.is_none_or(|snapshot_index| (snapshot_index..=snapshot_index + 1).contains(&index))
+        };
+        self.snapshot_last_indexes.iter().any(|snapshot_index| {
+            explains(snapshot_index) && (self.applied < Some(index) || *snapshot_index == Some(index))
+        })
     }
 
     /// Records the arrival of a leader's entries, heartbeat or snapshot.
     pub(super) fn receive_append(&mut self, message: &Message) {
         if message.kind == Kind::Snapshot {
-            self.snapshots.insert(message.index);
-            if self.snapshots.len() as u64 > TRACKED_ENTRIES_MAX {
+            self.snapshot_last_indexes.insert(message.index);
+            if self.snapshot_last_indexes.len() as u64 > TRACKED_ENTRIES_MAX {
                 // To bound the memory, treat them all as one snapshot that may end anywhere.
-                self.snapshots = BTreeSet::from([None]);
+                self.snapshot_last_indexes = BTreeSet::from([None]);
             }
         }
         let has_previous = message.index.and_then(|index| self.has_entry(index, message.log_term));
-        let (Kind::Append, Some(prev), Some(count)) = (message.kind, message.index, message.entries) else {
+        let (Kind::Append, Some(prev_index), Some(entry_count)) = (message.kind, message.index, message.entries) else {
             // The effect of this message on the log is unknown.
             (self.pending_effects.may_truncate, self.match_bound) = (true, None);
             self.append_requests.insert(message.from.0, (message.clone(), None, None));
             return;
         };
-        let end = prev + u64::from(count);
+        let last_new_index = prev_index + u64::from(entry_count);
         let is_known = |(index, term): (u64, &u32)| self.log.get(&index) == Some(term);
-        let has_all_entries =
-            self.prints_log && message.terms.len() == count as usize && (prev + 1..).zip(&message.terms).all(is_known);
-        let is_stale = message.term.zip(self.term).is_some_and(|(theirs, own)| theirs < own);
-        let changes_nothing =
-            is_stale || has_previous == Some(true) && has_all_entries || self.last.is_some_and(|last| prev > last);
+        let has_all_entries = self.prints_log
+            && message.terms.len() == entry_count as usize
+            && (prev_index + 1..).zip(&message.terms).all(is_known);
+        let is_stale = message.term.zip(self.term).is_some_and(|(message_term, own_term)| message_term < own_term);
+        let changes_nothing = is_stale
+            || has_previous == Some(true) && has_all_entries
+            || self.last.is_some_and(|last_index| prev_index > last_index);
         self.pending_effects.may_truncate |= !changes_nothing;
         self.pending_effects.changes_nothing |= changes_nothing;
         let earlier_bound = self.match_bound;
         if !is_stale {
             // The entries count as accepted until the node rejects them.
-            self.match_bound = self.match_bound.map(|match_bound| match_bound.max(end));
+            self.match_bound = self.match_bound.map(|match_bound| match_bound.max(last_new_index));
             self.has_heard_leader = true;
         }
-        self.append_requests.insert(message.from.0, (message.clone(), self.lacks_previous(message), earlier_bound));
+        self.append_requests
+            .insert(message.from.0, (message.clone(), self.previous_entry_mismatch(message), earlier_bound));
     }
 
     /// Appends the entries of a request that the node has accepted.
     pub(super) fn accept_entries(&mut self, message: &Message) {
-        let (Some(prev), Some(count)) = (message.index, message.entries) else { return };
-        let end = prev + u64::from(count);
-        self.acknowledged_index = self.acknowledged_index.max(end);
-        if let Some(term) = message.log_term.filter(|_| prev > 0) {
-            self.log.insert(prev, term);
+        let (Some(prev_index), Some(entry_count)) = (message.index, message.entries) else { return };
+        let last_new_index = prev_index + u64::from(entry_count);
+        self.acknowledged_index = self.acknowledged_index.max(last_new_index);
+        if let Some(term) = message.log_term.filter(|_| prev_index > 0) {
+            self.log.insert(prev_index, term);
         }
-        let differs = |(index, term): (u64, &u32)| self.log.get(&index).is_some_and(|own| own != term);
-        let has_conflict = (prev + 1..).zip(&message.terms).any(differs);
-        let knows_all_terms = message.terms.len() == count as usize;
+        let differs = |(index, term): (u64, &u32)| self.log.get(&index).is_some_and(|own_term| own_term != term);
+        let has_conflict = (prev_index + 1..).zip(&message.terms).any(differs);
+        let knows_all_terms = message.terms.len() == entry_count as usize;
         match self.last {
-            Some(last) if last > end && !has_conflict && knows_all_terms => {}
+            Some(last_index) if last_index > last_new_index && !has_conflict && knows_all_terms => {}
             // Without the new entries' terms, it is unknown whether a conflict has removed the rest of the log.
-            Some(last) if last > end && !has_conflict => self.last = None,
-            _ if count > 0 => self.set_last(end),
+            Some(last_index) if last_index > last_new_index && !has_conflict => self.last = None,
+            _ if entry_count > 0 => self.set_last_index(last_new_index),
             _ => {}
         }
-        self.log.extend((prev + 1..).zip(message.terms.iter().copied()));
+        self.log.extend((prev_index + 1..).zip(message.terms.iter().copied()));
     }
 
     /// Records the log that a line reports.
     pub(super) fn set_log(&mut self, state: &ReportedState) {
         if state.last.is_some() || state.log.is_some() {
-            (self.prints_last, self.prints_log) = (true, state.log.is_some());
+            (self.prints_last_index, self.prints_log) = (true, state.log.is_some());
             self.printed_last_term = state.last_term.or_else(|| state.log.as_ref()?.last().copied());
         }
         if let Some(terms) = &state.log {
-            let last = terms.len() as u64;
+            let last_index = terms.len() as u64;
             self.log = (1..).zip(terms.iter().copied()).collect();
-            self.set_last(last);
+            self.set_last_index(last_index);
         }
-        if let (Some(last), Some(term)) = (self.last, state.last_term) {
-            self.log.insert(last, term);
+        if let (Some(last_index), Some(term)) = (self.last, state.last_term) {
+            self.log.insert(last_index, term);
         }
     }
 }

@@ -5,21 +5,21 @@ use std::ops::Deref;
 use std::sync::OnceLock;
 
 /// Restricts the Perl classes to ASCII. Log syntax is ASCII, and `regex` is built without its Unicode tables.
-pub(super) fn ascii(source: &str) -> String {
+pub(super) fn with_ascii_classes(pattern: &str) -> String {
     [(r"\d", "[0-9]"), (r"\w", "[[:word:]]"), (r"\s", "[[:space:]]"), (r"\S", "[[:^space:]]"), (r"\b", r"(?-u:\b)")]
         .iter()
-        .fold(source.to_owned(), |source, (class, ascii)| source.replace(class, ascii))
+        .fold(pattern.to_owned(), |pattern, (class, ascii_class)| pattern.replace(class, ascii_class))
 }
 
 /// A regular expression that is compiled on first use.
 pub(super) struct LazyRegex {
-    source: &'static str,
+    pattern: &'static str,
     regex: OnceLock<Regex>,
 }
 
 impl LazyRegex {
-    pub(super) const fn new(source: &'static str) -> Self {
-        Self { source, regex: OnceLock::new() }
+    pub(super) const fn new(pattern: &'static str) -> Self {
+        Self { pattern, regex: OnceLock::new() }
     }
 
     /// The first group that takes part in the first match.
@@ -32,6 +32,7 @@ impl Deref for LazyRegex {
     type Target = Regex;
 
     fn deref(&self) -> &Regex {
-        self.regex.get_or_init(|| Regex::new(&ascii(self.source)).expect("built-in expressions are valid"))
+        self.regex
+            .get_or_init(|| Regex::new(&with_ascii_classes(self.pattern)).expect("built-in expressions are valid"))
     }
 }

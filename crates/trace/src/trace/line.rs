@@ -178,9 +178,9 @@ impl Message<String> {
     }
 
     /// Replaces the node names with ids.
-    pub(super) fn numbered(self, id: impl Fn(&str) -> ReplicaId) -> Message {
+    pub(super) fn with_node_ids(self, id_of: impl Fn(&str) -> ReplicaId) -> Message {
         let Self { kind, is_answer, from, to, term, index, log_term, entries, terms, commit, ok } = self;
-        let (from, to) = (id(&from), id(&to));
+        let (from, to) = (id_of(&from), id_of(&to));
         Message { kind, is_answer, from, to, term, index, log_term, entries, terms, commit, ok }
     }
 }
@@ -325,24 +325,24 @@ impl<Node> EventKind<Node> {
 }
 
 impl EventKind<String> {
-    pub(super) fn numbered(self, id: impl Fn(&str) -> ReplicaId) -> EventKind {
+    pub(super) fn with_node_ids(self, id_of: impl Fn(&str) -> ReplicaId) -> EventKind {
         match self {
             Self::State => EventKind::State,
             Self::Start => EventKind::Start,
             Self::Stop => EventKind::Stop,
             Self::Apply(index) => EventKind::Apply(index),
-            Self::Send(message) => EventKind::Send(message.numbered(id)),
-            Self::Receive(message) => EventKind::Receive(message.numbered(id)),
+            Self::Send(message) => EventKind::Send(message.with_node_ids(id_of)),
+            Self::Receive(message) => EventKind::Receive(message.with_node_ids(id_of)),
             Self::Note(note) => EventKind::Note(match note {
-                Note::Timeout { leader } => Note::Timeout { leader: leader.as_deref().map(id) },
-                Note::HigherTerm { from, term } => Note::HigherTerm { from: id(&from), term },
+                Note::Timeout { leader } => Note::Timeout { leader: leader.as_deref().map(id_of) },
+                Note::HigherTerm { from, term } => Note::HigherTerm { from: id_of(&from), term },
                 Note::LogLost { commit, last } => Note::LogLost { commit, last },
-                Note::LostLeader(peer) => Note::LostLeader(id(&peer)),
-                Note::IgnoredVote(peer) => Note::IgnoredVote(id(&peer)),
-                Note::TimeoutNow(peer) => Note::TimeoutNow(id(&peer)),
-                Note::Unreachable(peer) => Note::Unreachable(id(&peer)),
-                Note::Reachable(peer) => Note::Reachable(id(&peer)),
-                Note::RequestFailed(peer) => Note::RequestFailed(id(&peer)),
+                Note::LostLeader(peer) => Note::LostLeader(id_of(&peer)),
+                Note::IgnoredVote(peer) => Note::IgnoredVote(id_of(&peer)),
+                Note::TimeoutNow(peer) => Note::TimeoutNow(id_of(&peer)),
+                Note::Unreachable(peer) => Note::Unreachable(id_of(&peer)),
+                Note::Reachable(peer) => Note::Reachable(id_of(&peer)),
+                Note::RequestFailed(peer) => Note::RequestFailed(id_of(&peer)),
                 Note::Tally(votes) => Note::Tally(votes),
                 Note::PreVoteTally(votes) => Note::PreVoteTally(votes),
                 Note::QuorumLost => Note::QuorumLost,
@@ -350,12 +350,12 @@ impl EventKind<String> {
                 Note::ShuttingDown => Note::ShuttingDown,
                 Note::Initializing => Note::Initializing,
                 Note::NewServer => Note::NewServer,
-                Note::ProbeFailed(peer) => Note::ProbeFailed(id(&peer)),
+                Note::ProbeFailed(peer) => Note::ProbeFailed(id_of(&peer)),
                 Note::NoLeader => Note::NoLeader,
                 Note::ElectionAborted { has_peers } => Note::ElectionAborted { has_peers },
                 Note::Gap => Note::Gap,
                 Note::Follows => Note::Follows,
-                Note::NewerTerm(peer) => Note::NewerTerm(id(&peer)),
+                Note::NewerTerm(peer) => Note::NewerTerm(id_of(&peer)),
                 Note::Transferred => Note::Transferred,
                 Note::TransferFailed => Note::TransferFailed,
                 Note::ForcedNewCluster => Note::ForcedNewCluster,

@@ -30,20 +30,20 @@ struct Cluster {
     nodes: Nodes,
     events: Vec<Event>,
     /// The times of the events, by file.
-    stamps: Vec<Vec<Option<Stamp>>>,
+    timestamps: Vec<Vec<Option<Stamp>>>,
     /// For each event that states the id of its RPC: the event's index, and that id.
-    tags: Vec<(u32, CallTag)>,
-    test: TestOutcome,
+    call_tags: Vec<(u32, CallTag)>,
+    test_outcome: TestOutcome,
     /// Whether the [recorder](crate::trace#terms) printed all files.
     is_recorded: bool,
     /// The first line that is damaged or missing. With several files it is 0, which means anywhere.
     lost_line: Option<u32>,
     /// The ID of the data directory, for the events that state it.
-    directories: BTreeMap<usize, String>,
+    directory_by_event: BTreeMap<usize, String>,
     /// The quorum size, for the lines that state it.
-    quorums: BTreeMap<u32, u32>,
+    quorum_by_line: BTreeMap<u32, u32>,
     /// The number of understood lines that were attributed to this cluster's nodes.
-    used_lines: usize,
+    used_line_count: usize,
 }
 
 /// Adds the sections to the import, and corrects its counts for the lines that belong to no node.
@@ -56,29 +56,30 @@ pub(super) fn merge(
     problem_reports: &mut ProblemReports,
 ) -> Result<(), ReadError> {
     let is_untimed = |part: &SectionPart| {
-        let events = || part.records().filter(|record| record.parsed_line.is_event());
+        let events = || part.serialized_records().filter(|record| record.parsed_line.is_event());
         part.format.is_known_system()
             && events().next().is_some()
             && events().all(|record| record.parsed_line.time.is_none())
     };
-    let (mut untimed, mut timed): (Vec<_>, Vec<_>) = parts.into_iter().partition(is_untimed);
+    let (mut untimed_parts, mut timed_parts): (Vec<_>, Vec<_>) = parts.into_iter().partition(is_untimed);
     let is_timed_event = |record: Record<'_>| record.parsed_line.is_event() && record.parsed_line.time.is_some();
-    let has_times = || timed.iter().flat_map(SectionPart::records).any(is_timed_event);
-    if !untimed.is_empty() && (!has_times() || !won_terms(&untimed).is_disjoint(&won_terms(&timed))) {
-        timed.append(&mut untimed);
+    let has_times = || timed_parts.iter().flat_map(SectionPart::serialized_records).any(is_timed_event);
+    if !untimed_parts.is_empty() && (!has_times() || !won_terms(&untimed_parts).is_disjoint(&won_terms(&timed_parts))) {
+        timed_parts.append(&mut untimed_parts);
     }
-    let mut groups = [timed, untimed].into_iter().filter(|parts| !parts.is_empty());
+    let mut groups = [timed_parts, untimed_parts].into_iter().filter(|parts| !parts.is_empty());
     groups.try_for_each(|parts| merge_parts(parts, import, problem_reports))
 }
 
 fn won_terms(parts: &[SectionPart]) -> BTreeSet<u32> {
     // hashicorp/raft states the term of a victory only in "election won", which is read as a tally of votes.
-    let wins = |parsed_line: &ParsedLine, format| {
+    let is_victory = |parsed_line: &ParsedLine, format| {
         parsed_line.role == Some(RoleKind::Leader)
             || format == Format::Hashicorp && matches!(parsed_line.event_kind, EventKind::Note(Note::Tally(_)))
     };
-    let victories =
-        parts.iter().flat_map(|part| part.records().filter(move |record| wins(&record.parsed_line, part.format)));
+    let victories = parts
+        .iter()
+        .flat_map(|part| part.serialized_records().filter(move |record| is_victory(&record.parsed_line, part.format)));
     victories.filter_map(|record| record.parsed_line.term).collect()
 }
 
@@ -89,11 +90,11 @@ fn merge_parts(
     problem_reports: &mut ProblemReports,
 ) -> Result<(), ReadError> {
     // Ties are broken by position, which must not depend on the order in which the files were given.
-    parts.sort_by(|one, other| one.file.cmp(&other.file));
+    parts.sort_by(|one, other| one.file_name.cmp(&other.file_name));
     let (format, authors) = (parts[0].format, Authors::new(&parts)?);
     let parsed_lines = || (0..parts.len()).flat_map(|file| authors.records(file)).map(|record| record.parsed_line);
-    let may_be_several = matches!(format, Format::Etcd | Format::Hashicorp);
-    let clusters = if may_be_several { Clusters::new(parsed_lines(), &authors.servers) } else { Clusters::default() };
+    let may_mix_clusters = matches!(format, Format::Etcd | Format::Hashicorp);
+    let clusters = if may_mix_clusters { Clusters::new(parsed_lines(), &authors.servers) } else { Clusters::default() };
     if clusters.count() > usize::from(REPLICAS_MAX) {
         return Err(ReadError::TooManyNodes);
     }
@@ -104,12 +105,12 @@ fn merge_parts(
             .name_servers(&parts[0].title, &authors, |id| clusters.iter().find_map(|cluster| cluster.nodes.name(id)));
     }
 
-    let unused_lines = parts.iter().map(|part| part.understood_count).sum::<usize>()
-        - clusters.iter().map(|cluster| cluster.used_lines).sum::<usize>();
-    import.understood = import.understood.saturating_sub(unused_lines);
+    let unused_line_count = parts.iter().map(|part| part.understood_count).sum::<usize>()
+        - clusters.iter().map(|cluster| cluster.used_line_count).sum::<usize>();
+    import.understood = import.understood.saturating_sub(unused_line_count);
     import.has_mixed_servers |= authors.has_mixed_stream();
     let unattributed =
-        (unused_lines > 0).then(|| authors.unattributed()).flatten().into_iter().chain(import.unattributed);
+        (unused_line_count > 0).then(|| authors.unattributed_lines()).flatten().into_iter().chain(import.unattributed);
     import.unattributed = unattributed.reduce(|(total, first), (count, line)| (total + count, first.min(line)));
     // Free the parsed lines before the sections take more memory.
     drop(authors);
@@ -125,41 +126,50 @@ impl Cluster {
         parts: &[SectionPart],
         authors: &Authors<'_>,
         clusters: &Clusters,
-        number: usize,
+        cluster_index: usize,
     ) -> Result<Self, ReadError> {
-        let records =
-            |file| authors.records(file).filter(|record| clusters.cluster_of(&record.parsed_line.node) == number);
-        let (files, servers) = (parts.len(), &authors.servers);
+        let records = |file| {
+            authors.records(file).filter(|record| clusters.cluster_of(&record.parsed_line.node) == cluster_index)
+        };
+        let (file_count, servers) = (parts.len(), &authors.servers);
         // For JSON lines, the few that first mention a node are enough to find all nodes.
         let nodes = match parts.iter().map(|part| part.first_mentions.clone()).collect::<Option<Vec<_>>>() {
             Some(first_mentions) => Nodes::new(Format::Lines, first_mentions.into_iter().flatten(), servers)?,
-            None => {
-                Nodes::new(parts[0].format, (0..files).flat_map(records).map(|record| record.parsed_line), servers)?
-            }
+            None => Nodes::new(
+                parts[0].format,
+                (0..file_count).flat_map(records).map(|record| record.parsed_line),
+                servers,
+            )?,
         };
         // An estimate: an equal share of the lines, and room for one gap marker per node and file.
         let capacity = parts.iter().map(|part| part.understood_count).sum::<usize>() / clusters.count()
-            + files * nodes.names.len();
-        let titles =
-            Some(parts[0].title.clone()).filter(|title| !title.is_empty()).into_iter().chain(clusters.title(number));
-        let outcomes = parts.iter().map(|part| &part.test);
+            + file_count * nodes.names.len();
+        let titles = Some(parts[0].title.clone())
+            .filter(|title| !title.is_empty())
+            .into_iter()
+            .chain(clusters.title(cluster_index));
+        let outcomes = parts.iter().map(|part| &part.test_outcome);
         let first_lost_line = parts.iter().filter_map(|part| part.lost_line).min();
         let mut cluster = Self {
             title: titles.collect::<Vec<_>>().join(", "),
             events: Vec::with_capacity(capacity),
-            stamps: vec![Vec::new(); files],
-            tags: Vec::new(),
+            timestamps: vec![Vec::new(); file_count],
+            call_tags: Vec::new(),
             // If the files disagree, a failure takes precedence over a pass, and a pass over no result.
-            test: outcomes.min_by_key(|test| (test.has_passed.is_none(), test.has_passed)).cloned().unwrap_or_default(),
+            test_outcome: outcomes
+                .min_by_key(|test_outcome| (test_outcome.has_passed.is_none(), test_outcome.has_passed))
+                .cloned()
+                .unwrap_or_default(),
             is_recorded: parts.iter().all(|part| part.is_recorded),
-            lost_line: first_lost_line.map(|line| if files > 1 { 0 } else { line }),
-            directories: BTreeMap::new(),
-            quorums: BTreeMap::new(),
-            used_lines: 0,
+            lost_line: first_lost_line.map(|line| if file_count > 1 { 0 } else { line }),
+            directory_by_event: BTreeMap::new(),
+            quorum_by_line: BTreeMap::new(),
+            used_line_count: 0,
             nodes,
         };
-        let Self { nodes, events, stamps, tags, directories, quorums, used_lines, .. } = &mut cluster;
-        for file in 0..files {
+        let Self { nodes, events, timestamps, call_tags, directory_by_event, quorum_by_line, used_line_count, .. } =
+            &mut cluster;
+        for file in 0..file_count {
             for record in records(file) {
                 let (stamp, tag, may_lack_end) =
                     (record.parsed_line.time, record.parsed_line.call, record.may_lack_end);
@@ -167,16 +177,16 @@ impl Cluster {
                     Some(Identity::Directory(id)) => Some((events.len(), id.clone())),
                     _ => None,
                 };
-                quorums.extend(record.parsed_line.quorum.map(|votes| (record.line, votes)));
-                *used_lines += usize::from(record.parsed_line.is_counted());
+                quorum_by_line.extend(record.parsed_line.quorum.map(|votes| (record.line, votes)));
+                *used_line_count += usize::from(record.parsed_line.counts_as_understood());
                 let Some(event) = nodes.event(record.line, record.parsed_line, servers) else { continue };
-                if may_lack_end && has_truncated_term(&event, &events[events.len() - stamps[file].len()..]) {
-                    *used_lines -= 1;
+                if may_lack_end && has_truncated_term(&event, &events[events.len() - timestamps[file].len()..]) {
+                    *used_line_count -= 1;
                     continue;
                 }
-                directories.extend(directory);
-                stamps[file].push(stamp);
-                tags.extend(u32::try_from(events.len()).ok().zip(tag));
+                directory_by_event.extend(directory);
+                timestamps[file].push(stamp);
+                call_tags.extend(u32::try_from(events.len()).ok().zip(tag));
                 events.push(event);
             }
         }
@@ -186,53 +196,66 @@ impl Cluster {
     /// Aligns the clocks, joins each node's files, and interleaves the nodes' events into one section per history.
     fn sections(self, format: Format) -> Vec<Section> {
         let Self {
-            title, nodes, mut events, stamps, mut tags, test, is_recorded, lost_line, directories, quorums, ..
+            title,
+            nodes,
+            mut events,
+            timestamps,
+            mut call_tags,
+            test_outcome,
+            is_recorded,
+            lost_line,
+            directory_by_event,
+            quorum_by_line,
+            ..
         } = self;
-        let clock = align(&stamps).map(|(clock, times)| {
+        let clock = align(&timestamps).map(|(clock, times)| {
             events.iter_mut().zip(times).for_each(|(event, at_us)| event.at_us = at_us);
             clock
         });
-        let files = stamps.len();
-        let lengths: Vec<usize> = stamps.into_iter().map(|file| file.len()).collect();
-        let mut by_node_and_file = vec![vec![Vec::new(); files]; nodes.names.len()];
-        let file_of_each = lengths.into_iter().enumerate().flat_map(|(file, length)| std::iter::repeat_n(file, length));
-        for (position, (event, file)) in events.iter().zip(file_of_each).enumerate() {
+        let file_count = timestamps.len();
+        let event_counts: Vec<usize> = timestamps.into_iter().map(|file| file.len()).collect();
+        let mut by_node_and_file = vec![vec![Vec::new(); file_count]; nodes.names.len()];
+        let file_of_each_event =
+            event_counts.into_iter().enumerate().flat_map(|(file, length)| std::iter::repeat_n(file, length));
+        for (position, (event, file)) in events.iter().zip(file_of_each_event).enumerate() {
             by_node_and_file[event.node.index()][file].push(position);
         }
         let mut sequences = Vec::new();
-        for mut files in by_node_and_file {
+        for mut positions_by_file in by_node_and_file {
             if format == Format::Kafka {
-                infer::drop_announcements(&events, &mut files);
+                infer::drop_announcements(&events, &mut positions_by_file);
             }
-            let sequence = rotation::join(&mut events, files, clock, format);
+            let sequence = rotation::join_files(&mut events, positions_by_file, clock, format);
             infer::infer_missing_values(&mut events, &sequence, format);
             sequences.push(sequence);
         }
-        let histories = histories::split(&mut events, sequences, format, &directories);
+        let histories = histories::split(&mut events, sequences, format, &directory_by_event);
         let is_single_history = histories.len() == 1;
-        let section = |History { restart, mut sequences, reformatted }| {
+        let section = |History { restart, mut sequences, reformatted_nodes: reformatted }| {
             let (mut events, clock) = if is_single_history {
                 (std::mem::take(&mut events), clock)
             } else {
                 extract_history(&events, &mut sequences, clock)
             };
-            if clock.is_none() && files > 1 {
+            if clock.is_none() && file_count > 1 {
                 sequences.iter().for_each(|sequence| use_terms_as_time(&mut events, sequence));
             }
             // Only known systems such as etcd have several histories, and their logs have no RPC ids.
-            let tags = if is_single_history { std::mem::take(&mut tags) } else { Vec::new() };
-            let mut calls = Calls::new(&events, tags, is_recorded, lost_line);
-            calls.silence_us = test.silence_us;
-            let mut moved =
+            let call_tags = if is_single_history { std::mem::take(&mut call_tags) } else { Vec::new() };
+            let mut calls = Calls::new(&events, call_tags, is_recorded, lost_line);
+            calls.silence_us = test_outcome.silence_us;
+            let mut moved_count =
                 order::interleave(&mut events, &mut calls, &sequences, format, clock.is_some_and(Clock::is_coarse));
-            calls.quorums = events.iter().filter_map(|event| Some((event.line, *quorums.get(&event.line)?))).collect();
+            calls.quorums =
+                events.iter().filter_map(|event| Some((event.line, *quorum_by_line.get(&event.line)?))).collect();
             if clock.is_none() {
                 events.iter_mut().zip(0..).for_each(|(event, position)| event.at_us = position * UNTIMED_SPACING_US);
-                moved = 0;
+                moved_count = 0;
             }
             let print_mistakes =
                 if format.is_known_system() { Vec::new() } else { print_mistakes::correct_mistakes(&mut events) };
-            let trace = Trace { format, names: nodes.names.clone(), events, unread: (0, Vec::new()), moved };
+            let trace =
+                Trace { format, names: nodes.names.clone(), events, unread: (0, Vec::new()), moved: moved_count };
             Section {
                 title: title.clone(),
                 trace,
@@ -240,7 +263,7 @@ impl Cluster {
                 omitted_observers: nodes.omitted_observers,
                 restart,
                 reformatted,
-                test: test.clone(),
+                test: test_outcome.clone(),
                 troubles: Vec::new(),
                 calls,
                 misprints: print_mistakes,
@@ -267,12 +290,13 @@ fn extract_history(
 
 /// Whether a file seems to be cut off within the term of its last line, as in "at term 1" after "at term 12". The term
 /// then falls, and has fewer digits than the node's next term would have.
-fn has_truncated_term(event: &Event, earlier: &[Event]) -> bool {
-    let previous = earlier.iter().rev().filter(|other| other.node == event.node).find_map(|other| other.now.term);
-    let is_cut = |(term, previous): (u32, u32)| {
-        term < previous && term.checked_ilog10() < previous.saturating_add(1).checked_ilog10()
+fn has_truncated_term(event: &Event, earlier_events: &[Event]) -> bool {
+    let previous_term =
+        earlier_events.iter().rev().filter(|other| other.node == event.node).find_map(|other| other.now.term);
+    let is_cut = |(term, previous_term): (u32, u32)| {
+        term < previous_term && term.checked_ilog10() < previous_term.saturating_add(1).checked_ilog10()
     };
-    event.now.term.zip(previous).is_some_and(is_cut)
+    event.now.term.zip(previous_term).is_some_and(is_cut)
 }
 
 /// Sets the time of each event to its node's term. Without times, terms are the only clock that separate files share.

@@ -12,7 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// The nodes of a [section](crate::trace::Section).
 pub(super) struct Nodes {
     /// By the identifier that the log uses, such as etcd's member ID or a server's address.
-    ids: BTreeMap<String, ReplicaId>,
+    ids_by_log_name: BTreeMap<String, ReplicaId>,
     /// The display names, indexed by [`ReplicaId`].
     pub names: Vec<String>,
     pub omitted_observers: usize,
@@ -38,9 +38,9 @@ impl Nodes {
             let leader_and_vote = parsed_line.leader.iter().chain(parsed_line.vote.iter().flatten());
             let peers =
                 leader_and_vote.filter(|name| *name != "0" || format == Format::Kafka).chain(parsed_line.peers());
-            members.extend(peers.map(|peer| servers.name(peer, parsed_line.time).to_owned()));
-            let may_observe = matches!(parsed_line.role, None | Some(RoleKind::Follower | RoleKind::Unattached));
-            let group = if format == Format::Kafka && may_observe { &mut observers } else { &mut members };
+            members.extend(peers.map(|peer| servers.server_name(peer, parsed_line.time).to_owned()));
+            let may_be_observer = matches!(parsed_line.role, None | Some(RoleKind::Follower | RoleKind::Unattached));
+            let group = if format == Format::Kafka && may_be_observer { &mut observers } else { &mut members };
             group.insert(parsed_line.node);
             if members.len() > usize::from(REPLICAS_MAX) {
                 return Err(ReadError::TooManyNodes);
@@ -53,42 +53,48 @@ impl Nodes {
         // A node is shown under its alias, such as `infra1`, unless that is another node's identifier.
         let name = |id: &String| match aliases.get(id) {
             // A replacement often has its predecessor's name.
-            Some(alias) if aliases.values().filter(|other| *other == alias).count() > 1 => format!("{alias} ({id})"),
+            Some(alias) if aliases.values().filter(|other_alias| *other_alias == alias).count() > 1 => {
+                format!("{alias} ({id})")
+            }
             Some(alias) if !members.contains(alias) => alias.clone(),
             _ => id.clone(),
         };
-        let sorted: BTreeSet<_> =
+        let sorted_members: BTreeSet<_> =
             members.iter().map(|id| (name(id).parse().unwrap_or(u64::MAX), name(id), id)).collect();
         Ok(Self {
-            ids: sorted.iter().zip(0..).map(|(&(_, _, id), number)| (id.clone(), ReplicaId(number))).collect(),
-            names: sorted.into_iter().map(|(_, name, _)| name).collect(),
+            ids_by_log_name: sorted_members
+                .iter()
+                .zip(0..)
+                .map(|(&(_, _, id), number)| (id.clone(), ReplicaId(number)))
+                .collect(),
+            names: sorted_members.into_iter().map(|(_, name, _)| name).collect(),
             omitted_observers,
         })
     }
 
     /// The name that the report gives a node.
     pub(super) fn name(&self, id: &str) -> Option<&String> {
-        self.ids.get(id).map(|id| &self.names[id.index()])
+        self.ids_by_log_name.get(id).map(|id| &self.names[id.index()])
     }
 
     /// The event of a parsed line; `None` if it is no event, or that of an omitted observer.
-    pub(super) fn event(&self, line: u32, parsed_line: ParsedLine, servers: &Servers) -> Option<Event> {
-        let id = |name: &str| self.ids.get(servers.name(name, parsed_line.time)).copied();
-        let node = *self.ids.get(&parsed_line.node).filter(|_| parsed_line.is_event())?;
+    pub(super) fn event(&self, line_number: u32, parsed_line: ParsedLine, servers: &Servers) -> Option<Event> {
+        let id_of = |name: &str| self.ids_by_log_name.get(servers.server_name(name, parsed_line.time)).copied();
+        let node = *self.ids_by_log_name.get(&parsed_line.node).filter(|_| parsed_line.is_event())?;
         let state = ReportedState {
             role: parsed_line.role,
             term: parsed_line.term,
-            vote: parsed_line.vote.map(|vote| vote.as_deref().and_then(id)),
-            leader: parsed_line.leader.as_deref().and_then(id),
+            vote: parsed_line.vote.map(|vote| vote.as_deref().and_then(id_of)),
+            leader: parsed_line.leader.as_deref().and_then(id_of),
             commit: parsed_line.commit,
             last: parsed_line.last,
             last_term: parsed_line.last_term,
             log: parsed_line.log,
-            voters: parsed_line.voters.map(|voters| voters.iter().filter_map(|name| id(name)).collect()),
+            voters: parsed_line.voters.map(|voters| voters.iter().filter_map(|name| id_of(name)).collect()),
         };
         // A line that does not name its own node leaves that name empty in its message, so an unknown name means
         // `node`. The time is set later, when the clocks of the files are aligned.
-        let event_kind = parsed_line.event_kind.numbered(|name| id(name).unwrap_or(node));
-        Some(Event { line, at_us: 0, node, what: event_kind, now: state })
+        let event_kind = parsed_line.event_kind.with_node_ids(|name| id_of(name).unwrap_or(node));
+        Some(Event { line: line_number, at_us: 0, node, what: event_kind, now: state })
     }
 }

@@ -39,35 +39,36 @@ impl Numbering {
 
     /// Compares the increase between successive ids with both kinds of counter. Unless the recorder has printed them
     /// (`is_from_recorder`), the ids are treated as a counter only if most of them follow one.
-    pub(super) fn new(mut requests: impl Iterator<Item = NumberedRequest>, is_recorded: bool) -> Self {
-        let Some(first) = requests.next() else {
-            return Self { missing_from: is_recorded.then_some(0), ..Self::UNKNOWN };
+    pub(super) fn new(mut requests: impl Iterator<Item = NumberedRequest>, is_from_recorder: bool) -> Self {
+        let Some(first_request) = requests.next() else {
+            return Self { missing_from: is_from_recorder.then_some(0), ..Self::UNKNOWN };
         };
-        let (mut previous, mut first_gap, mut skips_calls) = (first, None, false);
+        let (mut previous_request, mut first_gap_line, mut skips_calls) = (first_request, None, false);
         let (mut line_counter_matches, mut call_counter_matches, mut pair_count) = (0, 0, 0);
         for request in requests {
-            let Some(increase) = request.id.checked_sub(previous.id).filter(|&increase| increase > 0) else {
+            let Some(id_increase) = request.id.checked_sub(previous_request.id).filter(|&id_increase| id_increase > 0)
+            else {
                 return Self::UNKNOWN;
             };
-            let counts_lines = increase == request.event_count - previous.event_count;
-            first_gap = first_gap.or((!counts_lines).then_some(previous.line + 1));
-            skips_calls |= increase > 1 && (is_recorded || !request.follows_stop);
+            let counts_lines = id_increase == request.event_count - previous_request.event_count;
+            first_gap_line = first_gap_line.or((!counts_lines).then_some(previous_request.line + 1));
+            skips_calls |= id_increase > 1 && (is_from_recorder || !request.follows_stop);
             line_counter_matches += u64::from(counts_lines);
-            call_counter_matches += u64::from(increase == 1);
-            (previous, pair_count) = (request, pair_count + 1);
+            call_counter_matches += u64::from(id_increase == 1);
+            (previous_request, pair_count) = (request, pair_count + 1);
         }
         // The nodes' starts precede the first request, so a counter of lines is above 1 there.
-        let has_all_earlier_lines = first.id > 1 && first.id == first.event_count;
-        let counts_calls = call_counter_matches > line_counter_matches || first.id <= 1;
-        match first_gap {
+        let has_all_earlier_lines = first_request.id > 1 && first_request.id == first_request.event_count;
+        let counts_calls = call_counter_matches > line_counter_matches || first_request.id <= 1;
+        match first_gap_line {
             // At most half of the successive pairs fit either counter, so the ids are something else.
-            _ if !is_recorded && 2 * line_counter_matches.max(call_counter_matches) <= pair_count => Self::UNKNOWN,
+            _ if !is_from_recorder && 2 * line_counter_matches.max(call_counter_matches) <= pair_count => Self::UNKNOWN,
             _ if counts_calls && !skips_calls => {
-                Self { first_call: Some(first.id), lacks_start: first.id > 1, ..Self::UNKNOWN }
+                Self { first_call: Some(first_request.id), lacks_start: first_request.id > 1, ..Self::UNKNOWN }
             }
             None if !counts_calls => Self { counts_lines: true, lacks_start: !has_all_earlier_lines, ..Self::UNKNOWN },
             Some(_) if !counts_calls && has_all_earlier_lines => {
-                Self { counts_lines: true, missing_from: first_gap, ..Self::UNKNOWN }
+                Self { counts_lines: true, missing_from: first_gap_line, ..Self::UNKNOWN }
             }
             // Lines are missing, but the ids do not show where.
             _ => Self { missing_from: Some(0), ..Self::UNKNOWN },

@@ -19,8 +19,9 @@ pub fn message_key(message: &Message) -> MessageKey {
     let Message { kind, is_answer, from, to, term, index, log_term, entries, ok, .. } = *message;
     // Only one of the two nodes logs the candidate's last entry, so it cannot identify a vote message.
     let (index, log_term) = if matches!(kind, Kind::Vote | Kind::PreVote) { (None, None) } else { (index, log_term) };
-    let numbers = [term.map(u64::from), index, log_term.map(u64::from), entries.map(u64::from), ok.map(u64::from)];
-    (kind, is_answer, [from.0, to.0], numbers)
+    let numeric_fields =
+        [term.map(u64::from), index, log_term.map(u64::from), entries.map(u64::from), ok.map(u64::from)];
+    (kind, is_answer, [from.0, to.0], numeric_fields)
 }
 
 /// A node's progress within a term.
@@ -37,13 +38,13 @@ type Milestone = (ReplicaId, u32, TermProgress);
 /// The milestones that an event reaches. Only role changes count, because a truncated log may first mention a term long
 /// after the node entered it.
 fn milestones(event: &Event) -> impl Iterator<Item = Milestone> {
-    let steps: &[TermProgress] = match (&event.what, event.now.role) {
+    let progress_made: &[TermProgress] = match (&event.what, event.now.role) {
         (EventKind::State, Some(RoleKind::Leader)) => &[TermProgress::Entered, TermProgress::Won],
         (EventKind::State, Some(RoleKind::Follower | RoleKind::Candidate)) => &[TermProgress::Entered],
         (EventKind::Note(Note::Transfer), _) => &[TermProgress::Transferred],
         _ => &[],
     };
-    steps.iter().filter_map(|&progress| Some((event.node, event.now.term?, progress)))
+    progress_made.iter().filter_map(|&progress| Some((event.node, event.now.term?, progress)))
 }
 
 /// The milestone that another node must have reached before this event. For example, a vote for a candidate follows the
@@ -61,57 +62,61 @@ fn required_milestone(event: &Event) -> Option<Milestone> {
 }
 
 /// For each event, the event on another node that must precede it.
-fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: Format) -> Vec<Option<usize>> {
+fn causes(events: &[Event], calls: &Calls, node_sequences: &[Vec<usize>], format: Format) -> Vec<Option<usize>> {
     // An event with an RPC id follows the previous line of its call. Only the others are matched by their content.
-    let untagged = || sequences.iter().flatten().filter(|&&position| !calls.has_id(position));
-    let untagged_events = || untagged().map(|&position| (position, &events[position]));
+    let positions_without_id = || node_sequences.iter().flatten().filter(|&&position| !calls.has_id(position));
+    let events_without_id = || positions_without_id().map(|&position| (position, &events[position]));
     // First list the causes that some event needs: the messages that arrive, and the required milestones.
-    let mut sends: BTreeMap<MessageKey, Vec<usize>> = BTreeMap::new();
-    let mut reached: BTreeMap<Milestone, Option<usize>> = BTreeMap::new();
-    for (_, event) in untagged_events() {
+    let mut send_positions: BTreeMap<MessageKey, Vec<usize>> = BTreeMap::new();
+    let mut milestone_positions: BTreeMap<Milestone, Option<usize>> = BTreeMap::new();
+    for (_, event) in events_without_id() {
         match &event.what {
             // Pre-votes repeat without anything that identifies the round.
             EventKind::Receive(message) if format.is_known_system() && message.kind == Kind::PreVote => {}
             EventKind::Receive(message) if message.from != message.to => {
-                sends.insert(message_key(message), Vec::new());
+                send_positions.insert(message_key(message), Vec::new());
             }
-            _ if format.is_known_system() => reached.extend(required_milestone(event).map(|needed| (needed, None))),
+            _ if format.is_known_system() => {
+                milestone_positions.extend(required_milestone(event).map(|milestone| (milestone, None)))
+            }
             _ => {}
         }
     }
     // A node can become a follower without changing its term, so such a line enters a term only if the term has risen.
     let mut stays_in_term = vec![false; events.len()];
-    for sequence in sequences {
+    for sequence in node_sequences {
         let mut term = None;
         for &position in sequence {
             let Event { what: event_kind, now: state, .. } = &events[position];
-            stays_in_term[position] =
-                state.role == Some(RoleKind::Follower) && term.is_none_or(|before| Some(before) >= state.term);
+            stays_in_term[position] = state.role == Some(RoleKind::Follower)
+                && term.is_none_or(|previous_term| Some(previous_term) >= state.term);
             term = state.term.or(term).filter(|_| *event_kind != EventKind::Note(Note::Gap));
         }
     }
     // Then find these causes. Going backwards leaves the earliest event of each milestone, and lets `pop` return the
     // earliest send of each message.
-    let mut victories = BTreeMap::new();
-    for (position, event) in untagged_events().rev() {
+    let mut victories_by_term = BTreeMap::new();
+    for (position, event) in events_without_id().rev() {
         if let EventKind::Send(message) = &event.what {
-            sends.entry(message_key(message)).and_modify(|sends| sends.push(position));
+            send_positions.entry(message_key(message)).and_modify(|send_positions| send_positions.push(position));
         }
         for milestone @ (_, term, progress) in milestones(event).filter(|_| !stays_in_term[position]) {
-            victories.extend((progress == TermProgress::Won).then_some((term, position)));
-            reached.entry(milestone).and_modify(|first| *first = Some(position));
+            victories_by_term.extend((progress == TermProgress::Won).then_some((term, position)));
+            milestone_positions.entry(milestone).and_modify(|first_position| *first_position = Some(position));
         }
     }
     let mut causes: Vec<_> = (0..events.len()).map(|position| calls.previous(position)).collect();
-    for (position, event) in untagged_events() {
+    for (position, event) in events_without_id() {
         causes[position] = match &event.what {
-            EventKind::Receive(message) => sends.get_mut(&message_key(message)).and_then(Vec::pop),
+            EventKind::Receive(message) => send_positions.get_mut(&message_key(message)).and_then(Vec::pop),
             _ => required_milestone(event).and_then(|milestone @ (_, term, progress)| {
                 // The log may lack the victory of the leader that this event names. The event must then still follow
                 // the victory of an earlier term that has the same timestamp.
-                let earlier = victories.range(..term).next_back().map(|(_, &position)| position);
-                let is_tied = |&earlier: &usize| progress == TermProgress::Won && events[earlier].at_us == event.at_us;
-                reached.get(&milestone)?.or(earlier.filter(is_tied))
+                let earlier_victory = victories_by_term.range(..term).next_back().map(|(_, &position)| position);
+                let is_tied = |&earlier_victory: &usize| {
+                    progress == TermProgress::Won && events[earlier_victory].at_us == event.at_us
+                };
+                milestone_positions.get(&milestone)?.or(earlier_victory.filter(is_tied))
             }),
         };
     }
@@ -124,38 +129,38 @@ fn causes(events: &[Event], calls: &Calls, sequences: &[Vec<usize>], format: For
 pub(super) fn interleave(
     events: &mut Vec<Event>,
     calls: &mut Calls,
-    sequences: &[Vec<usize>],
+    node_sequences: &[Vec<usize>],
     format: Format,
     is_coarse: bool,
 ) -> usize {
-    let causes = causes(events, calls, sequences, format);
-    let mut queues: Vec<&[usize]> = sequences.iter().map(Vec::as_slice).collect();
+    let causes = causes(events, calls, node_sequences, format);
+    let mut queues: Vec<&[usize]> = node_sequences.iter().map(Vec::as_slice).collect();
     // The new position of each event that has been placed.
-    let mut targets: Vec<Option<usize>> = vec![None; events.len()];
-    let (mut length, mut moved_count, mut now_us) = (0, 0, 0);
+    let mut new_positions: Vec<Option<usize>> = vec![None; events.len()];
+    let (mut placed_count, mut moved_count, mut now_us) = (0, 0, 0);
     let tolerance_us = if is_coarse { 1_000_000 } else { 0 };
     loop {
         // If every node waits for another, the lines contradict each other, and the earliest goes first.
-        let waits = |position: usize| causes[position].is_some_and(|cause| targets[cause].is_none());
-        let pending = queues.iter_mut().filter(|queue| !queue.is_empty());
-        let next = pending.min_by_key(|queue| (waits(queue[0]), events[queue[0]].at_us, queue[0]));
-        let Some(&position) = next.and_then(|queue| queue.split_off_first()) else { break };
+        let awaits_cause = |position: usize| causes[position].is_some_and(|cause| new_positions[cause].is_none());
+        let nonempty_queues = queues.iter_mut().filter(|queue| !queue.is_empty());
+        let next_queue = nonempty_queues.min_by_key(|queue| (awaits_cause(queue[0]), events[queue[0]].at_us, queue[0]));
+        let Some(&position) = next_queue.and_then(|queue| queue.split_off_first()) else { break };
         let event = &mut events[position];
         moved_count += usize::from(event.at_us + tolerance_us < now_us && causes[position].is_some());
         now_us = now_us.max(event.at_us);
         event.at_us = now_us;
-        targets[position] = Some(length);
-        length += 1;
+        new_positions[position] = Some(placed_count);
+        placed_count += 1;
     }
     drop(causes);
-    calls.reorder(&targets, length);
+    calls.reorder(&new_positions, placed_count);
     // Permuted in place, because the events are most of an import's memory.
     for position in 0..events.len() {
-        while let Some(target) = targets[position].filter(|&target| target != position) {
-            events.swap(position, target);
-            targets.swap(position, target);
+        while let Some(new_position) = new_positions[position].filter(|&new_position| new_position != position) {
+            events.swap(position, new_position);
+            new_positions.swap(position, new_position);
         }
     }
-    events.truncate(length);
+    events.truncate(placed_count);
     moved_count
 }

@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 /// The largest accepted log index, so that arithmetic on indexes cannot overflow.
 pub(super) const INDEX_MAX: u64 = (1 << 53) - 1;
 /// The longest accepted node name, in bytes.
-const NAME_MAX: usize = 300;
+const NAME_BYTES_MAX: usize = 300;
 
 /// A member's display name, from a line that is not an event.
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -70,7 +70,7 @@ impl ParsedLine {
     }
 
     /// Whether its line counts as understood. A line that only gives a time or names the cluster does not.
-    pub(super) const fn is_counted(&self) -> bool {
+    pub(super) const fn counts_as_understood(&self) -> bool {
         !self.event_kind.is_pause() && !matches!(self.identity, Some(Identity::Cluster(_)))
     }
 
@@ -111,8 +111,8 @@ impl ParsedLine {
             }
         }
         let names = self.peers().chain([&self.node]).chain(&self.leader).chain(self.vote.iter().flatten());
-        if names.map(String::len).max() > Some(NAME_MAX) {
-            return Err(format!("a node name must have at most {NAME_MAX} bytes"));
+        if names.map(String::len).max() > Some(NAME_BYTES_MAX) {
+            return Err(format!("a node name must have at most {NAME_BYTES_MAX} bytes"));
         }
         Ok(self)
     }

@@ -33,7 +33,7 @@ pub struct ProblemReport {
 
 impl ProblemReport {
     /// Whether both are about the same problem. An unreachable peer is one problem even if its errors differ.
-    pub(super) fn is_same(&self, other: &Self) -> bool {
+    pub(super) fn is_same_problem(&self, other: &Self) -> bool {
         (self.problem, &self.node, &self.subject) == (other.problem, &other.node, &other.subject)
             && (self.problem == Problem::UnreachablePeer || self.detail == other.detail)
     }

@@ -36,7 +36,7 @@ struct LineSource {
 
 impl LineSource {
     fn source(&self) -> &str {
-        sources::key(&self.origin, &self.file)
+        sources::source_key(&self.origin, &self.file)
     }
 }
 
@@ -45,11 +45,11 @@ const REPORTS_MAX: usize = REPLICAS_MAX as usize;
 /// In a log with several elections, a problem is reported only if it has this many lines.
 const PERSISTENT_LINES_MIN: u32 = 50;
 
-const fn format(report: &ProblemReport) -> Format {
+const fn log_format(report: &ProblemReport) -> Format {
     if matches!(report.problem, Problem::WrongVoterKey) { Format::Kafka } else { Format::Hashicorp }
 }
 
-fn product(line: &str) -> Option<&'static str> {
+fn product_name(line: &str) -> Option<&'static str> {
     let markers =
         [("storage.raft", "Vault"), ("nomad", "Nomad"), ("agent.server", "Consul"), ("raft", "hashicorp/raft")];
     markers.into_iter().find(|(marker, _)| line.contains(marker)).map(|(_, product)| product)
@@ -70,21 +70,30 @@ impl ProblemReports {
             "|ejecting (?:pre-)?vote request|sent a voter key",
         ));
         let Some(statement) = STATEMENT.find(line) else { return false };
-        let rest = &line[statement.end()..];
-        let found = match statement.as_str() {
-            text if text.starts_with("ailed") => self.unreachable_peer(rest),
-            text if text.starts_with("ejecting") => rejected_candidate(rest),
-            _ => wrong_voter_key(rest),
+        let after_statement = &line[statement.end()..];
+        let parsed_problem = match statement.as_str() {
+            text if text.starts_with("ailed") => self.parse_unreachable_peer(after_statement),
+            text if text.starts_with("ejecting") => parse_rejected_candidate(after_statement),
+            _ => parse_wrong_voter_key(after_statement),
         };
-        let Some((problem, subject, detail)) = found else { return false };
-        let author = match problem {
-            Problem::WrongVoterKey => kafka_node(line).map(|node| ("Kafka", node)),
-            _ => product(line).map(|system| (system, source(file, line))),
+        let Some((problem, subject, detail)) = parsed_problem else { return false };
+        let system_and_node = match problem {
+            Problem::WrongVoterKey => kafka_node(line).map(|node_name| ("Kafka", node_name)),
+            _ => product_name(line).map(|system| (system, source(file, line))),
         };
-        let Some((system, node)) = author else { return false };
-        let [system, node, subject, detail] = [system, node, subject, detail].map(shortened);
+        let Some((system, node_name)) = system_and_node else { return false };
+        let [system, node_name, subject, detail] = [system, node_name, subject, detail].map(shortened);
         let time = timestamp::of_line(line, statement.start());
-        let report = ProblemReport { problem, system, node, subject, detail, count: 1, lines: [line_number; 2], time };
+        let report = ProblemReport {
+            problem,
+            system,
+            node: node_name,
+            subject,
+            detail,
+            count: 1,
+            lines: [line_number; 2],
+            time,
+        };
         let line_source = LineSource { file: file.to_owned(), origin: origin(line).to_owned() };
         self.add(report, Some(line_source).filter(|_| problem != Problem::WrongVoterKey));
         true
@@ -92,7 +101,7 @@ impl ProblemReports {
 
     /// Parses the peer and the error from the text after "failed to contact" or the like, and records the peer's
     /// address.
-    fn unreachable_peer<'a>(&mut self, rest: &'a str) -> Option<(Problem, &'a str, &'a str)> {
+    fn parse_unreachable_peer<'a>(&mut self, after_statement: &'a str) -> Option<(Problem, &'a str, &'a str)> {
         // `{Voter n2 10.0.0.2:8300}`, or the same ID and address as JSON.
         static SERVER: LazyRegex = LazyRegex::new(
             r#"\{(?:Voter|Nonvoter|Staging) (\S+) ([^\s}]+)\}|"ID": ?"([^"]+)", ?"Address": ?"([^"]+)""#,
@@ -102,38 +111,41 @@ impl ProblemReports {
             LazyRegex::new(r#"(?:server-id|peer)(?:=|": ?")([^\s"]+)|^ (\S+) in \d|^ (?:to )?(\S+:\d+): "#);
         // `error="connection refused"`, `error=EOF`, or the text after the peer and a colon.
         static ERROR: LazyRegex = LazyRegex::new(r#"error(?:="|": ?")((?:[^"\\]|\\.)*)|error=(\S+)|(?:\}|:\d+): (.+)"#);
-        let peer = match SERVER.captures(rest) {
-            Some(server) => {
-                let mut groups = server.iter().skip(1).flatten().map(|group| group.as_str());
+        let peer = match SERVER.captures(after_statement) {
+            Some(server_captures) => {
+                let mut groups = server_captures.iter().skip(1).flatten().map(|group| group.as_str());
                 let (id, address) = groups.next().zip(groups.next())?;
                 if self.addresses.len() < REPORTS_MAX {
                     self.addresses.insert(shortened(id), shortened(address));
                 }
                 address
             }
-            None => PEER.first_group(rest)?,
+            None => PEER.first_group(after_statement)?,
         };
-        Some((Problem::UnreachablePeer, peer, ERROR.first_group(rest).unwrap_or_default()))
+        Some((Problem::UnreachablePeer, peer, ERROR.first_group(after_statement).unwrap_or_default()))
     }
 
     /// Adds a report, or merges it into an earlier one about the same problem from the same source.
-    fn add(&mut self, new: ProblemReport, line_source: Option<LineSource>) {
+    fn add(&mut self, new_report: ProblemReport, line_source: Option<LineSource>) {
         let source = line_source.as_ref().map(LineSource::source);
-        let mut same_source =
+        let mut same_source_reports =
             self.reports.iter_mut().filter(|(_, line_source)| line_source.as_ref().map(LineSource::source) == source);
-        if let Some((known, _)) = same_source.find(|(known, _)| known.is_same(&new)) {
-            known.count += new.count;
-            known.lines = [known.lines[0].min(new.lines[0]), known.lines[1].max(new.lines[1])];
-            if !new.detail.is_empty() {
-                known.detail = new.detail;
+        if let Some((existing_report, _)) =
+            same_source_reports.find(|(existing_report, _)| existing_report.is_same_problem(&new_report))
+        {
+            existing_report.count += new_report.count;
+            existing_report.lines =
+                [existing_report.lines[0].min(new_report.lines[0]), existing_report.lines[1].max(new_report.lines[1])];
+            if !new_report.detail.is_empty() {
+                existing_report.detail = new_report.detail;
             }
         } else if self.reports.len() < REPORTS_MAX {
-            self.reports.push((new, line_source));
+            self.reports.push((new_report, line_source));
         }
     }
 
     /// Replaces the IDs of peers with their addresses.
-    pub(super) fn use_addresses(&mut self) {
+    pub(super) fn replace_ids_with_addresses(&mut self) {
         for (report, line_source) in std::mem::take(&mut self.reports) {
             let subject = self.addresses.get(&report.subject).unwrap_or(&report.subject).clone();
             self.add(ProblemReport { subject, ..report }, line_source);
@@ -143,20 +155,21 @@ impl ProblemReports {
     /// Gives the servers of one hashicorp/raft section their names in its election table.
     pub(super) fn name_servers<'a>(
         &mut self,
-        title: &str,
+        section_title: &str,
         authors: &Authors<'_>,
         display_name: impl Fn(&str) -> Option<&'a String>,
     ) {
         for (report, line_source) in &mut self.reports {
             // Several products may share a host and its journal. The titles of Vault's and Nomad's sections end with
             // the product's name.
-            let is_same_product =
-                ["Vault", "Nomad"].iter().all(|&text| title.ends_with(text) == (report.system == text));
+            let is_same_product = ["Vault", "Nomad"]
+                .iter()
+                .all(|&product| section_title.ends_with(product) == (report.system == product));
             let Some(LineSource { file, origin }) = line_source.as_ref().filter(|_| is_same_product) else { continue };
-            let [first, last] = report.lines.map(|line| authors.author_of_line(file, origin, line));
-            let Some(node) = display_name(first).filter(|_| first == last) else { continue };
-            report.node.clone_from(node);
-            if let Some(subject) = display_name(authors.servers.name(&report.subject, report.time)) {
+            let [first_author, last_author] = report.lines.map(|line| authors.author_of_line(file, origin, line));
+            let Some(node_name) = display_name(first_author).filter(|_| first_author == last_author) else { continue };
+            report.node.clone_from(node_name);
+            if let Some(subject) = display_name(authors.servers.server_name(&report.subject, report.time)) {
                 report.subject.clone_from(subject);
             }
             *line_source = None;
@@ -172,23 +185,23 @@ impl ProblemReports {
         }
         // With `true`, each system gets a section of its own.
         let mut splitter = Splitter::new(true);
-        for (report, _) in self.reports.iter().filter(|(report, _)| section_of(import, report).is_none()) {
+        for (report, _) in self.reports.iter().filter(|(report, _)| nearest_section_index(import, report).is_none()) {
             let parsed_line = ParsedLine { node: report.node.clone(), time: report.time, ..ParsedLine::default() };
             let record =
                 Record { line: report.lines[0], origin: "", may_lack_start: false, may_lack_end: false, parsed_line };
-            let added = splitter.add(format(report), String::new(), &record);
-            added.map_err(|problem| ReadError::File { name: String::new(), problem })?;
+            let add_result = splitter.add(log_format(report), String::new(), &record);
+            add_result.map_err(|problem| ReadError::File { name: String::new(), problem })?;
         }
         Ok(splitter.finish())
     }
 
     /// Gives each problem to its section.
-    pub(super) fn finish(self, import: &mut Import) {
+    pub(super) fn attach_to_sections(self, import: &mut Import) {
         let reports = self.reports.into_iter().map(|(report, _)| report);
         // Single rejections are part of any election.
         for report in reports.filter(|report| report.problem != Problem::RejectedCandidate || report.count > 1) {
-            if let Some(section) = section_of(import, &report) {
-                import.sections[section].troubles.push(report);
+            if let Some(section_index) = nearest_section_index(import, &report) {
+                import.sections[section_index].troubles.push(report);
             }
         }
         // A change of leader causes such lines, and the election table already explains it.
@@ -201,26 +214,26 @@ impl ProblemReports {
 }
 
 /// The section of the same system with the nearest line.
-fn section_of(import: &Import, report: &ProblemReport) -> Option<usize> {
-    let distance =
+fn nearest_section_index(import: &Import, report: &ProblemReport) -> Option<usize> {
+    let line_distance =
         |section: &Section| section.trace.events.iter().map(|event| event.line.abs_diff(report.lines[0])).min();
-    let sections = import.sections.iter().enumerate().filter(|(_, section)| section.trace.format == format(report));
-    sections.min_by_key(|(_, section)| distance(section)).map(|(index, _)| index)
+    let sections = import.sections.iter().enumerate().filter(|(_, section)| section.trace.format == log_format(report));
+    sections.min_by_key(|(_, section)| line_distance(section)).map(|(index, _)| index)
 }
 
 /// Parses the candidate and the reason from the text after "rejecting vote request", such as ` since we have a leader:
 /// from=10.0.0.2:8300`.
-fn rejected_candidate(rest: &str) -> Option<(Problem, &str, &str)> {
+fn parse_rejected_candidate(after_statement: &str) -> Option<(Problem, &str, &str)> {
     static CANDIDATE: LazyRegex = LazyRegex::new(r#"^ from (\S+) since|(?:from|candidate)(?:=|": ?")([^\s"]+)"#);
     static REASON: LazyRegex = LazyRegex::new(r" since ([a-z ]*[a-z])");
-    Some((Problem::RejectedCandidate, CANDIDATE.first_group(rest)?, REASON.first_group(rest)?))
+    Some((Problem::RejectedCandidate, CANDIDATE.first_group(after_statement)?, REASON.first_group(after_statement)?))
 }
 
 /// Parses the key that a request was addressed to, and the node's own key, from the text after Kafka's "sent a voter
 /// key".
-fn wrong_voter_key(rest: &str) -> Option<(Problem, &str, &str)> {
+fn parse_wrong_voter_key(after_statement: &str) -> Option<(Problem, &str, &str)> {
     static KEYS: LazyRegex = LazyRegex::new(r"ReplicaKey\((.*?)\)\]?\) in .* local key \((.*?)\);");
-    let keys = KEYS.captures(rest)?;
+    let keys = KEYS.captures(after_statement)?;
     Some((Problem::WrongVoterKey, keys.get(1)?.as_str(), keys.get(2)?.as_str()))
 }
 

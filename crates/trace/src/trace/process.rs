@@ -64,8 +64,8 @@ fn logger_time(line: &str) -> Option<(u64, usize)> {
         | \d{4}[-/]\d\d[-/]\d\d[T\x20][\d:.,]{8,}\S*\x20
           (?: [DINWEC]\x20\| | \[[A-Z]{3,5}\] | (?:INFO|WARN|ERROR)\b )     # capnslog, hclog, log4j"#,
     );
-    let found = TIME.find(line)?;
-    let mut digits = found.as_str().bytes().skip_while(|byte| !byte.is_ascii_digit());
+    let time_match = TIME.find(line)?;
+    let mut digits = time_match.as_str().bytes().skip_while(|byte| !byte.is_ascii_digit());
     // Consumes `length` bytes of the timestamp, and returns the number that their digits form.
     let mut take_number = |length| {
         digits.by_ref().take(length).filter(u8::is_ascii_digit).fold(0, |sum, byte| sum * 10 + u64::from(byte - b'0'))
@@ -73,8 +73,9 @@ fn logger_time(line: &str) -> Option<(u64, usize)> {
     // From the year to the second: each field's width with its separator, and how many make the next larger unit.
     let seconds = [(5, 0), (3, 12), (3, 31), (3, 24), (3, 60), (3, 60)]
         .into_iter()
-        .fold(0, |sum, (length, base)| sum * base + take_number(length));
-    let statement_start = if found.as_str().starts_with('"') { line.find('{').unwrap_or(0) } else { found.end() };
+        .fold(0, |sum, (length, radix)| sum * radix + take_number(length));
+    let statement_start =
+        if time_match.as_str().starts_with('"') { line.find('{').unwrap_or(0) } else { time_match.end() };
     Some((seconds * 1000 + take_number(3), statement_start))
 }
 
@@ -90,8 +91,8 @@ fn is_banner(line: &str) -> bool {
 /// The program that a syslog prefix names: `etcd` in `host etcd[71]: `.
 fn program(line: &str) -> &str {
     // Only the first 120 bytes are searched, since the prefix starts the line.
-    let head = &line[..line.floor_char_boundary(120)];
-    let tag = head.split_once("]: ").and_then(|(tag, _)| tag.rsplit_once('['));
+    let line_start = &line[..line.floor_char_boundary(120)];
+    let tag = line_start.split_once("]: ").and_then(|(tag, _)| tag.rsplit_once('['));
     tag.filter(|(_, pid)| pid.parse::<u32>().is_ok()).and_then(|(name, _)| name.rsplit(' ').next()).unwrap_or_default()
 }
 
@@ -99,15 +100,15 @@ fn program(line: &str) -> &str {
 #[derive(Debug, Default)]
 struct Process {
     /// The system and group of its latest Raft statement.
-    system: Option<(Format, String)>,
+    format_and_group: Option<(Format, String)>,
     /// Its latest line with a timestamp.
-    last: Option<TimedLine>,
+    last_timed_line: Option<TimedLine>,
     /// The pause in its output that counts as the downtime if a restart follows: the last line before the pause, and
     /// its length in milliseconds. Only pauses since the latest statement qualify.
     pause: Option<(TimedLine, u64)>,
     phase: Phase,
     /// A statement that waits for the next timestamp.
-    undated: Option<LocatedReading>,
+    undated_reading: Option<LocatedReading>,
     /// The peers to which requests have failed since its last other statement.
     failing_peers: Vec<String>,
     /// Whether its last statement is Consul's "No cluster leader".
@@ -139,45 +140,53 @@ enum Phase {
 
 impl Process {
     /// Records the timestamp of any line. If the line begins a restart, emits the pause before it as the downtime.
-    fn advance(&mut self, line: u32, text: &str, origin: &str, is_start: bool, ready: &mut Vec<LocatedReading>) {
+    fn advance(
+        &mut self,
+        line: u32,
+        text: &str,
+        origin: &str,
+        is_start: bool,
+        ready_readings: &mut Vec<LocatedReading>,
+    ) {
         if self.phase == Phase::Running && (is_start || is_banner(text)) {
             self.phase = Phase::AfterBanner;
         }
         let Some((ordinal_ms, statement_start)) = logger_time(text) else { return };
-        if self.undated.is_some() {
-            self.release_undated(timestamp::of_line(text, statement_start), ready);
+        if self.undated_reading.is_some() {
+            self.release_undated(timestamp::of_line(text, statement_start), ready_readings);
         }
-        if let Some(last) = self.last.as_mut().filter(|_| self.phase != Phase::Starting) {
-            let threshold_ms = self.pause.as_ref().map_or(0, |&(_, ms)| ms).clamp(PAUSE_MIN_MS, PAUSE_LONG_MS);
-            match ordinal_ms.checked_sub(last.ordinal_ms) {
-                Some(ms) if ms >= threshold_ms => {
+        if let Some(last_timed_line) = self.last_timed_line.as_mut().filter(|_| self.phase != Phase::Starting) {
+            let threshold_ms = self.pause.as_ref().map_or(0, |&(_, gap_ms)| gap_ms).clamp(PAUSE_MIN_MS, PAUSE_LONG_MS);
+            match ordinal_ms.checked_sub(last_timed_line.ordinal_ms) {
+                Some(gap_ms) if gap_ms >= threshold_ms => {
                     let (before_pause, pause_ms) = self.pause.get_or_insert_default();
-                    std::mem::swap(before_pause, last);
-                    *pause_ms = ms;
+                    std::mem::swap(before_pause, last_timed_line);
+                    *pause_ms = gap_ms;
                 }
                 // Another file begins here, or the newest line comes first.
-                None if last.ordinal_ms - ordinal_ms > PAUSE_LONG_MS => self.pause = None,
+                None if last_timed_line.ordinal_ms - ordinal_ms > PAUSE_LONG_MS => self.pause = None,
                 _ => {}
             }
         }
-        let last = self.last.get_or_insert_default();
-        (last.line, last.ordinal_ms, last.statement_start) = (line, ordinal_ms, statement_start);
-        text.clone_into(&mut last.text);
+        let last_timed_line = self.last_timed_line.get_or_insert_default();
+        (last_timed_line.line, last_timed_line.ordinal_ms, last_timed_line.statement_start) =
+            (line, ordinal_ms, statement_start);
+        text.clone_into(&mut last_timed_line.text);
         if self.phase == Phase::AfterBanner {
             self.phase = Phase::Starting;
-            ready.extend(self.take_pause(origin));
+            ready_readings.extend(self.take_pause(origin));
         }
     }
 
     /// Converts the recorded pause to a [`Note::Pause`] on the last line before it.
     fn take_pause(&mut self, origin: &str) -> Option<LocatedReading> {
-        let ((before, ms), (format, group)) = (self.pause.take()?, self.system.clone()?);
-        let time = before.stamp()?;
+        let ((line_before_pause, pause_ms), (format, group)) = (self.pause.take()?, self.format_and_group.clone()?);
+        let time = line_before_pause.stamp()?;
         // The ordinal overstates a pause across the end of a month.
-        let until_start_ms = self.last.as_ref()?.stamp()?.local_us.abs_diff(time.local_us) / 1000;
+        let until_start_ms = self.last_timed_line.as_ref()?.stamp()?.local_us.abs_diff(time.local_us) / 1000;
         let parsed_line = ParsedLine { time: Some(time), ..ParsedLine::default() }
-            .with_note(Note::Pause { ms: ms.min(until_start_ms) });
-        Some(LocatedReading::intact(before.line, origin, Reading { format, group, parsed_line }))
+            .with_note(Note::Pause { ms: pause_ms.min(until_start_ms) });
+        Some(LocatedReading::intact(line_before_pause.line, origin, Reading { format, group, parsed_line }))
     }
 
     /// Returns a [`Note::Follows`] for Consul's first successful write after "No cluster leader". Consul does not log
@@ -193,18 +202,18 @@ impl Process {
 
     /// Emits the statement that had no timestamp. It gets the later time of the lines before and after it, which can be
     /// either of them, because some logs list the newest line first.
-    fn release_undated(&mut self, next: Option<Stamp>, ready: &mut Vec<LocatedReading>) {
-        let Some(mut located) = self.undated.take() else { return };
-        let neighbours = self.last.as_ref().and_then(TimedLine::stamp).into_iter().chain(next);
-        located.reading.parsed_line.time = neighbours.max_by_key(|stamp| (stamp.scale, stamp.local_us));
-        ready.push(located);
+    fn release_undated(&mut self, next_stamp: Option<Stamp>, ready_readings: &mut Vec<LocatedReading>) {
+        let Some(mut located_reading) = self.undated_reading.take() else { return };
+        let neighbour_stamps = self.last_timed_line.as_ref().and_then(TimedLine::stamp).into_iter().chain(next_stamp);
+        located_reading.reading.parsed_line.time = neighbour_stamps.max_by_key(|stamp| (stamp.scale, stamp.local_us));
+        ready_readings.push(located_reading);
     }
 
     /// Emits a statement, unless it is redundant or must wait for a timestamp.
-    fn add(&mut self, mut located: LocatedReading, ready: &mut Vec<LocatedReading>) {
-        let Reading { format, group, parsed_line } = &mut located.reading;
+    fn add(&mut self, mut located_reading: LocatedReading, ready_readings: &mut Vec<LocatedReading>) {
+        let Reading { format, group, parsed_line } = &mut located_reading.reading;
         if !parsed_line.is_event() {
-            return ready.push(located);
+            return ready_readings.push(located_reading);
         }
         // The note only serves to reveal a leadership that no earlier line has shown.
         if parsed_line.event_kind == EventKind::Note(Note::SteppedDown) && self.shows_leadership {
@@ -214,12 +223,12 @@ impl Process {
             }
         }
         self.shows_leadership |= shows_leadership(parsed_line);
-        match &self.system {
+        match &self.format_and_group {
             // An agent's last line does not say which product it is.
             Some((Format::Hashicorp, product)) if group.is_empty() && parsed_line.event_kind == EventKind::Stop => {
                 group.clone_from(product);
             }
-            _ if parsed_line.role.is_some() => self.system = Some((*format, group.clone())),
+            _ if parsed_line.role.is_some() => self.format_and_group = Some((*format, group.clone())),
             _ => {}
         }
         if parsed_line.role.is_some() || parsed_line.event_kind == EventKind::Start {
@@ -237,13 +246,13 @@ impl Process {
             }
             _ => self.failing_peers.clear(),
         }
-        self.release_undated(parsed_line.time, ready);
+        self.release_undated(parsed_line.time, ready_readings);
         // A panic is the end of its process, so the next timestamp is not its own.
         let is_panic = matches!(parsed_line.event_kind, EventKind::Note(Note::LogLost { .. }));
-        if parsed_line.time.is_none() && self.last.is_some() && !is_panic {
-            self.undated = Some(located);
+        if parsed_line.time.is_none() && self.last_timed_line.is_some() && !is_panic {
+            self.undated_reading = Some(located_reading);
         } else {
-            ready.push(located);
+            ready_readings.push(located_reading);
         }
     }
 }
@@ -253,45 +262,56 @@ impl Process {
 pub(super) struct Processes {
     /// By the host or container in the line's prefix, and then by [`program`].
     by_origin: BTreeMap<String, BTreeMap<String, Process>>,
-    count: usize,
+    process_count: usize,
 }
 
 impl Processes {
     /// False until the file has a statement of a known system.
     pub(super) const fn has_any(&self) -> bool {
-        self.count > 0
+        self.process_count > 0
     }
 
     fn get(&mut self, origin: &str, text: &str) -> Option<&mut Process> {
         self.by_origin.get_mut(origin)?.get_mut(program(text))
     }
 
-    pub(super) fn add_unrelated(&mut self, line: u32, text: &str, origin: &str, ready: &mut Vec<LocatedReading>) {
+    pub(super) fn add_unrelated(
+        &mut self,
+        line: u32,
+        text: &str,
+        origin: &str,
+        ready_readings: &mut Vec<LocatedReading>,
+    ) {
         if let Some(process) = self.get(origin, text) {
-            process.advance(line, text, origin, false, ready);
-            ready.extend(process.detect_leader_recovery(line, text, origin));
+            process.advance(line, text, origin, false, ready_readings);
+            ready_readings.extend(process.detect_leader_recovery(line, text, origin));
         }
     }
 
-    pub(super) fn add(&mut self, located: LocatedReading, text: &str, ready: &mut Vec<LocatedReading>) {
-        let is_known_system = located.reading.format.is_known_system();
-        if is_known_system && self.count < PROCESSES_MAX && self.get(&located.origin, text).is_none() {
-            let by_program = self.by_origin.entry(located.origin.clone()).or_default();
+    pub(super) fn add(
+        &mut self,
+        located_reading: LocatedReading,
+        text: &str,
+        ready_readings: &mut Vec<LocatedReading>,
+    ) {
+        let is_known_system = located_reading.reading.format.is_known_system();
+        if is_known_system && self.process_count < PROCESSES_MAX && self.get(&located_reading.origin, text).is_none() {
+            let by_program = self.by_origin.entry(located_reading.origin.clone()).or_default();
             by_program.insert(program(text).to_owned(), Process::default());
-            self.count += 1;
+            self.process_count += 1;
         }
-        let process = if is_known_system { self.get(&located.origin, text) } else { None };
-        let Some(process) = process else { return ready.push(located) };
+        let process = if is_known_system { self.get(&located_reading.origin, text) } else { None };
+        let Some(process) = process else { return ready_readings.push(located_reading) };
         let is_start = matches!(
-            located.reading.parsed_line.event_kind,
+            located_reading.reading.parsed_line.event_kind,
             EventKind::Start | EventKind::Note(Note::NewServer | Note::ForcedNewCluster)
         );
-        process.advance(located.line, text, &located.origin, is_start, ready);
-        process.add(located, ready);
+        process.advance(located_reading.line, text, &located_reading.origin, is_start, ready_readings);
+        process.add(located_reading, ready_readings);
     }
 
-    pub(super) fn finish(&mut self, ready: &mut Vec<LocatedReading>) {
+    pub(super) fn finish(&mut self, ready_readings: &mut Vec<LocatedReading>) {
         let processes = std::mem::take(self).by_origin.into_values().flat_map(BTreeMap::into_values);
-        processes.for_each(|mut process| process.release_undated(None, ready));
+        processes.for_each(|mut process| process.release_undated(None, ready_readings));
     }
 }

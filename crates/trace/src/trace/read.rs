@@ -26,7 +26,7 @@ const PREAMBLE_MAX: usize = 1_000;
 
 /// The counts of an import when a test run began.
 #[derive(Clone, Copy, Debug, Default)]
-struct Counts {
+struct LineCounts {
     understood: usize,
     rejected: usize,
     unread: usize,
@@ -38,10 +38,10 @@ pub struct Importer {
     readers: Readers,
     processes: Processes,
     /// The parsed lines that `processes` has finished with, and that go to `splitter` next.
-    ready: Vec<LocatedReading>,
+    ready_readings: Vec<LocatedReading>,
     splitter: Splitter,
     problem_reports: ProblemReports,
-    counts_before_run: Counts,
+    counts_before_run: LineCounts,
     /// The number and text of the lines that look like the recorder's, but precede its first RPC in the current test
     /// run. They are read again if that RPC appears.
     preamble: Vec<(u32, String)>,
@@ -49,7 +49,7 @@ pub struct Importer {
     import: Import,
     /// The number of the current line, counted across all files.
     line: u32,
-    bytes: usize,
+    byte_count: usize,
     event_count: usize,
     unrelated_count: usize,
     /// If set, receives the text of the lines.
@@ -65,15 +65,15 @@ impl Importer {
         Ok(Self {
             readers: Readers::new(patterns)?,
             processes: Processes::default(),
-            ready: Vec::new(),
+            ready_readings: Vec::new(),
             splitter: Splitter::new(patterns.trim().is_empty()),
             problem_reports: ProblemReports::default(),
-            counts_before_run: Counts::default(),
+            counts_before_run: LineCounts::default(),
             preamble: Vec::new(),
             has_patterns: !patterns.trim().is_empty(),
             import: Import::default(),
             line: 0,
-            bytes: 0,
+            byte_count: 0,
             event_count: 0,
             unrelated_count: 0,
             excerpts: None,
@@ -93,7 +93,7 @@ impl Importer {
     }
 
     fn add_lines(&mut self, source: &mut dyn Read) -> Result<(), FileProblem> {
-        let (mut lines, first) = (Lines::new(source)?, self.line + 1);
+        let (mut lines, first_line_number) = (Lines::new(source)?, self.line + 1);
         // The unwrapper removes a log collector's envelope, such as Docker's JSON. One record may span several lines;
         // `record_start` then holds the number of the first.
         let (mut unwrapper, mut record_start) = (Unwrapper::new(!self.has_patterns), None);
@@ -101,32 +101,34 @@ impl Importer {
             && let Some(line) = lines.next()?
         {
             self.line += 1;
-            let start = record_start.take().unwrap_or(self.line);
+            let start_line = record_start.take().unwrap_or(self.line);
             match unwrapper.unwrap(&line.text) {
-                Unwrapped::Line(text) => self.add_line(start, &Line { text, ..line }, start == first)?,
-                Unwrapped::Batch(entries) => self.add_batch(start, entries)?,
-                Unwrapped::Incomplete => record_start = Some(start),
+                Unwrapped::Line(text) => {
+                    self.add_line(start_line, &Line { text, ..line }, start_line == first_line_number)?
+                }
+                Unwrapped::Batch(entries) => self.add_batch(start_line, entries)?,
+                Unwrapped::Incomplete => record_start = Some(start_line),
                 Unwrapped::Invalid(error) => {
-                    let line = self.line + 1 - first;
+                    let line = self.line + 1 - first_line_number;
                     return Err(FileProblem::Unreadable(format!("the export in line {line} is invalid JSON {error}")));
                 }
             }
             Limit::Lines.check(self.line as usize)?;
-            Limit::Bytes.check(self.bytes + lines.bytes)?;
+            Limit::Bytes.check(self.byte_count + lines.bytes_read)?;
         }
-        self.bytes += lines.bytes;
-        if let (Some(start), Unwrapped::Batch(entries)) = (record_start, unwrapper.finish()) {
-            self.add_batch(start, entries)?;
+        self.byte_count += lines.bytes_read;
+        if let (Some(start_line), Unwrapped::Batch(entries)) = (record_start, unwrapper.finish()) {
+            self.add_batch(start_line, entries)?;
         }
-        self.processes.finish(&mut self.ready);
-        self.split_ready()?;
+        self.processes.finish(&mut self.ready_readings);
+        self.split_ready_readings()?;
         self.splitter.end_file();
         Ok(())
     }
 
     /// Adds the entries of a log search tool's export. Each counts as a line, so that it can be cited.
-    fn add_batch(&mut self, start: u32, entries: Vec<String>) -> Result<(), FileProblem> {
-        for (entry, line_number) in entries.into_iter().zip(start..) {
+    fn add_batch(&mut self, start_line: u32, entries: Vec<String>) -> Result<(), FileProblem> {
+        for (entry, line_number) in entries.into_iter().zip(start_line..) {
             self.line = self.line.max(line_number);
             self.add_line(line_number, &Line { text: entry.into(), is_terminated: true }, false)?;
         }
@@ -134,10 +136,10 @@ impl Importer {
     }
 
     /// Passes `ready_readings` to the splitter, which assigns them to test runs and Raft groups.
-    fn split_ready(&mut self) -> Result<(), FileProblem> {
-        self.event_count += self.ready.len();
+    fn split_ready_readings(&mut self) -> Result<(), FileProblem> {
+        self.event_count += self.ready_readings.len();
         Limit::Events.check(self.event_count)?;
-        for LocatedReading { line, origin, may_lack_start, may_lack_end, reading } in self.ready.drain(..) {
+        for LocatedReading { line, origin, may_lack_start, may_lack_end, reading } in self.ready_readings.drain(..) {
             let record =
                 Record { line, origin: &origin, may_lack_start, may_lack_end, parsed_line: reading.parsed_line };
             self.splitter.add(reading.format, reading.group, &record)?;
@@ -147,7 +149,7 @@ impl Importer {
 
     fn start_run(&mut self) {
         let Import { understood, rejected, ref unread, .. } = self.import;
-        self.counts_before_run = Counts { understood, rejected, unread: unread.len() };
+        self.counts_before_run = LineCounts { understood, rejected, unread: unread.len() };
         self.preamble.clear();
     }
 
@@ -155,13 +157,13 @@ impl Importer {
     /// tested program's own output is ignored.
     fn read(&mut self, line_number: u32, text: &str) -> Result<Vec<Reading>, String> {
         let readings = self.readers.read(text);
-        let first = readings.iter().flatten().next();
-        let is_call = first.is_some_and(|reading| reading.parsed_line.call.is_some());
+        let first_reading = readings.iter().flatten().next();
+        let is_call = first_reading.is_some_and(|reading| reading.parsed_line.call.is_some());
         if !self.splitter.is_recording() {
-            let has_layout = first.is_some_and(|reading| reading.format == Format::Lines)
+            let has_layout = first_reading.is_some_and(|reading| reading.format == Format::Lines)
                 && !self.has_patterns
-                && recorded::has_layout(text);
-            let is_fragment = || first.is_none() && self.splitter.is_in_test() && recorded::is_fragment(text);
+                && recorded::has_recorder_layout(text);
+            let is_fragment = || first_reading.is_none() && self.splitter.is_in_test() && recorded::is_fragment(text);
             if has_layout && is_call && recorded::has_message_layout(text) && self.preamble.len() < PREAMBLE_MAX {
                 self.start_recording();
             } else if (has_layout || is_fragment()) && self.preamble.len() < PREAMBLE_MAX {
@@ -172,12 +174,12 @@ impl Importer {
             }
             return readings;
         }
-        if is_call || first.is_some() && recorded::has_layout(text) {
+        if is_call || first_reading.is_some() && recorded::has_recorder_layout(text) {
             return readings;
         }
         // An unreadable piece of a recorder line means that an event is lost. Anything else is the program's own
         // output.
-        if first.is_none() && recorded::is_fragment(text) {
+        if first_reading.is_none() && recorded::is_fragment(text) {
             self.splitter.record_lost_line(line_number);
             return readings;
         }
@@ -186,7 +188,7 @@ impl Importer {
 
     /// Reads the current run again, without the program's own lines.
     fn start_recording(&mut self) {
-        let Counts { understood, rejected, unread } = self.counts_before_run;
+        let LineCounts { understood, rejected, unread } = self.counts_before_run;
         (self.import.understood, self.import.rejected) = (understood, rejected);
         // Without a reason, the lines that were rejected in this run count as unrelated.
         self.import.unread[unread..].iter_mut().for_each(|line| line.why.clear());
@@ -196,7 +198,7 @@ impl Importer {
             let locate = |reading| LocatedReading::intact(line, "", reading);
             match self.readers.read(&text) {
                 Ok(readings) if !readings.is_empty() => {
-                    self.ready.extend(readings.into_iter().map(locate));
+                    self.ready_readings.extend(readings.into_iter().map(locate));
                     self.import.understood += 1;
                 }
                 _ => self.splitter.record_lost_line(line),
@@ -206,21 +208,21 @@ impl Importer {
 
     /// Handles a line without events. With a `rejection_reason`, it is invalid. Otherwise it is unrelated to Raft, and
     /// may be a test's header or a diagnostic from the recorder.
-    fn add_unread(&mut self, line_number: u32, text: &str, why: Option<String>) {
-        let count = if why.is_none() { &mut self.unrelated_count } else { &mut self.import.rejected };
+    fn add_unread_line(&mut self, line_number: u32, text: &str, rejection_reason: Option<String>) {
+        let count = if rejection_reason.is_none() { &mut self.unrelated_count } else { &mut self.import.rejected };
         *count += 1;
         if *count <= UNREAD_MAX {
-            self.import.unread.push(UnreadLine { line: line_number, why: why.unwrap_or_default() });
+            self.import.unread.push(UnreadLine { line: line_number, why: rejection_reason.unwrap_or_default() });
         }
-        if self.splitter.read_other(text) {
+        if self.splitter.read_non_raft_line(text) {
             self.start_run();
         }
         let Some(note) = text.trim_start().strip_prefix("raftwerk recorder: ") else { return };
         if let Some(reason) = note.strip_prefix("the rest of this run is not recorded: ") {
-            return self.splitter.halt(line_number, reason);
+            return self.splitter.record_halt(line_number, reason);
         }
         if note.starts_with("recording ends") {
-            self.splitter.halt(line_number, note);
+            self.splitter.record_halt(line_number, note);
         }
         let (notes, note) = (&mut self.import.recorder_notes, shortened(note));
         if notes.len() < NOTES_MAX && !notes.contains(&note) {
@@ -229,7 +231,7 @@ impl Importer {
     }
 
     /// Parses and counts one line, and passes on its events.
-    fn add_line(&mut self, line_number: u32, line: &Line<'_>, is_first: bool) -> Result<(), FileProblem> {
+    fn add_line(&mut self, line_number: u32, line: &Line<'_>, is_first_line: bool) -> Result<(), FileProblem> {
         if line.text.trim_start().is_empty() {
             return Ok(());
         }
@@ -237,9 +239,9 @@ impl Importer {
         let text = &*line.text;
         let readings = self.read(line_number, text);
         let is_trace_line = readings.iter().flatten().any(|reading| reading.format == Format::Lines);
-        let file = self.import.files.last().map_or("", |(name, _)| name);
+        let file_name = self.import.files.last().map_or("", |(name, _)| name);
         let is_problem =
-            !is_trace_line && !self.splitter.is_recording() && self.problem_reports.read(file, line_number, text);
+            !is_trace_line && !self.splitter.is_recording() && self.problem_reports.read(file_name, line_number, text);
         if let Some(excerpts) = &mut self.excerpts {
             excerpts.add(line_number, text, is_problem || readings.as_ref().is_ok_and(|readings| !readings.is_empty()));
         }
@@ -249,32 +251,33 @@ impl Importer {
                 if is_problem {
                     self.import.understood += 1;
                 } else {
-                    self.add_unread(line_number, text, unread.err());
+                    self.add_unread_line(line_number, text, unread.err());
                 }
                 if self.processes.has_any() {
-                    self.processes.add_unrelated(line_number, text, origin(text), &mut self.ready);
+                    self.processes.add_unrelated(line_number, text, origin(text), &mut self.ready_readings);
                 }
-                return self.split_ready();
+                return self.split_ready_readings();
             }
         };
         if self.splitter.is_between_tests() {
             self.import.between_tests += 1;
             return Ok(());
         }
-        self.import.understood += usize::from(readings.iter().any(|reading| reading.parsed_line.is_counted()));
+        self.import.understood +=
+            usize::from(readings.iter().any(|reading| reading.parsed_line.counts_as_understood()));
         for reading in readings {
             let is_known_system = reading.format.is_known_system();
-            let located = LocatedReading {
+            let located_reading = LocatedReading {
                 line: line_number,
                 origin: if is_known_system { origin(text).to_owned() } else { String::new() },
                 // An excerpt may begin in the middle of a node's ID, or end in the middle of a number.
-                may_lack_start: is_first && is_known_system && text.starts_with(&reading.parsed_line.node),
+                may_lack_start: is_first_line && is_known_system && text.starts_with(&reading.parsed_line.node),
                 may_lack_end: !line.is_terminated && text.ends_with(|character: char| character.is_ascii_digit()),
                 reading,
             };
-            self.processes.add(located, text, &mut self.ready);
+            self.processes.add(located_reading, text, &mut self.ready_readings);
         }
-        self.split_ready()
+        self.split_ready_readings()
     }
 
     /// Whether the files are the output of tests, and no patterns describe its lines.
@@ -291,23 +294,24 @@ impl Importer {
         let is_test_output = self.is_test_output();
         let mut import = self.import;
         import.empty_failures = std::mem::take(&mut self.splitter.empty_failures);
-        import.understood = import.understood.saturating_sub(self.splitter.late_lines);
-        import.between_tests += self.splitter.late_lines;
-        self.problem_reports.use_addresses();
-        for parts in self.splitter.finish() {
-            merge(parts, &mut import, &mut self.problem_reports)?;
+        import.understood = import.understood.saturating_sub(self.splitter.late_line_count);
+        import.between_tests += self.splitter.late_line_count;
+        self.problem_reports.replace_ids_with_addresses();
+        for section_parts in self.splitter.finish() {
+            merge(section_parts, &mut import, &mut self.problem_reports)?;
         }
-        for parts in self.problem_reports.missing_sections(&import)? {
-            merge(parts, &mut import, &mut self.problem_reports)?;
+        for section_parts in self.problem_reports.missing_sections(&import)? {
+            merge(section_parts, &mut import, &mut self.problem_reports)?;
         }
-        self.problem_reports.finish(&mut import);
+        self.problem_reports.attach_to_sections(&mut import);
         if !import.sections.is_empty() {
             return Ok(import);
         }
         Err(match (import.rejections().next(), import.files.first()) {
-            (Some(first), _) => {
-                ReadError::Rejected { location: import.locate(first.line).to_string(), why: first.why.clone() }
-            }
+            (Some(first_rejection), _) => ReadError::Rejected {
+                location: import.locate(first_rejection.line).to_string(),
+                why: first_rejection.why.clone(),
+            },
             (None, Some((name, _))) if import.lines == 0 && !name.is_empty() => {
                 ReadError::File { name: name.clone(), problem: FileProblem::Empty }
             }

@@ -16,7 +16,7 @@ const CHECKPOINT_INTERVAL: usize = 2_000;
 /// How long a message that never arrives is shown, in events.
 const LOST_MESSAGE_EVENTS: usize = 12;
 /// A node's response counts as the arrival of a vote request only if it follows within this time.
-const REACTION_US: u64 = 5_000_000;
+const REACTION_MAX_US: u64 = 5_000_000;
 
 /// A message in flight, with the indexes of the events that send and receive it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -57,7 +57,7 @@ pub struct Replay {
     pub turns: Vec<RoleTransition>,
     pub elections: Vec<Election>,
     /// For each node, the events that it logged, and those of them that state the end of its log.
-    own_events: Vec<Vec<usize>>,
+    events_by_node: Vec<Vec<usize>>,
     log_end_events: Vec<Vec<usize>>,
     /// For each node, the position from which it is part of the cluster.
     join_positions: Vec<usize>,
@@ -66,7 +66,7 @@ pub struct Replay {
     voter_changes: Vec<usize>,
     /// Whether each event is notable: a role, term, commit index or set of voters changes, a node votes or violates a
     /// rule, or the election table refers to the event.
-    notable: Vec<bool>,
+    notable_flags: Vec<bool>,
     /// Links the lines that belong to the same RPC.
     calls: Calls,
     checkpoints: Vec<Tracker>,
@@ -88,26 +88,26 @@ impl Replay {
     pub fn checked(trace: Trace, calls: Calls, faults: Vec<Fault>) -> Self {
         let mut tracker = Tracker::new(&trace, &calls);
         let (mut transitions, mut voter_changes) = (Vec::new(), Vec::new());
-        let (mut notable, mut checkpoints) = (Vec::new(), Vec::new());
-        let mut own_events = vec![Vec::new(); trace.names.len()];
-        let mut log_end_events = own_events.clone();
+        let (mut notable_flags, mut checkpoints) = (Vec::new(), Vec::new());
+        let mut events_by_node = vec![Vec::new(); trace.names.len()];
+        let mut log_end_events = events_by_node.clone();
         for (index, event) in trace.events.iter().enumerate() {
-            own_events[event.node.index()].push(index);
+            events_by_node[event.node.index()].push(index);
             log_end_events[event.node.index()].extend(event.now.last.map(|_| index));
             if index % CHECKPOINT_INTERVAL == 0 {
                 checkpoints.push(tracker.checkpoint());
             }
             let displayed_state =
                 |node: &InferredNode| (node.role.filter(|_| !node.is_down), node.term.unwrap_or(0), node.commit);
-            let voters = |node: &InferredNode| node.voters.filter(|_| node.role == Some(RoleKind::Leader));
+            let voters_if_leader = |node: &InferredNode| node.voters.filter(|_| node.role == Some(RoleKind::Leader));
             let inferred_node = &tracker.inferred_nodes()[event.node.index()];
             let (before @ (old_role, old_term, _), voters_before) =
-                (displayed_state(inferred_node), voters(inferred_node));
+                (displayed_state(inferred_node), voters_if_leader(inferred_node));
             tracker.advance(&trace.events, &calls, index);
             let inferred_node = &tracker.inferred_nodes()[event.node.index()];
             let after @ (role, term, _) = displayed_state(inferred_node);
             let have_voters_changed =
-                voters_before.zip(voters(inferred_node)).is_some_and(|(before, after)| before != after);
+                voters_before.zip(voters_if_leader(inferred_node)).is_some_and(|(before, after)| before != after);
             if have_voters_changed {
                 voter_changes.push(index);
             }
@@ -118,12 +118,12 @@ impl Replay {
             let is_vote = matches!(&event.what, EventKind::Send(message)
                 if message.is_answer && message.ok.is_some()
                     && (message.kind == Kind::Vote || message.index.is_none()));
-            notable.push(before != after || is_vote || have_voters_changed);
+            notable_flags.push(before != after || is_vote || have_voters_changed);
         }
-        faults.iter().for_each(|fault| notable[fault.event] = true);
+        faults.iter().for_each(|fault| notable_flags[fault.event] = true);
         let elections = listed_elections(&trace, &calls);
         for event in elections.iter().flat_map(|election| election.cause_event.into_iter().chain([election.event])) {
-            notable[event] = true;
+            notable_flags[event] = true;
         }
         let sends_append = |event: &Event| matches!(event.what, EventKind::Send(Message { kind: Kind::Append, .. }));
         let shows_replication = !trace.format.is_known_system() || trace.events.iter().any(sends_append);
@@ -136,12 +136,12 @@ impl Replay {
             flying: messages,
             turns: transitions,
             elections,
-            own_events,
+            events_by_node,
             log_end_events,
             join_positions,
             shows_replication,
             voter_changes,
-            notable,
+            notable_flags,
             calls,
             checkpoints,
             tracker,
@@ -160,19 +160,21 @@ impl Replay {
     /// The election whose winner is leading now.
     #[must_use]
     pub fn leadership(&self) -> Option<&Election> {
-        let (latest, next) = self.elections_around();
-        latest.filter(|election| next.is_none() && election.unknown_from.is_none_or(|event| event >= self.position))
+        let (latest_election, next_election) = self.elections_around();
+        latest_election.filter(|election| {
+            next_election.is_none() && election.unknown_from.is_none_or(|event| event >= self.position)
+        })
     }
 
     /// The election that ends the current period without a leader.
     #[must_use]
     pub fn outage(&self) -> Option<&Election> {
-        let (_, next) = self.elections_around();
-        next
+        let (_, next_election) = self.elections_around();
+        next_election
     }
 
     /// The last of these ascending event indexes that has been replayed.
-    fn latest(&self, events: &[usize]) -> Option<usize> {
+    fn last_replayed(&self, events: &[usize]) -> Option<usize> {
         events[..events.partition_point(|&event| event < self.position)].last().copied()
     }
 
@@ -183,14 +185,15 @@ impl Replay {
         if inferred_node.is_down || self.leadership().is_some_and(|election| election.leader == Some(id)) {
             return false;
         }
-        let (latest, next) = self.elections_around();
+        let (latest_election, next_election) = self.elections_around();
         // A node that still appears as leader is silent if its last line precedes the event that ended its leadership.
         // A second leader of the same term was not deposed: that is a violation, and stays visible.
-        let deposed_at = next.or(latest).map(|election| election.cause_event.unwrap_or(election.event));
+        let deposed_at =
+            next_election.or(latest_election).map(|election| election.cause_event.unwrap_or(election.event));
         let shares_term =
-            latest.is_some_and(|election| election.term == inferred_node.term && election.leader != Some(id));
+            latest_election.is_some_and(|election| election.term == inferred_node.term && election.leader != Some(id));
         let is_deposed = inferred_node.role == Some(RoleKind::Leader) && !shares_term;
-        inferred_node.is_unreachable || is_deposed && self.latest(&self.own_events[id.index()]) < deposed_at
+        inferred_node.is_unreachable || is_deposed && self.last_replayed(&self.events_by_node[id.index()]) < deposed_at
     }
 
     /// Whether the end of the node's log is known now. Most systems log it only during elections.
@@ -198,10 +201,10 @@ impl Replay {
     pub fn knows_log(&self, id: ReplicaId) -> bool {
         // Without replication lines, a stated end is outdated as soon as a leader can append. It therefore holds only
         // if it was stated in the current election, and only up to the moment of victory.
-        let stated_at = self.latest(&self.log_end_events[id.index()]);
-        let just_won = self.leadership().filter(|election| election.event + 1 == self.position);
-        let since = self.outage().or(just_won).and_then(|election| election.cause_event);
-        let is_current = self.leadership() == just_won && stated_at >= since;
+        let stated_at = self.last_replayed(&self.log_end_events[id.index()]);
+        let election_just_won = self.leadership().filter(|election| election.event + 1 == self.position);
+        let election_start = self.outage().or(election_just_won).and_then(|election| election.cause_event);
+        let is_current = self.leadership() == election_just_won && stated_at >= election_start;
         self.tracker.inferred_nodes()[id.index()].last.is_some() && (self.shows_replication || is_current)
     }
 
@@ -252,9 +255,9 @@ impl Replay {
     /// The leader's new voters, if the last event changed them.
     #[must_use]
     pub fn new_voters(&self) -> Option<ReplicaSet> {
-        let last = self.position.checked_sub(1)?;
-        self.voter_changes.binary_search(&last).ok()?;
-        self.tracker.inferred_nodes()[self.trace.events[last].node.index()].voters
+        let last_index = self.position.checked_sub(1)?;
+        self.voter_changes.binary_search(&last_index).ok()?;
+        self.tracker.inferred_nodes()[self.trace.events[last_index].node.index()].voters
     }
 
     /// The time of the last event, in microseconds since the start of the trace.
@@ -279,17 +282,17 @@ impl Replay {
     #[must_use]
     pub fn moment(&self, is_next: bool) -> usize {
         if is_next {
-            let next = self.notable[self.position..].iter().position(|is_notable| *is_notable);
-            return next.map_or(self.notable.len(), |index| self.position + index + 1);
+            let next_distance = self.notable_flags[self.position..].iter().position(|is_notable| *is_notable);
+            return next_distance.map_or(self.notable_flags.len(), |index| self.position + index + 1);
         }
-        let before = &self.notable[..self.position.saturating_sub(1)];
-        before.iter().rposition(|is_notable| *is_notable).map_or(0, |index| index + 1)
+        let earlier_flags = &self.notable_flags[..self.position.saturating_sub(1)];
+        earlier_flags.iter().rposition(|is_notable| *is_notable).map_or(0, |index| index + 1)
     }
 
     /// Whether the last event was notable, such as a role change, a vote, a commit or a violation.
     #[must_use]
     pub fn is_moment(&self) -> bool {
-        self.position.checked_sub(1).is_some_and(|last| self.notable[last])
+        self.position.checked_sub(1).is_some_and(|last_index| self.notable_flags[last_index])
     }
 
     /// The position after all events up to and including `at_us`.
@@ -300,27 +303,27 @@ impl Replay {
 
     /// The messages in flight at the current position.
     pub fn in_flight(&self) -> impl Iterator<Item = &MessageInFlight> {
-        let here = self.position;
+        let position = self.position;
         // Few messages are in flight for more events than this.
-        let from = self.flying.partition_point(|message| message.sent + CHECKPOINT_INTERVAL < here);
-        let until = self.flying.partition_point(|message| message.sent < here);
-        self.flying[from..until].iter().filter(move |message| message.ends() >= here)
+        let from = self.flying.partition_point(|message| message.sent + CHECKPOINT_INTERVAL < position);
+        let until = self.flying.partition_point(|message| message.sent < position);
+        self.flying[from..until].iter().filter(move |message| message.ends() >= position)
     }
 }
 
 /// The position from which each node is shown. It is 0, unless a configuration without the node was in force at an
 /// earlier election; the node then joins when it is first mentioned.
 fn join_positions(trace: &Trace, elections: &[Election]) -> Vec<usize> {
-    let (mut join_positions, mut seen) = (vec![0; trace.names.len()], ReplicaSet::default());
+    let (mut join_positions, mut seen_nodes) = (vec![0; trace.names.len()], ReplicaSet::default());
     let mut knows_voters = false;
     for (index, event) in trace.events.iter().enumerate() {
         let voters = event.now.voters.unwrap_or_default();
-        let named: ReplicaSet =
+        let named_nodes: ReplicaSet =
             event.what.peer().copied().into_iter().chain(event.now.leader).chain([event.node]).collect();
         if knows_voters && elections.first().is_some_and(|first| first.event < index) {
-            named.union(voters).without(seen).iter().for_each(|id| join_positions[id.index()] = index + 1);
+            named_nodes.union(voters).without(seen_nodes).iter().for_each(|id| join_positions[id.index()] = index + 1);
         }
-        seen = seen.union(named).union(voters);
+        seen_nodes = seen_nodes.union(named_nodes).union(voters);
         knows_voters |= !voters.is_empty();
     }
     join_positions
@@ -330,40 +333,44 @@ fn join_positions(trace: &Trace, elections: &[Election]) -> Vec<usize> {
 /// `logs_all_arrivals` is false for a server's own log, which shows only parts of elections.
 fn match_messages(events: &[Event], calls: &Calls, logs_all_arrivals: bool) -> Vec<MessageInFlight> {
     // The maps hold indexes into `messages`.
-    let (mut messages, mut waiting): (Vec<MessageInFlight>, BTreeMap<_, VecDeque<usize>>) =
+    let (mut messages, mut undelivered_by_content): (Vec<MessageInFlight>, BTreeMap<_, VecDeque<usize>>) =
         (Vec::new(), BTreeMap::new());
     // The kinds of message whose arrival each node logs, and the last open vote request between each pair of nodes.
-    let (mut logged_kinds, mut requests) = (BTreeSet::new(), BTreeMap::new());
+    let (mut logged_kinds, mut open_vote_requests) = (BTreeSet::new(), BTreeMap::new());
     for (index, event) in events.iter().enumerate() {
         // A reaction to a vote request shows that it arrived.
-        let reacts = matches!(
+        let is_reaction = matches!(
             event.what,
             EventKind::Send(Message { is_answer: true, .. })
                 | EventKind::Note(Note::HigherTerm { .. } | Note::IgnoredVote(_))
         );
-        if reacts && let Some(sent) = event.what.peer().and_then(|&peer| requests.remove(&(peer, event.node))) {
+        if is_reaction
+            && let Some(sent) = event.what.peer().and_then(|&peer| open_vote_requests.remove(&(peer, event.node)))
+        {
             let request: &mut MessageInFlight = &mut messages[sent];
-            request.arrives = Some(index).filter(|_| event.at_us <= events[request.sent].at_us + REACTION_US);
+            request.arrives = Some(index).filter(|_| event.at_us <= events[request.sent].at_us + REACTION_MAX_US);
         }
         match &event.what {
             EventKind::Send(message) => {
                 if calls.has_id(index) {
                     // The arrival is matched by the call's id.
                 } else if logs_all_arrivals {
-                    waiting.entry(message_key(message)).or_default().push_back(messages.len());
+                    undelivered_by_content.entry(message_key(message)).or_default().push_back(messages.len());
                 } else if message.is_answer {
-                    waiting.insert(message_key(message), [messages.len()].into());
+                    undelivered_by_content.insert(message_key(message), [messages.len()].into());
                 } else {
-                    requests.insert((message.from, message.to), messages.len());
+                    open_vote_requests.insert((message.from, message.to), messages.len());
                 }
                 messages.push(MessageInFlight { sent: index, arrives: None, message: message.clone() });
             }
             EventKind::Receive(message) => {
                 logged_kinds.insert((message.to, message.kind, message.is_answer));
-                let by_id = |sent: usize| messages.binary_search_by_key(&sent, |in_flight| in_flight.sent).ok();
+                let message_sent_at =
+                    |sent: usize| messages.binary_search_by_key(&sent, |in_flight| in_flight.sent).ok();
                 let sent = match calls.previous(index) {
-                    Some(sent) => by_id(sent).filter(|&found| messages[found].message.is_answer == message.is_answer),
-                    None => waiting.get_mut(&message_key(message)).and_then(VecDeque::pop_front),
+                    Some(sent) => message_sent_at(sent)
+                        .filter(|&message_index| messages[message_index].message.is_answer == message.is_answer),
+                    None => undelivered_by_content.get_mut(&message_key(message)).and_then(VecDeque::pop_front),
                 };
                 if let Some(sent) = sent {
                     messages[sent].arrives = Some(index);

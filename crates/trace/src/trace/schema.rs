@@ -16,6 +16,6 @@ fn the_schema_in_docs_is_that_of_the_types() {
         "type": ["integer", "null"],
         "minimum": 0,
     });
-    let wanted = serde_json::to_string_pretty(&schema).expect("a schema is JSON") + "\n";
-    crate::generated_files::check("docs/trace.schema.json", &wanted);
+    let expected_json = serde_json::to_string_pretty(&schema).expect("a schema is JSON") + "\n";
+    crate::generated_files::check("docs/trace.schema.json", &expected_json);
 }

@@ -13,7 +13,7 @@ pub(super) struct Sources {
 
 /// Identifies a source across its rotated files: `n1/raft.log` and `n1/raft.log.1` both give `n1/raft`. `origin` is the
 /// line's prefix, and is empty if it has none.
-pub(super) fn key<'a>(origin: &'a str, file: &'a str) -> &'a str {
+pub(super) fn source_key<'a>(origin: &'a str, file: &'a str) -> &'a str {
     let origin_or_file = if origin.is_empty() { file } else { origin };
     // In a host name such as `eu.logistics`, `.log` is not an extension.
     let is_extension = |(_, suffix): &(&str, &str)| !suffix.starts_with(char::is_alphabetic);
@@ -28,25 +28,31 @@ fn words(key: &str, is_prefix: bool) -> impl DoubleEndedIterator<Item = &str> {
 
 impl Sources {
     pub(super) fn new(parts: &[SectionPart]) -> Self {
-        let mut keys = BTreeMap::new();
+        let mut is_prefix_by_key = BTreeMap::new();
         for part in parts.iter().filter(|part| part.format.is_known_system()) {
-            keys.extend(part.records().map(|record| (key(record.origin, &part.file), !record.origin.is_empty())));
+            is_prefix_by_key.extend(
+                part.serialized_records()
+                    .map(|record| (source_key(record.origin, &part.file_name), !record.origin.is_empty())),
+            );
         }
         // Words that all sources share, such as a folder or a container's name, do not tell them apart.
-        let sets = keys.iter().map(|(key, &is_prefix)| words(key, is_prefix).collect::<BTreeSet<_>>());
-        let shared = sets.reduce(|one, other| &one & &other).unwrap_or_default();
-        let name = |(&key, &is_prefix): (&&str, &bool)| {
-            let distinct_words: Vec<_> = words(key, is_prefix).filter(|word| !shared.contains(word)).collect();
+        let word_sets = is_prefix_by_key.iter().map(|(key, &is_prefix)| words(key, is_prefix).collect::<BTreeSet<_>>());
+        let shared_words = word_sets.reduce(|common_words, word_set| &common_words & &word_set).unwrap_or_default();
+        let key_and_name = |(&key, &is_prefix): (&&str, &bool)| {
+            let distinct_words: Vec<_> = words(key, is_prefix).filter(|word| !shared_words.contains(word)).collect();
             // A source without a distinct word is named by its last word. The Kubernetes log tool stern prints `pod
             // container`, so there the container is skipped.
             let container_words = if is_prefix && key.contains(' ') { 1 } else { 0 };
-            let fallback = words(key, is_prefix).nth_back(container_words).unwrap_or("?");
-            (key.to_owned(), if distinct_words.is_empty() { fallback.to_owned() } else { distinct_words.join("/") })
+            let fallback_name = words(key, is_prefix).nth_back(container_words).unwrap_or("?");
+            (
+                key.to_owned(),
+                if distinct_words.is_empty() { fallback_name.to_owned() } else { distinct_words.join("/") },
+            )
         };
-        Self { names: keys.iter().map(name).collect() }
+        Self { names: is_prefix_by_key.iter().map(key_and_name).collect() }
     }
 
     pub(super) fn name(&self, origin: &str, file: &str) -> &str {
-        self.names.get(key(origin, file)).map_or("?", String::as_str)
+        self.names.get(source_key(origin, file)).map_or("?", String::as_str)
     }
 }

@@ -28,13 +28,13 @@ pub(super) struct Record<'a> {
 /// The lines of one section that are in one file.
 #[derive(Debug)]
 pub(super) struct SectionPart {
-    pub file: String,
+    pub file_name: String,
     pub title: String,
     pub format: Format,
     /// The number of earlier runs with the same title in the file.
     repetition: usize,
     is_test_output: bool,
-    pub test: TestOutcome,
+    pub test_outcome: TestOutcome,
     /// Whether the [recorder](crate::trace#terms) has printed its lines.
     pub is_recorded: bool,
     /// The first line of its run that is damaged, or at which the recorder stopped.
@@ -48,7 +48,7 @@ pub(super) struct SectionPart {
     pub first_mentions: Option<Vec<ParsedLine>>,
     mentioned_nodes: BTreeSet<String>,
     /// Serialized, because most fields of a record are absent: this takes about a seventh of the memory.
-    records: Vec<u8>,
+    serialized_records: Vec<u8>,
     record_count: usize,
     /// The number of records that represent an understood line.
     pub understood_count: usize,
@@ -65,16 +65,16 @@ impl SectionPart {
         let leader_and_vote =
             parsed_line.leader.iter().chain(parsed_line.vote.iter().flatten()).filter(|name| *name != "0");
         let names = parsed_line.peers().chain([&parsed_line.node]).chain(leader_and_vote);
-        let new: Vec<String> = names.filter(|&name| !self.mentioned_nodes.contains(name)).cloned().collect();
-        first_mentions.extend((!new.is_empty()).then(|| parsed_line.clone()));
-        self.mentioned_nodes.extend(new);
+        let new_names: Vec<String> = names.filter(|&name| !self.mentioned_nodes.contains(name)).cloned().collect();
+        first_mentions.extend((!new_names.is_empty()).then(|| parsed_line.clone()));
+        self.mentioned_nodes.extend(new_names);
     }
 
-    pub(super) fn records(&self) -> impl Iterator<Item = Record<'_>> {
-        let mut rest = self.records.as_slice();
+    pub(super) fn serialized_records(&self) -> impl Iterator<Item = Record<'_>> {
+        let mut unread_bytes = self.serialized_records.as_slice();
         (0..self.record_count).map(move |_| {
             let record;
-            (record, rest) = postcard::take_from_bytes(rest).expect("the splitter wrote these records");
+            (record, unread_bytes) = postcard::take_from_bytes(unread_bytes).expect("the splitter wrote these records");
             record
         })
     }
@@ -100,7 +100,7 @@ struct TestRun {
     is_recorded: bool,
     lost_line: Option<u32>,
     /// Whether the recorder has printed the start of a node.
-    has_start: bool,
+    has_node_start: bool,
     /// Whether the same test has already used another simulated network. Each network counts as a run.
     has_earlier_network: bool,
 }
@@ -129,7 +129,7 @@ pub(super) struct Splitter {
     pub empty_failures: Vec<EmptyRun>,
     pub has_tests: bool,
     /// The lines that a test's network printed after the next test's header.
-    pub late_lines: usize,
+    pub late_line_count: usize,
 }
 
 const EMPTY_FAILURES_MAX: usize = 10;
@@ -145,7 +145,7 @@ impl Splitter {
             has_too_many_nodes: false,
             empty_failures: Vec::new(),
             has_tests: false,
-            late_lines: 0,
+            late_line_count: 0,
         }
     }
 
@@ -154,12 +154,12 @@ impl Splitter {
     }
 
     pub(super) fn end_file(&mut self) {
-        self.close(false);
+        self.close_run(false);
     }
 
     /// Ends the current run, and copies its outcome to its parts. `is_test_output` is true if a test's header or result
     /// ended the run, and false at the end of the file.
-    fn close(&mut self, is_test_output: bool) {
+    fn close_run(&mut self, is_test_output: bool) {
         let TestRun { outcome_reader, is_recorded, lost_line, has_earlier_network, .. } =
             std::mem::take(&mut self.file.run);
         // The recorder's clock starts with each simulated network. Its times can therefore be compared with the test's
@@ -167,15 +167,18 @@ impl Splitter {
         let duration_us = outcome_reader
             .duration_us
             .filter(|_| is_recorded && !has_earlier_network && self.file.open_parts.len() == 1);
-        let (test, open_parts) = (outcome_reader.finish(), std::mem::take(&mut self.file.open_parts));
-        self.has_tests |= test.has_passed.is_some() || self.file.phase != Phase::NoHeader;
-        if open_parts.is_empty() && test.has_passed == Some(false) && self.empty_failures.len() < EMPTY_FAILURES_MAX {
-            self.empty_failures.push(EmptyRun { title: self.file.title.clone(), test: test.clone() });
+        let (test_outcome, open_parts) = (outcome_reader.finish(), std::mem::take(&mut self.file.open_parts));
+        self.has_tests |= test_outcome.has_passed.is_some() || self.file.phase != Phase::NoHeader;
+        if open_parts.is_empty()
+            && test_outcome.has_passed == Some(false)
+            && self.empty_failures.len() < EMPTY_FAILURES_MAX
+        {
+            self.empty_failures.push(EmptyRun { title: self.file.title.clone(), test: test_outcome.clone() });
         }
-        for part in open_parts.into_values() {
-            let part = &mut self.parts[part];
-            (part.test, part.is_recorded, part.lost_line) = (test.clone(), is_recorded, lost_line);
-            part.test.silence_us = duration_us.map_or(0, |us| us.saturating_sub(part.latest_us.unsigned_abs()));
+        for part_index in open_parts.into_values() {
+            let part = &mut self.parts[part_index];
+            (part.test_outcome, part.is_recorded, part.lost_line) = (test_outcome.clone(), is_recorded, lost_line);
+            part.test_outcome.silence_us = duration_us.map_or(0, |us| us.saturating_sub(part.latest_us.unsigned_abs()));
             part.is_test_output |= is_test_output;
         }
     }
@@ -184,12 +187,12 @@ impl Splitter {
         if !self.file.open_parts.is_empty() {
             *self.file.repetitions.entry(self.file.title.clone()).or_default() += 1;
         }
-        self.close(true);
+        self.close_run(true);
     }
 
     /// Reads a line that is not about Raft. Returns whether it is a header of `go test -v`, the MIT labs' tester or
     /// GoogleTest that starts a run, or a line that ends one.
-    pub(super) fn read_other(&mut self, line: &str) -> bool {
+    pub(super) fn read_non_raft_line(&mut self, line: &str) -> bool {
         // After an optional timestamp: the framework's `=== RUN Name` or `[ RUN ] Name` (group `run`), the lab's `Test
         // (3A): initial election ...` (group `test`), or the lab's `... Passed`.
         static HEADER: LazyRegex = LazyRegex::new(concat!(
@@ -199,7 +202,7 @@ impl Splitter {
         let CurrentFile { run, phase, .. } = &mut self.file;
         run.outcome_reader.read(line, *phase != Phase::NoHeader || run.is_recorded);
         let Some(captures) = HEADER.is_match(line).then(|| HEADER.captures(line)).flatten() else { return false };
-        let (next, title) = match (captures.name("run"), captures.name("test"), *phase) {
+        let (next_phase, title) = match (captures.name("run"), captures.name("test"), *phase) {
             (Some(title), ..) => (Phase::Setup, Some(title)),
             (_, Some(_), Phase::Setup) => (Phase::Running, None),
             // The tested program may print a line that looks like the lab's header.
@@ -213,16 +216,20 @@ impl Splitter {
             _ => (Phase::Passed, None),
         };
         // Without any header, the end of a test is the only separator.
-        let next = if (*phase, next) == (Phase::NoHeader, Phase::Passed) { Phase::NoHeader } else { next };
-        let is_boundary = title.is_some() || next == Phase::NoHeader;
+        let next_phase =
+            if (*phase, next_phase) == (Phase::NoHeader, Phase::Passed) { Phase::NoHeader } else { next_phase };
+        let is_boundary = title.is_some() || next_phase == Phase::NoHeader;
         if is_boundary {
             self.end_run();
-            self.file.run.has_framework_header = next == Phase::Setup;
+            self.file.run.has_framework_header = next_phase == Phase::Setup;
             // The title loses its trailing dots, and is cut to 200 characters.
-            self.file.title =
-                title.map_or("", |found| found.as_str().trim_end_matches([' ', '.'])).chars().take(200).collect();
+            self.file.title = title
+                .map_or("", |title_match| title_match.as_str().trim_end_matches([' ', '.']))
+                .chars()
+                .take(200)
+                .collect();
         }
-        self.file.phase = next;
+        self.file.phase = next_phase;
         is_boundary
     }
 
@@ -241,18 +248,18 @@ impl Splitter {
     }
 
     fn drop_open_parts(&mut self) {
-        for part in std::mem::take(&mut self.file.open_parts).into_values() {
-            (self.parts[part].record_count, self.parts[part].records) = (0, Vec::new());
+        for part_index in std::mem::take(&mut self.file.open_parts).into_values() {
+            (self.parts[part_index].record_count, self.parts[part_index].serialized_records) = (0, Vec::new());
         }
     }
 
     /// Drops the lines before a test's first start if they have later times: the previous test's network printed them.
     fn drop_late_lines(&mut self, start_us: Option<i64>) {
-        let parts = || self.file.open_parts.values().map(|&part| &self.parts[part]);
-        let lines: usize = parts().map(|part| part.understood_count).sum();
+        let parts = || self.file.open_parts.values().map(|&part_index| &self.parts[part_index]);
+        let line_count: usize = parts().map(|part| part.understood_count).sum();
         let is_late = start_us.is_some_and(|us| parts().all(|part| part.latest_us > us));
-        if is_late && lines <= LATE_LINES_MAX && self.is_in_test() && !self.file.run.outcome_reader.has_result() {
-            self.late_lines += lines;
+        if is_late && line_count <= LATE_LINES_MAX && self.is_in_test() && !self.file.run.outcome_reader.has_result() {
+            self.late_line_count += line_count;
             self.drop_open_parts();
         }
     }
@@ -263,7 +270,7 @@ impl Splitter {
     }
 
     /// Notes that the recorder leaves out the rest of the current run.
-    pub(super) fn halt(&mut self, line: u32, reason: &str) {
+    pub(super) fn record_halt(&mut self, line: u32, reason: &str) {
         self.record_lost_line(line);
         self.file.run.outcome_reader.halt(reason);
     }
@@ -276,52 +283,53 @@ impl Splitter {
     pub(super) fn add(&mut self, format: Format, group: String, record: &Record<'_>) -> Result<(), FileProblem> {
         let key = (self.separates_systems.then_some(format), group);
         let at_us = record.parsed_line.time.map(|time| time.local_us);
-        if self.is_recording() && record.parsed_line.event_kind == EventKind::Start && !self.file.run.has_start {
-            self.file.run.has_start = true;
+        if self.is_recording() && record.parsed_line.event_kind == EventKind::Start && !self.file.run.has_node_start {
+            self.file.run.has_node_start = true;
             self.drop_late_lines(at_us);
         }
-        let mut open_part = self.file.open_parts.get(&key).copied();
+        let mut open_part_index = self.file.open_parts.get(&key).copied();
         // The recorder's clock starts again with each network, whether or not a header says so.
         let may_restart = record.parsed_line.event_kind == EventKind::Start || self.file.phase != Phase::NoHeader;
-        let is_clock_reset = open_part.zip(at_us).is_some_and(|(part, us)| us < self.parts[part].latest_us);
+        let is_clock_reset =
+            open_part_index.zip(at_us).is_some_and(|(part_index, us)| us < self.parts[part_index].latest_us);
         if self.is_recording() && may_restart && is_clock_reset {
             let has_framework_header = self.file.run.has_framework_header;
             self.end_run();
             self.file.run = TestRun {
                 has_framework_header,
                 is_recorded: true,
-                has_start: true,
+                has_node_start: true,
                 has_earlier_network: true,
                 ..TestRun::default()
             };
-            open_part = None;
+            open_part_index = None;
         }
         let file = &mut self.file;
-        let index = open_part.unwrap_or_else(|| {
+        let part_index = open_part_index.unwrap_or_else(|| {
             *file.open_parts.entry(key).or_insert_with_key(|(_, group)| {
                 let separator = if file.title.is_empty() || group.is_empty() { "" } else { ", " };
                 self.parts.push(SectionPart {
-                    file: file.name.clone(),
+                    file_name: file.name.clone(),
                     title: format!("{}{separator}{group}", file.title),
                     format,
                     repetition: file.repetitions.get(&file.title).copied().unwrap_or(0),
                     is_test_output: file.phase != Phase::NoHeader,
-                    test: TestOutcome::default(),
+                    test_outcome: TestOutcome::default(),
                     is_recorded: false,
                     lost_line: None,
                     latest_us: i64::MIN,
                     nodes: BTreeSet::new(),
                     first_mentions: Some(Vec::new()),
                     mentioned_nodes: BTreeSet::new(),
-                    records: Vec::new(),
+                    serialized_records: Vec::new(),
                     record_count: 0,
                     understood_count: 0,
                 });
                 self.parts.len() - 1
             })
         });
-        self.parts[index].latest_us = at_us.unwrap_or(self.parts[index].latest_us);
-        let (part, node) = (&mut self.parts[index], &record.parsed_line.node);
+        self.parts[part_index].latest_us = at_us.unwrap_or(self.parts[part_index].latest_us);
+        let (part, node) = (&mut self.parts[part_index], &record.parsed_line.node);
         if !node.is_empty() && !part.nodes.contains(node) {
             part.nodes.insert(node.clone());
             // Kafka's brokers are observers, which can be left out, and a hashicorp/raft server may have many
@@ -330,26 +338,27 @@ impl Splitter {
                 !matches!(format, Format::Kafka | Format::Hashicorp) && part.nodes.len() > usize::from(REPLICAS_MAX);
         }
         part.record_first_mentions(format, &record.parsed_line);
-        part.records = postcard::to_extend(record, std::mem::take(&mut part.records)).expect("records are plain data");
+        part.serialized_records =
+            postcard::to_extend(record, std::mem::take(&mut part.serialized_records)).expect("records are plain data");
         part.record_count += 1;
-        part.understood_count += usize::from(record.parsed_line.is_counted());
+        part.understood_count += usize::from(record.parsed_line.counts_as_understood());
         Limit::Sections.check(self.parts.len())
     }
 
     /// The parts of each section.
     pub(super) fn finish(self) -> Vec<Vec<SectionPart>> {
-        let (mut sections, mut indexes) = (Vec::<Vec<SectionPart>>::new(), BTreeMap::new());
+        let (mut sections, mut section_indexes) = (Vec::<Vec<SectionPart>>::new(), BTreeMap::new());
         for mut part in self.parts.into_iter().filter(|part| part.record_count > 0) {
-            part.records.shrink_to_fit();
+            part.serialized_records.shrink_to_fit();
             let key = (part.title.clone(), part.repetition, self.separates_systems.then_some(part.format));
             // Two test outputs with lines of the same node are two executions, not one rotated log.
-            let conflicts = |other: &SectionPart| {
+            let is_other_execution = |other: &SectionPart| {
                 (part.is_test_output || other.is_test_output) && !part.nodes.is_disjoint(&other.nodes)
             };
-            match indexes.get(&key).map(|&index: &usize| &mut sections[index]) {
-                Some(section) if !section.iter().any(conflicts) => section.push(part),
+            match section_indexes.get(&key).map(|&index: &usize| &mut sections[index]) {
+                Some(section) if !section.iter().any(is_other_execution) => section.push(part),
                 _ => {
-                    indexes.insert(key, sections.len());
+                    section_indexes.insert(key, sections.len());
                     sections.push(vec![part]);
                 }
             }

@@ -129,9 +129,9 @@ pub struct Fault {
 pub struct StateChecker {
     pub inferred_nodes: Vec<InferredNode>,
     /// The first leader of each term, and its voters.
-    leaders: BTreeMap<u32, (ReplicaId, Option<ReplicaSet>)>,
+    leaders_by_term: BTreeMap<u32, (ReplicaId, Option<ReplicaSet>)>,
     /// The terms of committed entries.
-    committed: BTreeMap<u64, u32>,
+    committed_terms: BTreeMap<u64, u32>,
     /// Whether the trace shows the followers' responses, so that a leader's commit index can be checked.
     prints_responses: bool,
     /// Whether the trace shows candidates sending vote requests.
@@ -145,12 +145,12 @@ pub struct StateChecker {
 
 /// Checks the events of a cluster, and returns the proven violations in order. It stops once it has found 200.
 #[must_use]
-pub fn judge(nodes: usize, events: &[Event]) -> Vec<Fault> {
-    let mut checker = StateChecker::new(nodes);
+pub fn judge(node_count: usize, events: &[Event]) -> Vec<Fault> {
+    let mut checker = StateChecker::new(node_count);
     let mut faults = Vec::new();
-    for (position, event) in events.iter().enumerate() {
+    for (event_index, event) in events.iter().enumerate() {
         for &fault_kind in checker.check_event(event) {
-            faults.push(Fault { line: event.line, event: position, node: event.node, wrong: fault_kind });
+            faults.push(Fault { line: event.line, event: event_index, node: event.node, wrong: fault_kind });
         }
         if faults.len() >= FAULTS_MAX {
             break;
@@ -162,8 +162,8 @@ pub fn judge(nodes: usize, events: &[Event]) -> Vec<Fault> {
 impl StateChecker {
     /// Creates a checker that has seen no event.
     #[must_use]
-    pub fn new(nodes: usize) -> Self {
-        Self { inferred_nodes: vec![InferredNode::default(); nodes], ..Self::default() }
+    pub fn new(node_count: usize) -> Self {
+        Self { inferred_nodes: vec![InferredNode::default(); node_count], ..Self::default() }
     }
 
     /// Continues from known node states. Rules that compare nodes are checked only against later events.
@@ -189,7 +189,7 @@ impl StateChecker {
             EventKind::Start => inferred_node.start(event.now.term),
             EventKind::Note(note) => self.apply_note(id, *note),
             EventKind::Stop => inferred_node.is_down = true,
-            EventKind::Receive(message) => self.receive(id, message),
+            EventKind::Receive(message) => self.record_arrival(id, message),
             EventKind::Apply(_) | EventKind::Send(_) | EventKind::State => {}
         }
         let is_arrival = matches!(event.what, EventKind::Receive(_));
@@ -231,7 +231,7 @@ impl StateChecker {
             Note::Gap => inferred_node.skip_gap(),
             Note::NewServer => *inferred_node = InferredNode::default(),
             Note::Initializing => inferred_node.is_initializing = true,
-            Note::Tally(votes) => inferred_node.tally = votes,
+            Note::Tally(votes) => inferred_node.reported_vote_count = votes,
             Note::LostLeader(_) | Note::Timeout { .. } | Note::NoLeader | Note::ElectionAborted { .. } => {
                 inferred_node.leader = None;
             }
@@ -267,10 +267,12 @@ impl StateChecker {
         }
         if let Some(term) = state.term {
             match inferred_node.term {
-                Some(before) if term < before && inferred_node.has_just_restarted => {
-                    self.fault_kinds.push(FaultKind::ForgotTerm { from: before, to: term });
+                Some(previous_term) if term < previous_term && inferred_node.has_just_restarted => {
+                    self.fault_kinds.push(FaultKind::ForgotTerm { from: previous_term, to: term });
                 }
-                Some(before) if term < before => self.fault_kinds.push(FaultKind::TermFell { from: before, to: term }),
+                Some(previous_term) if term < previous_term => {
+                    self.fault_kinds.push(FaultKind::TermFell { from: previous_term, to: term })
+                }
                 _ if term < inferred_node.required_term && !is_arrival => {
                     self.fault_kinds.push(FaultKind::IgnoredTerm { told: inferred_node.required_term, term });
                 }
@@ -309,7 +311,8 @@ impl StateChecker {
             inferred_node.term_adopted_from = None;
             return;
         };
-        let earlier_vote = inferred_node.voted.filter(|&(in_term, _)| in_term == term).map(|(_, candidate)| candidate);
+        let earlier_vote =
+            inferred_node.voted.filter(|&(vote_term, _)| vote_term == term).map(|(_, candidate)| candidate);
         match (earlier_vote, vote) {
             (Some(first), candidate) if inferred_node.has_just_restarted && candidate != Some(first) => {
                 self.fault_kinds.push(FaultKind::ForgotVote { term });
@@ -347,32 +350,36 @@ impl StateChecker {
         }
         // This is its last index when it was elected. Any entry of its own term was appended later.
         let last_when_elected = match &state.log {
-            Some(log) => Some(log.iter().filter(|&&entry| entry < term).count() as u64),
-            None => {
-                inferred_node.last.filter(|&last| inferred_node.prints_last && state.last.is_none_or(|now| last <= now))
-            }
+            Some(log) => Some(log.iter().filter(|&&entry_term| entry_term < term).count() as u64),
+            None => inferred_node.last.filter(|&last| {
+                inferred_node.prints_last_index && state.last.is_none_or(|printed_last| last <= printed_last)
+            }),
         };
         let last_when_elected = last_when_elected.filter(|_| state.term.is_some());
-        (inferred_node.last_when_elected, inferred_node.leader) = (last_when_elected, Some((term, id)));
-        let (granted, tally, has_all_votes) =
-            (inferred_node.granted, inferred_node.tally, inferred_node.prints_votes && inferred_node.is_term_complete);
+        (inferred_node.last_index_when_elected, inferred_node.leader) = (last_when_elected, Some((term, id)));
+        let (granted_by, tally, has_all_votes) = (
+            inferred_node.granted,
+            inferred_node.reported_vote_count,
+            inferred_node.prints_votes && inferred_node.is_term_complete,
+        );
         if state.term.is_none() {
             return;
         }
         let voters = self.voters(id);
-        let (first, first_voters) = *self.leaders.entry(term).or_insert((id, voters));
+        let (first, first_voters) = *self.leaders_by_term.entry(term).or_insert((id, voters));
         // Leaders without a common voter belong to separate clusters, for example before and after a restore.
-        let is_other_cluster = voters.zip(first_voters).is_some_and(|(own, other)| own.intersection(other).is_empty());
+        let is_other_cluster =
+            voters.zip(first_voters).is_some_and(|(own_voters, other)| own_voters.intersection(other).is_empty());
         if first != id && !is_other_cluster {
             self.fault_kinds.push(FaultKind::SecondLeader { term, first });
         }
         if let Some(voters) = voters.filter(|_| has_all_votes) {
             self.counted_elections += 1;
-            let mut granted = granted.intersection(voters);
-            granted.insert(id);
-            let (have, need) = (granted.intersection(voters).len().max(tally), voters.len() / 2 + 1);
-            if have < need {
-                self.fault_kinds.push(FaultKind::LedWithoutMajority { term, have, need });
+            let mut granted_by = granted_by.intersection(voters);
+            granted_by.insert(id);
+            let (vote_count, majority) = (granted_by.intersection(voters).len().max(tally), voters.len() / 2 + 1);
+            if vote_count < majority {
+                self.fault_kinds.push(FaultKind::LedWithoutMajority { term, have: vote_count, need: majority });
             }
         }
     }
@@ -380,22 +387,23 @@ impl StateChecker {
     /// Checks and records a printed log. It must keep acknowledged entries in a restart, and shrink only on a conflict.
     fn check_log(&mut self, id: ReplicaId, state: &ReportedState) {
         let inferred_node = &mut self.inferred_nodes[id.index()];
-        let last = state.last.or_else(|| state.log.as_ref().map(|log| log.len() as u64));
-        if let Some(last) = last {
+        let last_index = state.last.or_else(|| state.log.as_ref().map(|log| log.len() as u64));
+        if let Some(last_index) = last_index {
             let PendingLogEffects { changes_nothing, may_truncate } = inferred_node.pending_effects;
             match inferred_node.last {
-                _ if inferred_node.has_just_restarted && last < inferred_node.acknowledged_index => {
-                    self.fault_kinds.push(FaultKind::ForgotLog { from: inferred_node.acknowledged_index, to: last });
+                _ if inferred_node.has_just_restarted && last_index < inferred_node.acknowledged_index => {
+                    self.fault_kinds
+                        .push(FaultKind::ForgotLog { from: inferred_node.acknowledged_index, to: last_index });
                 }
-                Some(before) if last < before && changes_nothing && !may_truncate => {
-                    self.fault_kinds.push(FaultKind::CutLog { from: before, to: last });
+                Some(previous_last_index) if last_index < previous_last_index && changes_nothing && !may_truncate => {
+                    self.fault_kinds.push(FaultKind::CutLog { from: previous_last_index, to: last_index });
                 }
                 _ => {}
             }
-            if inferred_node.last != Some(last) {
-                inferred_node.acknowledged_index = inferred_node.acknowledged_index.min(last);
+            if inferred_node.last != Some(last_index) {
+                inferred_node.acknowledged_index = inferred_node.acknowledged_index.min(last_index);
             }
-            inferred_node.set_last(last);
+            inferred_node.set_last_index(last_index);
         }
         inferred_node.set_log(state);
     }
@@ -404,18 +412,20 @@ impl StateChecker {
     fn check_commit(&mut self, id: ReplicaId, index: u64, state: &ReportedState) {
         let voters = self.voters(id);
         let inferred_node = &mut self.inferred_nodes[id.index()];
-        let before = inferred_node.commit.replace(index);
+        let old_commit = inferred_node.commit.replace(index);
         // A node must keep the entries that it reports as committed.
         inferred_node.acknowledged_index =
             inferred_node.acknowledged_index.max(index.min(inferred_node.last.unwrap_or(0)));
         let is_leader = inferred_node.role == Some(RoleKind::Leader);
         // A leader is responsible only for increases during its leadership, not for the index that it inherited.
-        let previous_commit = if is_leader { inferred_node.commit_as_leader.replace(index) } else { before };
+        let previous_commit = if is_leader { inferred_node.commit_as_leader.replace(index) } else { old_commit };
         // Without a term, the line may belong to a different leadership.
-        let Some(before) = previous_commit.filter(|&before| before < index && state.term.is_some()) else { return };
+        let Some(old_commit) = previous_commit.filter(|&old_commit| old_commit < index && state.term.is_some()) else {
+            return;
+        };
         if is_leader {
             let is_old_term_entry =
-                inferred_node.last_when_elected.is_some_and(|last_when_elected| index <= last_when_elected);
+                inferred_node.last_index_when_elected.is_some_and(|last_when_elected| index <= last_when_elected);
             let detail = || Detail::Acknowledged {
                 indexes: inferred_node.match_indexes.iter().map(|(&peer, &index)| (ReplicaId(peer), index)).collect(),
                 entry_term: state.log.as_ref().and(inferred_node.log.get(&index).copied()),
@@ -426,12 +436,18 @@ impl StateChecker {
             }
             if let Some(voters) = voters {
                 let stores_entry = |node: ReplicaId| {
-                    node == id || inferred_node.match_indexes.get(&node.0).is_some_and(|&matched| matched >= index)
+                    node == id
+                        || inferred_node.match_indexes.get(&node.0).is_some_and(|&match_index| match_index >= index)
                 };
-                let (have, need) = (voters.iter().filter(|&node| stores_entry(node)).count(), voters.len() / 2 + 1);
-                let have = u32::try_from(have).unwrap_or(u32::MAX);
-                if have < need && self.prints_responses && inferred_node.is_term_complete && !is_old_term_entry {
-                    let fault_kind = FaultKind::CommittedWithoutMajority { index, have, need };
+                let (holder_count, majority) =
+                    (voters.iter().filter(|&node| stores_entry(node)).count(), voters.len() / 2 + 1);
+                let holder_count = u32::try_from(holder_count).unwrap_or(u32::MAX);
+                if holder_count < majority
+                    && self.prints_responses
+                    && inferred_node.is_term_complete
+                    && !is_old_term_entry
+                {
+                    let fault_kind = FaultKind::CommittedWithoutMajority { index, have: holder_count, need: majority };
                     self.fault_kinds.push(fault_kind);
                     self.details.push((fault_kind, detail()));
                 }
@@ -439,23 +455,26 @@ impl StateChecker {
         } else if let Some(match_bound) = inferred_node.match_bound
             && inferred_node.has_heard_leader
             && inferred_node.role == Some(RoleKind::Follower)
-            && index > match_bound.max(before)
+            && index > match_bound.max(old_commit)
         {
             self.fault_kinds.push(FaultKind::CommittedTooFar { index, agrees: match_bound });
         }
         // If the line prints the log, the newly committed entries must equal those committed before on any node.
-        let known = inferred_node.log.range(before + 1..=index).filter(|_| state.log.is_some());
-        let known: Vec<(u64, u32)> = known.map(|(&index, &term)| (index, term)).collect();
-        for (index, term) in known {
-            let committed = *self.committed.entry(index).or_insert(term);
-            if committed != term {
-                self.report(FaultKind::CommittedOther { index }, Detail::Replaced { committed, sent: term });
+        let new_commits = inferred_node.log.range(old_commit + 1..=index).filter(|_| state.log.is_some());
+        let new_commits: Vec<(u64, u32)> = new_commits.map(|(&index, &term)| (index, term)).collect();
+        for (index, term) in new_commits {
+            let committed_term = *self.committed_terms.entry(index).or_insert(term);
+            if committed_term != term {
+                self.report(
+                    FaultKind::CommittedOther { index },
+                    Detail::Replaced { committed: committed_term, sent: term },
+                );
             }
         }
     }
 
     /// Records a message that a node receives, so that its later response and state can be checked against it.
-    fn receive(&mut self, id: ReplicaId, message: &Message) {
+    fn record_arrival(&mut self, id: ReplicaId, message: &Message) {
         let term = message.term.unwrap_or(0);
         // A voter must have persisted its term and vote before its response can arrive.
         if message.kind == Kind::Vote && message.ok == Some(true) && message.from != id {
@@ -466,8 +485,9 @@ impl StateChecker {
         let inferred_node = &mut self.inferred_nodes[id.index()];
         match (message.kind, message.is_answer) {
             (Kind::Vote, false) => {
-                let is_new = message.term.zip(inferred_node.term).is_some_and(|(theirs, own)| theirs > own);
-                if is_new && !inferred_node.is_after_gap {
+                let is_newer_term =
+                    message.term.zip(inferred_node.term).is_some_and(|(their_term, own_term)| their_term > own_term);
+                if is_newer_term && !inferred_node.is_after_gap {
                     inferred_node.term_adopted_from = Some((term, message.from));
                 }
                 let last_entry = inferred_node.last_entry();
@@ -484,8 +504,8 @@ impl StateChecker {
                 if let Some(index) =
                     message.index.filter(|_| message.ok == Some(true) && inferred_node.term == message.term)
                 {
-                    let matched = inferred_node.match_indexes.entry(message.from.0).or_default();
-                    *matched = index.max(*matched);
+                    let match_index = inferred_node.match_indexes.entry(message.from.0).or_default();
+                    *match_index = index.max(*match_index);
                     self.prints_responses = true;
                 }
             }
@@ -502,16 +522,16 @@ impl StateChecker {
     /// Records a request that a node sends. An append request shows which entries the leader has.
     fn record_request(&mut self, id: ReplicaId, message: &Message) {
         let inferred_node = &mut self.inferred_nodes[id.index()];
-        let (in_current_term, _) = inferred_node.unanswered_requests.entry(message.to.0).or_default();
-        *in_current_term += 1;
+        let (unanswered_in_term, _) = inferred_node.unanswered_requests.entry(message.to.0).or_default();
+        *unanswered_in_term += 1;
         if message.kind == Kind::Vote {
             // No response to this election has been logged yet, except in etcd, which logs its own vote first.
             inferred_node.prints_votes = inferred_node.granted.contains(id);
             self.prints_candidates = true;
         }
-        if let (Kind::Append, Some(prev)) = (message.kind, message.index) {
-            inferred_node.log.extend(message.log_term.filter(|_| prev > 0).map(|term| (prev, term)));
-            inferred_node.log.extend((prev + 1..).zip(message.terms.iter().copied()));
+        if let (Kind::Append, Some(prev_index)) = (message.kind, message.index) {
+            inferred_node.log.extend(message.log_term.filter(|_| prev_index > 0).map(|term| (prev_index, term)));
+            inferred_node.log.extend((prev_index + 1..).zip(message.terms.iter().copied()));
         }
     }
 
@@ -520,30 +540,36 @@ impl StateChecker {
         // No election has term 0, so a response with it has left its term unset.
         let (to, term) = (message.to, message.term.filter(|&term| term > 0).or(term));
         match (message.kind, message.ok) {
-            (Kind::Vote, Some(ok)) if to != id => self.check_vote_response(id, message, ok, term),
+            (Kind::Vote, Some(is_granted)) if to != id => self.check_vote_response(id, message, is_granted, term),
             (Kind::Append, Some(true)) => {
                 let inferred_node = &mut self.inferred_nodes[id.index()];
-                let Some((append, actual_content, _)) = inferred_node.append_requests.remove(&to.0) else { return };
-                let old = append.term.zip(inferred_node.term).filter(|(theirs, own)| theirs < own);
+                let Some((append_request, actual_content, _)) = inferred_node.append_requests.remove(&to.0) else {
+                    return;
+                };
+                let stale_term =
+                    append_request.term.zip(inferred_node.term).filter(|(their_term, own_term)| their_term < own_term);
                 // Its log may have grown since it received the request.
-                let mismatch = append
+                let mismatch = append_request
                     .index
-                    .filter(|&index| inferred_node.has_entry(index, append.log_term) != Some(true))
+                    .filter(|&index| inferred_node.has_entry(index, append_request.log_term) != Some(true))
                     .zip(actual_content);
-                inferred_node.accept_entries(&append);
+                inferred_node.accept_entries(&append_request);
                 inferred_node.pending_effects = PendingLogEffects::default();
-                if let Some((old, term)) = old {
-                    self.report(FaultKind::ObeyedOldLeader { old, term }, Detail::request(&append));
+                if let Some((stale_term, term)) = stale_term {
+                    self.report(FaultKind::ObeyedOldLeader { old: stale_term, term }, Detail::request(&append_request));
                 } else if let Some((index, actual_content)) = mismatch {
-                    self.report(FaultKind::TookWithoutMatch { index }, Detail::mismatch(&append, actual_content));
+                    self.report(
+                        FaultKind::TookWithoutMatch { index },
+                        Detail::mismatch(&append_request, actual_content),
+                    );
                 }
             }
             // A rejected request has not truncated or extended the log, so its assumed effects are reverted.
             (Kind::Append, Some(false)) => {
                 let inferred_node = &mut self.inferred_nodes[id.index()];
                 inferred_node.pending_effects = PendingLogEffects::default();
-                if let Some((append, _, earlier_bound)) = inferred_node.append_requests.remove(&to.0)
-                    && append.term == inferred_node.term
+                if let Some((append_request, _, earlier_bound)) = inferred_node.append_requests.remove(&to.0)
+                    && append_request.term == inferred_node.term
                 {
                     inferred_node.match_bound = earlier_bound;
                 }
@@ -553,7 +579,7 @@ impl StateChecker {
     }
 
     /// Checks a granted or rejected vote against the node's earlier vote and the two logs (§5.2, §5.4.1).
-    fn check_vote_response(&mut self, id: ReplicaId, message: &Message, ok: bool, term: Option<u32>) {
+    fn check_vote_response(&mut self, id: ReplicaId, message: &Message, is_granted: bool, term: Option<u32>) {
         let to = message.to;
         let inferred_node = &mut self.inferred_nodes[id.index()];
         // The node may have entered a later term than the last one that it printed.
@@ -564,22 +590,24 @@ impl StateChecker {
         let request = inferred_node
             .vote_requests
             .get(&to.0)
-            .filter(|(request, _)| request.term.is_none_or(|requested| requested == term));
+            .filter(|(request, _)| request.term.is_none_or(|request_term| request_term == term));
         let (request, entry_on_arrival) = request.cloned().unwrap_or_else(|| (message.clone(), None));
         let candidate_entry = request.log_term.zip(request.index);
-        let is_behind =
-            candidate_entry.zip(inferred_node.last_entry()).map(|(candidate_entry, own)| candidate_entry < own);
-        let earlier_vote = inferred_node.voted.filter(|&(in_term, _)| in_term == term).map(|(_, candidate)| candidate);
-        let entry = |(term, index)| Entry { term, index };
-        let compared = candidate_entry.map(entry).zip(inferred_node.last_entry().map(entry));
-        let detail = compared.map_or(Detail::None, |(candidate, voter)| Detail::LastEntries { candidate, voter });
-        if !ok {
+        let is_behind = candidate_entry
+            .zip(inferred_node.last_entry())
+            .map(|(candidate_entry, own_entry)| candidate_entry < own_entry);
+        let earlier_vote =
+            inferred_node.voted.filter(|&(vote_term, _)| vote_term == term).map(|(_, candidate)| candidate);
+        let to_entry = |(term, index)| Entry { term, index };
+        let last_entries = candidate_entry.map(to_entry).zip(inferred_node.last_entry().map(to_entry));
+        let detail = last_entries.map_or(Detail::None, |(candidate, voter)| Detail::LastEntries { candidate, voter });
+        if !is_granted {
             // The node was free to vote if this very request brought it into the term, and it has not voted since. A
             // vote for itself can be ruled out only if the trace shows candidates.
-            let is_free = inferred_node.term_adopted_from == Some((term, to))
+            let is_free_to_vote = inferred_node.term_adopted_from == Some((term, to))
                 && inferred_node.term == Some(term)
                 && earlier_vote.is_none();
-            if is_free && self.prints_candidates && is_behind == Some(false) {
+            if is_free_to_vote && self.prints_candidates && is_behind == Some(false) {
                 self.report(FaultKind::KeptVote { term, to }, detail);
             }
             return;
@@ -588,8 +616,9 @@ impl StateChecker {
             self.fault_kinds.push(FaultKind::VotedTwice { term, first, second: to });
         }
         // It may have decided before its log grew, and have printed its response later.
-        let was_behind =
-            candidate_entry.zip(entry_on_arrival).is_none_or(|(candidate_entry, own)| candidate_entry < own);
+        let was_behind = candidate_entry
+            .zip(entry_on_arrival)
+            .is_none_or(|(candidate_entry, own_entry)| candidate_entry < own_entry);
         inferred_node.voted = Some((term, to));
         if is_behind == Some(true) && was_behind {
             self.report(FaultKind::VotedForOlderLog { to }, detail);
@@ -600,8 +629,10 @@ impl StateChecker {
         let inferred_node = &mut self.inferred_nodes[id.index()];
         match inferred_node.applied.map(|applied| applied + 1) {
             // Unless starts are printed, the node may have restarted.
-            Some(next) if next != index && inferred_node.prints_starts && !inferred_node.may_skip_to(index) => {
-                self.fault_kinds.push(FaultKind::AppliedOutOfOrder { index, next });
+            Some(expected_index)
+                if expected_index != index && inferred_node.prints_starts && !inferred_node.may_skip_to(index) =>
+            {
+                self.fault_kinds.push(FaultKind::AppliedOutOfOrder { index, next: expected_index });
             }
             _ => {}
         }
@@ -609,6 +640,6 @@ impl StateChecker {
             self.fault_kinds.push(FaultKind::AppliedTooEarly { index, commit });
         }
         inferred_node.applied = Some(index);
-        inferred_node.snapshots.retain(|&snapshot| snapshot.is_none_or(|snapshot| snapshot >= index));
+        inferred_node.snapshot_last_indexes.retain(|&snapshot| snapshot.is_none_or(|snapshot| snapshot >= index));
     }
 }

@@ -4,7 +4,7 @@ use super::lazy_regex::LazyRegex;
 use serde::{Deserialize, Serialize};
 
 /// The maximum number of characters that are kept of a message.
-const MESSAGE_MAX: usize = 500;
+const MESSAGE_CHARS_MAX: usize = 500;
 
 /// How a test failed. If its output shows several kinds, the later variant is more informative.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -63,7 +63,7 @@ pub(super) struct OutcomeReader {
     outcome: TestOutcome,
     /// Whether the framework has reported the result. The lab's own `Passed` comes before that.
     has_ended: bool,
-    stack: StackSearch,
+    stack_search: StackSearch,
     /// The message of the previous line, if Go's `log` package printed it. `log.Fatal` prints an ordinary message and
     /// exits, so it is recognised only by the exit that follows.
     last_log_message: Option<String>,
@@ -73,7 +73,7 @@ pub(super) struct OutcomeReader {
 }
 
 pub(super) fn shortened(text: &str) -> String {
-    text.trim().chars().take(MESSAGE_MAX).collect()
+    text.trim().chars().take(MESSAGE_CHARS_MAX).collect()
 }
 
 /// Reads the duration from `--- FAIL: TestName (4.56s)`. Without the point, the number counts units of 10,000 µs.
@@ -100,25 +100,25 @@ impl OutcomeReader {
             r"|FAIL\s.*\[(?:build|setup) failed\]|[\w./\\-]+\.go:\d+:\d+: .)",
         ));
         // Most lines do not match, which `is_match` finds out faster than a search for groups.
-        let Some(result) = RESULT.is_match(line).then(|| RESULT.first_group(line)).flatten() else {
+        let Some(result_marker) = RESULT.is_match(line).then(|| RESULT.first_group(line)).flatten() else {
             if is_in_test || self.has_ended {
                 self.read_failure(line);
             }
             return;
         };
-        if result.contains(".go:") {
+        if result_marker.contains(".go:") {
             self.compiler_error.get_or_insert_with(|| shortened(line));
-        } else if result.ends_with("failed]") {
+        } else if result_marker.ends_with("failed]") {
             let message = self.compiler_error.take().unwrap_or_else(|| shortened(line));
             self.fail(Ending::Build, &message);
         } else {
             // The framework's first result stands, because GoogleTest repeats the failures of earlier tests at the end.
             // Only Go's `--- FAIL:` overrides it, since the race detector can fail a test that has passed.
-            if !self.has_ended || result == "--- FAIL:" {
-                self.outcome.has_passed = Some(!result.contains("FAIL"));
+            if !self.has_ended || result_marker == "--- FAIL:" {
+                self.outcome.has_passed = Some(!result_marker.contains("FAIL"));
             }
             self.duration_us = self.duration_us.or_else(|| duration_us(line));
-            self.has_ended |= !result.ends_with("Passed");
+            self.has_ended |= !result_marker.ends_with("Passed");
         }
     }
 
@@ -133,20 +133,20 @@ impl OutcomeReader {
         static LOG_PREFIX: LazyRegex = LazyRegex::new(r"^\d{4}/\d\d/\d\d [\d:.]+ ");
         let last_log_message = self.last_log_message.take();
         let Some(captures) = FAILURE.is_match(line).then(|| FAILURE.captures(line)).flatten() else {
-            self.last_log_message = LOG_PREFIX.find(line).map(|time| line[time.end()..].to_owned());
-            return self.read_frame(line);
+            self.last_log_message = LOG_PREFIX.find(line).map(|prefix| line[prefix.end()..].to_owned());
+            return self.read_stack_frame(line);
         };
-        let text = |name| captures.name(name).map(|found| found.as_str());
-        if let Some(message) = text("apply") {
+        let group_text = |name| captures.name(name).map(|group| group.as_str());
+        if let Some(message) = group_text("apply") {
             self.fail(Ending::ApplyError, message);
-        } else if let Some(message) = text("panic") {
+        } else if let Some(message) = group_text("panic") {
             let ending = if message.contains("test timed out") { Ending::Timeout } else { Ending::Panic };
             if self.fail(ending, message) && ending == Ending::Panic {
-                self.stack = StackSearch::Searching;
+                self.stack_search = StackSearch::Searching;
             }
-        } else if let Some(message) = text("fatal") {
+        } else if let Some(message) = group_text("fatal") {
             self.record_failure_message(Ending::Fatal, message);
-        } else if let Some(message) = text("assertion") {
+        } else if let Some(message) = group_text("assertion") {
             let ending = if message.starts_with("testing.go") { Ending::Framework } else { Ending::Assertion };
             self.record_failure_message(ending, message);
         } else if !self.has_result() {
@@ -158,23 +158,23 @@ impl OutcomeReader {
 
     /// Adds the first frame outside Go's own packages to the message of a panic. A frame is a line such as
     /// `6.5840/raft.(*Raft).ticker(0xc000)`, followed by an indented `/src/raft/raft.go:42 +0x1d`.
-    fn read_frame(&mut self, line: &str) {
+    fn read_stack_frame(&mut self, line: &str) {
         static FUNCTION: LazyRegex = LazyRegex::new(r"^(\S+\.\S+)\([^()]*\)$");
         static GO_PACKAGE: LazyRegex =
             LazyRegex::new(r"^(?:runtime|testing|sync|log|reflect|internal|encoding|fmt)[./]");
         static LOCATION: LazyRegex = LazyRegex::new(r"^\s.*?(\w+\.go:\d+)");
-        match (&self.stack, &mut self.outcome.failure) {
+        match (&self.stack_search, &mut self.outcome.failure) {
             (StackSearch::Searching, _) => {
                 let function = FUNCTION.first_group(line).filter(|name| !GO_PACKAGE.is_match(name));
                 let name = function.and_then(|path| path.rsplit('/').next());
-                self.stack = name.map_or(StackSearch::Searching, |name| StackSearch::Function(shortened(name)));
+                self.stack_search = name.map_or(StackSearch::Searching, |name| StackSearch::Function(shortened(name)));
             }
             (StackSearch::Function(function), Some(failure)) => {
                 let location = LOCATION.first_group(line);
                 if let Some(location) = location {
                     failure.message = format!("{} ({function}, {})", failure.message, shortened(location));
                 }
-                self.stack = if location.is_some() { StackSearch::None } else { StackSearch::Searching };
+                self.stack_search = if location.is_some() { StackSearch::None } else { StackSearch::Searching };
             }
             _ => {}
         }
@@ -197,7 +197,9 @@ impl OutcomeReader {
     /// cause.
     fn record_failure_message(&mut self, ending: Ending, message: &str) -> bool {
         let keeps_first = matches!(ending, Ending::Timeout | Ending::Panic | Ending::Build);
-        let replaces = |known: &Failure| known.ending < ending || known.ending == ending && !keeps_first;
+        let replaces = |recorded_failure: &Failure| {
+            recorded_failure.ending < ending || recorded_failure.ending == ending && !keeps_first
+        };
         let is_better = self.outcome.failure.as_ref().is_none_or(replaces);
         if is_better {
             self.outcome.failure = Some(Failure { ending, message: shortened(message) });

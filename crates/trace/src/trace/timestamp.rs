@@ -39,17 +39,20 @@ impl Stamp {
     /// µs) in that unit, or in milliseconds, microseconds or nanoseconds. Otherwise it is an elapsed time.
     pub(super) fn from_number(number: f64, unit_us: f64) -> Option<Self> {
         // Seconds are tried only if they are the given unit: 1,700,000,000 in a field of microseconds is an uptime.
-        let units = [unit_us, 1e3, 1.0, 1e-3];
-        let unix_us = units.into_iter().map(|unit_us| number * unit_us).find(|us| (1e15..5e15).contains(us));
+        let candidate_units_us = [unit_us, 1e3, 1.0, 1e-3];
+        let unix_us = candidate_units_us
+            .into_iter()
+            .map(|unit_us| number * unit_us)
+            .find(|time_us| (1e15..5e15).contains(time_us));
         // The limit keeps the value well within `i64`.
-        let us = Some(unix_us.unwrap_or(number * unit_us).round()).filter(|us| us.abs() < 1e18)?;
+        let time_us = Some(unix_us.unwrap_or(number * unit_us).round()).filter(|time_us| time_us.abs() < 1e18)?;
         let (scale, offset_min) = if unix_us.is_some() { (Scale::Date, Some(0)) } else { (Scale::Elapsed, None) };
         #[expect(clippy::cast_possible_truncation, reason = "the range was checked")]
-        Some(Self { scale, local_us: us as i64, offset_min, is_coarse: false })
+        Some(Self { scale, local_us: time_us as i64, offset_min, is_coarse: false })
     }
 }
 
-static STAMP: LazyRegex = LazyRegex::new(
+static STAMP_PATTERN: LazyRegex = LazyRegex::new(
     r"(?x)
     (?: (\d{4})[-/](\d\d)[-/](\d\d)[T\s_]                                   # 1-3: ISO 8601, Go, log4j
       | \b(Jan|Feb|Mar|Apr|May|Jun|Jul|Aug|Sep|Oct|Nov|Dec)\s+(\d\d?)\s     # 4-5: syslog
@@ -60,41 +63,41 @@ static STAMP: LazyRegex = LazyRegex::new(
 );
 
 /// Converts a match of [`STAMP_PATTERN`], whose comments give the numbers of the groups.
-fn stamp(captures: &Captures<'_>) -> Option<Stamp> {
-    let text = |group| captures.get(group).map(|part| part.as_str());
-    let number = |group| text(group)?.parse::<i8>().ok();
-    let year = text(1).and_then(|year| year.parse().ok()).or_else(|| Some(2000 + i16::from(number(6)?)));
-    let named_month = || (1..).zip(MONTHS).find(|&(_, name)| text(4) == Some(name)).map(|(month, _)| month);
-    let (scale, date) = match number(2).or_else(|| number(7)).or_else(named_month) {
+fn stamp_from_captures(captures: &Captures<'_>) -> Option<Stamp> {
+    let group_text = |group| captures.get(group).map(|part| part.as_str());
+    let group_number = |group| group_text(group)?.parse::<i8>().ok();
+    let year = group_text(1).and_then(|year| year.parse().ok()).or_else(|| Some(2000 + i16::from(group_number(6)?)));
+    let named_month = || (1..).zip(MONTHS).find(|&(_, name)| group_text(4) == Some(name)).map(|(month, _)| month);
+    let (scale, date) = match group_number(2).or_else(|| group_number(7)).or_else(named_month) {
         Some(month) => {
-            let day = number(3).or_else(|| number(5)).or_else(|| number(8))?;
+            let day = group_number(3).or_else(|| group_number(5)).or_else(|| group_number(8))?;
             let scale = if year.is_some() { Scale::Date } else { Scale::MonthAndDay };
             (scale, Date::new(year.unwrap_or(PLACEHOLDER_YEAR), month, day).ok()?)
         }
         None => (Scale::TimeOfDay, Date::constant(1970, 1, 1)),
     };
     // Padded or cut to nine digits, the fraction of a second gives nanoseconds.
-    let fraction = text(12).unwrap_or_default().bytes().chain(std::iter::repeat(b'0')).take(9);
-    let nanoseconds = fraction.fold(0, |sum, digit| sum * 10 + i32::from(digit - b'0'));
+    let fraction_digits = group_text(12).unwrap_or_default().bytes().chain(std::iter::repeat(b'0')).take(9);
+    let nanoseconds = fraction_digits.fold(0, |sum, digit| sum * 10 + i32::from(digit - b'0'));
     // A leap second counts as second 59.
-    let time = Time::new(number(9)?, number(10)?, number(11)?.min(59), nanoseconds).ok()?;
-    let offset = || {
+    let time = Time::new(group_number(9)?, group_number(10)?, group_number(11)?.min(59), nanoseconds).ok()?;
+    let zone_offset_minutes = || {
         // No zone is more than 14 hours from UTC.
-        let minutes = i16::from(number(15).filter(|&hours| hours <= 14)?) * 60 + i16::from(number(16)?);
-        Some(if text(14)? == "-" { -minutes } else { minutes })
+        let minutes = i16::from(group_number(15).filter(|&hours| hours <= 14)?) * 60 + i16::from(group_number(16)?);
+        Some(if group_text(14)? == "-" { -minutes } else { minutes })
     };
     Some(Stamp {
         scale,
         local_us: Offset::UTC.to_timestamp(date.to_datetime(time)).ok()?.as_microsecond(),
-        offset_min: text(13).map(|_| 0).or_else(offset),
-        is_coarse: text(12).is_none(),
+        offset_min: group_text(13).map(|_| 0).or_else(zone_offset_minutes),
+        is_coarse: group_text(12).is_none(),
     })
 }
 
 /// The most informative of the first three timestamps in a text. Of equally informative ones the last wins, because a
 /// log collector such as Docker puts its own timestamp before the program's.
 pub(super) fn find(text: &str) -> Option<Stamp> {
-    let stamps = STAMP.captures_iter(text).take(3).filter_map(|captures| stamp(&captures));
+    let stamps = STAMP_PATTERN.captures_iter(text).take(3).filter_map(|captures| stamp_from_captures(&captures));
     stamps.max_by_key(|stamp| (stamp.scale, stamp.offset_min.is_some(), !stamp.is_coarse))
 }
 
@@ -112,7 +115,7 @@ pub(super) fn parse(text: &str, unit_us: f64) -> Option<Stamp> {
 
 /// The time of a line: a timestamp before the byte offset `message_start`, or else a JSON field such as `"ts":
 /// 1714564803.5`, in seconds.
-pub(super) fn of_line(line: &str, start: usize) -> Option<Stamp> {
-    static FIELD: LazyRegex = LazyRegex::new(r#""(?:ts|time|@?timestamp)":\s*(?:"([^"]+)"|([\d.e+]+))"#);
-    find(&line[..start]).or_else(|| parse(FIELD.first_group(line)?, 1e6))
+pub(super) fn of_line(line: &str, message_start: usize) -> Option<Stamp> {
+    static JSON_TIME_FIELD: LazyRegex = LazyRegex::new(r#""(?:ts|time|@?timestamp)":\s*(?:"([^"]+)"|([\d.e+]+))"#);
+    find(&line[..message_start]).or_else(|| parse(JSON_TIME_FIELD.first_group(line)?, 1e6))
 }

@@ -20,11 +20,11 @@ pub(super) enum Tracker {
 impl Tracker {
     /// `calls` links the lines that belong to the same RPC.
     pub(super) fn new(trace: &Trace, calls: &Calls) -> Self {
-        let nodes = trace.names.len();
+        let node_count = trace.names.len();
         if calls.is_recording() {
-            Self::Recorded(Observer::new(nodes, &trace.events, calls), vec![InferredNode::default(); nodes])
+            Self::Recorded(Observer::new(node_count, &trace.events, calls), vec![InferredNode::default(); node_count])
         } else {
-            Self::Printed(StateChecker::new(nodes))
+            Self::Printed(StateChecker::new(node_count))
         }
     }
 

@@ -4,7 +4,7 @@
 //! find is listed once.
 
 use super::activity::{Activity, activities};
-use super::calls::{Calls, stage};
+use super::calls::{Calls, stage_and_message};
 use super::coverage::Coverage;
 use super::evidence::evidence;
 use super::import::{Format, Section, Trace};
@@ -37,13 +37,13 @@ fn possible_print_mistake(events: &[Event], fault: &Fault) -> Option<PrintMistak
     let event = &events[fault.event];
     // The node's first event is skipped, so any `Start` that remains is a restart. After a restart, the instance that
     // the test killed may still be printing under the same name.
-    let mut own_events = events[..=fault.event].iter().filter(|event| event.node == fault.node).skip(1);
+    let mut node_events = events[..=fault.event].iter().filter(|event| event.node == fault.node).skip(1);
     match fault.wrong {
         // A killed instance receives no messages, so it cannot cause these.
         FaultKind::TookWithoutMatch { .. } | FaultKind::VotedForOlderLog { .. } | FaultKind::CommittedOther { .. } => {
             None
         }
-        _ if own_events.any(|event| event.what == EventKind::Start) => Some(PrintMistake::KilledInstance),
+        _ if node_events.any(|event| event.what == EventKind::Start) => Some(PrintMistake::KilledInstance),
         // A candidate that prints its new role before its new term seems to vote for itself in the old term.
         FaultKind::VotedTwice { second, .. } if second == fault.node && event.now.role == Some(RoleKind::Candidate) => {
             Some(PrintMistake::MaybeRoleBeforeTerm)
@@ -55,18 +55,18 @@ fn possible_print_mistake(events: &[Event], fault: &Fault) -> Option<PrintMistak
 /// Adds the hints that need a complete [recording](crate::trace#terms), without those that a more specific one
 /// explains.
 fn add_progress_hints(hints: &mut Vec<Hint>, trace: &Trace, calls: &Calls, activities: &[Activity]) {
-    let (nodes, events) = (trace.names.len(), &trace.events);
-    let strict_voter_hints = rpc::strict_voters(nodes, events, calls);
+    let (node_count, events) = (trace.names.len(), &trace.events);
+    let strict_voter_hints = rpc::strict_voters(node_count, events, calls);
     // A *strict voter* rejects a candidate whose log is up to date. If the two logs differ, its comparison is probably
     // wrong, which explains the lost elections. If they are equal, it has more likely kept an old vote.
     let blames_log_comparison =
         |hint: &Hint| matches!(hint.stall, Stall::StrictVoter { offered, own, .. } if offered != own);
     let is_explained = !hints.is_empty() || strict_voter_hints.iter().any(blames_log_comparison);
-    hints.extend(rpc::progress_hints(nodes, events, calls, is_explained));
+    hints.extend(rpc::progress_hints(node_count, events, calls, is_explained));
     hints.extend(strict_voter_hints);
-    for idle_hint in leaderless::idle_nodes(trace, calls, activities) {
-        let mut own = hints.iter().filter(|hint| hint.node == idle_hint.node);
-        if !own.any(|hint| matches!(hint.stall, Stall::NeverCampaigns { .. } | Stall::BlockedHandler(_))) {
+    for idle_hint in leaderless::idle_node_hints(trace, calls, activities) {
+        let mut node_hints = hints.iter().filter(|hint| hint.node == idle_hint.node);
+        if !node_hints.any(|hint| matches!(hint.stall, Stall::NeverCampaigns { .. } | Stall::BlockedHandler(_))) {
             hints.push(idle_hint);
         }
     }
@@ -74,25 +74,26 @@ fn add_progress_hints(hints: &mut Vec<Hint>, trace: &Trace, calls: &Calls, activ
 
 impl Verdict {
     pub fn of(section: &Section) -> Self {
-        let (trace, nodes) = (&section.trace, section.trace.names.len());
+        let (trace, node_count) = (&section.trace, section.trace.names.len());
         let (events, calls) = (trace.events.as_slice(), section.calls.matching(&trace.events));
-        let (mut violations, mut total, mut found_in_state) = (Vec::new(), 0, BTreeSet::new());
+        let (mut violations, mut violation_count, mut state_violation_keys) = (Vec::new(), 0, BTreeSet::new());
 
         // First, check the printed state. These checks assume that a node prints each message at the moment at which it
         // acts on it, so they skip the messages of a recording.
-        let mut checker = StateChecker::new(nodes);
-        let printed = events.iter().enumerate().filter(|(_, event)| !calls.is_recording() || stage(event).is_none());
-        for (position, event) in printed {
+        let mut checker = StateChecker::new(node_count);
+        let printed_events =
+            events.iter().enumerate().filter(|(_, event)| !calls.is_recording() || stage_and_message(event).is_none());
+        for (position, event) in printed_events {
             for fault_kind in checker.check_event(event).to_vec() {
                 let fault = Fault { line: event.line, event: position, node: event.node, wrong: fault_kind };
-                let term = stage(event)
+                let term = stage_and_message(event)
                     .and_then(|(_, message)| message.term)
                     .or(checker.inferred_nodes[event.node.index()].term);
                 let violation =
                     Violation { fault, term, detail: checker.detail(fault_kind), evidence: Vec::new(), suspect: None };
-                found_in_state.insert((violation.code(), event.node, term));
-                total += 1;
-                if total <= FAULTS_MAX {
+                state_violation_keys.insert((violation.code(), event.node, term));
+                violation_count += 1;
+                if violation_count <= FAULTS_MAX {
                     violations.push(Violation { evidence: evidence(events, &fault), ..violation });
                 }
             }
@@ -108,38 +109,39 @@ impl Verdict {
         // Second, check the messages. This is skipped if there are none and the lines list their voters: such lines may
         // come from separate clusters, whose leaders must not be compared.
         if is_json_lines && (!calls.is_empty() || events.iter().all(|event| event.now.voters.is_none())) {
-            let summary = rpc::check(nodes, events, calls, &mut |violation| {
-                if !found_in_state.contains(&(violation.code(), violation.fault.node, violation.term)) {
-                    total += 1;
+            let rpc_summary = rpc::check(node_count, events, calls, &mut |violation| {
+                if !state_violation_keys.contains(&(violation.code(), violation.fault.node, violation.term)) {
+                    violation_count += 1;
                     // Keep up to `FAULTS_MAX` from each pass, so that the earliest overall remain after sorting.
                     violations.extend((violations.len() < 2 * FAULTS_MAX).then_some(violation));
                 }
             });
-            coverage.add_messages(events, calls, &summary);
-            (is_complete, message_hints) = (summary.is_complete && calls.missing_from().is_none(), summary.hints);
+            coverage.add_messages(events, calls, &rpc_summary);
+            (is_complete, message_hints) =
+                (rpc_summary.is_complete && calls.missing_from().is_none(), rpc_summary.hints);
         }
         violations.sort_by_key(|violation| violation.fault.event);
         violations.truncate(FAULTS_MAX);
         // Third, look for hints: patterns that prove nothing, but may explain a failure.
         let has_times = is_json_lines && section.clock.is_some();
-        let mut hints = if has_times { rpc::hints(nodes, events, calls) } else { Vec::new() };
+        let mut hints = if has_times { rpc::hints(node_count, events, calls) } else { Vec::new() };
         let reports_final_activity = section.test.has_passed != Some(true) && calls.missing_from().is_none();
         let activities = if reports_final_activity { activities(trace, calls) } else { Vec::new() };
         if has_times && is_complete && reports_final_activity {
             add_progress_hints(&mut hints, trace, calls, &activities);
         }
-        hints.extend(leaderless::rejected_candidates(trace.format, &activities));
+        hints.extend(leaderless::rejected_candidate_hints(trace.format, &activities));
         hints.extend(message_hints);
-        Self { violations, total, hints, suspicions, coverage, activities }
+        Self { violations, total: violation_count, hints, suspicions, coverage, activities }
     }
 }
 
 /// The section to show first: the first with a violation, with a failed test or with a hint, or else the longest.
 pub fn main_section(sections: &[Section], verdicts: &[Verdict]) -> usize {
-    let longest = || sections.iter().enumerate().rev().max_by_key(|(_, section)| section.trace.events.len());
+    let longest_section = || sections.iter().enumerate().rev().max_by_key(|(_, section)| section.trace.events.len());
     (verdicts.iter().position(|verdict| verdict.total > 0))
         .or_else(|| sections.iter().position(|section| section.test.has_passed == Some(false)))
         .or_else(|| verdicts.iter().position(|verdict| !verdict.hints.is_empty()))
-        .or_else(|| longest().map(|(index, _)| index))
+        .or_else(|| longest_section().map(|(index, _)| index))
         .unwrap_or(0)
 }

@@ -56,14 +56,15 @@ pub trait PageEnvironment {
 
     /// One stored item.
     fn item(&self, key: &str) -> Option<String> {
-        self.items().into_iter().find_map(|(other, value)| (other == key).then_some(value))
+        self.items().into_iter().find_map(|(stored_key, value)| (stored_key == key).then_some(value))
     }
 
     /// Stores or removes an item. If this returns false, nothing has changed.
     fn set_item(&mut self, key: &str, value: Option<&str>) -> bool {
         let (text, prefix) = (self.read(Slot::Earlier).unwrap_or_default(), format!("{key}\t"));
-        let item = value.map(|value| format!("{prefix}{value}"));
-        let lines: Vec<_> = text.lines().filter(|line| !line.starts_with(&prefix)).chain(item.as_deref()).collect();
+        let item_line = value.map(|value| format!("{prefix}{value}"));
+        let lines: Vec<_> =
+            text.lines().filter(|line| !line.starts_with(&prefix)).chain(item_line.as_deref()).collect();
         self.write(Slot::Earlier, &lines.join("\n"))
     }
 

@@ -27,7 +27,7 @@ impl NextStep {
 
     /// `None` if the step is not on the path.
     pub fn after_step(name: &str) -> Option<Self> {
-        Some(Self::of_path(path::after(name)?.first().copied()))
+        Some(Self::of_path(path::steps_after(name)?.first().copied()))
     }
 
     /// The step after the lesson that `course` is playing. A lecturer who presents to a class (`has_class`) follows the
@@ -46,15 +46,15 @@ impl NextStep {
         }
     }
 
-    pub fn route(&self, current: &Route) -> Route {
+    pub fn route(&self, current_route: &Route) -> Route {
         match self {
-            Self::Lesson(name) => current.to_lesson(name),
+            Self::Lesson(name) => current_route.to_lesson(name),
             Self::PlayNode => {
                 let parameters =
                     [("practice", Kind::Node.name().to_owned()), ("seed", path::PLAY_A_NODE_SEED.to_string())];
-                current.to(Subject::Practice(parameters.into_iter().collect()))
+                current_route.to_subject(Subject::Practice(parameters.into_iter().collect()))
             }
-            Self::PathEnd => Route { screen: Some(Screen::PathEnd), ..current.to(Subject::Sandbox) },
+            Self::PathEnd => Route { screen: Some(Screen::PathEnd), ..current_route.to_subject(Subject::Sandbox) },
         }
     }
 }

@@ -63,9 +63,9 @@ impl SystemOverride {
 
     /// The effective value, given the system setting.
     #[must_use]
-    pub const fn or(self, system: bool) -> bool {
+    pub const fn or(self, system_setting: bool) -> bool {
         match self {
-            Self::System => system,
+            Self::System => system_setting,
             Self::Yes => true,
             Self::No => false,
         }
@@ -86,9 +86,15 @@ pub(crate) fn preview_release_preferences(environment: &dyn PageEnvironment) -> 
         _ => SystemOverride::System,
     };
     // The hidden panels are a bit set. A user who showed the logs panel or the time panel gets the protocol view.
-    let is_close = field(2).is_some_and(|hidden| hidden & LOGS_AND_TIME_PANELS != LOGS_AND_TIME_PANELS);
+    let shows_protocol_view =
+        field(2).is_some_and(|hidden_panels| hidden_panels & LOGS_AND_TIME_PANELS != LOGS_AND_TIME_PANELS);
     let hidden = (0..TRAFFIC_CATEGORIES).filter(|kind| field(5).is_some_and(|bits| bits >> kind & 1 == 1));
-    let choices = Choices { is_dark: override_at(0), is_still: override_at(1), is_close, ..Choices::default() };
+    let choices = Choices {
+        is_dark: override_at(0),
+        is_still: override_at(1),
+        is_close: shows_protocol_view,
+        ..Choices::default()
+    };
     Some((choices, hidden.fold(TrafficKinds::default(), TrafficKinds::toggled)))
 }
 
@@ -99,13 +105,18 @@ impl Choices {
         if let Some((choices, _)) = preview_release_preferences(environment) {
             return choices;
         }
-        let stored = environment.read(Slot::Choices).unwrap_or_default();
-        let mut values = stored
+        let stored_text = environment.read(Slot::Choices).unwrap_or_default();
+        let mut overrides = stored_text
             .split(' ')
-            .map(|word| SystemOverride::ALL.into_iter().find(|system_override| system_override.stored_code() == word));
-        let mut next = || values.next().flatten().unwrap_or_default();
-        let (is_dark, is_still) = (next(), next());
-        Self { is_dark, is_still, is_close: next() == SystemOverride::Yes, is_projector: false }
+            .map(|code| SystemOverride::ALL.into_iter().find(|system_override| system_override.stored_code() == code));
+        let mut next_override = || overrides.next().flatten().unwrap_or_default();
+        let (is_dark, reduces_motion) = (next_override(), next_override());
+        Self {
+            is_dark,
+            is_still: reduces_motion,
+            is_close: next_override() == SystemOverride::Yes,
+            is_projector: false,
+        }
     }
 
     /// Applies a change and stores the result.
@@ -113,8 +124,8 @@ impl Choices {
         match msg {
             ChoicesMsg::NextTheme => self.is_dark = self.is_dark.next(),
             ChoicesMsg::NextMotion => self.is_still = self.is_still.next(),
-            ChoicesMsg::Close(is_close) => self.is_close = is_close,
-            ChoicesMsg::Projector(is_projector) => self.is_projector = is_projector,
+            ChoicesMsg::Close(shows_protocol_view) => self.is_close = shows_protocol_view,
+            ChoicesMsg::Projector(is_presenting) => self.is_projector = is_presenting,
         }
         self.store(environment);
     }

@@ -50,8 +50,8 @@ impl Screen {
         (Self::PathEnd, "path-end"),
     ];
 
-    pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|(_, other)| *other == name).map(|(screen, _)| screen)
+    pub fn from_name(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|(_, url_name)| *url_name == name).map(|(screen, _)| screen)
     }
 }
 
@@ -61,11 +61,11 @@ pub struct Parameters(Vec<(String, String)>);
 
 impl Parameters {
     pub fn get(&self, name: &str) -> Option<String> {
-        self.0.iter().find(|(other, _)| other == name).map(|(_, value)| value.clone())
+        self.0.iter().find(|(key, _)| key == name).map(|(_, value)| value.clone())
     }
 
     pub fn take(&mut self, name: &str) -> Option<String> {
-        self.get(name).inspect(|_| self.0.retain(|(other, _)| other != name))
+        self.get(name).inspect(|_| self.0.retain(|(key, _)| key != name))
     }
 
     /// Removes a parameter only if it has this value, and returns whether it did.
@@ -108,7 +108,7 @@ pub enum Subject {
         code: String,
         title: String,
         /// Whether to open the lecturer's page, which collects the students' results.
-        collects: bool,
+        collects_results: bool,
     },
 }
 
@@ -126,18 +126,19 @@ pub struct LessonLink {
 impl LessonLink {
     /// `None` if the chapter or the variant is not a positive number.
     pub fn start(&self) -> Option<LessonStart> {
-        let index =
+        let parse_index =
             |text: &Option<String>| text.as_ref().map_or(Some(0), |text| text.parse::<usize>().ok()?.checked_sub(1));
         Some(LessonStart {
-            chapter: index(&self.chapter)?,
-            variant: index(&self.variant)?,
+            chapter: parse_index(&self.chapter)?,
+            variant: parse_index(&self.variant)?,
             has_class: self.hides_answers,
         })
     }
 }
 
 impl Subject {
-    pub const NEW_ASSIGNMENT: Self = Self::Assignment { code: String::new(), title: String::new(), collects: false };
+    pub const NEW_ASSIGNMENT: Self =
+        Self::Assignment { code: String::new(), title: String::new(), collects_results: false };
 
     pub fn chapter(name: &str, start: LessonStart) -> Self {
         Self::Lesson(LessonLink {
@@ -160,13 +161,13 @@ impl Subject {
         let assignment = query.take("assignment").map(|code| Self::Assignment {
             code,
             title: query.take("title").unwrap_or_default(),
-            collects: query.take("collect").is_some(),
+            collects_results: query.take("collect").is_some(),
         });
         let lesson = lesson.map(|name| {
             let (chapter, variant) = (query.take("chapter"), query.take("variant"));
             Self::Lesson(LessonLink { name, chapter, variant, hides_answers: query.take_if_eq("answers", "off") })
         });
-        let practice = assignment.or(problem).filter(|_| !is_link(fragment));
+        let practice = assignment.or(problem).filter(|_| !is_encoded_content(fragment));
         // With a value, the parameter belongs to the host.
         let is_election = query.take_if_eq("election", "");
         let goal = goal.filter(|_| !fragment.is_empty()).map(Self::Goal);
@@ -190,11 +191,11 @@ impl Subject {
             Self::Practice(parameters) => {
                 PRACTICE_PARAMETERS.into_iter().for_each(|name| query.set(name, parameters.get(name)))
             }
-            Self::Assignment { code, title, collects } => {
+            Self::Assignment { code, title, collects_results } => {
                 // The code follows the title, so that a truncated link fails the checksum.
                 query.set("title", Some(title).filter(|title| !title.is_empty()));
                 query.set("assignment", Some(code));
-                query.set("collect", collects.then_some(""));
+                query.set("collect", collects_results.then_some(""));
             }
         }
     }
@@ -209,63 +210,63 @@ pub struct Route {
     /// The settings of an experiment on the run in the fragment, as JSON. It implies [`Screen::WhatIf`].
     pub experiment: Option<String>,
     /// The parameters of *Change a rule*. On any screen but [`Screen::WhatIf`], they stay in `other_parameters`.
-    pub change: Parameters,
+    pub rule_change: Parameters,
     /// How the run is displayed: [`VIEW_PARAMETERS`], [`WHY`], [`NODE`], [`BEAT`] and [`UNTIL`].
     pub view: Parameters,
     /// The visitor's `lang`, `projector` and `embed`, and all unknown parameters, which may belong to the host.
-    pub other: Parameters,
+    pub other_parameters: Parameters,
 }
 
 /// What precedes the query in a URL. A document from `srcdoc`, a blob or a data URL can change only its fragment, so
 /// its query is kept there. The loader of the single-file edition has the same rule.
-pub fn query_mark(url: &str) -> &'static str {
+pub fn query_prefix(url: &str) -> &'static str {
     if ["about:", "blob:", "data:"].iter().any(|scheme| url.starts_with(scheme)) { "#?" } else { "?" }
 }
 
 /// Whether a fragment starts like an encoded run or document: with a version number and a dot, as in `1.`.
-fn is_link(fragment: &str) -> bool {
-    let rest = fragment.trim_start_matches(|letter: char| letter.is_ascii_digit());
-    rest.len() < fragment.len() && [".", "%2E", "%2e"].iter().any(|dot| rest.starts_with(dot))
+fn is_encoded_content(fragment: &str) -> bool {
+    let after_version = fragment.trim_start_matches(|letter: char| letter.is_ascii_digit());
+    after_version.len() < fragment.len() && [".", "%2E", "%2e"].iter().any(|dot| after_version.starts_with(dot))
 }
 
 impl Route {
     /// Reads the query and the fragment of a URL.
     pub fn parse(url: &str) -> Self {
-        let url = url.replacen(query_mark(url), "?", 1);
-        let (rest, fragment) = url.split_once('#').unwrap_or((&url, ""));
-        let query = rest.split_once('?').map_or("", |(_, query)| query);
+        let url = url.replacen(query_prefix(url), "?", 1);
+        let (before_fragment, fragment) = url.split_once('#').unwrap_or((&url, ""));
+        let query = before_fragment.split_once('?').map_or("", |(_, query)| query);
         let mut query = Parameters(form_urlencoded::parse(query.as_bytes()).into_owned().collect());
         let (screen, experiment) =
-            (query.take("screen").and_then(|name| Screen::named(&name)), query.take("experiment"));
+            (query.take("screen").and_then(|name| Screen::from_name(&name)), query.take("experiment"));
         let screen = if experiment.is_some() { Some(Screen::WhatIf) } else { screen };
         let subject = Subject::take_from_query(&mut query, fragment);
         // Viewers and course platforms append fragments of their own.
-        let is_foreign =
-            !is_link(fragment) && (subject.is_practice() || matches!(subject, Subject::Lesson(_) | Subject::Election));
+        let is_foreign_fragment = !is_encoded_content(fragment)
+            && (subject.is_practice() || matches!(subject, Subject::Lesson(_) | Subject::Election));
         Self {
             subject,
-            fragment: if is_foreign { String::new() } else { fragment.to_owned() },
+            fragment: if is_foreign_fragment { String::new() } else { fragment.to_owned() },
             screen,
-            change: query.take_all(CHANGE_PARAMETERS.into_iter().filter(|_| screen == Some(Screen::WhatIf))),
+            rule_change: query.take_all(CHANGE_PARAMETERS.into_iter().filter(|_| screen == Some(Screen::WhatIf))),
             experiment,
             view: query.take_all(VIEW_PARAMETERS.into_iter().chain([WHY, NODE, BEAT, UNTIL])),
-            other: query,
+            other_parameters: query,
         }
     }
 
     pub fn query(&self) -> Parameters {
-        let mut query = self.other.clone();
+        let mut query = self.other_parameters.clone();
         self.subject.add_to_query(&mut query);
         // An experiment implies its screen, which is then left out.
         let screen = self.screen.filter(|_| self.experiment.is_none());
         query.set("screen", screen.map(|screen| Screen::ALL[screen as usize]).map(|(_, name)| name));
         query.set("experiment", self.experiment.as_ref());
-        query.0.extend(self.change.0.iter().chain(&self.view.0).cloned());
+        query.0.extend(self.rule_change.0.iter().chain(&self.view.0).cloned());
         query
     }
 
     /// `site_url` is the page's URL without a query and a fragment.
-    pub fn to_url(&self, site: &str) -> String {
+    pub fn to_url(&self, site_url: &str) -> String {
         let mut query = form_urlencoded::Serializer::new(String::new());
         for (name, value) in self.query().0 {
             if value.is_empty() && !name.is_empty() {
@@ -274,21 +275,26 @@ impl Route {
                 query.append_pair(&name, &value)
             };
         }
-        let part = |mark: &str, text: &str| if text.is_empty() { String::new() } else { format!("{mark}{text}") };
-        format!("{site}{}{}", part(query_mark(site), &query.finish()), part("#", &self.fragment))
+        let with_prefix =
+            |prefix: &str, text: &str| if text.is_empty() { String::new() } else { format!("{prefix}{text}") };
+        format!(
+            "{site_url}{}{}",
+            with_prefix(query_prefix(site_url), &query.finish()),
+            with_prefix("#", &self.fragment)
+        )
     }
 
     /// The route to another subject. It keeps only `other_parameters`, such as the language.
     #[must_use]
-    pub fn to(&self, subject: Subject) -> Self {
-        Self { other: self.other.clone(), ..subject.into() }
+    pub fn to_subject(&self, subject: Subject) -> Self {
+        Self { other_parameters: self.other_parameters.clone(), ..subject.into() }
     }
 
     /// The route to another lesson. If answers are hidden for a class, they stay hidden.
     #[must_use]
     pub fn to_lesson(&self, name: &str) -> Self {
         let hides_answers = matches!(&self.subject, Subject::Lesson(link) if link.hides_answers);
-        self.to(Subject::Lesson(LessonLink { name: name.to_owned(), hides_answers, ..LessonLink::default() }))
+        self.to_subject(Subject::Lesson(LessonLink { name: name.to_owned(), hides_answers, ..LessonLink::default() }))
     }
 }
 

@@ -3,7 +3,7 @@
 
 use super::browser;
 use crate::app::common::model::next_step::NextStep;
-use crate::app::common::model::route::{Route, Subject, query_mark};
+use crate::app::common::model::route::{Route, Subject, query_prefix};
 use crate::app::common::view::wording::selected_language;
 use gloo_utils::window;
 
@@ -23,20 +23,20 @@ pub fn shared(route: &Route) -> String {
 /// Another page of the site, such as `manual/guide.html#sharing`. The single-file edition of Raftwerk contains those
 /// pages, and selects one with a parameter.
 pub fn of_page(path: &str) -> String {
-    if browser::single_file_site().is_none() {
+    if browser::single_file_site_url().is_none() {
         return path.to_owned();
     }
     let address = browser::address();
-    format!("{address}{}page={path}", query_mark(&address))
+    format!("{address}{}page={path}", query_prefix(&address))
 }
 
 /// A lesson as a static article, or the `index` of those articles. The single-file edition has none.
 pub fn of_reading_page(name: &str) -> Option<String> {
-    browser::single_file_site().is_none().then(|| format!("read/{}/{name}.html", selected_language().code))
+    browser::single_file_site_url().is_none().then(|| format!("read/{}/{name}.html", selected_language().code))
 }
 
 pub fn of(subject: impl Into<Subject>) -> String {
-    url(&current().to(subject.into()))
+    url(&current().to_subject(subject.into()))
 }
 
 pub fn of_lesson(name: &str) -> String {
@@ -49,8 +49,8 @@ pub fn of_step(step: &NextStep) -> String {
 
 /// A run in the full page, in the simple or the protocol view.
 pub fn of_run(fragment: &str, is_protocol_view: bool) -> String {
-    let mut route = Route { fragment: fragment.to_owned(), ..current().to(Subject::Sandbox) };
-    route.other.take("embed");
+    let mut route = Route { fragment: fragment.to_owned(), ..current().to_subject(Subject::Sandbox) };
+    route.other_parameters.take("embed");
     route.view.set("view", is_protocol_view.then_some("protocol"));
     url(&route)
 }

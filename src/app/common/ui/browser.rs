@@ -18,7 +18,7 @@ pub struct Browser;
 const KEY_PREFIX: &str = "raftwerk.";
 
 /// The storage key of the current run, the earlier runs, the display preferences or the finished lessons.
-const fn key(slot: Slot) -> &'static str {
+const fn slot_key(slot: Slot) -> &'static str {
     match slot {
         Slot::Run => "run.1",
         Slot::Earlier => "earlier.1",
@@ -28,8 +28,8 @@ const fn key(slot: Slot) -> &'static str {
 }
 
 /// An embed uses no storage: its run would be mixed up with the visitor's own.
-fn storage(area: fn(&Window) -> Result<Option<Storage>, JsValue>) -> Option<Storage> {
-    if is_embedded() { None } else { area(&window()).ok()? }
+fn storage(storage_area: fn(&Window) -> Result<Option<Storage>, JsValue>) -> Option<Storage> {
+    if is_embedded() { None } else { storage_area(&window()).ok()? }
 }
 
 impl PageEnvironment for Browser {
@@ -38,11 +38,11 @@ impl PageEnvironment for Browser {
     }
 
     fn read(&self, slot: Slot) -> Option<String> {
-        self.item(key(slot))
+        self.item(slot_key(slot))
     }
 
     fn write(&mut self, slot: Slot, text: &str) -> bool {
-        self.set_item(key(slot), Some(text))
+        self.set_item(slot_key(slot), Some(text))
     }
 
     fn items(&self) -> Vec<(String, String)> {
@@ -119,7 +119,7 @@ pub fn address() -> String {
 }
 
 /// `Some` only in the edition of Raftwerk that is one HTML file: the address of its public site, or empty without one.
-pub fn single_file_site() -> Option<String> {
+pub fn single_file_site_url() -> Option<String> {
     document().get_element_by_id("raftwerk-site")?.get_attribute("content")
 }
 
@@ -128,8 +128,8 @@ pub const FILE_ADDRESS: &str = "raftwerk.html";
 
 /// The page's address in links for other people.
 pub fn shared_address() -> String {
-    match single_file_site() {
-        Some(site) if !site.is_empty() => site,
+    match single_file_site_url() {
+        Some(site_url) if !site_url.is_empty() => site_url,
         Some(_) if !address().starts_with("http") => FILE_ADDRESS.to_owned(),
         _ => address(),
     }
@@ -178,7 +178,7 @@ pub fn matches_media(query: &str) -> bool {
 }
 
 /// The size of `1rem`, in pixels.
-pub fn rem() -> f64 {
+pub fn rem_px() -> f64 {
     let root = document().document_element();
     let style = root.and_then(|root| window().get_computed_style(&root).ok().flatten());
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
@@ -187,7 +187,7 @@ pub fn rem() -> f64 {
 
 /// The width of the window, in rem.
 pub fn width_rem() -> f64 {
-    window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or_default() / rem()
+    window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or_default() / rem_px()
 }
 
 /// Sets the `data-theme` and `data-view` attributes of the root element, which the stylesheets read.

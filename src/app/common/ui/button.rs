@@ -19,7 +19,7 @@ pub enum ButtonKind {
     Term,
     /// An answer to a question.
     Choice,
-    /// One option of a segmented control (`controls::switch`).
+    /// One option of a segmented control (`controls::segmented_control`).
     Segment,
     /// One tab of a tab bar.
     Tab,
@@ -117,7 +117,7 @@ pub struct ButtonProps {
 
 #[component]
 pub fn Button(props: &ButtonProps) -> Html {
-    let size = match props.size {
+    let size_class = match props.size {
         ButtonSize::Small => "small",
         ButtonSize::Medium => "",
         ButtonSize::Large => "large",
@@ -128,7 +128,7 @@ pub fn Button(props: &ButtonProps) -> Html {
     let mut element = html! {
         <@{if is_link { "a" } else { "button" }}
             ref={&props.node_ref}
-            class={classes!(props.kind.class(), size, props.class.clone())}
+            class={classes!(props.kind.class(), size_class, props.class.clone())}
             type={(!is_link).then_some(if props.submit { "submit" } else { "button" })}
             role={is_in_menu.then_some(if props.pressed.is_some() { "menuitemradio" } else { "menuitem" })}
             href={&props.href}

@@ -9,14 +9,14 @@ pub fn click_handler<T: Clone + 'static>(msg: T, send: &Callback<T>) -> Callback
 }
 
 /// A segmented control. Each option is its text, whether it is selected, and the value that selecting it emits.
-pub fn switch<T: Clone + 'static>(
+pub fn segmented_control<T: Clone + 'static>(
     label: String,
     options: impl IntoIterator<Item = (String, bool, T)>,
     send: &Callback<T>,
 ) -> Html {
-    let segments = options.into_iter().map(|(text, is_on, value)| {
-        let onclick = (!is_on).then(|| send.reform(move |_: MouseEvent| value.clone()));
-        html! { <Button kind={ButtonKind::Segment} pressed={is_on} {onclick}>{ text }</Button> }
+    let segments = options.into_iter().map(|(text, is_selected, value)| {
+        let onclick = (!is_selected).then(|| send.reform(move |_: MouseEvent| value.clone()));
+        html! { <Button kind={ButtonKind::Segment} pressed={is_selected} {onclick}>{ text }</Button> }
     });
     html! { <div class="switch" role="group" aria-label={label}>{ for segments }</div> }
 }
@@ -39,7 +39,7 @@ pub fn search_field(label: String, value: String, oninput: Callback<InputEvent>)
 }
 
 /// Scrolls a list, and nothing around it, just far enough to show the first element that matches a selector.
-pub fn reveal(list: &NodeRef, selector: &str) {
+pub fn scroll_into_view(list: &NodeRef, selector: &str) {
     let Some(list) = list.cast::<web_sys::Element>() else { return };
     let Ok(Some(item)) = list.query_selector(selector) else { return };
     let (list_box, item_box) = (list.get_bounding_client_rect(), item.get_bounding_client_rect());

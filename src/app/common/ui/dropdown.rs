@@ -7,26 +7,29 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
-pub fn item(text: String, onclick: Callback<MouseEvent>) -> Html {
+pub fn menu_item(text: String, onclick: Callback<MouseEvent>) -> Html {
     html! { <Button kind={ButtonKind::MenuItem} {onclick}>{ text }</Button> }
 }
 
 /// An entry that acts as a radio button.
-pub fn option(text: String, is_on: bool, onclick: Callback<MouseEvent>) -> Html {
-    html! { <Button kind={ButtonKind::MenuItem} pressed={is_on} {onclick}>{ text }</Button> }
+pub fn radio_item(text: String, is_selected: bool, onclick: Callback<MouseEvent>) -> Html {
+    html! { <Button kind={ButtonKind::MenuItem} pressed={is_selected} {onclick}>{ text }</Button> }
 }
 
 /// Moves the focus to the next or the previous entry that the styles do not hide.
-fn move_focus(menu: &NodeRef, is_next: bool) {
-    let Some(buttons) = menu.cast::<Element>().and_then(|menu| menu.query_selector_all("button").ok()) else { return };
+fn move_focus(menu_ref: &NodeRef, is_forward: bool) {
+    let Some(buttons) = menu_ref.cast::<Element>().and_then(|menu| menu.query_selector_all("button").ok()) else {
+        return;
+    };
     let entries = (0..buttons.length()).filter_map(|index| buttons.get(index)?.dyn_into::<HtmlElement>().ok());
     let mut entries: Vec<_> = entries.filter(|entry| entry.offset_width() > 0).collect();
-    if !is_next {
+    if !is_forward {
         entries.reverse();
     }
-    let focused = gloo_utils::document().active_element();
-    let mut following = entries.iter().skip_while(|entry| Some(entry.as_ref()) != focused.as_ref()).skip(1);
-    if let Some(entry) = following.next().or(entries.first()) {
+    let focused_element = gloo_utils::document().active_element();
+    let mut following_entries =
+        entries.iter().skip_while(|entry| Some(entry.as_ref()) != focused_element.as_ref()).skip(1);
+    if let Some(entry) = following_entries.next().or(entries.first()) {
         browser::focus(entry);
     }
 }
@@ -46,18 +49,18 @@ pub struct DropdownProps {
 #[component]
 pub fn Dropdown(DropdownProps { class, kind, caption, title, children }: &DropdownProps) -> Html {
     let is_open = use_state_eq(|| false);
-    let (root, button, menu) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let (root_ref, button_ref, menu_ref) = (use_node_ref(), use_node_ref(), use_node_ref());
     use_effect_with(*is_open, {
-        let (is_open, root, menu) = (is_open.setter(), root.clone(), menu.clone());
+        let (open_setter, root_ref, menu_ref) = (is_open.setter(), root_ref.clone(), menu_ref.clone());
         move |&is_shown| {
             // A menu that has just opened gives the focus to its first entry.
-            move_focus(&menu, true);
-            let close_on_outside_event = |name| {
-                let (is_open, root) = (is_open.clone(), root.clone());
-                EventListener::new(&gloo_utils::document(), name, move |event| {
+            move_focus(&menu_ref, true);
+            let close_on_outside_event = |event_name| {
+                let (open_setter, root_ref) = (open_setter.clone(), root_ref.clone());
+                EventListener::new(&gloo_utils::document(), event_name, move |event| {
                     let target = event.target().and_then(|target| target.dyn_into::<Node>().ok());
-                    if !root.get().is_some_and(|root| root.contains(target.as_ref())) {
-                        is_open.set(false);
+                    if !root_ref.get().is_some_and(|root| root.contains(target.as_ref())) {
+                        open_setter.set(false);
                     }
                 })
             };
@@ -66,22 +69,22 @@ pub fn Dropdown(DropdownProps { class, kind, caption, title, children }: &Dropdo
         }
     });
     let close = {
-        let (is_open, button) = (is_open.setter(), button.clone());
+        let (open_setter, button_ref) = (is_open.setter(), button_ref.clone());
         Callback::from(move |()| {
-            is_open.set(false);
+            open_setter.set(false);
             // Return the focus to the button, unless the chosen entry has moved it into a panel that it opened.
-            if let Some(button) = button.cast::<Element>().filter(|_| browser::has_element(".dropdown :focus")) {
+            if let Some(button) = button_ref.cast::<Element>().filter(|_| browser::has_element(".dropdown :focus")) {
                 browser::focus(&button);
             }
         })
     };
     let onkeydown = {
-        let (close, menu) = (close.clone(), menu.clone());
+        let (close, menu_ref) = (close.clone(), menu_ref.clone());
         move |event: KeyboardEvent| {
             match event.key().as_str() {
                 "Escape" => close.emit(()),
-                "ArrowDown" => move_focus(&menu, true),
-                "ArrowUp" => move_focus(&menu, false),
+                "ArrowDown" => move_focus(&menu_ref, true),
+                "ArrowUp" => move_focus(&menu_ref, false),
                 _ => return,
             }
             event.prevent_default();
@@ -92,10 +95,10 @@ pub fn Dropdown(DropdownProps { class, kind, caption, title, children }: &Dropdo
         move |_| is_open.set(!*is_open)
     };
     html! {
-        <div class={classes!("dropdown", class.clone())} ref={root}>
+        <div class={classes!("dropdown", class.clone())} ref={root_ref}>
             <Button
                 kind={*kind}
-                node_ref={button}
+                node_ref={button_ref}
                 title={title.clone()}
                 attribute={("aria-haspopup", "menu".to_owned())}
                 expanded={*is_open}
@@ -107,7 +110,7 @@ pub fn Dropdown(DropdownProps { class, kind, caption, title, children }: &Dropdo
                 </svg>
             </Button>
             if *is_open {
-                <div class="menu" role="menu" ref={menu} {onkeydown} onclick={close.reform(|_| ())}>
+                <div class="menu" role="menu" ref={menu_ref} {onkeydown} onclick={close.reform(|_| ())}>
                     { children.clone() }
                 </div>
             }

@@ -15,15 +15,15 @@ pub struct PanelForm {
 
 impl PanelForm {
     /// A field's value, and the callback that changes it.
-    pub fn field<T: FromStr + ToString + 'static>(&self, name: &str, initial: T) -> (T, Callback<T>) {
+    pub fn field<T: FromStr + ToString + 'static>(&self, name: &str, initial_value: T) -> (T, Callback<T>) {
         let value = self.fields.get(name).and_then(|text| text.parse().ok());
         let name = name.to_owned();
-        (value.unwrap_or(initial), self.on_input.reform(move |value: T| (name.clone(), value.to_string())))
+        (value.unwrap_or(initial_value), self.on_input.reform(move |value: T| (name.clone(), value.to_string())))
     }
 
     /// A field that is reset whenever its initial value changes, because that value is part of its key.
-    pub fn resetting_field(&self, name: &str, initial: String) -> (String, Callback<String>) {
-        self.field(&format!("{name} {initial}"), initial)
+    pub fn resetting_field(&self, name: &str, initial_value: String) -> (String, Callback<String>) {
+        self.field(&format!("{name} {initial_value}"), initial_value)
     }
 }
 

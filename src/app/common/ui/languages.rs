@@ -22,14 +22,14 @@ pub async fn load_language(code: &str) -> Result<(), JsValue> {
         return Ok(());
     }
     let requests: js_sys::Array = FILES.iter().map(|file| fetch_asset(&format!("locales/{code}/{file}"))).collect();
-    let mut files = Vec::new();
+    let mut file_texts = Vec::new();
     for response in js_sys::Array::from(&JsFuture::from(Promise::all(&requests)).await?) {
         let response: Response = response.dyn_into()?;
         if !response.ok() {
             return Err(js_sys::Error::new(&format!("{}: HTTP {}", response.url(), response.status())).into());
         }
-        files.push(JsFuture::from(response.text()?).await?.as_string().unwrap_or_default());
+        file_texts.push(JsFuture::from(response.text()?).await?.as_string().unwrap_or_default());
     }
-    store_downloaded(code, files);
+    store_downloaded(code, file_texts);
     Ok(())
 }

@@ -20,8 +20,8 @@ pub const JSON_LINES: Topic = ("manual/traces.html#json-lines", "manual-json-lin
 pub const OWN_RAFT: Topic = ("manual/tutorials/lab.html", "manual-own-raft");
 
 pub fn links(topics: &[Topic]) -> Html {
-    let link = |&(path, name): &Topic| {
-        html! { <a href={address::of_page(path)} hreflang="en" target="_blank">{ label!(name) }</a> }
+    let link = |&(path, label_id): &Topic| {
+        html! { <a href={address::of_page(path)} hreflang="en" target="_blank">{ label!(label_id) }</a> }
     };
     html! {
         if !topics.is_empty() {

@@ -40,7 +40,7 @@ pub fn Number(props: &NumberProps) -> Html {
     let NumberProps { label, unit, initial, scale, max, on_set } = props;
     let (text, on_text) = use_form().resetting_field(label, format_number(*initial, *scale));
     let error = use_state_eq(|| None::<String>);
-    let submit = {
+    let on_submit = {
         let (text, error, on_set, label, scale) = (text.clone(), error.clone(), on_set.clone(), label.clone(), *scale);
         let (unit, max) = (*unit, *max);
         Callback::from(move |event: SubmitEvent| {
@@ -54,9 +54,9 @@ pub fn Number(props: &NumberProps) -> Html {
             }
         })
     };
-    let input = on_text.reform(|event: InputEvent| input_value(&event));
+    let on_input = on_text.reform(|event: InputEvent| input_value(&event));
     html! {
-        <form class="number" onsubmit={submit}>
+        <form class="number" onsubmit={on_submit}>
             <label>
                 <span>{ label.clone() }</span>
                 <input
@@ -64,7 +64,7 @@ pub fn Number(props: &NumberProps) -> Html {
                     inputmode="decimal"
                     autocomplete="off"
                     value={text}
-                    oninput={input}
+                    oninput={on_input}
                     aria-invalid={error.is_some().to_string()}
                 />
                 <span class="unit">{ *unit }</span>

@@ -19,7 +19,7 @@ pub struct Field {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct NumbersProps {
+pub struct NumberFormProps {
     pub fields: Rc<[Field]>,
     /// The captions of the buttons, each of which submits the form.
     pub buttons: Rc<[String]>,
@@ -31,19 +31,19 @@ pub struct NumbersProps {
 }
 
 #[component]
-pub fn Numbers(props: &NumbersProps) -> Html {
-    let NumbersProps { fields, buttons, max, on_set } = props;
+pub fn NumberForm(props: &NumberFormProps) -> Html {
+    let NumberFormProps { fields, buttons, max, on_set } = props;
     let form = use_form();
-    let (texts, setters): (Vec<_>, Vec<_>) = fields
+    let (field_texts, text_setters): (Vec<_>, Vec<_>) = fields
         .iter()
         .map(|field| form.resetting_field(&field.label, format_number(field.initial, field.scale)))
         .unzip();
     let error = use_state_eq(|| None::<String>);
     let button = |(index, caption): (usize, &String)| {
-        let (texts, error, fields, on_set) = (texts.clone(), error.clone(), fields.clone(), on_set.clone());
+        let (field_texts, error, fields, on_set) = (field_texts.clone(), error.clone(), fields.clone(), on_set.clone());
         let max = *max;
-        let press = Callback::from(move |_: MouseEvent| {
-            let numbers = fields.iter().zip(texts.iter()).map(|(field, text)| {
+        let submit = Callback::from(move |_: MouseEvent| {
+            let numbers = fields.iter().zip(field_texts.iter()).map(|(field, text)| {
                 parse_field(&field.label, text, field.scale, field.unit, max)
                     .map_err(|problem| format!("{}: {problem}", field.label))
             });
@@ -55,15 +55,15 @@ pub fn Numbers(props: &NumbersProps) -> Html {
                 Err(problem) => error.set(Some(problem)),
             }
         });
-        html! { <Button onclick={press}>{ caption.clone() }</Button> }
+        html! { <Button onclick={submit}>{ caption.clone() }</Button> }
     };
     let field = |(index, field): (usize, &Field)| {
-        let oninput = setters[index].reform(|event: InputEvent| input_value(&event));
+        let oninput = text_setters[index].reform(|event: InputEvent| input_value(&event));
         let (label, unit) = (field.label.clone(), field.unit);
         html! {
             <label class="number">
                 <span>{ label }</span>
-                <input type="text" inputmode="decimal" autocomplete="off" value={texts[index].clone()} {oninput} />
+                <input type="text" inputmode="decimal" autocomplete="off" value={field_texts[index].clone()} {oninput} />
                 <span class="unit">{ unit }</span>
             </label>
         }

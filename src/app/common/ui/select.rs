@@ -26,7 +26,7 @@ pub fn Select(SelectProps { options, selected, on_change, label, error_id }: &Se
     });
     let onchange = on_change
         .reform(|event: Event| event.target_unchecked_into::<HtmlSelectElement>().value().parse().unwrap_or(0));
-    let option =
+    let render_option =
         |(index, text): (usize, &String)| html! { <option value={index.to_string()}>{ text.clone() }</option> };
     html! {
         <select
@@ -36,7 +36,7 @@ pub fn Select(SelectProps { options, selected, on_change, label, error_id }: &Se
             aria-describedby={error_id.clone()}
             {onchange}
         >
-            { for options.iter().enumerate().map(option) }
+            { for options.iter().enumerate().map(render_option) }
         </select>
     }
 }

@@ -27,12 +27,12 @@ fn breakable(text: &str) -> Html {
     html! { <>{ for text.split_inclusive('.').map(|piece| html! { <>{ piece.to_owned() }<wbr /></> }) }</> }
 }
 
-/// Renders a sentence, with the user's `names` for the nodes. Lines never break between a name and its number, or
+/// Renders a sentence, with the user's `node_names` for the nodes. Lines never break between a name and its number, or
 /// before punctuation.
-pub fn render_sentence(sentence: &Sentence, names: &[String], send: &Callback<SentenceMsg>) -> Html {
+pub fn render_sentence(sentence: &Sentence, node_names: &[String], send: &Callback<SentenceMsg>) -> Html {
     let is_glossary_term = |part: &Part| matches!(part, Part::Thing(Referent::Art(_), _));
     let part = |(index, part): (usize, &Part)| {
-        let text = part.shown(names).into_owned();
+        let text = part.shown(node_names).into_owned();
         match *part {
             // The leading punctuation was rendered with the preceding button.
             Part::Words(_) if index > 0 && is_glossary_term(&sentence.parts[index - 1]) => {
@@ -40,21 +40,25 @@ pub fn render_sentence(sentence: &Sentence, names: &[String], send: &Callback<Se
             }
             Part::Words(_) => breakable(&text),
             Part::Thing(Referent::Art(term), _) => {
-                let explain = send.reform(move |_: MouseEvent| SentenceMsg::Define(term));
+                let show_definition = send.reform(move |_: MouseEvent| SentenceMsg::Define(term));
                 // A line could break after the button, so any punctuation that follows goes into the same span.
-                let next = sentence.parts.get(index + 1).filter(|next| matches!(next, Part::Words(_)));
-                let next = next.map(|next| next.shown(names)).unwrap_or_default();
+                let next_part = sentence.parts.get(index + 1).filter(|next_part| matches!(next_part, Part::Words(_)));
+                let next_text = next_part.map(|next_part| next_part.shown(node_names)).unwrap_or_default();
                 html! {
                     <span class="reference">
-                        <Button kind={ButtonKind::Term} onclick={explain}>{ text }</Button>
-                        { next[..leading_punctuation_len(&next)].to_owned() }
+                        <Button kind={ButtonKind::Term} onclick={show_definition}>{ text }</Button>
+                        { next_text[..leading_punctuation_len(&next_text)].to_owned() }
                     </span>
                 }
             }
             Part::Thing(Referent::Nodes(nodes), _) => {
-                let enter = send.reform(move |_: PointerEvent| SentenceMsg::Highlight(nodes));
-                let leave = send.reform(|_: PointerEvent| SentenceMsg::Highlight(ReplicaSet::default()));
-                html! { <span class="reference" onpointerenter={enter} onpointerleave={leave}>{ text }</span> }
+                let highlight_nodes = send.reform(move |_: PointerEvent| SentenceMsg::Highlight(nodes));
+                let clear_highlight = send.reform(|_: PointerEvent| SentenceMsg::Highlight(ReplicaSet::default()));
+                html! {
+                    <span class="reference" onpointerenter={highlight_nodes} onpointerleave={clear_highlight}>
+                        { text }
+                    </span>
+                }
             }
             Part::Thing(_, _) => html! { <span class="reference">{ text }</span> },
         }

@@ -26,11 +26,11 @@ pub fn Text(props: &TextProps) -> Html {
         let draft = draft.setter();
         move |text| draft.set(text.clone())
     });
-    let input = {
+    let on_input = {
         let draft = draft.setter();
         Callback::from(move |event: InputEvent| draft.set(input_value(&event)))
     };
-    let change = on_change.reform(|event: Event| event.target_unchecked_into::<web_sys::HtmlInputElement>().value());
+    let on_commit = on_change.reform(|event: Event| event.target_unchecked_into::<web_sys::HtmlInputElement>().value());
     html! {
         <input
             id={*id}
@@ -39,8 +39,8 @@ pub fn Text(props: &TextProps) -> Html {
             autocomplete="off"
             aria-label={label.clone()}
             value={(*draft).clone()}
-            oninput={input}
-            onchange={change}
+            oninput={on_input}
+            onchange={on_commit}
         />
     }
 }

@@ -35,12 +35,12 @@ pub(crate) struct Answerer<'a> {
     now_us: u64,
     phrases: Phrases<'a>,
     /// The nodes that could become the next leader, computed on first use.
-    winners: OnceCell<ReplicaSet>,
+    possible_winners: OnceCell<ReplicaSet>,
 }
 
 impl<'a> Answerer<'a> {
     pub(crate) fn new(language: &'a dyn Language, sim: &'a Sim, now_us: u64) -> Self {
-        Self { sim, now_us, phrases: Phrases::of(language, sim), winners: OnceCell::new() }
+        Self { sim, now_us, phrases: Phrases::of(language, sim), possible_winners: OnceCell::new() }
     }
 
     /// Whether a node can be elected now: the main reason, with notes on joint configurations, disks and timers.
@@ -52,22 +52,25 @@ impl<'a> Answerer<'a> {
         };
         let term = sim.status(id).map_or(0, |status| status.epoch);
         // An *unaware* voter has been added to the cluster, but its own log does not say so yet.
-        let (is_stale_leader, unaware) = (sim.leader().is_some_and(|(_, latest)| latest > term), unaware_voters(sim));
+        let (is_stale_leader, unaware_nodes) =
+            (sim.leader().is_some_and(|(_, latest_term)| latest_term > term), unaware_voters(sim));
         let has_cancelled_timer = answer == QuestionAnswer::Nothing && is_timer_cancelled(sim, id);
         // The voters that have moved on to later terms, if this leader cannot commit without them.
-        let deposing = deposing_voters(sim, id).filter(|_| answer == QuestionAnswer::Leads);
+        let later_term_voters = deposing_voters(sim, id).filter(|_| answer == QuestionAnswer::Leads);
         let explanation = match answer {
             _ if has_cancelled_timer => tr!(for self.phrases, "answer-timer-cancelled"),
             QuestionAnswer::Nothing if !votes_after_timeout.is_empty() => {
-                let (after, votes) = (self.phrases.nodes(votes_after_timeout), self.phrases.nodes(votes));
-                tr!(for self.phrases, "answer-can-win-after", after = after, nodes = votes).by("Raft §5.2")
+                let (late_voter_names, voter_names) =
+                    (self.phrases.nodes(votes_after_timeout), self.phrases.nodes(votes));
+                tr!(for self.phrases, "answer-can-win-after", after = late_voter_names, nodes = voter_names)
+                    .by("Raft §5.2")
             }
             QuestionAnswer::Leads if is_stale_leader => {
                 let (leader, term) = sim.leader().unwrap_or((id, 0));
-                let (leader, term) = (self.phrases.nodes(ReplicaSet::only(leader)), self.phrases.term(term));
-                tr!(for self.phrases, "answer-stale-leader", leader = leader, term = term).by("Raft §5.1")
+                let (leader_name, term) = (self.phrases.nodes(ReplicaSet::only(leader)), self.phrases.term(term));
+                tr!(for self.phrases, "answer-stale-leader", leader = leader_name, term = term).by("Raft §5.1")
             }
-            QuestionAnswer::Leads if let Some(voters) = deposing => tr!(
+            QuestionAnswer::Leads if let Some(voters) = later_term_voters => tr!(
                 for self.phrases,
                 "answer-deposed-leader",
                 nodes = self.phrases.nodes(voters),
@@ -76,14 +79,18 @@ impl<'a> Answerer<'a> {
                 term_word = terminology.epoch
             )
             .by("Raft §5.1"),
-            QuestionAnswer::IsObserver if unaware.contains(id) => tr!(for self.phrases, "answer-unaware"),
+            QuestionAnswer::IsObserver if unaware_nodes.contains(id) => tr!(for self.phrases, "answer-unaware"),
             // These voters reject pre-votes for the sake of a leader that is no longer active.
-            QuestionAnswer::OthersFollow { refusing, .. } | QuestionAnswer::LeaseActive { refusing }
-                if !refusing.iter().any(|voter| has_active_leader(sim, voter)) =>
+            QuestionAnswer::OthersFollow { refusing: refusing_voters, .. }
+            | QuestionAnswer::LeaseActive { refusing: refusing_voters }
+                if !refusing_voters.iter().any(|voter| has_active_leader(sim, voter)) =>
             {
-                let message_id =
-                    if refusing.without(unaware).is_empty() { "answer-unaware-voters" } else { "answer-loyal-voters" };
-                self.phrases.about_nodes(message_id, refusing).by("KIP-853 · KIP-996")
+                let message_id = if refusing_voters.without(unaware_nodes).is_empty() {
+                    "answer-unaware-voters"
+                } else {
+                    "answer-loyal-voters"
+                };
+                self.phrases.about_nodes(message_id, refusing_voters).by("KIP-853 · KIP-996")
             }
             QuestionAnswer::Nothing => self.phrases.about_nodes("answer-can-win", votes).by("Raft §5.2"),
             // The configuration lists the node, but with a disk that it has since lost.
@@ -94,13 +101,17 @@ impl<'a> Answerer<'a> {
             QuestionAnswer::Unknown if sim.settings().protocol.variants().next().is_some() => {
                 tr!(for self.phrases, "answer-changed-rule")
             }
-            QuestionAnswer::LogBehind { ahead, .. } if sim.settings().protocol.changes_log_comparison() => {
-                self.phrases.about_nodes("answer-changed-comparison", ahead)
+            QuestionAnswer::LogBehind { ahead: voters_ahead, .. }
+                if sim.settings().protocol.changes_log_comparison() =>
+            {
+                self.phrases.about_nodes("answer-changed-comparison", voters_ahead)
             }
-            QuestionAnswer::LogBehind { ahead, rest, need } => self.phrases.join([
-                self.phrases.reason(Reason::log_behind(sim, id, ahead)),
-                tr!(for self.phrases, "answer-only-votes", count = rest.len(), need = need),
-            ]),
+            QuestionAnswer::LogBehind { ahead: voters_ahead, rest: remaining_voters, need: votes_needed } => {
+                self.phrases.join([
+                    self.phrases.reason(Reason::log_behind(sim, id, voters_ahead)),
+                    tr!(for self.phrases, "answer-only-votes", count = remaining_voters.len(), need = votes_needed),
+                ])
+            }
             _ => self.phrases.because(Question::WhyNotElected { replica: id }, &answer),
         };
         let joint_note = match (answer, sim.votes(id)) {
@@ -118,53 +129,55 @@ impl<'a> Answerer<'a> {
             tr!(for self.phrases, "answer-timer-suppressed", leader = self.phrases.nodes(ReplicaSet::only(leader)))
         });
         // Name the disks that make the election too slow, or the stalled ones that will delay a win.
-        let involved = || votes.union(ReplicaSet::only(id)).iter();
-        let (disk_message, slow_disks) = if matches!(answer, QuestionAnswer::TooSlow { .. }) {
-            let syncing = involved().filter(|&node| sim.disk_settings(node).wait_us(WorkKind::Sync) > 0);
-            ("answer-includes-syncs", syncing.collect::<ReplicaSet>())
+        let candidate_and_voters = || votes.union(ReplicaSet::only(id)).iter();
+        let (disk_message_id, slow_disks) = if matches!(answer, QuestionAnswer::TooSlow { .. }) {
+            let syncing_nodes =
+                candidate_and_voters().filter(|&node| sim.disk_settings(node).wait_us(WorkKind::Sync) > 0);
+            ("answer-includes-syncs", syncing_nodes.collect::<ReplicaSet>())
         } else {
             let is_stalled = |&node: &ReplicaId| slowness(sim, self.now_us, node) == Some(Slowness::Stalled);
-            ("answer-stalled-disks", involved().filter(|node| can_be_elected && is_stalled(node)).collect())
+            ("answer-stalled-disks", candidate_and_voters().filter(|node| can_be_elected && is_stalled(node)).collect())
         };
-        let disks = (!slow_disks.is_empty()).then(|| self.phrases.about_nodes(disk_message, slow_disks));
+        let disk_note = (!slow_disks.is_empty()).then(|| self.phrases.about_nodes(disk_message_id, slow_disks));
         Candidacy {
             id,
-            can_win: can_be_elected || answer == QuestionAnswer::Leads && !is_stale_leader && deposing.is_none(),
-            says: self.phrases.join([joint_note, explanation].into_iter().chain(disks).chain(suppression_note)),
+            can_win: can_be_elected
+                || answer == QuestionAnswer::Leads && !is_stale_leader && later_term_voters.is_none(),
+            says: self.phrases.join([joint_note, explanation].into_iter().chain(disk_note).chain(suppression_note)),
         }
     }
 
     /// The prospects of all nodes. Nodes with the same obstacle share a sentence.
     pub(crate) fn election_prospects(&self) -> Sentence {
-        let mut winners = ReplicaSet::default();
+        let mut possible_winners = ReplicaSet::default();
         let mut groups: Vec<(ReplicaSet, Sentence)> = Vec::new();
         for Candidacy { id, can_win, says: prospect_text } in self.sim.ids().map(|id| self.candidacy(id)) {
-            match groups.iter_mut().find(|(_, known)| *known == prospect_text) {
+            match groups.iter_mut().find(|(_, group_text)| *group_text == prospect_text) {
                 _ if can_win && self.sim.status(id).is_some_and(|status| status.role != RoleKind::Leader) => {
-                    winners.insert(id)
+                    possible_winners.insert(id)
                 }
                 Some((nodes, _)) => nodes.insert(id),
                 None => groups.push((ReplicaSet::only(id), prospect_text)),
             }
         }
         let summary = match self.sim.leader() {
-            _ if !winners.is_empty() => self.phrases.about_nodes("answer-can-win-if", winners),
+            _ if !possible_winners.is_empty() => self.phrases.about_nodes("answer-can-win-if", possible_winners),
             None => tr!(for self.phrases, "answer-no-winner"),
             Some(_) => Sentence::default(),
         };
-        let line = |(nodes, explanation): (ReplicaSet, Sentence)| {
-            let (count, nodes) = (nodes.len(), self.phrases.nodes(nodes));
-            tr!(for self.phrases, "answer-about", count = count, nodes = nodes, answer = explanation).capital()
+        let group_sentence = |(nodes, explanation): (ReplicaSet, Sentence)| {
+            let (count, node_names) = (nodes.len(), self.phrases.nodes(nodes));
+            tr!(for self.phrases, "answer-about", count = count, nodes = node_names, answer = explanation).capital()
         };
-        self.phrases.join(std::iter::once(summary).chain(groups.into_iter().map(line)))
+        self.phrases.join(std::iter::once(summary).chain(groups.into_iter().map(group_sentence)))
     }
 
     /// Describes which nodes hold an entry, why it is or is not committed, and whether it still can be.
-    pub(crate) fn entry(&self, offset: u64, entry: Entry, chance: Option<Chance>) -> Sentence {
+    pub(crate) fn describe_entry(&self, offset: u64, entry: Entry, chance: Option<Chance>) -> Sentence {
         let (sim, phrases) = (self.sim, self.phrases);
         let (holders, answer) = (holders(sim, offset, entry), commit_status(sim, offset, entry));
         let general_reason = || phrases.because(Question::WhyNotCommitted { offset }, &answer);
-        let status = match (answer, sim.leader()) {
+        let status_sentence = match (answer, sim.leader()) {
             (QuestionAnswer::NoSuchEntry, _) => return general_reason(),
             (QuestionAnswer::IsCommitted { .. }, _) => {
                 tr!(for self.phrases, "answer-entry-committed").by(phrases.terminology.source)
@@ -188,23 +201,27 @@ impl<'a> Answerer<'a> {
                     .by("Raft §5.4.2")
             }
             (QuestionAnswer::TooFewHaveIt { .. }, Some((leader, _))) => {
-                let wiped =
-                    sim.replica(leader).map(|replica| wiped_voters(sim, replica)).filter(|wiped| !wiped.is_empty());
-                let disks = wiped.map(|wiped| phrases.about_nodes("answer-new-disks", wiped)).unwrap_or_default();
+                let wiped_nodes = sim
+                    .replica(leader)
+                    .map(|replica| wiped_voters(sim, replica))
+                    .filter(|wiped_nodes| !wiped_nodes.is_empty());
+                let disk_note = wiped_nodes
+                    .map(|wiped_nodes| phrases.about_nodes("answer-new-disks", wiped_nodes))
+                    .unwrap_or_default();
                 phrases.join([
                     self.missing_majority(sim.voters(), acknowledged(sim, leader, offset)),
                     general_reason(),
-                    disks,
+                    disk_note,
                 ])
             }
             _ => general_reason(),
         };
-        let chance = chance.map(|chance| chance.describe(phrases, 1)).unwrap_or_default();
-        let (name, term, nodes) = (phrases.entry(offset), phrases.term(entry.epoch), phrases.nodes(holders));
+        let chance_sentence = chance.map(|chance| chance.describe(phrases, 1)).unwrap_or_default();
+        let (entry_name, term, node_names) = (phrases.entry(offset), phrases.term(entry.epoch), phrases.nodes(holders));
         phrases.join([
-            tr!(for self.phrases, "answer-entry-on", entry = name, term = term, nodes = nodes).capital(),
-            status,
-            chance,
+            tr!(for self.phrases, "answer-entry-on", entry = entry_name, term = term, nodes = node_names).capital(),
+            status_sentence,
+            chance_sentence,
         ])
     }
 
@@ -216,21 +233,26 @@ impl<'a> Answerer<'a> {
                 QuestionAnswer::Nothing | QuestionAnswer::VotesAreGone { .. }
             )
         };
-        let winners = *self.winners.get_or_init(|| self.sim.ids().filter(can_win).collect());
-        match winners.without(holders) {
-            _ if winners.is_empty() => tr!(for self.phrases, "answer-no-winner"),
-            lacking if lacking.is_empty() => tr!(for self.phrases, "answer-entry-on-winners"),
-            lacking => self.phrases.about_nodes("answer-entry-at-risk", lacking),
+        let possible_winners = *self.possible_winners.get_or_init(|| self.sim.ids().filter(can_win).collect());
+        match possible_winners.without(holders) {
+            _ if possible_winners.is_empty() => tr!(for self.phrases, "answer-no-winner"),
+            winners_without_entry if winners_without_entry.is_empty() => {
+                tr!(for self.phrases, "answer-entry-on-winners")
+            }
+            winners_without_entry => self.phrases.about_nodes("answer-entry-at-risk", winners_without_entry),
         }
     }
 
     /// Names the half of a joint configuration in which `supporters` are not a majority.
     fn missing_majority(&self, voters: Voters, supporters: ReplicaSet) -> Sentence {
-        let (Some([old, _]), Some(set)) = (voters.both(), voters.lacking(supporters)) else {
+        let (Some([old_voters, _]), Some(half_without_majority)) = (voters.both(), voters.lacking(supporters)) else {
             return Sentence::default();
         };
         self.phrases
-            .about_nodes(if set.all() == old { "answer-joint-old" } else { "answer-joint-new" }, set.all())
+            .about_nodes(
+                if half_without_majority.all() == old_voters { "answer-joint-old" } else { "answer-joint-new" },
+                half_without_majority.all(),
+            )
             .by("D §4.3")
     }
 }

@@ -7,7 +7,7 @@ use crate::sim::{MarkKind, TraceEvent};
 
 /// The number of past steps that are searched for the last change. It is fixed, so that the narration does not depend
 /// on how many traces are retained.
-pub(crate) const STEPS_BACK: u64 = 600;
+pub(crate) const SEARCHED_STEPS_MAX: u64 = 600;
 
 /// The change that a step made; `None` if the step was routine.
 #[must_use]
@@ -24,7 +24,7 @@ pub fn change_at(session: &Session, step: u64, trace: &[TraceEvent]) -> Option<C
 pub fn last_notable_change(session: &Session) -> Option<(u64, Change, &[TraceEvent])> {
     // This includes a step of which only some tasks have run.
     let position = session.begun();
-    let past = session.recent().rev().skip_while(|&(step, _)| step > position);
-    let mut recent = past.take_while(|&(step, _)| step + STEPS_BACK > position);
-    recent.find_map(|(step, trace)| Some((step, change_at(session, step, trace)?, trace)))
+    let past_steps = session.recent().rev().skip_while(|&(step, _)| step > position);
+    let mut recent_steps = past_steps.take_while(|&(step, _)| step + SEARCHED_STEPS_MAX > position);
+    recent_steps.find_map(|(step, trace)| Some((step, change_at(session, step, trace)?, trace)))
 }

@@ -19,7 +19,7 @@ pub fn code_and_args(reason: &impl Serialize) -> (String, Map<String, Value>) {
         Ok(Value::String(code)) => (code, Map::new()),
         Ok(Value::Object(variant)) => match variant.into_iter().next() {
             Some((code, Value::Object(args))) => (code, args),
-            Some((code, only)) => (code, Map::from_iter([("value".to_owned(), only)])),
+            Some((code, content)) => (code, Map::from_iter([("value".to_owned(), content)])),
             None => Default::default(),
         },
         _ => Default::default(),

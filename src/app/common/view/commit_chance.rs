@@ -2,7 +2,7 @@
 //! run commits it. "Never" means that no *holder*, a node with the entry in its log, can be elected.
 
 use crate::explain::dead_end::blocking_voters;
-use crate::explain::{committed_entry, entry_on, holders, is_running, is_same, is_superseded, stored_log};
+use crate::explain::{committed_entry, entry_on, holders, is_running, is_same_entry, is_superseded, stored_log};
 use crate::raft::{Entry, Log, ReplicaId, ReplicaSet};
 use crate::session::Session;
 use crate::text::{Phrases, Sentence};
@@ -25,16 +25,17 @@ pub enum Chance {
 
 impl Chance {
     /// The verdict as a sentence about `entry_count` consecutive entries.
-    pub fn describe(self, phrases: Phrases<'_>, count: u64) -> Sentence {
+    pub fn describe(self, phrases: Phrases<'_>, entry_count: u64) -> Sentence {
         match self {
             Self::Possible { leader, needs_repairs } => {
-                let message = if needs_repairs { "answer-can-commit-repaired" } else { "answer-can-commit" };
-                tr!(for phrases, message, count = count, leader = phrases.language.who(leader))
+                let message_id = if needs_repairs { "answer-can-commit-repaired" } else { "answer-can-commit" };
+                tr!(for phrases, message_id, count = entry_count, leader = phrases.language.who(leader))
             }
-            Self::Never(ahead) => {
-                tr!(for phrases, "answer-never-commits", count = count, nodes = phrases.nodes(ahead)).by("Raft §5.4.1")
+            Self::Never(voters_ahead) => {
+                tr!(for phrases, "answer-never-commits", count = entry_count, nodes = phrases.nodes(voters_ahead))
+                    .by("Raft §5.4.1")
             }
-            Self::Undetermined => tr!(for phrases, "answer-commit-undetermined", count = count),
+            Self::Undetermined => tr!(for phrases, "answer-commit-undetermined", count = entry_count),
         }
     }
 }
@@ -58,22 +59,24 @@ impl<'a> Chances<'a> {
         if committed_entry(sim, offset).is_some() || is_superseded(sim, offset, entry) {
             return None;
         }
-        if let Some(ahead) = blocking_voters(sim, offset, entry) {
-            return Some(Chance::Never(ahead));
+        if let Some(voters_ahead) = blocking_voters(sim, offset, entry) {
+            return Some(Chance::Never(voters_ahead));
         }
-        let mut nodes: Vec<_> = holders(sim, offset, entry).iter().collect();
+        let mut ranked_holders: Vec<_> = holders(sim, offset, entry).iter().collect();
         let leader = sim.leader().map(|(id, _)| id);
         // Try the most promising holders first: the leader, then voters, then the most up-to-date logs.
-        nodes.sort_by_key(|&id| {
+        ranked_holders.sort_by_key(|&id| {
             Reverse((leader == Some(id), sim.is_voter(id), stored_log(sim, id).map(Log::last), is_running(sim, id)))
         });
-        let commits = |&id: &ReplicaId| {
+        let commits_entry = |&id: &ReplicaId| {
             let session = self.continuations[id.index()].get_or_init(|| self.session.commit_log_of(id)).as_ref();
-            session.and_then(|session| entry_on(session.sim(), id, offset)).is_some_and(|kept| is_same(kept, entry))
+            session
+                .and_then(|session| entry_on(session.sim(), id, offset))
+                .is_some_and(|final_entry| is_same_entry(final_entry, entry))
         };
         // The network is *whole* if it has no partition and no cut link.
         let needs_repairs = !sim.is_whole() || !sim.ids().all(|id| is_running(sim, id));
-        let found = nodes.into_iter().take(ATTEMPTS_MAX).find(commits);
-        Some(found.map_or(Chance::Undetermined, |leader| Chance::Possible { leader, needs_repairs }))
+        let committing_leader = ranked_holders.into_iter().take(ATTEMPTS_MAX).find(commits_entry);
+        Some(committing_leader.map_or(Chance::Undetermined, |leader| Chance::Possible { leader, needs_repairs }))
     }
 }

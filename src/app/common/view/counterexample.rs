@@ -9,21 +9,22 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 /// JSON objects that map the name of a variant or a disabled rule to its run, encoded as a link.
-const RAFT: &[&str] =
+const RAFT_LINK_FILES: &[&str] =
     &[include_str!("../../../../lessons/rules/variants.json"), include_str!("../../../../lessons/rules/raft.json")];
-const KRAFT: &[&str] = &[include_str!("../../../../lessons/rules/kraft.json")];
+const KRAFT_LINK_FILES: &[&str] = &[include_str!("../../../../lessons/rules/kraft.json")];
 
 /// The link to the stored run of a variant or a disabled rule; empty if there is none.
 #[must_use]
-pub fn counterexample_link(family: Family, change: &str) -> &'static str {
-    let files = if family == Family::PAPER { RAFT } else { KRAFT };
-    let find = |links: &&'static str| serde_json::from_str::<BTreeMap<&str, &str>>(links).ok()?.remove(change);
-    files.iter().find_map(find).unwrap_or_default()
+pub fn counterexample_link(family: Family, rule_change: &str) -> &'static str {
+    let files = if family == Family::PAPER { RAFT_LINK_FILES } else { KRAFT_LINK_FILES };
+    let find_link =
+        |links_json: &&'static str| serde_json::from_str::<BTreeMap<&str, &str>>(links_json).ok()?.remove(rule_change);
+    files.iter().find_map(find_link).unwrap_or_default()
 }
 
 /// The stored run of a variant or a disabled rule, advanced to its violation.
-pub fn stored_counterexample(family: Family, change: &str) -> Option<FoundRun> {
-    let mut session = Session::from_run(Run::from_link(counterexample_link(family, change)).ok()??).ok()?;
+pub fn stored_counterexample(family: Family, rule_change: &str) -> Option<FoundRun> {
+    let mut session = Session::from_run(Run::from_link(counterexample_link(family, rule_change)).ok()??).ok()?;
     // Play until the first violation, or until the run has no actions left.
     while session.sim().violations().is_empty()
         && session.actions().iter().any(|action| action.step >= session.position())

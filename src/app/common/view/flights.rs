@@ -13,8 +13,8 @@ pub fn find_flight(sim: &Sim, name: FlightName) -> Option<&Flight> {
 /// The command that duplicates a message. A message has at most one duplicate, and none while it is held.
 #[must_use]
 pub fn duplicate(sim: &Sim, name @ (from, to, number, _): FlightName) -> Option<Command> {
-    let copy = (from, to, number, true);
-    let is_possible = find_flight(sim, name)?.held.is_none() && find_flight(sim, copy).is_none();
+    let copy_name = (from, to, number, true);
+    let is_possible = find_flight(sim, name)?.held.is_none() && find_flight(sim, copy_name).is_none();
     is_possible.then_some(Command::Duplicate { from, to, number, after_us: DUPLICATE_US })
 }
 
@@ -27,7 +27,7 @@ pub const fn message_of(event: EventName) -> Option<FlightName> {
 }
 
 /// The message that a step delivered or dropped, or the timer that it fired.
-pub fn subject_of(trace: &[TraceEvent]) -> Option<EventName> {
+pub fn triggering_event(trace: &[TraceEvent]) -> Option<EventName> {
     trace.iter().find_map(|event| match event.what {
         TraceEventKind::Command(Command::RunNow { event }) | TraceEventKind::Fired { event } => Some(event),
         TraceEventKind::Command(Command::Drop { from, to, number, is_copy }) => {

@@ -31,7 +31,7 @@ pub struct Campaign {
     pub is_pre_vote: bool,
 }
 
-fn campaigns(sim: &Sim) -> Vec<Campaign> {
+fn winnable_campaigns(sim: &Sim) -> Vec<Campaign> {
     let campaign = |node| {
         let (status, votes) = (sim.status(node)?, sim.votes(node)?);
         let can_win = votes.voters.is_majority(votes.voters.all().without(votes.refused));
@@ -44,47 +44,50 @@ fn campaigns(sim: &Sim) -> Vec<Campaign> {
 
 /// The election that a candidate lost in the last event. While a rival can still win, it counts only if the candidate
 /// has started another election.
-fn defeat(before: &[Campaign], sim: &Sim) -> Option<Campaign> {
-    let ongoing = campaigns(sim);
-    let ended = before.iter().find(|campaign| !ongoing.contains(campaign) && sim.replica(campaign.node).is_some())?;
-    let is_defeat = if ongoing.iter().any(|campaign| campaign.node == ended.node) {
+fn lost_campaign(campaigns_before: &[Campaign], sim: &Sim) -> Option<Campaign> {
+    let ongoing_campaigns = winnable_campaigns(sim);
+    let ended_campaign = campaigns_before
+        .iter()
+        .find(|campaign| !ongoing_campaigns.contains(campaign) && sim.replica(campaign.node).is_some())?;
+    let is_defeat = if ongoing_campaigns.iter().any(|campaign| campaign.node == ended_campaign.node) {
         // The election that follows a successful pre-vote is not a defeat.
-        !ended.is_pre_vote
+        !ended_campaign.is_pre_vote
     } else {
-        ongoing.is_empty()
+        ongoing_campaigns.is_empty()
     };
-    is_defeat.then_some(*ended)
+    is_defeat.then_some(*ended_campaign)
 }
 
 impl Milestone {
     /// The most significant milestone in the last event.
-    fn reached(before: &[Campaign], session: &Session) -> Option<Self> {
+    fn reached(campaigns_before: &[Campaign], session: &Session) -> Option<Self> {
         // Marks are the run's index of notable moments, sorted by step. Among those of this step, the lowest rank wins.
         let (position, marks) = (session.position(), session.marks());
         let later_marks = marks[marks.partition_point(|mark| mark.step < position)..].iter();
-        let ranked = later_marks.take_while(|mark| mark.step == position).filter_map(|mark| match mark.what {
-            MarkKind::Broken => Some((0, Self::Violation)),
-            MarkKind::Became { role: RoleKind::Leader, epoch } => {
-                Some((1, Self::Win { node: mark.replica, term: epoch }))
-            }
-            MarkKind::Committed { .. } => Some((2, Self::Commit)),
-            MarkKind::Became { .. } | MarkKind::Stopped | MarkKind::Fault => None,
-        });
+        let ranked_milestones =
+            later_marks.take_while(|mark| mark.step == position).filter_map(|mark| match mark.what {
+                MarkKind::Broken => Some((0, Self::Violation)),
+                MarkKind::Became { role: RoleKind::Leader, epoch } => {
+                    Some((1, Self::Win { node: mark.replica, term: epoch }))
+                }
+                MarkKind::Committed { .. } => Some((2, Self::Commit)),
+                MarkKind::Became { .. } | MarkKind::Stopped | MarkKind::Fault => None,
+            });
         let has_lost_entries = session.last_step().iter().any(|event| match event.what {
             TraceEventKind::Note(note) => note.summary().theme == NoteCategory::TRUNCATION,
             _ => false,
         });
-        ranked
+        ranked_milestones
             .min_by_key(|&(rank, _)| rank)
             .map(|(_, milestone)| milestone)
             .or(has_lost_entries.then_some(Self::Loss))
-            .or_else(|| defeat(before, session.sim()).map(Self::Defeat))
+            .or_else(|| lost_campaign(campaigns_before, session.sim()).map(Self::Defeat))
     }
 
     /// The milestone in the last event of a run, if there is one.
     pub fn last(session: &Session) -> Option<Self> {
-        let before = session.after_step(session.position().checked_sub(1)?)?;
-        Self::reached(&campaigns(&before), session)
+        let sim_before = session.after_step(session.position().checked_sub(1)?)?;
+        Self::reached(&winnable_campaigns(&sim_before), session)
     }
 
     /// Advances a run to its next milestone. Returns `None` if the search reaches its limit; the run has then advanced
@@ -100,13 +103,13 @@ impl Milestone {
 
     fn advance_to(session: &mut Session, is_wanted: fn(&Self) -> bool) -> Option<Self> {
         let timeout_us = session.base().protocol.longest_timeout_us();
-        let latest_us = session.playhead_us().saturating_add(TIMEOUTS_MAX * timeout_us);
+        let deadline_us = session.playhead_us().saturating_add(TIMEOUTS_MAX * timeout_us);
         for _ in 0..EVENTS_MAX {
-            let before = campaigns(session.sim());
-            if session.next_due_us() > latest_us || !session.step() {
+            let campaigns_before = winnable_campaigns(session.sim());
+            if session.next_due_us() > deadline_us || !session.step() {
                 break;
             }
-            if let Some(milestone) = Self::reached(&before, session).filter(is_wanted) {
+            if let Some(milestone) = Self::reached(&campaigns_before, session).filter(is_wanted) {
                 return Some(milestone);
             }
         }

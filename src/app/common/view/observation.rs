@@ -6,7 +6,7 @@ use crate::session::Session;
 use crate::sim::{Command, SendOutcome, TraceEvent, TraceEventKind};
 
 /// How many steps are replayed at a time in the search for a node's previous event.
-const SEARCH_STEPS: u64 = 512;
+const STEPS_PER_CHUNK: u64 = 512;
 
 /// The event as the node sees it; `None` if the node cannot see it.
 fn observed_event(event: &TraceEvent, node: ReplicaId) -> Option<TraceEvent> {
@@ -33,7 +33,7 @@ fn observed_event(event: &TraceEvent, node: ReplicaId) -> Option<TraceEvent> {
 }
 
 /// The node's part of a trace. It does not say what became of a message that the node sent.
-pub fn observed(trace: &[TraceEvent], node: ReplicaId) -> Vec<TraceEvent> {
+pub fn observed_trace(trace: &[TraceEvent], node: ReplicaId) -> Vec<TraceEvent> {
     trace.iter().filter_map(|event| observed_event(event, node)).collect()
 }
 
@@ -46,16 +46,16 @@ pub fn is_event_of(trace: &[TraceEvent], node: ReplicaId) -> bool {
 }
 
 /// The position after the node's previous event, or 0 if it has none. The search goes backwards in chunks of steps.
-pub fn previous_event(session: &Session, node: ReplicaId) -> u64 {
-    let (mut chunk_end, mut found) = (session.begun().saturating_sub(1), 0);
-    while chunk_end > 0 && found == 0 {
-        let chunk_start = chunk_end.saturating_sub(SEARCH_STEPS);
+pub fn previous_event_position(session: &Session, node: ReplicaId) -> u64 {
+    let (mut chunk_end, mut event_position) = (session.begun().saturating_sub(1), 0);
+    while chunk_end > 0 && event_position == 0 {
+        let chunk_start = chunk_end.saturating_sub(STEPS_PER_CHUNK);
         session.visit(chunk_start + 1, chunk_end, &mut |step, trace| {
             if is_event_of(trace, node) {
-                found = step;
+                event_position = step;
             }
         });
         chunk_end = chunk_start;
     }
-    found
+    event_position
 }

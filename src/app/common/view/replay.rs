@@ -23,14 +23,14 @@ enum Event {
 impl Event {
     /// Returns whether it could run, and its checks.
     fn run(self, sim: &mut Sim) -> (bool, Vec<Check>) {
-        if let Self::Action(placed) = self {
+        if let Self::Action(placed_action) = self {
             // If the action interrupted an event, first run the tasks that preceded it, without recording checks.
-            for _ in sim.tasks_into()..placed.tasks {
+            for _ in sim.tasks_into()..placed_action.tasks {
                 sim.step_task();
             }
         }
         record(|| match self {
-            Self::Action(placed) => sim.perform(placed).is_ok(),
+            Self::Action(placed_action) => sim.perform(placed_action).is_ok(),
             Self::Tasks(count) => (0..count).all(|_| sim.step_task()),
             Self::Next => sim.step(),
         })
@@ -58,18 +58,18 @@ impl Replay {
     pub fn of_pending_event(session: &Session, event: EventName) -> Option<Self> {
         let before = session.sim().clone();
         let command = Command::RunNow { event };
-        let placed =
+        let placed_action =
             Placed { tasks: before.tasks_into(), ..Placed::by_hand(before.steps(), session.playhead_us(), command) };
-        let (replay, has_run) = Self::of(before, Event::Action(placed.into()));
+        let (replay, has_run) = Self::of(before, Event::Action(placed_action.into()));
         has_run.then_some(replay)
     }
 
     /// Replays the event with this number, counted from 1, or the part of it that has run.
-    pub fn past(session: &Session, number: u64) -> Option<Self> {
-        let (step, is_unfinished) = (number.checked_sub(1)?, number > session.position());
+    pub fn past(session: &Session, event_number: u64) -> Option<Self> {
+        let (step, is_unfinished) = (event_number.checked_sub(1)?, event_number > session.position());
         // The session keeps one earlier state. Any other has to be rebuilt by replaying the run.
-        let cached = session.before().filter(|sim| (sim.steps(), sim.tasks_into()) == (step, 0));
-        let before = cached.cloned().or_else(|| session.after_step(step))?;
+        let cached_sim = session.before().filter(|sim| (sim.steps(), sim.tasks_into()) == (step, 0));
+        let before = cached_sim.cloned().or_else(|| session.after_step(step))?;
         let event = if is_unfinished {
             Event::Tasks(session.sim().tasks_into())
         } else {
@@ -85,7 +85,7 @@ impl Replay {
     }
 
     /// What `node` would have done under the standard rules, as a sentence, if that is something else.
-    pub fn departure(&self, session: &Session, node: ReplicaId) -> Option<String> {
+    pub fn standard_behaviour(&self, session: &Session, node: ReplicaId) -> Option<String> {
         let (states, decision) = ([&self.before, &self.after], self.decision());
         let departure = Departure::of_event(session, states, node, decision.as_ref(), |sim| _ = self.event.run(sim))?;
         Some(label!(match departure {
@@ -103,7 +103,7 @@ impl Replay {
 
 fn action_at(session: &Session, step: u64) -> Option<Placed<Action>> {
     let actions = session.actions();
-    actions.binary_search_by_key(&step, |placed| placed.step).ok().map(|index| actions[index])
+    actions.binary_search_by_key(&step, |placed_action| placed_action.step).ok().map(|index| actions[index])
 }
 
 /// The state before the last event, and the checks made in it.
@@ -121,10 +121,11 @@ impl Transition {
     pub fn last(session: &Session) -> Option<Self> {
         let Replay { before, after, checks, .. } = Replay::past(session, session.begun())?;
         debug_assert_eq!(after.digests(), session.digests(), "the replay reaches the current state");
-        let task = after.last_step().iter().find(|event| matches!(event.what, TraceEventKind::Task { .. }));
+        let task_event = after.last_step().iter().find(|event| matches!(event.what, TraceEventKind::Task { .. }));
         // An action can make checks without running a task. The node is then the one at which the action took place.
-        let command = action_at(session, before.steps()).filter(|_| !session.is_open() && !checks.is_empty());
-        let node = task.map(|event| event.replica).or(command.map(|placed| placed.command.place()));
+        let checked_action = action_at(session, before.steps()).filter(|_| !session.is_open() && !checks.is_empty());
+        let node =
+            task_event.map(|event| event.replica).or(checked_action.map(|placed_action| placed_action.command.place()));
         Some(Self { before, node, checks })
     }
 }

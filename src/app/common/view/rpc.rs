@@ -38,7 +38,7 @@ pub(crate) struct MessageNamer {
     /// The replies to PreVote and InstallSnapshot, which share their format with replies to other RPCs.
     reply_names: BTreeMap<MessageId, &'static str>,
     /// The number of the first entry of a log: 1 in Raft, and 0 in KRaft.
-    first_number: u64,
+    first_entry_number: u64,
     /// The key of each client's read or increment, by client and request number.
     request_keys: BTreeMap<(ReplicaId, u32), u16>,
     /// Whether nodes go by their numbers. Only then does a redirect name the leader, since a custom name is too long.
@@ -48,41 +48,42 @@ pub(crate) struct MessageNamer {
 /// The entries that a message carries.
 pub(crate) fn carried_entries(network_message: &NetworkMessage, from: ReplicaId) -> Option<Records> {
     let NetworkMessage::Peer(message) = network_message else { return None };
-    let mut found = None;
+    let mut carried_records = None;
     message.fields(from, &mut |_, value| {
         if let Value::Records(records) = value {
-            found = records;
+            carried_records = records;
         }
     });
-    found
+    carried_records
 }
 
 /// The offset of the entry that an AppendEntries or a Fetch asks its receiver to compare.
 pub(crate) fn checked_offset(network_message: &NetworkMessage, from: ReplicaId) -> Option<u64> {
     let NetworkMessage::Peer(message) = network_message else { return None };
-    let mut end = None;
+    let mut end_offset = None;
     message.fields(from, &mut |name, value| match (name, value) {
-        ("prevLogIndex", Value::Number(index)) => end = Some(index),
-        ("fetchOffset", Value::Signed(offset)) => end = u64::try_from(offset).ok(),
+        ("prevLogIndex", Value::Number(index)) => end_offset = Some(index),
+        ("fetchOffset", Value::Signed(offset)) => end_offset = u64::try_from(offset).ok(),
         _ => {}
     });
-    end?.checked_sub(1)
+    end_offset?.checked_sub(1)
 }
 
 /// How many steps are searched for the request of a reply that was delayed because its sender was busy.
-const WAITED_STEPS_MAX: usize = 600;
+const REQUEST_SEARCH_STEPS: usize = 600;
 
 /// The name of the request that `reply` answers, if that was delivered on `link` before `step`. A vote is matched with
 /// the latest vote request, and any other reply with the latest other request.
-fn earlier_request(
+fn earlier_request_name(
     session: &Session,
     step: u64,
     link: (ReplicaId, ReplicaId),
     reply: &MessageSummary<AnyKind>,
 ) -> Option<&'static str> {
     let is_vote = |summary: &MessageSummary<AnyKind>| summary.traffic() == Traffic::Votes;
-    let earlier = session.recent().rev().skip_while(|&(other, _)| other >= step).take(WAITED_STEPS_MAX);
-    earlier.flat_map(|(_, trace)| trace).find_map(|event| match event.what {
+    let earlier_steps =
+        session.recent().rev().skip_while(|&(trace_step, _)| trace_step >= step).take(REQUEST_SEARCH_STEPS);
+    earlier_steps.flat_map(|(_, trace)| trace).find_map(|event| match event.what {
         TraceEventKind::Delivered { from, summary, .. }
             if (from, event.replica) == link
                 && summary.verdict == Verdict::REQUEST
@@ -111,7 +112,8 @@ impl MessageNamer {
                         if summary.verdict != Verdict::REQUEST
                             && matches!(summary.kind.rpc(), Some("Vote" | "RequestVote" | "AppendEntries")) =>
                     {
-                        let name = request.or_else(|| earlier_request(session, step, (to, event.replica), &summary));
+                        let name =
+                            request.or_else(|| earlier_request_name(session, step, (to, event.replica), &summary));
                         let name = name.filter(|name| matches!(*name, "PreVote" | "InstallSnapshot"));
                         reply_names.extend(name.map(|name| ((event.replica, to, number), name)));
                     }
@@ -121,10 +123,10 @@ impl MessageNamer {
         }
         let mut request_keys = BTreeMap::new();
         for (client, state) in (0..).map(client_id).zip(session.sim().clients()) {
-            let recent = state.requests().rev().take(RECENT_REQUESTS);
-            let reads =
-                recent.filter(|request| matches!(request.want, ClientOperation::Read | ClientOperation::Add { .. }));
-            request_keys.extend(reads.map(|request| ((client, request.number), request.key)));
+            let recent_requests = state.requests().rev().take(RECENT_REQUESTS);
+            let reads_and_increments = recent_requests
+                .filter(|request| matches!(request.want, ClientOperation::Read | ClientOperation::Add { .. }));
+            request_keys.extend(reads_and_increments.map(|request| ((client, request.number), request.key)));
         }
         Self { reply_names, request_keys, ..Self::without_history(session) }
     }
@@ -135,7 +137,7 @@ impl MessageNamer {
         Self {
             term_prefix: wording::term_prefix(terminology),
             reply_names: BTreeMap::new(),
-            first_number: terminology.first,
+            first_entry_number: terminology.first,
             request_keys: BTreeMap::new(),
             has_numbered_nodes: session.names().is_empty(),
         }
@@ -143,8 +145,8 @@ impl MessageNamer {
 
     /// For the messages that are in flight or were just lost.
     pub(crate) fn in_flight(session: &Session) -> Self {
-        let sent = session.sim().flights().map(|(_, flight)| flight.sent_us);
-        Self::since(session, sent.chain(session.lost().iter().map(|lost| lost.sent.at_us)).min().unwrap_or(0))
+        let send_times_us = session.sim().flights().map(|(_, flight)| flight.sent_us);
+        Self::since(session, send_times_us.chain(session.lost().iter().map(|lost| lost.sent.at_us)).min().unwrap_or(0))
     }
 
     /// Names a message of which only the summary is known.
@@ -182,9 +184,13 @@ impl MessageNamer {
             }
             NetworkMessage::Peer(_) => {
                 if let Some(records) = carried_entries(network_message, from) {
-                    let first = records.base() + self.first_number;
-                    let last = first + records.entries().len() as u64 - 1;
-                    let range = if first == last { format!("[{first}]") } else { format!("[{first}–{last}]") };
+                    let first_index = records.base() + self.first_entry_number;
+                    let last_index = first_index + records.entries().len() as u64 - 1;
+                    let range = if first_index == last_index {
+                        format!("[{first_index}]")
+                    } else {
+                        format!("[{first_index}–{last_index}]")
+                    };
                     match &mut rpc.outcome {
                         Some(outcome) => *outcome = format!("✓ {range}"),
                         None => rpc.title = format!("{} {range}", rpc.title),
@@ -225,7 +231,7 @@ pub(crate) fn request_name(operation: ClientOperation, key: u16, value: u64) -> 
 }
 
 /// The accessible name of a message.
-pub(crate) fn describe(session: &Session, rpc: &Rpc, from: ReplicaId, to: ReplicaId) -> String {
+pub(crate) fn accessible_name(session: &Session, rpc: &Rpc, from: ReplicaId, to: ReplicaId) -> String {
     let (from, to) = (language().who(from), language().who(to));
     wording::plain(session, &crate::tr!("rpc-from-to", rpc = rpc.line(), from = from, to = to))
 }

@@ -6,18 +6,18 @@ use crate::label;
 use crate::raft::{Entry, Value};
 use crate::session::Session;
 
-pub(crate) fn value(session: &Session, value: Value) -> String {
-    let list = |items: Vec<String>| format!("[{}]", items.join(", "));
+pub(crate) fn format_value(session: &Session, value: Value) -> String {
+    let format_list = |items: Vec<String>| format!("[{}]", items.join(", "));
     match value {
         Value::Node(Some(id)) => wording::short_node_name(session, id),
         Value::Node(None) => label!("value-none"),
-        Value::Nodes(ids) => list(ids.iter().map(|id| wording::short_node_name(session, id)).collect()),
+        Value::Nodes(ids) => format_list(ids.iter().map(|id| wording::short_node_name(session, id)).collect()),
         Value::Yes(is_true) => is_true.to_string(),
         Value::Records(records) => {
             let term_word = wording::words(session).epoch;
-            let describe =
+            let format_entry =
                 |entry: &Entry| format!("{} ({term_word} {})", language().short_payload(entry.payload), entry.epoch);
-            list(records.iter().flat_map(|records| records.entries()).map(describe).collect())
+            format_list(records.iter().flat_map(|records| records.entries()).map(format_entry).collect())
         }
         other => wording::plain(session, &language().value(wording::words(session), other)),
     }

@@ -58,15 +58,15 @@ pub fn short_node_name(session: &Session, id: ReplicaId) -> String {
 /// One or two sentences for the explanation of a step.
 #[must_use]
 pub fn sentence(session: &Session, explanation: &Explanation) -> Sentence {
-    forgotten_leadership(session, explanation).unwrap_or_else(|| phrases(session).step(explanation))
+    forgotten_leadership_sentence(session, explanation).unwrap_or_else(|| phrases(session).step(explanation))
 }
 
 /// Describes a node that halts because of a contradictory leader in an epoch in which only it was elected. The message
 /// cannot have named another leader, so the node must have forgotten its own leadership.
-fn forgotten_leadership(session: &Session, explanation: &Explanation) -> Option<Sentence> {
+fn forgotten_leadership_sentence(session: &Session, explanation: &Explanation) -> Option<Sentence> {
     let (node, Fault::ContradictoryLeader { epoch }) = explanation.fault? else { return None };
-    let past = session.marks().iter().take_while(|mark| mark.step <= session.begun());
-    let elections = past.filter(|mark| mark.what == MarkKind::Became { role: RoleKind::Leader, epoch });
+    let past_marks = session.marks().iter().take_while(|mark| mark.step <= session.begun());
+    let elections = past_marks.filter(|mark| mark.what == MarkKind::Became { role: RoleKind::Leader, epoch });
     elections.map(|mark| mark.replica).eq([node]).then(|| {
         tr!("halt-forgotten-leadership", node = language().who(node), term = phrases(session).term(epoch)).capital()
     })
@@ -80,7 +80,7 @@ fn increment_sentence(session: &Session, action: &Action) -> Option<Sentence> {
 }
 
 /// Describes a request that the client has queued but not yet sent.
-fn queued_request(command: Command, trace: StepTrace<'_>) -> Option<Sentence> {
+fn queued_request_sentence(command: Command, trace: StepTrace<'_>) -> Option<Sentence> {
     let (Command::ClientRequest { client, .. } | Command::ClientRead { client, .. }) = command else { return None };
     let is_sent = trace.events.iter().any(|event| matches!(event.what, TraceEventKind::Sent { .. }));
     (!is_sent).then(|| tr!("command-client-queued", client = language().who(client_id(client))).capital())
@@ -97,11 +97,12 @@ pub(crate) fn action_sentence(session: &Session, action: &Action) -> Sentence {
 pub fn describe(session: &Session, trace: StepTrace<'_>, is_unfinished: bool) -> Sentence {
     let explanation = explain_step(trace, is_unfinished);
     if let Trigger::Command(command) = explanation.trigger
-        && let Some(sentence) = queued_request(command, trace).or_else(|| increment_sentence(session, &command.into()))
+        && let Some(sentence) =
+            queued_request_sentence(command, trace).or_else(|| increment_sentence(session, &command.into()))
     {
         return sentence;
     }
-    if let Some(sentence) = forgotten_leadership(session, &explanation) {
+    if let Some(sentence) = forgotten_leadership_sentence(session, &explanation) {
         return sentence;
     }
     let has_effects = explanation.why.is_some() || explanation.fault.is_some();
@@ -113,9 +114,9 @@ pub fn describe(session: &Session, trace: StepTrace<'_>, is_unfinished: bool) ->
         && explanation.refused.is_none();
     let phrases = step_phrases(session, trace.events);
     let is_described_otherwise = trace.action().is_some() || is_described_by_notes;
-    let effects = (has_effects || !is_described_otherwise).then(|| phrases.step(&explanation));
+    let effects_sentence = (has_effects || !is_described_otherwise).then(|| phrases.step(&explanation));
     let notes = trace.notes().map(|(id, note)| phrases.extended_note(id, note));
-    phrases.join(trace.action().map(|action| phrases.action(&action)).into_iter().chain(effects).chain(notes))
+    phrases.join(trace.action().map(|action| phrases.action(&action)).into_iter().chain(effects_sentence).chain(notes))
 }
 
 /// The phrases for the step with this trace, which depend on whether the user forced a timeout. A busy node handles
@@ -129,19 +130,23 @@ pub fn step_phrases(session: &Session, trace: &[TraceEvent]) -> Phrases<'static>
 /// The trace of the command that forced a timeout, if the node changes its role in this step and ran no task in
 /// between.
 fn forced_timeout_trace<'a>(session: &'a Session, trace: &[TraceEvent]) -> Option<&'a [TraceEvent]> {
-    let change =
+    let role_change_event =
         trace.iter().find(|event| matches!(event.what, TraceEventKind::Note(note) if note.role_change().is_some()))?;
-    let command = session.actions().iter().rfind(|action| match action.command.as_command() {
-        Some(Command::RunNow { event: EventName::Timer { replica, timer, .. } }) if replica == change.replica => {
-            action.at_us < change.at_us && matches!(timer.kind, TimerKind::Election | TimerKind::Fetch)
+    let forcing_action = session.actions().iter().rfind(|action| match action.command.as_command() {
+        Some(Command::RunNow { event: EventName::Timer { replica, timer, .. } })
+            if replica == role_change_event.replica =>
+        {
+            action.at_us < role_change_event.at_us && matches!(timer.kind, TimerKind::Election | TimerKind::Fetch)
         }
         _ => false,
     })?;
-    let mut later =
-        (command.step + 1..=session.position()).map_while(|step| session.trace_at(step)).flat_map(|step| step.events);
-    let task =
-        later.find(|event| event.replica == change.replica && matches!(event.what, TraceEventKind::Task { .. }))?;
-    Some(session.trace_at(command.step + 1)?.events).filter(|_| task.at_us == change.at_us)
+    let mut later_events = (forcing_action.step + 1..=session.position())
+        .map_while(|step| session.trace_at(step))
+        .flat_map(|step| step.events);
+    let next_task = later_events.find(|event| {
+        event.replica == role_change_event.replica && matches!(event.what, TraceEventKind::Task { .. })
+    })?;
+    Some(session.trace_at(forcing_action.step + 1)?.events).filter(|_| next_task.at_us == role_change_event.at_us)
 }
 
 /// Describes a violation, and names the disks that had lost data before it.
@@ -196,8 +201,8 @@ pub fn action_error(error: &ActError) -> Sentence {
 /// The reason code that answers a question about the current state.
 #[must_use]
 pub fn answer_code(session: &Session, question: Question) -> QuestionAnswer {
-    let steps = session.recent().rev().map(|(_, trace)| trace);
-    ask(session.sim(), session.playhead_us(), steps, question)
+    let recent_traces = session.recent().rev().map(|(_, trace)| trace);
+    ask(session.sim(), session.playhead_us(), recent_traces, question)
 }
 
 /// The answer to a question about the current state, as text.
@@ -236,7 +241,7 @@ pub fn who_can_win(session: &Session) -> Vec<Candidacy> {
 }
 
 fn entry_answer(session: &Session, offset: u64, entry: Entry) -> Sentence {
-    answerer(session).entry(offset, entry, Chances::new(session).of(offset, entry))
+    answerer(session).describe_entry(offset, entry, Chances::new(session).of(offset, entry))
 }
 
 fn answerer(session: &Session) -> Answerer<'_> {
@@ -255,25 +260,28 @@ pub(crate) fn quorum_change_name(election: u8, commit: u8) -> String {
 
 /// A description of each way in which the settings deviate from the standard protocol.
 pub(crate) fn change_names(settings: &crate::raft::ProtocolSettings) -> impl Iterator<Item = String> {
-    let named = settings.changes().into_iter().filter(|&name| name != QUORUM).map(rule_change_name);
-    named.chain(settings.quorum().map(|quorum| quorum_change_name(quorum.election, quorum.commit)))
+    let rule_change_names = settings.changes().into_iter().filter(|&name| name != QUORUM).map(rule_change_name);
+    rule_change_names.chain(settings.quorum().map(|quorum| quorum_change_name(quorum.election, quorum.commit)))
 }
 
-pub(crate) fn list(items: impl Iterator<Item = String>) -> String {
+pub(crate) fn join_list(items: impl Iterator<Item = String>) -> String {
     items.reduce(|list, next| label!("change-list", list = list, next = next)).unwrap_or_default()
 }
 
 /// A short and a full notice that the run deviates from its protocol. Both are empty under the standard rules.
 #[must_use]
 pub fn changed_rules_notice(session: &Session) -> (String, String) {
-    let (settings, protocol) = (&session.base().protocol, words(session).protocol);
+    let (settings, protocol_name) = (&session.base().protocol, words(session).protocol);
     let changes = settings.changes();
     // There is a special wording for the case in which every change disables a rule.
     if changes == settings.switched_off() {
         return language().altered(words(session), &changes);
     }
-    let list = list(change_names(settings));
-    (label!("view-changed", protocol = protocol), label!("view-changed-rules", protocol = protocol, changes = list))
+    let list = join_list(change_names(settings));
+    (
+        label!("view-changed", protocol = protocol_name),
+        label!("view-changed-rules", protocol = protocol_name, changes = list),
+    )
 }
 
 /// The letter before the number of a term: `e` for epoch in KRaft, whose followers pull, and otherwise `t`.
@@ -283,6 +291,6 @@ pub(crate) const fn term_prefix(terminology: &Terminology) -> char {
 
 /// The [`term_prefix`] of the protocol that has this word for a term.
 pub(crate) fn term_letter(term_word: &str) -> char {
-    let words = crate::raft::Family::ALL.map(|family| language().words(family));
-    words.into_iter().find(|terminology| terminology.epoch == term_word).map_or('t', term_prefix)
+    let terminologies = crate::raft::Family::ALL.map(|family| language().words(family));
+    terminologies.into_iter().find(|terminology| terminology.epoch == term_word).map_or('t', term_prefix)
 }

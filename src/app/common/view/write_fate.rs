@@ -4,7 +4,7 @@
 //! A write is identified by its key and value, because a client's retries can put it into several entries.
 
 use super::milestone::{EVENTS_MAX, TIMEOUTS_MAX};
-use crate::explain::durability::{committed_end, has_guarantees, segments};
+use crate::explain::durability::{committed_end, has_guarantees, uncommitted_segments};
 use crate::explain::{committed_entry, entry_on, holders, is_superseded, stored_log};
 use crate::raft::{Entry, Log, Payload};
 use crate::session::Session;
@@ -33,7 +33,7 @@ pub struct WriteFates {
     /// In the order of the run. Within one event, a loss comes last.
     pub fates: Vec<WriteFate>,
     /// The position of a safety violation, which may undo a commit.
-    pub violation: Option<u64>,
+    pub violation_position: Option<u64>,
 }
 
 /// Whether the same write may still commit in another entry: a log has a copy that can still commit, or a client may
@@ -58,9 +58,9 @@ pub fn may_commit_elsewhere(sim: &Sim, divergence: u64, payload: Payload) -> boo
 /// The entries that are in some log and are not committed, with their offsets.
 fn uncommitted_entries(sim: &Sim) -> impl Iterator<Item = (u64, Entry)> {
     // A segment is a range of uncommitted entries that the same nodes hold, so any one holder can supply them.
-    segments(sim).into_iter().flat_map(move |segment| {
+    uncommitted_segments(sim).into_iter().flat_map(move |segment| {
         let entry = move |offset| Some((offset, entry_on(sim, segment.holders.iter().next()?, offset)?));
-        (segment.first..=segment.last).take(WRITES_MAX).filter_map(entry)
+        (segment.first_offset..=segment.last_offset).take(WRITES_MAX).filter_map(entry)
     })
 }
 
@@ -68,7 +68,10 @@ fn uncommitted_entries(sim: &Sim) -> impl Iterator<Item = (u64, Entry)> {
 fn requested_writes(sim: &Sim) -> impl Iterator<Item = Payload> {
     let is_committed = |request: &ClientRequest| {
         // `taken` lists the log positions at which a leader has appended the write.
-        request.taken.iter().any(|at| committed_entry(sim, at.offset).is_some_and(|entry| entry.epoch == at.epoch))
+        request
+            .taken
+            .iter()
+            .any(|append| committed_entry(sim, append.offset).is_some_and(|entry| entry.epoch == append.epoch))
     };
     let requests = sim.clients().iter().flat_map(|client| client.requests());
     requests
@@ -79,8 +82,8 @@ fn requested_writes(sim: &Sim) -> impl Iterator<Item = Payload> {
 /// The writes that were given directly to a node within the last timeout. They may still wait in its queue or batch.
 fn submitted_writes(session: &Session) -> impl Iterator<Item = Payload> {
     let since_us = session.playhead_us().saturating_sub(session.base().protocol.longest_timeout_us());
-    let past = session.actions().iter().rev().skip_while(|action| action.step >= session.begun());
-    past.take_while(move |action| action.at_us >= since_us).filter_map(|action| {
+    let past_actions = session.actions().iter().rev().skip_while(|action| action.step >= session.begun());
+    past_actions.take_while(move |action| action.at_us >= since_us).filter_map(|action| {
         let Command::Append { key, value, .. } = action.command.as_command()? else { return None };
         Some(Payload::Set { key, value })
     })
@@ -98,9 +101,9 @@ struct FollowedWrite {
 impl FollowedWrite {
     /// The distinct writes that are in a log, requested by a client or waiting at a node, and not yet committed.
     fn undecided(session: &Session) -> Vec<Self> {
-        let stored = uncommitted_entries(session.sim()).map(|(_, entry)| entry.payload);
+        let stored_payloads = uncommitted_entries(session.sim()).map(|(_, entry)| entry.payload);
         let mut writes: Vec<Self> = Vec::new();
-        for payload in stored.chain(requested_writes(session.sim())).chain(submitted_writes(session)) {
+        for payload in stored_payloads.chain(requested_writes(session.sim())).chain(submitted_writes(session)) {
             let is_new = writes.iter().all(|write| write.payload != payload);
             if matches!(payload, Payload::Set { .. }) && is_new && writes.len() < WRITES_MAX {
                 writes.push(Self { payload, entries: Vec::new(), certain_loss: None });
@@ -110,9 +113,9 @@ impl FollowedWrite {
     }
 
     fn remember_entries(&mut self, uncommitted: &[(u64, Entry)]) {
-        for found in uncommitted.iter().filter(|(_, entry)| entry.payload == self.payload) {
-            if !self.entries.contains(found) {
-                self.entries.push(*found);
+        for copy in uncommitted.iter().filter(|(_, entry)| entry.payload == self.payload) {
+            if !self.entries.contains(copy) {
+                self.entries.push(*copy);
             }
         }
     }
@@ -127,65 +130,72 @@ impl FollowedWrite {
 
     /// Its loss, once it cannot commit and is in no log. The logs agree before the offset `divergence`.
     fn detect_loss(&mut self, sim: &Sim, divergence: u64) -> Option<WriteFate> {
-        let &first = self.entries.first()?;
+        let &first_copy = self.entries.first()?;
         // An entry is *superseded* once a conflicting entry is committed.
         let are_superseded = self.entries.iter().all(|&(offset, entry)| is_superseded(sim, offset, entry));
         if !are_superseded || self.certain_loss.is_none() && may_commit_elsewhere(sim, divergence, self.payload) {
             return None;
         }
-        let held = self.entries.iter().copied().find(|&(offset, entry)| !holders(sim, offset, entry).is_empty());
-        let (offset, entry) = held.unwrap_or(first);
+        let stored_copy = self.entries.iter().copied().find(|&(offset, entry)| !holders(sim, offset, entry).is_empty());
+        let (offset, entry) = stored_copy.unwrap_or(first_copy);
         let loss = WriteFate { position: sim.steps(), offset, entry, is_lost: true };
         // With unsafe rules or disks that lose data, even a superseded entry might still commit.
         if has_guarantees(sim) {
             self.certain_loss.get_or_insert(loss);
         }
-        held.is_none().then_some(loss)
+        stored_copy.is_none().then_some(loss)
     }
 }
 
 impl WriteFates {
     /// Follows the writes that are undecided at the position `start`, through the run's later actions.
     pub fn after(session: &Session, start: u64) -> Self {
-        let mut future = session.clone();
-        future.seek(start);
-        let (mut writes, mut found) = (FollowedWrite::undecided(&future), Self::default());
-        if writes.is_empty() || !future.sim().violations().is_empty() {
-            return found;
+        let mut future_session = session.clone();
+        future_session.seek(start);
+        let (mut writes, mut write_fates) = (FollowedWrite::undecided(&future_session), Self::default());
+        if writes.is_empty() || !future_session.sim().violations().is_empty() {
+            return write_fates;
         }
-        let action_times =
-            future.scheduled().iter().map(|plan| plan.at_us).chain(future.actions().last().map(|last| last.at_us));
-        let last_action_us = action_times.fold(future.playhead_us(), u64::max);
-        let latest_us = last_action_us.saturating_add(TIMEOUTS_MAX * future.base().protocol.longest_timeout_us());
-        let mut committed = committed_end(future.sim());
-        let divergence = uncommitted_entries(future.sim()).map(|(offset, _)| offset).fold(committed, u64::min);
+        let action_times = future_session
+            .scheduled()
+            .iter()
+            .map(|plan| plan.at_us)
+            .chain(future_session.actions().last().map(|last| last.at_us));
+        let last_action_us = action_times.fold(future_session.playhead_us(), u64::max);
+        let deadline_us =
+            last_action_us.saturating_add(TIMEOUTS_MAX * future_session.base().protocol.longest_timeout_us());
+        let mut committed_end_offset = committed_end(future_session.sim());
+        let divergence =
+            uncommitted_entries(future_session.sim()).map(|(offset, _)| offset).fold(committed_end_offset, u64::min);
         for _ in 0..EVENTS_MAX {
-            let sim = future.sim();
+            let sim = future_session.sim();
             if !sim.violations().is_empty() {
-                found.violation = Some(future.position());
+                write_fates.violation_position = Some(future_session.position());
                 break;
             }
             let uncommitted: Vec<_> = uncommitted_entries(sim).collect();
             writes.retain_mut(|write| {
                 write.remember_entries(&uncommitted);
-                let fate = write.find_commit(sim, committed).or_else(|| write.detect_loss(sim, divergence));
-                found.fates.extend(fate);
+                let fate = write.find_commit(sim, committed_end_offset).or_else(|| write.detect_loss(sim, divergence));
+                write_fates.fates.extend(fate);
                 fate.is_none()
             });
-            committed = committed.max(committed_end(sim));
+            committed_end_offset = committed_end_offset.max(committed_end(sim));
             // Even after all writes are decided, go on while a later action or a safety violation could undo a commit.
             let is_final = writes.is_empty() && has_guarantees(sim) && sim.now_us() > last_action_us;
-            if is_final || future.next_due_us() > latest_us || !future.step_unseen() {
+            if is_final || future_session.next_due_us() > deadline_us || !future_session.step_unseen() {
                 break;
             }
         }
-        found.fates.extend(writes.iter().filter_map(|write| write.certain_loss).filter(|loss| loss.position > start));
-        found.fates.sort_by_key(|fate| (fate.position, fate.is_lost));
-        found
+        write_fates
+            .fates
+            .extend(writes.iter().filter_map(|write| write.certain_loss).filter(|loss| loss.position > start));
+        write_fates.fates.sort_by_key(|fate| (fate.position, fate.is_lost));
+        write_fates
     }
 
     /// The position from which nothing more happens to the writes.
     pub fn end(&self) -> Option<u64> {
-        self.violation.or(self.fates.last().map(|fate| fate.position))
+        self.violation_position.or(self.fates.last().map(|fate| fate.position))
     }
 }

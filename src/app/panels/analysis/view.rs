@@ -26,10 +26,10 @@ pub fn costs(session: &Session, from_us: u64) -> Costs {
     let from_us = from_us.min(now_us);
     let mut sent = *session.sim().sent();
     if from_us > 0 {
-        let mut at_start = session.clone();
-        at_start.seek_time(from_us);
-        for (count, before) in sent.iter_mut().zip(at_start.sim().sent()) {
-            *count -= before;
+        let mut session_at_start = session.clone();
+        session_at_start.seek_time(from_us);
+        for (count, count_at_start) in sent.iter_mut().zip(session_at_start.sim().sent()) {
+            *count -= count_at_start;
         }
     }
     let (mut led, mut nobody_us) = (Vec::<(ReplicaId, u64)>::new(), 0);
@@ -43,15 +43,15 @@ pub fn costs(session: &Session, from_us: u64) -> Costs {
         nobody_us += begins_us.saturating_sub(counted_until_us);
         counted_until_us = counted_until_us.max(ends_us);
         match led.iter_mut().find(|(id, _)| *id == node) {
-            Some((_, us)) => *us += ends_us - begins_us,
+            Some((_, total_us)) => *total_us += ends_us - begins_us,
             None => led.push((node, ends_us - begins_us)),
         }
     }
     nobody_us += now_us - counted_until_us;
-    let names = wording::words(session).traffic;
+    let category_names = wording::words(session).traffic;
     Costs {
         span_us: (from_us, now_us),
-        sent: std::array::from_fn(|category| (names[category], sent[category])),
+        sent: std::array::from_fn(|category| (category_names[category], sent[category])),
         led,
         nobody_us,
     }

@@ -2,10 +2,10 @@
 //! disk, or causes data loss by a power failure, an old backup or a damaged entry.
 
 use crate::app::common::ui::button::Button;
-use crate::app::common::ui::controls::switch;
+use crate::app::common::ui::controls::segmented_control;
 use crate::app::common::ui::form::use_form;
 use crate::app::common::ui::number_field::Number;
-use crate::app::common::ui::number_form::{Field, Numbers};
+use crate::app::common::ui::number_form::{Field, NumberForm};
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::disks::model::{DiskOperation, damageable_offsets};
@@ -26,31 +26,31 @@ const HOUR_US: u32 = 3_600 * SECOND_US;
 
 #[derive(PartialEq, Properties)]
 struct DurationsProps {
-    current: Durations,
+    durations: Durations,
     send: Callback<DiskOperation>,
 }
 
 #[component]
-fn DurationsForm(DurationsProps { current, send }: &DurationsProps) -> Html {
+fn DurationsForm(DurationsProps { durations, send }: &DurationsProps) -> Html {
     // The field is named after the disk's current mode, so that it is reset when that mode changes.
     let (is_blocking, on_mode) =
-        use_form().field(&format!("{:?}", current.sync_mode), current.sync_mode == SyncMode::Blocking);
-    let field = |id, initial| Field { label: label!(id), unit: "ms", initial, scale: 1_000 };
+        use_form().field(&format!("{:?}", durations.sync_mode), durations.sync_mode == SyncMode::Blocking);
+    let field = |label_id, initial_us| Field { label: label!(label_id), unit: "ms", initial: initial_us, scale: 1_000 };
     let fields: Rc<[Field]> = Rc::new([
-        field("disks-sync-time", current.sync_us),
-        field("disks-apply-time", current.apply_us),
-        field("disks-snapshot-time", current.snapshot_us),
+        field("disks-sync-time", durations.sync_us),
+        field("disks-apply-time", durations.apply_us),
+        field("disks-snapshot-time", durations.snapshot_us),
     ]);
     let sync_mode = if is_blocking { SyncMode::Blocking } else { SyncMode::Background };
-    let on_set = send.reform(move |(_, us): (usize, Rc<[u32]>)| {
-        DiskOperation::SetDurations(Durations::new(us[0], us[1], us[2], sync_mode))
+    let on_set = send.reform(move |(_, durations_us): (usize, Rc<[u32]>)| {
+        DiskOperation::SetDurations(Durations::new(durations_us[0], durations_us[1], durations_us[2], sync_mode))
     });
     let modes = [("disks-blocking", SyncMode::Blocking), ("disks-background", SyncMode::Background)];
-    let options = modes.map(|(id, mode)| (label!(id), mode == sync_mode, mode));
+    let options = modes.map(|(label_id, mode)| (label!(label_id), mode == sync_mode, mode));
     html! {
         <>
-            { switch(label!("disks-sync-mode"), options, &on_mode.reform(|mode| mode == SyncMode::Blocking)) }
-            <Numbers {fields} max={HOUR_US} buttons={Rc::from([label!("disks-set-durations")])} {on_set} />
+            { segmented_control(label!("disks-sync-mode"), options, &on_mode.reform(|mode| mode == SyncMode::Blocking)) }
+            <NumberForm {fields} max={HOUR_US} buttons={Rc::from([label!("disks-set-durations")])} {on_set} />
         </>
     }
 }
@@ -58,27 +58,32 @@ fn DurationsForm(DurationsProps { current, send }: &DurationsProps) -> Html {
 #[derive(PartialEq, Properties)]
 struct DamageProps {
     /// The name and the offset of each entry, from the last one backwards.
-    entries: Vec<(String, u32)>,
+    entry_options: Vec<(String, u32)>,
     send: Callback<DiskOperation>,
 }
 
 #[component]
-fn DamageForm(DamageProps { entries, send }: &DamageProps) -> Html {
+fn DamageForm(DamageProps { entry_options, send }: &DamageProps) -> Html {
     // No entry has the initial offset, so the last entry is selected until the user chooses one.
     let (chosen_offset, on_choose) = use_form().field("damaged", u32::MAX);
-    let selected = entries.iter().position(|&(_, offset)| offset == chosen_offset).unwrap_or(0);
-    let Some(&(_, offset)) = entries.get(selected) else { return Html::default() };
-    let (names, offsets): (Vec<String>, Vec<u32>) = entries.iter().cloned().unzip();
+    let selected_index = entry_options.iter().position(|&(_, offset)| offset == chosen_offset).unwrap_or(0);
+    let Some(&(_, offset)) = entry_options.get(selected_index) else { return Html::default() };
+    let (names, offsets): (Vec<String>, Vec<u32>) = entry_options.iter().cloned().unzip();
     let on_change = on_choose.reform(move |index: usize| offsets[index]);
     html! {
         <p class="buttons">
-            <Select options={Rc::from(names)} {selected} {on_change} label={label!("disks-damaged-entry")} />
+            <Select
+                options={Rc::from(names)}
+                selected={selected_index}
+                {on_change}
+                label={label!("disks-damaged-entry")}
+            />
             <Button onclick={send.reform(move |_| DiskOperation::Damage(offset))}>{ label!("disks-damage") }</Button>
         </p>
     }
 }
 
-fn node_select(session: &Session, node: Option<ReplicaId>, on_effect: &Callback<Effect>) -> Html {
+fn node_select(session: &Session, selected_node: Option<ReplicaId>, on_effect: &Callback<Effect>) -> Html {
     let names = session.sim().ids().map(|id| capital(&wording::node(session, id)));
     let options: Rc<[String]> = [label!("disks-all-nodes")].into_iter().chain(names).collect();
     // Option 0 is *All nodes*, and option 1 is the node with id 0.
@@ -86,7 +91,12 @@ fn node_select(session: &Session, node: Option<ReplicaId>, on_effect: &Callback<
         .reform(|index: usize| Effect::ShowDisk(index.checked_sub(1).and_then(|id| id.try_into().ok()).map(ReplicaId)));
     html! {
         <p class="buttons">
-            <Select {options} selected={node.map_or(0, |id| id.index() + 1)} {on_change} label={label!("disks-node")} />
+            <Select
+                {options}
+                selected={selected_node.map_or(0, |id| id.index() + 1)}
+                {on_change}
+                label={label!("disks-node")}
+            />
         </p>
     }
 }
@@ -96,33 +106,40 @@ pub fn panel(
     on_disk: &Callback<(Option<ReplicaId>, DiskOperation)>,
 ) -> Html {
     let (sim, now_us) = (session.sim(), session.playhead_us());
-    let node = run.view_state.disk_node.filter(|id| id.0 < sim.replicas());
-    let states: Vec<_> =
-        sim.ids().filter(|&id| node.is_none_or(|node| node == id)).map(|id| sim.node_work(id, now_us)).collect();
+    let selected_node = run.view_state.disk_node.filter(|id| id.0 < sim.replicas());
+    let node_states: Vec<_> = sim
+        .ids()
+        .filter(|&id| selected_node.is_none_or(|selected_node| selected_node == id))
+        .map(|id| sim.node_work(id, now_us))
+        .collect();
     // With all nodes selected, the fields show the settings of the first one.
-    let disk = states[0].disk;
-    let send = on_disk.reform(move |operation| (node, operation));
+    let disk_settings = node_states[0].disk;
+    let send = on_disk.reform(move |operation| (selected_node, operation));
     let terminology = wording::words(session);
     let entry_option = |offset| {
         Some((format!("{} {}", capital(terminology.entry), terminology.number(offset)), u32::try_from(offset).ok()?))
     };
-    let entries: Vec<_> =
-        node.map(|id| damageable_offsets(sim, id, now_us)).unwrap_or_default().rev().filter_map(entry_option).collect();
+    let entry_options: Vec<_> = selected_node
+        .map(|id| damageable_offsets(sim, id, now_us))
+        .unwrap_or_default()
+        .rev()
+        .filter_map(entry_option)
+        .collect();
     html! {
         <section aria-label={label!("disks")}>
             { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ label!("disks") }</h1>
-            { node_select(session, node, on_effect) }
+            { node_select(session, selected_node, on_effect) }
             <div>
                 // The key resets the fields when the node or its disk settings change.
-                <div key={format!("{node:?} {disk:?}")}>
-                    if states.iter().any(|work| work.disk != disk) {
+                <div key={format!("{selected_node:?} {disk_settings:?}")}>
+                    if node_states.iter().any(|node_state| node_state.disk != disk_settings) {
                         <p class="note">{ label!("disks-differ") }</p>
                     }
                     <h2>
                         { label!("disks-durations") }
                     </h2>
-                    <DurationsForm current={disk.durations} send={send.clone()} />
+                    <DurationsForm durations={disk_settings.durations} send={send.clone()} />
                     <Number
                         label={label!("disks-stall")}
                         unit="s"
@@ -131,7 +148,7 @@ pub fn panel(
                         max={HOUR_US}
                         on_set={send.reform(DiskOperation::Stall)}
                     />
-                    if states.iter().any(|work| work.stalled_until_us.is_some()) {
+                    if node_states.iter().any(|node_state| node_state.stalled_until_us.is_some()) {
                         <p class="buttons">
                             <Button onclick={send.reform(|_| DiskOperation::Stall(0))}>
                                 { label!("disks-end-stall") }
@@ -145,7 +162,7 @@ pub fn panel(
                     <Number
                         label={label!("disks-sync-interval")}
                         unit="s"
-                        initial={disk.sync_interval_us}
+                        initial={disk_settings.sync_interval_us}
                         scale={SECOND_US}
                         max={HOUR_US}
                         on_set={send.reform(DiskOperation::SetSyncInterval)}
@@ -156,17 +173,17 @@ pub fn panel(
                 <Button onclick={send.reform(|_| DiskOperation::FailPower)}>{ label!("disks-power-failure") }</Button>
                 <Button onclick={send.reform(|_| DiskOperation::BackUp)}>{ label!("disks-back-up") }</Button>
                 <Button
-                    disabled={states.iter().any(|work| work.backup_us.is_none())}
+                    disabled={node_states.iter().any(|node_state| node_state.backup_us.is_none())}
                     onclick={send.reform(|_| DiskOperation::Restore)}
                 >
                     { label!("disks-restore") }
                 </Button>
             </p>
-            if let Some(at_us) = states[0].backup_us.filter(|_| node.is_some()) {
+            if let Some(at_us) = node_states[0].backup_us.filter(|_| selected_node.is_some()) {
                 <p class="note">{ label!("disks-backup-time", time = language().time(at_us)) }</p>
             }
             <DamageForm
-                {entries}
+                {entry_options}
                 send={send.clone()}
             />
             { schedule_section(run, session, on_effect) }

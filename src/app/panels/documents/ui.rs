@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 pub(crate) fn undo_redo_buttons<D: Document>(draft: &Draft<D>, size: ButtonSize, send: &Callback<DocumentMsg>) -> Html {
     let button = |text: String, direction| {
-        let onclick = draft.can(direction).then(|| click_handler(DocumentMsg::Travel(direction), send));
+        let onclick = draft.can(direction).then(|| click_handler(DocumentMsg::UndoOrRedo(direction), send));
         html! { <Button {size} {onclick}>{ text }</Button> }
     };
     Html::from_iter([button(label!("page-undo"), Direction::Undo), button(label!("panel-redo"), Direction::Redo)])
@@ -20,15 +20,16 @@ pub(crate) fn undo_redo_buttons<D: Document>(draft: &Draft<D>, size: ButtonSize,
 /// The buttons that add and delete a draft, followed by a list of the other drafts and the deleted ones.
 pub(crate) fn draft_list<D: Document>(
     draft: &Draft<D>,
-    name: impl Fn(&D) -> String,
-    extra: Html,
+    name_of: impl Fn(&D) -> String,
+    extra_buttons: Html,
     send: &Callback<DocumentMsg>,
 ) -> Html {
-    let others = draft.others(&Browser).into_iter();
-    let others = others.map(|(id, content)| (label!("draft-open", draft = name(&content)), DocumentMsg::Open(id)));
-    let deleted = Draft::<D>::deleted(&Browser).into_iter();
-    let deleted =
-        deleted.map(|(index, content)| (label!("draft-restore", draft = name(&content)), DocumentMsg::Restore(index)));
+    let other_drafts = draft.others(&Browser).into_iter();
+    let other_drafts =
+        other_drafts.map(|(id, content)| (label!("draft-open", draft = name_of(&content)), DocumentMsg::Open(id)));
+    let deleted_drafts = Draft::<D>::deleted(&Browser).into_iter();
+    let deleted_drafts = deleted_drafts
+        .map(|(index, content)| (label!("draft-restore", draft = name_of(&content)), DocumentMsg::Restore(index)));
     let has_content = !draft.content().is_blank();
     let on_new = has_content.then(|| click_handler(DocumentMsg::New, send));
     let on_delete = has_content.then(|| click_handler(DocumentMsg::Delete, send));
@@ -44,9 +45,9 @@ pub(crate) fn draft_list<D: Document>(
             <p class="buttons small">
                 <Button size={ButtonSize::Small} onclick={on_new}>{ label!("draft-new") }</Button>
                 <Button size={ButtonSize::Small} onclick={on_delete}>{ label!("draft-delete") }</Button>
-                { extra }
+                { extra_buttons }
             </p>
-            <ul class="queue drafts">{ for others.chain(deleted).map(item) }</ul>
+            <ul class="queue drafts">{ for other_drafts.chain(deleted_drafts).map(item) }</ul>
         </>
     }
 }

@@ -14,16 +14,16 @@ pub struct ModeComparison {
     mirror: Option<(Box<Mirror>, u64)>,
     /// The mirror's executors, and whether its behaviour has diverged from the run's. `None` if the run is too long to
     /// mirror, or the comparison is not on screen.
-    other: Option<(ExecutorSnapshot, bool)>,
+    other_mode: Option<(ExecutorSnapshot, bool)>,
 }
 
 impl ModeComparison {
     /// Brings the mirror up to the session's position. `session` is `None` while the comparison is not on screen.
     pub fn follow(&mut self, session: Option<&Session>, generation: u64) {
-        self.mirror.take_if(|(_, followed)| session.is_none() || *followed != generation);
-        self.other = session.and_then(|session| {
+        self.mirror.take_if(|(_, mirror_generation)| session.is_none() || *mirror_generation != generation);
+        self.other_mode = session.and_then(|session| {
             let (mirror, _) = self.mirror.get_or_insert_with(|| (Box::new(Mirror::new(session)), generation));
-            mirror.other_mode(session)
+            mirror.catch_up(session)
         });
     }
 
@@ -32,20 +32,20 @@ impl ModeComparison {
     pub fn executors(
         &self,
         session: &Session,
-        before: Option<&Sim>,
+        sim_before: Option<&Sim>,
         is_comparing: bool,
     ) -> (Vec<ExecutorSnapshot>, Option<String>) {
-        let trace = if before.is_some() { session.last_step() } else { &[] };
-        let own = ExecutorSnapshot::new(session, session.sim(), before, trace);
-        match &self.other {
-            _ if !is_comparing => (vec![own], None),
-            Some((other, has_diverged)) => {
+        let trace = if sim_before.is_some() { session.last_step() } else { &[] };
+        let run_executors = ExecutorSnapshot::new(session, session.sim(), sim_before, trace);
+        match &self.other_mode {
+            _ if !is_comparing => (vec![run_executors], None),
+            Some((mirror_executors, has_diverged)) => {
                 let sim = session.sim();
                 let has_slow_apply = sim.ids().any(|id| sim.disk_settings(id).durations.apply_us > 0);
                 let warning_id = if has_slow_apply { "executor-diverged-by-work" } else { "executor-diverged" };
-                (vec![own, other.clone()], has_diverged.then(|| label!(warning_id)))
+                (vec![run_executors, mirror_executors.clone()], has_diverged.then(|| label!(warning_id)))
             }
-            None => (vec![own], Some(label!("executor-too-long", count = EVENTS_MAX))),
+            None => (vec![run_executors], Some(label!("executor-too-long", count = EVENTS_MAX))),
         }
     }
 }

@@ -18,17 +18,17 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 struct JointChangeProps {
-    nodes: Vec<(ReplicaId, String)>,
+    named_nodes: Vec<(ReplicaId, String)>,
     voters: ReplicaSet,
     on_change: Callback<ReplicaSet>,
 }
 
 #[component]
-fn JointChange(JointChangeProps { nodes, voters, on_change }: &JointChangeProps) -> Html {
+fn JointChange(JointChangeProps { named_nodes, voters, on_change }: &JointChangeProps) -> Html {
     let form = use_form();
     // Returns whether a node's box is checked, and the callback that changes that.
     let voter_field = |id: ReplicaId| form.field(&format!("voter {id}"), voters.contains(id));
-    let new_voters: ReplicaSet = nodes.iter().map(|&(id, _)| id).filter(|&id| voter_field(id).0).collect();
+    let new_voters: ReplicaSet = named_nodes.iter().map(|&(id, _)| id).filter(|&id| voter_field(id).0).collect();
     let checkbox = |(id, name): &(ReplicaId, String)| {
         let (checked, set_checked) = voter_field(*id);
         let onchange = set_checked.reform(move |_| !checked);
@@ -44,7 +44,7 @@ fn JointChange(JointChangeProps { nodes, voters, on_change }: &JointChangeProps)
             <h2>{ label!("members-joint") }</h2>
             <fieldset>
                 <legend>{ label!("members-new-voters") }</legend>
-                { for nodes.iter().map(checkbox) }
+                { for named_nodes.iter().map(checkbox) }
             </fieldset>
             <p class="buttons">
                 <Button
@@ -60,33 +60,35 @@ fn JointChange(JointChangeProps { nodes, voters, on_change }: &JointChangeProps)
 
 fn controls(session: &Session, membership: &Membership, on_effect: &Callback<Effect>) -> Html {
     let is_raft = session.base().protocol.family() == Family::PAPER;
-    let nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::node(session, id))).collect();
+    let named_nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::node(session, id))).collect();
     // The panel closes, so that the narration reports whether the leader accepts the change.
     let request_change = Callback::from({
-        let (current, on_effect) = (membership.clone(), on_effect.clone());
+        let (membership, on_effect) = (membership.clone(), on_effect.clone());
         move |(change, changed_nodes)| {
             on_effect.emit(Effect::Show(Overlay::None));
-            on_effect.emit(Effect::perform([current.change(change, changed_nodes)]));
+            on_effect.emit(Effect::perform([membership.change_command(change, changed_nodes)]));
         }
     });
-    let row = |&(id, ref name): &(ReplicaId, String)| {
+    let node_row = |&(id, ref name): &(ReplicaId, String)| {
         let (is_voter, is_learner) = (membership.voters.contains(id), membership.learners.contains(id));
-        let non_voter_label = if is_learner { "members-learner" } else { "editor-spare" };
-        let status = label!(if is_voter { "members-voter" } else { non_voter_label });
+        let non_voter_label_id = if is_learner { "members-learner" } else { "editor-spare" };
+        let status_text = label!(if is_voter { "members-voter" } else { non_voter_label_id });
         let actions = [
             (!is_voter, MemberChange::Add, label!("members-make-voter")),
             (is_raft && !is_learner, MemberChange::Learn, label!("members-make-learner")),
             (is_voter || is_learner, MemberChange::Remove, label!("members-remove")),
         ];
-        let button = |(_, change, text): (bool, MemberChange, String)| {
+        let button = |(_, change, button_label): (bool, MemberChange, String)| {
             let onclick = request_change.reform(move |_| (change, ReplicaSet::only(id)));
             html! {
-                <Button size={ButtonSize::Small} label={format!("{text}: {name}")} {onclick}>{ text.clone() }</Button>
+                <Button size={ButtonSize::Small} label={format!("{button_label}: {name}")} {onclick}>
+                    { button_label.clone() }
+                </Button>
             }
         };
         html! {
             <li class="buttons small">
-                <span>{ format!("{name} · {status}") }</span>
+                <span>{ format!("{name} · {status_text}") }</span>
                 { for actions.into_iter().filter(|&(is_offered, ..)| is_offered).map(button) }
             </li>
         }
@@ -110,13 +112,13 @@ fn controls(session: &Session, membership: &Membership, on_effect: &Callback<Eff
             }
             if is_raft {
                 <JointChange
-                    nodes={nodes.clone()}
+                    named_nodes={named_nodes.clone()}
                     voters={membership.voters.all()}
                     on_change={request_change.reform(|changed_nodes| (MemberChange::Replace, changed_nodes))}
                 />
             }
             <h2>{ label!("members-single") }</h2>
-            <ul class="queue">{ for nodes.iter().map(row) }</ul>
+            <ul class="queue">{ for named_nodes.iter().map(node_row) }</ul>
             <p class="do">
                 <Button onclick={on_effect.reform(|_| Effect::Toolbar(ToolbarMsg::AddNode))}>
                     { label!("toolbar-add-node") }

@@ -24,7 +24,7 @@ pub enum ShowMe {
 
 impl ShowMe {
     pub fn play(self, session: &Session) -> Effect {
-        let name = match self {
+        let branch_name = match self {
             Self::Outcome(Outcome::Winner(node), _) => tr!("outcome-wins", node = language().who(node)),
             Self::Outcome(Outcome::NoWinner(_), _) => tr!("outcome-no-winner"),
             Self::Forecast(Demonstration::Election(node)) => tr!("branch-election", node = language().who(node)),
@@ -39,7 +39,7 @@ impl ShowMe {
         };
         Effect::PlayBranch {
             from: None,
-            name: wording::plain(&example_session, &name.capital()),
+            name: wording::plain(&example_session, &branch_name.capital()),
             session: Box::new(example_session),
         }
     }
@@ -48,25 +48,25 @@ impl ShowMe {
 #[derive(Clone, Debug, Default)]
 pub struct OutcomeSampling {
     /// The state and the time for which the worker was last asked.
-    moment: Option<(u64, u64)>,
+    requested_moment: Option<(u64, u64)>,
     shares: Option<Shares>,
     /// Whether the browser has refused to start the worker.
-    pub is_blocked: bool,
+    pub is_worker_blocked: bool,
 }
 
 /// Identifies the present moment by the [digest](crate::sim::Digests) of its state and by its time.
-fn moment(session: &Session) -> (u64, u64) {
+fn moment_key(session: &Session) -> (u64, u64) {
     (session.digests().state, session.playhead_us())
 }
 
 impl OutcomeSampling {
     /// The shares of the present moment, once they have arrived.
     pub fn shares(&self, session: &Session) -> Option<&Shares> {
-        self.shares.as_ref().filter(|_| Some(moment(session)) == self.moment)
+        self.shares.as_ref().filter(|_| Some(moment_key(session)) == self.requested_moment)
     }
 
     pub const fn is_waiting(&self) -> bool {
-        self.moment.is_some() && self.shares.is_none()
+        self.requested_moment.is_some() && self.shares.is_none()
     }
 
     pub fn receive(&mut self, shares: Shares) {
@@ -75,14 +75,14 @@ impl OutcomeSampling {
 
     /// Asks the worker for the shares of a new moment. `session` is `None` while they are not wanted.
     pub fn request(&mut self, session: Option<&Session>, environment: &mut dyn PageEnvironment) {
-        match session.filter(|session| !self.is_blocked && session.position() <= EVENTS_MAX) {
-            Some(session) if Some(moment(session)) != self.moment => {
+        match session.filter(|session| !self.is_worker_blocked && session.position() <= EVENTS_MAX) {
+            Some(session) if Some(moment_key(session)) != self.requested_moment => {
                 // `hunt` posts a task to the web worker.
                 environment.hunt(&Task::new(&session.run(), Job::Shares).to_json());
-                (self.moment, self.shares) = (Some(moment(session)), None);
+                (self.requested_moment, self.shares) = (Some(moment_key(session)), None);
             }
             // An unanswered request is forgotten, so that it is made again when the shares are next wanted.
-            None if self.is_waiting() => self.moment = None,
+            None if self.is_waiting() => self.requested_moment = None,
             _ => {}
         }
     }

@@ -25,11 +25,11 @@ fn show_me_button(subject: &str, msg: Option<ShowMe>, send: &Callback<ShowMe>) -
 }
 
 /// The *Outcomes* pane. `cards` is `None` while they would reveal the answer to a question.
-pub fn outcomes(cards: Option<&Cards>, send: &Callback<ShowMe>) -> Html {
+pub fn outcomes_pane(cards: Option<&Cards>, send: &Callback<ShowMe>) -> Html {
     let Some(Cards { title, cards, note }) = cards else {
         return html! { <p class="hint">{ label!("forecast-hidden") }</p> };
     };
-    let card = |Card { title, reason, outcome, lost_election, share, percent }: &Card| {
+    let card_item = |Card { title, reason, outcome, lost_election, share, percent }: &Card| {
         let msg = outcome
             .map(|possibility| ShowMe::Outcome(possibility.outcome, possibility.example))
             .or(lost_election.map(ShowMe::Forecast));
@@ -42,9 +42,13 @@ pub fn outcomes(cards: Option<&Cards>, send: &Callback<ShowMe>) -> Html {
                 </span>
                 if outcome.is_some() || share.is_some() {
                     <span class="share">
-                        if let Some((count, runs)) = *share {
+                        if let Some((matching_runs, total_runs)) = *share {
                             { percent.clone() }
-                            <progress value={count.to_string()} max={runs.to_string()} aria-hidden="true" />
+                            <progress
+                                value={matching_runs.to_string()}
+                                max={total_runs.to_string()}
+                                aria-hidden="true"
+                            />
                         }
                     </span>
                 }
@@ -55,15 +59,15 @@ pub fn outcomes(cards: Option<&Cards>, send: &Callback<ShowMe>) -> Html {
     html! {
         <div class="outcomes scrolls" tabindex="0" role="group" aria-label={title.clone()}>
             <h2>{ title.clone() }</h2>
-            <ul>{ for cards.iter().map(card) }</ul>
+            <ul>{ for cards.iter().map(card_item) }</ul>
             <p class="hint">{ note.clone() }</p>
         </div>
     }
 }
 
 /// The *Safe entries* pane. `forecasts` is `None` during playback, and while they would reveal an answer.
-pub fn entries(run: RunContext<'_>, rows: Option<&[Forecast]>, send: &Callback<ShowMe>) -> Html {
-    let row = |Forecast { subject, reason, demonstration }: &Forecast| {
+pub fn safe_entries_pane(context: RunContext<'_>, forecasts: Option<&[Forecast]>, send: &Callback<ShowMe>) -> Html {
+    let forecast_item = |Forecast { subject, reason, demonstration }: &Forecast| {
         html! {
             <li>
                 <span>
@@ -75,14 +79,14 @@ pub fn entries(run: RunContext<'_>, rows: Option<&[Forecast]>, send: &Callback<S
             </li>
         }
     };
-    match rows {
-        None if run.is_moving => html! { <p class="hint">{ label!("forecast-playing") }</p> },
+    match forecasts {
+        None if context.is_moving => html! { <p class="hint">{ label!("forecast-playing") }</p> },
         None => html! { <p class="hint">{ label!("forecast-hidden") }</p> },
         Some([]) => html! { <p class="hint">{ label!("state-logs-empty") }</p> },
-        Some(rows) => {
+        Some(forecasts) => {
             html! {
                 <ul class="outcomes scrolls" tabindex="0" aria-label={label!("outlook")}>
-                    { for rows.iter().map(row) }
+                    { for forecasts.iter().map(forecast_item) }
                 </ul>
             }
         }

@@ -5,7 +5,7 @@
 //! event.
 
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
-use crate::app::common::ui::controls::{click_handler, reveal};
+use crate::app::common::ui::controls::{click_handler, scroll_into_view};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
@@ -40,25 +40,25 @@ pub struct SequenceProps {
     pub on_effect: Callback<Effect>,
 }
 
-fn text(text: &Text) -> Html {
+fn svg_text(text: &Text) -> Html {
     html! { <text x={px(text.rect.centre.0)} y={px(text.rect.centre.1)}>{ text.text.clone() }</text> }
 }
 
 /// The node of the current event: the receiver of a message, or the node of a timer or a command.
 fn active_node(sequence: &Sequence) -> Option<ReplicaId> {
-    let delivered = sequence.messages.iter().find(|message| message.end == End::Delivered(sequence.here));
-    if let Some(&Message { id: (_, receiver, _), .. }) = delivered {
+    let delivered_message = sequence.messages.iter().find(|message| message.end == End::Delivered(sequence.here));
+    if let Some(&Message { id: (_, receiver, _), .. }) = delivered_message {
         return Some(receiver);
     }
     sequence.events.iter().find(|event| event.step == sequence.here)?.note.as_ref().map(|&(node, _)| node)
 }
 
 /// The part of a lifeline from `start` to `end_x`, in the style of a role and the colour of a term.
-pub fn lifeline_segment((role, term): Phase, start: Point, end: f64) -> Html {
+pub fn lifeline_segment((role, term): Phase, start: Point, end_x: f64) -> Html {
     html! {
         <path
             class={classes!("phase", role_class(role), term_class(term))}
-            d={format!("M{} {}H{}", px(start.0), px(start.1), px(end))}
+            d={format!("M{} {}H{}", px(start.0), px(start.1), px(end_x))}
         />
     }
 }
@@ -71,7 +71,7 @@ pub fn arrow_shape(route: &Route, is_lost: bool, rem: f64) -> Html {
             if is_lost {
                 <path class="lost" transform={translation(route.to)} d={cross(0.2 * rem)} />
             } else {
-                <path class="arrowhead" d={route.head(1.0, 0.55 * rem)} />
+                <path class="arrowhead" d={route.arrowhead_path(1.0, 0.55 * rem)} />
             }
         </>
     }
@@ -79,12 +79,15 @@ pub fn arrow_shape(route: &Route, is_lost: bool, rem: f64) -> Html {
 
 fn lifeline(line: &Lifeline, diagram: &Diagram<'_>, is_active: bool) -> Html {
     let y = diagram.y(line.id);
-    let ends = line.phases.iter().skip(1).map(|&(step, _)| diagram.x(step)).chain([diagram.size.0]);
-    let phases =
-        line.phases.iter().zip(ends).map(|(&(step, phase), end)| lifeline_segment(phase, (diagram.x(step), y), end));
+    let phase_end_xs = line.phases.iter().skip(1).map(|&(step, _)| diagram.x(step)).chain([diagram.size.0]);
+    let segments = line
+        .phases
+        .iter()
+        .zip(phase_end_xs)
+        .map(|(&(step, phase), end_x)| lifeline_segment(phase, (diagram.x(step), y), end_x));
     html! {
         <>
-            { for phases }
+            { for segments }
             <text class={classes!("lifeline", is_active.then_some("active"))} y={px(y)}>{ line.name.clone() }</text>
         </>
     }
@@ -92,26 +95,28 @@ fn lifeline(line: &Lifeline, diagram: &Diagram<'_>, is_active: bool) -> Html {
 
 fn arrow(message: &Message, route: &Route, props: &SequenceProps) -> Html {
     let (description, position, (from, to, number)) = (message.description.as_str(), props.sequence.here, message.id);
-    let (step, name) = match message.end {
-        End::Delivered(step) => (Some(step), label!("sequence-delivered", event = step, message = description)),
-        End::Lost(step) => (Some(step), label!("sequence-lost", event = step, message = description)),
+    let (end_step, accessible_name) = match message.end {
+        End::Delivered(end_step) => {
+            (Some(end_step), label!("sequence-delivered", event = end_step, message = description))
+        }
+        End::Lost(end_step) => (Some(end_step), label!("sequence-lost", event = end_step, message = description)),
         End::InFlight => (None, label!("sequence-in-flight", message = description)),
     };
     let select = Effect::View(ViewMsg::Choose(Some(Selected::Message((from, to, number, false)))));
-    let effect = step.map_or(select, |step| Effect::Playback(TimeMsg::GoToStep(step)));
+    let effect = end_step.map_or(select, |end_step| Effect::Playback(TimeMsg::GoToStep(end_step)));
     let class = classes!(
         "call",
         term_class(message.term),
         message.rpc.outcome.is_some().then_some("answer"),
-        step.is_none_or(|step| step > position).then_some("later"),
+        end_step.is_none_or(|end_step| end_step > position).then_some("later"),
     );
     html! {
         <g
             {class}
             role="button"
-            tabindex={if step.is_some() { "0" } else { "-1" }}
-            aria-label={name}
-            aria-current={(step == Some(position)).then_some("true")}
+            tabindex={if end_step.is_some() { "0" } else { "-1" }}
+            aria-label={accessible_name}
+            aria-current={(end_step == Some(position)).then_some("true")}
             onclick={click_handler(effect, &props.on_effect)}
         >
             <path class="message-target" d={route.path(1.0)} />
@@ -149,48 +154,49 @@ fn activity_shapes(activity: &Activity, diagram: &mut Diagram<'_>, position: u64
     let (now_x, font_size) = (diagram.x(position), diagram.font_size);
     let (mut shapes, mut texts) = (Vec::new(), Vec::new());
     // The work in progress is labelled first.
-    let (current, other): (Vec<_>, Vec<_>) = activity.spans.iter().partition(|span| span.covers(position));
-    for span in current.into_iter().chain(other) {
-        let start = span.start.map_or(diagram.left, |step| diagram.x(step));
-        let end = span.end.map_or(diagram.size.0 - 1.0, |step| diagram.x(step));
+    let (current_spans, other_spans): (Vec<_>, Vec<_>) = activity.spans.iter().partition(|span| span.covers(position));
+    for span in current_spans.into_iter().chain(other_spans) {
+        let start_x = span.start_step.map_or(diagram.left, |step| diagram.x(step));
+        let end_x = span.end_step.map_or(diagram.size.0 - 1.0, |step| diagram.x(step));
         let (y, half_height) = (diagram.y(span.node), if span.is_blocking { 0.7 * font_size } else { 0.3 * font_size });
-        let bar = |class: &'static str, from: f64, to: f64| {
+        let bar = |class: &'static str, left: f64, right: f64| {
             html! {
-                if from < to {
+                if left < right {
                     <rect
                         {class}
-                        x={px(from)}
+                        x={px(left)}
                         y={px(y - half_height)}
-                        width={px(to - from)}
+                        width={px(right - left)}
                         height={px(2.0 * half_height)}
                         rx="3"
                     />
                 }
             }
         };
-        shapes.extend([bar("work", start, end.min(now_x)), bar("work remaining", start.max(now_x), end)]);
+        shapes.extend([bar("work", start_x, end_x.min(now_x)), bar("work remaining", start_x.max(now_x), end_x)]);
         // The label goes inside the bar, below it or above it. Only the bar of blocking work is thick enough to hold
         // it. A short bar is labelled only while its work is in progress.
-        let candidates = [0.0, 1.4 * font_size, -1.4 * font_size].map(|offset| (start.midpoint(end), y + offset));
-        if span.covers(position) || end - start > 5.0 * font_size {
-            let candidates = if span.is_blocking { &candidates[..] } else { &candidates[1..] };
-            texts.extend(diagram.place_text(span.text.clone(), candidates));
+        let label_positions =
+            [0.0, 1.4 * font_size, -1.4 * font_size].map(|offset| (start_x.midpoint(end_x), y + offset));
+        if span.covers(position) || end_x - start_x > 5.0 * font_size {
+            let label_positions = if span.is_blocking { &label_positions[..] } else { &label_positions[1..] };
+            texts.extend(diagram.place_text(span.text.clone(), label_positions));
         }
     }
     for timer in &activity.timers {
         // The dotted line runs just above the lifeline, from the timer's deadline to now. Its label goes above it, or
         // else below the lifeline.
-        let (x, y) = (diagram.x_at(timer.due_us), diagram.y(timer.node) - 1.1 * font_size);
-        let end = now_x.max(x + font_size);
+        let (x, y) = (diagram.x_at_time(timer.due_us), diagram.y(timer.node) - 1.1 * font_size);
+        let end_x = now_x.max(x + font_size);
         shapes.push(html! {
             <g class="waiting">
                 <circle cx={px(x)} cy={px(y)} r="3.5" />
-                <path d={format!("M{} {}H{}", px(x), px(y), px(end))} />
+                <path d={format!("M{} {}H{}", px(x), px(y), px(end_x))} />
             </g>
         });
-        let candidates =
-            [-0.8 * font_size, 2.5 * font_size].map(|offset| (x.midpoint(end), (y + offset).max(0.6 * font_size)));
-        texts.extend(diagram.place_text(timer.text.clone(), &candidates));
+        let label_positions =
+            [-0.8 * font_size, 2.5 * font_size].map(|offset| (x.midpoint(end_x), (y + offset).max(0.6 * font_size)));
+        texts.extend(diagram.place_text(timer.text.clone(), &label_positions));
     }
     (shapes.into_iter().collect(), texts)
 }
@@ -199,40 +205,47 @@ fn activity_shapes(activity: &Activity, diagram: &mut Diagram<'_>, position: u64
 pub fn SequenceDiagram(props: &SequenceProps) -> Html {
     let sequence = &props.sequence;
     let mut diagram = Diagram::with_markers(sequence, &props.markers, props.spacing, props.size, props.rem);
-    let (work, work_texts) = activity_shapes(&props.activity, &mut diagram, sequence.here);
-    let (element, active) = (use_node_ref(), active_node(sequence));
+    let (work_shapes, work_texts) = activity_shapes(&props.activity, &mut diagram, sequence.here);
+    let (element, active_node_id) = (use_node_ref(), active_node(sequence));
     // Scrolling forces a layout, so it is done only for a diagram that is taller than its panel.
-    use_effect_with((active.filter(|_| diagram.size.1 > props.size.1 + 0.5), props.size), {
+    use_effect_with((active_node_id.filter(|_| diagram.size.1 > props.size.1 + 0.5), props.size), {
         let element = element.clone();
-        move |_| reveal(&element, ".lifeline.active")
+        move |_| scroll_into_view(&element, ".lifeline.active")
     });
     let arrows = || sequence.messages.iter().zip(&diagram.arrows);
     let labels = |is_in_flight: bool| {
-        let matching = arrows().filter(move |(message, _)| (message.end == End::InFlight) == is_in_flight);
-        matching.filter_map(|(_, (_, label))| label.as_ref()).map(text)
+        let matching_arrows = arrows().filter(move |(message, _)| (message.end == End::InFlight) == is_in_flight);
+        matching_arrows.filter_map(|(_, (_, label))| label.as_ref()).map(svg_text)
     };
     let circle = |(number, marker)| marker_circle(number, marker, &diagram, &props.on_effect);
     html! {
         <div class="diagram" ref={element} tabindex="0" role="group" aria-label={label!("sequence")}>
             <svg height={px(diagram.size.1.floor())} font-size={px(diagram.font_size)}>
                 <g aria-hidden="true">
-                    { for sequence.lifelines.iter().map(|line| lifeline(line, &diagram, active == Some(line.id))) }
-                    { work }
+                    { for sequence.lifelines.iter().map(|line| lifeline(line, &diagram, active_node_id == Some(line.id))) }
+                    { work_shapes }
                     <path
                         class="cursor"
                         d={format!("M{} 0V{}", px(diagram.x(sequence.here)), px(diagram.size.1 - props.rem))}
                     />
                 </g>
                 <g>{ for arrows().map(|(message, (route, _))| arrow(message, route, props)) }</g>
-                <g class="ticks" aria-hidden="true">{ for diagram.ticks.iter().map(text).chain(labels(true)) }</g>
-                <g aria-hidden="true">{ for diagram.notes.iter().chain(&work_texts).map(text).chain(labels(false)) }</g>
+                <g class="ticks" aria-hidden="true">{ for diagram.ticks.iter().map(svg_text).chain(labels(true)) }</g>
+                <g aria-hidden="true">
+                    { for diagram.notes.iter().chain(&work_texts).map(svg_text).chain(labels(false)) }
+                </g>
                 <g aria-hidden="true">{ for (1..).zip(&props.markers).map(circle) }</g>
             </svg>
         </div>
     }
 }
 
-pub fn diagram_controls(run: RunContext<'_>, sequence: &Sequence, length: u64, on_effect: &Callback<Effect>) -> Html {
+pub fn diagram_controls(
+    run: RunContext<'_>,
+    sequence: &Sequence,
+    last_position: u64,
+    on_effect: &Callback<Effect>,
+) -> Html {
     let spacing = |text: String, spacing: Spacing| {
         html! {
             <Button
@@ -245,18 +258,19 @@ pub fn diagram_controls(run: RunContext<'_>, sequence: &Sequence, length: u64, o
             </Button>
         }
     };
-    let zoom =
+    let zoom_handler =
         |shows_more_events: bool| click_handler(Effect::Protocol(ProtocolMsg::Zoom(shows_more_events)), on_effect);
-    let seek = on_effect.reform(|event| Effect::Playback(TimeMsg::GoToStep(input_value(&event).parse().unwrap_or(0))));
+    let on_seek =
+        on_effect.reform(|event| Effect::Playback(TimeMsg::GoToStep(input_value(&event).parse().unwrap_or(0))));
     // Shows or hides one kind of message. A kind that the protocol lacks has an empty name.
-    let filter_button = |(kind, name): (usize, &str)| {
+    let filter_button = |(kind_index, name): (usize, &str)| {
         (!name.is_empty()).then(|| {
             html! {
                 <Button
                     kind={ButtonKind::Row}
                     size={ButtonSize::Small}
-                    pressed={!run.view_state.hidden.has(kind)}
-                    onclick={click_handler(Effect::View(ViewMsg::Kind(kind)), on_effect)}
+                    pressed={!run.view_state.hidden.has(kind_index)}
+                    onclick={click_handler(Effect::View(ViewMsg::Kind(kind_index)), on_effect)}
                 >
                     { name.to_owned() }
                 </Button>
@@ -269,9 +283,9 @@ pub fn diagram_controls(run: RunContext<'_>, sequence: &Sequence, length: u64, o
                 type="range"
                 aria-label={label!("sequence-position")}
                 min="0"
-                max={length.to_string()}
+                max={last_position.to_string()}
                 value={sequence.here.to_string()}
-                oninput={seek}
+                oninput={on_seek}
             />
             <span class="hint">{ label!("sequence-event", event = sequence.here) }</span>
             <p class="switch small">
@@ -281,7 +295,7 @@ pub fn diagram_controls(run: RunContext<'_>, sequence: &Sequence, length: u64, o
                     kind={ButtonKind::Segment}
                     size={ButtonSize::Small}
                     label={label!("sequence-more")}
-                    onclick={zoom(true)}
+                    onclick={zoom_handler(true)}
                 >
                     { "−" }
                 </Button>
@@ -289,7 +303,7 @@ pub fn diagram_controls(run: RunContext<'_>, sequence: &Sequence, length: u64, o
                     kind={ButtonKind::Segment}
                     size={ButtonSize::Small}
                     label={label!("sequence-fewer")}
-                    onclick={zoom(false)}
+                    onclick={zoom_handler(false)}
                 >
                     { "+" }
                 </Button>

@@ -23,13 +23,13 @@ pub struct Line {
 /// The steps from `first_step` to `last_step`, each numbered by the position after it. Steps that have not been
 /// simulated are omitted. If the run has changed rules, a notice comes first, as step 0.
 #[must_use]
-pub fn lines(session: &Session, first: u64, last: u64) -> Vec<Line> {
+pub fn lines(session: &Session, first_step: u64, last_step: u64) -> Vec<Line> {
     let mut lines = Vec::new();
     let (_, rules_notice) = wording::changed_rules_notice(session);
     if !rules_notice.is_empty() {
         lines.push(Line { step: 0, at_us: 0, text: rules_notice, reference: "" });
     }
-    session.visit_traces(first, last, &mut |step, trace| {
+    session.visit_traces(first_step, last_step, &mut |step, trace| {
         let sentence = wording::describe(session, trace, false);
         let at_us = trace.at_us().unwrap_or(0);
         lines.push(Line { step, at_us, text: wording::plain(session, &sentence), reference: sentence.reference });
@@ -40,18 +40,18 @@ pub fn lines(session: &Session, first: u64, last: u64) -> Vec<Line> {
 /// Formats lines as plain text, each with its time, position and sentence.
 #[must_use]
 pub fn as_text(lines: &[Line]) -> String {
-    let mut out = String::new();
+    let mut text = String::new();
     for line in lines {
         let reference = if line.reference.is_empty() { String::new() } else { format!(" ({})", line.reference) };
-        let _ = writeln!(out, "{}  {}  {}{reference}", language().time(line.at_us), line.step, line.text);
+        let _ = writeln!(text, "{}  {}  {}{reference}", language().time(line.at_us), line.step, line.text);
     }
-    out
+    text
 }
 
 /// Formats lines as JSON Lines. 64-bit numbers are written as strings.
 #[must_use]
 pub fn as_json_lines(lines: &[Line]) -> String {
-    let mut out = String::new();
+    let mut json_lines = String::new();
     for line in lines {
         let object = serde_json::json!({
             "step": line.step.to_string(),
@@ -59,28 +59,28 @@ pub fn as_json_lines(lines: &[Line]) -> String {
             "text": line.text,
             "reference": line.reference,
         });
-        let _ = writeln!(out, "{object}");
+        let _ = writeln!(json_lines, "{object}");
     }
-    out
+    json_lines
 }
 
 /// Escapes text for a Mermaid diagram. Characters that could be syntax are written as numeric entities.
 fn mermaid_text(text: &str) -> String {
-    let mut out = String::new();
+    let mut escaped_text = String::new();
     for character in text.chars() {
         let is_plain =
             character.is_alphanumeric() || matches!(character, ' ' | '.' | ',' | '’' | '…' | '→' | '/' | '§');
         if is_plain {
-            out.push(character);
+            escaped_text.push(character);
         } else {
-            let _ = write!(out, "#{};", u32::from(character));
+            let _ = write!(escaped_text, "#{};", u32::from(character));
         }
     }
     // The word `end` would close a block of the diagram, so its first letter is escaped too.
-    if out.split(|character: char| !character.is_alphanumeric()).any(|word| word.eq_ignore_ascii_case("end")) {
-        out = out.replace("end", "#101;nd").replace("End", "#69;nd").replace("END", "#69;ND");
+    if escaped_text.split(|character: char| !character.is_alphanumeric()).any(|word| word.eq_ignore_ascii_case("end")) {
+        escaped_text = escaped_text.replace("end", "#101;nd").replace("End", "#69;nd").replace("END", "#69;ND");
     }
-    out
+    escaped_text
 }
 
 /// The identifier of a node or a client in the diagram, such as `n1` or `c1`.
@@ -95,11 +95,11 @@ fn write_note(body: &mut String, participants: &str, text: &str) {
 /// The steps from one position to another as a sequence diagram. Messages appear when they arrive, and lost messages
 /// when they are sent. New roles and commands appear as notes.
 #[must_use]
-pub fn mermaid(session: &Session, first: u64, last: u64) -> String {
+pub fn mermaid(session: &Session, first_step: u64, last_step: u64) -> String {
     let mut body = String::new();
     let mut clients: Vec<ReplicaId> = Vec::new();
     let (first_node, last_node) = (ReplicaId(0), ReplicaId(session.sim().replicas() - 1));
-    let all_nodes = if first_node == last_node {
+    let all_participants = if first_node == last_node {
         participant(first_node)
     } else {
         format!("{},{}", participant(first_node), participant(last_node))
@@ -111,9 +111,9 @@ pub fn mermaid(session: &Session, first: u64, last: u64) -> String {
     };
     let (_, rules_notice) = wording::changed_rules_notice(session);
     if !rules_notice.is_empty() {
-        write_note(&mut body, &all_nodes, &rules_notice);
+        write_note(&mut body, &all_participants, &rules_notice);
     }
-    session.visit_traces(first, last, &mut |_, trace| {
+    session.visit_traces(first_step, last_step, &mut |_, trace| {
         if let Some(action) = trace.action() {
             write_note(&mut body, &participant(action.place()), &wording::action(session, &action));
         }
@@ -128,13 +128,14 @@ pub fn mermaid(session: &Session, first: u64, last: u64) -> String {
                     write_arrow(&mut body, node, to, "-x", &language().message(&summary));
                 }
                 TraceEventKind::Command(command) => {
-                    let over = if is_cluster_wide(&command) { all_nodes.clone() } else { participant(command.place()) };
-                    write_note(&mut body, &over, &wording::command(session, &command));
+                    let participants =
+                        if is_cluster_wide(&command) { all_participants.clone() } else { participant(command.place()) };
+                    write_note(&mut body, &participants, &wording::command(session, &command));
                 }
                 TraceEventKind::Note(note) => {
                     if let Some(change) = note.role_change() {
-                        let role = language().became(wording::words(session), change.to, change.epoch);
-                        write_note(&mut body, &participant(node), &wording::plain(session, &role));
+                        let role_sentence = language().became(wording::words(session), change.to, change.epoch);
+                        write_note(&mut body, &participant(node), &wording::plain(session, &role_sentence));
                     }
                 }
                 _ => {}
@@ -143,11 +144,11 @@ pub fn mermaid(session: &Session, first: u64, last: u64) -> String {
     });
     clients.sort();
     clients.dedup();
-    let mut out = String::from("sequenceDiagram\n");
+    let mut header = String::from("sequenceDiagram\n");
     for id in session.sim().ids().chain(clients) {
-        let _ = writeln!(out, "  participant {} as {}", participant(id), mermaid_text(&wording::node(session, id)));
+        let _ = writeln!(header, "  participant {} as {}", participant(id), mermaid_text(&wording::node(session, id)));
     }
-    out + &body
+    header + &body
 }
 
 /// Whether a command is about the whole cluster.

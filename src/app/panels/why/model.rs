@@ -56,8 +56,8 @@ fn run_version(session: &Session) -> (u32, usize) {
 
 /// The topic and the position in a value of the URL parameter, such as `leader-71`.
 pub fn parse_question(text: &str) -> Option<(Topic, u64)> {
-    let (name, position) = text.rsplit_once('-')?;
-    Topic::named(name).zip(position.parse().ok())
+    let (topic_name, position) = text.rsplit_once('-')?;
+    Topic::named(topic_name).zip(position.parse().ok())
 }
 
 impl WhyState {
@@ -120,11 +120,11 @@ impl WhyState {
             (WhyMsg::Replay(index), Some(Explanation { investigation, .. })) => {
                 let blame = investigation.chain.blame.as_ref()?;
                 let causes = *blame.remedies().get(index)?;
-                let name = label!("branch-without", causes = cause_names(session, blame, causes));
+                let branch_name = label!("branch-without", causes = cause_names(session, blame, causes));
                 return Some(Effect::PlayBranch {
-                    from: Some(blame.start),
+                    from: Some(blame.branch_step),
                     session: Box::new(investigation.replay_without(causes)?),
-                    name,
+                    name: branch_name,
                 });
             }
             (_, None) => {}

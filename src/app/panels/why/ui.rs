@@ -2,7 +2,7 @@
 //! buttons that replay the run without a cause. A sequence diagram of those events replaces the cluster view.
 
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
-use crate::app::common::ui::controls::{click_handler, switch};
+use crate::app::common::ui::controls::{click_handler, segmented_control};
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
 use crate::app::panels::sequence::ui::SequenceDiagram;
@@ -27,11 +27,11 @@ use yew::prelude::*;
 
 /// The numbered sentences, and the protocol rule that explains them. `navigation` is the run's current position and a
 /// callback. If it is given, each sentence is a button that goes to its event.
-fn sentences(inquiry: &Inquiry, chain: &Chain, navigation: Option<(u64, &Callback<Effect>)>) -> Html {
+fn sentences(inquiry: &Inquiry, cause_chain: &Chain, navigation: Option<(u64, &Callback<Effect>)>) -> Html {
     let session = inquiry.session();
-    let item = |chain_link: &Link| {
+    let sentence_item = |chain_link: &Link| {
         let text = wording::plain(session, &link_sentence(inquiry, chain_link));
-        let remark = remark(session, chain, chain_link).map(|sentence| wording::plain(session, &sentence));
+        let remark = remark(session, cause_chain, chain_link).map(|sentence| wording::plain(session, &sentence));
         html! {
             <li class={(chain_link.is_cause || remark.is_some()).then_some("cause")}>
                 if let Some((position, on_effect)) = navigation {
@@ -54,11 +54,11 @@ fn sentences(inquiry: &Inquiry, chain: &Chain, navigation: Option<(u64, &Callbac
     };
     html! {
         <>
-            <ol class="chain">{ for chain.links.iter().map(item) }</ol>
-            if chain.has_untested_faults {
+            <ol class="chain">{ for cause_chain.links.iter().map(sentence_item) }</ol>
+            if cause_chain.has_untested_faults {
                 <p class="note">{ label!("why-untested") }</p>
             }
-            if let Some(reason) = general_reason(session, chain) {
+            if let Some(reason) = general_reason(session, cause_chain) {
                 <p class="card reason">{ reason }</p>
             }
         </>
@@ -74,12 +74,12 @@ pub struct CausesProps {
 /// The sentences alone, without controls. They explain a run that a search has found.
 #[component]
 pub fn Causes(CausesProps { link }: &CausesProps) -> Html {
-    let list = use_memo(link.clone(), |link| {
+    let sentence_list = use_memo(link.clone(), |link| {
         let inquiry = inquire(&Session::from_run(Run::from_link(link).ok()??).ok()?);
-        let chain = inquiry.topics().into_iter().find_map(|topic| inquiry.investigate(topic))?.finish().chain;
-        Some(sentences(&inquiry, &chain, None))
+        let cause_chain = inquiry.topics().into_iter().find_map(|topic| inquiry.investigate(topic))?.finish().chain;
+        Some(sentences(&inquiry, &cause_chain, None))
     });
-    (*list).clone().unwrap_or_default()
+    (*sentence_list).clone().unwrap_or_default()
 }
 
 pub fn panel(
@@ -87,21 +87,21 @@ pub fn panel(
     &PanelContext { session, on_effect, .. }: &PanelContext<'_>,
     on_why: &Callback<WhyMsg>,
 ) -> Html {
-    let (inquiry, chain) = (&*explanation.inquiry, &explanation.investigation.chain);
-    let replay_button = |(index, causes): (usize, String)| {
+    let (inquiry, cause_chain) = (&*explanation.inquiry, &explanation.investigation.chain);
+    let replay_button = |(index, causes_text): (usize, String)| {
         html! {
             <Button kind={ButtonKind::primary_if(index == 0)} onclick={click_handler(WhyMsg::Replay(index), on_why)}>
-                { label!("why-replay", causes = causes) }
+                { label!("why-replay", causes = causes_text) }
             </Button>
         }
     };
     // A remedy is a set of causes without which the outcome does not occur. Each gets a button.
-    let remedy_names = chain
+    let remedy_names = cause_chain
         .blame
         .iter()
         .flat_map(|blame| blame.remedies().into_iter().map(|causes| cause_names(session, blame, causes)));
-    let is_testing = !explanation.investigation.is_finished();
-    let other_question = |&topic: &Topic| {
+    let is_testing_causes = !explanation.investigation.is_finished();
+    let question_item = |&topic: &Topic| {
         html! {
             <li>
                 <Button kind={ButtonKind::Text} onclick={click_handler(WhyMsg::Ask(topic), on_why)}>
@@ -113,15 +113,15 @@ pub fn panel(
     html! {
         <>
             <h1
-                class={classes!("headline", (chain.topic == Topic::Violation).then_some("alarm"))}
+                class={classes!("headline", (cause_chain.topic == Topic::Violation).then_some("alarm"))}
                 tabindex="-1"
                 aria-live="polite"
             >
-                { wording::plain(session, &title(inquiry, chain)) }
+                { wording::plain(session, &title(inquiry, cause_chain)) }
             </h1>
-            <div aria-live="polite" aria-busy={is_testing.to_string()}>
-                { sentences(inquiry, chain, Some((session.position(), on_effect))) }
-                if is_testing {
+            <div aria-live="polite" aria-busy={is_testing_causes.to_string()}>
+                { sentences(inquiry, cause_chain, Some((session.position(), on_effect))) }
+                if is_testing_causes {
                     <p class="note">{ label!("why-testing") }</p>
                 }
             </div>
@@ -130,7 +130,7 @@ pub fn panel(
                 <Button onclick={on_effect.reform(|_| Effect::Show(Overlay::None))}>{ label!("panel-close") }</Button>
             </p>
             <ul class="questions" aria-label={label!("why-others")}>
-                { for explanation.topics.iter().filter(|&&topic| topic != chain.topic).map(other_question) }
+                { for explanation.topics.iter().filter(|&&topic| topic != cause_chain.topic).map(question_item) }
             </ul>
         </>
     }
@@ -145,17 +145,18 @@ pub fn diagram_view(
     rem: f64,
     on_why: &Callback<WhyMsg>,
 ) -> Html {
-    let (causes, markers) =
+    let (cause_sequence, markers) =
         diagram(explanation.inquiry.session(), &explanation.investigation.chain, session.position());
     let count_label =
-        label!("why-count", count = causes.events.len(), total = explanation.inquiry.session().position());
-    let (content, markers) = if explanation.shows_all_events {
+        label!("why-count", count = cause_sequence.events.len(), total = explanation.inquiry.session().position());
+    let (shown_sequence, markers) = if explanation.shows_all_events {
         (sequence(session, run.protocol_view.event_count(size.0 / rem), run.view_state.hidden), Vec::new())
     } else {
-        (causes, markers)
+        (cause_sequence, markers)
     };
-    let options = [("why-causes", false), ("why-all-events", true)]
-        .map(|(id, shows_all)| (label!(id), explanation.shows_all_events == shows_all, WhyMsg::ShowAll(shows_all)));
+    let options = [("why-causes", false), ("why-all-events", true)].map(|(label_id, shows_all)| {
+        (label!(label_id), explanation.shows_all_events == shows_all, WhyMsg::ShowAll(shows_all))
+    });
     html! {
         <section class="causes" aria-label={label!("why-diagram")}>
             <div>
@@ -164,11 +165,11 @@ pub fn diagram_view(
                     { " " }
                     <span class="hint">{ count_label }</span>
                 </p>
-                { switch(label!("why-diagram"), options, on_why) }
+                { segmented_control(label!("why-diagram"), options, on_why) }
             </div>
             <div class="card">
                 <SequenceDiagram
-                    sequence={Rc::new(content)}
+                    sequence={Rc::new(shown_sequence)}
                     activity={Rc::new(Activity::default())}
                     {markers}
                     spacing={Spacing::ByEvent}

@@ -25,7 +25,7 @@ pub(crate) struct Term {
     /// Identifies the term in every language.
     pub(crate) number: usize,
     pub(crate) name: &'static str,
-    pub(crate) meaning: String,
+    pub(crate) definition: String,
 }
 
 /// The terms of both protocols, by number. Those that the protocols share occur twice.
@@ -37,16 +37,16 @@ pub(crate) fn all_terms(language: &dyn Language) -> Vec<Term> {
     // `art` returns the name and the definition of a term of art.
     let linked_terms =
         terminologies.into_iter().flat_map(|terminology| LINKED_TERMS.map(|term| language.art(terminology, term)));
-    let further_terms = language.further_terms().into_iter().map(|(name, meaning)| (name, meaning.to_owned()));
+    let further_terms = language.further_terms().into_iter().map(|(name, definition)| (name, definition.to_owned()));
     linked_terms
         .chain(further_terms)
         .enumerate()
-        .map(|(number, (name, meaning))| Term { number, name, meaning })
+        .map(|(number, (name, definition))| Term { number, name, definition })
         .collect()
 }
 
 /// Each term once, in alphabetical order.
 pub(crate) fn glossary(language: &dyn Language) -> Vec<Term> {
-    let by_name = all_terms(language).into_iter().map(|term| (term.name.to_lowercase(), term));
-    by_name.collect::<BTreeMap<_, _>>().into_values().collect()
+    let terms_by_name = all_terms(language).into_iter().map(|term| (term.name.to_lowercase(), term));
+    terms_by_name.collect::<BTreeMap<_, _>>().into_values().collect()
 }

@@ -22,32 +22,32 @@ use crate::app::stage::run::model::view_state::Overlay;
 use crate::text::Notice;
 
 impl Page {
-    /// Handles a message. `narration_words` is the number of words in the narration on screen, which paces playback.
+    /// Handles a message. `narration_word_count` is the number of words in the narration on screen, which paces playback.
     pub(crate) fn handle(
         &mut self,
         msg: PageMsg,
-        narration_words: usize,
+        narration_word_count: usize,
         environment: &mut dyn PageEnvironment,
     ) -> Redraw {
         let shows_imported_log = self.traced.is_some();
-        if shows_imported_log && !msg.applies_to_log() {
+        if shows_imported_log && !msg.applies_to_imported_log() {
             return Redraw::Nothing;
         }
         let session = self.runs.session();
         match msg {
-            PageMsg::Tick(elapsed_ms) => return self.tick(elapsed_ms, narration_words, environment),
+            PageMsg::Tick(elapsed_ms) => return self.tick(elapsed_ms, narration_word_count, environment),
             PageMsg::Effect(effect) => self.apply(effect, environment),
             PageMsg::Navigate(msg) => self.navigate(msg, environment),
-            PageMsg::Field(name, text) => self.panels.fields.set(name, text),
+            PageMsg::SetField(name, text) => self.panels.fields.set(name, text),
             PageMsg::Disk(node, action) => {
                 let actions = session.map(|session| disk_actions(session.sim(), node, action));
                 self.apply_all(actions.map(Effect::Perform), environment);
             }
-            PageMsg::Bulk(bulk) => match session.map(|session| bulk.commands(session)) {
+            PageMsg::BulkAction(bulk_action) => match session.map(|session| bulk_action.commands(session)) {
                 Some(commands) if !commands.is_empty() => self.apply(Effect::perform(commands), environment),
                 _ => return Redraw::Nothing,
             },
-            PageMsg::ShowMe(request) => self.apply_all(session.map(|session| request.play(session)), environment),
+            PageMsg::PlayOutcome(request) => self.apply_all(session.map(|session| request.play(session)), environment),
             // *Why?* tests its causes by replaying the run in slices. The page is redrawn only after the last slice.
             PageMsg::Why(WhyMsg::Continue) => {
                 session.and_then(|session| self.panels.why.update(WhyMsg::Continue, session));
@@ -63,14 +63,14 @@ impl Page {
                 self.apply_all(effect, environment);
             }
             PageMsg::SwitchProtocol(family) => {
-                let start = self.context().run_at_start();
-                if start.protocol.family() != family {
-                    self.begin_run(with_protocol(&start, family), environment);
+                let initial_run = self.context().run_at_start();
+                if initial_run.protocol.family() != family {
+                    self.begin_run(with_protocol(&initial_run, family), environment);
                 }
             }
             PageMsg::ReplayWithSafeguard => {
-                let offered = offered_safeguard(self.context(), self.source().controls());
-                if let Some((session, safeguard)) = session.zip(offered) {
+                let safeguard = offered_safeguard(self.context(), self.source().controls());
+                if let Some((session, safeguard)) = session.zip(safeguard) {
                     self.begin_run(with_safeguard(&session.run(), safeguard), environment);
                     self.apply(Effect::Playback(TimeMsg::PlayPause), environment);
                 }
@@ -97,31 +97,32 @@ impl Page {
             PageMsg::FindViolation(msg) => jobs::update_violation_search(self, msg, environment),
             PageMsg::CheckLogs(msg) => self.update_logs(msg, environment),
             PageMsg::Choices(msg) => self.choices.update(msg, environment),
-            PageMsg::Prefer(preference) => self.choices.set_preference(preference, environment),
-            PageMsg::StartRecording(first, last) => {
+            PageMsg::SetPreference(preference) => self.choices.set_preference(preference, environment),
+            PageMsg::StartRecording(first_event, last_event) => {
                 // Skip the rest of a lesson's narrated playback, which would go on beyond the recorded range.
                 self.apply_all(self.school.unfinished_passage().map(|_| Effect::SkipBeats), environment);
-                let effects = self.runs.session_mut().map(|session| self.recording.start(first, last, session));
+                let effects =
+                    self.runs.session_mut().map(|session| self.recording.start(first_event, last_event, session));
                 self.apply_all(effects.into_iter().flatten(), environment);
             }
             PageMsg::StopRecording => {
                 self.stop_recording();
                 return Redraw::Nothing;
             }
-            PageMsg::Recorded => self.apply_all(self.recording.finish(self.notice.as_ref()), environment),
+            PageMsg::RecordingFinished => self.apply_all(self.recording.finish(self.notice.as_ref()), environment),
             PageMsg::Exported => {
                 self.notice
                     .take_if(|notice| matches!(notice, Notice::Failed(failure) if failure.is_about_export_range()));
             }
             PageMsg::WorkerReport(report, now_ms) => {
-                if !jobs::receive(self, &report, now_ms, environment) {
+                if !jobs::receive_report(self, &report, now_ms, environment) {
                     return Redraw::Nothing;
                 }
             }
             PageMsg::HostRequest(request) => {
                 embed::serve(self, &request, environment).iter().for_each(|answer| environment.answer_host(answer));
             }
-            PageMsg::Hidden(is_hidden) => {
+            PageMsg::TabHidden(is_hidden) => {
                 let was_hidden = std::mem::replace(&mut self.navigation.is_tab_hidden, is_hidden);
                 // Playback stood still while the tab was hidden, which the returning user is told.
                 if was_hidden && !is_hidden && self.time.is_going() {
@@ -141,17 +142,17 @@ impl Page {
     }
 
     /// Advances the playback of the imported log, or else of the run, by one animation frame.
-    fn tick(&mut self, elapsed_ms: f64, narration_words: usize, environment: &mut dyn PageEnvironment) -> Redraw {
+    fn tick(&mut self, elapsed_ms: f64, narration_word_count: usize, environment: &mut dyn PageEnvironment) -> Redraw {
         let redraw = match (self.is_moving(), &mut self.traced) {
             (_, Some(log)) => {
-                let has_changed = log.tick(elapsed_ms * self.time.pace().log_speed());
+                let has_changed = log.tick(elapsed_ms * self.time.pace().log_replay_speed());
                 if has_changed { Redraw::All } else { Redraw::Nothing }
             }
             (false, None) => Redraw::Nothing,
             (true, None) => {
                 // The scene is moved out for the call, because `control` borrows the whole page.
                 let scene = self.scene.take();
-                let redraw = self.control().tick(elapsed_ms, scene.as_ref(), narration_words, environment);
+                let redraw = self.control().tick(elapsed_ms, scene.as_ref(), narration_word_count, environment);
                 self.scene = scene;
                 redraw
             }
@@ -175,7 +176,7 @@ impl Page {
         self.sync_panel_forms(environment);
         self.sync_state_editor(environment);
         self.project();
-        jobs::schedule(self, environment);
+        jobs::schedule_jobs(self, environment);
         lessons::save(self, environment);
         self.save_open_document(environment);
         self.save_log_flag(environment);
@@ -194,7 +195,7 @@ impl Page {
             if !matches!(overlay, Overlay::NewCluster | Overlay::STATE_EDITOR | Overlay::Share) {
                 self.panels.new_cluster = NewCluster::default();
             }
-            if overlay == Overlay::NewCluster && self.panels.new_cluster.chosen.is_none() {
+            if overlay == Overlay::NewCluster && self.panels.new_cluster.chosen_run.is_none() {
                 self.panels.new_cluster.propose(self.context().run_at_start(), environment.random_seed());
             }
         }

@@ -68,8 +68,8 @@ impl Page {
             ),
             Document::Walkthrough(walkthrough) => self.control().play_walkthrough(walkthrough),
             Document::Table(table) => {
-                let rejection = self.state_editor.open_document(TableDocument::new(table), environment);
-                self.apply_all(rejection, environment);
+                let rejection_effect = self.state_editor.open_document(TableDocument::new(table), environment);
+                self.apply_all(rejection_effect, environment);
                 self.editor = self.state_editor.refresh_editor();
                 self.look.show(Overlay::STATE_EDITOR);
             }
@@ -108,7 +108,7 @@ impl Page {
     ) {
         let targets_editor = |kind| kind == EditorKind::Table || is_in_editor || !self.documents.undo_targets_run;
         if self.active_editor().is_some_and(targets_editor) {
-            return self.update_document(DocumentMsg::Travel(direction), environment);
+            return self.update_document(DocumentMsg::UndoOrRedo(direction), environment);
         }
         let msg = if direction == Direction::Undo { BranchMsg::Undo } else { BranchMsg::Redo };
         self.apply(Effect::Branches(msg), environment);
@@ -135,11 +135,12 @@ impl Page {
         if self.active_editor().is_some() {
             self.editor = self.state_editor.refresh_editor();
             self.clear_link_if_edited(EditorKind::Table, environment);
-        } else if let Some(started) = self.runs.session().filter(|_| self.runs.warning().is_none()) {
+        } else if let Some(started_session) = self.runs.session().filter(|_| self.runs.warning().is_none()) {
             // The editor has closed, and a run has started from its table. That table stays among the drafts, and the
             // editor will next open with the state of the new run.
-            let rejection = self.state_editor.open_document(TableDocument::at_moment(started), environment);
-            self.apply_all(rejection, environment);
+            let rejection_effect =
+                self.state_editor.open_document(TableDocument::at_moment(started_session), environment);
+            self.apply_all(rejection_effect, environment);
         }
     }
 
@@ -202,13 +203,13 @@ impl Page {
             self.documents.editor = self.active_editor();
         }
         if self.active_editor() != Some(EditorKind::Walkthrough) {
-            self.author.stored.end_typing();
+            self.author.stored_draft.end_typing();
         }
         let mut open_document = OpenDocument {
             editor: self.documents.editor,
             playing: self.walkthrough().cloned(),
             step: self.author.is_active.then_some(self.author.selected),
-            chapter: self.author.chapter,
+            chapter: self.author.selected_chapter,
             ..OpenDocument::default()
         };
         if open_document.editor.is_some() || open_document.playing.is_some() {
@@ -221,9 +222,9 @@ impl Page {
                 && open_document.fragment.is_empty()
                 && open_document.lesson.is_none();
         }
-        if open_document != self.documents.stored {
+        if open_document != self.documents.stored_document {
             set_tab_item(OPEN_DOCUMENT_KEY, &serde_json::to_string(&open_document).unwrap_or_default(), environment);
-            self.documents.stored = open_document;
+            self.documents.stored_document = open_document;
         }
     }
 
@@ -233,11 +234,11 @@ impl Page {
         let Ok(open_document) = serde_json::from_str::<OpenDocument>(&json) else { return };
         self.author.is_active = open_document.step.is_some();
         self.author.select(open_document.step.unwrap_or(0));
-        self.author.chapter = open_document.chapter;
+        self.author.selected_chapter = open_document.chapter;
         // If the tab now has another link, that link is shown instead of the document.
-        self.documents.awaiting_lesson =
+        self.documents.document_to_restore =
             Some(open_document.clone()).filter(|open_document| open_document.fragment == environment.fragment());
-        self.documents.stored = open_document;
+        self.documents.stored_document = open_document;
     }
 
     /// Adopts what other tabs have changed in the restored drafts. Returns the fragment to open, which is empty if it
@@ -247,11 +248,11 @@ impl Page {
         fragment: &'a str,
         environment: &mut dyn PageEnvironment,
     ) -> &'a str {
-        self.author.stored.save_history(environment);
+        self.author.stored_draft.save_history(environment);
         if let Some(draft) = &mut self.state_editor.draft {
             draft.save_history(environment);
         }
-        let previous_editor = self.documents.awaiting_lesson.as_ref().and_then(|document| document.editor);
+        let previous_editor = self.documents.document_to_restore.as_ref().and_then(|document| document.editor);
         if previous_editor == Some(EditorKind::Table) && self.has_edited(EditorKind::Table, fragment) {
             environment.clear_address();
             return "";
@@ -261,13 +262,15 @@ impl Page {
 
     /// Shows the document from before a reload again, once the link or the lesson in the URL is open.
     pub(crate) fn return_to_document(&mut self, environment: &mut dyn PageEnvironment) {
-        let lesson = self.school.lesson().map(|course| course.name().to_owned());
-        if lesson.is_none() && environment.has_parameter("lesson") {
+        let lesson_name = self.school.lesson().map(|course| course.name().to_owned());
+        if lesson_name.is_none() && environment.has_parameter("lesson") {
             return;
         }
-        let awaiting = self.documents.awaiting_lesson.take();
-        let Some(open_document) = awaiting.filter(|document| document.lesson == lesson) else { return };
-        if let Some(walkthrough) = open_document.playing.filter(|playing| Some(playing) != self.walkthrough()) {
+        let pending_document = self.documents.document_to_restore.take();
+        let Some(open_document) = pending_document.filter(|document| document.lesson == lesson_name) else { return };
+        if let Some(walkthrough) =
+            open_document.playing.filter(|played_walkthrough| Some(played_walkthrough) != self.walkthrough())
+        {
             self.control().play_walkthrough(walkthrough);
         }
         if open_document.shows_step {
@@ -291,11 +294,11 @@ impl Page {
     pub(super) fn has_edited(&self, kind: EditorKind, fragment: &str) -> bool {
         match (kind, input::document(fragment)) {
             (EditorKind::Walkthrough, Ok(Some(Document::Walkthrough(_)))) => {
-                self.author.stored.survives_reload() && self.walkthrough().is_none()
+                self.author.stored_draft.survives_reload() && self.walkthrough().is_none()
             }
-            (EditorKind::Table, Ok(Some(Document::Table(linked)))) => {
+            (EditorKind::Table, Ok(Some(Document::Table(linked_table)))) => {
                 let is_changed =
-                    |draft: &Draft<TableDocument>| draft.can(Direction::Undo) || draft.content().table != linked;
+                    |draft: &Draft<TableDocument>| draft.can(Direction::Undo) || draft.content().table != linked_table;
                 self.state_editor.draft.as_ref().is_some_and(|draft| draft.survives_reload() && is_changed(draft))
             }
             _ => false,

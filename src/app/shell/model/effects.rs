@@ -54,7 +54,7 @@ impl Page {
             Effect::Playback(msg) => match (with_step_size(msg, is_protocol_view), &mut self.traced) {
                 (msg, None) => self.control().update_playback(msg, environment),
                 (TimeMsg::Pace(pace), Some(_)) => self.time.set_pace(pace),
-                (msg, Some(log)) => log.move_time(msg),
+                (msg, Some(imported_logs)) => imported_logs.move_time(msg),
             },
             Effect::AdvanceClock => self.control().advance_clock(environment),
             Effect::Runs(msg) => self.open(msg, environment),

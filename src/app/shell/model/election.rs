@@ -16,7 +16,7 @@ impl Page {
     /// Shows an election. The sandbox and any lesson are [set aside](SetAside) until the user returns to them.
     pub(super) fn begin_election(&mut self, session: Session, environment: &mut dyn PageEnvironment) {
         // Returning from another screen keeps the undo history.
-        if self.runs.election().is_some_and(|current| current.run() == session.run()) {
+        if self.runs.election().is_some_and(|open_election| open_election.run() == session.run()) {
             return;
         }
         self.pause_lesson(environment);

@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 
 const NO_RUN: &str = "no run is open";
 /// The longest replay for which a host waits, in steps.
-const STEPS_MAX: u64 = 200_000;
+const REPLAY_STEPS_MAX: u64 = 200_000;
 
 /// Why a request was rejected.
 enum Rejection {
@@ -47,31 +47,32 @@ impl Rejection {
 /// Handles a host's request and returns the response. The response repeats the request's id, so that the caller can
 /// match them.
 pub fn serve(page: &mut Page, request: &str, environment: &mut dyn PageEnvironment) -> Option<String> {
-    let (number, request) = serde_json::from_str::<(u64, String)>(request).ok()?;
+    let (request_id, request) = serde_json::from_str::<(u64, String)>(request).ok()?;
     let request: Value = serde_json::from_str(&request).unwrap_or_default();
     // A request is a string, or an object with one field.
-    let (name, argument) = match &request {
-        Value::String(name) => (name.as_str(), &Value::Null),
-        Value::Object(fields) if fields.len() == 1 => {
-            fields.iter().next().map_or(("", &Value::Null), |(name, argument)| (name.as_str(), argument))
-        }
+    let (request_name, argument) = match &request {
+        Value::String(request_name) => (request_name.as_str(), &Value::Null),
+        Value::Object(fields) if fields.len() == 1 => fields
+            .iter()
+            .next()
+            .map_or(("", &Value::Null), |(request_name, argument)| (request_name.as_str(), argument)),
         _ => ("", &Value::Null),
     };
-    let response = handle_host_request(page, name, argument, environment)
-        .map_or_else(|rejection| rejection.response(), |()| state(page));
+    let response = handle_host_request(page, request_name, argument, environment)
+        .map_or_else(|rejection| rejection.response(), |()| run_state(page));
     page.project();
-    Some(json!([number, response]).to_string())
+    Some(json!([request_id, response]).to_string())
 }
 
 /// Whether the host should see the run as playing. That includes playing towards a fixed stop: a lesson's next
 /// [beat](crate::lesson::beat::Beat), or the answer to a shared question.
 fn is_playing(page: &Page) -> bool {
-    let is_guided = page.school.unfinished_passage().is_some() || page.context().ending_ahead().is_some();
-    page.time.is_playing() || page.time.is_going() && is_guided
+    let has_fixed_stop = page.school.unfinished_passage().is_some() || page.context().question_ending_ahead().is_some();
+    page.time.is_playing() || page.time.is_going() && has_fixed_stop
 }
 
 /// The current state of the run, as the host receives it.
-fn state(page: &Page) -> Value {
+fn run_state(page: &Page) -> Value {
     let Some(session) = page.session() else {
         return Rejection::Failed(Code::CannotBeDone.name(), NO_RUN.into()).response();
     };
@@ -87,19 +88,19 @@ fn state(page: &Page) -> Value {
 
 fn handle_host_request(
     page: &mut Page,
-    name: &str,
+    request_name: &str,
     argument: &Value,
     environment: &mut dyn PageEnvironment,
 ) -> Result<(), Rejection> {
     let to_rejection = |error: LinkError| Rejection::Failed(error.code(), error.to_string());
     // A link may hold a walkthrough or a state table instead of a run.
-    if let ("open", Value::String(text)) = (name, argument)
-        && page.open_document(text, Source::Given, environment).map_err(to_rejection)?
+    if let ("open", Value::String(link)) = (request_name, argument)
+        && page.open_document(link, Source::Given, environment).map_err(to_rejection)?
     {
         return Ok(());
     }
-    match (name, argument) {
-        ("open", Value::String(text)) => match decode_link(text) {
+    match (request_name, argument) {
+        ("open", Value::String(link)) => match decode_link(link) {
             Ok(Some(run)) => open_for_host(page, run, environment),
             Ok(None) => Err(Rejection::Failed("empty", "the input contains no run".into())),
             Err(LinkError::Invalid(error)) => Err(error.into()),
@@ -111,22 +112,22 @@ fn handle_host_request(
         }
         ("state", Value::Null) => Ok(()),
         ("play" | "pause", Value::Null) => {
-            if is_playing(page) != (name == "play") {
+            if is_playing(page) != (request_name == "play") {
                 let narration_words = 0;
                 page.handle(Effect::Playback(TimeMsg::PlayPause).into(), narration_words, environment);
             }
             // *Play* would stop at the answer to a shared question. For a host, it goes on until "pause".
-            if name == "play" && page.context().ending_ahead().is_some() {
+            if request_name == "play" && page.context().question_ending_ahead().is_some() {
                 page.time.play();
             }
             Ok(())
         }
-        _ => step_or_apply(page, name, argument),
+        _ => step_or_apply(page, request_name, argument),
     }
 }
 
 /// Handles the requests that pause the run and then move or change it.
-fn step_or_apply(page: &mut Page, name: &str, argument: &Value) -> Result<(), Rejection> {
+fn step_or_apply(page: &mut Page, request_name: &str, argument: &Value) -> Result<(), Rejection> {
     let to_rejection = |error: ActError| match error {
         ActError::Input(error) => Rejection::Invalid(error),
         other => Rejection::Failed(Code::CannotBeDone.name(), other.to_string()),
@@ -134,7 +135,7 @@ fn step_or_apply(page: &mut Page, name: &str, argument: &Value) -> Result<(), Re
     page.time.stop();
     let session = page.runs.session_mut();
     let session = session.ok_or_else(|| Rejection::Failed(Code::CannotBeDone.name(), NO_RUN.into()))?;
-    match (name, argument) {
+    match (request_name, argument) {
         ("step", Value::Null) => {
             session.step_and_look();
         }
@@ -161,14 +162,14 @@ fn step_or_apply(page: &mut Page, name: &str, argument: &Value) -> Result<(), Re
 /// page asks the user first.
 fn open_for_host(page: &mut Page, run: Run, environment: &mut dyn PageEnvironment) -> Result<(), Rejection> {
     let mut opening = Opening::of(run)?;
-    let (_, steps) = opening.progress();
-    if steps > STEPS_MAX {
+    let (_, replay_steps) = opening.progress();
+    if replay_steps > REPLAY_STEPS_MAX {
         let message = format!(
-            "there are {steps} events to replay; open runs with more than {STEPS_MAX} events through the frame’s URL"
+            "there are {replay_steps} events to replay; open runs with more than {REPLAY_STEPS_MAX} events through the frame’s URL"
         );
         return Err(InputError::new(Code::TooMuch, "view.position", message).into());
     }
-    while !opening.go_on(STEPS_MAX)? {}
+    while !opening.go_on(REPLAY_STEPS_MAX)? {}
     let session = opening.finish()?;
     page.time.stop();
     // Close any panel, and pause any lesson.

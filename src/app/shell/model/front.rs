@@ -22,9 +22,9 @@ impl Page {
 
     /// Opens a lesson, as on a first visit.
     #[must_use]
-    pub fn with_lesson(files: (Lesson, LessonWording), environment: &mut dyn PageEnvironment) -> Self {
+    pub fn with_lesson(lesson_and_wording: (Lesson, LessonWording), environment: &mut dyn PageEnvironment) -> Self {
         let mut page = Self::empty(environment);
-        page.start("", Some(files.into()), environment);
+        page.start("", Some(lesson_and_wording.into()), environment);
         page
     }
 
@@ -58,7 +58,7 @@ impl Page {
         let mut view: Parameters = self.view_parameters().into_iter().collect();
         view.set("select", selection_parameter(self.context()));
         view.set(WHY, self.panels.why.url_parameter());
-        view.set(NODE, self.context().viewer());
+        view.set(NODE, self.context().viewpoint_node());
         view
     }
 
@@ -66,7 +66,7 @@ impl Page {
     pub(crate) fn sharing(&self) -> Option<Sharing> {
         let (context, session) = (self.context(), self.session()?);
         // A goal is a task that came with a shared run. Its link names the goal and that run.
-        let goal = self.school.course().filter(|course| course.is_goal()).map(|course| {
+        let goal_route = self.school.course().filter(|course| course.is_standalone_goal()).map(|course| {
             let fragment = Some(self.navigation.fragment.trim_start_matches('#')).filter(|link| !link.is_empty());
             Route {
                 fragment: fragment.unwrap_or(course.run()).to_owned(),
@@ -74,13 +74,16 @@ impl Page {
             }
         });
         // Where a lesson asks the student to select a majority, a complete selection also counts as an attempt.
-        let has_chosen_nodes =
-            self.school.course().and_then(Course::majorities).is_some_and(|(group, chosen)| chosen.is_complete(group));
+        let has_chosen_nodes = self
+            .school
+            .course()
+            .and_then(Course::majorities)
+            .is_some_and(|(group, majorities)| majorities.is_complete(group));
         let shareable = Shareable {
             run: context,
             session,
-            view: self.shared_view(),
-            goal,
+            view_parameters: self.shared_view(),
+            goal_route,
             has_attempt: self.runs.task_attempt().is_some() || has_chosen_nodes,
             walkthrough: self.offered_walkthrough(),
             is_walkthrough_on_screen: self.shared_walkthrough().is_some(),
@@ -90,13 +93,13 @@ impl Page {
     }
 
     /// Applies the parameters of the URL. A shared run that names no view opens in the simple view.
-    pub fn restore_view(&mut self, is_shared_run: bool, parameter: impl Fn(&str) -> Option<String>) {
-        restore_view(&mut self.look, &mut self.protocol_view, is_shared_run, &parameter);
-        self.panels.why.requested_question = parameter(WHY);
-        self.control().go_to_walkthrough_step(parameter("step").and_then(|step| step.parse().ok()).unwrap_or(1));
-        self.look.requested_viewer = parameter(NODE);
+    pub fn restore_view(&mut self, is_shared_run: bool, get_parameter: impl Fn(&str) -> Option<String>) {
+        restore_view(&mut self.look, &mut self.protocol_view, is_shared_run, &get_parameter);
+        self.panels.why.requested_question = get_parameter(WHY);
+        self.control().go_to_walkthrough_step(get_parameter("step").and_then(|step| step.parse().ok()).unwrap_or(1));
+        self.look.requested_viewer = get_parameter(NODE);
         // The sentence of a lesson to show, and where playback stops to answer a shared question.
-        (self.look.requested_beat, self.look.requested_ending) = (parameter(BEAT), parameter(UNTIL));
+        (self.look.requested_beat, self.look.requested_ending) = (get_parameter(BEAT), get_parameter(UNTIL));
         // Rebuild the scenes for the new view.
         self.project();
     }

@@ -17,45 +17,48 @@ use crate::raft::ReplicaSet;
 use crate::text::{Failure, Notice};
 
 /// Starts a lesson with its stored answers and attempt.
-pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, environment: &mut dyn PageEnvironment) {
+pub fn start(page: &mut Page, unit: Unit, mut lesson_start: LessonStart, environment: &mut dyn PageEnvironment) {
     page.prepare_for_lesson();
-    let stored = LessonProgress::load(&unit.lesson.name, start.variant, environment).unwrap_or_default();
-    let resumed = Some(&stored).filter(|progress| should_resume(progress, &unit, start, environment));
-    start.chapter = resumed.map_or(start.chapter, |progress| progress.chapter);
-    page.control().begin_unit(unit, start);
+    let stored_progress =
+        LessonProgress::load(&unit.lesson.name, lesson_start.variant, environment).unwrap_or_default();
+    let resumed_progress =
+        Some(&stored_progress).filter(|progress| should_resume(progress, &unit, lesson_start, environment));
+    lesson_start.chapter = resumed_progress.map_or(lesson_start.chapter, |progress| progress.chapter);
+    page.control().begin_unit(unit, lesson_start);
     // A notice at this point would say that the lesson could not be opened.
     if let (Some(course), None) = (page.school.course_mut(), &page.notice) {
-        stored.restore_answers(course);
+        stored_progress.restore_answers(course);
         // Skip the chapters that repeat the introductory story, if the student has finished it.
         if finished_lessons(environment).iter().any(|name| name == story::NAME) {
             course.skip_repeats();
         }
         // Some chapters ask the student to choose a majority of the nodes. Those choices are kept when the student
         // resumes, or opens a later chapter outside class mode.
-        let keeps_groups = resumed.is_some() || start.chapter > 0 && !start.has_class;
-        let majorities = groups::load(course, environment).filter(|_| keeps_groups);
+        let keeps_majorities = resumed_progress.is_some() || lesson_start.chapter > 0 && !lesson_start.has_class;
+        let majorities = groups::load(course, environment).filter(|_| keeps_majorities);
         course.restore_majorities(majorities.unwrap_or_default());
         let chosen_nodes = majorities.and(course.majorities()).map(|(group, majorities)| majorities.nodes(group));
         let has_entered_follow_up =
-            resumed.is_some_and(|progress| progress.is_at_follow_up) && course.enter_follow_up();
-        let Resumption { attempt, response } = page.lesson_tracker.resume(course, resumed, environment);
+            resumed_progress.is_some_and(|progress| progress.is_at_follow_up) && course.enter_follow_up();
+        let Resumption { attempt: attempt_session, response } =
+            page.lesson_tracker.resume(course, resumed_progress, environment);
         let is_run_outdated = page.lesson_tracker.assign_challenge(course, environment);
-        match (attempt, response) {
+        match (attempt_session, response) {
             // The student has answered or given up, so show the answer. `Did` means a solved task, which the next arm
             // restores from its run, unless the task was only to choose nodes.
             (_, Some(response)) if response != StudentResponse::Did || chosen_nodes.is_some() => {
                 if let Some(attempt) = course.attempt_mut() {
-                    attempt.return_to_shown();
+                    attempt.return_to_revealed_case();
                 }
                 course.guess(response);
                 page.control().seek_to_chapter();
             }
             // The student was working on a task, or has solved it.
-            (Some(attempt), _) => {
+            (Some(attempt_session), _) => {
                 if response.is_some() {
                     course.mark_solved();
                 }
-                page.control().continue_attempt(attempt);
+                page.control().continue_attempt(attempt_session);
             }
             (None, _) if has_entered_follow_up || is_run_outdated => page.control().seek_to_chapter(),
             // The chapter's introduction plays again, unless the student has begun to choose nodes.
@@ -65,16 +68,16 @@ pub fn start(page: &mut Page, unit: Unit, mut start: LessonStart, environment: &
             }
             (None, _) => {}
         }
-        page.lesson_tracker.start_tracking(stored, &page.school, &page.runs);
+        page.lesson_tracker.start_tracking(stored_progress, &page.school, &page.runs);
     }
     page.return_to_document(environment);
 }
 
 /// Sets the goal that a link names for the open run, and continues this tab's attempt at it.
-pub fn start_goal(page: &mut Page, name: String, environment: &dyn PageEnvironment) {
-    page.control().set_goal(&name);
-    if page.school.course().is_some_and(Course::is_goal) {
-        page.lesson_tracker.goal_name = name;
+pub fn start_goal(page: &mut Page, goal_name: String, environment: &dyn PageEnvironment) {
+    page.control().set_goal(&goal_name);
+    if page.school.course().is_some_and(Course::is_standalone_goal) {
+        page.lesson_tracker.goal_name = goal_name;
         load_attempt(page, environment);
     }
 }
@@ -88,10 +91,10 @@ pub fn resume_goal(page: &mut Page, environment: &mut dyn PageEnvironment) {
 }
 
 fn load_attempt(page: &mut Page, environment: &dyn PageEnvironment) {
-    if let Some(attempt) =
+    if let Some(attempt_session) =
         page.school.course().and_then(|course| page.lesson_tracker.attempt_key(course).load(environment))
     {
-        page.control().continue_attempt(attempt);
+        page.control().continue_attempt(attempt_session);
     }
 }
 
@@ -121,8 +124,8 @@ pub fn save(page: &mut Page, environment: &mut dyn PageEnvironment) {
         }
     }
     let is_attempt_saved = lesson_tracker.save_attempt(lesson_player, runs, environment);
-    let are_groups_saved = lesson_player.lesson().is_none_or(|course| groups::save(course, environment));
-    if !(lesson_tracker.save_progress(lesson_player, runs, environment) && is_attempt_saved && are_groups_saved) {
+    let are_majorities_saved = lesson_player.lesson().is_none_or(|course| groups::save(course, environment));
+    if !(lesson_tracker.save_progress(lesson_player, runs, environment) && is_attempt_saved && are_majorities_saved) {
         notice.get_or_insert(Notice::Failed(Failure::AnswersNotSaved));
     }
 }

@@ -29,13 +29,13 @@ pub enum PageMsg {
     Effect(Effect),
     Navigate(NavigationMsg),
     /// The name and the new text of a field in the open panel.
-    Field(String, String),
+    SetField(String, String),
     /// Changes the disk of a node, or of all nodes.
     Disk(Option<ReplicaId>, DiskOperation),
     /// Acts on several pending events at once.
-    Bulk(Bulk),
+    BulkAction(Bulk),
     /// Plays a continuation in which the current election has the chosen outcome, such as a split vote.
-    ShowMe(ShowMe),
+    PlayOutcome(ShowMe),
     Why(WhyMsg),
     NewCluster(NewClusterMsg),
     /// Restarts the cluster under this protocol.
@@ -63,13 +63,13 @@ pub enum PageMsg {
     /// Changes a display preference.
     Choices(ChoicesMsg),
     /// Sets a preference to the value that the user selected in *Settings*.
-    Prefer(Preference),
+    SetPreference(Preference),
     /// Starts recording a video from the first to the last of these events.
     StartRecording(u64, u64),
     /// The events of that video have been played.
     StopRecording,
     /// The video is complete.
-    Recorded,
+    RecordingFinished,
     /// A file was exported, so a warning about an earlier export no longer applies.
     Exported,
     /// A report of the worker as JSON, empty if the worker crashed, and the real time in milliseconds.
@@ -77,7 +77,7 @@ pub enum PageMsg {
     /// A request from the page that embeds this one, as JSON.
     HostRequest(String),
     /// The browser tab became hidden (true) or visible.
-    Hidden(bool),
+    TabHidden(bool),
     /// The page is about to be unloaded.
     Unload,
 }
@@ -91,7 +91,7 @@ impl From<Effect> for PageMsg {
 impl PageMsg {
     /// Whether it applies while an imported log hides the run. By default a message does not, so that a new one cannot
     /// change the hidden run by accident.
-    pub const fn applies_to_log(&self) -> bool {
+    pub const fn applies_to_imported_log(&self) -> bool {
         use Effect::{Begin, Maximise, Notify, Playback, Protocol, Runs, View};
         match self {
             // `Closer` switches between the simple and the protocol view, both of which a log has too.
@@ -105,11 +105,11 @@ impl PageMsg {
             | Self::Navigate(_)
             | Self::CheckLogs(_)
             | Self::Choices(_)
-            | Self::Prefer(_)
+            | Self::SetPreference(_)
             | Self::StopRecording
             | Self::WorkerReport(..)
             | Self::HostRequest(_)
-            | Self::Hidden(_)
+            | Self::TabHidden(_)
             | Self::Unload => true,
             _ => false,
         }

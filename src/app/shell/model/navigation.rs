@@ -51,8 +51,8 @@ impl Page {
     }
 
     pub(super) fn navigate(&mut self, msg: NavigationMsg, environment: &mut dyn PageEnvironment) {
-        let from = self.current_place();
-        if from == Place::Lessons {
+        let previous_place = self.current_place();
+        if previous_place == Place::Lessons {
             self.navigation.shows_lesson_list = self.screen().is_some();
         }
         self.notice = None;
@@ -67,7 +67,7 @@ impl Page {
             // *Lessons* returns to the lesson that the user left unfinished. Otherwise, or on a second click, it shows
             // the list.
             NavigationMsg::Go(Place::Lessons)
-                if from == Place::Lessons || !has_open_lesson || self.navigation.shows_lesson_list =>
+                if previous_place == Place::Lessons || !has_open_lesson || self.navigation.shows_lesson_list =>
             {
                 self.show_screen(Screen::Lessons, environment);
             }
@@ -76,7 +76,7 @@ impl Page {
                 self.look.uncover();
             }
             NavigationMsg::Go(Place::Sandbox) => {
-                if from == Place::Sandbox {
+                if previous_place == Place::Sandbox {
                     self.look.close();
                 }
                 self.pause_lesson(environment);
@@ -126,9 +126,9 @@ impl Page {
             self.begin_run(Run::newcomer().into_new_run(), environment);
         }
         match target {
-            Target::Term(number) => {
+            Target::Term(glossary_number) => {
                 self.look.show(Overlay::Screen(Screen::Help));
-                self.look.found_term = Some(number);
+                self.look.searched_term_index = Some(glossary_number);
             }
             Target::Rule(family, rule) => {
                 self.show_search_target(Target::Pane(Pane::AllRules), environment);
@@ -181,13 +181,13 @@ impl Page {
             compared_run: self.beside.take(),
             scheduled_us: self.later_us.take(),
             viewpoint: self.look.viewpoint.take(),
-            ending: self.look.question_ending.take().and_then(Ending::parameter),
+            until_parameter: self.look.question_ending.take().and_then(Ending::until_parameter),
         }
     }
 
     fn restore_set_aside(
         &mut self,
-        SetAside { fragment, panels, compared_run, scheduled_us, viewpoint, ending, .. }: SetAside,
+        SetAside { fragment, panels, compared_run, scheduled_us, viewpoint, until_parameter: ending, .. }: SetAside,
         environment: &mut dyn PageEnvironment,
     ) {
         environment.set_fragment(&fragment);
@@ -211,13 +211,13 @@ impl Page {
         }
         // The user's own run is saved anyway. A guest, such as the unedited run of a link, must be kept here.
         let guest_session = self.runs.session().filter(|_| self.runs.is_guest() && self.school.latest().is_none());
-        let mut sandbox = self.take_stage_state(guest_session.cloned());
-        match &sandbox.session {
-            Some(session) if sandbox.fragment.is_empty() => sandbox.fragment = session.run().to_link(),
+        let mut sandbox_state = self.take_stage_state(guest_session.cloned());
+        match &sandbox_state.session {
+            Some(session) if sandbox_state.fragment.is_empty() => sandbox_state.fragment = session.run().to_link(),
             Some(_) => {}
-            None => sandbox.fragment.clear(),
+            None => sandbox_state.fragment.clear(),
         }
-        *self.navigation.sandbox = sandbox;
+        *self.navigation.sandbox = sandbox_state;
     }
 
     /// Pauses the current lesson, if there is one, and returns to the sandbox.
@@ -234,9 +234,9 @@ impl Page {
         self.control().reset_view();
         self.look.is_close = self.choices.is_close;
         environment.clear_address();
-        let mut sandbox = std::mem::take(&mut *self.navigation.sandbox);
-        self.notice = self.runs.return_to_sandbox(sandbox.session.take(), environment);
-        self.restore_set_aside(sandbox, environment);
+        let mut sandbox_state = std::mem::take(&mut *self.navigation.sandbox);
+        self.notice = self.runs.return_to_sandbox(sandbox_state.session.take(), environment);
+        self.restore_set_aside(sandbox_state, environment);
     }
 
     /// Puts the paused lesson back on the stage. Does nothing if a lesson is already there, or none is paused.
@@ -245,15 +245,15 @@ impl Page {
             return;
         }
         self.save_run(environment);
-        let mut lesson = std::mem::take(&mut *self.navigation.lesson);
+        let mut lesson_state = std::mem::take(&mut *self.navigation.lesson);
         self.prepare_for_lesson();
         self.time = PlaybackState::default();
         self.control().update_lesson(LessonMsg::Resume);
         // A lesson resumes in the simple view. A walkthrough may stay in the protocol view.
         self.look.is_close &= self.school.course().is_some_and(|course| !course.is_lesson());
-        if let Some(attempt) = lesson.session.take() {
+        if let Some(attempt) = lesson_state.session.take() {
             self.control().continue_attempt(attempt);
         }
-        self.restore_set_aside(lesson, environment);
+        self.restore_set_aside(lesson_state, environment);
     }
 }

@@ -56,30 +56,30 @@ impl Page {
                 None => {}
             }
         }
-        let attempt = self.runs.task_attempt().cloned();
-        let (generation, is_navigation) = (self.runs.generation(), matches!(msg, RunsMsg::Address(_)));
+        let task_session = self.runs.task_attempt().cloned();
+        let (generation_before, is_navigation) = (self.runs.generation(), matches!(msg, RunsMsg::Address(_)));
         self.notice = self.runs.update(msg, environment);
         // The generation changes when another run opens. Rejected input leaves the lesson, the log and the open panel
         // as they are.
-        if is_navigation || self.runs.generation() != generation {
-            self.leave_previous_run(attempt, environment);
+        if is_navigation || self.runs.generation() != generation_before {
+            self.leave_previous_run(task_session, environment);
         }
     }
 
     pub(crate) fn begin_run(&mut self, run: Run, environment: &mut dyn PageEnvironment) {
-        let (generation, attempt) = (self.runs.generation(), self.runs.task_attempt().cloned());
+        let (generation_before, task_session) = (self.runs.generation(), self.runs.task_attempt().cloned());
         self.notice = Some(self.runs.start(run, environment));
-        if self.runs.generation() != generation {
-            self.leave_previous_run(attempt, environment);
+        if self.runs.generation() != generation_before {
+            self.leave_previous_run(task_session, environment);
         }
     }
 
     /// Cleans up after another run has opened in the sandbox. An open lesson is paused, and keeps the session in which
     /// the student was working on its task.
-    fn leave_previous_run(&mut self, attempt: Option<Session>, environment: &mut dyn PageEnvironment) {
+    fn leave_previous_run(&mut self, task_session: Option<Session>, environment: &mut dyn PageEnvironment) {
         if self.school.course().is_some() {
             *self.navigation.lesson =
-                SetAside { session: attempt, fragment: self.navigation.fragment.clone(), ..SetAside::default() };
+                SetAside { session: task_session, fragment: self.navigation.fragment.clone(), ..SetAside::default() };
         }
         *self.navigation.sandbox = SetAside::default();
         self.clear_stage(environment);
@@ -92,8 +92,8 @@ impl Page {
     }
 
     fn import_text(&mut self, text: &str, environment: &mut dyn PageEnvironment) {
-        if let Some(imported) = environment.import_logs(LogRequest::Read { text, patterns: "" }) {
-            self.open_logs(imported, Some(text.to_owned()), environment);
+        if let Some(import_result) = environment.import_logs(LogRequest::Read { text, patterns: "" }) {
+            self.open_logs(import_result, Some(text.to_owned()), environment);
         }
     }
 
@@ -104,12 +104,12 @@ impl Page {
     }
 
     /// Shows imported logs. After a fatal error, it shows only a notice.
-    fn open_logs(&mut self, imported: Imported, text: Option<String>, environment: &mut dyn PageEnvironment) {
-        let fatal_error = imported.import.as_ref().err().and_then(fatal_error_message);
+    fn open_logs(&mut self, import_result: Imported, text: Option<String>, environment: &mut dyn PageEnvironment) {
+        let fatal_error = import_result.import.as_ref().err().and_then(fatal_error_message);
         self.notice = fatal_error.map(|reason| Notice::Failed(Failure::Import(reason)));
         if self.notice.is_none() {
             environment.import_logs(LogRequest::Retain);
-            self.show_log(Box::new(ImportedLogs::from_import(imported, text)), environment);
+            self.show_log(Box::new(ImportedLogs::from_import(import_result, text)), environment);
             self.time = PlaybackState::default();
             self.protocol_view.reset();
         }
@@ -123,10 +123,10 @@ impl Page {
             (TraceMsg::Progress(percent), _) => self.import_percent = Some(percent),
             (TraceMsg::Cancel, _) => self.cancel_import(environment),
             (TraceMsg::Failed, _) => self.notice = Some(Notice::Failed(Failure::Import(label!("trace-error-worker")))),
-            (TraceMsg::Imported(imported), _) => self.open_logs(*imported, None, environment),
+            (TraceMsg::Imported(import_result), _) => self.open_logs(*import_result, None, environment),
             (_, None) => {}
             // Continue in the simulator from the state that the logged cluster has reached.
-            (TraceMsg::TakeOver, Some(log)) => match log.take_over() {
+            (TraceMsg::TakeOver, Some(imported_logs)) => match imported_logs.take_over() {
                 Ok(Some(session)) => {
                     self.clear_stage(environment);
                     self.runs.begin(session, environment);
@@ -140,10 +140,10 @@ impl Page {
                 self.look.close();
                 (self.traced, self.look.is_close) = (None, self.choices.is_close);
             }
-            (msg, Some(log)) => {
+            (msg, Some(imported_logs)) => {
                 // Jumping to an event of the log, rather than to its start, opens the protocol view.
                 self.look.is_close |= matches!(msg, TraceMsg::Go(1..));
-                log.update(msg, environment);
+                imported_logs.update(msg, environment);
             }
         }
     }
@@ -164,7 +164,7 @@ impl Page {
             None => self.open(RunsMsg::Address(fragment.to_owned()), environment),
         }
         self.return_to_document(environment);
-        if environment.tab_item(LOG_OPEN_KEY).is_some_and(|state| !state.is_empty()) {
+        if environment.tab_item(LOG_OPEN_KEY).is_some_and(|flag| !flag.is_empty()) {
             self.navigation.is_log_flag_stored = true;
             self.notice.get_or_insert(Notice::Failed(Failure::LogNotKept));
         }

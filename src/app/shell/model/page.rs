@@ -167,11 +167,11 @@ impl Page {
     /// The text of the notice, and that of its button.
     pub(crate) fn notice_text(&self) -> Option<(String, Option<&'static str>)> {
         let notice = self.notice.as_ref()?;
-        let (general_text, button) = language().notice(notice);
+        let (general_text, button_label) = language().notice(notice);
         // If playback failed to skip to a condition, such as the next commit, prefer its specific explanation.
         let skip_failure =
             self.time.skip_failure.clone().filter(|_| matches!(notice, Notice::NotYet(_) | Notice::Never));
-        Some((skip_failure.unwrap_or(general_text), button))
+        Some((skip_failure.unwrap_or(general_text), button_label))
     }
 
     /// The current time of the run or the imported log.

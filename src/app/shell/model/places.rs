@@ -55,7 +55,7 @@ pub struct SetAside {
     /// Set if the user was seeing the run as one node sees it.
     pub viewpoint: Option<Viewpoint>,
     /// The URL parameter `until`, which says where playback stops to answer a shared run's question.
-    pub ending: Option<String>,
+    pub until_parameter: Option<String>,
 }
 
 /// The state of the places that are not on screen, and what is needed to return to them.

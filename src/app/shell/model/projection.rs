@@ -36,8 +36,8 @@ impl Page {
             }
         }
         self.viewpoint = std::mem::take(&mut self.viewpoint).updated(self.context());
-        let [main, compared] = [Side::Main, Side::Compared].map(|side| self.source().scene(side));
-        self.scene = main;
+        let [main_scene, compared_scene] = [Side::Main, Side::Compared].map(|side| self.source().scene(side));
+        self.scene = main_scene;
         let (callout, has_callouts) = (self.source().callout(), self.source().pauses_at_decisions());
         (self.callout, self.time.callout_pauses.is_enabled) = (callout, has_callouts);
         // The source decides whether playback merges similar events, and whether the table is sized to its content.
@@ -50,7 +50,7 @@ impl Page {
         };
         let redraw_us = self.source().next_change_us();
         self.time.redraw_us = redraw_us;
-        if let Some((compared_run, scene)) = self.beside.as_mut().zip(compared) {
+        if let Some((compared_run, scene)) = self.beside.as_mut().zip(compared_scene) {
             compared_run.set_scene(scene);
         }
     }
@@ -67,8 +67,8 @@ impl Page {
         self.control().update_question_ending();
         // A walkthrough that is waiting for its lessons to download does not show the requested run yet.
         let Some(session) = self.runs.session_mut().filter(|_| self.school.awaited_step().is_none()) else { return };
-        if let Some(text) = self.protocol_view.requested_selection.take() {
-            restore_selection(&mut self.look, session, &text);
+        if let Some(selection_parameter) = self.protocol_view.requested_selection.take() {
+            restore_selection(&mut self.look, session, &selection_parameter);
         }
         if self.panels.why.open_requested(session) {
             self.time.stop();

@@ -41,14 +41,15 @@ pub enum Key {
 }
 
 /// Whether a screen hides the run or the log, which then gets no keys.
-fn is_covered(page: &Page) -> bool {
+fn is_run_covered(page: &Page) -> bool {
     page.screen().is_some_and(|screen| screen != Screen::LogReplay)
 }
 
 /// The message that a key sends at this moment, if any.
 pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
-    let (screen, is_picking_nodes) = (page.screen(), page.toolbar.tool().is_some() && !is_covered(page));
-    let has_hint = !is_covered(page) && !page.look.has_selection() && page.context().toolbar_hint().is_some();
+    let (screen, is_picking_nodes) = (page.screen(), page.toolbar.tool().is_some() && !is_run_covered(page));
+    let has_toolbar_hint =
+        !is_run_covered(page) && !page.look.has_selection() && page.context().toolbar_hint().is_some();
     Some(match key {
         _ if page.current_place() == Place::Practice => return None,
         Key::Help => Effect::Toggle(Overlay::Screen(Screen::Help)).into(),
@@ -56,16 +57,16 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
         Key::Playback(TimeMsg::PlayPause) if screen.is_none() && page.runs.election().is_some() => {
             Effect::Playback(TimeMsg::Step { is_event: true }).into()
         }
-        Key::Playback(msg) if !is_covered(page) => Effect::Playback(msg).into(),
+        Key::Playback(msg) if !is_run_covered(page) => Effect::Playback(msg).into(),
         Key::UndoOrRedo(direction, is_in_editor) if matches!(screen, None | Some(Screen::StateEditor)) => {
             PageMsg::UndoOrRedo(direction, is_in_editor)
         }
-        Key::ToggleProse if page.choices.is_projector && !is_covered(page) => Effect::ToggleProse.into(),
+        Key::ToggleProse if page.choices.is_projector && !is_run_covered(page) => Effect::ToggleProse.into(),
         Key::Enter if is_picking_nodes => Effect::Toolbar(ToolbarMsg::Split).into(),
         Key::Shortcut(Shortcut::Digit(index)) if is_picking_nodes => {
             Effect::Toolbar(ToolbarMsg::Pick(page.session()?.sim().ids().nth(index)?)).into()
         }
-        Key::Shortcut(Shortcut::Escape) if has_hint => Effect::Toolbar(ToolbarMsg::Dismiss).into(),
+        Key::Shortcut(Shortcut::Escape) if has_toolbar_hint => Effect::Toolbar(ToolbarMsg::Dismiss).into(),
         // The report stays available in *Check logs*.
         Key::Shortcut(Shortcut::Escape) if screen == Some(Screen::LogReport) && page.import_percent.is_none() => {
             PageMsg::Navigate(NavigationMsg::Show(None))
@@ -80,8 +81,8 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
 #[must_use]
 pub fn shortcut(page: &Page, shortcut: Shortcut) -> Option<PageMsg> {
     Some(match shortcut {
-        Shortcut::Page(_) | Shortcut::Digit(_) if is_covered(page) => return None,
-        Shortcut::Page(is_next) if page.context().scenario_chapter().is_some() => {
+        Shortcut::Page(_) | Shortcut::Digit(_) if is_run_covered(page) => return None,
+        Shortcut::Page(is_next) if page.context().scenario_chapter_index().is_some() => {
             Effect::Playback(page.context().adjacent_chapter_msg(is_next)?).into()
         }
         // Page Down does nothing at the end of a walkthrough.
@@ -127,7 +128,7 @@ pub fn leads_to_previous_lesson(page: &Page, key: Key) -> bool {
     let is_at_start =
         |course: &Course| (course.chapter_index(), course.stage()) == (0, Stage::Told) && !course.is_at_follow_up();
     matches!(key, Key::Shortcut(Shortcut::Page(false)))
-        && !is_covered(page)
+        && !is_run_covered(page)
         && page.current_place() == Place::Lessons
         && page.school.lesson().is_some_and(is_at_start)
         && page.school.passage().is_none_or(|passage| passage.index == 0)
@@ -135,24 +136,24 @@ pub fn leads_to_previous_lesson(page: &Page, key: Key) -> bool {
 
 /// The adjacent lesson to which Page Down leads from the end of a lesson, or Page Up from its start.
 pub fn adjacent_lesson(page: &Page, key: Key) -> Option<Subject> {
-    let course = page.school.lesson().filter(|_| !is_covered(page) && page.current_place() == Place::Lessons)?;
+    let course = page.school.lesson().filter(|_| !is_run_covered(page) && page.current_place() == Place::Lessons)?;
     let passage = page.school.passage();
-    let (name, chapter) = match key {
+    let (lesson_name, chapter) = match key {
         Key::Shortcut(Shortcut::Page(true))
             if course.is_over() && !page.time.is_going() && passage.is_none_or(|passage| passage.is_finished) =>
         {
             match NextStep::after(course)? {
-                NextStep::Lesson(name) => (name, 0),
+                NextStep::Lesson(lesson_name) => (lesson_name, 0),
                 NextStep::PlayNode | NextStep::PathEnd => return None,
             }
         }
         _ if leads_to_previous_lesson(page, key) => {
-            let previous = page.lesson_tracker.units.iter().find(|unit| unit.lesson.next == course.name())?;
-            (previous.lesson.name.clone(), previous.step_count().checked_sub(1)?)
+            let previous_unit = page.lesson_tracker.units.iter().find(|unit| unit.lesson.next == course.name())?;
+            (previous_unit.lesson.name.clone(), previous_unit.step_count().checked_sub(1)?)
         }
         _ => return None,
     };
-    Some(Subject::chapter(&name, LessonStart { chapter, variant: 0, ..course.start() }))
+    Some(Subject::chapter(&lesson_name, LessonStart { chapter, variant: 0, ..course.start() }))
 }
 
 /// Answers the open question with the node or the choice at `index`, for a digit key.

@@ -23,10 +23,10 @@ pub struct TablePlan {
 }
 
 /// The largest width that the table needs at the sampled positions of a run.
-fn widest(session: &Session, options: TableOptions<'_>) -> TableWidth {
-    let (mut replay, end) = (session.clone(), session.length());
+fn largest_width(session: &Session, options: TableOptions<'_>) -> TableWidth {
+    let (mut replay, run_length) = (session.clone(), session.length());
     let width_at = |sample| {
-        replay.seek(end * sample / SAMPLES);
+        replay.seek(run_length * sample / SAMPLES);
         TableWidth::of(&replay, options)
     };
     (0..=SAMPLES).map(width_at).max().unwrap_or_default()
@@ -40,7 +40,7 @@ impl TablePlan {
         let options = TableOptions {
             has_votes: shows_votes(context),
             omits_empty_logs: context.is_sandbox(),
-            variables: &references.variables,
+            required_variables: &references.variables,
             ..TableOptions::default()
         };
         let Some(course) = context.lesson_player.course() else {
@@ -54,9 +54,10 @@ impl TablePlan {
         if course.attempt().is_some() || !course.task().is_empty() {
             return Self::default();
         }
-        let index = course.chapter_index();
-        let measured_for = Some((generation, index));
-        let planned = if measured_for == self.measured_for { self.width } else { widest(session, options) };
-        Self { width: planned.max(TableWidth::of(session, options)), measured_for }
+        let chapter_index = course.chapter_index();
+        let measured_for = Some((generation, chapter_index));
+        let planned_width =
+            if measured_for == self.measured_for { self.width } else { largest_width(session, options) };
+        Self { width: planned_width.max(TableWidth::of(session, options)), measured_for }
     }
 }

@@ -33,7 +33,7 @@ pub struct Callbacks {
     pub sentence: Callback<SentenceMsg>,
     pub narration: Callback<NarrationRequest>,
     /// The name and the new text of a field in the open panel.
-    pub field: Callback<(String, String)>,
+    pub field_input: Callback<(String, String)>,
     pub panels: PanelCallbacks,
 }
 
@@ -52,13 +52,13 @@ impl Callbacks {
                 NarrationRequest::Why => PageMsg::Why(WhyMsg::Open),
                 NarrationRequest::ReplayWithSafeguard => PageMsg::ReplayWithSafeguard,
             }),
-            field: page.reform(|(name, text)| PageMsg::Field(name, text)),
+            field_input: page.reform(|(name, text)| PageMsg::SetField(name, text)),
             panels: PanelCallbacks {
-                bulk: page.reform(PageMsg::Bulk),
-                show_me: page.reform(PageMsg::ShowMe),
+                on_bulk_action: page.reform(PageMsg::BulkAction),
+                show_me: page.reform(PageMsg::PlayOutcome),
                 // `Small` asks the worker to shrink the current run.
                 shrink: page.reform(|()| PageMsg::FindViolation(HuntMsg::Small)),
-                variant: page.reform(PageMsg::WhatIf).reform(choose_variant),
+                open_variant: page.reform(PageMsg::WhatIf).reform(choose_variant),
                 hover_message: root.reform(|message| RootMsg::Cluster(ClusterInput::Hover(message))),
             },
             root,

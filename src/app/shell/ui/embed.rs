@@ -17,13 +17,13 @@ pub struct OpenInFullProps {
 #[component]
 pub fn OpenInFull(OpenInFullProps { href }: &OpenInFullProps) -> Html {
     let is_blocked = use_state_eq(|| false);
-    let (url, was_blocked) = (href.clone(), is_blocked.clone());
-    let open = move |event: MouseEvent| {
+    let (url, is_blocked_handle) = (href.clone(), is_blocked.clone());
+    let open_tab = move |event: MouseEvent| {
         event.prevent_default();
         match gloo_utils::window().open_with_url_and_target(&url, "_blank") {
             Ok(Some(tab)) => drop(tab.set_opener(&JsValue::NULL)),
             // A second click hides the link for copying again.
-            _ => was_blocked.set(!*was_blocked),
+            _ => is_blocked_handle.set(!*is_blocked_handle),
         }
     };
     html! {
@@ -33,12 +33,12 @@ pub fn OpenInFull(OpenInFullProps { href }: &OpenInFullProps) -> Html {
                 href={href.clone()}
                 target="_blank"
                 attribute={("rel", "noopener".to_owned())}
-                onclick={open}
+                onclick={open_tab}
             >
                 { label!("navigation-open-in-raftwerk") }
             </Button>
             if *is_blocked {
-                <ManualCopy text={href.clone()} hint={label!("copy-blocked-link")} attempt=0 />
+                <ManualCopy text={href.clone()} hint={label!("copy-blocked-link")} attempt_count=0 />
             }
         </>
     }
@@ -47,7 +47,7 @@ pub fn OpenInFull(OpenInFullProps { href }: &OpenInFullProps) -> Html {
 /// Offers an assignment in its own tab, because browsers partition a frame's storage and may not keep it.
 pub fn frame_warning() -> Html {
     let mut route = address::current();
-    route.other.take("embed");
+    route.other_parameters.take("embed");
     html! {
         <aside class="note frame-warning">
             { label!("frame-storage") }

@@ -20,7 +20,7 @@ fn branches_button(page: &Page, on_effect: &Callback<Effect>) -> Html {
     let Some(session) = page.session().filter(|_| page.context().is_sandbox() && !browser::is_embedded()) else {
         return html! {};
     };
-    let count = session.branches().len();
+    let branch_count = session.branches().len();
     html! {
         <Button
             kind={ButtonKind::Quiet}
@@ -30,8 +30,8 @@ fn branches_button(page: &Page, on_effect: &Callback<Effect>) -> Html {
         >
             { button_icon(BRANCH_ICON_PATH) }
             <span class="caption">{ label!("panel-branches") }</span>
-            if count > 1 {
-                <span>{ count }</span>
+            if branch_count > 1 {
+                <span>{ branch_count }</span>
             }
         </Button>
     }
@@ -46,7 +46,7 @@ pub fn footer(
     on_effect: &Callback<Effect>,
 ) -> Html {
     // `is_primary`: playing or stepping is the page's main action. `is_adaptive`: the speed adapts to the events.
-    let PlaybackControls { is_playing, is_primary, is_adaptive } = page.source().playback();
+    let PlaybackControls { is_playing, is_primary, is_adaptive } = page.source().playback_controls();
     let is_protocol_view = page.look.is_close;
     html! {
         <footer class="playback">

@@ -51,13 +51,13 @@ pub struct Header {
     /// The section of the page whose tab is marked as current.
     pub current_place: Place,
     pub popup: Option<Popup>,
-    pub choices: Choices,
+    pub preferences: Choices,
     pub share_target: ShareTarget,
 }
 
 /// The selector of the element to focus: the heading of a pop-up that opens, or the button of one that closes.
-pub const fn focus_target(before: Option<Popup>, after: Option<Popup>) -> Option<&'static str> {
-    match (before, after) {
+pub const fn focus_target(old_popup: Option<Popup>, new_popup: Option<Popup>) -> Option<&'static str> {
+    match (old_popup, new_popup) {
         (_, Some(Popup::Settings | Popup::Link)) => Some(".header .drawer h2"),
         (Some(Popup::Settings), None) => Some(".header .settings, .header .places-toggle"),
         (Some(Popup::Link), None) => Some(".header .share"),
@@ -80,8 +80,8 @@ impl Header {
     pub fn view(&self, send: &Callback<HeaderMsg>) -> Html {
         let onclick = |msg: HeaderMsg| send.reform(move |_: MouseEvent| msg);
         let is_open = |popup| self.popup == Some(popup);
-        let toggle = |popup| onclick(HeaderMsg::Open((!is_open(popup)).then_some(popup)));
-        let tab = |&(place, name): &(Place, &str)| {
+        let toggle_handler = |popup| onclick(HeaderMsg::Open((!is_open(popup)).then_some(popup)));
+        let tab_button = |&(place, name_id): &(Place, &str)| {
             html! {
                 <Button
                     kind={ButtonKind::Tab}
@@ -89,13 +89,13 @@ impl Header {
                     current={(place == self.current_place).then_some("page")}
                     onclick={onclick(HeaderMsg::Go(place))}
                 >
-                    { label!(name) }
+                    { label!(name_id) }
                 </Button>
             }
         };
-        let (is_sharing, share) = match self.share_target {
+        let (is_share_open, on_share) = match self.share_target {
             ShareTarget::Run { is_open } => (is_open, onclick(HeaderMsg::ShareRun)),
-            ShareTarget::Link(_) => (is_open(Popup::Link), toggle(Popup::Link)),
+            ShareTarget::Link(_) => (is_open(Popup::Link), toggle_handler(Popup::Link)),
         };
         let onkeydown = self.popup.map(|_| {
             let send = send.clone();
@@ -108,45 +108,45 @@ impl Header {
             })
         });
         let (_, name_id) = PLACES[self.current_place as usize];
-        let current_name = label!(name_id);
+        let current_place_name = label!(name_id);
         html! {
             <header class="header" {onkeydown}>
                 <p class="name">{ PRODUCT }</p>
                 <Button
                     kind={ButtonKind::Tab}
                     class="places-toggle"
-                    label={label!("navigation-places-at", place = current_name.as_str())}
+                    label={label!("navigation-places-at", place = current_place_name.as_str())}
                     expanded={is_open(Popup::Places)}
-                    onclick={toggle(Popup::Places)}
+                    onclick={toggle_handler(Popup::Places)}
                 >
-                    { current_name.clone() }
+                    { current_place_name.clone() }
                 </Button>
                 <nav
                     class={classes!("tabs", "places", is_open(Popup::Places).then_some("open"))}
                     aria-label={label!("navigation-places")}
                 >
-                    { for PLACES.iter().map(tab) }
+                    { for PLACES.iter().map(tab_button) }
                     <Button
                         kind={ButtonKind::Tab}
                         class="settings"
                         expanded={is_open(Popup::Settings)}
-                        onclick={toggle(Popup::Settings)}
+                        onclick={toggle_handler(Popup::Settings)}
                     >
                         { label!("settings-title") }
                     </Button>
                 </nav>
-                <Button class="share" expanded={is_sharing} onclick={share}>{ label!("page-share") }</Button>
+                <Button class="share" expanded={is_share_open} onclick={on_share}>{ label!("page-share") }</Button>
                 if self.popup.is_some() {
                     <div class="backdrop" onclick={onclick(HeaderMsg::Open(None))} />
                 }
                 if is_open(Popup::Settings) {
                     { popup_panel(
                         label!("settings-title"),
-                        settings(self.choices, &send.reform(HeaderMsg::Prefer), &send.reform(HeaderMsg::Language)),
+                        settings(self.preferences, &send.reform(HeaderMsg::Prefer), &send.reform(HeaderMsg::Language)),
                         send,
                     ) }
                 }
-                if let (ShareTarget::Link(link), true) = (&self.share_target, is_sharing) {
+                if let (ShareTarget::Link(link), true) = (&self.share_target, is_share_open) {
                     { popup_panel(
                         label!("share-this-page"),
                         html! { <PageLink link={link.clone()} has_logs={self.current_place == Place::Logs} /> },

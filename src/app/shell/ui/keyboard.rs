@@ -37,7 +37,7 @@ fn undo_direction(event: &KeyboardEvent) -> Option<Direction> {
 }
 
 /// The message for a key press; `None` leaves it to the browser.
-pub fn message(event: &KeyboardEvent) -> Option<RootMsg> {
+pub fn message_for_key(event: &KeyboardEvent) -> Option<RootMsg> {
     // Keys that compose text in an input method (IME) are ignored. Safari clears `is_composing` before the last of
     // them, which can then be recognised only by this code.
     const IME_KEY_CODE: u32 = 229;
@@ -53,10 +53,10 @@ pub fn message(event: &KeyboardEvent) -> Option<RootMsg> {
         return None;
     }
 
-    key(event).map(RootMsg::Key)
+    recognise_key(event).map(RootMsg::Key)
 }
 
-fn key(event: &KeyboardEvent) -> Option<Key> {
+fn recognise_key(event: &KeyboardEvent) -> Option<Key> {
     // The browser's own undo covers one field at a time, so the editors of documents replace it.
     let target = event.target_dyn_into::<web_sys::Element>();
     let is_in_editor =

@@ -26,8 +26,8 @@ fn app_message(msg: impl Into<AppMsg>) -> Option<RootMsg> {
     Some(RootMsg::App(msg.into()))
 }
 
-fn import_message(event: &Event, msg: fn(Box<Imported>) -> TraceMsg) -> Option<RootMsg> {
-    app_message(PageMsg::CheckLogs(Imported::from_bytes(&bytes(event)?).map(Box::new).map_or(TraceMsg::Failed, msg)))
+fn import_message(event: &Event, to_msg: fn(Box<Imported>) -> TraceMsg) -> Option<RootMsg> {
+    app_message(PageMsg::CheckLogs(Imported::from_bytes(&bytes(event)?).map(Box::new).map_or(TraceMsg::Failed, to_msg)))
 }
 
 /// Renders the effect of each input event before the next one.
@@ -38,15 +38,15 @@ fn render_after_input() -> [EventListener; 6] {
     // The first poll does all the work. Two flushes that were awaited would wake each other forever.
     let render = || async { _ = pin!(yew::scheduler::flush()).poll(&mut Context::from_waker(Waker::noop())) };
     ["keydown", "input", "change", "paste", "focusout", "click"]
-        .map(|name| EventListener::new(&window(), name, move |_| spawn_local(render())))
+        .map(|event_name| EventListener::new(&window(), event_name, move |_| spawn_local(render())))
 }
 
 /// Registers the page's event listeners. Dropping them unregisters them.
 pub fn listen(send: &Callback<RootMsg>) -> Vec<EventListener> {
-    let listener = |target: &web_sys::EventTarget, name: &'static str, msg: fn(&Event) -> Option<RootMsg>| {
+    let listener = |target: &web_sys::EventTarget, event_name: &'static str, msg: fn(&Event) -> Option<RootMsg>| {
         let send = send.clone();
         let options = EventListenerOptions::enable_prevent_default();
-        EventListener::new_with_options(target, name, options, move |event| {
+        EventListener::new_with_options(target, event_name, options, move |event| {
             if let Some(msg) = msg(event) {
                 send.emit(msg);
             }
@@ -54,11 +54,11 @@ pub fn listen(send: &Callback<RootMsg>) -> Vec<EventListener> {
     };
     let mut listeners = vec![
         listener(&document(), "keydown", |event| {
-            let msg = keyboard::message(event.dyn_ref::<KeyboardEvent>()?)?;
+            let msg = keyboard::message_for_key(event.dyn_ref::<KeyboardEvent>()?)?;
             event.prevent_default();
             Some(msg)
         }),
-        listener(&document(), "visibilitychange", |_| app_message(PageMsg::Hidden(document().hidden()))),
+        listener(&document(), "visibilitychange", |_| app_message(PageMsg::TabHidden(document().hidden()))),
         listener(&document(), Bridge::Open.name(), |event| app_message(Effect::Runs(RunsMsg::Given(payload(event))))),
         listener(&document(), Bridge::Failed.name(), |event| {
             app_message(Effect::Notify(Notice::Failed(serde_json::from_str(&payload(event)).ok()?)))
@@ -71,7 +71,7 @@ pub fn listen(send: &Callback<RootMsg>) -> Vec<EventListener> {
         }),
         listener(&document(), Bridge::LogsImported.name(), |event| import_message(event, TraceMsg::Imported)),
         listener(&document(), Bridge::LogsReread.name(), |event| import_message(event, TraceMsg::Reread)),
-        listener(&document(), Bridge::VideoSaved.name(), |_| app_message(PageMsg::Recorded)),
+        listener(&document(), Bridge::VideoSaved.name(), |_| app_message(PageMsg::RecordingFinished)),
         listener(&document(), Bridge::HostRequest.name(), |event| app_message(PageMsg::HostRequest(payload(event)))),
         // Lets a test trigger the crash screen.
         listener(&document(), Bridge::TestPanic.name(), |_| Some(RootMsg::Panic)),
@@ -92,8 +92,8 @@ pub fn listen(send: &Callback<RootMsg>) -> Vec<EventListener> {
         listener(&window(), "resize", |_| Some(RootMsg::Resized)),
     ];
     for query in ["(prefers-reduced-motion: reduce)", "(prefers-color-scheme: dark)"] {
-        let list = window().match_media(query).ok().flatten();
-        listeners.extend(list.map(|list| listener(&list, "change", |_| Some(RootMsg::Resized))));
+        let media_query = window().match_media(query).ok().flatten();
+        listeners.extend(media_query.map(|media_query| listener(&media_query, "change", |_| Some(RootMsg::Resized))));
     }
     listeners.extend(render_after_input());
     listeners

@@ -63,8 +63,8 @@ fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbac
     if source.controls().is_by_hand {
         return Some(election::ui::panel(&context));
     }
-    if let Some(card) = source.card(narration) {
-        let assignment = card.lesson.as_ref().and_then(|lesson| claim_for_lesson(lesson, &Browser));
+    if let Some(card) = source.chapter_card(narration) {
+        let assignment = card.lesson_id.as_ref().and_then(|lesson| claim_for_lesson(lesson, &Browser));
         let card = if page.choices.is_projector { card.for_presentation(page.look.hides_prose) } else { card };
         return Some(show_card(&card, definition, assignment.map(|(_, url)| url), &context));
     }
@@ -86,10 +86,10 @@ fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbac
 
 /// Whether this visit is or began in presentation mode, which a lecturer leaves to edit or share a walkthrough.
 fn is_for_class(page: &Page) -> bool {
-    page.choices.is_projector || address::current().other.get("projector").is_some()
+    page.choices.is_projector || address::current().other_parameters.get("projector").is_some()
 }
 
-fn open_panel(page: &Page, callbacks: &Callbacks) -> Option<Html> {
+fn current_panel(page: &Page, callbacks: &Callbacks) -> Option<Html> {
     let (context, on_effect) = (&callbacks.panel_context(page)?, &callbacks.effect);
     let content = match page.look.overlay() {
         Overlay::NewCluster => new_cluster::ui::form::panel(
@@ -140,7 +140,7 @@ fn open_panel(page: &Page, callbacks: &Callbacks) -> Option<Html> {
 
 /// Lets the fields in `content` keep their text in the model.
 fn with_form(page: &Page, callbacks: &Callbacks, content: Html) -> Html {
-    let form = PanelForm { fields: page.panels.fields.clone(), on_input: callbacks.field.clone() };
+    let form = PanelForm { fields: page.panels.fields.clone(), on_input: callbacks.field_input.clone() };
     html! { <ContextProvider<PanelForm> context={form}>{ content }</ContextProvider<PanelForm>> }
 }
 
@@ -150,28 +150,28 @@ pub fn sidebar(
     page: &Page,
     narration: &Rc<Narration>,
     inspection: Option<&Inspection>,
-    has_bubble: bool,
-    steps: Html,
+    is_callout_in_cluster: bool,
+    step_list: Html,
     callbacks: &Callbacks,
 ) -> Html {
-    let (notice, on_runs) = (callbacks.notice(page), callbacks.effect.reform(Effect::Runs));
+    let (notice, on_runs_msg) = (callbacks.notice(page), callbacks.effect.reform(Effect::Runs));
     // With a key for each panel, Yew does not reuse the elements of one for the next.
-    let key = format!("{:?}", page.look.overlay());
+    let panel_key = format!("{:?}", page.look.overlay());
     // Most panels open in a drawer, which then also shows the notice. The others take the place of the narration.
-    let (drawer, inline_panel, notice) = match open_panel(page, callbacks) {
+    let (drawer, inline_panel, notice) = match current_panel(page, callbacks) {
         Some(panel) if has_drawer(page) => (
-            html! { <section class="words drawer" key={key.clone()}>{ panel }{ notice }</section> },
+            html! { <section class="words drawer" key={panel_key.clone()}>{ panel }{ notice }</section> },
             None,
             Html::default(),
         ),
         panel => (Html::default(), panel, notice),
     };
-    let key = if inline_panel.is_some() { key } else { String::new() };
-    let steps = (inline_panel.is_none() && page.runs.progress().is_none()).then_some(steps);
+    let panel_key = if inline_panel.is_some() { panel_key } else { String::new() };
+    let step_list = (inline_panel.is_none() && page.runs.progress().is_none()).then_some(step_list);
     let content = match (page.runs.progress(), page.runs.run()) {
-        (Some(progress), _) => replay_progress(progress, &on_runs),
+        (Some(progress), _) => replay_progress(progress, &on_runs_msg),
         (None, Run::Opening) => html! {},
-        (None, Run::Bad(error)) => bad_link(error, page.runs.has_back(&Browser), &on_runs),
+        (None, Run::Bad(error)) => bad_link(error, page.runs.has_back(&Browser), &on_runs_msg),
         (None, Run::Shown(_)) if page.look.overlay() == Overlay::NewCluster => {
             html! { <p class="says">{ label!("page-new-cluster-preview") }</p> }
         }
@@ -182,23 +182,25 @@ pub fn sidebar(
     let is_authoring =
         page.author.is_active && page.walkthrough().is_none_or(|walkthrough| *walkthrough == page.author.draft);
     let can_add_step = page.walkthrough().is_none();
-    let on_author = callbacks.page.reform(PageMsg::Walkthrough);
+    let on_author_msg = callbacks.page.reform(PageMsg::Walkthrough);
     let sandbox_session = page.session().filter(|_| !page.look.is_setting_up() && page.school.course().is_none());
     let quotation = page.callout.as_ref().map(Callout::quotation);
     // The inspector gives the same reason in its own text.
-    let inline_callout =
-        page.callout.as_ref().filter(|_| !has_bubble && inspection.is_none_or(|inspection| !inspection.is_selected));
+    let inline_callout = page
+        .callout
+        .as_ref()
+        .filter(|_| !is_callout_in_cluster && inspection.is_none_or(|inspection| !inspection.is_selected));
     html! {
         <>
             <>{ drawer }</>
             <>
-                <section class="words narration" {key}>
+                <section class="words narration" key={panel_key}>
                     { inline_callout.map(callout::ui::callout_block) }
                     if let Some(session) = sandbox_session {
                         { disabled_rules_warning(session) }
                     }
                     if is_authoring && page.look.overlay() == Overlay::None {
-                        { author_bar(&page.author, &page.lesson_tracker.units, can_add_step, &on_author) }
+                        { author_bar(&page.author, &page.lesson_tracker.units, can_add_step, &on_author_msg) }
                     }
                     { content }
                     <p class="quotation spoken" aria-live="polite">{ quotation }</p>
@@ -206,7 +208,7 @@ pub fn sidebar(
                         { with_form(page, callbacks, inspector::ui::card::inspector(card, &context)) }
                     }
                     { notice }
-                    { steps }
+                    { step_list }
                 </section>
             </>
         </>

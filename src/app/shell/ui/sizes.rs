@@ -13,17 +13,17 @@ const LARGE_ROW_REM: f64 = 2.6;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Sizes {
     pub rem: f64,
-    pub screen: Point,
+    pub screen_size: Point,
     pub timeline_width: f64,
     pub table_width: f64,
     /// The height of a row of the table.
     pub row_height: f64,
     /// The space-time diagram.
-    pub diagram: Point,
+    pub diagram_size: Point,
 }
 
 /// The width and the height of the first matching element, or zeros if there is none.
-fn size(selector: &str) -> Point {
+fn element_size(selector: &str) -> Point {
     let bounds = document().query_selector(selector).ok().flatten().map(|element| element.get_bounding_client_rect());
     bounds.map_or((0.0, 0.0), |rect| (rect.width(), rect.height()))
 }
@@ -31,29 +31,29 @@ fn size(selector: &str) -> Point {
 impl Sizes {
     pub fn measure() -> Self {
         Self {
-            rem: browser::rem(),
-            screen: size("#page"),
-            timeline_width: size(".time").0,
-            table_width: size(".page .node-table:not(.comparison-stage *)").0,
-            row_height: size(".page > .dock tbody th").1,
-            diagram: size(".diagram"),
+            rem: browser::rem_px(),
+            screen_size: element_size("#page"),
+            timeline_width: element_size(".time").0,
+            table_width: element_size(".page .node-table:not(.comparison-stage *)").0,
+            row_height: element_size(".page > .dock tbody th").1,
+            diagram_size: element_size(".diagram"),
         }
     }
 
     pub fn screen_rem(self) -> Point {
-        (self.screen.0 / self.rem, self.screen.1 / self.rem)
+        (self.screen_size.0 / self.rem, self.screen_size.1 / self.rem)
     }
 
     /// The widths of the table and the diagram, in rem. A table that is not on screen gets the page's width, because it
     /// may still be exported as a picture.
     pub fn widths(self) -> Widths {
-        let table_width = if self.table_width > 0.0 { self.table_width } else { self.screen.0 };
+        let table_width = if self.table_width > 0.0 { self.table_width } else { self.screen_size.0 };
         Widths {
-            table: LogSpace {
+            table_space: LogSpace {
                 width_rem: table_width / self.rem,
                 is_large: self.row_height >= LARGE_ROW_REM * self.rem,
             },
-            diagram: self.diagram.0 / self.rem,
+            diagram_rem: self.diagram_size.0 / self.rem,
         }
     }
 }

@@ -5,11 +5,11 @@ use super::update_offer::UpdateOffer;
 use crate::app::common::ui::browser;
 use crate::lesson::unit;
 
-/// Creates the model. `linked_lesson` is the file of the lesson that the URL names, if it has been downloaded.
-pub fn begin(linked_lesson: Option<&str>) {
+/// Creates the model. `lesson_file` is the file of the lesson that the URL names, if it has been downloaded.
+pub fn begin(lesson_file: Option<&str>) {
     browser::report_panics();
     crate::app::common::view::wording::switch_language(&browser::language());
-    root::create_app(linked_lesson.and_then(unit::from_lesson_file));
+    root::create_app(lesson_file.and_then(unit::from_lesson_file));
 }
 
 /// Renders the page in place of its static first picture.

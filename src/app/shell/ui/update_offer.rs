@@ -13,11 +13,11 @@ use yew::prelude::*;
 #[component]
 pub fn UpdateOffer() -> Html {
     let (is_offered, redraw) = (use_state_eq(|| false), use_force_update());
-    let (offer, dismiss) = (is_offered.setter(), is_offered.setter());
+    let (offer_setter, dismiss_setter) = (is_offered.setter(), is_offered.setter());
     // The memo keeps the listeners registered for as long as the component exists.
     use_memo((), move |()| {
         [
-            EventListener::new(&document(), Bridge::UpdateReady.name(), move |_| offer.set(true)),
+            EventListener::new(&document(), Bridge::UpdateReady.name(), move |_| offer_setter.set(true)),
             EventListener::new(&document(), Bridge::LanguageChanged.name(), move |_| redraw.force_update()),
         ]
     });
@@ -29,7 +29,7 @@ pub fn UpdateOffer() -> Html {
         <p>
             { text }
             <Button onclick={|_| Bridge::LoadUpdate.send("")}>{ reload_label }</Button>
-            <Button onclick={move |_| dismiss.set(false)}>{ label!("notice-later") }</Button>
+            <Button onclick={move |_| dismiss_setter.set(false)}>{ label!("notice-later") }</Button>
         </p>
     }
 }

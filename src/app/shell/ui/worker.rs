@@ -11,9 +11,9 @@ use wasm_bindgen::prelude::*;
 ///
 /// # Errors
 /// If the task is invalid.
-pub fn hunt(task: &str, report: &Function) -> Result<(), JsValue> {
+pub fn hunt(task_json: &str, report: &Function) -> Result<(), JsValue> {
     let to_js_error = |error: &dyn std::fmt::Display| JsValue::from_str(&error.to_string());
-    let task: Task = serde_json::from_str(task).map_err(|error| to_js_error(&error))?;
+    let task: Task = serde_json::from_str(task_json).map_err(|error| to_js_error(&error))?;
     switch_language(&task.language);
     run_task(&task, &mut |message| {
         let _ = report.call1(&JsValue::NULL, &serde_json::to_string(&message).unwrap_or_default().into());

@@ -26,16 +26,17 @@ fn counted_positions<'a>(
     // A candidate's ballot, the row of vote marks beside it, already shows whom it counted.
     let has_ballot = |(node, ballot): (&Rc<Node>, &Option<_>)| node.id == callout.node && ballot.is_some();
     let speaker_has_ballot = scene.nodes.iter().zip(&layout.ballots).any(has_ballot);
-    let counted = if speaker_has_ballot { ReplicaSet::default() } else { callout.reason.counted };
+    let counted_nodes = if speaker_has_ballot { ReplicaSet::default() } else { callout.reason.counted_nodes };
     let placed_nodes = scene.nodes.iter().zip(&layout.spots);
-    placed_nodes.filter(move |(node, _)| counted.contains(node.id)).map(|(_, position)| position)
+    placed_nodes.filter(move |(node, _)| counted_nodes.contains(node.id)).map(|(_, position)| position)
 }
 
 /// The triangle that points from the bubble to its node.
 fn tail(&Bubble { tail: [root, tip], font_size, .. }: &Bubble) -> Html {
     // The base is perpendicular to the tail, and reaches 0.55 em to each side of its root.
     let scale = 0.55 * font_size / distance(root, tip);
-    let corner = |side: f64| point((root.0 + side * (tip.1 - root.1), root.1 - side * (tip.0 - root.0)));
+    let corner =
+        |signed_scale: f64| point((root.0 + signed_scale * (tip.1 - root.1), root.1 - signed_scale * (tip.0 - root.0)));
     html! { <path class="callout-tail" d={format!("M{}L{}L{}Z", corner(scale), point(tip), corner(-scale))} /> }
 }
 
@@ -51,7 +52,7 @@ fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout:
         }
     };
     let speaker = scene.nodes.iter().zip(&layout.spots).find(|(node, _)| node.id == callout.node);
-    let ring = speaker.map(|(_, position)| {
+    let speaker_ring = speaker.map(|(_, position)| {
         html! {
             <circle
                 class="callout-node"
@@ -60,18 +61,18 @@ fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout:
             />
         }
     });
-    html! { <g>{ for counted_positions(callout, scene, layout).map(halo) }{ ring }{ bubble.map(tail) }</g> }
+    html! { <g>{ for counted_positions(callout, scene, layout).map(halo) }{ speaker_ring }{ bubble.map(tail) }</g> }
 }
 
 /// The bubble's rounded box, with the lines of text centred in it.
-fn body(Bubble { rect, font_size, heading, reason, .. }: &Bubble) -> Html {
+fn bubble_body(Bubble { rect, font_size, heading: heading_lines, reason: reason_lines, .. }: &Bubble) -> Html {
     let (half_width, half_height) = rect.half_size;
-    let middle = float(heading.len() + reason.len() - 1) / 2.0;
+    let middle_line_index = float(heading_lines.len() + reason_lines.len() - 1) / 2.0;
     let line = |(index, text): (usize, &String)| {
         // SVG places text by its baseline, which is about 0.35 em below the middle of a line.
-        let y = ((float(index) - middle) * LINE_HEIGHT + 0.35) * font_size;
+        let y = ((float(index) - middle_line_index) * LINE_HEIGHT + 0.35) * font_size;
         html! {
-            <text class={(index < heading.len()).then_some("result")} y={px(y)} font-size={px(*font_size)}>
+            <text class={(index < heading_lines.len()).then_some("result")} y={px(y)} font-size={px(*font_size)}>
                 { text.clone() }
             </text>
         }
@@ -85,14 +86,14 @@ fn body(Bubble { rect, font_size, heading, reason, .. }: &Bubble) -> Html {
                 height={px(2.0 * half_height)}
                 rx={px(0.55 * font_size)}
             />
-            { for heading.iter().chain(reason).enumerate().map(line) }
+            { for heading_lines.iter().chain(reason_lines).enumerate().map(line) }
         </g>
     }
 }
 
 /// The bubble and the check marks of the counted nodes. A screen reader gets the callout from the text column.
 fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout: &SceneLayout) -> Html {
-    let mark = |&NodePosition { at: (x, y), radius, .. }: &NodePosition| {
+    let check_mark = |&NodePosition { at: (x, y), radius, .. }: &NodePosition| {
         // The mark sits at the node's upper right. It is drawn for a node radius of 40 px, and shrinks with the node to
         // no less than 65%.
         let transform =
@@ -104,7 +105,12 @@ fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout:
             </g>
         }
     };
-    html! { <g aria-hidden="true">{ for counted_positions(callout, scene, layout).map(mark) }{ bubble.map(body) }</g> }
+    html! {
+        <g aria-hidden="true">
+            { for counted_positions(callout, scene, layout).map(check_mark) }
+            { bubble.map(bubble_body) }
+        </g>
+    }
 }
 
 /// The callout as a block of text, for when the cluster view has no free place. A ring marks its node there.

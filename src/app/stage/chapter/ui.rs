@@ -3,7 +3,7 @@
 
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
-use crate::app::common::ui::controls::{click_handler, switch};
+use crate::app::common::ui::controls::{click_handler, segmented_control};
 use crate::app::common::ui::sentence::render_sentence;
 use crate::app::stage::chapter::model::content::{self, BeatText, ButtonStyle, Card, Choice, Verdict};
 use crate::app::stage::chapter::model::outline::{Line, LineState};
@@ -46,35 +46,42 @@ fn action_button(content::Button { style, text, effect }: &content::Button, on_e
 }
 
 /// A progress bar with one button for each part of the lesson, which jumps to that part.
-fn progress_bar(parts: &[(String, Effect)], current: usize, on_effect: &Callback<Effect>) -> Html {
-    let part = |(index, (name, effect)): (usize, &(String, Effect))| {
+fn progress_bar(lesson_parts: &[(String, Effect)], current_index: usize, on_effect: &Callback<Effect>) -> Html {
+    let part_button = |(index, (part_name, effect)): (usize, &(String, Effect))| {
         html! {
             <Button
                 kind={ButtonKind::Cell}
-                class={classes!((index <= current).then_some("reached"))}
-                label={name.clone()}
-                title={name.clone()}
-                current={(index == current).then_some("step")}
+                class={classes!((index <= current_index).then_some("reached"))}
+                label={part_name.clone()}
+                title={part_name.clone()}
+                current={(index == current_index).then_some("step")}
                 onclick={click_handler(effect.clone(), on_effect)}
             />
         }
     };
-    html! { <nav class="parts" aria-label={label!("story-parts")}>{ for parts.iter().enumerate().map(part) }</nav> }
+    html! {
+        <nav class="parts" aria-label={label!("story-parts")}>
+            { for lesson_parts.iter().enumerate().map(part_button) }
+        </nav>
+    }
 }
 
 /// The sentences so far of a chapter that is told one [beat](crate::lesson::beat::Beat) at a time. A screen reader
 /// announces only the latest.
-fn beats(BeatText { earlier, before, marked, after }: &BeatText, context: &PanelContext<'_>) -> Html {
-    let sentence = |text| render_sentence(text, context.session.names(), context.on_sentence);
+fn beat_sentences(
+    BeatText { earlier_sentences: earlier, text_before: before, highlighted_phrase: marked, text_after: after }: &BeatText,
+    context: &PanelContext<'_>,
+) -> Html {
+    let sentence_html = |text| render_sentence(text, context.session.names(), context.on_sentence);
     html! {
         <div class="beats">
             <ol aria-live="off">{ for earlier.iter().map(|text| html! { <li>{ text.clone() }</li> }) }</ol>
             <p class="says" aria-atomic="true">
-                { sentence(before) }
+                { sentence_html(before) }
                 if !marked.is_empty() {
                     <mark>{ marked.clone() }</mark>
                 }
-                { sentence(after) }
+                { sentence_html(after) }
             </p>
         </div>
     }
@@ -84,16 +91,16 @@ fn beats(BeatText { earlier, before, marked, after }: &BeatText, context: &Panel
 /// "says" styles a paragraph of narration, and "do" the row of buttons.
 pub fn show_card(
     card: &Card,
-    definition: Option<String>,
-    assignment: Option<String>,
+    glossary_definition: Option<String>,
+    assignment_url: Option<String>,
     context: &PanelContext<'_>,
 ) -> Html {
     let (title, can_answer) = (&card.title, card.question.is_some());
     let name = card.progress.map_or_else(|| title.clone(), |(index, count)| format!("{title} {} / {count}", index + 1));
     // *Previous* has its own slot, so that it keeps the focus while the other buttons change.
-    let (previous, others): (Vec<_>, Vec<_>) =
+    let (back_buttons, other_buttons): (Vec<_>, Vec<_>) =
         card.buttons.iter().partition(|button| button.style == ButtonStyle::Back);
-    let sentence = |text| render_sentence(text, context.session.names(), context.on_sentence);
+    let sentence_html = |text| render_sentence(text, context.session.names(), context.on_sentence);
     // Yew matches elements without keys from the end, which would move the focus when a button is added.
     let keyed_button = |(index, button): (usize, &&content::Button)| {
         html! { <key={index}>{ action_button(button, context.on_effect) }</> }
@@ -110,15 +117,15 @@ pub fn show_card(
         <section {class} aria-label={name}>
             if let Some((index, count)) = card.progress {
                 <@{if card.is_walkthrough || !has_heading { "h1" } else { "p" }} class="title">
-                    { card.number.map(|number| format!("{number}. ")) }
+                    { card.lesson_number.map(|number| format!("{number}. ")) }
                     { title.clone() }
                     { " · " }
                     <span class="reference">{ label!("lessons-position", number = index + 1, count = count) }</span>
                 </@>
-                if card.parts.is_empty() {
+                if card.progress_segments.is_empty() {
                     <progress value={(index + 1).to_string()} max={count.to_string()} aria-hidden="true" />
                 } else {
-                    { progress_bar(&card.parts, index, context.on_effect) }
+                    { progress_bar(&card.progress_segments, index, context.on_effect) }
                 }
             }
             <div
@@ -134,8 +141,8 @@ pub fn show_card(
                         <a href={address::of_lesson(&successor.name)}>{ successor.title.clone() }</a>
                     </p>
                 }
-                if let Some(skipped) = &card.skipped_note {
-                    <p class="note skipped">{ skipped.clone() }</p>
+                if let Some(skipped_note) = &card.skipped_note {
+                    <p class="note skipped">{ skipped_note.clone() }</p>
                 }
                 if let Some(premise) = &card.premise {
                     <p class="says premise">{ label!("challenge-premise", text = premise.clone()) }</p>
@@ -159,29 +166,29 @@ pub fn show_card(
                         if !card.headline.is_empty() {
                             <h1 class="headline">{ card.headline.clone() }</h1>
                         }
-                        if let Some(reason) = &card.mistake {
+                        if let Some(reason) = &card.correction {
                             <p class="says mistake">{ reason.clone() }</p>
                         }
                         if !card.text.is_empty() {
-                            <p class="says">{ sentence(&card.text) }</p>
+                            <p class="says">{ sentence_html(&card.text) }</p>
                         }
                     </div>
-                    { card.beat.as_ref().map(|beat| beats(beat, context)) }
+                    { card.beat.as_ref().map(|beat| beat_sentences(beat, context)) }
                     if let Some(rule) = &card.rule {
                         <div class="card rule">
                             <p class="says">
                                 <b>{ label!("lessons-rule") }</b>
-                                { sentence(rule) }
+                                { sentence_html(rule) }
                             </p>
-                            if let Some(link) = card.counterexample {
+                            if let Some(link) = card.counterexample_link {
                                 <Button size={ButtonSize::Small} href={address::of_run(link, false)} target="_blank">
                                     { label!("practice-counterexample") }
                                 </Button>
                             }
                         </div>
                     }
-                    if let Some(definition) = definition {
-                        <p class="note">{ definition }</p>
+                    if let Some(glossary_definition) = glossary_definition {
+                        <p class="note">{ glossary_definition }</p>
                     }
                 </div>
             </div>
@@ -193,10 +200,10 @@ pub fn show_card(
                     }
                 }
             </div>
-            if !card.settings.is_empty() {
-                { switch(label!("challenge-setting"), card.settings.clone(), context.on_effect) }
+            if !card.setting_choices.is_empty() {
+                { segmented_control(label!("challenge-setting"), card.setting_choices.clone(), context.on_effect) }
             }
-            if let Some(limits) = &card.limits {
+            if let Some(limits) = &card.limits_text {
                 <p class="limits">{ limits.clone() }</p>
             }
             if !card.choices.is_empty() {
@@ -207,18 +214,20 @@ pub fn show_card(
             <p
                 class="do"
             >
-                if let Some(href) = assignment.clone().filter(|_| card.has_ended_challenge) {
+                if let Some(href) = assignment_url.clone().filter(|_| card.has_ended_challenge) {
                     <Button kind={ButtonKind::Primary} {href}>{ label!("assignment-return") }</Button>
-                } else if let Some(next) = &card.next_lesson {
-                    <Button kind={ButtonKind::Primary} href={address::of_step(next)}>{ next.link_text() }</Button>
+                } else if let Some(next_step) = &card.next_lesson {
+                    <Button kind={ButtonKind::Primary} href={address::of_step(next_step)}>
+                        { next_step.link_text() }
+                    </Button>
                 }
-                if !others.is_empty() {
-                    <key={card.button_set}>{ for others.iter().enumerate().map(keyed_button) }</>
+                if !other_buttons.is_empty() {
+                    <key={card.button_group_key}>{ for other_buttons.iter().enumerate().map(keyed_button) }</>
                 }
-                if let Some(href) = assignment.filter(|_| !card.has_ended_challenge) {
+                if let Some(href) = assignment_url.filter(|_| !card.has_ended_challenge) {
                     <Button size={ButtonSize::Small} {href}>{ label!("assignment-return") }</Button>
                 }
-                if let Some((name, url)) = card.source.clone() {
+                if let Some((name, url)) = card.source_link.clone() {
                     <Button
                         size={ButtonSize::Small}
                         href={url}
@@ -228,8 +237,8 @@ pub fn show_card(
                         { name }
                     </Button>
                 }
-                if let Some(previous) = previous.first() {
-                    { action_button(previous, context.on_effect) }
+                if let Some(back_button) = back_buttons.first() {
+                    { action_button(back_button, context.on_effect) }
                 }
                 if card.is_walkthrough && card.progress.is_some_and(|(_, count)| count > 1) {
                     <Button
@@ -256,7 +265,7 @@ pub fn show_card(
 
 /// The outline of an argument. A small screen shows a folded copy instead, which opens on request.
 pub fn show_outline(lines: &[Line<'_>]) -> Html {
-    let line = |Line { text, state, is_case }: &Line<'_>| {
+    let list_item = |Line { text, state, is_case }: &Line<'_>| {
         let class = classes!((*state == LineState::Established).then_some("established"), is_case.then_some("case"));
         html! {
             <li {class} aria-current={(*state == LineState::Current).then_some("step")}>
@@ -266,7 +275,7 @@ pub fn show_outline(lines: &[Line<'_>]) -> Html {
     };
     let list = html! {
         <ol class="card">
-            { for lines.iter().map(line) }
+            { for lines.iter().map(list_item) }
             if lines.is_empty() {
                 <li>{ label!("lessons-outline-empty") }</li>
             }

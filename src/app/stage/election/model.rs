@@ -17,12 +17,12 @@ use crate::sim::{Action, Command, FlightName, Placed, Sim};
 /// `RunNow` command at time 0. It must not stop inside an event (`tasks`), or have scheduled actions (`plans`) or
 /// chapters.
 pub fn is_by_hand(run: &Run) -> bool {
-    let mut settings = run.at_start(run.seed).into_new_run();
-    settings.title.clear();
+    let mut initial_run = run.at_start(run.seed).into_new_run();
+    initial_run.title.clear();
     let is_manual_event = |(step, action): (u64, &Placed<Action>)| {
         (action.step, action.at_us) == (step, 0) && matches!(action.command, Action::Command(Command::RunNow { .. }))
     };
-    settings == Run::newcomer().into_new_run()
+    initial_run == Run::newcomer().into_new_run()
         && (0..).zip(&run.commands).all(is_manual_event)
         && run.position <= run.commands.len() as u64
         && (run.tasks, run.playhead_us) == (0, 0)
@@ -50,10 +50,11 @@ pub fn election_fragment(session: &Session) -> String {
 
 /// The vote request or response that *Step* delivers. Responses come first, so that each vote is counted before the
 /// next request arrives.
-pub fn next_message(sim: &Sim) -> Option<FlightName> {
-    let votes = sim.flights().filter(|(_, flight)| flight.message.summary().traffic() == Traffic::Votes);
-    let (key, _) = votes.min_by_key(|(key, flight)| (flight.message.summary().verdict == Verdict::REQUEST, key.to))?;
-    Some((key.from, key.to, key.number, key.is_copy))
+pub fn next_vote_message(sim: &Sim) -> Option<FlightName> {
+    let vote_flights = sim.flights().filter(|(_, flight)| flight.message.summary().traffic() == Traffic::Votes);
+    let (flight_key, _) = vote_flights
+        .min_by_key(|(flight_key, flight)| (flight.message.summary().verdict == Verdict::REQUEST, flight_key.to))?;
+    Some((flight_key.from, flight_key.to, flight_key.number, flight_key.is_copy))
 }
 
 /// What an effect asks of an election by hand.
@@ -79,7 +80,7 @@ impl ElectionInput {
             | Effect::Act(ClusterAction::Deliver(message)) => deliver(message),
             Effect::Branches(BranchMsg::Redo) if has_future && session.to_redo().is_none() => Self::GoTo(position + 1),
             Effect::Playback(TimeMsg::Step { .. }) if has_future => Self::GoTo(position + 1),
-            Effect::Playback(TimeMsg::Step { .. }) => next_message(session.sim()).map_or(Self::Nothing, deliver),
+            Effect::Playback(TimeMsg::Step { .. }) => next_vote_message(session.sim()).map_or(Self::Nothing, deliver),
             Effect::Playback(TimeMsg::Back { .. }) => Self::GoTo(position.saturating_sub(1)),
             // The session would undo its newest step, but the user is looking at an earlier one.
             Effect::Branches(BranchMsg::Undo) if has_future => Self::GoTo(position.saturating_sub(1)),

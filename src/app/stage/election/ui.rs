@@ -1,7 +1,7 @@
 //! The text and the buttons beside an [election by hand](crate::app::stage::election), in which the user triggers every
 //! timeout and delivery.
 
-use super::model::{can_undo, next_message};
+use super::model::{can_undo, next_vote_message};
 use super::view::{ElectionText, election_text};
 use crate::app::common::model::route::{Route, Subject};
 use crate::app::common::ui::address;
@@ -17,10 +17,10 @@ use yew::prelude::*;
 
 pub fn panel(&PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Html {
     let ElectionText { headline, explanation, instruction } = election_text(session);
-    let deliver = next_message(session.sim()).map(|message| Effect::Act(ClusterAction::Deliver(message)));
-    let undo = can_undo(session).then_some(Effect::Branches(BranchMsg::Undo));
-    let restart = (!session.actions().is_empty()).then_some(Effect::RestartElection);
-    let sandbox = Route { fragment: session.run().to_link(), ..address::current().to(Subject::Sandbox) };
+    let deliver_effect = next_vote_message(session.sim()).map(|message| Effect::Act(ClusterAction::Deliver(message)));
+    let undo_effect = can_undo(session).then_some(Effect::Branches(BranchMsg::Undo));
+    let restart_effect = (!session.actions().is_empty()).then_some(Effect::RestartElection);
+    let sandbox_route = Route { fragment: session.run().to_link(), ..address::current().to_subject(Subject::Sandbox) };
     // A button without an effect gets no handler, which disables it.
     let onclick = |effect: Option<Effect>| effect.map(|effect| controls::click_handler(effect, on_effect));
     html! {
@@ -39,10 +39,12 @@ pub fn panel(&PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Htm
                 </p>
             </div>
             <p class="election-buttons">
-                <Button kind={ButtonKind::Primary} onclick={onclick(deliver)}>{ label!("election-deliver") }</Button>
-                <Button onclick={onclick(undo)}>{ label!("page-undo") }</Button>
-                <Button onclick={onclick(restart)}>{ label!("election-restart") }</Button>
-                <Button href={address::url(&sandbox)}>{ label!("election-sandbox") }</Button>
+                <Button kind={ButtonKind::Primary} onclick={onclick(deliver_effect)}>
+                    { label!("election-deliver") }
+                </Button>
+                <Button onclick={onclick(undo_effect)}>{ label!("page-undo") }</Button>
+                <Button onclick={onclick(restart_effect)}>{ label!("election-restart") }</Button>
+                <Button href={address::url(&sandbox_route)}>{ label!("election-sandbox") }</Button>
             </p>
         </>
     }

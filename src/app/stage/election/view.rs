@@ -50,7 +50,7 @@ fn term_of(sim: &Sim, node: ReplicaId) -> u32 {
 }
 
 /// States the rule of Raft that explains the last step.
-fn last_rule(session: &Session) -> String {
+fn rule_of_last_step(session: &Session) -> String {
     let delivery = session.last_step().iter().find_map(|event| match event.what {
         TraceEventKind::Delivered { summary, .. } => Some((event.replica, summary)),
         _ => None,
@@ -74,33 +74,42 @@ fn last_rule(session: &Session) -> String {
 /// when it learns of that one.
 pub fn election_text(session: &Session) -> ElectionText {
     let (sim, phrases) = (session.sim(), wording::phrases(session));
-    let term = sim.ids().map(|node| term_of(sim, node)).max().unwrap_or(0);
+    let latest_term = sim.ids().map(|node| term_of(sim, node)).max().unwrap_or(0);
     let is_candidate = |&node: &ReplicaId| {
-        sim.status(node).is_some_and(|status| (status.role, status.epoch) == (RoleKind::Candidate, term))
+        sim.status(node).is_some_and(|status| (status.role, status.epoch) == (RoleKind::Candidate, latest_term))
     };
     let candidates: ReplicaSet = sim.ids().filter(is_candidate).collect();
     let contenders: ReplicaSet =
         candidates.iter().filter(|&node| candidate_status(session, node) == CandidateStatus::CanWin).collect();
     let losers = candidates.without(contenders);
     let (headline, explanation, instruction): (Sentence, _, _) = match sim.leader() {
-        Some((leader, leader_term)) if leader_term == term => {
-            (tr!("election-leader", node = language().who(leader), term = term), label!("election-won"), None)
+        Some((leader, leader_term)) if leader_term == latest_term => {
+            (tr!("election-leader", node = language().who(leader), term = latest_term), label!("election-won"), None)
         }
-        _ if term == 0 => (tr!("election-no-leader"), label!("election-start"), Some(label!("election-select-node"))),
-        _ if contenders.is_empty() => {
-            (tr!("election-split", term = term), label!("election-new-term"), Some(label!("election-select-candidate")))
+        _ if latest_term == 0 => {
+            (tr!("election-no-leader"), label!("election-start"), Some(label!("election-select-node")))
         }
+        _ if contenders.is_empty() => (
+            tr!("election-split", term = latest_term),
+            label!("election-new-term"),
+            Some(label!("election-select-candidate")),
+        ),
         _ => {
-            let message = match (contenders.len(), losers.len()) {
+            let headline_id = match (contenders.len(), losers.len()) {
                 (1, 0) => "election-one-contender",
                 (_, 0) => "election-contenders",
                 _ => "election-contenders-and-losers",
             };
-            let (nodes, need) = (phrases.nodes_with_and(contenders), sim.voters().majority());
-            let headline = tr!(message, nodes = nodes, losers = phrases.nodes_with_and(losers), need = need);
+            let (contender_names, majority_size) = (phrases.nodes_with_and(contenders), sim.voters().majority());
+            let headline = tr!(
+                headline_id,
+                nodes = contender_names,
+                losers = phrases.nodes_with_and(losers),
+                need = majority_size
+            );
             let instruction =
                 if session.position() == 1 { label!("election-select-rival") } else { label!("election-select-arrow") };
-            (headline, last_rule(session), Some(instruction))
+            (headline, rule_of_last_step(session), Some(instruction))
         }
     };
     ElectionText { headline: wording::plain(session, &headline.capital()), explanation, instruction }

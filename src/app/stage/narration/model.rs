@@ -3,7 +3,7 @@
 
 use crate::app::common::view::wording::{language, phrases};
 use crate::app::stage::narration::view::answer::Answer;
-use crate::app::stage::narration::view::last_event::last_event;
+use crate::app::stage::narration::view::last_event::describe_last_event;
 use crate::app::stage::narration::view::stall::Safeguard;
 use crate::app::stage::narration::view::summary::{Narration, explains_lost_write, narration, recommended_safeguard};
 use crate::app::stage::playback::model::repeats::RepeatedOutcome;
@@ -22,15 +22,18 @@ pub fn offered_safeguard(run: RunContext<'_>, controls: Controls) -> Option<Safe
 
 /// If the run came from a link with a question, such as whether a write commits: the answer, while the run is paused at
 /// the event that decides it.
-fn answer(run: RunContext<'_>) -> Option<Answer> {
-    Answer::at(run.session.filter(|_| run.is_at_ending())?, run.view_state.question_ending?.fate)
+fn question_answer(run: RunContext<'_>) -> Option<Answer> {
+    Answer::at(run.session.filter(|_| run.is_at_question_ending())?, run.view_state.question_ending?.fate)
 }
 
 /// Whether the line below the headline is omitted, because a node's [speech bubble](crate::app::stage::callout) says
 /// the same. The protocol view keeps its line, which describes the whole event.
 pub fn is_line_replaced_by_callout(run: RunContext<'_>) -> bool {
     let is_simple_view = !run.view_state.is_close;
-    run.callout.is_some() && is_simple_view && !run.session.is_some_and(explains_lost_write) && answer(run).is_none()
+    run.callout.is_some()
+        && is_simple_view
+        && !run.session.is_some_and(explains_lost_write)
+        && question_answer(run).is_none()
 }
 
 /// Whether the last event was a dropped message or a client's request. The narration must then describe that event,
@@ -57,10 +60,11 @@ fn misdirected_request(session: &Session) -> Option<Sentence> {
 
 /// Summarises a step that has covered several events with the same outcome, such as three rejected votes.
 pub fn repeated_outcome(run: RunContext<'_>) -> Option<Sentence> {
-    let session =
-        run.session.filter(|_| run.playback.groups_repeats && !run.playback.is_going() && !run.is_at_ending())?;
-    let nodes = Some(RepeatedOutcome::nodes(session)).filter(|nodes| nodes.len() > 1)?;
-    let message = match RepeatedOutcome::last(session)? {
+    let session = run
+        .session
+        .filter(|_| run.playback.groups_repeats && !run.playback.is_going() && !run.is_at_question_ending())?;
+    let nodes = Some(RepeatedOutcome::nodes_in_series(session)).filter(|nodes| nodes.len() > 1)?;
+    let message_id = match RepeatedOutcome::of_last_event(session)? {
         RepeatedOutcome::PreVoteGranted => "repeats-pre-votes-granted",
         RepeatedOutcome::Rejected { .. } => "repeats-rejections-sent",
         RepeatedOutcome::Counted { is_granted: false, .. } => "repeats-rejections-received",
@@ -70,7 +74,7 @@ pub fn repeated_outcome(run: RunContext<'_>) -> Option<Sentence> {
         RepeatedOutcome::Follows => return None,
     };
     let (count, nodes) = (nodes.len(), phrases(session).nodes_with_and(nodes.into_iter().collect()));
-    Some(tr!(message, nodes = nodes, count = count).capital())
+    Some(tr!(message_id, nodes = nodes, count = count).capital())
 }
 
 /// The narration for the current moment; `None` if no run is open.
@@ -85,17 +89,17 @@ pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     if is_detailed {
         // If the run changes a rule of the protocol, add what the standard rule would have decided.
         let standard_outcome = run.callout.and_then(|callout| callout.standard_outcome.clone()).unwrap_or_default();
-        narration.full = phrases(session).join([last_event(session), standard_outcome.into()]);
+        narration.full = phrases(session).join([describe_last_event(session), standard_outcome.into()]);
     }
     if !is_protocol_view && let Some(reason) = misdirected_request(session) {
         narration.brief = reason;
     }
     // While a node is being added, the headline reports its progress, unless there is a safety violation to report.
-    let addition = run.addition().filter(|_| narration.broken.is_none());
-    if let Some(headline) = addition.and_then(|addition| addition.headline(session.position())) {
+    let node_addition = run.addition().filter(|_| narration.broken.is_none());
+    if let Some(headline) = node_addition.and_then(|node_addition| node_addition.headline(session.position())) {
         (narration.headline, narration.lesson) = (headline, None);
     }
-    if let Some(Answer { headline, explanation, lesson }) = answer(run) {
+    if let Some(Answer { headline, explanation, lesson }) = question_answer(run) {
         narration = Narration { headline, lesson, brief: explanation, ..narration };
     }
     Some(narration)

@@ -5,7 +5,7 @@
 use super::view::list::ListedStep;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::controls::{click_handler, reveal};
+use crate::app::common::ui::controls::{click_handler, scroll_into_view};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::label;
 use std::rc::Rc;
@@ -23,7 +23,7 @@ pub struct StepListProps {
 
 /// The button to which a key press moves the focus. The list is one tab stop, and the up and down arrows move within
 /// it.
-fn neighbour(event: &KeyboardEvent) -> Option<Element> {
+fn button_to_focus(event: &KeyboardEvent) -> Option<Element> {
     let row = event.target_dyn_into::<Element>()?.parent_element()?;
     match event.key().as_str() {
         "ArrowUp" => row.previous_element_sibling()?.first_element_child(),
@@ -35,12 +35,14 @@ fn neighbour(event: &KeyboardEvent) -> Option<Element> {
 #[component]
 pub fn StepList(StepListProps { steps, current, on_time }: &StepListProps) -> Html {
     // Only a small screen folds the list.
-    let (list, is_unfolded) = (use_node_ref(), use_state_eq(|| false));
+    let (list_ref, is_unfolded) = (use_node_ref(), use_state_eq(|| false));
     // Scroll to the current step, which is the only row with a `tabindex` of 0.
-    use_effect_with((list.clone(), *current, *is_unfolded), |(list, ..)| reveal(list, "[tabindex='0']"));
-    let Some(oldest) = steps.first() else { return html! { <div class="past-steps" /> } };
+    use_effect_with((list_ref.clone(), *current, *is_unfolded), |(list_ref, ..)| {
+        scroll_into_view(list_ref, "[tabindex='0']")
+    });
+    let Some(oldest_step) = steps.first() else { return html! { <div class="past-steps" /> } };
     let row = |&ListedStep { position, ref name }: &ListedStep| {
-        let tabindex = if position == current.unwrap_or(oldest.position) { "0" } else { "-1" };
+        let tabindex = if position == current.unwrap_or(oldest_step.position) { "0" } else { "-1" };
         html! {
             <li key={position} class={(Some(position) > *current).then_some("future")}>
                 <Button
@@ -55,19 +57,19 @@ pub fn StepList(StepListProps { steps, current, on_time }: &StepListProps) -> Ht
         }
     };
     let onkeydown = |event: KeyboardEvent| {
-        if let Some(button) = neighbour(&event) {
+        if let Some(button) = button_to_focus(&event) {
             event.prevent_default();
             browser::focus(&button);
         }
     };
-    let toggle = {
+    let toggle_folding = {
         let is_unfolded = is_unfolded.clone();
         move |_| is_unfolded.set(!*is_unfolded)
     };
     html! {
         <div class={classes!("past-steps", is_unfolded.then_some("unfolded"))}>
-            <ol ref={list} aria-label={label!("steps-title")} {onkeydown}>{ for steps.iter().rev().map(row) }</ol>
-            <Button kind={ButtonKind::Text} expanded={*is_unfolded} onclick={toggle}>
+            <ol ref={list_ref} aria-label={label!("steps-title")} {onkeydown}>{ for steps.iter().rev().map(row) }</ol>
+            <Button kind={ButtonKind::Text} expanded={*is_unfolded} onclick={toggle_folding}>
                 { if *is_unfolded { label!("steps-hide") } else { label!("steps-show") } }
             </Button>
         </div>

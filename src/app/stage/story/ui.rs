@@ -10,8 +10,8 @@ use crate::lesson::story::{self, Activity, FigureRule, Story, Vocabulary};
 use crate::lesson::{LessonStart, StoryPlace};
 use yew::prelude::*;
 
-pub fn chapter_url(chapter: usize) -> String {
-    address::of(Subject::chapter(story::NAME, LessonStart { chapter, ..LessonStart::default() }))
+pub fn chapter_url(chapter_index: usize) -> String {
+    address::of(Subject::chapter(story::NAME, LessonStart { chapter: chapter_index, ..LessonStart::default() }))
 }
 
 /// The CSS classes that adapt the page to the current chapter of the story.
@@ -27,8 +27,9 @@ pub fn story_classes(run: RunContext<'_>) -> Classes {
 
 /// Renders the rule that this chapter adds, and a collapsed list of the earlier rules.
 fn rules(run: RunContext<'_>, story_place: StoryPlace<'_>) -> Html {
-    let (new, earlier): (Vec<_>, Vec<_>) = invented_rules(run, story_place).into_iter().partition(|rule| rule.is_new);
-    let item = |rule: &InventedRule<'_>| {
+    let (new_rules, earlier_rules): (Vec<_>, Vec<_>) =
+        invented_rules(run, story_place).into_iter().partition(|rule| rule.is_new);
+    let rule_item = |rule: &InventedRule<'_>| {
         html! {
             <li>
                 if rule.is_suspended {
@@ -44,16 +45,16 @@ fn rules(run: RunContext<'_>, story_place: StoryPlace<'_>) -> Html {
     html! {
         <section class="story-rules" aria-label={label!("story-protocol")}>
             <div aria-live="polite">
-                if let Some(rule) = new.first() {
+                if let Some(rule) = new_rules.first() {
                     <p>
-                        <mark>{ label!("story-new-rule", number = earlier.len() + 1, rule = rule.text) }</mark>
+                        <mark>{ label!("story-new-rule", number = earlier_rules.len() + 1, rule = rule.text) }</mark>
                     </p>
                 }
             </div>
-            if !earlier.is_empty() {
-                <details key={story_place.index}>
-                    <summary>{ label!("story-earlier-rules", count = earlier.len()) }</summary>
-                    <ol class="card">{ for earlier.iter().map(item) }</ol>
+            if !earlier_rules.is_empty() {
+                <details key={story_place.chapter_index}>
+                    <summary>{ label!("story-earlier-rules", count = earlier_rules.len()) }</summary>
+                    <ol class="card">{ for earlier_rules.iter().map(rule_item) }</ol>
                 </details>
             }
         </section>
@@ -62,7 +63,7 @@ fn rules(run: RunContext<'_>, story_place: StoryPlace<'_>) -> Html {
 
 /// Renders all of the student's rules, followed by a collapsed section with the paper's version.
 fn summary(story: &Story) -> Html {
-    let own_rule = |(index, chapter)| {
+    let student_rule_item = |(index, chapter)| {
         let text = story.text_of(chapter).rule.clone()?;
         Some(html! {
             <li>
@@ -70,7 +71,7 @@ fn summary(story: &Story) -> Html {
             </li>
         })
     };
-    let paper_rule = |rule: &FigureRule| {
+    let paper_rule_item = |rule: &FigureRule| {
         let href = story.chapters.iter().position(|chapter| chapter.id == rule.chapter).map(chapter_url);
         html! {
             <li>
@@ -82,14 +83,14 @@ fn summary(story: &Story) -> Html {
     };
     html! {
         <section class="story-figure" aria-label={label!("story-protocol")}>
-            <ol class="card">{ for story.chapters.iter().enumerate().filter_map(own_rule) }</ol>
+            <ol class="card">{ for story.chapters.iter().enumerate().filter_map(student_rule_item) }</ol>
             <details>
                 <summary>{ label!("story-figure") }</summary>
                 <div>
                     { for story.text.figure.iter().map(|figure_box| html! {
                         <div class="card">
                             <h2>{ figure_box.title.clone() }</h2>
-                            <ul>{ for figure_box.rules.iter().map(paper_rule) }</ul>
+                            <ul>{ for figure_box.rules.iter().map(paper_rule_item) }</ul>
                         </div>
                     }) }
                 </div>

@@ -7,7 +7,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::label;
 use crate::lesson::challenge::Tool;
-use crate::outcome::contest::tie_crash;
+use crate::outcome::contest::node_to_crash_for_tie;
 use crate::sim::Sim;
 
 const SANDBOX_TOOLS: [Tool; 5] = [Tool::Timeout, Tool::Write, Tool::Read, Tool::Crash, Tool::Partition];
@@ -34,64 +34,65 @@ fn partition_button() -> ToolButton {
 }
 
 /// The button for a kind of action. While the network is partitioned, *Partition* becomes *Heal*.
-pub fn button(kind: Tool, sim: &Sim) -> ToolButton {
+pub fn button(tool: Tool, sim: &Sim) -> ToolButton {
     // The sides of a partition are numbered from 0, and `last` is the highest number in use.
     let is_partitioned = sim.groups().last() > 0;
-    let on_node = ToolbarMsg::Use(NodeTool::OnNode(kind));
-    let (name, id, msg) = match kind {
-        Tool::Timeout => ("timeout", "action-force-timeout", on_node),
+    let pick_node_msg = ToolbarMsg::Use(NodeTool::OnNode(tool));
+    let (name, label_id, msg) = match tool {
+        Tool::Timeout => ("timeout", "action-force-timeout", pick_node_msg),
         Tool::Write => ("write", "action-write", ToolbarMsg::Use(NodeTool::Write)),
         Tool::Read => ("read", "action-read", ToolbarMsg::Read),
         Tool::Crash => ("crash", "action-crash", ToolbarMsg::Use(NodeTool::Crash)),
         Tool::Partition if is_partitioned => ("partition", "page-heal", ToolbarMsg::Heal),
         Tool::Partition => return partition_button(),
         Tool::Messages => ("messages", "toolbar-messages", ToolbarMsg::Messages),
-        Tool::Restart => ("restart", "action-restart", on_node),
-        Tool::Wipe => ("wipe", "toolbar-wipe", on_node),
-        Tool::Transfer => ("transfer", "action-transfer-leadership", on_node),
-        Tool::Voters => ("voters", "toolbar-voters", on_node),
-        Tool::Snapshot => ("snapshot", "details-take-a-snapshot", on_node),
-        Tool::Shutdown => ("shutdown", "details-shut-down", on_node),
-        Tool::Resume => ("resume", "action-resume", on_node),
-        Tool::Clock => ("clock", "details-clock-rate", on_node),
+        Tool::Restart => ("restart", "action-restart", pick_node_msg),
+        Tool::Wipe => ("wipe", "toolbar-wipe", pick_node_msg),
+        Tool::Transfer => ("transfer", "action-transfer-leadership", pick_node_msg),
+        Tool::Voters => ("voters", "toolbar-voters", pick_node_msg),
+        Tool::Snapshot => ("snapshot", "details-take-a-snapshot", pick_node_msg),
+        Tool::Shutdown => ("shutdown", "details-shut-down", pick_node_msg),
+        Tool::Resume => ("resume", "action-resume", pick_node_msg),
+        Tool::Clock => ("clock", "details-clock-rate", pick_node_msg),
         Tool::Durations | Tool::SyncInterval | Tool::Backup => {
             return ToolButton { name: "disks", text: label!("disks"), effect: Effect::ShowDisk(None) };
         }
     };
-    ToolButton { name, text: label!(id), effect: Effect::Toolbar(msg) }
+    ToolButton { name, text: label!(label_id), effect: Effect::Toolbar(msg) }
 }
 
 /// The buttons for a kind of action during a lesson's task. A task may need a second partition, so it keeps that button
 /// beside *Heal*.
-fn task_buttons(kind: Tool, sim: &Sim) -> Vec<ToolButton> {
+fn task_buttons(tool: Tool, sim: &Sim) -> Vec<ToolButton> {
     let is_partitioned = sim.groups().last() > 0;
-    if kind == Tool::Partition && is_partitioned {
-        vec![partition_button(), ToolButton { name: "heal", ..button(kind, sim) }]
+    if tool == Tool::Partition && is_partitioned {
+        vec![partition_button(), ToolButton { name: "heal", ..button(tool, sim) }]
     } else {
-        vec![button(kind, sim)]
+        vec![button(tool, sim)]
     }
 }
 
-pub fn buttons(run: RunContext<'_>, sim: &Sim) -> Vec<ToolButton> {
-    if run.lesson_player.has_task() {
-        let kinds = run.challenge_attempt().map_or(&SANDBOX_TOOLS[..], |attempt| &attempt.challenge.tools);
-        return kinds.iter().flat_map(|&kind| task_buttons(kind, sim)).collect();
+pub fn buttons(context: RunContext<'_>, sim: &Sim) -> Vec<ToolButton> {
+    if context.lesson_player.has_task() {
+        let tools = context.challenge_attempt().map_or(&SANDBOX_TOOLS[..], |attempt| &attempt.challenge.tools);
+        return tools.iter().flat_map(|&tool| task_buttons(tool, sim)).collect();
     }
     let add_node =
         ToolButton { name: "add-node", text: label!("toolbar-add-node"), effect: Effect::Toolbar(ToolbarMsg::AddNode) };
-    SANDBOX_TOOLS.into_iter().map(|kind| button(kind, sim)).chain([add_node]).collect()
+    SANDBOX_TOOLS.into_iter().map(|tool| button(tool, sim)).chain([add_node]).collect()
 }
 
 /// While *Force timeout* waits for its node: the ways to force several timeouts at once. A challenge has none.
-pub fn election_presets(run: RunContext<'_>) -> Vec<(ToolbarMsg, String)> {
-    let is_offered = run.toolbar.tool() == Some(NodeTool::OnNode(Tool::Timeout)) && run.challenge_attempt().is_none();
-    let Some(session) = run.session.filter(|_| is_offered) else { return Vec::new() };
+pub fn election_presets(context: RunContext<'_>) -> Vec<(ToolbarMsg, String)> {
+    let is_offered =
+        context.toolbar.tool() == Some(NodeTool::OnNode(Tool::Timeout)) && context.challenge_attempt().is_none();
+    let Some(session) = context.session.filter(|_| is_offered) else { return Vec::new() };
     // A tie may require a node to crash first. The label then names that node.
-    let tie = tie_crash(session.sim())
+    let tie_label = node_to_crash_for_tie(session.sim())
         .map_or_else(|| label!("toolbar-tie"), |id| label!("toolbar-tie-with-crash", node = node_label(session, id)));
     vec![
         (ToolbarMsg::TwoCandidates, label!("toolbar-two-candidates")),
-        (ToolbarMsg::Tie, tie),
+        (ToolbarMsg::Tie, tie_label),
         (ToolbarMsg::SplitVote, label!("toolbar-split-vote")),
     ]
 }

@@ -24,17 +24,18 @@ pub struct NodeViews {
 impl NodeViews {
     /// Brings both views up to the current moment, and reuses the observations that are still valid.
     #[must_use]
-    pub fn updated(self, run: RunContext<'_>) -> Self {
-        let update = |view: Option<NodeView>, session: Option<&Session>| {
-            let (session, node) =
-                session.zip(run.viewer()).filter(|(session, node)| node.0 < session.sim().replicas())?;
+    pub fn updated(self, run_context: RunContext<'_>) -> Self {
+        let update_view = |view: Option<NodeView>, session: Option<&Session>| {
+            let (session, node) = session
+                .zip(run_context.viewpoint_node())
+                .filter(|(session, node)| node.0 < session.sim().replicas())?;
             let mut observations = view.map_or_else(|| Observations::new(session, node), |view| view.observations);
             observations.catch_up(session, node);
             Some(NodeView { picture: Picture::observed(session, &observations), observations })
         };
         Self {
-            main: update(self.main, run.session),
-            compared: update(self.compared, run.compared_run.map(ComparedRun::session)),
+            main: update_view(self.main, run_context.session),
+            compared: update_view(self.compared, run_context.compared_run.map(ComparedRun::session)),
         }
     }
 }

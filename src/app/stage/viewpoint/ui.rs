@@ -1,7 +1,7 @@
 //! The switch between one node's view and the whole cluster.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::controls::{click_handler, switch};
+use crate::app::common::ui::controls::{click_handler, segmented_control};
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
@@ -10,21 +10,23 @@ use crate::label;
 use yew::prelude::*;
 
 /// The switch between the named node's view and the whole cluster. It emits true for the cluster.
-pub fn reveal_switch(node: String, is_revealed: bool, send: &Callback<bool>) -> Html {
+pub fn reveal_switch(node_name: String, is_revealed: bool, send: &Callback<bool>) -> Html {
     // Each option has its text, whether it is selected, and the value that it emits.
-    let options =
-        [(label!("viewpoint-own", node = node), !is_revealed, false), (label!("viewpoint-cluster"), is_revealed, true)];
-    switch(label!("viewpoint"), options, send)
+    let options = [
+        (label!("viewpoint-own", node = node_name), !is_revealed, false),
+        (label!("viewpoint-cluster"), is_revealed, true),
+    ];
+    segmented_control(label!("viewpoint"), options, send)
 }
 
 /// Takes the place of the toolbar, whose buttons would reveal the state of the cluster.
 pub fn viewpoint_bar(run: RunContext<'_>, viewpoint: Viewpoint, on_effect: &Callback<Effect>) -> Option<Html> {
     let (session, Viewpoint { node, is_revealed }) = (run.session?, viewpoint);
-    let name = wording::plain(session, &language().who(node));
-    let reveal = on_effect.reform(move |is_revealed| Effect::SetViewpoint(Some(Viewpoint { node, is_revealed })));
+    let node_name = wording::plain(session, &language().who(node));
+    let on_reveal = on_effect.reform(move |is_revealed| Effect::SetViewpoint(Some(Viewpoint { node, is_revealed })));
     Some(html! {
         <div class="toolbar viewpoint">
-            { reveal_switch(name, is_revealed, &reveal) }
+            { reveal_switch(node_name, is_revealed, &on_reveal) }
             if !run.chapter_selects_node() {
                 <Button
                     kind={ButtonKind::Quiet}

@@ -10,13 +10,13 @@ use crate::text::catalogue::shared;
 use crate::text::{Sentence, Terminology};
 
 /// Names an index, such as `index 5`, as a link to its entry. Index 0 precedes the first entry, so it is plain text.
-fn log_index(locale: Locale, terminology: &Terminology, index: u64) -> Sentence {
+fn describe_index(locale: Locale, terminology: &Terminology, index: u64) -> Sentence {
     index
         .checked_sub(1)
         .map_or_else(|| locale.numbered(terminology.place, 0).into(), |offset| locale.index(terminology, offset))
 }
 
-fn log_end(locale: Locale, terminology: &Terminology, LogEnd { epoch: term, end: index }: LogEnd) -> Sentence {
+fn describe_log_end(locale: Locale, terminology: &Terminology, LogEnd { epoch: term, end: index }: LogEnd) -> Sentence {
     if index == 0 {
         say!(locale, "raft-log-empty")
     } else {
@@ -24,13 +24,13 @@ fn log_end(locale: Locale, terminology: &Terminology, LogEnd { epoch: term, end:
             locale,
             "raft-log-end",
             term = locale.term(terminology, term),
-            index = log_index(locale, terminology, index)
+            index = describe_index(locale, terminology, index)
         )
     }
 }
 
 /// Describes a change of role. `leader` is the leader that the node knows, if any.
-fn role_change(
+fn describe_role_change(
     locale: Locale,
     node: ReplicaId,
     (from, to): (Option<RoleKind>, RoleKind),
@@ -75,7 +75,7 @@ fn role_change(
     }
 }
 
-fn members(locale: Locale, Configuration { voters, old, learners }: Configuration) -> Sentence {
+fn describe_members(locale: Locale, Configuration { voters, old, learners }: Configuration) -> Sentence {
     let voters = if old.is_empty() {
         say!(locale, "raft-voters", voters)
     } else {
@@ -84,7 +84,7 @@ fn members(locale: Locale, Configuration { voters, old, learners }: Configuratio
     if learners.is_empty() { voters } else { locale.paragraph([voters, say!(locale, "raft-learners", learners)]) }
 }
 
-fn client_response(locale: Locale, node: ReplicaId, response: ClientResponse) -> Sentence {
+fn describe_client_response(locale: Locale, node: ReplicaId, response: ClientResponse) -> Sentence {
     match response {
         ClientResponse::Done { value: Some(value), .. } => {
             say!(locale, "raft-response-value", node, value).by("D §6.3 · §6.4")
@@ -100,7 +100,7 @@ fn client_response(locale: Locale, node: ReplicaId, response: ClientResponse) ->
     }
 }
 
-fn change_ended(locale: Locale, node: ReplicaId, outcome: ChangeEnd) -> Sentence {
+fn describe_change_end(locale: Locale, node: ReplicaId, outcome: ChangeEnd) -> Sentence {
     match outcome {
         ChangeEnd::Committed { .. } => say!(locale, "raft-change-committed", node).by("D §4.1"),
         ChangeEnd::TimedOut => say!(locale, "raft-change-timed-out", node).by("D §4.2.1"),
@@ -113,24 +113,26 @@ fn change_ended(locale: Locale, node: ReplicaId, outcome: ChangeEnd) -> Sentence
 /// sentence without a source of its own cites the protocol's default.
 pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note: &Note) -> Sentence {
     let term_name = |term| locale.term(terminology, term);
-    let index_name = |index| log_index(locale, terminology, index);
-    let log = |end| log_end(locale, terminology, end);
+    let index_name = |index| describe_index(locale, terminology, index);
+    let describe_log = |end| describe_log_end(locale, terminology, end);
     let sentence = match *note {
         Note::Became { from, to, term, cause, leader } => {
-            role_change(locale, node, (from, to), term_name(term), cause, leader)
+            describe_role_change(locale, node, (from, to), term_name(term), cause, leader)
         }
         // This vote and the next break the standard rules, so they occur only if the user has changed those.
         Note::Granted { to, pre_vote, theirs, ours, .. } if theirs.is_behind(ours) => {
-            shared::voted_for_older(locale, node, to, pre_vote, log(theirs), log(ours)).by("Raft §5.4.1")
+            shared::voted_for_older(locale, node, to, pre_vote, describe_log(theirs), describe_log(ours))
+                .by("Raft §5.4.1")
         }
         Note::VotedAgain { to, before, term } => {
             shared::voted_again(locale, node, to, before, term_name(term)).by("Raft §5.2")
         }
         Note::Granted { to, term, pre_vote: true, theirs, .. } => {
-            say!(locale, "raft-pre-vote-granted", node, to, term = term_name(term), theirs = log(theirs)).by("D §9.6")
+            say!(locale, "raft-pre-vote-granted", node, to, term = term_name(term), theirs = describe_log(theirs))
+                .by("D §9.6")
         }
         Note::Granted { to, term, theirs, .. } => {
-            say!(locale, "event-vote-granted", node, to, term = term_name(term), theirs = log(theirs))
+            say!(locale, "event-vote-granted", node, to, term = term_name(term), theirs = describe_log(theirs))
                 .by("Raft §5.2 · §5.4.1")
         }
         Note::Refused { to, term, pre_vote, why: refusal, theirs, ours } => {
@@ -143,7 +145,8 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
                     say!(locale, "rejection-voted", other, term = term_name(term)).by("Raft §5.2")
                 }
                 Refusal::LogBehind => {
-                    say!(locale, "rejection-log-behind", theirs = log(theirs), ours = log(ours)).by("Raft §5.4.1")
+                    say!(locale, "rejection-log-behind", theirs = describe_log(theirs), ours = describe_log(ours))
+                        .by("Raft §5.4.1")
                 }
                 Refusal::LeaderLives => say!(locale, "rejection-leader-active").by("D §9.6"),
             };
@@ -154,8 +157,8 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
             say!(locale, "raft-ignored", node, from, term = term_name(term)).by("D §4.2.3 · Raft §6")
         }
         Note::Counted { from, granted, pre_vote, have, need } => {
-            let source = if pre_vote { "D §9.6" } else { "Raft §5.2" };
-            shared::vote_counted(locale, node, from, granted, pre_vote, (have, need)).by(source)
+            let citation = if pre_vote { "D §9.6" } else { "Raft §5.2" };
+            shared::vote_counted(locale, node, from, granted, pre_vote, (have, need)).by(citation)
         }
         Note::Lost { term } => say!(locale, "event-election-lost", node, term = term_name(term)).by("Raft §5.2"),
         Note::Late { from } => say!(locale, "event-late-response", node, from).by("Raft §5.1"),
@@ -224,11 +227,15 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
         Note::CatchingUp { whom: nodes, goal: index } => {
             say!(locale, "raft-catching-up", nodes, index = index_name(index)).by("D §4.2.1")
         }
-        Note::Members { index, configuration } => {
-            say!(locale, "raft-members", node, index = index_name(index), members = members(locale, configuration))
-                .by("D §4.1")
-        }
-        Note::ChangeEnded { how: end } => change_ended(locale, node, end),
+        Note::Members { index, configuration } => say!(
+            locale,
+            "raft-members",
+            node,
+            index = index_name(index),
+            members = describe_members(locale, configuration)
+        )
+        .by("D §4.1"),
+        Note::ChangeEnded { how: end } => describe_change_end(locale, node, end),
         // The snapshot covers the entries up to `last`, and the log is discarded up to `base`.
         Note::SnapshotTaken { last, base } => {
             say!(locale, "raft-snapshot-taken", node, last = index_name(last), base = index_name(base)).by("Raft §7")
@@ -250,7 +257,7 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
         Note::PassedOn { to } => say!(locale, "raft-forwarded", node, to).by("D §3.10"),
         Note::AsksForReadIndex { to } => say!(locale, "raft-asks-for-read-index", node, to).by("D §6.4"),
         Note::ReadWaits => say!(locale, "raft-read-waits", node).by("D §6.4"),
-        Note::Answered { answer: response } => client_response(locale, node, response),
+        Note::Answered { answer: response } => describe_client_response(locale, node, response),
     };
     if sentence.reference.is_empty() { sentence.by(terminology.source) } else { sentence }
 }

@@ -7,7 +7,7 @@ use crate::text::catalogue::locale::{Locale, Localized};
 
 pub fn explain(locale: Locale, note: &Note) -> &'static str {
     match note {
-        Note::Became { cause, .. } => transition(locale, *cause),
+        Note::Became { cause, .. } => explain_role_change(locale, *cause),
         Note::Granted { .. } | Note::Refused { why: Refusal::LogBehind, .. } => {
             locale.label("raft-why-election-restriction")
         }
@@ -60,7 +60,7 @@ pub fn explain(locale: Locale, note: &Note) -> &'static str {
 }
 
 /// The rule behind a change of role.
-fn transition(locale: Locale, cause: Cause) -> &'static str {
+fn explain_role_change(locale: Locale, cause: Cause) -> &'static str {
     match cause {
         Cause::ElectionTimeout => locale.label("raft-why-election-timeout"),
         Cause::MajorityWould => locale.label("raft-why-pre-vote"),

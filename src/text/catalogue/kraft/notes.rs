@@ -9,7 +9,7 @@ use crate::text::catalogue::shared;
 use crate::text::{Sentence, Terminology};
 
 /// Describes a change of role. `leader` is the leader that the node knows, if any.
-fn role_change(
+fn describe_role_change(
     locale: Locale,
     node: ReplicaId,
     (from, to): (Option<RoleKind>, RoleKind),
@@ -68,28 +68,31 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
     let epoch_name = |epoch| locale.term(terminology, epoch);
     let offset_name = |offset| locale.index(terminology, offset);
     // Describes a log by where it ends.
-    let log = |LogEnd { epoch, end }| say!(locale, "kraft-log-end", epoch = epoch_name(epoch), end);
+    let describe_log = |LogEnd { epoch, end }| say!(locale, "kraft-log-end", epoch = epoch_name(epoch), end);
     let sentence = match *note {
         Note::Became { from, to, epoch, cause, leader } => {
-            role_change(locale, node, (from, to), epoch_name(epoch), cause, leader)
+            describe_role_change(locale, node, (from, to), epoch_name(epoch), cause, leader)
         }
         // This vote and the next break the standard rules, so they occur only if the user has changed those.
         Note::Granted { to, pre_vote, theirs, ours, .. } if theirs.is_behind(ours) => {
-            shared::voted_for_older(locale, node, to, pre_vote, log(theirs), log(ours)).by("KIP-595 · Raft §5.4.1")
+            shared::voted_for_older(locale, node, to, pre_vote, describe_log(theirs), describe_log(ours))
+                .by("KIP-595 · Raft §5.4.1")
         }
         Note::VotedAgain { to, before, epoch } => shared::voted_again(locale, node, to, before, epoch_name(epoch)),
         Note::Granted { to, epoch, pre_vote: true, theirs, .. } => {
-            say!(locale, "kraft-pre-vote-granted", node, to, epoch = epoch_name(epoch), theirs = log(theirs))
+            say!(locale, "kraft-pre-vote-granted", node, to, epoch = epoch_name(epoch), theirs = describe_log(theirs))
                 .by("KIP-996")
         }
         Note::Granted { to, epoch: term, theirs, .. } => {
-            say!(locale, "event-vote-granted", node, to, term = epoch_name(term), theirs = log(theirs))
+            say!(locale, "event-vote-granted", node, to, term = epoch_name(term), theirs = describe_log(theirs))
                 .by("KIP-595 · Raft §5.4.1")
         }
         Note::Refused { to, epoch: term, pre_vote, why: refusal, theirs, ours } => {
             let reason = match refusal {
-                Refusal::LogBehind => say!(locale, "rejection-log-behind", theirs = log(theirs), ours = log(ours))
-                    .by("KIP-595 · Raft §5.4.1"),
+                Refusal::LogBehind => {
+                    say!(locale, "rejection-log-behind", theirs = describe_log(theirs), ours = describe_log(ours))
+                        .by("KIP-595 · Raft §5.4.1")
+                }
                 Refusal::VotedFor(other) => {
                     say!(locale, "rejection-voted", other, term = epoch_name(term)).by("KIP-595 · Raft §5.2")
                 }

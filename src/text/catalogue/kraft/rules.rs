@@ -8,7 +8,7 @@ use crate::text::catalogue::locale::{Locale, Localized};
 
 pub fn explain(locale: Locale, note: &Note) -> &'static str {
     match note {
-        Note::Became { cause, .. } => transition(locale, *cause),
+        Note::Became { cause, .. } => explain_role_change(locale, *cause),
         Note::Refused { why: Refusal::LogBehind, .. } | Note::Granted { .. } => {
             locale.label("kraft-why-election-restriction")
         }
@@ -53,7 +53,7 @@ pub fn explain(locale: Locale, note: &Note) -> &'static str {
 }
 
 /// The rule behind a change of role.
-fn transition(locale: Locale, cause: Cause) -> &'static str {
+fn explain_role_change(locale: Locale, cause: Cause) -> &'static str {
     match cause {
         Cause::ElectionTimeout | Cause::FetchTimeout | Cause::NoPreVote => locale.label("kraft-why-timeout"),
         Cause::Removed => locale.label("kraft-why-removed"),

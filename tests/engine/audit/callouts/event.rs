@@ -138,7 +138,7 @@ impl Event<'_> {
     }
 
     pub fn counted(&self) -> Nodes {
-        nodes(self.callout.reason.counted)
+        nodes(self.callout.reason.counted_nodes)
     }
 
     /// The voters that have rejected the node's election or pre-vote, including the one whose response it has just counted.

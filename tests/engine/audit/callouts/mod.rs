@@ -125,7 +125,7 @@ fn audit_run(mut run: Run, report: &mut Report) {
         has_heard_leader.extend(of_leaders.map(|request| request.to));
         has_heard_leader.retain(|&id| after.replica(id).is_some());
         let is_delayed = disks::is_split_by_work(&session);
-        if let Some(callout) = &Callout::last(&session) {
+        if let Some(callout) = &Callout::for_last_event(&session) {
             // A message that has waited for a disk is one of those delivered earlier.
             let current = &received[if received.len() > earlier { earlier } else { 0 }..];
             let event = Event {

@@ -43,10 +43,10 @@ pub enum Repair {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Cause {
     TooFewRunning {
-        running: u32,
-        need: u32,
+        running_count: u32,
+        needed_count: u32,
         /// During a membership change, the voter set in which too few are running.
-        set: Option<JointSet>,
+        joint_set: Option<JointSet>,
         repair: Repair,
     },
     /// These voters have lost their disks, and the rest are no majority.
@@ -70,7 +70,7 @@ pub enum Cause {
     OutdatedLog {
         node: ReplicaId,
         /// The voters whose logs are more up-to-date than that of `node`.
-        ahead: ReplicaSet,
+        voters_ahead: ReplicaSet,
         repair: Repair,
     },
     /// These voters reject candidates, and their own logs do not list them as voters yet.
@@ -87,21 +87,21 @@ pub enum Cause {
     SlowWork(SlowNodes),
     /// A round trip takes at least as long as the shortest timeout.
     Latency {
-        round_trip: u64,
-        timeout: u32,
+        round_trip_ms: u64,
+        timeout_ms: u32,
     },
     /// Acknowledgements are slow, but the leader is stable, so no timeout is at fault.
     SlowAcknowledgements {
-        round_trip: u64,
+        round_trip_ms: u64,
     },
     /// The heartbeat interval, or the time that a Fetch waits at the leader, is too long for the timeout.
     IdleInterval {
-        interval: u32,
-        timeout: u32,
+        interval_ms: u32,
+        timeout_ms: u32,
     },
     /// The range of election timeouts is so narrow that candidates keep splitting the vote.
     NarrowTimeouts {
-        spread: u32,
+        spread_ms: u32,
     },
     /// These nodes' clocks run much too fast or too slow.
     Clocks(ReplicaSet),
@@ -122,8 +122,8 @@ pub enum Cause {
     /// excludes the real leader.
     MisdirectedClient {
         client: u8,
-        by: ReplicaId,
-        to: ReplicaId,
+        redirecting_node: ReplicaId,
+        named_leader: ReplicaId,
     },
     DisconnectedClient {
         client: u8,

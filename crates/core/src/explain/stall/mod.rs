@@ -21,7 +21,7 @@ pub fn without_quorum(sim: &Sim) -> Option<Stall> {
 
 /// Whether a cluster makes no progress, for whatever reason.
 pub(crate) fn has_symptom(sim: &Sim, past: Past<'_>) -> bool {
-    connectivity::prevents_commits(sim) || symptom::observe(sim, past).is_some()
+    connectivity::prevents_commits(sim) || symptom::detect_symptom(sim, past).is_some()
 }
 
 /// What is wrong with a cluster, and why. `None` if it makes progress, or no cause is found.
@@ -29,10 +29,11 @@ pub fn diagnose(sim: &Sim, past: Past<'_>) -> Option<Stall> {
     if connectivity::prevents_commits(sim) {
         return without_quorum(sim);
     }
-    let symptom = symptom::observe(sim, past)?;
+    let symptom = symptom::detect_symptom(sim, past)?;
     // `protocol::cause` reasons from the standard rules, so its result does not hold if a rule is replaced by a
     // variant.
-    let is_standard = sim.settings().protocol.variants().next().is_none();
-    let cause = connectivity::cause(sim).or_else(|| protocol::cause(sim, past, symptom).filter(|_| is_standard))?;
+    let has_standard_rules = sim.settings().protocol.variants().next().is_none();
+    let cause =
+        connectivity::cause(sim).or_else(|| protocol::cause(sim, past, symptom).filter(|_| has_standard_rules))?;
     Some(Stall { symptom, cause })
 }

@@ -15,19 +15,26 @@ use crate::sim::{MarkKind, Sim, client_id};
 
 /// Detects a client that never reaches the leader. Starting at `first_target`, the client tries the leader that each
 /// node names, or else the next node.
-fn misdirected_client(sim: &Sim, client: u8, first: ReplicaId, leader: ReplicaId) -> Option<Cause> {
+fn misdirected_client(sim: &Sim, client: u8, first_target: ReplicaId, leader: ReplicaId) -> Option<Cause> {
     let leader_hint = |id| {
         let endpoint = client_id(client);
-        let answers = is_running(sim, id) && link_repair(sim, endpoint, id).is_none();
-        sim.status(id)?.leader.filter(|&to| answers && to != id)
+        let can_respond = is_running(sim, id) && link_repair(sim, endpoint, id).is_none();
+        sim.status(id)?.leader.filter(|&hinted_leader| can_respond && hinted_leader != id)
     };
     let next_attempt = |&id: &ReplicaId| Some(leader_hint(id).unwrap_or(ReplicaId((id.0 + 1) % sim.replicas())));
     // The route must repeat a node within one attempt per node. Its second half therefore consists of the loop in which
     // the client ends up.
     let node_count = usize::from(sim.replicas());
-    let route: Vec<_> = std::iter::successors(Some(first), next_attempt).take(2 * node_count).collect();
-    let (by, to) = route[node_count..].iter().find_map(|&by| Some((by, leader_hint(by)?)))?;
-    (!route.contains(&leader)).then_some(Cause::MisdirectedClient { client, by, to })
+    let attempted_nodes: Vec<_> =
+        std::iter::successors(Some(first_target), next_attempt).take(2 * node_count).collect();
+    let (redirecting_node, hinted_leader) = attempted_nodes[node_count..]
+        .iter()
+        .find_map(|&redirecting_node| Some((redirecting_node, leader_hint(redirecting_node)?)))?;
+    (!attempted_nodes.contains(&leader)).then_some(Cause::MisdirectedClient {
+        client,
+        redirecting_node,
+        named_leader: hinted_leader,
+    })
 }
 
 /// A cause that leaves a leader in place, but keeps it from committing.
@@ -40,7 +47,7 @@ fn leader_cause(sim: &Sim) -> Option<Cause> {
         let mut peers = replica.peers().unwrap_or_default().into_iter();
         peers.any(|peer| peer.id == id && peer.matched > sim.log(id).map(Log::end_offset))
     };
-    let stuck_client = (0..).zip(sim.clients()).find_map(|(client, state)| {
+    let client_cause = (0..).zip(sim.clients()).find_map(|(client, state)| {
         let presumed_leader = state.believes();
         link_repair(sim, client_id(client), leader)
             .map(|repair| Cause::DisconnectedClient { client, repair })
@@ -54,8 +61,8 @@ fn leader_cause(sim: &Sim) -> Option<Cause> {
         })
     } else if has_cancelled_timer(sim, leader) {
         Some(Cause::CancelledTimers(ReplicaSet::only(leader)))
-    } else if stuck_client.is_some() && !has_uncommitted {
-        stuck_client
+    } else if client_cause.is_some() && !has_uncommitted {
+        client_cause
     } else if has_uncommitted && replica.log().last_epoch() < term {
         Some(Cause::OlderEntries)
     } else {
@@ -71,13 +78,13 @@ fn candidate_cause(sim: &Sim, now_us: u64) -> Option<Cause> {
     for node in running_nodes_where(sim, |id| is_connected(sim, id))?.iter() {
         match prospect(sim, now_us, node).because {
             QuestionAnswer::LogBehind { ahead, .. } => {
-                cause = cause.or(Some(Cause::OutdatedLog { node, ahead, repair: suggested_repair(sim) }));
+                cause = cause.or(Some(Cause::OutdatedLog { node, voters_ahead: ahead, repair: suggested_repair(sim) }));
             }
             // Voters that still trust a leader normally time out. One that does not know that it is a voter never
             // starts an election.
             QuestionAnswer::OthersFollow { refusing, .. } | QuestionAnswer::LeaseActive { refusing } => {
-                let unaware = unaware_voters(sim).intersection(refusing);
-                return (!unaware.is_empty()).then_some(Cause::UnawareVoters(unaware));
+                let unaware_nodes = unaware_voters(sim).intersection(refusing);
+                return (!unaware_nodes.is_empty()).then_some(Cause::UnawareVoters(unaware_nodes));
             }
             QuestionAnswer::IsObserver => {}
             _ => return None,
@@ -88,7 +95,7 @@ fn candidate_cause(sim: &Sim, now_us: u64) -> Option<Cause> {
 
 /// A node that keeps starting elections because no leader's messages reach it.
 fn disruption_cause(sim: &Sim, past: Past<'_>) -> Option<Cause> {
-    let recent_marks = past.window(sim);
+    let recent_marks = past.marks_in_window(sim);
     let candidacy_count = |node| {
         let is_candidacy = |kind| matches!(kind, MarkKind::Became { role: RoleKind::Candidate, .. });
         recent_marks.iter().filter(|mark| mark.replica == node && is_candidacy(mark.what)).count()
@@ -116,7 +123,8 @@ pub(super) fn cause(sim: &Sim, past: Past<'_>, symptom: Symptom) -> Option<Cause
     // An isolated leader whose followers have left does not block an election, so the question is why they elect no
     // successor.
     if let Some(leader) = abandoned_leader(sim).filter(|_| symptom == Symptom::NoCommits) {
-        let obstacle = candidate_cause(sim, past.now_us).or_else(|| timing::cause(sim, past.now_us, Symptom::NoLeader));
+        let obstacle = candidate_cause(sim, past.now_us)
+            .or_else(|| timing::most_severe_cause(sim, past.now_us, Symptom::NoLeader));
         return obstacle.or(Some(Cause::NoSuccessor { leader, repair: suggested_repair(sim) }));
     }
     let proven_cause = match symptom {
@@ -124,5 +132,7 @@ pub(super) fn cause(sim: &Sim, past: Past<'_>, symptom: Symptom) -> Option<Cause
         Symptom::NoLeader => candidate_cause(sim, past.now_us),
         Symptom::UnstableLeader | Symptom::CannotCommit => None,
     };
-    proven_cause.or_else(|| disruption_cause(sim, past)).or_else(|| timing::cause(sim, past.now_us, symptom))
+    proven_cause
+        .or_else(|| disruption_cause(sim, past))
+        .or_else(|| timing::most_severe_cause(sim, past.now_us, symptom))
 }

@@ -28,11 +28,11 @@ pub(super) const fn is_election(mark: &Mark) -> bool {
 impl<'a> Past<'a> {
     /// The time of the user's last action other than a write or a read, such as a crash; 0 if there was none.
     fn last_interference_us(self) -> u64 {
-        self.actions.iter().rfind(|placed| !is_client_request(&placed.command)).map_or(0, |placed| placed.at_us)
+        self.actions.iter().rfind(|action| !is_client_request(&action.command)).map_or(0, |action| action.at_us)
     }
 
     /// The marks of the period in which elections are counted.
-    pub(super) fn window(self, sim: &Sim) -> &'a [Mark] {
+    pub(super) fn marks_in_window(self, sim: &Sim) -> &'a [Mark] {
         let length_us = WINDOW_TIMEOUTS * sim.settings().protocol.longest_timeout_us();
         let start_us = self.now_us.saturating_sub(length_us).max(self.last_interference_us());
         &self.marks[self.marks.partition_point(|mark| mark.at_us <= start_us)..]
@@ -41,45 +41,45 @@ impl<'a> Past<'a> {
 
 /// Whether the last elected leader was still in office at the start of `recent_marks`, which must be a suffix of
 /// `marks` that contains no election.
-fn led_until_recently(marks: &[Mark], recent: &[Mark]) -> bool {
-    let Some(election) = marks.iter().rposition(is_election) else { return false };
-    let leader = marks[election].replica;
+fn led_until_recently(marks: &[Mark], recent_marks: &[Mark]) -> bool {
+    let Some(election_index) = marks.iter().rposition(is_election) else { return false };
+    let leader = marks[election_index].replica;
     let ends_leadership =
         |mark: &Mark| mark.replica == leader && matches!(mark.what, MarkKind::Became { .. } | MarkKind::Stopped);
-    marks[election + 1..marks.len() - recent.len()].iter().all(|mark| !ends_leadership(mark))
+    marks[election_index + 1..marks.len() - recent_marks.len()].iter().all(|mark| !ends_leadership(mark))
 }
 
 /// Whether an entry or a client has been waiting for a commit since `since_us`.
 fn has_waiting_request(sim: &Sim, past: Past<'_>, since_us: u64) -> bool {
     let is_commit = |mark: &&Mark| matches!(mark.what, MarkKind::Committed { .. });
-    let committed_us = past.marks.iter().rfind(is_commit).map_or(0, |mark| mark.at_us);
-    let later_actions = &past.actions[past.actions.partition_point(|placed| placed.at_us < committed_us)..];
+    let last_commit_us = past.marks.iter().rfind(is_commit).map_or(0, |mark| mark.at_us);
+    let later_actions = &past.actions[past.actions.partition_point(|action| action.at_us < last_commit_us)..];
     let first_request_us =
-        later_actions.iter().find(|placed| is_client_request(&placed.command)).map_or(0, |placed| placed.at_us);
+        later_actions.iter().find(|action| is_client_request(&action.command)).map_or(0, |action| action.at_us);
     let leader_log = sim.leader().and_then(|(id, _)| sim.log(id));
-    let has_entry = leader_log.is_some_and(|log| log.end_offset() > committed_end(sim));
+    let has_uncommitted_entry = leader_log.is_some_and(|log| log.end_offset() > committed_end(sim));
     // `every_us` is the interval of a client's automatic writes, or 0 if it makes none. A client that writes at least
     // once per timeout always counts as waiting.
     let is_waiting = |client: &ClientState| match client.every_us() {
         0 => client.requests().next_back().is_some_and(|request| !request.is_settled()),
         every_us => every_us <= sim.settings().protocol.longest_timeout_us(),
     };
-    committed_us.max(first_request_us) <= since_us && (has_entry || sim.clients().iter().any(is_waiting))
+    last_commit_us.max(first_request_us) <= since_us && (has_uncommitted_entry || sim.clients().iter().any(is_waiting))
 }
 
 /// The symptom that the recent past shows. `None` if there is none, or if the cluster has not had time to recover yet.
-pub(super) fn observe(sim: &Sim, past: Past<'_>) -> Option<Symptom> {
-    let window = past.window(sim);
-    if window.iter().filter(|mark| is_election(mark)).count() >= ELECTIONS_MAX {
+pub(super) fn detect_symptom(sim: &Sim, past: Past<'_>) -> Option<Symptom> {
+    let window_marks = past.marks_in_window(sim);
+    if window_marks.iter().filter(|mark| is_election(mark)).count() >= ELECTIONS_MAX {
         return Some(Symptom::UnstableLeader);
     }
     let since_us = past.now_us.checked_sub(GRACE_TIMEOUTS * sim.settings().protocol.longest_timeout_us())?;
-    let recent = &window[window.partition_point(|mark| mark.at_us <= since_us)..];
-    if past.last_interference_us() > since_us || recent.iter().any(is_election) {
+    let recent_marks = &window_marks[window_marks.partition_point(|mark| mark.at_us <= since_us)..];
+    if past.last_interference_us() > since_us || recent_marks.iter().any(is_election) {
         return None;
     }
     match sim.leader() {
         Some(_) => has_waiting_request(sim, past, since_us).then_some(Symptom::NoCommits),
-        None => (!led_until_recently(past.marks, recent)).then_some(Symptom::NoLeader),
+        None => (!led_until_recently(past.marks, recent_marks)).then_some(Symptom::NoLeader),
     }
 }

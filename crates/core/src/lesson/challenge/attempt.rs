@@ -6,7 +6,7 @@
 //! A *case* is one version of the task, with other nodes in the key roles. Each retry begins a new *round*, which has
 //! the next case or seed.
 
-use super::{Challenge, Help, Outcome, is_manual};
+use super::{Challenge, Help, Outcome, is_student_action};
 use crate::executor::NEVER;
 use crate::session::Session;
 
@@ -19,13 +19,13 @@ pub struct Attempt {
     full_challenge: Challenge,
     /// Whether the student always gets the original task. Assignments that were created without cases need this.
     ignores_cases: bool,
-    /// Selects one of [`Challenge::rounds`].
+    /// Selects one of [`Challenge::cases_and_seeds`].
     round: usize,
-    pub help: Help,
+    pub help_received: Help,
     /// The protocol configuration that the student has chosen, as an index into [`Challenge::runs`].
-    pub setting: usize,
+    pub setting_index: usize,
     /// The number of the hint on display, from 1; 0 if none is shown.
-    pub hint: usize,
+    pub hint_number: usize,
     failure: Option<Failure>,
 }
 
@@ -47,7 +47,7 @@ struct Failure {
 fn checksum(session: &Session) -> u32 {
     const CRC: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC);
     let mut run = session.run().rewound();
-    run.commands = session.actions().iter().copied().filter(is_manual).collect();
+    run.commands = session.actions().iter().copied().filter(is_student_action).collect();
     CRC.checksum(run.to_link().as_bytes())
 }
 
@@ -60,7 +60,7 @@ impl Attempt {
 
     /// Switches to the case and seed of a round. After the last round, they repeat.
     fn select_round(&mut self, round: usize, ignores_cases: bool) {
-        let rounds = self.full_challenge.rounds(ignores_cases);
+        let rounds = self.full_challenge.cases_and_seeds(ignores_cases);
         if let Some((challenge, seed)) = round.checked_rem(rounds.len()).map(|index| rounds[index]) {
             (self.challenge, self.seed, self.round) = (challenge.clone(), seed, round);
         }
@@ -69,7 +69,11 @@ impl Attempt {
     /// Switches to the round with this seed, which is sought among the cases first, and then in the original task.
     fn select_seed(&mut self, seed: u64) {
         for ignores_cases in [false, true] {
-            if let Some(round) = self.full_challenge.rounds(ignores_cases).iter().position(|&(_, other)| other == seed)
+            if let Some(round) = self
+                .full_challenge
+                .cases_and_seeds(ignores_cases)
+                .iter()
+                .position(|&(_, round_seed)| round_seed == seed)
             {
                 return self.select_round(round, ignores_cases);
             }
@@ -85,65 +89,65 @@ impl Attempt {
     }
 
     /// Sets up the attempt for a student, with the help that they have had so far.
-    pub fn assign(&mut self, round: usize, ignores_cases: bool, help: Help) {
-        (self.ignores_cases, self.help) = (ignores_cases, help);
+    pub fn assign(&mut self, round: usize, ignores_cases: bool, help_received: Help) {
+        (self.ignores_cases, self.help_received) = (ignores_cases, help_received);
         self.select_round(round, ignores_cases);
-        self.skip_shown();
+        self.skip_revealed_cases();
     }
 
     /// Moves on to a case whose solution has not been shown, if one is left.
-    pub fn skip_shown(&mut self) {
+    pub fn skip_revealed_cases(&mut self) {
         for _ in 0..self.full_challenge.cases.len() {
-            if self.help.shown.contains(&self.seed) {
+            if self.help_received.shown.contains(&self.seed) {
                 self.select_round(self.round + 1, self.ignores_cases);
             }
         }
     }
 
     /// Returns to the case whose solution was shown last.
-    pub fn return_to_shown(&mut self) {
-        if let Some(&seed) = self.help.shown.last() {
+    pub fn return_to_revealed_case(&mut self) {
+        if let Some(&seed) = self.help_received.shown.last() {
             self.select_seed(seed);
         }
     }
 
     /// Shows the next hint, or hides the last one.
-    pub fn show_next_hint(&mut self, count: usize) {
-        self.hint = (self.hint + 1) % (count + 1);
-        self.help.hints = self.help.hints.max(self.hint);
+    pub fn show_next_hint(&mut self, hint_count: usize) {
+        self.hint_number = (self.hint_number + 1) % (hint_count + 1);
+        self.help_received.hints = self.help_received.hints.max(self.hint_number);
     }
 
     /// The cluster as the student receives it.
     pub fn start(&self) -> Option<Session> {
-        self.challenge.start(self.setting, self.seed())
+        self.challenge.start(self.setting_index, self.seed())
     }
 
     /// The solution's run, positioned at the start of the challenge. The rest of the solution is already recorded.
     pub fn solution(&self) -> Option<Session> {
-        let start = self.challenge.start(self.challenge.setting, self.seed())?.position();
+        let start_position = self.challenge.start(self.challenge.setting, self.seed())?.position();
         let (mut session, _) = self.challenge.solve(self.seed())?;
-        session.seek(start);
+        session.seek(start_position);
         // Rebuilds the recent events that the page displays.
         session.look_back();
         Some(session)
     }
 
     /// Starts again with the given setting and the same seed.
-    pub const fn choose_setting(&mut self, setting: usize) {
-        (self.setting, self.failure) = (setting, None);
+    pub const fn choose_setting(&mut self, setting_index: usize) {
+        (self.setting_index, self.failure) = (setting_index, None);
     }
 
     /// Starts again with the next case or seed. The hint is hidden, because it could give the new case away.
     pub fn retry(&mut self) {
         self.select_round(self.round + 1, self.ignores_cases);
-        self.hint = 0;
+        self.hint_number = 0;
         self.choose_setting(0);
     }
 
     /// Takes the seed and the setting from a stored attempt.
-    pub fn adopt(&mut self, session: &Session) {
+    pub fn restore_from(&mut self, session: &Session) {
         self.select_seed(session.base().seed);
-        self.setting = self.challenge.setting_of(session.base()).unwrap_or(0);
+        self.setting_index = self.challenge.setting_of(session.base()).unwrap_or(0);
     }
 
     pub fn failure(&self) -> Option<Outcome> {
@@ -165,7 +169,7 @@ impl Attempt {
     /// action is left and waiting would not solve it.
     pub fn update_outcome(&mut self, session: &Session, is_paused: bool) -> Option<Outcome> {
         let (position, action_count) =
-            (session.position(), session.actions().iter().filter(|placed| is_manual(placed)).count());
+            (session.position(), session.actions().iter().filter(|action| is_student_action(action)).count());
         // The attempt reopens if the student undoes an action, or rewinds to before both the failure and its obstacle.
         // If they ran out of actions, rewinding must also give one back.
         self.failure.take_if(|failure| {
@@ -194,7 +198,7 @@ impl Attempt {
             unmet_check: self.challenge.unmet_check(session),
         });
         if outcome != Outcome::Solved {
-            self.help.record_failure(checksum(session));
+            self.help_received.record_failure(checksum(session));
         }
         Some(outcome)
     }
@@ -211,15 +215,15 @@ impl Attempt {
         let until_us = if is_new_setting { NEVER } else { session.playhead_us() + turn_ms * 1_000 };
         let mut lookahead = session.clone();
         let outcome = self.challenge.play(&mut lookahead, until_us);
-        let end = lookahead.position();
+        let turn_end_position = lookahead.position();
         if outcome.is_some() {
-            return end;
+            return turn_end_position;
         }
         let is_failing = self.challenge.failures.iter().any(|check| check.holds(&lookahead, self.challenge.start_us()));
         if self.challenge.play_to_end(&mut lookahead) == Outcome::Solved || is_failing {
             lookahead.position()
         } else {
-            end
+            turn_end_position
         }
     }
 }

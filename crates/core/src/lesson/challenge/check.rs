@@ -65,34 +65,36 @@ impl Check {
     #[must_use]
     pub fn holds(&self, session: &Session, start_us: u64) -> bool {
         let (sim, now_us) = (session.sim(), session.sim().now_us());
-        let id = |node: u8| ReplicaId(node.saturating_sub(1));
+        let id_of = |node_number: u8| ReplicaId(node_number.saturating_sub(1));
         // Marks are the run's notable events, such as commits and role changes. After a rewind, some lie in the future.
         let marks = session.marks();
         let marks = &marks[..marks.partition_point(|mark| mark.step <= session.position())];
         // The student's first action can happen at the start time itself, and the setup ends before it.
         let (setup_marks, marks) = marks.split_at(marks.partition_point(|mark| mark.at_us < start_us));
-        let newest_first = || marks.iter().rev();
+        let marks_newest_first = || marks.iter().rev();
         let is_commit = |kind| matches!(kind, MarkKind::Committed { .. });
         match *self {
             Self::Is(condition) => session.holds(condition, setup_marks.last().map_or(0, |mark| mark.step)),
             Self::Not(ref check) => !check.holds(session, start_us),
-            Self::Down(node) => sim.replica(id(node)).is_none(),
-            Self::Voter(node) => sim.voters().contains(id(node)),
-            Self::CaughtUp(node) => (sim.replica(id(node)).and_then(|replica| replica.status().committed))
-                .is_some_and(|end| end + 1 >= sim.committed_log().end_offset()),
-            Self::HasSnapshot(node) => sim.latest_snapshot(id(node)).is_some(),
-            Self::TimedOut(node) => sim.ended(id(node)) == Some(ShutdownOutcome::TimedOut),
-            Self::Progress => newest_first()
+            Self::Down(node_number) => sim.replica(id_of(node_number)).is_none(),
+            Self::Voter(node_number) => sim.voters().contains(id_of(node_number)),
+            Self::CaughtUp(node_number) => {
+                (sim.replica(id_of(node_number)).and_then(|replica| replica.status().committed))
+                    .is_some_and(|committed_end| committed_end + 1 >= sim.committed_log().end_offset())
+            }
+            Self::HasSnapshot(node_number) => sim.latest_snapshot(id_of(node_number)).is_some(),
+            Self::TimedOut(node_number) => sim.ended(id_of(node_number)) == Some(ShutdownOutcome::TimedOut),
+            Self::Progress => marks_newest_first()
                 .take_while(|mark| !matches!(mark.what, MarkKind::Fault | MarkKind::Stopped))
                 .any(|mark| is_commit(mark.what)),
             Self::Steady(seconds) => session.leader().is_some_and(|(leader, _)| {
-                let election =
-                    newest_first().find(|mark| mark.replica == leader && matches!(mark.what, MarkKind::Became { .. }));
+                let election = marks_newest_first()
+                    .find(|mark| mark.replica == leader && matches!(mark.what, MarkKind::Became { .. }));
                 now_us >= election.map_or(start_us, |mark| mark.at_us) + seconds * SECOND_US
             }),
             Self::Commits(count) => {
-                let recent = newest_first().take_while(|mark| mark.at_us + RATE_WINDOW_US > now_us);
-                recent.filter(|mark| is_commit(mark.what)).count() as u64 >= count
+                let recent_marks = marks_newest_first().take_while(|mark| mark.at_us + RATE_WINDOW_US > now_us);
+                recent_marks.filter(|mark| is_commit(mark.what)).count() as u64 >= count
             }
             Self::Returned(value) => (sim.clients().iter()).any(|client| {
                 client.requests().any(|request| request.want == ClientOperation::Read && request.result == Some(value))
@@ -100,11 +102,13 @@ impl Check {
             Self::Sent(count) => u64::from(sim.sent().iter().sum::<u32>()) > count,
             Self::Elapsed(seconds) => now_us >= start_us + seconds * SECOND_US,
             Self::Flaw(flaw) => flaw.holds(session),
-            Self::Running(count) => sim.ids().filter_map(|id| sim.replica(id)).count() == count,
-            Self::Isolated(node) => sim.ids().all(|other| other == id(node) || sim.groups().are_apart(other, id(node))),
+            Self::Running(count) => sim.ids().filter_map(|id_of| sim.replica(id_of)).count() == count,
+            Self::Isolated(node_number) => {
+                sim.ids().all(|other| other == id_of(node_number) || sim.groups().are_apart(other, id_of(node_number)))
+            }
             Self::BidWaits => receipts(session).iter().any(|receipt| receipt.status == Status::Waiting),
-            Self::Refusal(ref rule) => {
-                last_refusal(session).is_some_and(|decision| decision.check.name.as_str() == rule)
+            Self::Refusal(ref rule_name) => {
+                last_refusal(session).is_some_and(|decision| decision.check.name.as_str() == rule_name)
             }
         }
     }

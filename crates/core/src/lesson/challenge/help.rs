@@ -18,8 +18,8 @@ pub struct Help {
 }
 
 impl Help {
-    pub fn record_shown(&mut self, seed: u64) {
-        self.shown.retain(|&other| other != seed);
+    pub fn record_shown_solution(&mut self, seed: u64) {
+        self.shown.retain(|&shown_seed| shown_seed != seed);
         self.shown.push(seed);
     }
 
@@ -35,10 +35,10 @@ impl Help {
     }
 
     /// Adds the help of a more recent record, without counting anything twice.
-    pub fn merge(&mut self, later: &Self) {
-        self.hints = self.hints.max(later.hints);
-        later.shown.iter().for_each(|&seed| self.record_shown(seed));
-        later.failed.iter().for_each(|&checksum| self.record_failure(checksum));
+    pub fn merge(&mut self, later_help: &Self) {
+        self.hints = self.hints.max(later_help.hints);
+        later_help.shown.iter().for_each(|&seed| self.record_shown_solution(seed));
+        later_help.failed.iter().for_each(|&checksum| self.record_failure(checksum));
     }
 
     /// The numbers of hints and of shown solutions.

@@ -93,7 +93,7 @@ impl Challenge {
     /// The case and the seed for the first attempt, the second one, and so on. With `ignores_cases`, only the seeds of
     /// the challenge itself are used.
     #[must_use]
-    pub fn rounds(&self, ignores_cases: bool) -> Vec<(&Self, u64)> {
+    pub fn cases_and_seeds(&self, ignores_cases: bool) -> Vec<(&Self, u64)> {
         let cases = if ignores_cases || self.cases.is_empty() { std::slice::from_ref(self) } else { &self.cases };
         cases.iter().flat_map(|case| case.seeds.iter().map(move |&seed| (case, seed))).collect()
     }
@@ -157,19 +157,20 @@ impl Challenge {
     /// nothing else in the run can help. `None` if they cannot be replayed.
     pub fn replay(&self, run: &Run) -> Option<Outcome> {
         let mut session = self.start(self.setting_of(run)?, run.seed).filter(|_| self.seeds.contains(&run.seed))?;
-        for placed in run.commands.iter().filter(|placed| is_manual(placed)) {
-            while session.position() < placed.step {
+        for placed_action in run.commands.iter().filter(|placed_action| is_student_action(placed_action)) {
+            while session.position() < placed_action.step {
                 let outcome = self.evaluate(&session);
                 if outcome.is_some() || !session.step_unseen() {
                     return outcome;
                 }
             }
             // The student may have acted in the middle of a step, after only some of its executor tasks had run.
-            while session.position() == placed.step && session.sim().tasks_into() < placed.tasks && session.step_task()
-            {
-            }
-            session.set_playhead(placed.at_us);
-            session.perform_without_undo(placed.command).ok()?;
+            while session.position() == placed_action.step
+                && session.sim().tasks_into() < placed_action.tasks
+                && session.step_task()
+            {}
+            session.set_playhead(placed_action.at_us);
+            session.perform_without_undo(placed_action.command).ok()?;
         }
         Some(self.play_to_end(&mut session))
     }
@@ -224,7 +225,7 @@ impl Challenge {
     /// Whether the student has acted, even in an earlier visit.
     #[must_use]
     pub fn has_begun(&self, session: &Session) -> bool {
-        session.actions().iter().any(is_manual)
+        session.actions().iter().any(is_student_action)
     }
 
     /// How many more actions the student may take. `None` if there is no limit.
@@ -240,14 +241,17 @@ const fn is_uncounted(action: Action) -> bool {
 
 /// Whether the student took this action. `NumberEntries`, which gives the initial log entries their values, is
 /// excluded: it belongs to the setup, although it cannot be scheduled.
-fn is_manual(placed: &Placed<Action>) -> bool {
-    !placed.is_planned && placed.command != Command::NumberEntries.into()
+fn is_student_action(placed_action: &Placed<Action>) -> bool {
+    !placed_action.is_planned && placed_action.command != Command::NumberEntries.into()
 }
 
 /// The student's actions up to the current position, with their times.
 fn manual_actions(session: &Session) -> impl Iterator<Item = (u64, Action)> {
-    let past = session.actions().iter().filter(|placed| is_manual(placed) && placed.step < session.begun());
-    past.map(|placed| (placed.at_us, placed.command))
+    let past_actions = session
+        .actions()
+        .iter()
+        .filter(|placed_action| is_student_action(placed_action) && placed_action.step < session.begun());
+    past_actions.map(|placed_action| (placed_action.at_us, placed_action.command))
 }
 
 fn actions_used(session: &Session) -> usize {

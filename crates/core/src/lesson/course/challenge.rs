@@ -43,26 +43,28 @@ impl Course {
     pub fn prepare_challenge(&mut self) {
         match (self.stage, self.attempt_mut()) {
             // The task is on display, and the student has not responded yet.
-            (Stage::Told, Some(attempt)) => attempt.skip_shown(),
-            (Stage::Guessed(StudentResponse::ShowMe), Some(attempt)) => attempt.help.record_shown(attempt.seed()),
+            (Stage::Told, Some(attempt)) => attempt.skip_revealed_cases(),
+            (Stage::Guessed(StudentResponse::ShowMe), Some(attempt)) => {
+                attempt.help_received.record_shown_solution(attempt.seed())
+            }
             _ => {}
         }
-        self.steps[self.index].fill_role_placeholders();
+        self.steps[self.step_index].fill_role_placeholders();
     }
 
     /// Continues with the variation of the task and the protocol configuration that a stored run uses.
     #[doc(hidden)]
     pub fn adopt_attempt(&mut self, session: &Session) {
         if let Some(attempt) = self.attempt_mut() {
-            attempt.adopt(session);
+            attempt.restore_from(session);
         }
-        self.steps[self.index].fill_role_placeholders();
+        self.steps[self.step_index].fill_role_placeholders();
     }
 
     /// The help that the student has had with the lesson's challenge.
     #[doc(hidden)]
     pub fn help(&self) -> Option<&Help> {
-        if let Prompt::Challenge(attempt) = &self.steps.last()?.prompt { Some(&attempt.help) } else { None }
+        if let Prompt::Challenge(attempt) = &self.steps.last()?.prompt { Some(&attempt.help_received) } else { None }
     }
 
     #[doc(hidden)]

@@ -12,21 +12,25 @@ use crate::lesson::unit::{Exercise, FollowUp, Notes};
 impl Step {
     /// Adds a question about the moment at which this step ends. `corrections` explain the wrong choices.
     /// `correct_order` is empty unless the choices are to be put in order.
-    pub(super) fn add_follow_up(&mut self, FollowUp { words: mut wording, wrong, order }: FollowUp) {
+    pub(super) fn add_follow_up(
+        &mut self,
+        FollowUp { words: mut wording, wrong: corrections, order: correct_order }: FollowUp,
+    ) {
         // The label of the chapter's button announces the next chapter, so it moves to the follow-up, which now
         // precedes that.
         wording.button = std::mem::take(&mut self.wording.button);
         let position = self.answer_position.unwrap_or(self.position);
-        let prompt = if order.is_empty() { Prompt::authored(&wrong) } else { Prompt::Order(order) };
-        self.follow_up = Some(Box::new(Self { position, wording, corrections: wrong, prompt, ..self.clone() }));
+        let prompt =
+            if correct_order.is_empty() { Prompt::authored(&corrections) } else { Prompt::Order(correct_order) };
+        self.follow_up = Some(Box::new(Self { position, wording, corrections, prompt, ..self.clone() }));
     }
 
-    pub(super) fn add_exercise(&mut self, Exercise { challenge, wording }: Exercise, variant: usize) {
+    pub(super) fn add_exercise(&mut self, Exercise { challenge, wording }: Exercise, variant_index: usize) {
         self.follow_up = Some(Box::new(Self {
             origin: self.origin.clone(),
             wording: ChapterWording { button: std::mem::take(&mut self.wording.button), ..wording.as_chapter() },
             notes: Notes { challenge: wording, outline: self.notes.outline.clone(), ..Notes::default() },
-            prompt: Prompt::Challenge(Box::new(Attempt::new(challenge, variant))),
+            prompt: Prompt::Challenge(Box::new(Attempt::new(challenge, variant_index))),
             ..Self::default()
         }));
     }
@@ -71,24 +75,26 @@ impl Course {
     /// The chapters' own questions and their follow-ups, in the order in which they are asked.
     #[doc(hidden)]
     pub fn all_questions(&self) -> impl Iterator<Item = (usize, &ChapterWording, Option<StudentResponse>)> {
-        (0..self.steps.len())
-            .flat_map(|index| self.questions().chain(self.follow_ups()).filter(move |&(chapter, ..)| chapter == index))
+        (0..self.steps.len()).flat_map(|index| {
+            self.questions().chain(self.follow_ups()).filter(move |&(chapter_index, ..)| chapter_index == index)
+        })
     }
 
     /// Whether a chapter's follow-up question was answered wrongly or skipped.
     #[doc(hidden)]
-    pub fn is_follow_up_missed(&self, chapter: usize) -> bool {
+    pub fn is_follow_up_missed(&self, chapter_index: usize) -> bool {
         // The author specifies the answer to a follow-up question, so no session is needed to find it.
-        let question = self.steps[chapter].follow_up.as_ref().filter(|step| step.correct_answer(None).is_some());
-        question.is_some_and(|step| step.response.is_some() && step.response != step.correct_answer(None))
+        let question_step =
+            self.steps[chapter_index].follow_up.as_ref().filter(|step| step.correct_answer(None).is_some());
+        question_step.is_some_and(|step| step.response.is_some() && step.response != step.correct_answer(None))
     }
 
     /// Adopts the stored response to each chapter's follow-up, unless it does not fit the question.
     #[doc(hidden)]
-    pub fn restore_follow_ups(&mut self, stored: impl Fn(usize) -> Option<StudentResponse>) {
+    pub fn restore_follow_ups(&mut self, stored_response: impl Fn(usize) -> Option<StudentResponse>) {
         for (index, step) in self.steps.iter_mut().enumerate() {
             if let Some(step) = &mut step.follow_up {
-                step.response = stored(index).filter(|&response| step.accepts(response));
+                step.response = stored_response(index).filter(|&response| step.accepts(response));
             }
         }
     }

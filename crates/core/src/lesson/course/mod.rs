@@ -50,7 +50,7 @@ pub enum Stage {
 /// The origin of the steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Source {
-    Lesson { name: String, next: String },
+    Lesson { name: String, next_lesson: String },
     Walkthrough(Walkthrough),
     Goal,
 }
@@ -64,7 +64,7 @@ pub struct Course {
     /// The index of the lesson's [variant](super::Variant), which determines the seed.
     variant: usize,
     /// The index of the current step.
-    index: usize,
+    step_index: usize,
     /// Whether the student is at the extra question or exercise that follows the step at `step_index`.
     is_at_follow_up: bool,
     stage: Stage,
@@ -89,12 +89,12 @@ pub struct Course {
 
 impl Course {
     fn current_step(&self) -> &Step {
-        let step = &self.steps[self.index];
+        let step = &self.steps[self.step_index];
         step.follow_up.as_deref().filter(|_| self.is_at_follow_up).unwrap_or(step)
     }
 
     fn current_step_mut(&mut self) -> &mut Step {
-        let step = &mut self.steps[self.index];
+        let step = &mut self.steps[self.step_index];
         if !self.is_at_follow_up || step.follow_up.is_none() {
             return step;
         }
@@ -115,7 +115,7 @@ impl Course {
     }
 
     #[doc(hidden)]
-    pub const fn is_goal(&self) -> bool {
+    pub const fn is_standalone_goal(&self) -> bool {
         matches!(self.source, Source::Goal)
     }
 
@@ -155,20 +155,20 @@ impl Course {
         if let Some(ordering) = self.ordering() {
             return self.current_step().corrections.get(ordering.mistake?).map(String::as_str);
         }
-        let index = match self.stage {
-            Stage::Shown(StudentResponse::Choice(index)) => index,
+        let correction_index = match self.stage {
+            Stage::Shown(StudentResponse::Choice(correction_index)) => correction_index,
             // A question that asks for a node has one correction for all wrong nodes.
             Stage::Shown(StudentResponse::Node(_)) => 0,
             _ => return None,
         };
-        self.current_step().corrections.get(index).filter(|_| !self.was_correct).map(String::as_str)
+        self.current_step().corrections.get(correction_index).filter(|_| !self.was_correct).map(String::as_str)
     }
 
     /// Whether the question of a chapter was answered wrongly or skipped.
     #[doc(hidden)]
-    pub fn is_missed(&self, chapter: usize) -> bool {
-        let step = &self.steps[chapter];
-        let (Some(response), Prompt::Node(_) | Prompt::Choices(_) | Prompt::Authored { correct: Some(_) }) =
+    pub fn is_missed(&self, chapter_index: usize) -> bool {
+        let step = &self.steps[chapter_index];
+        let (Some(response), Prompt::Node(_) | Prompt::Choices(_) | Prompt::Authored { correct_choice: Some(_) }) =
             (step.response, &step.prompt)
         else {
             return false;
@@ -196,7 +196,7 @@ impl Course {
     /// The id of the lesson and the index of the current chapter in it, also if a walkthrough includes that lesson.
     #[doc(hidden)]
     pub fn chapter(&self) -> Option<(&str, usize)> {
-        if let Origin::Chapter(lesson, index) = self.origin() { Some((lesson, *index)) } else { None }
+        if let Origin::Chapter(lesson, step_index) = self.origin() { Some((lesson, *step_index)) } else { None }
     }
 
     /// The goal of a link, or of the current step of a walkthrough.
@@ -222,7 +222,7 @@ impl Course {
     /// Whether nothing is left to show.
     #[doc(hidden)]
     pub fn is_at_end(&self) -> bool {
-        self.index + 1 == self.steps.len()
+        self.step_index + 1 == self.steps.len()
             && !self.can_reveal()
             && !self.precedes_follow_up()
             && !matches!(self.stage, Stage::Guessed(_))
@@ -243,26 +243,26 @@ impl Course {
     /// The name of the lesson to take next; empty after the last one.
     #[must_use]
     pub fn next(&self) -> &str {
-        if let Source::Lesson { next, .. } = &self.source { next } else { "" }
+        if let Source::Lesson { next_lesson: next, .. } = &self.source { next } else { "" }
     }
 
     /// Whether the last chapter is finished.
     #[must_use]
     pub fn is_over(&self) -> bool {
-        self.index + 1 == self.steps.len() && self.is_step_finished() && !self.precedes_follow_up()
+        self.step_index + 1 == self.steps.len() && self.is_step_finished() && !self.precedes_follow_up()
     }
 
     /// The index of the current chapter, and the number of chapters.
     #[must_use]
     pub fn place(&self) -> (usize, usize) {
-        (self.index, self.steps.len())
+        (self.step_index, self.steps.len())
     }
 
     /// The index of the current chapter.
     #[doc(hidden)]
     #[must_use]
     pub const fn chapter_index(&self) -> usize {
-        self.index
+        self.step_index
     }
 
     /// The progress within the current chapter.
@@ -280,7 +280,7 @@ impl Course {
     /// The text of the earlier chapters.
     #[must_use]
     pub fn said_before(&self) -> Vec<&str> {
-        self.steps[..self.index].iter().flat_map(|step| [step.wording.says.as_str(), &step.wording.then]).collect()
+        self.steps[..self.step_index].iter().flat_map(|step| [step.wording.says.as_str(), &step.wording.then]).collect()
     }
 
     /// The numbers of the nodes to highlight.
@@ -322,13 +322,13 @@ impl Course {
     /// The index, the text and the given answer of each chapter that has a question or a task.
     pub fn questions(&self) -> impl Iterator<Item = (usize, &ChapterWording, Option<StudentResponse>)> {
         let steps = self.steps.iter().enumerate().filter(|(_, step)| !step.wording.asks.is_empty());
-        steps.map(|(index, step)| (index, &step.wording, step.response))
+        steps.map(|(step_index, step)| (step_index, &step.wording, step.response))
     }
 
     /// The correct answer to the question of a chapter; `None` for a task.
     #[must_use]
-    pub fn answer(&self, chapter: usize) -> Option<StudentResponse> {
-        let step = self.steps.get(chapter)?;
+    pub fn answer(&self, chapter_index: usize) -> Option<StudentResponse> {
+        let step = self.steps.get(chapter_index)?;
         step.correct_answer(step.session_at_answer().as_ref())
     }
 
@@ -339,11 +339,11 @@ impl Course {
             session.holds(condition, self.begins())
                 || condition == Condition::Vanished && lost_write::has_lost_direct_write(session, self.begins())
         };
-        let is_done = !conditions.is_empty() && conditions.iter().all(holds);
-        if is_done {
+        let is_solved = !conditions.is_empty() && conditions.iter().all(holds);
+        if is_solved {
             self.mark_solved();
         }
-        is_done
+        is_solved
     }
 
     /// Closes the current task as solved by the student.
@@ -356,7 +356,7 @@ impl Course {
     /// The options that reopen the lesson at the current chapter.
     #[must_use]
     pub const fn start(&self) -> LessonStart {
-        LessonStart { variant: self.variant, chapter: self.index, has_class: self.has_class }
+        LessonStart { variant: self.variant, chapter: self.step_index, has_class: self.has_class }
     }
 
     /// The latest answer in the current chapter.
@@ -367,9 +367,9 @@ impl Course {
 
     /// Adopts the stored answer of each chapter, unless it does not fit the question.
     #[doc(hidden)]
-    pub fn restore_answers(&mut self, stored: impl Fn(usize) -> Option<StudentResponse>) {
-        for (index, step) in self.steps.iter_mut().enumerate() {
-            step.response = stored(index).filter(|&response| step.accepts(response));
+    pub fn restore_answers(&mut self, stored_response: impl Fn(usize) -> Option<StudentResponse>) {
+        for (step_index, step) in self.steps.iter_mut().enumerate() {
+            step.response = stored_response(step_index).filter(|&response| step.accepts(response));
         }
     }
 
@@ -382,7 +382,7 @@ impl Course {
     /// The start of the run with which the chapter compares its own.
     #[doc(hidden)]
     pub fn paired_run(&self) -> Option<Session> {
-        replay(&self.current_step().next_run, 0)
+        replay(&self.current_step().next_run_link, 0)
     }
 
     /// The chapter's run, as the fragment of a link.
@@ -390,22 +390,22 @@ impl Course {
     pub fn run(&self) -> &str {
         // The student's choice can replace the step's run: with a trial of the chosen answer in the story, or with a
         // demonstration of the selected majorities.
-        let chosen = self.trial().map(|trial| &trial.run).or_else(|| Some(&self.demonstration()?.link));
-        chosen.unwrap_or(&self.current_step().run)
+        let chosen_run = self.trial().map(|trial| &trial.run).or_else(|| Some(&self.demonstration()?.link));
+        chosen_run.unwrap_or(&self.current_step().run_link)
     }
 
     /// The position at which the chapter starts.
     #[must_use]
     pub fn begins(&self) -> u64 {
-        let chosen = self.trial().map(|trial| trial.start).or_else(|| Some(self.demonstration()?.start));
-        chosen.unwrap_or(self.current_step().position)
+        let chosen_start = self.trial().map(|trial| trial.start).or_else(|| Some(self.demonstration()?.start_position));
+        chosen_start.unwrap_or(self.current_step().position)
     }
 
     /// The position to show: the chapter's start, or its answer once the student has responded.
     #[must_use]
     pub fn position(&self) -> u64 {
         if let Some(demonstration) = self.demonstration() {
-            return demonstration.end;
+            return demonstration.end_position;
         }
         let answer_position = self.trial().map(|trial| trial.end).or(self.current_step().answer_position);
         answer_position.filter(|_| self.stage != Stage::Told).unwrap_or_else(|| self.begins())
@@ -447,17 +447,17 @@ impl Course {
         if self.precedes_follow_up() && self.enter_follow_up() {
             return true;
         }
-        let Some(next) = self.steps_ahead().next() else { return false };
-        let skipped = next - self.index - 1;
-        self.go_to(next);
-        self.skipped_chapters = skipped;
+        let Some(next_index) = self.steps_ahead().next() else { return false };
+        let skipped_chapters = next_index - self.step_index - 1;
+        self.go_to(next_index);
+        self.skipped_chapters = skipped_chapters;
         true
     }
 
     /// Moves to a step, or to the last one.
     #[doc(hidden)]
-    pub fn go_to(&mut self, index: usize) {
-        (self.index, self.stage) = (index.min(self.steps.len() - 1), Stage::Told);
+    pub fn go_to(&mut self, step_index: usize) {
+        (self.step_index, self.stage) = (step_index.min(self.steps.len() - 1), Stage::Told);
         (self.is_at_follow_up, self.skipped_chapters) = (false, 0);
     }
 
@@ -466,7 +466,7 @@ impl Course {
         // An answered step reopens. An unanswered follow-up returns to its chapter, and an unanswered chapter to the
         // previous one.
         if self.stage == Stage::Told && !std::mem::take(&mut self.is_at_follow_up) {
-            self.go_to(self.index.saturating_sub(1));
+            self.go_to(self.step_index.saturating_sub(1));
         }
         self.stage = Stage::Told;
     }

@@ -17,26 +17,26 @@ impl Course {
     /// `None` if the current step is not an ordering question. Once the step is closed, all choices are placed.
     #[doc(hidden)]
     pub fn ordering(&self) -> Option<Ordering> {
-        let Prompt::Order(order) = &self.current_step().prompt else { return None };
+        let Prompt::Order(correct_order) = &self.current_step().prompt else { return None };
         // `Told` means that the question is still open.
         Some(if self.stage == Stage::Told {
             self.ordering.clone()
         } else {
-            Ordering { placed: order.clone(), mistake: None }
+            Ordering { placed: correct_order.clone(), mistake: None }
         })
     }
 
     /// Tries a choice as the next item in the order. Returns false if no ordering question is open.
     pub(super) fn place_next(&mut self, choice: usize) -> bool {
-        let Some(Prompt::Order(order)) = self.open_prompt() else { return false };
-        let remaining = &order[self.ordering.placed.len()..];
-        if remaining == [choice] {
+        let Some(Prompt::Order(correct_order)) = self.open_prompt() else { return false };
+        let remaining_choices = &correct_order[self.ordering.placed.len()..];
+        if remaining_choices == [choice] {
             self.ordering = Ordering::default();
             self.mark_solved();
-        } else if remaining.first() == Some(&choice) {
+        } else if remaining_choices.first() == Some(&choice) {
             self.ordering.placed.push(choice);
             self.ordering.mistake = None;
-        } else if remaining.contains(&choice) {
+        } else if remaining_choices.contains(&choice) {
             self.ordering.mistake = Some(choice);
         }
         true

@@ -18,7 +18,7 @@ impl Course {
         let mut steps = Vec::new();
         for (part, step) in walkthrough.steps.iter().enumerate() {
             let part_steps = if step.is_lesson() { included_steps(step, units) } else { vec![authored_step(step)?] };
-            steps.extend(part_steps.into_iter().map(|step| Step { part, ..step }));
+            steps.extend(part_steps.into_iter().map(|step| Step { walkthrough_step_index: part, ..step }));
         }
         let title = plain(&walkthrough.title, LINE_MAX);
         Self::of_steps(Source::Walkthrough(walkthrough), title, steps, LessonStart::default())
@@ -28,34 +28,40 @@ impl Course {
     /// chapters are missing, because the steps would no longer correspond.
     #[doc(hidden)]
     pub fn translate_parts(&mut self, units: &[Unit]) {
-        let translated = self.walkthrough().and_then(|walkthrough| Self::of_walkthrough(walkthrough.clone(), units));
-        if let Some(translated) = translated.filter(|course| course.missing_references().eq(self.missing_references()))
+        let translated_course =
+            self.walkthrough().and_then(|walkthrough| Self::of_walkthrough(walkthrough.clone(), units));
+        if let Some(translated_course) =
+            translated_course.filter(|course| course.missing_references().eq(self.missing_references()))
         {
-            self.adopt_text(translated);
+            self.adopt_text(translated_course);
         }
     }
 
     /// The index of the current part.
     #[doc(hidden)]
     pub fn part(&self) -> usize {
-        self.steps[self.index].part
+        self.steps[self.step_index].walkthrough_step_index
     }
 
     /// The title of the included lesson that is on display, or else of the course.
     #[doc(hidden)]
     pub fn part_title(&self) -> &str {
-        self.steps[self.index].title.as_ref().unwrap_or(&self.title)
+        self.steps[self.step_index].lesson_title.as_ref().unwrap_or(&self.title)
     }
 
     /// The table of contents: for each part, the indexes of its steps, and its lesson's title or the author's note.
     #[doc(hidden)]
     pub fn agenda(&self) -> impl Iterator<Item = (Range<usize>, &str)> {
-        self.steps.chunk_by(|step, next| step.part == next.part).scan(0, |end, steps| {
-            let Step { title, wording, .. } = &steps[0];
-            let text = title.as_ref().unwrap_or(if wording.says.is_empty() { &wording.asks } else { &wording.says });
-            *end += steps.len();
-            Some((*end - steps.len()..*end, text.as_str()))
-        })
+        self.steps.chunk_by(|step, next| step.walkthrough_step_index == next.walkthrough_step_index).scan(
+            0,
+            |end_index, steps| {
+                let Step { lesson_title: title, wording, .. } = &steps[0];
+                let text =
+                    title.as_ref().unwrap_or(if wording.says.is_empty() { &wording.asks } else { &wording.says });
+                *end_index += steps.len();
+                Some((*end_index - steps.len()..*end_index, text.as_str()))
+            },
+        )
     }
 
     /// The references that lead to no lesson or no chapter.
@@ -76,27 +82,28 @@ fn unit_steps(unit: &Unit) -> Option<Vec<Step>> {
 
 /// The chapters that a reference names. One placeholder step represents all missing chapters.
 fn included_steps(reference: &walkthrough::Step, units: &[Unit]) -> Vec<Step> {
-    let name = plain(&reference.lesson, LINE_MAX);
+    let lesson_name = plain(&reference.lesson, LINE_MAX);
     let placeholder = |chapter| Step {
-        origin: Origin::Missing(name.clone(), chapter),
-        run: Run::newcomer().to_link(),
+        origin: Origin::Missing(lesson_name.clone(), chapter),
+        run_link: Run::newcomer().to_link(),
         ..Step::default()
     };
     let unit = units.iter().find(|unit| unit.lesson.name == reference.lesson);
     let Some((unit, lesson_steps)) = unit.zip(unit.and_then(unit_steps)) else {
-        return vec![Step { title: Some(name.clone()), ..placeholder(None) }];
+        return vec![Step { lesson_title: Some(lesson_name.clone()), ..placeholder(None) }];
     };
-    let count = lesson_steps.len();
+    let chapter_count = lesson_steps.len();
     // The range is inclusive, and counts from 1.
-    let [first, last] = reference.chapters.map_or([1, count], |range| range.map(usize::from));
-    let mut steps: Vec<Step> = lesson_steps.into_iter().take(last).skip(first.saturating_sub(1)).collect();
+    let [first_chapter, last_chapter] = reference.chapters.map_or([1, chapter_count], |range| range.map(usize::from));
+    let mut steps: Vec<Step> =
+        lesson_steps.into_iter().take(last_chapter).skip(first_chapter.saturating_sub(1)).collect();
     if let Some(step) = steps.last_mut() {
         // The button's label announces a chapter that is not included.
         step.wording.button.clear();
         step.follow_up.iter_mut().for_each(|follow_up| follow_up.wording.button.clear());
     }
-    steps.extend((last > count).then(|| placeholder(Some(first.max(count + 1)))));
-    steps.into_iter().map(|step| Step { title: Some(unit.wording.title.clone()), ..step }).collect()
+    steps.extend((last_chapter > chapter_count).then(|| placeholder(Some(first_chapter.max(chapter_count + 1)))));
+    steps.into_iter().map(|step| Step { lesson_title: Some(unit.wording.title.clone()), ..step }).collect()
 }
 
 /// Converts a moment with the author's note, question or goal. `None` if its link is invalid.
@@ -115,8 +122,8 @@ fn authored_step(step: &walkthrough::Step) -> Option<Step> {
         Prompt::Read
     } else {
         wording.asks = sanitize(&step.note);
-        Prompt::Authored { correct: step.options().position(|(index, _)| Some(index) == step.right) }
+        Prompt::Authored { correct_choice: step.options().position(|(index, _)| Some(index) == step.right) }
     };
     let origin = Origin::Moment(Box::new(step.clone()));
-    Some(Step { origin, run: step.link.clone(), position: run.position, wording, prompt, ..Step::default() })
+    Some(Step { origin, run_link: step.link.clone(), position: run.position, wording, prompt, ..Step::default() })
 }

@@ -17,12 +17,12 @@ impl Course {
 
     /// Whether the exercise that follows the current chapter is skipped.
     pub(super) fn skips_follow_up(&self) -> bool {
-        self.skips_repeats && REPEATED_EXERCISES.contains(&(self.name(), self.index + 1))
+        self.skips_repeats && REPEATED_EXERCISES.contains(&(self.name(), self.step_index + 1))
     }
 
     /// The indexes of the steps that are still to come.
     pub(super) fn steps_ahead(&self) -> impl Iterator<Item = usize> {
-        (self.index + 1..self.steps.len()).filter(|&index| !self.skips_chapter(index))
+        (self.step_index + 1..self.steps.len()).filter(|&index| !self.skips_chapter(index))
     }
 
     /// How many chapters were skipped just before the current one. It is 0 once the student has moved past the opening

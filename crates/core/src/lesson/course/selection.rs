@@ -47,7 +47,7 @@ impl Course {
     pub fn response_for_entry(&self, sim: &Sim, offset: u64, term: u32) -> Option<StudentResponse> {
         let is_about_entry = |condition: &Condition| {
             let stored_entry = subject_node(condition).and_then(|id| sim.log(id)?.get(offset));
-            matches!(*condition, Condition::Committed { offset: asked, .. } if asked == offset)
+            matches!(*condition, Condition::Committed { offset: choice_offset, .. } if choice_offset == offset)
                 && stored_entry.is_some_and(|entry| entry.epoch == term)
         };
         self.selectable_choices()?.iter().position(is_about_entry).map(StudentResponse::Choice)

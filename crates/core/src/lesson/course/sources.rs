@@ -23,7 +23,7 @@ impl Course {
             title,
             steps,
             variant,
-            index,
+            step_index: index,
             is_at_follow_up: false,
             stage: Stage::Told,
             correct_answer: None,
@@ -43,7 +43,7 @@ impl Course {
     #[doc(hidden)]
     pub fn of_unit(unit: Unit, start: LessonStart) -> Option<Self> {
         if let Some(story) = &unit.story {
-            let source = Source::Lesson { name: unit.lesson.name, next: unit.lesson.next };
+            let source = Source::Lesson { name: unit.lesson.name, next_lesson: unit.lesson.next };
             // The story, in which the student invents Raft, has its own format and only one variant.
             return Self::of_steps(source, unit.wording.title, super::story::steps(story), start)
                 .filter(|_| start.variant == 0);
@@ -69,8 +69,8 @@ impl Course {
         let mut corrections = corrections.into_iter();
         let chapters = chapters.into_iter().zip(wording.chapters).zip(&variant.places);
         let steps = chapters.map(|((chapter, wording), &(position, answer_position))| Step {
-            run: variant.runs.get(chapter.run).cloned().unwrap_or_default(),
-            next_run: variant.runs.get(chapter.run + 1).cloned().unwrap_or_default(),
+            run_link: variant.runs.get(chapter.run).cloned().unwrap_or_default(),
+            next_run_link: variant.runs.get(chapter.run + 1).cloned().unwrap_or_default(),
             position,
             answer_position,
             highlighted_nodes: chapter.looks_at,
@@ -121,14 +121,14 @@ impl Course {
             (step.beats, step.beat_wording) = (beats, wording);
         }
         steps.iter_mut().for_each(Step::fill_role_placeholders);
-        Self::of_steps(Source::Lesson { name, next }, wording.title, steps, start)
+        Self::of_steps(Source::Lesson { name, next_lesson: next }, wording.title, steps, start)
     }
 
     /// A single task that starts at the current moment of a run.
     #[doc(hidden)]
     pub fn of_goal(session: &Session, goal: Condition, title: String) -> Option<Self> {
         let (run, position) = (session.run().to_link(), session.position());
-        let step = Step { run, position, prompt: Prompt::Task(vec![goal]), ..Step::default() };
+        let step = Step { run_link: run, position, prompt: Prompt::Task(vec![goal]), ..Step::default() };
         Self::of_steps(Source::Goal, title, vec![step], LessonStart::default())
     }
 
@@ -143,32 +143,33 @@ impl Course {
     /// Like [`translate`](Self::translate), with the corrections and the text of the challenge.
     #[doc(hidden)]
     pub fn translate_unit(&mut self, unit: &Unit) {
-        let Some(translated) = Self::of_unit(unit.clone(), self.start()) else { return };
+        let Some(translated_course) = Self::of_unit(unit.clone(), self.start()) else { return };
         // The translation must have as many chapters. The challenge is not counted, because a lesson that `new` has
         // started lacks it.
         if unit.story.is_some()
             || unit.wording.chapters.len() == self.steps.iter().filter(|step| !step.is_challenge()).count()
         {
-            self.adopt_text(translated);
+            self.adopt_text(translated_course);
         }
     }
 
-    pub(super) fn adopt_text(&mut self, translated: Self) {
-        self.title = translated.title;
-        for (step, translated) in self.steps.iter_mut().zip(translated.steps) {
-            step.adopt_text(translated);
+    pub(super) fn adopt_text(&mut self, translated_course: Self) {
+        self.title = translated_course.title;
+        for (step, translated_step) in self.steps.iter_mut().zip(translated_course.steps) {
+            step.adopt_text(translated_step);
         }
     }
 }
 
 impl Step {
     /// Takes the text from the same step in another language, and keeps the student's progress.
-    fn adopt_text(&mut self, mut translated: Self) {
+    fn adopt_text(&mut self, mut translated_step: Self) {
         let mut follow_up = self.follow_up.take();
-        if let Some((own, translated)) = follow_up.as_mut().zip(translated.follow_up.take()) {
-            own.adopt_text(*translated);
+        if let Some((current_follow_up, translated_step)) = follow_up.as_mut().zip(translated_step.follow_up.take()) {
+            current_follow_up.adopt_text(*translated_step);
         }
-        *self = Self { prompt: std::mem::take(&mut self.prompt), response: self.response, follow_up, ..translated };
+        *self =
+            Self { prompt: std::mem::take(&mut self.prompt), response: self.response, follow_up, ..translated_step };
         self.fill_role_placeholders();
     }
 
@@ -196,7 +197,7 @@ mod tests {
             include_str!("../../../../../locales/zh/first-lesson.json"),
         ];
         let [english, chinese] = files.map(|text| unit::first(text).unwrap());
-        let play = |unit: &Unit| {
+        let play_to_challenge = |unit: &Unit| {
             let mut course = Course::of_unit(unit.clone(), LessonStart::default()).unwrap();
             course.guess(StudentResponse::ShowMe);
             while course.go_on() {}
@@ -205,8 +206,8 @@ mod tests {
             course
         };
         assert_ne!(english.corrections, chinese.corrections);
-        let mut course = play(&english);
+        let mut course = play_to_challenge(&english);
         course.translate_unit(&chinese);
-        assert_eq!(course, play(&chinese));
+        assert_eq!(course, play_to_challenge(&chinese));
     }
 }

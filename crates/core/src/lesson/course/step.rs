@@ -35,7 +35,7 @@ pub(super) enum Prompt {
     Choices(Vec<Condition>),
     /// Answer a question for which the author, not the run, decides the correct choice, if there is one.
     Authored {
-        correct: Option<usize>,
+        correct_choice: Option<usize>,
     },
     /// Make all conditions hold at once, with any actions.
     Task(Vec<Condition>),
@@ -49,7 +49,7 @@ pub(super) enum Prompt {
 impl Prompt {
     /// A question from the texts that say why each choice is wrong. The correct choice has an empty text.
     pub fn authored(corrections: &[String]) -> Self {
-        Self::Authored { correct: corrections.iter().position(String::is_empty) }
+        Self::Authored { correct_choice: corrections.iter().position(String::is_empty) }
     }
 }
 
@@ -72,17 +72,17 @@ pub(super) struct Step {
     pub origin: Origin,
     /// In a walkthrough, the index of the author's step that produced this one. All chapters of an included lesson
     /// share it.
-    pub part: usize,
+    pub walkthrough_step_index: usize,
     /// In a walkthrough, the title of the included lesson that this step comes from.
-    pub title: Option<String>,
+    pub lesson_title: Option<String>,
     /// The text that belongs to the whole lesson, such as its outline and the hints for its challenge.
     pub notes: Notes,
     /// The story (the lesson *Invent Raft*), if this is one of its chapters.
     pub story: Option<Arc<Story>>,
     /// The link to the run. Empty for a challenge, whose attempt provides the run.
-    pub run: String,
+    pub run_link: String,
     /// The link to the lesson's next run, which the chapter may show beside its own.
-    pub next_run: String,
+    pub next_run_link: String,
     /// The position of the run at which the question is asked.
     pub position: u64,
     /// The position at which the run shows the answer.
@@ -95,7 +95,7 @@ pub(super) struct Step {
     pub beat_wording: BeatWording,
     /// In the story, each choice can play a run of its own. These are the narrations of those runs, and the chosen one
     /// replaces `beats` and `beat_wording`.
-    pub trials: Vec<(Beats, BeatWording)>,
+    pub choice_narrations: Vec<(Beats, BeatWording)>,
     /// Why each choice is wrong.
     pub corrections: Vec<String>,
     pub prompt: Prompt,
@@ -112,7 +112,7 @@ impl Step {
 
     /// The run at the position that shows the answer.
     pub fn session_at_answer(&self) -> Option<Session> {
-        replay(&self.run, self.answer_position?)
+        replay(&self.run_link, self.answer_position?)
     }
 
     /// The correct answer; `None` for a task. Unless the author has specified it, this needs the [session at the
@@ -126,7 +126,7 @@ impl Step {
             (Prompt::Choices(conditions), Some(session)) => Some(StudentResponse::Choice(
                 conditions.iter().position(|&condition| session.holds(condition, 0)).unwrap_or(conditions.len()),
             )),
-            (Prompt::Authored { correct }, _) => correct.map(StudentResponse::Choice),
+            (Prompt::Authored { correct_choice }, _) => correct_choice.map(StudentResponse::Choice),
             _ => None,
         }
     }
@@ -144,7 +144,7 @@ impl Step {
         match (response, &self.prompt) {
             (_, Prompt::Read) => false,
             (StudentResponse::Node(id), Prompt::Node(_)) => {
-                replay(&self.run, 0).is_some_and(|session| id.0 < session.sim().replicas())
+                replay(&self.run_link, 0).is_some_and(|session| id.0 < session.sim().replicas())
             }
             (StudentResponse::Choice(index), Prompt::Choices(_) | Prompt::Authored { .. }) => {
                 index < self.wording.choices.len()

@@ -16,11 +16,11 @@ use std::sync::Arc;
 #[derive(Clone, Copy, Debug)]
 pub struct StoryPlace<'a> {
     pub story: &'a Story,
-    pub index: usize,
+    pub chapter_index: usize,
     pub chapter: &'a Chapter,
     pub text: &'a ChapterText,
     /// The index of the trial that the student has chosen.
-    pub trial: Option<usize>,
+    pub trial_index: Option<usize>,
     /// The excerpt of a run that determines which protocol is on display: the chosen trial, the correct one during a
     /// retest, or else the chapter's opening.
     pub clip: &'a Clip,
@@ -37,7 +37,7 @@ fn challenge_prompt(challenge: &Challenge) -> Prompt {
 
 /// Converts a chapter to a step. A [`Beat`] ties one sentence of its narration to a moment of the run. In the chapter's
 /// text, `asks` is the question, `shows` narrates the answer, and `then` is the conclusion.
-fn chapter_step(story: &Arc<Story>, index: usize, chapter: &Chapter) -> Step {
+fn chapter_step(story: &Arc<Story>, chapter_index: usize, chapter: &Chapter) -> Step {
     let (text, opening) = (story.text_of(chapter), &chapter.clip);
     let (prompt, answer_beats) = match &chapter.activity {
         Activity::Watch | Activity::Summary => (Prompt::Read, Vec::new()),
@@ -47,28 +47,35 @@ fn chapter_step(story: &Arc<Story>, index: usize, chapter: &Chapter) -> Step {
             // The answer is narrated while the run stands still. It is always the last choice: the two runs cannot be
             // told apart.
             let paused_beat = Beat { position: opening.end, ..Beat::default() };
-            (Prompt::Authored { correct: text.choices.len().checked_sub(1) }, vec![paused_beat])
+            (Prompt::Authored { correct_choice: text.choices.len().checked_sub(1) }, vec![paused_beat])
         }
-        Activity::Repair { .. } => (Prompt::Authored { correct: chapter.correct_trial() }, Vec::new()),
-        Activity::Rematch(_) => (Prompt::Authored { correct: None }, Vec::new()),
+        Activity::Repair { .. } => (Prompt::Authored { correct_choice: chapter.correct_trial() }, Vec::new()),
+        Activity::Rematch(_) => (Prompt::Authored { correct_choice: None }, Vec::new()),
     };
-    let beats = |answer_beats| Beats { opening: opening.beats.clone(), answer: answer_beats, follow_up: None };
-    let narration = |sentences: &[String]| BeatWording {
+    let with_opening_beats =
+        |answer_beats| Beats { opening: opening.beats.clone(), answer: answer_beats, follow_up: None };
+    let to_beat_wording = |sentences: &[String]| BeatWording {
         shows: plain_narration(sentences),
         marked: Vec::new(),
         ends_with_result: true,
     };
     let trials = chapter.trials().iter().zip(&text.trials);
     let mut step = Step {
-        origin: Origin::Chapter(story.name.to_owned(), index),
+        origin: Origin::Chapter(story.name.to_owned(), chapter_index),
         story: Some(story.clone()),
-        run: opening.run.clone(),
-        next_run: if let Activity::Compare(other) = &chapter.activity { other.run.clone() } else { String::new() },
+        run_link: opening.run.clone(),
+        next_run_link: if let Activity::Compare(other_clip) = &chapter.activity {
+            other_clip.run.clone()
+        } else {
+            String::new()
+        },
         position: opening.end,
         wording: text.to_wording(chapter.correct_trial()),
-        beats: beats(answer_beats),
-        beat_wording: narration(&text.shows),
-        trials: trials.map(|(clip, text)| (beats(clip.beats.clone()), narration(&text.shows))).collect(),
+        beats: with_opening_beats(answer_beats),
+        beat_wording: to_beat_wording(&text.shows),
+        choice_narrations: trials
+            .map(|(clip, text)| (with_opening_beats(clip.beats.clone()), to_beat_wording(&text.shows)))
+            .collect(),
         prompt,
         ..Step::default()
     };
@@ -93,28 +100,30 @@ impl Course {
     #[must_use]
     pub fn auto_advances(&self) -> bool {
         let is_tour = |step: &Step| step.story.as_ref().is_some_and(|story| story.is_tour());
-        is_tour(self.current_step()) && self.steps.get(self.index + 1).is_some_and(is_tour)
+        is_tour(self.current_step()) && self.steps.get(self.step_index + 1).is_some_and(is_tour)
     }
 
     /// Whether the step invites experiments, and has no solution to show.
     #[doc(hidden)]
     #[must_use]
     pub fn is_open_ended(&self) -> bool {
-        self.story().is_some_and(|place| place.is_retest || matches!(place.chapter.activity, Activity::Explore(_)))
+        self.story().is_some_and(|story_place| {
+            story_place.is_retest || matches!(story_place.chapter.activity, Activity::Explore(_))
+        })
     }
 
     /// Whether the step shows the result of a wrong choice, which leads back to that choice.
     #[doc(hidden)]
     #[must_use]
     pub fn needs_another_choice(&self) -> bool {
-        self.story().is_some_and(|place| !place.is_complete)
+        self.story().is_some_and(|story_place| !story_place.is_complete)
     }
 
     /// The current section and the number of sections: parts if the lesson has them, and otherwise chapters.
     #[doc(hidden)]
     #[must_use]
     pub fn section(&self) -> (usize, usize) {
-        self.story().map_or(self.place(), |place| (place.chapter.part, place.story.text.parts.len()))
+        self.story().map_or(self.place(), |story_place| (story_place.chapter.part, story_place.story.text.parts.len()))
     }
 
     /// Where the student is in the story. `None` if the current step belongs to another lesson.
@@ -122,7 +131,7 @@ impl Course {
     pub fn story(&self) -> Option<StoryPlace<'_>> {
         let (story, (_, index)) = self.current_step().story.as_deref().zip(self.chapter())?;
         let (chapter, is_retest) = (&story.chapters[index], self.is_at_follow_up);
-        let trial = match self.stage {
+        let trial_index = match self.stage {
             _ if is_retest => None,
             // The student has not chosen yet.
             Stage::Told => None,
@@ -132,20 +141,29 @@ impl Course {
             // The student has asked to be shown the answer.
             Stage::Guessed(_) | Stage::Shown(_) => chapter.correct_trial(),
         };
-        let shown_trial = if is_retest { chapter.correct_trial() } else { trial };
-        let clip = shown_trial.map_or(&chapter.clip, |index| &chapter.trials()[index]);
-        let is_complete = is_retest || self.is_step_finished() && (trial.is_none() || clip.flaw.is_none());
-        Some(StoryPlace { story, index, chapter, text: story.text_of(chapter), trial, clip, is_retest, is_complete })
+        let shown_trial_index = if is_retest { chapter.correct_trial() } else { trial_index };
+        let clip = shown_trial_index.map_or(&chapter.clip, |index| &chapter.trials()[index]);
+        let is_complete = is_retest || self.is_step_finished() && (trial_index.is_none() || clip.flaw.is_none());
+        Some(StoryPlace {
+            story,
+            chapter_index: index,
+            chapter,
+            text: story.text_of(chapter),
+            trial_index,
+            clip,
+            is_retest,
+            is_complete,
+        })
     }
 
     /// The beats of the chosen trial, and their text.
     pub(super) fn trial_beats(&self) -> Option<&(Beats, BeatWording)> {
-        self.current_step().trials.get(self.story()?.trial?)
+        self.current_step().choice_narrations.get(self.story()?.trial_index?)
     }
 
     /// The run of the repair or the attack that the student has chosen.
     #[doc(hidden)]
     pub fn trial(&self) -> Option<&Clip> {
-        self.story().filter(|place| place.trial.is_some()).map(|place| place.clip)
+        self.story().filter(|story_place| story_place.trial_index.is_some()).map(|story_place| story_place.clip)
     }
 }

@@ -19,28 +19,28 @@ impl Bidder {
 
     /// A node on the bidder's side of the partition `groups`. With two sides, each side has one bidder.
     #[must_use]
-    pub fn neighbour(self, groups: &Groups) -> ReplicaId {
-        let [first, second, third] = [0, 1, 2].map(ReplicaId);
+    pub fn nearby_node(self, groups: &Groups) -> ReplicaId {
+        let [first_node, second_node, third_node] = [0, 1, 2].map(ReplicaId);
         // The sides are numbered from 0, and `last` is the highest number in use.
         let is_partitioned = groups.last() != 0;
         // Without a partition, any node will do. Otherwise Bob stays with the second node, and Alice is with the first,
         // unless that is on Bob's side.
         match self {
-            Self::Alice if !is_partitioned || groups.are_apart(first, second) => first,
-            Self::Alice => third,
-            Self::Bob if !is_partitioned => first,
-            Self::Bob => second,
+            Self::Alice if !is_partitioned || groups.are_apart(first_node, second_node) => first_node,
+            Self::Alice => third_node,
+            Self::Bob if !is_partitioned => first_node,
+            Self::Bob => second_node,
         }
     }
 
     #[must_use]
     pub fn reaches(self, node: ReplicaId, groups: &Groups) -> bool {
-        !groups.are_apart(self.neighbour(groups), node)
+        !groups.are_apart(self.nearby_node(groups), node)
     }
 
     /// The lowest value above `value` that this bidder can bid.
     #[must_use]
-    pub fn outbid(self, value: u64) -> u64 {
+    pub fn bid_above(self, value: u64) -> u64 {
         if Self::of_value(value + 1) == self { value + 1 } else { value + 2 }
     }
 
@@ -51,7 +51,11 @@ impl Bidder {
     /// The bidder who sent `value` to `node`. The value's parity decides, unless a partition lets only the other bidder
     /// reach the node.
     pub(super) fn of_bid(node: ReplicaId, value: u64, groups: &Groups) -> Self {
-        let by_parity = Self::of_value(value);
-        [by_parity].into_iter().chain(Self::ALL).find(|bidder| bidder.reaches(node, groups)).unwrap_or(by_parity)
+        let bidder_by_parity = Self::of_value(value);
+        [bidder_by_parity]
+            .into_iter()
+            .chain(Self::ALL)
+            .find(|bidder| bidder.reaches(node, groups))
+            .unwrap_or(bidder_by_parity)
     }
 }

@@ -46,7 +46,7 @@ fn recovers(sim: &Sim) -> bool {
 
 fn is_stuck(session: &Session) -> bool {
     let sim = session.sim();
-    let has_uncommitted_write = |id| super::values(sim, id).count() > committed_values(sim, id).count();
+    let has_uncommitted_write = |id| super::values_in_log(sim, id).count() > committed_values(sim, id).count();
     // An entry of an earlier term waits for the next write, which does not make its leader stuck.
     let ends_in_term = |id, term| {
         sim.log(id).and_then(|log| log.get(log.end_offset().checked_sub(1)?)).is_some_and(|entry| entry.epoch == term)
@@ -56,13 +56,14 @@ fn is_stuck(session: &Session) -> bool {
 }
 
 fn last_won_term(session: &Session) -> u32 {
-    let past = session.marks().iter().take_while(|mark| mark.step <= session.position());
-    past.filter_map(|mark| match mark.what {
-        MarkKind::Became { role: RoleKind::Leader, epoch } => Some(epoch),
-        _ => None,
-    })
-    .max()
-    .unwrap_or(0)
+    let past_marks = session.marks().iter().take_while(|mark| mark.step <= session.position());
+    past_marks
+        .filter_map(|mark| match mark.what {
+            MarkKind::Became { role: RoleKind::Leader, epoch } => Some(epoch),
+            _ => None,
+        })
+        .max()
+        .unwrap_or(0)
 }
 
 impl Flaw {
@@ -75,8 +76,8 @@ impl Flaw {
         match self {
             Self::Unavailable => receipts(session).iter().any(|receipt| receipt.status == Status::Unavailable),
             Self::Erased => receipts(session).iter().any(|receipt| matches!(receipt.status, Status::MissingOn(_))),
-            Self::Disagreement => sim.ids().any(|one| {
-                sim.ids().any(|other| committed_values(sim, one).zip(committed_values(sim, other)).any(|(a, b)| a != b))
+            Self::Disagreement => sim.ids().any(|id| {
+                sim.ids().any(|other| committed_values(sim, id).zip(committed_values(sim, other)).any(|(a, b)| a != b))
             }),
             Self::TwoLeaders => {
                 leaders(sim).any(|(id, term)| leaders(sim).any(|(other, other_term)| id != other && term == other_term))

@@ -27,7 +27,7 @@ pub use bidder::Bidder;
 pub use flaw::Flaw;
 pub use receipt::{
     BID_LATENCY_US, Bid, Receipt, Status, arriving_bid, bids, committed_values, is_saved, leaders, next_bid, offset_of,
-    receipts, values,
+    receipts, values_in_log,
 };
 pub(super) use text::plain_narration;
 pub use text::{ChapterText, FigureBox, FigureRule, RetestText, Text, TrialText};
@@ -152,10 +152,10 @@ pub struct Story {
 impl Story {
     /// Parses the JSON files of the chapters and of their text. `None` if a file is damaged, or the two do not match.
     #[must_use]
-    pub fn read(name: &str, chapters: &str, text: &str) -> Option<Self> {
-        let name = [NAME, TOUR].into_iter().find(|&known| known == name)?;
+    pub fn read(name: &str, chapters_json: &str, text_json: &str) -> Option<Self> {
+        let name = [NAME, TOUR].into_iter().find(|&story_name| story_name == name)?;
         let (chapters, text): (Vec<Chapter>, Text) =
-            (serde_json::from_str(chapters).ok()?, serde_json::from_str(text).ok()?);
+            (serde_json::from_str(chapters_json).ok()?, serde_json::from_str(text_json).ok()?);
         let has_text = |chapter: &Chapter| {
             chapter.part < text.parts.len()
                 && text
@@ -178,20 +178,20 @@ impl Story {
 
     /// The index of a part's first chapter.
     #[must_use]
-    pub fn start_of(&self, part: usize) -> usize {
-        self.chapters.partition_point(|chapter| chapter.part < part)
+    pub fn start_of(&self, part_index: usize) -> usize {
+        self.chapters.partition_point(|chapter| chapter.part < part_index)
     }
 
     /// The story as a lesson that belongs to no section of the list.
     pub(super) fn as_lesson(&self) -> (Lesson, LessonWording) {
-        let (minutes, next) = if self.is_tour() { (3, NAME) } else { (25, "who-leads") };
+        let (minutes, next_lesson) = if self.is_tour() { (3, NAME) } else { (25, "who-leads") };
         let lesson = Lesson {
             name: self.name.to_owned(),
             // `path` is the index of the section, and `still` is the run for the thumbnail.
             path: usize::MAX,
             minutes,
             still: self.chapters[0].clip.run.clone(),
-            next: next.to_owned(),
+            next: next_lesson.to_owned(),
             chapters: vec![super::Chapter::default(); self.chapters.len()],
             variants: Vec::new(),
         };

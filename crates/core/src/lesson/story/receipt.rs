@@ -61,14 +61,14 @@ fn values_in(log: &Log) -> impl Iterator<Item = u64> {
 }
 
 /// The values in a node's log, even while it is down.
-pub fn values(sim: &Sim, id: ReplicaId) -> impl Iterator<Item = u64> {
+pub fn values_in_log(sim: &Sim, id: ReplicaId) -> impl Iterator<Item = u64> {
     sim.log(id).or_else(|| sim.disk_log(id)).into_iter().flat_map(values_in)
 }
 
 /// The values that a running node knows to be committed.
 pub fn committed_values(sim: &Sim, id: ReplicaId) -> impl Iterator<Item = u64> {
-    let count = sim.replica(id).and_then(|replica| replica.status().committed).unwrap_or(0);
-    values(sim, id).zip(0..count).map(|(value, _)| value)
+    let committed_count = sim.replica(id).and_then(|replica| replica.status().committed).unwrap_or(0);
+    values_in_log(sim, id).zip(0..committed_count).map(|(value, _)| value)
 }
 
 /// The running leaders, with their terms.
@@ -85,18 +85,19 @@ pub(super) fn latest_term(sim: &Sim) -> u32 {
 #[must_use]
 pub fn is_saved(sim: &Sim, value: u64) -> bool {
     // Two leaders can commit different values, and the cluster's committed log has only the first.
-    let mut saved = values_in(sim.committed_log()).chain(leaders(sim).flat_map(|(id, _)| committed_values(sim, id)));
-    saved.any(|other| other == value)
+    let mut saved_values =
+        values_in(sim.committed_log()).chain(leaders(sim).flat_map(|(id, _)| committed_values(sim, id)));
+    saved_values.any(|other| other == value)
 }
 
 /// The offset of a value in the first log that has it.
 #[must_use]
 pub fn offset_of(sim: &Sim, value: u64) -> Option<usize> {
-    sim.ids().find_map(|id| values(sim, id).position(|other| other == value))
+    sim.ids().find_map(|id| values_in_log(sim, id).position(|other| other == value))
 }
 
 fn status(sim: &Sim, value: u64) -> Status {
-    let stores_value = |id| values(sim, id).any(|other| other == value);
+    let stores_value = |id| values_in_log(sim, id).any(|other| other == value);
     if !is_saved(sim, value) {
         return if leaders(sim).any(|(id, _)| stores_value(id)) { Status::Waiting } else { Status::Unanswered };
     }
@@ -117,7 +118,7 @@ pub fn bids(session: &Session) -> Vec<Bid> {
     let (mut groups, mut bids) = (Groups::default(), Vec::new());
     for placed in session.actions() {
         match placed.command.as_command() {
-            Some(Command::Partition { groups: new }) => groups = new,
+            Some(Command::Partition { groups: new_groups }) => groups = new_groups,
             Some(Command::Heal) => groups = Groups::default(),
             Some(Command::Append { replica: node, value, .. }) => {
                 let bidder = Bidder::of_bid(node, value, &groups);
@@ -132,14 +133,14 @@ pub fn bids(session: &Session) -> Vec<Bid> {
 /// The bids up to the current position, oldest first.
 #[must_use]
 pub fn receipts(session: &Session) -> Vec<Receipt> {
-    let past = bids(session).into_iter().take_while(|bid| bid.step < session.begun());
-    past.map(|bid| Receipt { bid, status: status(session.sim(), bid.value) }).collect()
+    let past_bids = bids(session).into_iter().take_while(|bid| bid.step < session.begun());
+    past_bids.map(|bid| Receipt { bid, status: status(session.sim(), bid.value) }).collect()
 }
 
 /// The value of a bidder's next bid. A value is never reused, even after its entry was overwritten.
 #[must_use]
 pub fn next_bid(session: &Session, bidder: Bidder) -> u64 {
-    bidder.outbid(receipts(session).iter().map(|receipt| receipt.bid.value).max().unwrap_or(0))
+    bidder.bid_above(receipts(session).iter().map(|receipt| receipt.bid.value).max().unwrap_or(0))
 }
 
 /// The bid that is in flight from its bidder to its node.

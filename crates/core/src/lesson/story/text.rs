@@ -102,11 +102,11 @@ impl ChapterText {
     /// has trials, the one at the index `correct_trial` narrates the answer.
     pub(crate) fn to_wording(&self, correct_trial: Option<usize>) -> ChapterWording {
         let answer_narration =
-            correct_trial.and_then(|index| self.trials.get(index)).map_or(&self.shows, |text| &text.shows);
+            correct_trial.and_then(|index| self.trials.get(index)).map_or(&self.shows, |trial| &trial.shows);
         ChapterWording {
             says: plain_narration(&self.says),
             asks: self.asks.clone(),
-            choices: self.choices.iter().chain(self.trials.iter().map(|text| &text.choice)).cloned().collect(),
+            choices: self.choices.iter().chain(self.trials.iter().map(|trial| &trial.choice)).cloned().collect(),
             then: plain_narration(answer_narration),
             button: String::new(),
         }

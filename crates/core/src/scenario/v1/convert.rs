@@ -103,7 +103,7 @@ const FIRST_CLIENT_NUMBER: u8 = 101;
 fn endpoint_in(path: &str, wire_number: u8) -> Result<ReplicaId, InputError> {
     match wire_number.checked_sub(FIRST_CLIENT_NUMBER) {
         None => bounded_id_in(path, wire_number),
-        Some(client) if client < CLIENTS_MAX => Ok(client_id(client)),
+        Some(client_index) if client_index < CLIENTS_MAX => Ok(client_id(client_index)),
         Some(_) => Err(InputError::new(
             Code::NoSuch,
             path,
@@ -115,8 +115,8 @@ fn endpoint_in(path: &str, wire_number: u8) -> Result<ReplicaId, InputError> {
 fn client_in(path: &str, wire_number: u8) -> Result<u8, InputError> {
     let message = || format!("clients are numbered from {FIRST_CLIENT_NUMBER}");
     // Files from before version 1.0 number their clients from 1.
-    let first = if wire_number <= CLIENTS_MAX { 1 } else { FIRST_CLIENT_NUMBER };
-    wire_number.checked_sub(first).ok_or_else(|| InputError::new(Code::NoSuch, path, message()))
+    let first_number = if wire_number <= CLIENTS_MAX { 1 } else { FIRST_CLIENT_NUMBER };
+    wire_number.checked_sub(first_number).ok_or_else(|| InputError::new(Code::NoSuch, path, message()))
 }
 
 const fn timer_out(kind: TimerKind) -> wire::TimerKind {
@@ -192,14 +192,14 @@ fn flight_in(path: &str, flight: &wire::Flight) -> Result<FlightName, InputError
 fn groups_in(path: &str, groups: &[Vec<u8>]) -> Result<Groups, InputError> {
     let mut partition = Groups::default();
     for (index, group) in groups.iter().enumerate() {
-        let number =
+        let group_number =
             u8::try_from(index + 1).map_err(|_| InputError::new(Code::TooMuch, path, "there are too many groups"))?;
         for &member in group {
             let id = endpoint_in(path, member)?;
             if partition.of(id) != 0 {
                 return Err(InputError::new(Code::Contradiction, path, "a node or client is in two groups"));
             }
-            partition.put(id, number);
+            partition.put(id, group_number);
         }
     }
     Ok(partition)
@@ -271,7 +271,7 @@ pub fn disk_out(disk: DiskSettings) -> wire::Disk {
 }
 
 fn command_out(command: Command) -> wire::Command {
-    let flight = |(from, to, number, is_copy): FlightName| wire::Flight {
+    let flight_out = |(from, to, number, is_copy): FlightName| wire::Flight {
         from: display_number(from),
         to: display_number(to),
         number,
@@ -335,7 +335,7 @@ fn command_out(command: Command) -> wire::Command {
         Command::Delay { from, to, number, is_copy, by_us } => {
             wire::Command::Delay { from: display_number(from), to: display_number(to), number, is_copy, by_us }
         }
-        Command::Swap { one, other } => wire::Command::Swap { one: flight(one), other: flight(other) },
+        Command::Swap { one, other } => wire::Command::Swap { one: flight_out(one), other: flight_out(other) },
         Command::PushBack { event: EventName::Timer { replica, timer, number }, by_us } => {
             wire::Command::PushBackTimer {
                 replica: display_number(replica),
@@ -415,55 +415,67 @@ fn command_out(command: Command) -> wire::Command {
 }
 
 pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Result<Action, InputError> {
-    let id = |field: &str, wire_number: u8| id_in(&format!("{path}.{field}"), wire_number);
-    let endpoint = |field: &str, wire_number: u8| endpoint_in(&format!("{path}.{field}"), wire_number);
-    let client_of = |wire_number: u8| client_in(&format!("{path}.client"), wire_number);
+    let read_node_id = |field: &str, wire_number: u8| id_in(&format!("{path}.{field}"), wire_number);
+    let read_endpoint = |field: &str, wire_number: u8| endpoint_in(&format!("{path}.{field}"), wire_number);
+    let read_client = |wire_number: u8| client_in(&format!("{path}.client"), wire_number);
     let command = match *command {
         wire::Command::SetSyncInterval { replica, interval_us } => {
-            return Ok(Action::SetSyncInterval { replica: id("replica", replica)?, interval_us });
+            return Ok(Action::SetSyncInterval { replica: read_node_id("replica", replica)?, interval_us });
         }
         wire::Command::SetDurations { replica, sync_us, apply_us, snapshot_us, sync_mode } => {
             let durations = Durations::new(sync_us, apply_us, snapshot_us, sync_mode_in(sync_mode));
-            return Ok(Action::SetDurations { replica: id("replica", replica)?, durations });
+            return Ok(Action::SetDurations { replica: read_node_id("replica", replica)?, durations });
         }
         wire::Command::StallDisk { replica, duration_us } => {
-            return Ok(Action::StallDisk { replica: id("replica", replica)?, duration_us });
+            return Ok(Action::StallDisk { replica: read_node_id("replica", replica)?, duration_us });
         }
         wire::Command::FailTask { replica, number } => {
-            return Ok(Action::FailTask { replica: id("replica", replica)?, number });
+            return Ok(Action::FailTask { replica: read_node_id("replica", replica)?, number });
         }
         wire::Command::Reseed { seed } => return Ok(Action::Reseed { seed }),
-        wire::Command::TakeBackup { replica } => return Ok(Action::TakeBackup { replica: id("replica", replica)? }),
+        wire::Command::TakeBackup { replica } => {
+            return Ok(Action::TakeBackup { replica: read_node_id("replica", replica)? });
+        }
         wire::Command::RestartFromBackup { replica } => {
-            return Ok(Action::RestartFromBackup { replica: id("replica", replica)? });
+            return Ok(Action::RestartFromBackup { replica: read_node_id("replica", replica)? });
         }
         wire::Command::RestartTruncated { replica, offset } => {
-            return Ok(Action::RestartTruncated { replica: id("replica", replica)?, offset });
+            return Ok(Action::RestartTruncated { replica: read_node_id("replica", replica)?, offset });
         }
         wire::Command::Crash { replica, keep_unflushed } => {
-            Command::Crash { replica: id("replica", replica)?, keep_unflushed }
+            Command::Crash { replica: read_node_id("replica", replica)?, keep_unflushed }
         }
-        wire::Command::Restart { replica, is_wiped } => Command::Restart { replica: id("replica", replica)?, is_wiped },
+        wire::Command::Restart { replica, is_wiped } => {
+            Command::Restart { replica: read_node_id("replica", replica)?, is_wiped }
+        }
         wire::Command::RunDelivery { from, to, number, is_copy } => Command::RunNow {
-            event: EventName::Delivery { from: endpoint("from", from)?, to: endpoint("to", to)?, number, is_copy },
+            event: EventName::Delivery {
+                from: read_endpoint("from", from)?,
+                to: read_endpoint("to", to)?,
+                number,
+                is_copy,
+            },
         },
         wire::Command::RunTimer { replica, ref kind, peer, number } => {
             let timer = timer_in(path, kind, peer)?;
-            Command::RunNow { event: EventName::Timer { replica: id("replica", replica)?, timer, number } }
+            Command::RunNow { event: EventName::Timer { replica: read_node_id("replica", replica)?, timer, number } }
         }
         wire::Command::PushBackTimer { replica, ref kind, peer, number, by_us } => {
             let timer = timer_in(path, kind, peer)?;
-            Command::PushBack { event: EventName::Timer { replica: id("replica", replica)?, timer, number }, by_us }
+            Command::PushBack {
+                event: EventName::Timer { replica: read_node_id("replica", replica)?, timer, number },
+                by_us,
+            }
         }
         wire::Command::PushBackClient { client, ref alarm, number, by_us } => {
-            let event = EventName::Client { client: client_of(client)?, alarm: client_timer_in(alarm), number };
+            let event = EventName::Client { client: read_client(client)?, alarm: client_timer_in(alarm), number };
             Command::PushBack { event, by_us }
         }
         wire::Command::RunClient { client, ref alarm, number } => Command::RunNow {
-            event: EventName::Client { client: client_of(client)?, alarm: client_timer_in(alarm), number },
+            event: EventName::Client { client: read_client(client)?, alarm: client_timer_in(alarm), number },
         },
         wire::Command::Delay { from, to, number, is_copy, by_us } => {
-            Command::Delay { from: endpoint("from", from)?, to: endpoint("to", to)?, number, is_copy, by_us }
+            Command::Delay { from: read_endpoint("from", from)?, to: read_endpoint("to", to)?, number, is_copy, by_us }
         }
         wire::Command::Swap { ref one, ref other } => Command::Swap {
             one: flight_in(&format!("{path}.one"), one)?,
@@ -471,21 +483,21 @@ pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Res
         },
         wire::Command::SpaceTimers { apart_us } => Command::SpaceTimers { apart_us },
         wire::Command::SetTimeout { replica, after_us } => {
-            Command::SetTimeout { replica: id("replica", replica)?, after_us }
+            Command::SetTimeout { replica: read_node_id("replica", replica)?, after_us }
         }
         wire::Command::SetRole { replica, is_leader } => Command::Edit {
-            replica: id("replica", replica)?,
+            replica: read_node_id("replica", replica)?,
             edit: if is_leader { StateEdit::Leader } else { StateEdit::Candidate },
         },
         wire::Command::SetProgress { replica, follower, next_index, match_index } => Command::Edit {
-            replica: id("replica", replica)?,
-            edit: StateEdit::Progress { follower: id("follower", follower)?, next_index, match_index },
+            replica: read_node_id("replica", replica)?,
+            edit: StateEdit::Progress { follower: read_node_id("follower", follower)?, next_index, match_index },
         },
         wire::Command::NumberEntries => Command::NumberEntries,
-        wire::Command::Pause { replica } => Command::Pause { replica: id("replica", replica)? },
-        wire::Command::Resume { replica } => Command::Resume { replica: id("replica", replica)? },
+        wire::Command::Pause { replica } => Command::Pause { replica: read_node_id("replica", replica)? },
+        wire::Command::Resume { replica } => Command::Resume { replica: read_node_id("replica", replica)? },
         wire::Command::SetClock { replica, rate_ppm } => {
-            Command::SetClock { replica: id("replica", replica)?, rate_ppm }
+            Command::SetClock { replica: read_node_id("replica", replica)?, rate_ppm }
         }
         wire::Command::Partition { ref groups } => {
             Command::Partition { groups: groups_in(&format!("{path}.groups"), groups)? }
@@ -499,17 +511,17 @@ pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Res
             };
             Command::AddClient { options: ClientOptions { timeout_ms, backoff_ms, attempts, writes } }
         }
-        wire::Command::ClientRead { client, key } => Command::ClientRead { client: client_of(client)?, key },
+        wire::Command::ClientRead { client, key } => Command::ClientRead { client: read_client(client)?, key },
         wire::Command::ClientRequest { client, key, value } => {
-            Command::ClientRequest { client: client_of(client)?, key, value: value.0 }
+            Command::ClientRequest { client: read_client(client)?, key, value: value.0 }
         }
-        wire::Command::SetRate { client, every_us } => Command::SetRate { client: client_of(client)?, every_us },
+        wire::Command::SetRate { client, every_us } => Command::SetRate { client: read_client(client)?, every_us },
         wire::Command::Append { replica, key, value, count } => {
-            Command::Append { replica: id("replica", replica)?, key, value: value.0, count }
+            Command::Append { replica: read_node_id("replica", replica)?, key, value: value.0, count }
         }
-        wire::Command::Resign { replica } => Command::Resign { replica: id("replica", replica)? },
+        wire::Command::Resign { replica } => Command::Resign { replica: read_node_id("replica", replica)? },
         wire::Command::ChangeMembers { replica, how: ref change, ref who } => Command::ChangeMembers {
-            replica: id("replica", replica)?,
+            replica: read_node_id("replica", replica)?,
             how: match change {
                 wire::MemberChange::Add => MemberChange::Add,
                 wire::MemberChange::Remove => MemberChange::Remove,
@@ -518,43 +530,50 @@ pub(in crate::scenario) fn action_in(path: &str, command: &wire::Command) -> Res
             },
             who: nodes_in(&format!("{path}.who"), who)?,
         },
-        wire::Command::Transfer { replica, to } => {
-            Command::Transfer { replica: id("replica", replica)?, to: to.map(|to| id("to", to)).transpose()? }
-        }
+        wire::Command::Transfer { replica, to } => Command::Transfer {
+            replica: read_node_id("replica", replica)?,
+            to: to.map(|to| read_node_id("to", to)).transpose()?,
+        },
         wire::Command::Read { replica, key } => {
-            Command::Ask { replica: id("replica", replica)?, ask: StateMachineRequest::Read { key } }
+            Command::Ask { replica: read_node_id("replica", replica)?, ask: StateMachineRequest::Read { key } }
         }
         wire::Command::Register { replica } => {
-            Command::Ask { replica: id("replica", replica)?, ask: StateMachineRequest::Register }
+            Command::Ask { replica: read_node_id("replica", replica)?, ask: StateMachineRequest::Register }
         }
         wire::Command::Add { replica, session, number, key, by } => Command::Ask {
-            replica: id("replica", replica)?,
+            replica: read_node_id("replica", replica)?,
             ask: StateMachineRequest::Add { session, number, key, by },
         },
-        wire::Command::TakeSnapshot { replica } => Command::TakeSnapshot { replica: id("replica", replica)? },
-        wire::Command::Upgrade { replica } => Command::Upgrade { replica: id("replica", replica)? },
+        wire::Command::TakeSnapshot { replica } => Command::TakeSnapshot { replica: read_node_id("replica", replica)? },
+        wire::Command::Upgrade { replica } => Command::Upgrade { replica: read_node_id("replica", replica)? },
         wire::Command::Shutdown { replica, timeout_ms } => {
-            Command::Shutdown { replica: id("replica", replica)?, timeout_ms }
+            Command::Shutdown { replica: read_node_id("replica", replica)?, timeout_ms }
         }
         wire::Command::RunTask { replica, number } => {
-            Command::RunNow { event: EventName::Task { replica: id("replica", replica)?, number } }
+            Command::RunNow { event: EventName::Task { replica: read_node_id("replica", replica)?, number } }
         }
-        wire::Command::Cancel { replica, number } => Command::Cancel { replica: id("replica", replica)?, number },
+        wire::Command::Cancel { replica, number } => {
+            Command::Cancel { replica: read_node_id("replica", replica)?, number }
+        }
         wire::Command::Drop { from, to, number, is_copy } => {
-            Command::Drop { from: endpoint("from", from)?, to: endpoint("to", to)?, number, is_copy }
+            Command::Drop { from: read_endpoint("from", from)?, to: read_endpoint("to", to)?, number, is_copy }
         }
-        wire::Command::SetHeld { from, to, number, is_copy, is_held } => {
-            Command::SetHeld { from: endpoint("from", from)?, to: endpoint("to", to)?, number, is_copy, is_held }
-        }
+        wire::Command::SetHeld { from, to, number, is_copy, is_held } => Command::SetHeld {
+            from: read_endpoint("from", from)?,
+            to: read_endpoint("to", to)?,
+            number,
+            is_copy,
+            is_held,
+        },
         wire::Command::Duplicate { from, to, number, after_us } => {
-            Command::Duplicate { from: endpoint("from", from)?, to: endpoint("to", to)?, number, after_us }
+            Command::Duplicate { from: read_endpoint("from", from)?, to: read_endpoint("to", to)?, number, after_us }
         }
         wire::Command::SetCut { from, to, is_cut } => {
-            Command::SetCut { from: endpoint("from", from)?, to: endpoint("to", to)?, is_cut }
+            Command::SetCut { from: read_endpoint("from", from)?, to: read_endpoint("to", to)?, is_cut }
         }
         wire::Command::SetLink { link, ref conditions } => Command::SetLink {
             link: link
-                .map(|(from, to)| Ok::<_, InputError>((endpoint("link", from)?, endpoint("link", to)?)))
+                .map(|(from, to)| Ok::<_, InputError>((read_endpoint("link", from)?, read_endpoint("link", to)?)))
                 .transpose()?,
             conditions: links_in(conditions),
         },
@@ -571,7 +590,7 @@ fn start_out(start: &Start) -> wire::Start {
     let mut log: Vec<(u32, u32)> = Vec::new();
     for &epoch in &start.log {
         match log.last_mut() {
-            Some((last, count)) if *last == epoch => *count += 1,
+            Some((last_epoch, count)) if *last_epoch == epoch => *count += 1,
             _ => log.push((epoch, 1)),
         }
     }
@@ -585,22 +604,22 @@ fn start_out(start: &Start) -> wire::Start {
 }
 
 fn start_in(path: &str, start: &wire::Start) -> Result<Start, InputError> {
-    let count: u64 = start.log.iter().map(|&(_, count)| u64::from(count)).sum();
-    if count > START_RECORDS_MAX {
+    let record_count: u64 = start.log.iter().map(|&(_, count)| u64::from(count)).sum();
+    if record_count > START_RECORDS_MAX {
         return Err(InputError::new(
             Code::TooMuch,
             format!("{path}.log"),
             format!("there are more than {START_RECORDS_MAX} records"),
         ));
     }
-    let id = |field: &str, wire_number: Option<u8>| {
+    let read_node_id = |field: &str, wire_number: Option<u8>| {
         wire_number.map(|wire_number| id_in(&format!("{path}.{field}"), wire_number)).transpose()
     };
     Ok(Start {
         log: start.log.iter().flat_map(|&(epoch, count)| (0..count).map(move |_| epoch)).collect(),
         epoch: start.epoch,
-        voted: id("voted", start.voted)?,
-        leader: id("leader", start.leader)?,
+        voted: read_node_id("voted", start.voted)?,
+        leader: read_node_id("leader", start.leader)?,
         high_watermark: start.high_watermark.map(|offset| offset.0),
     })
 }
@@ -713,8 +732,8 @@ const VARIANTS: [(Variant, wire::Variant); 22] = [
 /// Reads Raft's disabled and changed rules. `behaviour` is the file's [revision of the
 /// rules](wire::Scenario::behaviour).
 fn options_in(settings: &wire::Classic, behaviour: u16) -> RuleOptions {
-    let disabled = RULES.iter().filter(|(_, name)| settings.off.contains(name));
-    let mut options: RuleOptions = disabled.map(|(rule, _)| *rule).collect();
+    let disabled_rules = RULES.iter().filter(|(_, name)| settings.off.contains(name));
+    let mut options: RuleOptions = disabled_rules.map(|(rule, _)| *rule).collect();
     options.set_pipelining(settings.pipelining);
     VARIANTS.iter().for_each(|(variant, name)| options.set_variant(*variant, settings.variants.contains(name)));
     options.set_quorum(settings.quorum.as_ref().map(|quorum| Quorum::new(quorum.election, quorum.commit)));
@@ -809,7 +828,7 @@ pub(in crate::scenario) fn run_out(run: &Run) -> wire::Scenario {
         names,
         seed,
         links,
-        client: ClientSettings { form: mode, poll_state_max_age_ms },
+        client: ClientSettings { form: executor_mode, poll_state_max_age_ms },
         protocol,
         extensions,
         starts,
@@ -821,8 +840,8 @@ pub(in crate::scenario) fn run_out(run: &Run) -> wire::Scenario {
         playhead_us,
         digest,
     } = run;
-    let placed = |placed: &Placed<Action>| {
-        let Placed { step, tasks, at_us, command: action, is_planned, check } = *placed;
+    let placed = |placed_command: &Placed<Action>| {
+        let Placed { step, tasks, at_us, command: action, is_planned, check } = *placed_command;
         let command = action_out(action);
         wire::Placed { step: Big(step), tasks, at_us: Big(at_us), command, is_planned, check }
     };
@@ -854,7 +873,7 @@ pub(in crate::scenario) fn run_out(run: &Run) -> wire::Scenario {
         seed: Big(*seed),
         links: links_out(links),
         raft_client: wire::RaftClient {
-            form: match mode {
+            form: match executor_mode {
                 ExecutorMode::SeparateEvents => wire::Form::SeparateEvents,
                 ExecutorMode::OnePoll => wire::Form::OnePoll,
             },
@@ -875,9 +894,9 @@ pub(in crate::scenario) const fn is_supported_version(format: u16, behaviour: u1
     format == FORMAT && matches!(behaviour, 1..=4)
 }
 
-pub(in crate::scenario) fn run_in(wire: wire::Scenario) -> Result<Run, InputError> {
-    if !is_supported_version(wire.format, wire.behaviour) {
-        let path = if wire.format == FORMAT { "behaviour" } else { "format" };
+pub(in crate::scenario) fn run_in(scenario: wire::Scenario) -> Result<Run, InputError> {
+    if !is_supported_version(scenario.format, scenario.behaviour) {
+        let path = if scenario.format == FORMAT { "behaviour" } else { "format" };
         return Err(InputError::new(
             Code::Version,
             path,
@@ -887,14 +906,14 @@ pub(in crate::scenario) fn run_in(wire: wire::Scenario) -> Result<Run, InputErro
     let plan = |(index, plan): (usize, &wire::Plan)| {
         Ok(Plan { at_us: plan.at_us.0, command: action_in(&format!("plans[{index}].command"), &plan.command)? })
     };
-    let placed = |(index, placed): (usize, &wire::Placed)| {
+    let placed = |(index, placed_command): (usize, &wire::Placed)| {
         Ok(Placed {
-            step: placed.step.0,
-            tasks: placed.tasks,
-            at_us: placed.at_us.0,
-            command: action_in(&format!("commands[{index}].command"), &placed.command)?,
-            is_planned: placed.is_planned,
-            check: placed.check,
+            step: placed_command.step.0,
+            tasks: placed_command.tasks,
+            at_us: placed_command.at_us.0,
+            command: action_in(&format!("commands[{index}].command"), &placed_command.command)?,
+            is_planned: placed_command.is_planned,
+            check: placed_command.check,
         })
     };
     let chapter = |chapter: wire::Chapter| Chapter {
@@ -905,33 +924,33 @@ pub(in crate::scenario) fn run_in(wire: wire::Scenario) -> Result<Run, InputErro
     };
     let start = |(index, start): (usize, &wire::Start)| start_in(&format!("starts[{index}]"), start);
     let mut extensions = Extensions::default();
-    let wire::Disk { sync_interval_us, sync_us, apply_us, snapshot_us, sync_mode } = wire.disk;
+    let wire::Disk { sync_interval_us, sync_us, apply_us, snapshot_us, sync_mode } = scenario.disk;
     extensions.disk.sync_interval_us = sync_interval_us;
     extensions.disk.durations = Durations::new(sync_us, apply_us, snapshot_us, sync_mode_in(sync_mode));
-    extensions.reserve_nodes = wire.reserve_nodes;
+    extensions.reserve_nodes = scenario.reserve_nodes;
     Ok(Run {
-        title: wire.title,
-        replicas: wire.replicas,
-        names: wire.names,
-        seed: wire.seed.0,
-        links: links_in(&wire.links),
+        title: scenario.title,
+        replicas: scenario.replicas,
+        names: scenario.names,
+        seed: scenario.seed.0,
+        links: links_in(&scenario.links),
         client: ClientSettings {
-            form: match wire.raft_client.form {
+            form: match scenario.raft_client.form {
                 wire::Form::SeparateEvents => ExecutorMode::SeparateEvents,
                 wire::Form::OnePoll => ExecutorMode::OnePoll,
             },
-            poll_state_max_age_ms: wire.raft_client.poll_state_max_age_ms,
+            poll_state_max_age_ms: scenario.raft_client.poll_state_max_age_ms,
         },
-        protocol: protocol_in(wire.protocol, wire.behaviour)?,
+        protocol: protocol_in(scenario.protocol, scenario.behaviour)?,
         extensions,
-        starts: wire.starts.iter().enumerate().map(start).collect::<Result<_, _>>()?,
-        commands: wire.commands.iter().enumerate().map(placed).collect::<Result<_, _>>()?,
-        plans: wire.plans.iter().enumerate().map(plan).collect::<Result<_, _>>()?,
-        chapters: wire.chapters.into_iter().map(chapter).collect(),
-        position: wire.view.position.0,
-        tasks: wire.view.tasks,
-        playhead_us: wire.view.playhead_us.0,
-        digest: wire.view.digest,
+        starts: scenario.starts.iter().enumerate().map(start).collect::<Result<_, _>>()?,
+        commands: scenario.commands.iter().enumerate().map(placed).collect::<Result<_, _>>()?,
+        plans: scenario.plans.iter().enumerate().map(plan).collect::<Result<_, _>>()?,
+        chapters: scenario.chapters.into_iter().map(chapter).collect(),
+        position: scenario.view.position.0,
+        tasks: scenario.view.tasks,
+        playhead_us: scenario.view.playhead_us.0,
+        digest: scenario.view.digest,
     })
 }
 

@@ -229,30 +229,30 @@ impl Section {
 
 /// Deserialises the sections, and stops at the first duplicate, so that repeated sections cannot exhaust memory.
 fn once_each<'de, D: Deserializer<'de>>(source: D) -> Result<Vec<Section>, D::Error> {
-    struct Sections;
+    struct SectionsVisitor;
 
-    impl<'de> Visitor<'de> for Sections {
+    impl<'de> Visitor<'de> for SectionsVisitor {
         type Value = Vec<Section>;
 
         fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {
             f.write_str("sections")
         }
 
-        fn visit_seq<A: SeqAccess<'de>>(self, mut source: A) -> Result<Vec<Section>, A::Error> {
-            let (mut sections, mut seen) = (Vec::new(), 0u32);
-            while let Some(section) = source.next_element::<Section>()? {
+        fn visit_seq<A: SeqAccess<'de>>(self, mut sequence: A) -> Result<Vec<Section>, A::Error> {
+            let (mut sections, mut seen_section_bits) = (Vec::new(), 0u32);
+            while let Some(section) = sequence.next_element::<Section>()? {
                 let bit = 1 << section.number();
-                if seen & bit != 0 {
+                if seen_section_bits & bit != 0 {
                     return Err(A::Error::custom("a section appears twice"));
                 }
-                seen |= bit;
+                seen_section_bits |= bit;
                 sections.push(section);
             }
             Ok(sections)
         }
     }
 
-    source.deserialize_seq(Sections)
+    source.deserialize_seq(SectionsVisitor)
 }
 
 #[derive(Serialize, Deserialize)]
@@ -285,18 +285,18 @@ fn index_u32(index: usize) -> u32 {
     u32::try_from(index).unwrap_or(u32::MAX)
 }
 
-fn commands_out(commands: Vec<wire::Placed>) -> Commands {
+fn split_into_columns(commands: Vec<wire::Placed>) -> Commands {
     let mut columns = Commands {
-        steps: deltas(commands.iter().map(|placed| placed.step.0)),
-        times: deltas(commands.iter().map(|placed| placed.at_us.0)),
+        steps: deltas(commands.iter().map(|placed_command| placed_command.step.0)),
+        times: deltas(commands.iter().map(|placed_command| placed_command.at_us.0)),
         commands: Vec::new(),
         within: Vec::new(),
         planned: Vec::new(),
         unchecked: Vec::new(),
         checks: Vec::new(),
     };
-    for (index, placed) in commands.into_iter().enumerate() {
-        let wire::Placed { step: _, tasks, at_us: _, command, is_planned, check } = placed;
+    for (index, placed_command) in commands.into_iter().enumerate() {
+        let wire::Placed { step: _, tasks, at_us: _, command, is_planned, check } = placed_command;
         columns.commands.push(command);
         if tasks > 0 {
             columns.within.push((index_u32(index), tasks));
@@ -313,32 +313,37 @@ fn commands_out(commands: Vec<wire::Placed>) -> Commands {
 }
 
 /// Returns `None` if the columns do not fit together.
-fn commands_in(columns: Commands) -> Option<Vec<wire::Placed>> {
-    let count = columns.commands.len();
-    if columns.steps.len() != count
-        || columns.times.len() != count
-        || columns.unchecked.len() + columns.checks.len() != count
+fn join_columns(columns: Commands) -> Option<Vec<wire::Placed>> {
+    let command_count = columns.commands.len();
+    if columns.steps.len() != command_count
+        || columns.times.len() != command_count
+        || columns.unchecked.len() + columns.checks.len() != command_count
     {
         return None;
     }
-    let (mut within, mut planned) = (columns.within.iter().peekable(), columns.planned.iter().peekable());
-    let (mut unchecked, mut checks) = (columns.unchecked.iter().peekable(), columns.checks.iter());
+    let (mut mid_step_commands, mut planned_indexes) =
+        (columns.within.iter().peekable(), columns.planned.iter().peekable());
+    let (mut unchecked_indexes, mut check_bytes) = (columns.unchecked.iter().peekable(), columns.checks.iter());
     let moments = running_sums(&columns.steps).zip(running_sums(&columns.times));
-    let placed = columns.commands.into_iter().zip(moments).enumerate().map(|(index, (command, (step, at_us)))| {
-        let index = index_u32(index);
-        wire::Placed {
-            step: Big(step),
-            tasks: within.next_if(|&&(other, _)| other == index).map_or(0, |&(_, tasks)| tasks),
-            at_us: Big(at_us),
-            command,
-            is_planned: planned.next_if_eq(&&index).is_some(),
-            check: if unchecked.next_if_eq(&&index).is_some() { None } else { checks.next().copied() },
-        }
-    });
-    let placed: Vec<wire::Placed> = placed.collect();
+    let placed_commands =
+        columns.commands.into_iter().zip(moments).enumerate().map(|(index, (command, (step, at_us)))| {
+            let index = index_u32(index);
+            wire::Placed {
+                step: Big(step),
+                tasks: mid_step_commands
+                    .next_if(|&&(command_index, _)| command_index == index)
+                    .map_or(0, |&(_, tasks)| tasks),
+                at_us: Big(at_us),
+                command,
+                is_planned: planned_indexes.next_if_eq(&&index).is_some(),
+                check: if unchecked_indexes.next_if_eq(&&index).is_some() { None } else { check_bytes.next().copied() },
+            }
+        });
+    let placed_commands: Vec<wire::Placed> = placed_commands.collect();
     // Every index must refer to a command.
-    let are_all_indexes_used = within.next().is_none() && planned.next().is_none() && unchecked.next().is_none();
-    are_all_indexes_used.then_some(placed)
+    let are_all_indexes_used =
+        mid_step_commands.next().is_none() && planned_indexes.next().is_none() && unchecked_indexes.next().is_none();
+    are_all_indexes_used.then_some(placed_commands)
 }
 
 fn into_layout(scenario: wire::Scenario) -> Layout {
@@ -371,10 +376,10 @@ fn into_layout(scenario: wire::Scenario) -> Layout {
     add_if(links != wire::Links::default(), Section::Links(links));
     add_if(raft_client != wire::RaftClient::default(), Section::RaftClient(raft_client));
     add_if(!starts.is_empty(), Section::Starts(starts));
-    add_if(!commands.is_empty(), Section::Commands(commands_out(commands)));
-    let times = deltas(plans.iter().map(|plan| plan.at_us.0));
-    let planned = plans.into_iter().map(|plan| plan.command).collect();
-    add_if(!times.is_empty(), Section::Plans(Plans { times, commands: planned }));
+    add_if(!commands.is_empty(), Section::Commands(split_into_columns(commands)));
+    let plan_time_deltas = deltas(plans.iter().map(|plan| plan.at_us.0));
+    let planned_commands = plans.into_iter().map(|plan| plan.command).collect();
+    add_if(!plan_time_deltas.is_empty(), Section::Plans(Plans { times: plan_time_deltas, commands: planned_commands }));
     let correct_choices: Vec<(u32, u8)> =
         chapters.iter().enumerate().filter_map(|(index, chapter)| Some((index_u32(index), chapter.right?))).collect();
     let chapter =
@@ -437,13 +442,13 @@ fn into_scenario(layout: Layout) -> Option<wire::Scenario> {
             Section::Links(links) => scenario.links = links,
             Section::RaftClient(raft_client) => scenario.raft_client = raft_client,
             Section::Starts(starts) => scenario.starts = starts,
-            Section::Commands(commands) => scenario.commands = commands_in(commands)?,
+            Section::Commands(commands) => scenario.commands = join_columns(commands)?,
             Section::Plans(Plans { times, commands }) => {
                 if times.len() != commands.len() {
                     return None;
                 }
-                let plan = |(at_us, command)| wire::Plan { at_us: Big(at_us), command };
-                scenario.plans = running_sums(&times).zip(commands).map(plan).collect();
+                let to_wire_plan = |(at_us, command)| wire::Plan { at_us: Big(at_us), command };
+                scenario.plans = running_sums(&times).zip(commands).map(to_wire_plan).collect();
             }
             Section::Chapters(chapters) => {
                 let chapter = |Chapter { position, text, choices }| wire::Chapter {
@@ -463,8 +468,8 @@ fn into_scenario(layout: Layout) -> Option<wire::Scenario> {
             }
         }
     }
-    for (chapter, choice) in correct_choices {
-        scenario.chapters.get_mut(chapter as usize)?.right = Some(choice);
+    for (chapter_index, choice) in correct_choices {
+        scenario.chapters.get_mut(chapter_index as usize)?.right = Some(choice);
     }
     Some(scenario)
 }

@@ -43,9 +43,9 @@ impl Rewriter<'_> {
     }
 
     fn copy<T: DeserializeOwned>(&mut self) -> Option<T> {
-        let before = self.input;
+        let input_before = self.input;
         let value = self.skip()?;
-        self.output.extend(&before[..before.len() - self.input.len()]);
+        self.output.extend(&input_before[..input_before.len() - self.input.len()]);
         Some(value)
     }
 
@@ -120,18 +120,18 @@ const PAGE_FIELDS: [&str; 2] = ["selection", "panel"];
 
 /// Removes the preview's page fields from a scenario file. `error_path` is the field for which the file was rejected,
 /// such as `view.panel`. Returns `None` if that is not one of these fields.
-pub(in crate::scenario) fn upgrade_file(text: &str, path: &str) -> Option<String> {
-    if !path.rsplit_once('.').is_some_and(|(_, field)| PAGE_FIELDS.contains(&field)) {
+pub(in crate::scenario) fn upgrade_file(text: &str, error_path: &str) -> Option<String> {
+    if !error_path.rsplit_once('.').is_some_and(|(_, field)| PAGE_FIELDS.contains(&field)) {
         return None;
     }
     let mut file: Value = serde_json::from_str(text).ok()?;
-    let strip = |part: &mut Value| {
-        if let Value::Object(fields) = part {
+    let remove_page_fields = |object: &mut Value| {
+        if let Value::Object(fields) = object {
             fields.retain(|name, _| !PAGE_FIELDS.contains(&name.as_str()));
         }
     };
-    file.get_mut("view").into_iter().for_each(strip);
-    file.get_mut("chapters").and_then(Value::as_array_mut).into_iter().flatten().for_each(strip);
+    file.get_mut("view").into_iter().for_each(remove_page_fields);
+    file.get_mut("chapters").and_then(Value::as_array_mut).into_iter().flatten().for_each(remove_page_fields);
     // The preview's bundled scenarios open at the start, but carry the state hash of a later moment, which would fail
     // verification.
     if file["view"]["position"] == "0" {

@@ -26,6 +26,6 @@ pub fn schema() -> Schema {
 
 #[test]
 fn the_schema_in_docs_is_that_of_the_types() {
-    let wanted = serde_json::to_string_pretty(&schema()).expect("a schema is JSON") + "\n";
-    crate::generated_files::check("docs/scenario.schema.json", &wanted);
+    let expected_json = serde_json::to_string_pretty(&schema()).expect("a schema is JSON") + "\n";
+    crate::generated_files::check("docs/scenario.schema.json", &expected_json);
 }

@@ -13,10 +13,10 @@ use std::collections::BTreeMap;
 
 /// The first and the last index that a node has gained, and whether they replaced other entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Entries {
+pub struct GainedEntries {
     pub first: usize,
     pub last: usize,
-    pub replaces: bool,
+    pub has_overwritten: bool,
 }
 
 /// The changes between the previous episode and `position`.
@@ -32,13 +32,13 @@ pub struct Episode {
     /// How many elections the leader has lost on its way to this term: one for each term that it passed through.
     pub failed_elections: u32,
     /// The entries that the leader has added to its own log.
-    pub appended: Option<Entries>,
+    pub appended: Option<GainedEntries>,
     /// The followers that have gained entries, grouped by those entries.
-    pub received: BTreeMap<Entries, ReplicaSet>,
+    pub received: BTreeMap<GainedEntries, ReplicaSet>,
     /// The nodes whose commit index has risen, by its new value.
     pub committed: BTreeMap<usize, ReplicaSet>,
     /// The receivers of lost messages, by sender.
-    pub lost: BTreeMap<ReplicaId, ReplicaSet>,
+    pub lost_messages: BTreeMap<ReplicaId, ReplicaSet>,
 }
 
 impl Episode {
@@ -51,39 +51,44 @@ impl Episode {
                     self.restarted.insert(replica);
                 }
                 TraceEventKind::Command(Command::Drop { from, to, .. }) => {
-                    self.lost.entry(from).or_default().insert(to);
+                    self.lost_messages.entry(from).or_default().insert(to);
                 }
                 _ => {}
             }
         }
     }
 
-    fn record_changes(&mut self, before: &Sim, after: &Sim) {
-        let term = |sim: &Sim, id| sim.status(id).map_or(0, |status| status.epoch);
+    fn record_changes(&mut self, sim_before: &Sim, sim_after: &Sim) {
+        let term_of = |sim: &Sim, id| sim.status(id).map_or(0, |status| status.epoch);
         let leader = self.term_summary.and_then(|term_summary| term_summary.leader);
-        self.failed_elections = leader.map_or(0, |id| term(after, id).saturating_sub(term(before, id) + 1));
-        for id in after.ids() {
-            let (old, new) = (log_terms(before, id), log_terms(after, id));
-            let kept = common_prefix(&old, &new);
-            let entries = Entries { first: kept + 1, last: new.len(), replaces: kept < old.len() };
-            if kept < new.len() && leader == Some(id) {
+        self.failed_elections =
+            leader.map_or(0, |id| term_of(sim_after, id).saturating_sub(term_of(sim_before, id) + 1));
+        for id in sim_after.ids() {
+            let (old_log, new_log) = (log_terms(sim_before, id), log_terms(sim_after, id));
+            let kept_count = common_prefix(&old_log, &new_log);
+            let entries = GainedEntries {
+                first: kept_count + 1,
+                last: new_log.len(),
+                has_overwritten: kept_count < old_log.len(),
+            };
+            if kept_count < new_log.len() && leader == Some(id) {
                 self.appended = Some(entries);
-            } else if kept < new.len() {
+            } else if kept_count < new_log.len() {
                 self.received.entry(entries).or_default().insert(id);
             }
-            if commit_index(after, id) > commit_index(before, id) {
-                self.committed.entry(commit_index(after, id)).or_default().insert(id);
+            if commit_index(sim_after, id) > commit_index(sim_before, id) {
+                self.committed.entry(commit_index(sim_after, id)).or_default().insert(id);
             }
         }
     }
 
     /// Advances the session to `end_position`, or until `is_over` holds, and records the changes.
-    fn play(mut self, session: &mut Session, end: u64, is_over: impl Fn(&Sim) -> bool) -> Self {
-        let before = session.sim().clone();
-        while session.position() < end && !is_over(session.sim()) && session.step() {
+    fn play(mut self, session: &mut Session, end_position: u64, is_over: impl Fn(&Sim) -> bool) -> Self {
+        let sim_before = session.sim().clone();
+        while session.position() < end_position && !is_over(session.sim()) && session.step() {
             self.record_faults(session.sim());
         }
-        self.record_changes(&before, session.sim());
+        self.record_changes(&sim_before, session.sim());
         Self { position: session.position(), ..self }
     }
 }
@@ -113,14 +118,14 @@ impl History {
     pub fn episodes(&self) -> Vec<Episode> {
         let Ok(mut session) = Session::from_run(self.run.clone().rewound()) else { return Vec::new() };
         // A term ends at the position where the next one starts, which is its `event`.
-        let ends =
+        let term_ends =
             self.term_summaries.iter().skip(1).map(|term_summary| term_summary.event).chain([self.end_of_terms()]);
         let mut episodes = Vec::new();
-        for (term_summary, end) in self.term_summaries.iter().zip(ends) {
+        for (term_summary, end_position) in self.term_summaries.iter().zip(term_ends) {
             let replication = Episode { term_summary: Some(*term_summary), ..Episode::default() };
             let election = Episode { is_election: true, ..replication.clone() };
-            episodes.push(election.play(&mut session, end, |sim| is_elected(term_summary, sim)));
-            episodes.push(replication.play(&mut session, end, |_| false));
+            episodes.push(election.play(&mut session, end_position, |sim| is_elected(term_summary, sim)));
+            episodes.push(replication.play(&mut session, end_position, |_| false));
         }
         episodes.push(Episode::default().play(&mut session, self.run.position, |_| false));
         episodes

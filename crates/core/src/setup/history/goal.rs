@@ -33,16 +33,17 @@ impl<'a> Goal<'a> {
     /// With `requires_defaults`, an empty vote or commit index must end at its default. Otherwise it matches any value.
     /// The node's `has_` flags say which cells the user has filled in.
     fn new(node: &'a Node, requires_defaults: bool) -> Self {
-        let is_vote_fixed = requires_defaults || node.has_vote || matches!(node.role, Role::Leader | Role::Candidate);
+        let is_vote_fixed =
+            requires_defaults || node.has_explicit_vote || matches!(node.role, Role::Leader | Role::Candidate);
         Self {
             id: node.id,
             role: node.role,
             // A typed election timeout also fixes the role, because a leader has none.
-            is_role_open: !node.has_role && node.timeout_us.is_none(),
+            is_role_open: !node.has_explicit_role && node.timeout_us.is_none(),
             log: &node.log,
             term: node.term,
             vote: if is_vote_fixed { node.vote.map_or(Vote::None, Vote::For) } else { Vote::Any },
-            commit_index: (node.role != Role::Crashed && (requires_defaults || node.has_commit))
+            commit_index: (node.role != Role::Crashed && (requires_defaults || node.has_explicit_commit))
                 .then_some(node.commit_index),
         }
     }
@@ -77,11 +78,11 @@ pub(super) fn open_goals(state: &State) -> Vec<Goal<'_>> {
 
 /// The goals to try first, in order: with the defaults of the empty cells, then with any vote and commit index in them,
 /// and then also with a later term.
-pub(super) fn default_goals(state: &State) -> Vec<Vec<Goal<'_>>> {
+pub(super) fn initial_goal_sets(state: &State) -> Vec<Vec<Goal<'_>>> {
     let later_term = state.nodes.iter().map(|node| node.term).max().unwrap_or(0) + 1;
     let mut later_goals = open_goals(state);
     for (goal, node) in later_goals.iter_mut().zip(&state.nodes) {
-        if goal.vote == Vote::Any && !node.has_term {
+        if goal.vote == Vote::Any && !node.has_explicit_term {
             goal.term = later_term;
         }
     }

@@ -15,7 +15,7 @@ mod goal;
 mod plan;
 mod strategy;
 
-pub use episode::{Entries, Episode};
+pub use episode::{Episode, GainedEntries};
 pub use strategy::{History, TermSummary};
 
 use super::finding::{Finding, Problem};
@@ -24,7 +24,7 @@ use super::parse::{State, parse};
 use super::table::{Role, Table};
 use crate::raft::Family;
 use completion::{completions, refutation};
-use goal::{Goal, default_goals, open_goals};
+use goal::{Goal, initial_goal_sets, open_goals};
 use plan::Planner;
 
 /// The largest table that is searched: its number of nodes, its highest term, and the length of each log.
@@ -67,9 +67,9 @@ impl Search<'_> {
     fn try_goals(&mut self, goals: &[Goal<'_>], attempts_max: u32, states_max: u32) -> Option<History> {
         let states_max = states_max.min(STATES_MAX - self.states_examined);
         let mut planner = Planner::new(goals, states_max);
-        for attempt in 0..attempts_max.min(ATTEMPTS_MAX - self.plans_played) {
-            let Some(plan) = planner.plan(attempt / 2) else { break };
-            if let Some(history) = strategy::play(self.table, self.state, goals, &plan, attempt) {
+        for attempt_index in 0..attempts_max.min(ATTEMPTS_MAX - self.plans_played) {
+            let Some(plan) = planner.plan(attempt_index / 2) else { break };
+            if let Some(history) = strategy::play(self.table, self.state, goals, &plan, attempt_index) {
                 return Some(history);
             }
             self.plans_played += 1;
@@ -109,13 +109,15 @@ pub fn find(table: &Table, report_progress: &mut dyn FnMut(u32)) -> Answer {
     }
     let mut search = Search { table, state: &state, report_progress, plans_played: 0, states_examined: 0 };
     // The editor's defaults are worth trying only if they violate no invariant.
-    let defaults = if check(&state).is_empty() { default_goals(&state) } else { Vec::new() };
+    let default_goal_sets = if check(&state).is_empty() { initial_goal_sets(&state) } else { Vec::new() };
     // These sets of goals share half of each limit equally.
-    let divisor = 2 * u32::try_from(defaults.len()).unwrap_or(1);
-    let found = defaults.iter().find_map(|goals| search.try_goals(goals, ATTEMPTS_MAX / divisor, STATES_MAX / divisor));
-    let found = found.or_else(|| {
+    let budget_divisor = 2 * u32::try_from(default_goal_sets.len()).unwrap_or(1);
+    let history = default_goal_sets
+        .iter()
+        .find_map(|goals| search.try_goals(goals, ATTEMPTS_MAX / budget_divisor, STATES_MAX / budget_divisor));
+    let history = history.or_else(|| {
         completions(&state)
             .find_map(|completion| search.try_goals(&open_goals(&completion), COMPLETION_ATTEMPTS, COMPLETION_STATES))
     });
-    found.map_or(Answer::NotFound, |history| Answer::Found(Box::new(history)))
+    history.map_or(Answer::NotFound, |history| Answer::Found(Box::new(history)))
 }

@@ -61,7 +61,7 @@ impl<'a> Planner<'a> {
     }
 
     /// With a probability of one in `odds`, rotates the choices so that a random one is tried first.
-    fn vary<T>(&mut self, choices: &mut [T], odds: u32) {
+    fn vary_order<T>(&mut self, choices: &mut [T], odds: u32) {
         if let Some(random) = &mut self.random
             && scale(random.draw(), odds) == 0
         {
@@ -73,19 +73,19 @@ impl<'a> Planner<'a> {
     /// entries.
     fn can_lead(&self, leader: &Goal<'_>, term_plan: &TermPlan<'_>, leader_log: Option<&[u32]>) -> bool {
         let (id, log) = (leader.id, term_plan.logs[leader.id.index()]);
-        let is_voter = |voter: &&Goal<'_>| {
+        let grants_vote = |voter: &&Goal<'_>| {
             voter.may_vote(term_plan.term, id)
                 && (voter.id == id || !term_plan.candidates.contains(voter.id))
                 && log_recency(term_plan.logs[voter.id.index()]) <= log_recency(log)
         };
-        let voters: ReplicaSet = self.goals.iter().filter(is_voter).map(|voter| voter.id).collect();
-        let all: ReplicaSet = self.goals.iter().map(|goal| goal.id).collect();
+        let supporters: ReplicaSet = self.goals.iter().filter(grants_vote).map(|voter| voter.id).collect();
+        let all_nodes: ReplicaSet = self.goals.iter().map(|goal| goal.id).collect();
         // A leader only appends, so it must start with exactly the entries from earlier terms.
-        let only_appends =
-            leader_log.is_none_or(|end| &end[..end.partition_point(|&term| term < term_plan.term)] == log);
+        let only_appends = leader_log
+            .is_none_or(|final_log| &final_log[..final_log.partition_point(|&term| term < term_plan.term)] == log);
         // If this is its final term, it can neither become a candidate again nor receive another log.
         let can_end_here = leader.role != Role::Candidate && leader_log.unwrap_or(log) == leader.log;
-        let can_win = voters.contains(id) && Voters::new(all).is_majority(voters);
+        let can_win = supporters.contains(id) && Voters::new(all_nodes).is_majority(supporters);
         can_win && only_appends && (leader.term > term_plan.term || can_end_here)
     }
 
@@ -96,14 +96,14 @@ impl<'a> Planner<'a> {
         if goals.iter().all(|goal| goal.term < term) {
             return true;
         }
-        let mut plan = TermPlan { term, leader: None, candidates: ReplicaSet::default(), logs: logs.to_vec() };
+        let mut term_plan = TermPlan { term, leader: None, candidates: ReplicaSet::default(), logs: logs.to_vec() };
         // Each vote in the table needs a candidate whose log is at least as up-to-date as that of the voter.
         for goal in goals.iter().filter(|goal| goal.term == term) {
             let Vote::For(candidate) = goal.vote else { continue };
             if log_recency(logs[goal.id.index()]) > log_recency(logs[candidate.index()]) {
                 return false;
             }
-            plan.candidates.insert(candidate);
+            term_plan.candidates.insert(candidate);
         }
         // The leader wrote all entries of this term, so it ends with the longest log that has any.
         let leader_log = goals
@@ -112,27 +112,29 @@ impl<'a> Planner<'a> {
             .filter(|log| last_term(log) == term)
             .max_by_key(|log| log.len());
         let required_leader = goals.iter().find(|goal| (goal.role, goal.term) == (Role::Leader, term));
-        let mut leaders: Vec<&Goal<'_>> = goals
+        let mut possible_leaders: Vec<&Goal<'_>> = goals
             .iter()
             .filter(|goal| {
-                required_leader.is_none_or(|required| required.id == goal.id) && self.can_lead(goal, &plan, leader_log)
+                required_leader.is_none_or(|required| required.id == goal.id)
+                    && self.can_lead(goal, &term_plan, leader_log)
             })
             .collect();
         // Try the likeliest leader first: the node that ends with the most entries of this term, and then the one with
         // the highest commit index.
-        leaders.sort_by_key(|goal| std::cmp::Reverse((log_recency(goal.entries_through(term)), goal.commit_index)));
-        let mut choices: Vec<Option<ReplicaId>> = leaders.iter().map(|goal| Some(goal.id)).collect();
+        possible_leaders
+            .sort_by_key(|goal| std::cmp::Reverse((log_recency(goal.entries_through(term)), goal.commit_index)));
+        let mut choices: Vec<Option<ReplicaId>> = possible_leaders.iter().map(|goal| Some(goal.id)).collect();
         // If nothing requires a leader, first try a term without one.
         if leader_log.is_none() && required_leader.is_none() {
             choices.insert(0, None);
         }
-        self.vary(&mut choices, 2);
+        self.vary_order(&mut choices, 2);
         choices.into_iter().any(|leader| {
-            let mut plan = TermPlan { leader, ..plan.clone() };
+            let mut term_plan = TermPlan { leader, ..term_plan.clone() };
             if let Some((leader, leader_log)) = leader.zip(leader_log) {
-                plan.logs[leader.index()] = leader_log;
+                term_plan.logs[leader.index()] = leader_log;
             }
-            self.choose_follower_logs(&mut plan, 0)
+            self.choose_follower_logs(&mut term_plan, 0)
         })
     }
 
@@ -154,37 +156,45 @@ impl<'a> Planner<'a> {
         };
         // First try as much of the leader's log as the follower's goal contains, then no change, and then the rest.
         let goal_length = common_prefix(leader_log, follower.log);
-        let others = (shared_length + 1..=leader_log.len())
+        let other_lengths = (shared_length + 1..=leader_log.len())
             .rev()
             .filter(|&length| length != goal_length)
             .filter(is_worth_trying);
-        let first = (goal_length > shared_length).then(|| &leader_log[..goal_length]);
-        first.into_iter().chain([current_log]).chain(others.map(|length| &leader_log[..length])).collect()
+        let preferred_log = (goal_length > shared_length).then(|| &leader_log[..goal_length]);
+        preferred_log
+            .into_iter()
+            .chain([current_log])
+            .chain(other_lengths.map(|length| &leader_log[..length]))
+            .collect()
     }
 
     /// Chooses the logs of the followers from `follower_index` on, and plans the later terms.
-    fn choose_follower_logs(&mut self, term_plan: &mut TermPlan<'a>, index: usize) -> bool {
+    fn choose_follower_logs(&mut self, term_plan: &mut TermPlan<'a>, follower_index: usize) -> bool {
         // The key identifies this state of the search: the term, its leader (0 for none), the next follower, and the
         // logs. By Log Matching, the last term and the length identify a log.
-        let search_point =
-            [term_plan.term, term_plan.leader.map_or(0, |id| 1 + u32::from(id.0)), u32::try_from(index).unwrap_or(0)];
-        let ends = term_plan.logs.iter().flat_map(|log| [last_term(log), u32::try_from(log.len()).unwrap_or(0)]);
-        let key: Vec<u32> = search_point.into_iter().chain(ends).collect();
+        let search_point = [
+            term_plan.term,
+            term_plan.leader.map_or(0, |id| 1 + u32::from(id.0)),
+            u32::try_from(follower_index).unwrap_or(0),
+        ];
+        let log_ends = term_plan.logs.iter().flat_map(|log| [last_term(log), u32::try_from(log.len()).unwrap_or(0)]);
+        let key: Vec<u32> = search_point.into_iter().chain(log_ends).collect();
         if self.budget == 0 || self.dead_ends.contains(&key) {
             return false;
         }
         self.budget -= 1;
-        let is_planned = match self.goals.get(index) {
+        let is_planned = match self.goals.get(follower_index) {
             Some(follower) => {
-                let (current_log, mut options) = (term_plan.logs[index], self.possible_logs(term_plan, follower));
+                let (current_log, mut possible_logs) =
+                    (term_plan.logs[follower_index], self.possible_logs(term_plan, follower));
                 // In its final term, the follower must get the log of its goal.
-                options.retain(|&log| follower.term != term_plan.term || log == follower.log);
-                self.vary(&mut options, 6);
-                let is_planned = options.into_iter().any(|log| {
-                    term_plan.logs[index] = log;
-                    self.choose_follower_logs(term_plan, index + 1)
+                possible_logs.retain(|&log| follower.term != term_plan.term || log == follower.log);
+                self.vary_order(&mut possible_logs, 6);
+                let is_planned = possible_logs.into_iter().any(|log| {
+                    term_plan.logs[follower_index] = log;
+                    self.choose_follower_logs(term_plan, follower_index + 1)
                 });
-                term_plan.logs[index] = current_log;
+                term_plan.logs[follower_index] = current_log;
                 is_planned
             }
             None => self.finish_term(term_plan),
@@ -198,11 +208,11 @@ impl<'a> Planner<'a> {
     /// Adds a fully chosen term to the plan, and continues with the next one. Returns whether that succeeded.
     fn finish_term(&mut self, term_plan: &TermPlan<'a>) -> bool {
         // Each entry of the table that exists by now must be on a node that can still pass it on.
-        let is_held = |goal: &Goal<'_>| {
+        let entries_survive = |goal: &Goal<'_>| {
             let mut holders = self.goals.iter().filter(|holder| holder.id == goal.id || holder.term > term_plan.term);
             holders.any(|holder| term_plan.logs[holder.id.index()].starts_with(goal.entries_through(term_plan.term)))
         };
-        if !self.goals.iter().all(is_held) {
+        if !self.goals.iter().all(entries_survive) {
             return false;
         }
         self.plan.push(term_plan.clone());

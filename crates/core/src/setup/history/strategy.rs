@@ -98,24 +98,26 @@ impl PlanPlayer<'_> {
     }
 
     /// Whether a delivery to node `id`, which results in `sim_after`, leaves that node within the plan.
-    fn stays_within_plan(&self, term_plan: &TermPlan<'_>, after: &Sim, id: ReplicaId) -> bool {
-        let (goal, before) = (&self.goals[id.index()], self.status(id));
-        let Some(status) = after.status(id) else { return false };
-        let (old, new) = (log_terms(self.sim(), id), log_terms(after, id));
+    fn stays_within_plan(&self, term_plan: &TermPlan<'_>, sim_after: &Sim, id: ReplicaId) -> bool {
+        let (goal, status_before) = (&self.goals[id.index()], self.status(id));
+        let Some(status) = sim_after.status(id) else { return false };
+        let (old_log, new_log) = (log_terms(self.sim(), id), log_terms(sim_after, id));
         let is_last_term = status.epoch == goal.term;
-        let is_vote_right = status.voted.is_none_or(|node| goal.may_vote(status.epoch, node));
+        let is_vote_allowed = status.voted.is_none_or(|node| goal.may_vote(status.epoch, node));
         let keeps_role = !is_last_term || goal.role != Role::Candidate || status.role == RoleKind::Candidate;
         // A goal of 0 sets no limit, because a later restart resets the commit index to 0.
         let commit_limit = goal.commit_index.filter(|&index| index > 0).unwrap_or(usize::MAX);
-        let is_within_limit = commit_index(after, id) <= commit_limit.max(commit_index(self.sim(), id));
+        let is_within_limit = commit_index(sim_after, id) <= commit_limit.max(commit_index(self.sim(), id));
         // `settle` limits the leader's commit index, and a message with new entries is needed in any case.
-        let is_commit_right = is_within_limit || term_plan.leader == Some(id) || old != new;
+        let is_commit_allowed = is_within_limit || term_plan.leader == Some(id) || old_log != new_log;
         status.epoch <= goal.term
-            && is_vote_right
+            && is_vote_allowed
             && keeps_role
-            && is_commit_right
-            && (status.role != RoleKind::Leader || before.role == RoleKind::Leader || term_plan.leader == Some(id))
-            && (old == new || term_plan.logs[id.index()].starts_with(&new))
+            && is_commit_allowed
+            && (status.role != RoleKind::Leader
+                || status_before.role == RoleKind::Leader
+                || term_plan.leader == Some(id))
+            && (old_log == new_log || term_plan.logs[id.index()].starts_with(&new_log))
     }
 
     /// Runs until no message is in flight. `may_deliver` selects messages by sender and receiver, and the rest are
@@ -137,17 +139,18 @@ impl PlanPlayer<'_> {
                 self.act(Command::PushBack { event, by_us: delay_ms.saturating_mul(1_000) })?;
                 continue;
             };
-            let mut after = self.sim().clone();
-            let is_wanted = may_deliver(from, to) && after.step() && self.stays_within_plan(term_plan, &after, to);
-            let new_commit = commit_index(&after, to);
+            let mut sim_after = self.sim().clone();
+            let fits_plan =
+                may_deliver(from, to) && sim_after.step() && self.stays_within_plan(term_plan, &sim_after, to);
+            let new_commit = commit_index(&sim_after, to);
             // An acknowledgement that lets the leader commit too far is dropped. If a goal needs exactly the resulting
             // commit index, one such acknowledgement is held for later instead.
-            let is_early =
+            let commits_too_far =
                 term_plan.leader == Some(to) && new_commit > commit_index(self.sim(), to).max(self.commit_limit);
-            let is_needed = self.goals.iter().any(|goal| goal.commit_index == Some(new_commit));
-            if is_wanted && !is_early {
+            let is_goal_commit = self.goals.iter().any(|goal| goal.commit_index == Some(new_commit));
+            if fits_plan && !commits_too_far {
                 self.dry_run.step();
-            } else if is_wanted && is_needed && self.held_acks.iter().all(|&(index, _)| index != new_commit) {
+            } else if fits_plan && is_goal_commit && self.held_acks.iter().all(|&(index, _)| index != new_commit) {
                 self.held_acks.push((new_commit, (from, to, number, is_copy)));
                 self.act(Command::SetHeld { from, to, number, is_copy, is_held: true })?;
             } else {
@@ -158,7 +161,7 @@ impl PlanPlayer<'_> {
     }
 
     /// Settles the messages to and from the leader, and drops all others.
-    fn exchange(&mut self, term_plan: &TermPlan<'_>, leader: ReplicaId) -> Option<()> {
+    fn settle_with_leader(&mut self, term_plan: &TermPlan<'_>, leader: ReplicaId) -> Option<()> {
         self.settle(term_plan, &|from, to| from == leader || to == leader)
     }
 
@@ -182,7 +185,7 @@ impl PlanPlayer<'_> {
         let (_, (from, to, number, is_copy)) = self.held_acks.remove(position);
         self.commit_limit = self.commit_limit.max(index);
         self.act(Command::SetHeld { from, to, number, is_copy, is_held: false })?;
-        self.exchange(term_plan, leader)
+        self.settle_with_leader(term_plan, leader)
     }
 
     /// Repeats heartbeats until a condition holds.
@@ -195,7 +198,7 @@ impl PlanPlayer<'_> {
         for _ in 0..HEARTBEATS_MAX {
             if !is_done(self.sim()) {
                 self.send_heartbeat(leader)?;
-                self.exchange(term_plan, leader)?;
+                self.settle_with_leader(term_plan, leader)?;
             }
         }
         Some(())
@@ -210,7 +213,7 @@ impl PlanPlayer<'_> {
         let shared_length = |goal: &Goal<'_>| common_prefix(term_plan.logs[goal.id.index()], leader_log);
         let followers = || goals.iter().filter(|goal| goal.id != leader && goal.term >= term_plan.term);
         let leader_goal = &goals[leader.index()];
-        let leader_limit = leader_goal.commit_limit_as_leader(term_plan.term).unwrap_or(usize::MAX);
+        let leader_commit_limit = leader_goal.commit_limit_as_leader(term_plan.term).unwrap_or(usize::MAX);
         for length in initial_length..=leader_log.len() {
             if length > initial_length
                 && !goals.iter().any(|goal| shared_length(goal) == length || goal.commit_index == Some(length))
@@ -220,14 +223,14 @@ impl PlanPlayer<'_> {
             if let Ok(count @ 1..) = u8::try_from(length - log_terms(self.sim(), leader).len()) {
                 self.act(Command::Append { replica: leader, key: 0, value: self.last_value + 1, count })?;
                 self.last_value += u64::from(count);
-                self.exchange(term_plan, leader)?;
+                self.settle_with_leader(term_plan, leader)?;
             }
             self.send_heartbeats_until(term_plan, leader, &|sim| {
                 followers()
                     .all(|goal| log_terms(sim, goal.id).starts_with(&leader_log[..shared_length(goal).min(length)]))
             })?;
             // Raise the commit index in stages, so that each follower can learn the value in its goal.
-            for index in 1..=length.min(leader_limit) {
+            for index in 1..=length.min(leader_commit_limit) {
                 // A follower that still needs entries would receive this index with them, although its goal is lower.
                 let is_too_high = |goal: &Goal<'_>| {
                     shared_length(goal) > length
@@ -294,7 +297,7 @@ impl PlanPlayer<'_> {
     /// Plays the elections and the replication of one term. Returns its summary, or an empty list if nothing happens in
     /// it. With `commits_eagerly`, the leader commits as soon as it can; otherwise only where a goal requires it.
     fn play_term(&mut self, term_plan: &TermPlan<'_>, commits_eagerly: bool) -> Option<Vec<TermSummary>> {
-        let (goals, term, event) = (self.goals, term_plan.term, self.sim().steps());
+        let (goals, term, start_step) = (self.goals, term_plan.term, self.sim().steps());
         let goals_in_term = || goals.iter().filter(|goal| goal.term == term);
         if term_plan.leader.is_none() && goals_in_term().next().is_none() {
             return Some(Vec::new());
@@ -315,7 +318,7 @@ impl PlanPlayer<'_> {
             self.settle(term_plan, &|from, to| from == rival && is_asked(&goals[to.index()]))?;
         }
         let mut summary = TermSummary {
-            event,
+            event: start_step,
             term,
             leader: term_plan.leader,
             voters: candidates,
@@ -327,7 +330,7 @@ impl PlanPlayer<'_> {
             let limit = leader_goal.commit_limit_as_leader(term);
             self.commit_limit = if commits_eagerly { limit.unwrap_or(usize::MAX) } else { 0 };
             self.campaign(term_plan, leader, term)?;
-            self.exchange(term_plan, leader)?;
+            self.settle_with_leader(term_plan, leader)?;
             self.replicate(term_plan, leader)?;
             let has_voted = |&id: &ReplicaId| (self.status(id).epoch, self.status(id).voted) == (term, Some(leader));
             summary.voters = self.sim().ids().filter(has_voted).collect();
@@ -348,14 +351,14 @@ impl PlanPlayer<'_> {
 
     fn is_reached(&self, goal: &Goal<'_>) -> bool {
         let status = self.status(goal.id);
-        let role = match goal.role {
+        let expected_role = match goal.role {
             _ if goal.is_role_open => status.role,
             Role::Leader => RoleKind::Leader,
             Role::Candidate => RoleKind::Candidate,
             Role::Follower | Role::Spare => RoleKind::Follower,
             Role::Crashed => status.role,
         };
-        (status.role, status.epoch) == (role, goal.term)
+        (status.role, status.epoch) == (expected_role, goal.term)
             && log_terms(self.sim(), goal.id) == goal.log
             && [Vote::Any, status.voted.map_or(Vote::None, Vote::For)].contains(&goal.vote)
             && goal.commit_index.is_none_or(|index| index == commit_index(self.sim(), goal.id))
@@ -363,9 +366,10 @@ impl PlanPlayer<'_> {
 }
 
 /// Empty nodes with the table's names, seed, timeouts and latency.
-fn empty_run(table: &Table, batch: u8) -> Option<Run> {
+fn empty_run(table: &Table, batch_size: u8) -> Option<Run> {
     let settings = table.settings();
-    let mut run = Run::new(settings.protocol.plain_raft(batch)?, u8::try_from(table.rows.len()).ok()?, settings.seed);
+    let mut run =
+        Run::new(settings.protocol.plain_raft(batch_size)?, u8::try_from(table.rows.len()).ok()?, settings.seed);
     let LinkConditions { latency_min_us, latency_max_us, .. } = settings.links;
     run.links = LinkConditions { latency_min_us, latency_max_us, ..LinkConditions::default() };
     run.names = node_names(table);
@@ -381,17 +385,23 @@ pub(super) fn play(
     plan: &[TermPlan<'_>],
     attempt: u32,
 ) -> Option<History> {
-    let batch = BATCH_SIZES[attempt as usize % BATCH_SIZES.len()];
+    let batch_size = BATCH_SIZES[attempt as usize % BATCH_SIZES.len()];
     // This borrows the simulator's generator for network links. The two ids only select a sequence.
     let mut random = Stream::of_link(attempt.into(), ReplicaId(0), ReplicaId(1));
-    let base = empty_run(table, batch)?;
-    let dry_run = DryRun::new(&Session::from_run(base.clone()).ok()?);
-    let mut player =
-        PlanPlayer { dry_run, protocol: &base.protocol, goals, commit_limit: 0, held_acks: Vec::new(), last_value: 0 };
+    let base_run = empty_run(table, batch_size)?;
+    let dry_run = DryRun::new(&Session::from_run(base_run.clone()).ok()?);
+    let mut player = PlanPlayer {
+        dry_run,
+        protocol: &base_run.protocol,
+        goals,
+        commit_limit: 0,
+        held_acks: Vec::new(),
+        last_value: 0,
+    };
     let mut term_summaries = Vec::new();
     for term_plan in plan {
         // The first attempt commits late and the second eagerly. Later ones toss a coin for each term.
-        let commits_eagerly = if attempt < 2 { batch == 1 } else { scale(random.draw(), 2) == 0 };
+        let commits_eagerly = if attempt < 2 { batch_size == 1 } else { scale(random.draw(), 2) == 0 };
         term_summaries.extend(player.play_term(term_plan, commits_eagerly)?);
     }
     player.reset_commits(0)?;
@@ -403,19 +413,19 @@ pub(super) fn play(
     if !goals.iter().all(|goal| player.is_reached(goal)) {
         return None;
     }
-    let longest_us = u32::try_from(base.protocol.longest_timeout_us()).ok()?;
+    let longest_timeout_us = u32::try_from(base_run.protocol.longest_timeout_us()).ok()?;
     for node in state.nodes.iter().filter(|node| matches!(node.role, Role::Follower | Role::Candidate)) {
         if player.status(node.id).role == RoleKind::Leader {
             continue;
         }
         // The timers were postponed, so set them again. Unless the table gives a timeout, each node gets 5% of the
         // longest timeout less than the one before, so that they do not expire together.
-        let after_us = node.timeout_us.unwrap_or(longest_us - longest_us / 20 * u32::from(node.id.0));
+        let after_us = node.timeout_us.unwrap_or(longest_timeout_us - longest_timeout_us / 20 * u32::from(node.id.0));
         player.act(Command::SetTimeout { replica: node.id, after_us })?;
     }
-    fault_commands(state, base.links).into_iter().try_for_each(|command| player.act(command))?;
+    fault_commands(state, base_run.links).into_iter().try_for_each(|command| player.act(command))?;
     let sim = player.sim();
     let commands = player.dry_run.commands().map(Into::into).collect();
-    let run = Run { commands, position: sim.steps(), playhead_us: sim.now_us(), ..base };
+    let run = Run { commands, position: sim.steps(), playhead_us: sim.now_us(), ..base_run };
     Some(History { run, term_summaries })
 }

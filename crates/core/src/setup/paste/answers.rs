@@ -54,7 +54,7 @@ impl Meaning {
     }
 
     /// Whether a word, as opposed to a number, can have this meaning.
-    pub(super) const fn fits_words(self) -> bool {
+    pub(super) const fn can_apply_to_word(self) -> bool {
         !self.is_used() || matches!(self, Self::Name | Self::BareEntry | Self::Variable(Column::Vote))
     }
 }
@@ -134,9 +134,9 @@ pub(super) struct Questions<'a> {
 
 impl Questions<'_> {
     /// Records a question. Returns the option that the user chose last, or else the proposed one.
-    pub fn ask(&mut self, options: &[Choice], proposed: Choice) -> Choice {
+    pub fn ask(&mut self, options: &[Choice], default_choice: Choice) -> Choice {
         let chosen_option = |answer: &Answer| options.iter().copied().find(|&choice| *answer == Answer::Choose(choice));
-        let chosen = self.answers.iter().rev().find_map(chosen_option).unwrap_or(proposed);
+        let chosen = self.answers.iter().rev().find_map(chosen_option).unwrap_or(default_choice);
         if !self.asked.iter().any(|question| question.options == options) {
             self.asked.push(Question { options: options.to_vec(), chosen });
         }

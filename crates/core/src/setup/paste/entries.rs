@@ -6,7 +6,10 @@
 //! A test such as `is_symbol(":=")` accepts any one of the listed characters.
 
 use super::answers::Meaning;
-use super::token::{Kind, Token, Tokens, adjacent_at, end_of, mark_unmarked, number_at, symbol_at, top_level, word_at};
+use super::token::{
+    Kind, Token, Tokens, end_of, is_adjacent_at, is_number_at, is_symbol_at, mark_unmarked, top_level_positions,
+    word_at,
+};
 use super::words::Word;
 use crate::setup::table::Column;
 
@@ -30,37 +33,39 @@ impl Notation {
     pub fn detect(tokens: Tokens<'_>) -> Self {
         let mut notation = Self::default();
         // Whether the three tokens from `position` are two numbers joined by the symbol, as in `1,2`.
-        let is_pair = |at: usize, symbol| {
-            number_at(tokens, at)
-                && symbol_at(tokens, at + 1, symbol)
-                && number_at(tokens, at + 2)
-                && adjacent_at(tokens, at + 2)
+        let is_pair = |position: usize, symbol| {
+            is_number_at(tokens, position)
+                && is_symbol_at(tokens, position + 1, symbol)
+                && is_number_at(tokens, position + 2)
+                && is_adjacent_at(tokens, position + 2)
         };
         let mut list_brackets = Vec::new();
-        for (at, token) in tokens.iter().enumerate() {
-            notation.has_comma_pairs |= is_pair(at, ",") && is_pair(at + 3, ",") && !symbol_at(tokens, at + 6, ",");
-            notation.has_tab_cells |= is_pair(at, "\t");
+        for (position, token) in tokens.iter().enumerate() {
+            notation.has_comma_pairs |=
+                is_pair(position, ",") && is_pair(position + 3, ",") && !is_symbol_at(tokens, position + 6, ",");
+            notation.has_tab_cells |= is_pair(position, "\t");
             // The rest of the loop concerns only an opening bracket that contains numbers, and no bracket of its own
             // kind.
-            let (end, inner) = (end_of(tokens, at), &tokens[at + 1..end_of(tokens, at)]);
-            let number_count = inner.iter().filter(|other| other.is_number()).count();
-            if number_count == 0 || inner.iter().any(|other| other.kind == token.kind) {
+            let (end, inner_tokens) = (end_of(tokens, position), &tokens[position + 1..end_of(tokens, position)]);
+            let number_count = inner_tokens.iter().filter(|other_token| other_token.is_number()).count();
+            if number_count == 0 || inner_tokens.iter().any(|other_token| other_token.kind == token.kind) {
                 continue;
             }
-            let is_gap = |other: &&Token<'_>| {
-                other.is_separator() && (other.depth > 0 || !other.is_symbol("\n")) || other.is(Word::Log)
+            let is_gap = |other_token: &&Token<'_>| {
+                other_token.is_separator() && (other_token.bracket_depth > 0 || !other_token.is_symbol("\n"))
+                    || other_token.is(Word::Log)
             };
             // The start of the next item, after a short gap such as `, ` or `, Entry`.
-            let next = end + tokens[end..].iter().take(3).take_while(is_gap).count();
+            let next_item_start = end + tokens[end..].iter().take(3).take_while(is_gap).count();
             // `[1, 1, 2]` is a whole log. A bracket encloses an entry if it repeats or is nested, as in `[(1, 1)]`.
             if number_count != 2
                 && token.is_symbol("[")
-                && inner.iter().all(|other| other.word().is_none() && other.span == 1)
+                && inner_tokens.iter().all(|other_token| other_token.word().is_none() && other_token.bracket_span == 1)
             {
                 list_brackets.push(token.kind);
-            } else if tokens.get(next).is_some_and(|other| other.kind == token.kind)
-                && tokens[next..end_of(tokens, next)].iter().any(Token::is_number)
-                || token.depth > 0 && token.is_symbol("(<")
+            } else if tokens.get(next_item_start).is_some_and(|other_token| other_token.kind == token.kind)
+                && tokens[next_item_start..end_of(tokens, next_item_start)].iter().any(Token::is_number)
+                || token.bracket_depth > 0 && token.is_symbol("(<")
             {
                 notation.tuple_bracket = notation.tuple_bracket.or(Some(token.kind));
             }
@@ -73,46 +78,53 @@ impl Notation {
     /// Splits a log at spaces and separators into *phrases*: tokens that belong together, such as `2:x←5` or a bracket
     /// with its content. Each separator is a phrase of its own.
     fn phrases(self, tokens: Tokens<'_>) -> Vec<Tokens<'_>> {
-        let is_break = |at: usize| {
-            let is_inside_pair = self.has_comma_pairs && tokens[at].is_symbol(",") && adjacent_at(tokens, at + 1);
-            tokens[at].is_separator() && !is_inside_pair || tokens[at].is_symbol("…")
+        let is_break = |position: usize| {
+            let is_inside_pair =
+                self.has_comma_pairs && tokens[position].is_symbol(",") && is_adjacent_at(tokens, position + 1);
+            tokens[position].is_separator() && !is_inside_pair || tokens[position].is_symbol("…")
         };
-        let joins_previous = |at: usize| {
-            let (previous, token) = (&tokens[at - 1], &tokens[at]);
+        let joins_previous = |position: usize| {
+            let (previous, token) = (&tokens[position - 1], &tokens[position]);
             let starts_next_bracket =
                 previous.text.ends_with([')', ']', '}', '>']) && token.text.starts_with(['(', '[', '{', '<']);
             // An operator holds a phrase together despite spaces, as in `x ← 5` or `2: 1`. So does the key in `term 2`.
             let is_linked = token.is_symbol("←=@:×")
                 || previous.is_symbol("←=@×")
-                || previous.is_symbol(":") && at > 1 && (is_unmarked_value(&tokens[at - 2]) || !token.is_unmarked())
+                || previous.is_symbol(":")
+                    && position > 1
+                    && (is_unmarked_value(&tokens[position - 2]) || !token.is_unmarked())
                 || previous.is(Word::Term) && !token.is_unmarked();
             // In `term 2:1 1`, the log after the colon is not part of the variable before it.
-            let follows_variable = previous.is_symbol(":=") && at > 1 && tokens[at - 2].meaning().is_variable();
-            !is_break(at)
-                && !is_break(at - 1)
+            let follows_variable =
+                previous.is_symbol(":=") && position > 1 && tokens[position - 2].meaning().is_variable();
+            !is_break(position)
+                && !is_break(position - 1)
                 && !follows_variable
                 && (token.spaces_before == 0 && !starts_next_bracket || is_linked)
         };
-        let starts: Vec<usize> =
-            top_level(tokens).filter(|&at| at == 0 || !joins_previous(at)).chain([tokens.len()]).collect();
-        starts.windows(2).map(|bounds| &tokens[bounds[0]..bounds[1]]).collect()
+        let phrase_starts: Vec<usize> = top_level_positions(tokens)
+            .filter(|&position| position == 0 || !joins_previous(position))
+            .chain([tokens.len()])
+            .collect();
+        phrase_starts.windows(2).map(|bounds| &tokens[bounds[0]..bounds[1]]).collect()
     }
 
     /// Marks each phrase of a log as an entry, and descends into brackets that hold a list. A *bare* value is one
     /// outside brackets, such as the 1 in `1 (lags by 2)`.
     fn mark_sequence(self, tokens: Tokens<'_>) {
         let phrases = self.phrases(tokens);
-        let phrases_with_values = || phrases.iter().filter(|other| other.iter().any(is_unmarked_value));
-        let has_bare_values_or_list =
-            phrases_with_values().any(|other| is_unmarked_value(&other[0]) || other[0].is_symbol("["));
+        let phrases_with_values = || phrases.iter().filter(|other_phrase| other_phrase.iter().any(is_unmarked_value));
+        let has_bare_values_or_list = phrases_with_values()
+            .any(|other_phrase| is_unmarked_value(&other_phrase[0]) || other_phrase[0].is_symbol("["));
         let is_only_phrase = phrases_with_values().count() == 1;
         let last_value_id = tokens.iter().rfind(|token| is_unmarked_value(token)).map(|token| token.id);
         let mut has_entries = false;
-        for (at, phrase) in phrases.iter().enumerate() {
-            let next = phrases.get(at + 1).map(|other| &other[0]);
-            let is_bare = top_level(phrase).any(|at| is_unmarked_value(&phrase[at]));
+        for (position, phrase) in phrases.iter().enumerate() {
+            let next_token = phrases.get(position + 1).map(|other_phrase| &other_phrase[0]);
+            let is_bare = top_level_positions(phrase).any(|position| is_unmarked_value(&phrase[position]));
             // Only an opening bracket spans more than one token.
-            let bracket = top_level(phrase).filter(|&at| phrase[at].span > 1 && !is_bare).last();
+            let bracket_position =
+                top_level_positions(phrase).filter(|&position| phrase[position].bracket_span > 1 && !is_bare).last();
             let has_values = phrase.iter().any(is_unmarked_value);
             match phrase {
                 // Two separators in a row, as in `1,,2`, stand for a missing entry.
@@ -121,7 +133,7 @@ impl Notation {
                     if is_cell
                         && has_entries
                         && Some(separator.id) < last_value_id
-                        && phrases[at - 1][0].kind == separator.kind
+                        && phrases[position - 1][0].kind == separator.kind
                     {
                         separator.mark(Meaning::Entry);
                     }
@@ -129,11 +141,11 @@ impl Notation {
                 // A dash before a word introduces a remark.
                 [dash]
                     if dash.is_symbol("-")
-                        && next.is_some_and(|token| token.word().is_some() && !is_unmarked_value(token)) => {}
+                        && next_token.is_some_and(|token| token.word().is_some() && !is_unmarked_value(token)) => {}
                 // "3 entries" gives the length of the log.
                 [count]
                     if is_unmarked_value(count)
-                        && next.is_some_and(|token| token.text == "entries" || token.text == "entry") =>
+                        && next_token.is_some_and(|token| token.text == "entries" || token.text == "entry") =>
                 {
                     count.mark(Meaning::Length);
                 }
@@ -142,11 +154,13 @@ impl Notation {
                     mark_unmarked(phrase, Meaning::Unused)
                 }
                 // A bracket that holds a list of entries, such as `[1, 1, 2]`.
-                _ if let Some(at) = bracket
-                    && let inner = &phrase[at + 1..(at + phrase[at].span - 1).min(phrase.len())]
-                    && (self.tuple_bracket != Some(phrase[at].kind) || inner.iter().any(|token| token.text == "[")) =>
+                _ if let Some(position) = bracket_position
+                    && let inner_tokens =
+                        &phrase[position + 1..(position + phrase[position].bracket_span - 1).min(phrase.len())]
+                    && (self.tuple_bracket != Some(phrase[position].kind)
+                        || inner_tokens.iter().any(|token| token.text == "[")) =>
                 {
-                    self.mark_sequence(inner);
+                    self.mark_sequence(inner_tokens);
                 }
                 // The whole log is one phrase, such as `1-1-2`.
                 _ if is_only_phrase
@@ -165,21 +179,25 @@ impl Notation {
     /// Marks the entries in the text after a name, or in a cell.
     pub fn mark_log(self, mut tokens: Tokens<'_>) {
         // A comment looks like `# stale` or `1 2 ← stale`, but `#3` is a number and `x←3` is a command.
-        let starts_comment = |&at: &usize| {
-            tokens[at].is_symbol("#%") && !(number_at(tokens, at + 1) && adjacent_at(tokens, at + 1))
-                || tokens[at].is_symbol("←") && at > 0 && word_at(tokens, at - 1).is_none()
+        let starts_comment = |&position: &usize| {
+            tokens[position].is_symbol("#%")
+                && !(is_number_at(tokens, position + 1) && is_adjacent_at(tokens, position + 1))
+                || tokens[position].is_symbol("←") && position > 0 && word_at(tokens, position - 1).is_none()
         };
-        let end = top_level(tokens).find(starts_comment).unwrap_or(tokens.len());
-        mark_unmarked(&tokens[end..], Meaning::Unused);
-        tokens = &tokens[..end];
+        let comment_start = top_level_positions(tokens).find(starts_comment).unwrap_or(tokens.len());
+        mark_unmarked(&tokens[comment_start..], Meaning::Unused);
+        tokens = &tokens[..comment_start];
         // Skip everything up to `log:` or `log=`.
-        let is_key = |&at: &usize| tokens[at].is(Word::Log) && symbol_at(tokens, at + 1, ":=");
-        if let Some(at) = (0..tokens.len()).find(is_key) {
-            tokens = &tokens[at + 2..];
+        let is_key = |&position: &usize| tokens[position].is(Word::Log) && is_symbol_at(tokens, position + 1, ":=");
+        if let Some(position) = (0..tokens.len()).find(is_key) {
+            tokens = &tokens[position + 2..];
         }
         // In `[1, 1], lag 3`, the log ends with its bracket.
         let list_end = end_of(tokens, 0);
-        if symbol_at(tokens, 0, "[") && symbol_at(tokens, list_end, ",") && word_at(tokens, list_end + 1).is_some() {
+        if is_symbol_at(tokens, 0, "[")
+            && is_symbol_at(tokens, list_end, ",")
+            && word_at(tokens, list_end + 1).is_some()
+        {
             tokens = &tokens[..list_end];
         }
         self.mark_sequence(tokens);
@@ -188,12 +206,13 @@ impl Notation {
 
 /// Marks a phrase or a table cell, which usually holds one entry: `2`, `(3, 1, x←5)`, or a placeholder such as `_`.
 pub fn mark_entry(tokens: Tokens<'_>) {
-    let unmarked: Vec<usize> = (0..tokens.len()).filter(|&at| is_unmarked_value(&tokens[at])).collect();
+    let value_positions: Vec<usize> =
+        (0..tokens.len()).filter(|&position| is_unmarked_value(&tokens[position])).collect();
     let explicit_term = tokens.iter().find(|token| {
         token.is(Word::PrefixedTerm) && is_unmarked_value(token) || token.means(Meaning::Variable(Column::Term))
     });
-    let mark = |at: usize, meaning| tokens[at].mark(meaning);
-    match unmarked[..] {
+    let mark = |position: usize, meaning| tokens[position].mark(meaning);
+    match value_positions[..] {
         [] => {
             let is_placeholder = |token: &&Token<'_>| {
                 token.is(Word::Empty) || token.is(Word::Invalid) || tokens.len() == 1 && token.is_symbol("_-.…")
@@ -203,33 +222,43 @@ pub fn mark_entry(tokens: Tokens<'_>) {
             }
         }
         // A repetition, such as `1×3` or `3×T1`.
-        [one, other] if symbol_at(tokens, other - 1, "×^") => {
-            let (term, count) = if tokens[other].is(Word::PrefixedTerm) { (other, one) } else { (one, other) };
+        [first_position, second_position] if is_symbol_at(tokens, second_position - 1, "×^") => {
+            let (term, count) = if tokens[second_position].is(Word::PrefixedTerm) {
+                (second_position, first_position)
+            } else {
+                (first_position, second_position)
+            };
             mark(term, Meaning::Entry);
             mark(count, Meaning::Repeat);
         }
         // Several terms without spaces, such as `T1-T2`.
-        [one, other, ..] if tokens[one].is(Word::PrefixedTerm) && tokens[other].is(Word::PrefixedTerm) => {
+        [first_position, second_position, ..]
+            if tokens[first_position].is(Word::PrefixedTerm) && tokens[second_position].is(Word::PrefixedTerm) =>
+        {
             mark_unmarked(tokens, Meaning::Entry);
         }
         // The term is explicit, as in `T2` or `term=2`, so other numbers are a count, an index or a range.
         _ if let Some(term) = explicit_term => {
             term.mark(Meaning::Entry);
             if !tokens.iter().any(|token| token.means(Meaning::Index)) {
-                let mut rest = unmarked.iter().copied().filter(|&at| tokens[at].is_unmarked());
-                if let Some(at) = rest.next() {
+                let mut remaining_positions =
+                    value_positions.iter().copied().filter(|&position| tokens[position].is_unmarked());
+                if let Some(position) = remaining_positions.next() {
                     let is_count = tokens.iter().any(|token| token.is_symbol("×"));
-                    mark(at, if is_count { Meaning::Repeat } else { Meaning::Index });
+                    mark(position, if is_count { Meaning::Repeat } else { Meaning::Index });
                 }
-                rest.next().filter(|at| symbol_at(tokens, at - 1, "-.")).inspect(|&at| mark(at, Meaning::RangeEnd));
+                remaining_positions
+                    .next()
+                    .filter(|position| is_symbol_at(tokens, position - 1, "-."))
+                    .inspect(|&position| mark(position, Meaning::RangeEnd));
             }
         }
-        [only] => mark(only, Meaning::Entry),
+        [sole_position] => mark(sole_position, Meaning::Entry),
         // A tuple. Its first number counts as the term until all logs have been compared.
         _ => {
-            for (slot, &at) in (1..).zip(&unmarked) {
-                tokens[at].tuple_slot.set(slot);
-                mark(at, if slot == 1 { Meaning::Entry } else { Meaning::Unused });
+            for (slot, &position) in (1..).zip(&value_positions) {
+                tokens[position].tuple_slot.set(slot);
+                mark(position, if slot == 1 { Meaning::Entry } else { Meaning::Unused });
             }
         }
     }

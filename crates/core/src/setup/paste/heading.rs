@@ -2,7 +2,7 @@
 //! determines how the cells below it are interpreted.
 
 use super::answers::Meaning;
-use super::token::{Tokens, top_level};
+use super::token::{Tokens, top_level_positions};
 use super::words::Word;
 
 /// What a column holds, according to its heading.
@@ -29,11 +29,13 @@ pub enum Heading {
 impl Heading {
     /// Classifies a cell by its words outside brackets, and by how many numbers it has. `1.0` counts as one number.
     pub fn classify(cell: Tokens<'_>) -> Self {
-        let words: Vec<Word> =
-            top_level(cell).filter_map(|at| cell[at].word()).filter(|word| *word != Word::Filler).collect();
+        let words: Vec<Word> = top_level_positions(cell)
+            .filter_map(|token_index| cell[token_index].word())
+            .filter(|word| *word != Word::Filler)
+            .collect();
         let is_decimal = matches!(cell, [_, dot, zero] if dot.is_symbol(".") && zero.text == "0");
         let number_count = cell.iter().filter(|token| token.is_number()).count() - usize::from(is_decimal);
-        let has = |word| words.contains(&word);
+        let has_word = |word| words.contains(&word);
         match (&words[..], number_count) {
             ([], 0) if cell.iter().any(|token| token.is_symbol("…")) => Self::Entry,
             ([], 0) if cell.iter().all(|token| token.is_punctuation() && !token.is_symbol("#")) => Self::Blank,
@@ -51,7 +53,7 @@ impl Heading {
             }
             // `S1`, `a` or "Leader (term 2)".
             ([Word::Identifier(_) | Word::Letter(_) | Word::Role(_), ..], _)
-                if top_level(cell).all(|at| !cell[at].is_number()) =>
+                if top_level_positions(cell).all(|token_index| !cell[token_index].is_number()) =>
             {
                 Self::Node
             }
@@ -60,16 +62,16 @@ impl Heading {
                 Self::Node
             }
             (_, 1..) => Self::Data,
-            _ if has(Word::Other) || has(Word::Negation) || has(Word::Caption) => Self::Unknown,
+            _ if has_word(Word::Other) || has_word(Word::Negation) || has_word(Word::Caption) => Self::Unknown,
             _ if let Some(Word::Key(meaning)) = words.iter().find(|word| matches!(word, Word::Key(_))) => {
                 Self::Value(*meaning)
             }
-            _ if has(Word::Index) && !has(Word::Term) => Self::Index,
-            _ if has(Word::Log) => Self::Log,
-            _ if has(Word::Term) => Self::Term,
-            _ if has(Word::Command) => Self::Value(Meaning::Command),
-            _ if has(Word::State) => Self::Value(Meaning::Role),
-            _ if has(Word::Node) || has(Word::Id) => Self::Name,
+            _ if has_word(Word::Index) && !has_word(Word::Term) => Self::Index,
+            _ if has_word(Word::Log) => Self::Log,
+            _ if has_word(Word::Term) => Self::Term,
+            _ if has_word(Word::Command) => Self::Value(Meaning::Command),
+            _ if has_word(Word::State) => Self::Value(Meaning::Role),
+            _ if has_word(Word::Node) || has_word(Word::Id) => Self::Name,
             _ => Self::Unknown,
         }
     }

@@ -28,7 +28,7 @@ fn quotes_only_cells(text: &str) -> bool {
     let text = format!("\n{text}\n");
     let pieces: Vec<&str> = text.split('"').collect();
     // The pieces alternate: even ones are outside the quotation marks, and odd ones inside.
-    let fits_cell_quoting = |(at, piece): (usize, &&str)| match at % 2 {
+    let fits_cell_quoting = |(index, piece): (usize, &&str)| match index % 2 {
         0 => piece.starts_with(DELIMITERS) && piece.ends_with(DELIMITERS),
         _ => piece.contains(char::is_alphanumeric) && !piece.contains('\n'),
     };
@@ -56,7 +56,7 @@ fn strip_formatting(text: &str) -> String {
     if is_latex(&text) {
         text = strip_latex(&text);
     }
-    for (from, to) in [
+    for (spelling, replacement) in [
         ("**", ""),
         ("`", ""),
         ("<br>", " "),
@@ -80,17 +80,17 @@ fn strip_formatting(text: &str) -> String {
         ("&lt;", "<"),
         ("&gt;", ">"),
     ] {
-        if text.contains(from) {
-            text = text.replace(from, to);
+        if text.contains(spelling) {
+            text = text.replace(spelling, replacement);
         }
     }
     text
 }
 
 /// The standard spelling of a character. `None` for an invisible one.
-fn plain_char(letter: char) -> Option<char> {
-    Some(match letter {
-        '\t' | '\n' => letter,
+fn plain_char(character: char) -> Option<char> {
+    Some(match character {
+        '\t' | '\n' => character,
         '\r' | '\u{b}' | '\u{c}' | '\u{85}' | '\u{2028}' | '\u{2029}' => '\n',
         // The soft hyphen, joiners and direction marks; then the byte order mark and the emoji selector.
         '\u{ad}' | '\u{200c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' => {
@@ -98,11 +98,11 @@ fn plain_char(letter: char) -> Option<char> {
         }
         '\u{feff}' | '\u{fe0f}' => return None,
         // The two codes are the zero-width space and the keycap around an emoji digit.
-        _ if letter.is_whitespace() || letter.is_control() || matches!(letter, '\u{200b}' | '\u{20e3}') => ' ',
+        _ if character.is_whitespace() || character.is_control() || matches!(character, '\u{200b}' | '\u{20e3}') => ' ',
         // Full-width forms lie at a fixed distance from their ASCII equivalents.
-        '！'..='～' => char::from_u32(u32::from(letter) - 0xfee0)?,
+        '！'..='～' => char::from_u32(u32::from(character) - 0xfee0)?,
         // Arabic and Persian digits.
-        '\u{660}'..='\u{669}' | '\u{6f0}'..='\u{6f9}' => ascii_number(&letter.to_string()).chars().next()?,
+        '\u{660}'..='\u{669}' | '\u{6f0}'..='\u{6f9}' => ascii_number(&character.to_string()).chars().next()?,
         '。' => '.',
         '∶' => ':',
         '【' | '〔' | '〖' | '「' | '『' | '⟦' => '[',
@@ -120,69 +120,72 @@ fn plain_char(letter: char) -> Option<char> {
         '∅' | '·' | '□' | '⊥' => '_',
         // Word and PowerPoint copy their bullets as private-use characters.
         '◦' | '▪' | '■' | '●' | '○' | '‣' | '➢' | '►' | '\u{f000}'..='\u{f0ff}' => '•',
-        _ => letter,
+        _ => character,
     })
 }
 
-fn circled_number(letter: char) -> Option<usize> {
+fn circled_number(symbol: char) -> Option<usize> {
     ['①'..='⑳', '❶'..='❿', '➀'..='➉']
         .into_iter()
-        .find_map(|mut range| Some(range.position(|character| character == letter)? + 1))
+        .find_map(|mut range| Some(range.position(|character| character == symbol)? + 1))
 }
 
 /// Writes `①②` as `1 2`, `1³` as `1^3`, and `1₃` as `1_3`.
 fn plain_numbers(text: &str) -> String {
-    let (mut plain, mut previous) = (String::new(), ' ');
-    for letter in text.chars() {
-        let super_or_subscript = || "⁰¹²³⁴⁵⁶⁷⁸⁹₀₁₂₃₄₅₆₇₈₉".chars().position(|character| character == letter);
-        if letter.is_ascii() || !letter.is_numeric() {
+    let (mut plain_text, mut previous_symbol) = (String::new(), ' ');
+    for symbol in text.chars() {
+        let super_or_subscript = || "⁰¹²³⁴⁵⁶⁷⁸⁹₀₁₂₃₄₅₆₇₈₉".chars().position(|character| character == symbol);
+        if symbol.is_ascii() || !symbol.is_numeric() {
             // Keep the last two numbers of `1³2` apart.
-            plain.extend((letter.is_ascii_digit() && previous.is_numeric() && !previous.is_ascii()).then_some(' '));
-            plain.push(letter);
-        } else if let Some(number) = circled_number(letter) {
-            plain.extend([" ", &number.to_string()]);
-        } else if let Some(at) = super_or_subscript() {
-            plain.extend(previous.is_ascii_digit().then_some(if at < 10 { '^' } else { '_' }));
-            plain.push_str(&(at % 10).to_string());
+            plain_text.extend(
+                (symbol.is_ascii_digit() && previous_symbol.is_numeric() && !previous_symbol.is_ascii()).then_some(' '),
+            );
+            plain_text.push(symbol);
+        } else if let Some(number) = circled_number(symbol) {
+            plain_text.extend([" ", &number.to_string()]);
+        } else if let Some(index) = super_or_subscript() {
+            plain_text.extend(previous_symbol.is_ascii_digit().then_some(if index < 10 { '^' } else { '_' }));
+            plain_text.push_str(&(index % 10).to_string());
         } else {
-            plain.push(letter);
+            plain_text.push(symbol);
         }
-        previous = letter;
+        previous_symbol = symbol;
     }
-    plain
+    plain_text
 }
 
 /// Turns the cells of an HTML table into tab-separated lines. Unknown tags stay as text.
 fn strip_html(text: &str) -> String {
     let mut pieces = text.split('<');
     // `cells_in_row` counts the cells of the current row so far, and is `None` outside a table.
-    let (mut plain, mut cells_in_row) = (pieces.next().unwrap_or_default().to_owned(), None);
+    let (mut plain_text, mut cells_in_row) = (pieces.next().unwrap_or_default().to_owned(), None);
     for piece in pieces {
         let (tag, mut rest) = piece.split_once('>').unwrap_or_default();
         match tag.split(' ').next().unwrap_or_default().trim_matches('/').to_ascii_lowercase().as_str() {
             "tr" if !tag.starts_with('/') => {
                 cells_in_row = Some(0);
-                plain.push('\n');
+                plain_text.push('\n');
             }
             "td" | "th" if !tag.starts_with('/') => {
-                plain.extend((cells_in_row > Some(0)).then_some('\t'));
+                plain_text.extend((cells_in_row > Some(0)).then_some('\t'));
                 cells_in_row = cells_in_row.map(|count| count + 1);
             }
             "table" => {
                 cells_in_row = None;
-                plain.push('\n');
+                plain_text.push('\n');
             }
-            "br" | "p" | "li" | "div" | "caption" => plain.push(if cells_in_row.is_some() { ' ' } else { '\n' }),
+            "br" | "p" | "li" | "div" | "caption" => plain_text.push(if cells_in_row.is_some() { ' ' } else { '\n' }),
             "tr" | "td" | "th" | "thead" | "tbody" | "ul" | "ol" | "pre" | "code" | "span" | "b" | "strong" | "em" => {}
             _ => {
-                plain.push('<');
+                plain_text.push('<');
                 rest = piece;
             }
         }
         let is_in_row = cells_in_row.is_some();
-        plain.extend(rest.chars().map(|letter| if is_in_row && letter.is_whitespace() { ' ' } else { letter }));
+        plain_text
+            .extend(rest.chars().map(|character| if is_in_row && character.is_whitespace() { ' ' } else { character }));
     }
-    plain
+    plain_text
 }
 
 /// The replacement for a LaTeX command, and how many of its arguments only describe the layout.
@@ -210,37 +213,37 @@ fn latex_command(name: &str) -> Option<(&'static str, usize)> {
 /// The text after one LaTeX argument and its options, such as `[gray]{0.9}`. The search is limited to 20 bytes for `]`
 /// and 200 for `}`, so that unclosed brackets cannot make it slow.
 fn skip_argument(text: &str) -> &str {
-    let start =
+    let after_options =
         text.strip_prefix('[').and_then(|rest| rest.get(rest.bytes().take(20).position(|byte| byte == b']')? + 1..));
-    let start = start.unwrap_or(text);
+    let after_options = after_options.unwrap_or(text);
     let mut depth = 0;
-    for (at, byte) in start.bytes().enumerate().take(200).take_while(|&(_, byte)| byte != b'\n') {
+    for (index, byte) in after_options.bytes().enumerate().take(200).take_while(|&(_, byte)| byte != b'\n') {
         depth += i32::from(byte == b'{') - i32::from(byte == b'}');
         if depth <= 0 {
-            return if at == 0 { start } else { &start[at + 1..] };
+            return if index == 0 { after_options } else { &after_options[index + 1..] };
         }
     }
-    start
+    after_options
 }
 
 fn strip_latex(mut text: &str) -> String {
-    let mut plain = String::new();
-    while let Some(letter) = text.chars().next() {
-        text = &text[letter.len_utf8()..];
-        match letter {
+    let mut plain_text = String::new();
+    while let Some(symbol) = text.chars().next() {
+        text = &text[symbol.len_utf8()..];
+        match symbol {
             '$' | '{' | '}' => {}
             // `S_1` becomes `S1`.
-            '_' if plain.ends_with(char::is_alphabetic) => {}
-            '~' => plain.push(' '),
+            '_' if plain_text.ends_with(char::is_alphabetic) => {}
+            '~' => plain_text.push(' '),
             '\\' => {
                 let (name, rest) = text.split_at(text.bytes().take_while(u8::is_ascii_alphabetic).count());
-                if let Some((replacement, arguments)) = latex_command(name) {
-                    plain.push_str(replacement);
-                    text = (0..arguments).fold(rest, |rest, _| skip_argument(rest));
+                if let Some((replacement, layout_argument_count)) = latex_command(name) {
+                    plain_text.push_str(replacement);
+                    text = (0..layout_argument_count).fold(rest, |rest, _| skip_argument(rest));
                 } else if let Some(escaped) =
                     text.chars().next().filter(|character| "\\{}_&%#,;! ()[]".contains(*character))
                 {
-                    plain.push(match escaped {
+                    plain_text.push(match escaped {
                         '\\' => '\n',
                         '{' | '}' | '_' | '&' | '%' | '#' => escaped,
                         // Markdown escapes brackets, and LaTeX encloses formulas in them.
@@ -248,35 +251,35 @@ fn strip_latex(mut text: &str) -> String {
                     });
                     text = &text[1..];
                 } else {
-                    plain.push(letter);
+                    plain_text.push(symbol);
                 }
             }
-            _ => plain.push(letter),
+            _ => plain_text.push(symbol),
         }
     }
-    plain
+    plain_text
 }
 
 /// Removes double quotes. The commas and line breaks between them are replaced, so that they do not end a CSV cell.
 fn strip_quotes(text: &str) -> String {
-    let (mut plain, mut rest) = (String::new(), text);
-    while let Some((outside, after)) = rest.split_once('"') {
-        plain.push_str(outside);
-        let is_cell = plain.ends_with(['\t', ',', ';']);
-        plain.push(' ');
-        rest = after;
+    let (mut plain_text, mut rest) = (String::new(), text);
+    while let Some((unquoted_text, after_quote)) = rest.split_once('"') {
+        plain_text.push_str(unquoted_text);
+        let is_cell = plain_text.ends_with(['\t', ',', ';']);
+        plain_text.push(' ');
+        rest = after_quote;
         // A quoted cell may contain one line break. Any other quotation must end on its own line.
-        if let Some((inside, after)) = after.split_once('"')
-            && inside.matches('\n').count() <= usize::from(is_cell)
+        if let Some((quoted_text, after_quote)) = after_quote.split_once('"')
+            && quoted_text.matches('\n').count() <= usize::from(is_cell)
         {
-            plain.extend(inside.chars().map(|letter| match letter {
+            plain_text.extend(quoted_text.chars().map(|character| match character {
                 ',' | ';' => SOFT_COMMA,
                 '\n' => ' ',
-                _ => letter,
+                _ => character,
             }));
-            plain.push(' ');
-            rest = after;
+            plain_text.push(' ');
+            rest = after_quote;
         }
     }
-    plain + rest
+    plain_text + rest
 }

@@ -18,7 +18,7 @@ const STATES_MAX: usize = 12;
 pub struct Entry<'a> {
     pub token: &'a Token<'a>,
     /// In a table with one column per log index, the index above this entry.
-    pub heading: Option<&'a Token<'a>>,
+    pub index_heading: Option<&'a Token<'a>>,
 }
 
 #[derive(Default)]
@@ -70,7 +70,7 @@ fn mentions<'a>(record: &Record<'a>) -> Vec<Node<'a>> {
     for field in &record.fields {
         // A heading such as "Index 3" numbers the first entry of its cell. Such headings are short, so only the first
         // four tokens are searched.
-        let mut index = field.title.iter().take(4).find(|token| token.means(Meaning::Index));
+        let mut index_heading = field.title.iter().take(4).find(|token| token.means(Meaning::Index));
         for token in field.tokens {
             match token.meaning() {
                 Meaning::Name if token.is_punctuation() && node.name.is_empty() => {}
@@ -80,14 +80,16 @@ fn mentions<'a>(record: &Record<'a>) -> Vec<Node<'a>> {
                     }
                     node.name.push(token);
                 }
-                meaning if meaning.is_entry() => node.entries.push(Entry { token, heading: index.take() }),
+                meaning if meaning.is_entry() => {
+                    node.entries.push(Entry { token, index_heading: index_heading.take() })
+                }
                 meaning if meaning.is_used() => node.values.push(token),
                 _ => {}
             }
         }
         // Under the headings `1 | … | 9`, an empty middle cell stands for omitted entries, as if it held the ellipsis.
-        let ellipsis = index.filter(|token| token.is_symbol("…") && field.tokens.is_empty());
-        node.entries.extend(ellipsis.map(|token| Entry { token, heading: None }));
+        let ellipsis = index_heading.filter(|token| token.is_symbol("…") && field.tokens.is_empty());
+        node.entries.extend(ellipsis.map(|token| Entry { token, index_heading: None }));
     }
     if !node.name.is_empty() || !node.has_no_data() {
         nodes.push(node);
@@ -108,7 +110,7 @@ fn mentions_with_rulers<'a>(records: &[Record<'a>]) -> Vec<Node<'a>> {
         } else if is_ruler && node.values.len() > 1 {
             // If there was no ruler before, this one also numbers the logs above it.
             if std::mem::replace(&mut ruler, Rc::new(node.values)).is_empty() {
-                nodes.iter_mut().for_each(|earlier| earlier.ruler = ruler.clone());
+                nodes.iter_mut().for_each(|earlier_node| earlier_node.ruler = ruler.clone());
             }
         } else {
             nodes.push(Node { ruler: ruler.clone(), ..node });
@@ -127,20 +129,23 @@ fn join_unnamed<'a>(mut mentions: Vec<Node<'a>>, questions: &mut Questions<'_>) 
     }
     let mut nodes: Vec<Node<'a>> = Vec::new();
     for node in mentions {
-        let mut continues = |above: &Node<'_>| {
+        let mut continues = |node_above: &Node<'_>| {
             // If only one of the two lines has entries, the named node still gets just one log.
-            if !above.name.is_empty() && (node.entries.is_empty() || above.entries.is_empty()) {
+            if !node_above.name.is_empty() && (node.entries.is_empty() || node_above.entries.is_empty()) {
                 return true;
             }
             // A line such as `index 2, term 1` cannot be the start of a log.
             let is_later_entry = node.entries.len() == 1
                 && node.values_marked(Meaning::Index).iter().any(|token| token.value() > Some(1));
-            let is_new_node = above.name.is_empty() && !is_later_entry || node.has_value(Meaning::Role);
-            let proposed = if is_new_node { Choice::UnnamedAreNodes } else { Choice::UnnamedContinue };
-            questions.ask(&[Choice::UnnamedContinue, Choice::UnnamedAreNodes], proposed) == Choice::UnnamedContinue
+            let is_new_node = node_above.name.is_empty() && !is_later_entry || node.has_value(Meaning::Role);
+            let proposed_choice = if is_new_node { Choice::UnnamedAreNodes } else { Choice::UnnamedContinue };
+            questions.ask(&[Choice::UnnamedContinue, Choice::UnnamedAreNodes], proposed_choice)
+                == Choice::UnnamedContinue
         };
         match nodes.last_mut() {
-            Some(above) if node.name.is_empty() && !node.is_separate && continues(above) => above.merge(node),
+            Some(node_above) if node.name.is_empty() && !node.is_separate && continues(node_above) => {
+                node_above.merge(node)
+            }
             _ => nodes.push(node),
         }
     }
@@ -149,47 +154,53 @@ fn join_unnamed<'a>(mut mentions: Vec<Node<'a>>, questions: &mut Questions<'_>) 
 
 /// Resolves repeated names. Two lines that start with `S1` can show that node at two times, list one of its entries
 /// each, or describe different nodes.
-fn join_repeats<'a>(unmerged: Vec<Node<'a>>, questions: &mut Questions<'_>) -> Result<Vec<Node<'a>>, PasteError> {
-    let mut by_name: Vec<(String, Vec<Node<'a>>)> = Vec::new();
+fn join_repeats<'a>(
+    unmerged_mentions: Vec<Node<'a>>,
+    questions: &mut Questions<'_>,
+) -> Result<Vec<Node<'a>>, PasteError> {
+    let mut mentions_by_name: Vec<(String, Vec<Node<'a>>)> = Vec::new();
     // A line such as `S1: commitIndex=2` adds to the line with S1's log, and does not count as a repetition.
     let has_only_variables = |node: &Node<'_>| !node.values.is_empty() && !node.has_log();
-    for node in unmerged {
+    for node in unmerged_mentions {
         let name = joined_text(&node.name).to_lowercase();
         // Several nodes can be called "Follower" or "old leader", or have no name.
         let identifies_one_node = !node.name.iter().all(|token| token.is_role() || token.is(Word::Negation));
-        match by_name.iter_mut().find(|(other, _)| identifies_one_node && *other == name) {
-            Some((_, same_name)) => match same_name.last_mut() {
-                Some(last) if has_only_variables(last) || has_only_variables(&node) => last.merge(node),
-                _ => same_name.push(node),
+        match mentions_by_name.iter_mut().find(|(other_name, _)| identifies_one_node && *other_name == name) {
+            Some((_, namesakes)) => match namesakes.last_mut() {
+                Some(last_mention) if has_only_variables(last_mention) || has_only_variables(&node) => {
+                    last_mention.merge(node)
+                }
+                _ => namesakes.push(node),
             },
-            None => by_name.push((name, vec![node])),
+            None => mentions_by_name.push((name, vec![node])),
         }
-        if by_name.len() > REPLICAS_MAX.into() {
+        if mentions_by_name.len() > REPLICAS_MAX.into() {
             return Err(PasteError::TooManyNodes);
         }
     }
-    let state_count = by_name.iter().map(|(_, same_name)| same_name.len()).max().ok_or(PasteError::NoLogs)?;
-    let mentions = || by_name.iter().flat_map(|(_, same_name)| same_name);
+    let state_count = mentions_by_name.iter().map(|(_, namesakes)| namesakes.len()).max().ok_or(PasteError::NoLogs)?;
+    let mentions = || mentions_by_name.iter().flat_map(|(_, namesakes)| namesakes);
     let has_one_entry_per_line = mentions().all(|node| node.entries.len() < 2 && !node.has_value(Meaning::Length));
-    let repeated_names = by_name.iter().filter(|(_, same_name)| same_name.len() > 1).count();
-    let proposed = if has_one_entry_per_line && (by_name.len() > 1 || mentions().any(|node| !node.values.is_empty())) {
-        Choice::RepeatsContinue
-    } else if repeated_names > 1 {
-        Choice::State(1)
-    } else {
-        Choice::RepeatsAreNodes
-    };
+    let repeated_name_count = mentions_by_name.iter().filter(|(_, namesakes)| namesakes.len() > 1).count();
+    let proposed_choice =
+        if has_one_entry_per_line && (mentions_by_name.len() > 1 || mentions().any(|node| !node.values.is_empty())) {
+            Choice::RepeatsContinue
+        } else if repeated_name_count > 1 {
+            Choice::State(1)
+        } else {
+            Choice::RepeatsAreNodes
+        };
     let options = (1..=state_count.min(STATES_MAX)).map(Choice::State);
     let options: Vec<Choice> = options.chain([Choice::RepeatsContinue, Choice::RepeatsAreNodes]).collect();
-    let choice = if state_count > 1 { questions.ask(&options, proposed) } else { Choice::RepeatsAreNodes };
+    let choice = if state_count > 1 { questions.ask(&options, proposed_choice) } else { Choice::RepeatsAreNodes };
     let mut nodes: Vec<Node<'a>> = Vec::new();
-    for (_, same_name) in by_name {
-        let count = same_name.len();
-        for (state, node) in (1..).zip(same_name) {
+    for (_, namesakes) in mentions_by_name {
+        let mention_count = namesakes.len();
+        for (state_number, node) in (1..).zip(namesakes) {
             match (choice, nodes.last_mut()) {
                 // A node that a later state omits is unchanged.
-                (Choice::State(wanted), _) if state != wanted.min(count) => node.discard(),
-                (Choice::RepeatsContinue, Some(last)) if state > 1 => last.merge(node),
+                (Choice::State(chosen_state), _) if state_number != chosen_state.min(mention_count) => node.discard(),
+                (Choice::RepeatsContinue, Some(last_mention)) if state_number > 1 => last_mention.merge(node),
                 _ => nodes.push(node),
             }
         }
@@ -202,7 +213,7 @@ pub fn collect<'a>(records: &[Record<'a>], questions: &mut Questions<'_>) -> Res
     let nodes = join_repeats(join_unnamed(mentions_with_rulers(records), questions), questions)?;
     // A name alone is an empty log only in a table, or with a colon as in `S1:`.
     let is_empty_log = |record: &Record<'_>| {
-        record.has(Meaning::Name) && record.as_line().is_none_or(|line| line[line.len() - 1].is_symbol(":"))
+        record.has_meaning(Meaning::Name) && record.as_line().is_none_or(|line| line[line.len() - 1].is_symbol(":"))
     };
     if nodes.iter().all(Node::has_no_data) && !records.iter().any(is_empty_log) {
         return Err(PasteError::NoLogs);

@@ -11,7 +11,7 @@
 use super::answers::{Choice, Meaning, Question};
 use super::heading::Heading;
 use super::records::{Field, Record};
-use super::token::{Token, Tokens, end_of, split, symbol_at};
+use super::token::{Token, Tokens, end_of, is_symbol_at, split};
 use super::words::Word;
 use crate::setup::parse::parse_log;
 use crate::setup::table::{Column, Role, Row};
@@ -24,15 +24,15 @@ const TERM_STEP_MAX: u32 = 8;
 fn is_plain_name(tokens: Tokens<'_>) -> bool {
     let is_id = |token: &Token<'_>| match token.word() {
         // The initials of server, node, peer and follower, with a number.
-        Some(Word::Identifier(first)) => "snpf".contains(first) && token.text[1..].parse::<u8>().is_ok(),
+        Some(Word::Identifier(initial)) => "snpf".contains(initial) && token.text[1..].parse::<u8>().is_ok(),
         // Later letters are often variables, such as `i`, `t` and `x`.
         Some(Word::Letter(letter)) => letter <= 'h',
         _ => false,
     };
     tokens.iter().all(|token| token.means(Meaning::Name))
         && match tokens {
-            [only] => is_id(only) || only.is_role(),
-            [kind, id] => (kind.is(Word::Node) || kind.is_role()) && (id.is_number() || is_id(id)),
+            [sole_token] => is_id(sole_token) || sole_token.is_role(),
+            [noun, id] => (noun.is(Word::Node) || noun.is_role()) && (id.is_number() || is_id(id)),
             _ => false,
         }
 }
@@ -45,11 +45,11 @@ fn is_term(token: &Token<'_>) -> bool {
 fn is_plain_log(tokens: Tokens<'_>) -> bool {
     match tokens {
         [] => true,
-        [only] if only.is_blank() => true,
+        [sole_token] if sole_token.is_blank() => true,
         // One word in brackets, such as `(empty)`.
-        [open, only, _] if open.span == 3 && only.is(Word::Empty) => true,
-        [open, inner @ .., _] if open.is_symbol("[") && open.span == tokens.len() => {
-            !symbol_at(inner, 0, "[") && is_plain_log(inner)
+        [open_bracket, sole_token, _] if open_bracket.bracket_span == 3 && sole_token.is(Word::Empty) => true,
+        [open_bracket, inner @ .., _] if open_bracket.is_symbol("[") && open_bracket.bracket_span == tokens.len() => {
+            !is_symbol_at(inner, 0, "[") && is_plain_log(inner)
         }
         [first, rest @ ..] => {
             let is_similar_term = |token: &Token<'_>| is_term(token) && token.kind == first.kind;
@@ -78,8 +78,11 @@ fn is_plain_value(tokens: Tokens<'_>) -> bool {
     // A vote must be a name, because a number depends on whether the nodes count from 0. Other values must be numbers.
     let is_vote = tokens.iter().all(|token| token.means(Meaning::Variable(Column::Vote)));
     match tokens {
-        [only] => matches!(only.meaning(), Meaning::Variable(_)) && (only.is_blank() || only.is_number() != is_vote),
-        [kind, _] => is_vote && kind.is(Word::Node),
+        [sole_token] => {
+            matches!(sole_token.meaning(), Meaning::Variable(_))
+                && (sole_token.is_blank() || sole_token.is_number() != is_vote)
+        }
+        [noun, _] => is_vote && noun.is(Word::Node),
         _ => tokens.is_empty(),
     }
 }
@@ -88,13 +91,13 @@ fn is_plain_value(tokens: Tokens<'_>) -> bool {
 /// name.
 fn are_roles_and_variables(mut tokens: Tokens<'_>, is_beside_name: bool) -> bool {
     while let [first, rest @ ..] = tokens {
-        let start = usize::from(symbol_at(rest, 0, ":="));
+        let value_index = usize::from(is_symbol_at(rest, 0, ":="));
         tokens = if first.is_symbol("(),") || first.is_role() && first.means(Meaning::Role) {
             rest
         } else if (is_plain_key(first) || is_beside_name && first.is(Word::Term))
-            && rest.get(start..=start).is_some_and(is_plain_value)
+            && rest.get(value_index..=value_index).is_some_and(is_plain_value)
         {
-            &rest[start + 1..]
+            &rest[value_index + 1..]
         } else {
             return false;
         };
@@ -105,78 +108,80 @@ fn are_roles_and_variables(mut tokens: Tokens<'_>, is_beside_name: bool) -> bool
 /// Whether a line has the form `name (facts): log facts`, where the facts are optional roles and variables.
 fn is_plain_line(line: Tokens<'_>) -> bool {
     let (name, rest) = line.split_at(line.iter().take_while(|token| token.means(Meaning::Name)).count());
-    let (remark, rest) = rest.split_at(if symbol_at(rest, 0, "(") { end_of(rest, 0) } else { 0 });
+    let (facts_after_name, rest) = rest.split_at(if is_symbol_at(rest, 0, "(") { end_of(rest, 0) } else { 0 });
     let [colon, body @ ..] = rest else { return false };
-    let last = body.iter().rposition(|token| token.means(Meaning::Entry));
+    let last_entry_index = body.iter().rposition(|token| token.means(Meaning::Entry));
     // The log ends after its last entry or its closing bracket.
-    let (log, facts) = body.split_at(last.map_or(0, |at| end_of(body, 0).max(at + 1)));
+    let (log, facts_after_log) = body.split_at(last_entry_index.map_or(0, |index| end_of(body, 0).max(index + 1)));
     is_plain_name(name)
-        && are_roles_and_variables(remark, true)
+        && are_roles_and_variables(facts_after_name, true)
         && colon.is_symbol(":=")
         && is_plain_log(log)
-        && are_roles_and_variables(facts, false)
-        && (facts.is_empty() || !log.is_empty())
+        && are_roles_and_variables(facts_after_log, false)
+        && (facts_after_log.is_empty() || !log.is_empty())
 }
 
 /// Whether a table cell is unambiguous. `title` is the text of its heading, which may have at most one token.
 fn is_plain_cell(&Field { tokens, heading, title }: &Field<'_>, has_log_column: bool) -> bool {
     match (heading, title) {
         (Heading::Name, []) => is_plain_name(tokens),
-        (Heading::Name, [only]) => {
-            matches!(only.word(), Some(Word::Node | Word::Id | Word::Index)) && is_plain_name(tokens)
+        (Heading::Name, [sole_token]) => {
+            matches!(sole_token.word(), Some(Word::Node | Word::Id | Word::Index)) && is_plain_name(tokens)
         }
         (_, []) => tokens.is_empty(),
         // Unquoted commas could also separate columns that have no heading.
-        (Heading::Log, [only]) => {
-            ["log", "logs", "日志"].contains(&only.text.to_lowercase().as_str())
+        (Heading::Log, [sole_token]) => {
+            ["log", "logs", "日志"].contains(&sole_token.text.to_lowercase().as_str())
                 && is_plain_log(tokens)
                 && (split(tokens, ',').len() == 1 || tokens.get(2).is_some_and(|token| token.spaces_before > 0))
         }
-        (Heading::Entry, [only]) => only.is_number() && tokens.len() < 2 && is_plain_log(tokens),
+        (Heading::Entry, [sole_token]) => sole_token.is_number() && tokens.len() < 2 && is_plain_log(tokens),
         // Without a column "Log", "Term" could also mean the terms of entries.
         (Heading::Term, [_]) => has_log_column && is_plain_value(tokens),
         (Heading::Value(Meaning::Role), [_]) => tokens.iter().all(Token::is_role),
-        (Heading::Value(_), [only]) => is_plain_key(only) && is_plain_value(tokens),
+        (Heading::Value(_), [sole_token]) => is_plain_key(sole_token) && is_plain_value(tokens),
         _ => false,
     }
 }
 
 /// Whether a table row has a name, exactly one log, and only unambiguous cells.
 fn is_plain_row(record: &Record<'_>) -> bool {
-    let count =
+    let count_columns =
         |heading| record.fields.iter().filter(|field| field.heading == heading && !field.title.is_empty()).count();
-    let log_columns = count(Heading::Log);
-    record.has(Meaning::Name)
+    let log_column_count = count_columns(Heading::Log);
+    record.has_meaning(Meaning::Name)
         // The columns of single entries together count as one log.
-        && log_columns + count(Heading::Entry).min(1) == 1
-        && record.fields.iter().all(|field| is_plain_cell(field, log_columns == 1))
+        && log_column_count + count_columns(Heading::Entry).min(1) == 1
+        && record.fields.iter().all(|field| is_plain_cell(field, log_column_count == 1))
 }
 
 /// Whether no log is indented against the others. An indented one may start at a later index.
 fn are_aligned(tokens: Tokens<'_>, records: &[Record<'_>]) -> bool {
-    let start = |record: &Record<'_>| {
-        let first = record.tokens().find(|token| is_term(token))?;
-        let bracket = tokens[..first.id].last().filter(|token| token.is_symbol("["));
-        Some((first.spaces_before + bracket.map_or(0, |token| token.spaces_before), first.text_columns.start))
+    let indent_and_column = |record: &Record<'_>| {
+        let first_term = record.tokens().find(|token| is_term(token))?;
+        let bracket = tokens[..first_term.id].last().filter(|token| token.is_symbol("["));
+        Some((first_term.spaces_before + bracket.map_or(0, |token| token.spaces_before), first_term.text_columns.start))
     };
-    let (indents, columns): (Vec<usize>, Vec<usize>) = records.iter().filter_map(start).unzip();
+    let (indents, columns): (Vec<usize>, Vec<usize>) = records.iter().filter_map(indent_and_column).unzip();
     // All logs have the same gap before them (no space counts as one), or all start in the same column. Here and below,
     // `is_sorted_by` tests each pair of neighbours.
-    indents.is_sorted_by(|&one, &next| one.max(1) == next.max(1)) || columns.is_sorted_by(|one, next| one == next)
+    indents.is_sorted_by(|&previous, &next| previous.max(1) == next.max(1))
+        || columns.is_sorted_by(|previous, next| previous == next)
 }
 
 /// Whether no line of dashes, blank line or empty column divides the nodes into groups, such as the sides of a
 /// partition.
 fn are_evenly_spaced(tokens: Tokens<'_>, records: &[Record<'_>]) -> bool {
-    let starts: Vec<&Token<'_>> = records.iter().filter_map(|record| record.tokens().next()).collect();
-    let neighbours = || starts.iter().zip(starts.iter().skip(1));
+    let first_tokens: Vec<&Token<'_>> = records.iter().filter_map(|record| record.tokens().next()).collect();
+    let neighbours = || first_tokens.iter().zip(first_tokens.iter().skip(1));
     let column = |token: &Token<'_>| token.table_column.get().unwrap_or(0);
-    let distances = neighbours().map(|(one, next)| (one.line.abs_diff(next.line), column(one).abs_diff(column(next))));
-    let has_dividing_line = neighbours().any(|(one, next)| {
-        let mut between = tokens[one.id..].iter().take_while(|token| token.line < next.line);
-        between.any(|token| token.line > one.line && !token.is_symbol("\n"))
+    let distances = neighbours()
+        .map(|(previous, next)| (previous.line.abs_diff(next.line), column(previous).abs_diff(column(next))));
+    let has_dividing_line = neighbours().any(|(previous, next)| {
+        let mut tokens_between = tokens[previous.id..].iter().take_while(|token| token.line < next.line);
+        tokens_between.any(|token| token.line > previous.line && !token.is_symbol("\n"))
     });
-    distances.is_sorted_by(|one, next| one == next) && !has_dividing_line
+    distances.is_sorted_by(|previous, next| previous == next) && !has_dividing_line
 }
 
 /// Whether a leader's row has a nextIndex or matchIndex. Such a value must belong to some other node.
@@ -190,7 +195,7 @@ pub fn is_plain(tokens: Tokens<'_>, records: &[Record<'_>], rows: &[Row], questi
         return false;
     };
     let has_small_steps =
-        |log: &Vec<u32>| [0].iter().chain(log).zip(log).all(|(one, next)| next - one <= TERM_STEP_MAX);
+        |log: &Vec<u32>| [0].iter().chain(log).zip(log).all(|(previous, next)| next - previous <= TERM_STEP_MAX);
     // One number per node could be its term or its length, and two could be its last term and index.
     let may_be_summary = logs.len() > 1
         && [1, 2].iter().any(|&length| logs.iter().all(|log| log.len() == length || log.is_empty()))
@@ -198,16 +203,17 @@ pub fn is_plain(tokens: Tokens<'_>, records: &[Record<'_>], rows: &[Row], questi
     let may_be_indexes = logs.iter().any(|log| log.len() > 2)
         && logs.iter().all(|log| (1..).zip(log).all(|(index, &term)| index == term));
     // A name of another kind, such as "P1" below "S1" and "S2", may be a heading.
-    let names = records.iter().filter_map(|record| record.tokens_marked(Meaning::Name).first()?.word());
-    let kinds = names.filter(|word| !matches!(word, Word::Role(_)));
-    let are_names_alike =
-        kinds.is_sorted_by(|one, next| one == next || matches!((one, next), (Word::Letter(_), Word::Letter(_))));
+    let name_words = records.iter().filter_map(|record| record.tokens_marked(Meaning::Name).first()?.word());
+    let non_role_words = name_words.filter(|word| !matches!(word, Word::Role(_)));
+    let are_names_alike = non_role_words.is_sorted_by(|previous, next| {
+        previous == next || matches!((previous, next), (Word::Letter(_), Word::Letter(_)))
+    });
     let titles = records.iter().take(1).flat_map(|record| &record.fields).flat_map(|field| field.title);
     let record_tokens = records.iter().flat_map(Record::tokens).chain(titles).filter(|token| !token.is_punctuation());
     let has_delimiters = tokens.iter().any(|token| token.is_symbol("\t|,;") && token.table_column.get().is_none());
-    let lines = || records.iter().filter_map(|record| record.tokens().next()).map(|token| token.line);
+    let line_numbers = || records.iter().filter_map(|record| record.tokens().next()).map(|token| token.line);
     let is_list = records.iter().all(|record| record.as_line().is_some_and(is_plain_line))
-        && lines().is_sorted_by(|one, next| one < next);
+        && line_numbers().is_sorted_by(|previous, next| previous < next);
     let uses_every_token = record_tokens.filter(|token| token.meaning() != Meaning::Unused).count()
         == tokens.iter().filter(|token| !token.is_punctuation()).count();
     (is_list || has_delimiters && records.iter().all(is_plain_row))

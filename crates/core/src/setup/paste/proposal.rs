@@ -9,7 +9,7 @@ use super::entries::{Notation, mark_entry};
 use super::heading::Heading;
 use super::name::{Label, LabelKind};
 use super::records::{Field, Record};
-use super::token::{Token, Tokens, has_word, mark_unmarked, symbol_at, top_level};
+use super::token::{Token, Tokens, has_word, is_symbol_at, mark_unmarked, top_level_positions};
 use super::words::Word;
 use super::{facts, name, numbers};
 use crate::setup::table::Column;
@@ -41,13 +41,13 @@ fn mark_row(record: &Record<'_>, notation: Notation) -> Label {
     let mut label = Label { kind: LabelKind::Absent, end: 0, has_colon: true };
     // A cell such as "value" says what the rest of its row holds.
     let mut row_meaning = None;
-    for (at, field @ &Field { tokens, heading, title }) in (1..).zip(&record.fields) {
+    for (field_number, field @ &Field { tokens, heading, title }) in (1..).zip(&record.fields) {
         // Fields are numbered from 1, so 0 means that no earlier row has marked this heading.
         if title.first().is_some_and(|token| token.field.get() == 0) {
             mark_title(field);
-            title.iter().for_each(|token| token.field.set(at));
+            title.iter().for_each(|token| token.field.set(field_number));
         }
-        tokens.iter().for_each(|token| token.field.set(at));
+        tokens.iter().for_each(|token| token.field.set(field_number));
         let mark_all = |meaning| {
             strip_decimals(tokens).iter().filter(|token| token.is_unmarked()).for_each(|token| token.mark(meaning));
         };
@@ -62,7 +62,7 @@ fn mark_row(record: &Record<'_>, notation: Notation) -> Label {
             _ if let Some(meaning) = row_meaning.filter(|_| heading.holds_entries()) => mark_unmarked(tokens, meaning),
             (Heading::Name, _) => {
                 // In a column of names, a number is always part of the name.
-                label.kind = name::mark(strip_decimals(tokens), true).kind;
+                label.kind = name::mark_name(strip_decimals(tokens), true).kind;
                 facts::mark(tokens);
             }
             (Heading::Log, _) => {
@@ -75,7 +75,7 @@ fn mark_row(record: &Record<'_>, notation: Notation) -> Label {
             }
             (Heading::Index, _) => mark_unmarked(strip_decimals(tokens), Meaning::Index),
             (Heading::Term, _) => mark_all(Meaning::Variable(Column::Term)),
-            (Heading::Value(Meaning::Role), [only]) if only.word().and_then(Word::role).is_some() => {
+            (Heading::Value(Meaning::Role), [sole_token]) if sole_token.word().and_then(Word::role).is_some() => {
                 mark_all(Meaning::Role);
             }
             (Heading::Value(meaning), _) if meaning != Meaning::Role => mark_all(meaning),
@@ -88,17 +88,20 @@ fn mark_row(record: &Record<'_>, notation: Notation) -> Label {
 /// The first word of a line and the number after it.
 fn leading_word_and_number<'a>(record: &Record<'a>) -> Option<(&'a str, u64)> {
     let line = record.as_line()?;
-    let at = line.iter().position(|token| !token.is_punctuation()).filter(|&at| line[at].word().is_some())?;
-    Some((line[at].text, line.get(at + 1).filter(|token| token.is_number())?.value()?))
+    let word_index = line
+        .iter()
+        .position(|token| !token.is_punctuation())
+        .filter(|&word_index| line[word_index].word().is_some())?;
+    Some((line[word_index].text, line.get(word_index + 1).filter(|token| token.is_number())?.value()?))
 }
 
 /// Marks a line outside a table. If `is_numbered`, its first number is part of the name.
 fn mark_line(line: Tokens<'_>, is_numbered: bool, notation: Notation) -> Label {
-    let label = name::mark(line, is_numbered);
+    let label = name::mark_name(line, is_numbered);
     facts::mark(line);
     let body = &line[label.end..];
     // In `S1 - 1 1 2`, the dash replaces the colon and is not a missing entry.
-    let has_dash = label.kind != LabelKind::Absent && !label.has_colon && body.len() > 1 && symbol_at(body, 0, "-");
+    let has_dash = label.kind != LabelKind::Absent && !label.has_colon && body.len() > 1 && is_symbol_at(body, 0, "-");
     notation.mark_log(if has_dash { &body[1..] } else { body });
     label
 }
@@ -106,28 +109,33 @@ fn mark_line(line: Tokens<'_>, is_numbered: bool, notation: Notation) -> Label {
 /// Marks the *rulers*: lines such as `1 2 3 4` that give the indexes of the logs. Without the word "index", a ruler
 /// must count upwards, and be above the named logs.
 fn mark_rulers(records: &[Record<'_>], labels: &mut [Label]) {
-    let has_names =
-        |kind| records.iter().zip(&*labels).any(|(record, label)| label.kind == kind && record.has(Meaning::Entry));
+    let has_names = |kind| {
+        records.iter().zip(&*labels).any(|(record, label)| label.kind == kind && record.has_meaning(Meaning::Entry))
+    };
     // Whether some log has a clear name such as `S1`, and whether some log is named by ordinary words, such as "Alice".
-    let (has_nodes, has_words) = (has_names(LabelKind::Node), has_names(LabelKind::Words));
+    let (has_clear_names, has_word_names) = (has_names(LabelKind::Node), has_names(LabelKind::Words));
     let (mut is_above_logs, mut is_in_vertical_ruler) = (true, false);
     for (record, label) in records.iter().zip(labels) {
         let Some(line) = record.as_line() else { break };
         let values: Vec<u64> = line.iter().filter(|token| token.is_number()).filter_map(Token::value).collect();
-        let is_consecutive = values.len() > 1 && values.is_sorted_by(|one, next| one + 1 == *next);
+        let is_consecutive = values.len() > 1 && values.is_sorted_by(|previous, next| previous + 1 == *next);
         // `i 1 2 3` and `Server 1 2 3` look like named logs, but are rulers if no other line starts in that way.
         let starts_like_heading =
             line[0].is(Word::Letter('i')) || line[0].is(Word::Node) && !label.has_colon && values.len() > 2;
         let has_unique_start = || {
-            records.iter().filter(|other| other.tokens().next().is_some_and(|token| token.kind == line[0].kind)).count()
+            records
+                .iter()
+                .filter(|other_record| other_record.tokens().next().is_some_and(|token| token.kind == line[0].kind))
+                .count()
                 == 1
         };
-        let has_index_word = has_word(line, Word::Index) && !has_word(line, Word::Term) && !record.has(Meaning::Index);
+        let has_index_word =
+            has_word(line, Word::Index) && !has_word(line, Word::Term) && !record.has_meaning(Meaning::Index);
         let is_ruler = match label.kind {
             LabelKind::Absent if has_index_word || is_in_vertical_ruler && line.len() == 1 => true,
-            _ if !is_above_logs || !is_consecutive || record.has(Meaning::Role) => false,
-            LabelKind::Absent => has_nodes || has_words,
-            LabelKind::Words => has_nodes,
+            _ if !is_above_logs || !is_consecutive || record.has_meaning(Meaning::Role) => false,
+            LabelKind::Absent => has_clear_names || has_word_names,
+            LabelKind::Words => has_clear_names,
             _ => starts_like_heading && label.kind == LabelKind::Node && records.len() > 1 && has_unique_start(),
         };
         // A ruler can be copied with one token per line: "index", `1`, `2` and so on.
@@ -146,31 +154,33 @@ fn mark_rulers(records: &[Record<'_>], labels: &mut [Label]) {
 
 /// Discards captions, sentences, and variables that belong to no node. A *block* is a line with a name but no entries,
 /// together with the unnamed lines that follow it.
-fn discard_text(records: &[Record<'_>], labels: &[Label]) {
+fn discard_prose(records: &[Record<'_>], labels: &[Label]) {
     let has_content =
-        |at: usize| records[at].tokens().any(|token| token.meaning().is_used() && !token.means(Meaning::Name));
-    let heads_block = |at: usize| {
-        !has_content(at)
-            && labels.get(at + 1).is_some_and(|label| label.kind == LabelKind::Absent)
-            && !records[at + 1].is_separate
+        |index: usize| records[index].tokens().any(|token| token.meaning().is_used() && !token.means(Meaning::Name));
+    let heads_block = |index: usize| {
+        !has_content(index)
+            && labels.get(index + 1).is_some_and(|label| label.kind == LabelKind::Absent)
+            && !records[index + 1].is_separate
     };
-    let count = |test: &dyn Fn(usize) -> bool| (0..records.len()).filter(|&at| test(at)).count();
-    let node_count = count(&|at| labels[at].kind == LabelKind::Node && (has_content(at) || heads_block(at)));
-    let word_blocks = count(&|at| labels[at].kind == LabelKind::Words && heads_block(at));
+    let count_records =
+        |predicate: &dyn Fn(usize) -> bool| (0..records.len()).filter(|&index| predicate(index)).count();
+    let node_count =
+        count_records(&|index| labels[index].kind == LabelKind::Node && (has_content(index) || heads_block(index)));
+    let word_block_count = count_records(&|index| labels[index].kind == LabelKind::Words && heads_block(index));
     // `is_in_block` and `indent` describe the last named line that was kept.
     let (mut is_in_block, mut follows_log_named_by_words, mut indent) = (false, false, None);
-    for (at, (record, label)) in records.iter().zip(labels).enumerate() {
+    for (index, (record, label)) in records.iter().zip(labels).enumerate() {
         let Some(line) = record.as_line() else {
-            if label.kind == LabelKind::Words && !has_content(at) && node_count > 0 {
+            if label.kind == LabelKind::Words && !has_content(index) && node_count > 0 {
                 record.discard();
             }
             continue;
         };
         let entry_count = record.tokens_marked(Meaning::Entry).len();
-        let is_unknown_word = |&at: &usize| line[at].is_unmarked() && line[at].is(Word::Other);
-        let unknown_words = top_level(line).filter(is_unknown_word).count();
-        let is_sentence = unknown_words > 0
-            && (entry_count < 2 || unknown_words > entry_count)
+        let is_unknown_word = |&index: &usize| line[index].is_unmarked() && line[index].is(Word::Other);
+        let unknown_word_count = top_level_positions(line).filter(is_unknown_word).count();
+        let is_sentence = unknown_word_count > 0
+            && (entry_count < 2 || unknown_word_count > entry_count)
             && !line.iter().any(|token| token.is_symbol("["));
         // The less a label resembles a name, the more evidence its line needs. `Node` is a clear name such as `S1`,
         // while `Words` could be a name ("Alice") or a title ("Midterm").
@@ -187,11 +197,15 @@ fn discard_text(records: &[Record<'_>], labels: &[Label]) {
             LabelKind::Words if follows_log_named_by_words && label.has_colon => true,
             // Beside clear names, or with more than two words, it is a title.
             LabelKind::Words if node_count > 1 || record.tokens_marked(Meaning::Name).len() > 2 => false,
-            LabelKind::Words => has_content(at) || word_blocks > 1 && heads_block(at),
+            LabelKind::Words => has_content(index) || word_block_count > 1 && heads_block(index),
             LabelKind::Absent if is_sentence && !is_in_block => false,
             LabelKind::Absent => {
                 let is_indented = indent.is_some_and(|indent| line[0].text_columns.start > indent);
-                entry_count > 0 || is_in_block || is_indented || record.is_separate || record.has(Meaning::Index)
+                entry_count > 0
+                    || is_in_block
+                    || is_indented
+                    || record.is_separate
+                    || record.has_meaning(Meaning::Index)
             }
         };
         if !is_kept {
@@ -204,18 +218,19 @@ fn discard_text(records: &[Record<'_>], labels: &[Label]) {
 }
 
 /// Marks the `tokens` of the whole text, which has been divided into `records`.
-pub fn mark(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Questions<'_>) {
+pub fn mark_meanings(tokens: Tokens<'_>, records: &[Record<'_>], questions: &mut Questions<'_>) {
     let notation = Notation::detect(tokens);
-    let openings: Vec<_> = records.iter().take(SAMPLE_LINES).filter_map(leading_word_and_number).collect();
-    let label = |record| {
+    let line_starts: Vec<_> = records.iter().take(SAMPLE_LINES).filter_map(leading_word_and_number).collect();
+    let mark_record = |record| {
         // In "Follower 1 1 2" and "Follower 2 1 1", only the numbers tell the names apart.
         let word = leading_word_and_number(record).map(|(word, _)| word);
-        let numbers = || openings.iter().filter(|&&(other, _)| Some(other) == word).map(|&(_, number)| number);
-        let is_numbered = numbers().count() > 1 && numbers().is_sorted_by(|one, next| one < next);
+        let numbers =
+            || line_starts.iter().filter(|&&(other_word, _)| Some(other_word) == word).map(|&(_, number)| number);
+        let is_numbered = numbers().count() > 1 && numbers().is_sorted_by(|previous, next| previous < next);
         record.as_line().map_or_else(|| mark_row(record, notation), |line| mark_line(line, is_numbered, notation))
     };
-    let mut labels: Vec<Label> = records.iter().map(label).collect();
+    let mut labels: Vec<Label> = records.iter().map(mark_record).collect();
     mark_rulers(records, &mut labels);
-    discard_text(records, &labels);
+    discard_prose(records, &labels);
     numbers::resolve(tokens, records, questions);
 }

@@ -12,13 +12,13 @@ use crate::setup::table::{Row, Table};
 
 /// Parses pasted text. The user's `answers` override the parser's guesses, and later answers override earlier ones.
 #[must_use]
-pub fn read(source: &str, answers: &[Answer]) -> Reading {
-    let is_too_long = source.len() > BYTES_MAX;
-    let text = if is_too_long { String::new() } else { markup::strip(source) };
+pub fn read(pasted_text: &str, answers: &[Answer]) -> Reading {
+    let is_too_long = pasted_text.len() > BYTES_MAX;
+    let text = if is_too_long { String::new() } else { markup::strip(pasted_text) };
     let (mut questions, mut notes) = (Questions { answers, asked: Vec::new() }, Vec::new());
     let tokens = token::tokenize(&text);
     let records = table::records(&token::lines(&tokens), &mut questions);
-    proposal::mark(&tokens, &records, &mut questions);
+    proposal::mark_meanings(&tokens, &records, &mut questions);
     // The parts are the words, numbers and symbols that the user can select to correct their meaning.
     let mut parts = parts::collect(&tokens, &records);
     parts::apply_corrections(&parts, &tokens, answers);
@@ -28,23 +28,23 @@ pub fn read(source: &str, answers: &[Answer]) -> Reading {
         nodes::collect(&records, &mut questions).and_then(|nodes| rows::build(&nodes, &mut questions, &mut notes))
     };
     // The corrections and the building of rows have changed some meanings, and the user must see the final ones.
-    parts.iter_mut().for_each(|part| part.meaning = tokens[part.token].meaning());
+    parts.iter_mut().for_each(|part| part.meaning = tokens[part.token_index].meaning());
     // Only a plain text, which has a single sensible interpretation, is used without the user's confirmation.
     let is_plain = answers.is_empty()
         && notes.is_empty()
-        && !markup::has_formatting(source)
+        && !markup::has_formatting(pasted_text)
         && rows.as_ref().is_ok_and(|rows| plain::is_plain(&tokens, &records, rows, &questions.asked));
     Reading { text, parts, questions: questions.asked, notes, rows, is_plain }
 }
 
 impl PasteError {
     pub fn problem(self) -> Problem {
-        let invalid = |cause: &str| Problem::Invalid(InputError::new(Code::Shape, "logs", cause));
+        let invalid_logs = |cause: &str| Problem::Invalid(InputError::new(Code::Shape, "logs", cause));
         match self {
-            Self::TooLong => invalid("the text is too long"),
+            Self::TooLong => invalid_logs("the text is too long"),
             Self::TooManyNodes => Problem::TooManyNodes(REPLICAS_MAX),
             Self::TooManyEntries => Problem::TooManyEntries(ENTRIES_MAX),
-            Self::NoLogs => invalid("the text contains no logs"),
+            Self::NoLogs => invalid_logs("the text contains no logs"),
         }
     }
 }

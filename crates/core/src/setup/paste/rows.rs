@@ -15,11 +15,11 @@ use crate::setup::table::{Column, Role, Row};
 /// Chooses a node's role among those that the text mentions, and marks the others as unused. A crash overrides any
 /// other role. Otherwise the last one counts, or else the one in a name such as "Leader".
 fn resolve_role(node: &Node<'_>) -> Option<Role> {
-    let (marked, role_of) = (node.values_marked(Meaning::Role), |token: &&Token<'_>| token.word()?.role());
-    let in_name = node.name.first().filter(|token| token.is_role()).and_then(role_of);
-    let crashed = marked.iter().filter_map(role_of).find(|role| *role == Role::Crashed);
-    let role = crashed.or(marked.iter().rev().find_map(role_of)).or(in_name);
-    for token in marked.iter().filter(|token| role_of(token) != Some(role.unwrap_or_default())) {
+    let (role_tokens, role_of) = (node.values_marked(Meaning::Role), |token: &&Token<'_>| token.word()?.role());
+    let role_in_name = node.name.first().filter(|token| token.is_role()).and_then(role_of);
+    let crashed_role = role_tokens.iter().filter_map(role_of).find(|role| *role == Role::Crashed);
+    let role = crashed_role.or(role_tokens.iter().rev().find_map(role_of)).or(role_in_name);
+    for token in role_tokens.iter().filter(|token| role_of(token) != Some(role.unwrap_or_default())) {
         token.mark(Meaning::Unused);
     }
     role
@@ -38,29 +38,30 @@ fn voted_row(text: &str, own_row: usize, names: &[String]) -> Option<usize> {
         return Some(own_row);
     }
     names.iter().position(|name| name.eq_ignore_ascii_case(text)).or_else(|| {
-        let is_name =
-            text.split_once(' ').is_none_or(|(first, rest)| keyword(first) == Some(Word::Node) && !rest.contains(' '));
-        let mut similar =
+        let is_name = text
+            .split_once(' ')
+            .is_none_or(|(first_word, rest)| keyword(first_word) == Some(Word::Node) && !rest.contains(' '));
+        let mut rows_with_same_suffix =
             (0..names.len()).filter(|&row| is_name && suffix(&names[row]).eq_ignore_ascii_case(suffix(text)));
-        similar.next().filter(|_| similar.next().is_none())
+        rows_with_same_suffix.next().filter(|_| rows_with_same_suffix.next().is_none())
     })
 }
 
 /// The text for a cell such as the term or the commit index. Indexes are shifted so that `first_index` becomes 1. What
 /// is not understood is copied, so that the cell reports it.
 fn cell_text(tokens: &[&Token<'_>], column: Column, first_index: u64) -> String {
-    let [only] = tokens else { return joined_text(tokens) };
-    let is_nothing = only.is_blank() || only.text == "-1";
-    match (column, only.value()) {
-        (Column::Vote, _) if is_nothing => NO_VOTE.to_owned(),
-        _ if is_nothing => String::new(),
+    let [token] = tokens else { return joined_text(tokens) };
+    let has_no_value = token.is_blank() || token.text == "-1";
+    match (column, token.value()) {
+        (Column::Vote, _) if has_no_value => NO_VOTE.to_owned(),
+        _ if has_no_value => String::new(),
         (Column::Commit | Column::Next | Column::Match, Some(index)) if first_index != 1 => {
             // A high watermark already points one past the last committed entry.
-            let index = index + u64::from(!only.means(Meaning::HighWatermark));
+            let index = index + u64::from(!token.means(Meaning::HighWatermark));
             // nextIndex is at least 1, while the other indexes can be 0.
             index.saturating_sub(first_index).max(u64::from(column == Column::Next)).to_string()
         }
-        (Column::Vote, _) | (_, None) => only.text.to_owned(),
+        (Column::Vote, _) | (_, None) => token.text.to_owned(),
         (_, Some(number)) => number.to_string(),
     }
 }
@@ -69,10 +70,10 @@ fn cell_text(tokens: &[&Token<'_>], column: Column, first_index: u64) -> String 
 /// name.
 fn table_names(names: &[String]) -> Vec<String> {
     let is_number = |name: &str| !name.is_empty() && name.bytes().all(|byte| byte.is_ascii_digit());
-    let is_row_number = (1..).zip(names).all(|(row, name)| !is_number(name) || *name == format!("{row}"));
+    let numbers_match_rows = (1..).zip(names).all(|(row, name)| !is_number(name) || *name == format!("{row}"));
     let name = |(row, name): (usize, &String)| match is_number(name) {
         _ if names[..row].contains(name) => String::new(),
-        true if is_row_number => String::new(),
+        true if numbers_match_rows => String::new(),
         true => format!("S{name}"),
         false => name.clone(),
     };
@@ -90,10 +91,10 @@ fn expand_names(tokens: &[&Token<'_>]) -> Vec<String> {
         return vec![joined_text(tokens)];
     }
     let mut names = Vec::new();
-    for (at, token) in tokens.iter().enumerate().step_by(2) {
-        if at > 0
-            && tokens[at - 1].is_symbol("-…")
-            && let Some((first, last)) = tokens[at - 2].value().zip(token.value())
+    for (index, token) in tokens.iter().enumerate().step_by(2) {
+        if index > 0
+            && tokens[index - 1].is_symbol("-…")
+            && let Some((first, last)) = tokens[index - 2].value().zip(token.value())
         {
             let stem = token.text.trim_end_matches(|character: char| character.is_ascii_digit());
             names.extend((first + 1..last).take(REPLICAS_MAX.into()).map(|number| format!("{stem}{number}")));
@@ -105,19 +106,23 @@ fn expand_names(tokens: &[&Token<'_>]) -> Vec<String> {
 
 pub fn build(nodes: &[Node<'_>], questions: &mut Questions<'_>, notes: &mut Vec<Note>) -> Result<Vec<Row>, PasteError> {
     let (logs, first_index) = log_cells(nodes, questions, notes)?;
-    let named = (0..nodes.len()).flat_map(|at| expand_names(&nodes[at].name).into_iter().map(move |name| (name, at)));
-    let (names, node_indexes): (Vec<String>, Vec<usize>) = named.unzip();
+    let names_with_node = (0..nodes.len())
+        .flat_map(|node_index| expand_names(&nodes[node_index].name).into_iter().map(move |name| (name, node_index)));
+    let (names, node_indexes): (Vec<String>, Vec<usize>) = names_with_node.unzip();
     if names.len() > REPLICAS_MAX.into() {
         return Err(PasteError::TooManyNodes);
     }
     let (display_names, mut rows) = (table_names(&names), Vec::new());
-    for (own_row, at) in node_indexes.into_iter().enumerate() {
+    for (own_row, node_index) in node_indexes.into_iter().enumerate() {
         let mut row = Row::default();
-        row.choose_role(resolve_role(&nodes[at]));
+        row.choose_role(resolve_role(&nodes[node_index]));
         row.set(Column::Name, &display_names[own_row]);
-        row.set(Column::Log, &logs[at]);
+        row.set(Column::Log, &logs[node_index]);
         // Adjacent tokens with the same meaning are one value, such as "Server 2" in a vote.
-        for tokens in nodes[at].values.chunk_by(|one, next| one.id + 1 == next.id && one.meaning() == next.meaning()) {
+        for tokens in nodes[node_index]
+            .values
+            .chunk_by(|token, next| token.id + 1 == next.id && token.meaning() == next.meaning())
+        {
             let column = match tokens[0].meaning() {
                 _ if tokens.iter().all(|token| token.is_punctuation() && !token.is_blank()) => continue,
                 Meaning::Variable(column) => column,
@@ -126,10 +131,10 @@ pub fn build(nodes: &[Node<'_>], questions: &mut Questions<'_>, notes: &mut Vec<
             };
             let mut text = cell_text(tokens, column, first_index);
             if column == Column::Vote
-                && let Some(voted) = voted_row(&text, own_row, &names)
+                && let Some(candidate_row) = voted_row(&text, own_row, &names)
             {
-                let name = &display_names[voted];
-                text = if name.is_empty() { (voted + 1).to_string() } else { name.clone() };
+                let name = &display_names[candidate_row];
+                text = if name.is_empty() { (candidate_row + 1).to_string() } else { name.clone() };
             }
             if row.get(column).is_empty() || row.get(column) == text {
                 row.set(column, text);

@@ -2,7 +2,7 @@
 //! a space belongs to exactly one token. It also has the helpers with which later stages inspect tokens.
 
 use super::answers::Meaning;
-use super::words::{Word, by_shape, keyword};
+use super::words::{Word, classify_by_shape, keyword};
 use std::cell::Cell;
 use std::ops::Range;
 use unicode_width::UnicodeWidthStr;
@@ -34,9 +34,9 @@ pub struct Token<'a> {
     /// The number of spaces before it.
     pub spaces_before: usize,
     /// For an opening bracket, the number of tokens through the closing one. Otherwise 1.
-    pub span: usize,
+    pub bracket_span: usize,
     /// The number of brackets around it.
-    pub depth: usize,
+    pub bracket_depth: usize,
     /// `None` until a stage has [marked](Self::mark) it.
     meaning: Cell<Option<Meaning>>,
     /// Its position among the numbers of a tuple such as `(3, 1)`, from 1; 0 outside a tuple.
@@ -113,21 +113,21 @@ pub fn mark_unmarked(tokens: Tokens<'_>, meaning: Meaning) {
 }
 
 /// Whether the token at a position is one of these symbols.
-pub fn symbol_at(tokens: Tokens<'_>, at: usize, symbols: &str) -> bool {
-    tokens.get(at).is_some_and(|token| token.is_symbol(symbols))
+pub fn is_symbol_at(tokens: Tokens<'_>, position: usize, symbols: &str) -> bool {
+    tokens.get(position).is_some_and(|token| token.is_symbol(symbols))
 }
 
-pub fn word_at(tokens: Tokens<'_>, at: usize) -> Option<Word> {
-    tokens.get(at)?.word()
+pub fn word_at(tokens: Tokens<'_>, position: usize) -> Option<Word> {
+    tokens.get(position)?.word()
 }
 
-pub fn number_at(tokens: Tokens<'_>, at: usize) -> bool {
-    tokens.get(at).is_some_and(Token::is_number)
+pub fn is_number_at(tokens: Tokens<'_>, position: usize) -> bool {
+    tokens.get(position).is_some_and(Token::is_number)
 }
 
 /// Whether there is a token at a position, without a space before it.
-pub fn adjacent_at(tokens: Tokens<'_>, at: usize) -> bool {
-    tokens.get(at).is_some_and(|token| token.spaces_before == 0 && !token.is_separator())
+pub fn is_adjacent_at(tokens: Tokens<'_>, position: usize) -> bool {
+    tokens.get(position).is_some_and(|token| token.spaces_before == 0 && !token.is_separator())
 }
 
 pub fn has_word(tokens: Tokens<'_>, word: Word) -> bool {
@@ -135,27 +135,31 @@ pub fn has_word(tokens: Tokens<'_>, word: Word) -> bool {
 }
 
 /// The position after a token, or after its closing bracket.
-pub fn end_of(tokens: Tokens<'_>, at: usize) -> usize {
-    tokens.get(at).map_or(at, |token| at + token.span).min(tokens.len())
+pub fn end_of(tokens: Tokens<'_>, position: usize) -> usize {
+    tokens.get(position).map_or(position, |token| position + token.bracket_span).min(tokens.len())
 }
 
 /// The positions of the tokens outside brackets, and of the outer opening brackets.
-pub fn top_level(tokens: Tokens<'_>) -> impl Iterator<Item = usize> {
-    std::iter::successors(Some(0), |&at| Some(end_of(tokens, at))).take_while(|&at| at < tokens.len())
+pub fn top_level_positions(tokens: Tokens<'_>) -> impl Iterator<Item = usize> {
+    std::iter::successors(Some(0), |&position| Some(end_of(tokens, position)))
+        .take_while(|&position| position < tokens.len())
 }
 
 /// Splits at a symbol outside brackets.
 pub fn split(tokens: Tokens<'_>, symbol: char) -> Vec<Tokens<'_>> {
-    let ends = top_level(tokens).filter(|&at| tokens[at].kind == Kind::Symbol(symbol)).chain([tokens.len()]);
+    let ends = top_level_positions(tokens)
+        .filter(|&position| tokens[position].kind == Kind::Symbol(symbol))
+        .chain([tokens.len()]);
     let mut start = 0;
     ends.map(|end| &tokens[std::mem::replace(&mut start, end + 1)..end]).collect()
 }
 
 /// The text of these tokens, with at most one space between them.
 pub fn joined_text(tokens: &[&Token<'_>]) -> String {
-    let (mut text, mut end) = (String::new(), None);
+    let (mut text, mut previous_end) = (String::new(), None);
     for token in tokens {
-        if end.replace(token.start + token.text.len()).is_some_and(|end| end != token.start) {
+        if previous_end.replace(token.start + token.text.len()).is_some_and(|previous_end| previous_end != token.start)
+        {
             text.push(' ');
         }
         text.push_str(token.text);
@@ -167,21 +171,22 @@ fn is_chinese(letter: char) -> bool {
     matches!(letter, '\u{3400}'..='\u{9fff}')
 }
 
-fn length_while(text: &str, test: impl Fn(char) -> bool) -> usize {
-    text.find(|letter| !test(letter)).unwrap_or(text.len())
+fn length_while(text: &str, predicate: impl Fn(char) -> bool) -> usize {
+    text.find(|letter| !predicate(letter)).unwrap_or(text.len())
 }
 
 /// Chinese has no spaces, so a word is the longest keyword, or else everything up to the next keyword.
 fn chinese_word(text: &str) -> (Word, usize) {
     let longest_keyword = |text: &str| {
         // The longest Chinese keyword has five characters, and all of these characters have the same length in UTF-8.
-        let letters = text.chars().take(5).take_while(|&character| is_chinese(character)).count();
-        (1..=letters).rev().map(|count| count * '字'.len_utf8()).find_map(|end| Some((keyword(&text[..end])?, end)))
+        let char_count = text.chars().take(5).take_while(|&character| is_chinese(character)).count();
+        (1..=char_count).rev().map(|count| count * '字'.len_utf8()).find_map(|end| Some((keyword(&text[..end])?, end)))
     };
     longest_keyword(text).unwrap_or_else(|| {
-        let end =
-            text.char_indices().find(|&(at, letter)| !is_chinese(letter) || longest_keyword(&text[at..]).is_some());
-        (Word::Other, end.map_or(text.len(), |(at, _)| at))
+        let end = text
+            .char_indices()
+            .find(|&(byte_offset, letter)| !is_chinese(letter) || longest_keyword(&text[byte_offset..]).is_some());
+        (Word::Other, end.map_or(text.len(), |(byte_offset, _)| byte_offset))
     })
 }
 
@@ -190,19 +195,19 @@ fn chinese_word(text: &str) -> (Word, usize) {
 fn word(text: &str) -> (Word, usize) {
     let is_letter = |letter: char| letter.is_alphabetic() && !is_chinese(letter);
     let is_word_character = |letter: char| letter.is_alphanumeric() && !is_chinese(letter) || letter == '_';
-    let next_part = |&end: &usize| {
+    let next_part_end = |&end: &usize| {
         let length = length_while(text[end..].strip_prefix([' ', '-', '_'])?, is_letter);
         (length > 1).then_some(end + 1 + length)
     };
     let letters_end = length_while(text, is_letter);
     // A keyword has up to three parts, as in "last log index", and none is a single letter.
-    let ends: Vec<usize> =
-        std::iter::successors(Some(letters_end), next_part).take(if letters_end > 1 { 3 } else { 1 }).collect();
-    let known = ends.into_iter().rev().find_map(|end| Some((keyword(&text[..end])?, end)));
-    known.unwrap_or_else(|| {
+    let part_ends: Vec<usize> =
+        std::iter::successors(Some(letters_end), next_part_end).take(if letters_end > 1 { 3 } else { 1 }).collect();
+    let keyword_match = part_ends.into_iter().rev().find_map(|end| Some((keyword(&text[..end])?, end)));
+    keyword_match.unwrap_or_else(|| {
         // "T1I2" is a term and an index.
         let digits_end = letters_end + length_while(&text[letters_end..], |character| character.is_ascii_digit());
-        if let word @ (Word::PrefixedTerm | Word::PrefixedIndex) = by_shape(&text[..digits_end]) {
+        if let word @ (Word::PrefixedTerm | Word::PrefixedIndex) = classify_by_shape(&text[..digits_end]) {
             return (word, digits_end);
         }
         let mut end = length_while(text, is_word_character);
@@ -210,34 +215,36 @@ fn word(text: &str) -> (Word, usize) {
         if end == letters_end && text[end..].strip_prefix('-').is_some_and(|rest| rest.starts_with(is_word_character)) {
             end += 1 + length_while(&text[end + 1..], is_word_character);
         }
-        (by_shape(&text[..end]), end)
+        (classify_by_shape(&text[..end]), end)
     })
 }
 
 /// The kind and the length in bytes of the token at the start of `text`.
-fn next_token(before: &str, text: &str, first: char) -> (Kind, usize) {
-    let digits = length_while(&text[first.len_utf8()..], |character| character.is_ascii_digit());
-    let follows_number = before.trim_end_matches(' ').ends_with(|character: char| character.is_ascii_digit());
-    match first {
-        '0'..='9' => (Kind::Number, 1 + digits),
+fn next_token(preceding_text: &str, text: &str, first_char: char) -> (Kind, usize) {
+    let digit_count = length_while(&text[first_char.len_utf8()..], |character| character.is_ascii_digit());
+    let follows_number = preceding_text.trim_end_matches(' ').ends_with(|character: char| character.is_ascii_digit());
+    match first_char {
+        '0'..='9' => (Kind::Number, 1 + digit_count),
         // A repetition, as in `1x3`.
-        'x' | '*' if digits > 0 && follows_number && !before.ends_with(' ') => (Kind::Symbol('×'), 1),
+        'x' | '*' if digit_count > 0 && follows_number && !preceding_text.ends_with(' ') => (Kind::Symbol('×'), 1),
         // A negative number, as opposed to the range `1-3`.
-        '-' if digits > 0 && before.ends_with([' ', '\t', ',', ';', '=', ':', '[', '(', '|']) => {
-            (Kind::Word(Word::Invalid), 1 + digits)
+        '-' if digit_count > 0 && preceding_text.ends_with([' ', '\t', ',', ';', '=', ':', '[', '(', '|']) => {
+            (Kind::Word(Word::Invalid), 1 + digit_count)
         }
-        '?' if !before.ends_with(char::is_alphanumeric) => (Kind::Word(Word::Invalid), 1),
+        '?' if !preceding_text.ends_with(char::is_alphanumeric) => (Kind::Word(Word::Invalid), 1),
         _ if text.get(..3).is_some_and(|prefix| prefix.eq_ignore_ascii_case("n/a")) => (Kind::Word(Word::Invalid), 3),
-        _ if let Some(empty) = ["[]", "[ ]", "()", "{}", "<>"].iter().find(|prefix| text.starts_with(**prefix)) => {
-            (Kind::Word(Word::Empty), empty.len())
+        _ if let Some(empty_brackets) =
+            ["[]", "[ ]", "()", "{}", "<>"].iter().find(|prefix| text.starts_with(**prefix)) =>
+        {
+            (Kind::Word(Word::Empty), empty_brackets.len())
         }
-        _ if first.is_alphanumeric() => {
-            let (word, end) = if is_chinese(first) { chinese_word(text) } else { word(text) };
+        _ if first_char.is_alphanumeric() => {
+            let (word, end) = if is_chinese(first_char) { chinese_word(text) } else { word(text) };
             (Kind::Word(word), end)
         }
         // A run such as `---` is one token.
-        '-' | '_' | '…' | '.' => (Kind::Symbol(first), length_while(text, |character| character == first)),
-        _ => (Kind::Symbol(first), first.len_utf8()),
+        '-' | '_' | '…' | '.' => (Kind::Symbol(first_char), length_while(text, |character| character == first_char)),
+        _ => (Kind::Symbol(first_char), first_char.len_utf8()),
     }
 }
 
@@ -245,12 +252,12 @@ fn next_token(before: &str, text: &str, first: char) -> (Kind, usize) {
 pub fn tokenize(text: &str) -> Vec<Token<'_>> {
     let (mut tokens, mut open_brackets): (Vec<Token<'_>>, Vec<usize>) = (Vec::new(), Vec::new());
     let (mut start, mut line, mut column, mut spaces_before) = (0, 1, 0, 0);
-    while let Some(first) = text[start..].chars().next() {
-        if first == ' ' {
+    while let Some(first_char) = text[start..].chars().next() {
+        if first_char == ' ' {
             (start, column, spaces_before) = (start + 1, column + 1, spaces_before + 1);
             continue;
         }
-        let (kind, length) = next_token(&text[..start], &text[start..], first);
+        let (kind, length) = next_token(&text[..start], &text[start..], first_char);
         let (id, text) = (tokens.len(), &text[start..start + length]);
         tokens.push(Token {
             kind,
@@ -260,8 +267,8 @@ pub fn tokenize(text: &str) -> Vec<Token<'_>> {
             line,
             text_columns: column..column + text.width(),
             spaces_before,
-            span: 1,
-            depth: 0,
+            bracket_span: 1,
+            bracket_depth: 0,
             meaning: Cell::default(),
             tuple_slot: Cell::default(),
             field: Cell::default(),
@@ -269,15 +276,15 @@ pub fn tokenize(text: &str) -> Vec<Token<'_>> {
         });
         (start, column, spaces_before) = (start + length, tokens[id].text_columns.end, 0);
         // A closing bracket pairs with the nearest open one of its kind. Unclosed brackets between them stay unpaired.
-        let opener = ")]}>".find(first).map(|at| &"([{<"[at..=at]);
-        if let Some(depth) = open_brackets.iter().rposition(|&at| Some(tokens[at].text) == opener) {
-            tokens[open_brackets[depth]].span = id + 1 - open_brackets[depth];
-            tokens[open_brackets[depth] + 1..id].iter_mut().for_each(|token| token.depth += 1);
+        let opener = ")]}>".find(first_char).map(|position| &"([{<"[position..=position]);
+        if let Some(depth) = open_brackets.iter().rposition(|&position| Some(tokens[position].text) == opener) {
+            tokens[open_brackets[depth]].bracket_span = id + 1 - open_brackets[depth];
+            tokens[open_brackets[depth] + 1..id].iter_mut().for_each(|token| token.bracket_depth += 1);
             open_brackets.truncate(depth);
         } else if tokens[id].is_symbol("([{<") && open_brackets.len() < DEPTH_MAX {
             open_brackets.push(id);
         } else if tokens[id].is_symbol("\n") {
-            open_brackets.retain(|&at| tokens[at].is_symbol("[{"));
+            open_brackets.retain(|&position| tokens[position].is_symbol("[{"));
             (line, column) = (line + 1, 0);
         }
     }
@@ -288,8 +295,8 @@ pub fn tokenize(text: &str) -> Vec<Token<'_>> {
 pub fn lines(tokens: Tokens<'_>) -> Vec<Tokens<'_>> {
     let mut lines = split(tokens, '\n');
     lines.retain(|line| {
-        let dashes: usize = line.iter().filter(|token| token.is_symbol("-=")).map(|token| token.text.len()).sum();
-        !(line.iter().all(Token::is_separator) || dashes > 1 && line.iter().all(|token| token.is_symbol("-=+|:")))
+        let dash_count: usize = line.iter().filter(|token| token.is_symbol("-=")).map(|token| token.text.len()).sum();
+        !(line.iter().all(Token::is_separator) || dash_count > 1 && line.iter().all(|token| token.is_symbol("-=+|:")))
     });
     lines
 }

@@ -126,23 +126,23 @@ const KEYWORDS: &[(Word, &str)] = &[
 
 /// The meaning of a keyword, whatever its case, spaces, hyphens and underscores.
 pub fn keyword(text: &str) -> Option<Word> {
-    static INDEX: LazyLock<BTreeMap<&str, Word>> = LazyLock::new(|| {
-        KEYWORDS.iter().flat_map(|&(word, texts)| texts.split(' ').map(move |text| (text, word))).collect()
+    static WORDS_BY_SPELLING: LazyLock<BTreeMap<&str, Word>> = LazyLock::new(|| {
+        KEYWORDS.iter().flat_map(|&(word, spellings)| spellings.split(' ').map(move |text| (text, word))).collect()
     });
-    let key: String =
+    let spelling: String =
         text.chars().filter(|character| !" -_".contains(*character)).flat_map(char::to_lowercase).collect();
-    INDEX.get(key.as_str()).copied()
+    WORDS_BY_SPELLING.get(spelling.as_str()).copied()
 }
 
 /// The meaning of a word that is not a keyword.
-pub fn by_shape(text: &str) -> Word {
+pub fn classify_by_shape(text: &str) -> Word {
     let mut letters = text.chars();
-    let first = letters.next().unwrap_or_default().to_ascii_lowercase();
+    let first_letter = letters.next().unwrap_or_default().to_ascii_lowercase();
     match letters.as_str() {
-        "" if first.is_ascii() => Word::Letter(first),
-        rest if first == 't' && rest.parse::<u32>().is_ok() => Word::PrefixedTerm,
-        rest if first == 'i' && rest.parse::<u32>().is_ok() => Word::PrefixedIndex,
-        _ if text.contains(char::is_numeric) => Word::Identifier(first),
+        "" if first_letter.is_ascii() => Word::Letter(first_letter),
+        rest if first_letter == 't' && rest.parse::<u32>().is_ok() => Word::PrefixedTerm,
+        rest if first_letter == 'i' && rest.parse::<u32>().is_ok() => Word::PrefixedIndex,
+        _ if text.contains(char::is_numeric) => Word::Identifier(first_letter),
         _ => Word::Other,
     }
 }

@@ -30,32 +30,41 @@ fn commit_on_two_and_restart(seed: u64, restart: fn(&mut Script, u8)) -> Result<
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut script = commit_on_two_and_restart(seed, Script::restart_wiped)?;
-    let wiped = script.bookmark_position();
+    let after_wipe = script.bookmark_position();
     script.run_until("a leader", |script| !script.leaders().is_empty())?;
     claim(script.leaders() == [3], "node 3 leads")?;
-    let elected = script.bookmark_position();
+    let after_election = script.bookmark_position();
     script.wait_ms(2_000);
     script.restart(1);
-    let restarted = script.bookmark_position();
+    let after_restart = script.bookmark_position();
     script.wait_ms(6_000);
-    let truncated = script.bookmark_position();
+    let after_truncation = script.bookmark_position();
     // A log lists the epoch of each record. The lost record was at offset 1, in epoch 1.
     claim(script.log(1) == script.log(3) && script.log(1).get(1) != Some(&1), "the record is cut")?;
-    let mut with_disk = commit_on_two_and_restart(seed, Script::restart)?;
-    let disk_kept = with_disk.bookmark_position();
-    with_disk.run_until("a leader", |script| !script.leaders().is_empty())?;
-    claim(with_disk.leaders() == [2] && with_disk.is_safe(), "with its disk node 2 wins")?;
-    let won = with_disk.bookmark_position();
-    with_disk.wait_ms(500);
+    let mut kept_disk_run = commit_on_two_and_restart(seed, Script::restart)?;
+    let after_intact_restart = kept_disk_run.bookmark_position();
+    kept_disk_run.run_until("a leader", |script| !script.leaders().is_empty())?;
+    claim(kept_disk_run.leaders() == [2] && kept_disk_run.is_safe(), "with its disk node 2 wins")?;
+    let after_win = kept_disk_run.bookmark_position();
+    kept_disk_run.wait_ms(500);
 
     let chapters = vec![
-        Chapter::choices(&[leads(2), leads(3)]).marking(&[2, 3]).on_screen("log").at(wiped).answered_at(elected),
+        Chapter::choices(&[leads(2), leads(3)])
+            .marking(&[2, 3])
+            .on_screen("log")
+            .at(after_wipe)
+            .answered_at(after_election),
         Chapter::choices(&[Condition::EntryTerm { node: 1, offset: 1, term: 1 }])
             .marking(&[1])
             .on_screen("log")
-            .at(restarted)
-            .answered_at(truncated),
-        Chapter::choices(&[leads(2), leads(3)]).in_run(1).marking(&[2]).on_screen("log").at(disk_kept).answered_at(won),
+            .at(after_restart)
+            .answered_at(after_truncation),
+        Chapter::choices(&[leads(2), leads(3)])
+            .in_run(1)
+            .marking(&[2])
+            .on_screen("log")
+            .at(after_intact_restart)
+            .answered_at(after_win),
     ];
-    PlayedLesson::expect_violation(&[&script, &with_disk], chapters)
+    PlayedLesson::expect_violation(&[&script, &kept_disk_run], chapters)
 }

@@ -36,7 +36,7 @@ fn send_record(script: &mut Script) -> Result<(), String> {
 /// Runs until node 2 learns that the record is committed.
 fn await_commit(script: &mut Script) -> Result<Beat, String> {
     script.run_until("the new high watermark", |script| script.commit_index(2) == 2)?;
-    Ok(script.beat_now().marking(&[2]))
+    Ok(script.beat_now().marking_nodes(&[2]))
 }
 
 /// The tasks of the last event.
@@ -54,94 +54,111 @@ fn has_run(script: &Script, task: TaskKind) -> bool {
 /// Crashes the leader and runs until node 2 succeeds it. Returns the crash, node 2's timeout and its win.
 fn fail_over(script: &mut Script) -> Result<[Beat; 3], String> {
     script.crash(1);
-    let crashed = script.beat_now();
+    let leader_crashed = script.beat_now();
     script.run_until("node 2's timeout", |script| script.role(2) == Some(RoleKind::Prospective))?;
-    Ok([crashed, script.beat_now().marking(&[2]), script.await_win(2)?])
+    Ok([leader_crashed, script.beat_now().marking_nodes(&[2]), script.await_win(2)?])
 }
 
 /// The number of tasks that the executors of the running nodes have run.
 fn task_count(script: &Script) -> u64 {
     let clients = script.nodes().filter_map(|node| script.session.sim().raft_client(id(node)));
-    clients.map(|client| client.executor().counters()).map(|(_, completed)| completed).sum()
+    clients.map(|client| client.executor().counters()).map(|(_, completed_count)| completed_count).sum()
 }
 
 // `Script::idle_briefly` would move the playhead, and both runs must receive their commands at the same times.
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut polling = controllers(seed, ExecutorMode::OnePoll)?;
-    let idle = polling.beat_now();
+    let polling_idle = polling.beat_now();
     claim(
         polling.nodes().all(|node| matches!(polling.tasks(node)[..], [(_, TaskKind::Poll)])),
         "each queue has one poll",
     )?;
     send_record(&mut polling)?;
-    let sent = polling.beat_now().marking(&[2]);
-    let scheduled_us = polling.deadline_us(2, TaskKind::Poll)?;
+    let record_sent = polling.beat_now().marking_nodes(&[2]);
+    let poll_deadline_us = polling.deadline_us(2, TaskKind::Poll)?;
     polling.await_delivery(1, 2)?;
-    let polled = polling.decision_after(sent.position, 2, Append, RuleName::Append)?;
-    let is_early = has_run(&polling, TaskKind::Poll) && polling.session.sim().now_us() < scheduled_us;
+    let record_appended = polling.decision_after(record_sent.position, 2, Append, RuleName::Append)?;
+    let is_early = has_run(&polling, TaskKind::Poll) && polling.session.sim().now_us() < poll_deadline_us;
     claim(is_early && polling.log(2).len() == 2, "the poll runs early and appends the record")?;
     claim(polling.deadline_us(2, TaskKind::Poll)? > polling.session.sim().now_us(), "the poll reschedules itself")?;
     await_commit(&mut polling)?;
     fail_over(&mut polling)?;
 
     let mut event_driven = controllers(seed, ExecutorMode::SeparateEvents)?;
-    let resting = event_driven.beat_now();
+    let event_driven_idle = event_driven.beat_now();
     send_record(&mut event_driven)?;
     let fetch_timeout = TaskKind::Timer(Timer::new(TimerKind::Fetch));
-    let before_us = event_driven.deadline_us(2, fetch_timeout)?;
+    let old_deadline_us = event_driven.deadline_us(2, fetch_timeout)?;
     event_driven.await_delivery(1, 2)?;
-    let handled = event_driven.beat_now().marking(&[2]);
+    let response_handled = event_driven.beat_now().marking_nodes(&[2]);
     claim(
         has_run(&event_driven, TaskKind::Message(id(1))) && event_driven.log(2).len() == 2,
         "a task handles the response",
     )?;
-    let tasks = [TaskKind::PollState, TaskKind::Message(id(1)), TaskKind::PollState];
-    claim(tasks_run(&event_driven).eq(tasks), "a stale state is polled before the message, and again after it")?;
-    claim(event_driven.deadline_us(2, fetch_timeout)? > before_us, "a later fetch timeout replaces the earlier one")?;
+    let expected_tasks = [TaskKind::PollState, TaskKind::Message(id(1)), TaskKind::PollState];
+    claim(
+        tasks_run(&event_driven).eq(expected_tasks),
+        "a stale state is polled before the message, and again after it",
+    )?;
+    claim(
+        event_driven.deadline_us(2, fetch_timeout)? > old_deadline_us,
+        "a later fetch timeout replaces the earlier one",
+    )?;
     let commit_learned = await_commit(&mut event_driven)?;
     claim(has_run(&event_driven, TaskKind::PollListeners), "the commit reaches the listeners")?;
-    let [crashed, timeout, elected] = fail_over(&mut event_driven)?;
+    let [leader_crashed, timeout, successor_elected] = fail_over(&mut event_driven)?;
 
     // The digest is a hash of the protocol's actions so far.
     let outcome = |script: &Script| (script.session.sim().now_us(), script.session.digests().protocol);
     claim(outcome(&polling) == outcome(&event_driven), "both modes take the same actions at the same times")?;
     claim(task_count(&event_driven) > task_count(&polling), "separate events need more tasks")?;
 
-    let length = event_driven.log(3).len();
-    event_driven.run_until("a record from the new leader", |script| script.log(3).len() > length)?;
+    let log_length = event_driven.log(3).len();
+    event_driven.run_until("a record from the new leader", |script| script.log(3).len() > log_length)?;
     claim(has_run(&event_driven, TaskKind::Message(id(2))), "node 3 handles a Fetch response")?;
-    let fetched = event_driven.beat_now().marking(&[3]);
+    let record_fetched = event_driven.beat_now().marking_nodes(&[3]);
 
-    let waiting = idle.marking(&[2]).marking_task(TaskMark::WaitingPoll);
+    let poll_waiting = polling_idle.marking_nodes(&[2]).marking_task(TaskMark::WaitingPoll);
     let chapters = vec![
-        Chapter::text().on_screen("threads").opening_beats(&[idle.clone(), idle.marking(&[1]), idle.clone()]),
-        Chapter::text().on_screen("executor").opening_beats(&[idle.clone(), waiting.clone(), waiting]),
+        Chapter::text().on_screen("threads").opening_beats(&[
+            polling_idle.clone(),
+            polling_idle.marking_nodes(&[1]),
+            polling_idle.clone(),
+        ]),
+        Chapter::text().on_screen("executor").opening_beats(&[
+            polling_idle.clone(),
+            poll_waiting.clone(),
+            poll_waiting,
+        ]),
         Chapter::choices(&[Condition::Entries { node: 2, count: 2 }])
             .on_screen("executor")
-            .opening_beats(&[sent.clone(), sent.marking_task(TaskMark::WaitingPoll)])
-            .answer_beats(&[polled.marking_task(TaskMark::Message)])
+            .opening_beats(&[record_sent.clone(), record_sent.marking_task(TaskMark::WaitingPoll)])
+            .answer_beats(&[record_appended.marking_task(TaskMark::Message)])
             .use_as_thumbnail(),
         Chapter::text()
             .in_run(1)
             .on_screen("executor")
             .opening_beats(&[
-                resting,
-                handled.marking_task(TaskMark::Message),
-                handled.marking_task(TaskMark::PollState),
+                event_driven_idle,
+                response_handled.marking_task(TaskMark::Message),
+                response_handled.marking_task(TaskMark::PollState),
                 commit_learned.marking_task(TaskMark::PollListeners),
             ])
-            .follow_up_beat(handled),
+            .follow_up_beat(response_handled),
         Chapter::choices(&[leads(2), leads(3)])
             .in_run(1)
             .on_screen("executor")
             .opening_beats(&[
-                crashed.marking(&[1]),
-                crashed.marking(&[2]).marking_task(TaskMark::FetchTimeout).pausing(),
-                crashed.marking(&[2]),
+                leader_crashed.marking_nodes(&[1]),
+                leader_crashed.marking_nodes(&[2]).marking_task(TaskMark::FetchTimeout).with_playback_pause(),
+                leader_crashed.marking_nodes(&[2]),
             ])
-            .answer_beats(&[timeout.marking_task(TaskMark::FetchTimeout), elected.marking_task(TaskMark::Message)])
-            .follow_up_beat(elected.marking(&[3])),
-        Chapter::text().in_run(1).on_screen("modes").opening_beats(&[fetched]),
+            .answer_beats(&[
+                timeout.marking_task(TaskMark::FetchTimeout),
+                successor_elected.marking_task(TaskMark::Message),
+            ])
+            .follow_up_beat(successor_elected.marking_nodes(&[3])),
+        Chapter::text().in_run(1).on_screen("modes").opening_beats(&[record_fetched]),
     ];
     PlayedLesson::expect_safe(&[&polling, &event_driven], chapters)
 }

@@ -28,29 +28,32 @@ fn after_crash(seed: u64, max_ms: u32) -> Result<Script, String> {
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    let mut fixed = after_crash(seed, 150)?;
-    let first_crash = fixed.bookmark_position();
-    fixed.wait_ms(2_000);
-    claim(fixed.leaders().is_empty() && fixed.term(2) > 10, "more than ten elections fail")?;
-    let stuck = fixed.bookmark_position();
+    let mut fixed_script = after_crash(seed, 150)?;
+    let fixed_crash_position = fixed_script.bookmark_position();
+    fixed_script.wait_ms(2_000);
+    claim(fixed_script.leaders().is_empty() && fixed_script.term(2) > 10, "more than ten elections fail")?;
+    let leaderless_position = fixed_script.bookmark_position();
 
-    let mut random = after_crash(seed, 200)?;
-    let second_crash = random.bookmark_position();
-    random.run_until("an election", |script| !script.leaders().is_empty())?;
-    claim(!random.session.holds(leaderless_for_ms(500), RUN_START), "the outage is shorter than 500 ms")?;
-    let elected = random.bookmark_position();
+    let mut random_script = after_crash(seed, 200)?;
+    let random_crash_position = random_script.bookmark_position();
+    random_script.run_until("an election", |script| !script.leaders().is_empty())?;
+    claim(!random_script.session.holds(leaderless_for_ms(500), RUN_START), "the outage is shorter than 500 ms")?;
+    let elected_position = random_script.bookmark_position();
 
     // Two questions: is there still no leader with the fixed timeout, and does the outage last 500 ms with random ones?
     // The first choice is correct if the condition holds at the answer. Run 1 is that of `random_script`.
     let chapters = vec![
-        Chapter::choices(&[Condition::Leaders(0)]).on_screen("sequence").at(first_crash).answered_at(stuck),
+        Chapter::choices(&[Condition::Leaders(0)])
+            .on_screen("sequence")
+            .at(fixed_crash_position)
+            .answered_at(leaderless_position),
         Chapter::choices(&[leaderless_for_ms(500)])
             .in_run(1)
             .on_screen("sequence")
-            .at(second_crash)
-            .answered_at(elected)
+            .at(random_crash_position)
+            .answered_at(elected_position)
             .use_as_thumbnail(),
-        Chapter::text().in_run(1).on_screen("sequence").at(elected),
+        Chapter::text().in_run(1).on_screen("sequence").at(elected_position),
     ];
-    PlayedLesson::expect_safe(&[&fixed, &random], chapters)
+    PlayedLesson::expect_safe(&[&fixed_script, &random_script], chapters)
 }

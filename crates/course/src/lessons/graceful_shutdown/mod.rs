@@ -19,9 +19,12 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::KRaft, play, challenge::spec
 fn shut_down(script: &mut Script) -> Result<u64, String> {
     claim(script.leaders() == [1], "node 1 is the leader")?;
     script.shut_down(1);
-    let announces =
+    let has_announced_resignation =
         script.session.sim().flights().any(|(_, flight)| flight.message.summary().kind.rpc() == Some("EndQuorumEpoch"));
-    claim(script.role(1) == Some(RoleKind::Resigned) && announces, "node 1 resigns and sends EndQuorumEpoch")?;
+    claim(
+        script.role(1) == Some(RoleKind::Resigned) && has_announced_resignation,
+        "node 1 resigns and sends EndQuorumEpoch",
+    )?;
     let deadline_us = script.deadline_us(1, TaskKind::Timer(Timer::new(TimerKind::Shutdown)))?;
     claim(deadline_us == 8_000_000, "the timeout is scheduled for 8 s")?;
     Ok(deadline_us)
@@ -29,12 +32,12 @@ fn shut_down(script: &mut Script) -> Result<u64, String> {
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut script = Script::kraft_with_brokers(seed, 0);
-    let leading = script.beat_now().marking(&[1]);
+    let leader_beat = script.beat_now().marking_nodes(&[1]);
     let deadline_us = shut_down(&mut script)?;
-    let resigned = script.beat_now().marking(&[1]).marking_task(TaskMark::ShutdownTimeout);
+    let resignation_beat = script.beat_now().marking_nodes(&[1]).marking_task(TaskMark::ShutdownTimeout);
     script.run_until("the end of the shutdown", |script| script.role(1).is_none())?;
-    let stopped = script.beat_now().marking(&[1]).marking_task(TaskMark::ShutdownTimeout);
-    let elected = script.decision_after(resigned.position, ANY_NODE, Win, RuleName::MajorityVotes)?;
+    let stop_beat = script.beat_now().marking_nodes(&[1]).marking_task(TaskMark::ShutdownTimeout);
+    let election_beat = script.decision_after(resignation_beat.position, ANY_NODE, Win, RuleName::MajorityVotes)?;
     let sim = script.session.sim();
     claim(
         sim.ended(id(1)) == Some(ShutdownOutcome::Completed) && sim.now_us() < deadline_us,
@@ -45,39 +48,40 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let successor = script.leaders()[0];
     script.wait_ms(1_000);
     script.fail_next_task(successor)?;
-    let failed = script.beat_now().marking(&[successor]);
+    let task_failure_beat = script.beat_now().marking_nodes(&[successor]);
 
-    let mut alone = Script::kraft_with_brokers(seed, 0);
-    alone.crash(2);
-    alone.crash(3);
-    let deadline_us = shut_down(&mut alone)?;
-    let requested = alone.beat_now().marking(&[1]).marking_task(TaskMark::ShutdownTimeout);
-    alone.run_until("the last event before the deadline", |script| script.session.next_due_us() >= deadline_us)?;
-    let waiting = alone.beat_now().marking(&[1]).marking_task(TaskMark::ShutdownTimeout);
-    claim(alone.role(1) == Some(RoleKind::Resigned), "node 1 is still waiting")?;
-    alone.session.step();
-    let timed_out = alone.beat_now().marking(&[1]).marking_task(TaskMark::ShutdownTimeout);
-    let sim = alone.session.sim();
+    let mut lone_script = Script::kraft_with_brokers(seed, 0);
+    lone_script.crash(2);
+    lone_script.crash(3);
+    let deadline_us = shut_down(&mut lone_script)?;
+    let request_beat = lone_script.beat_now().marking_nodes(&[1]).marking_task(TaskMark::ShutdownTimeout);
+    lone_script
+        .run_until("the last event before the deadline", |script| script.session.next_due_us() >= deadline_us)?;
+    let waiting_beat = lone_script.beat_now().marking_nodes(&[1]).marking_task(TaskMark::ShutdownTimeout);
+    claim(lone_script.role(1) == Some(RoleKind::Resigned), "node 1 is still waiting")?;
+    lone_script.session.step();
+    let timeout_beat = lone_script.beat_now().marking_nodes(&[1]).marking_task(TaskMark::ShutdownTimeout);
+    let sim = lone_script.session.sim();
     claim(
         sim.ended(id(1)) == Some(ShutdownOutcome::TimedOut) && sim.now_us() == deadline_us,
         "one step reaches the deadline",
     )?;
-    let replay = Script::from_run(alone.session.run());
-    claim(replay.session.digests() == alone.session.digests(), "a replay is identical")?;
+    let replay = Script::from_run(lone_script.session.run());
+    claim(replay.session.digests() == lone_script.session.digests(), "a replay is identical")?;
 
     let chapters = vec![
         Chapter::choices(&[leads(ANY_NODE)])
             .on_screen("executor")
-            .opening_beats(&[leading, resigned])
-            .answer_beats(&[elected.marking(&elected.nodes), stopped])
-            .follow_up_beat(failed),
+            .opening_beats(&[leader_beat, resignation_beat])
+            .answer_beats(&[election_beat.marking_nodes(&election_beat.nodes), stop_beat])
+            .follow_up_beat(task_failure_beat),
         Chapter::choices(&[Condition::Role { node: 1, role: RoleKind::Resigned }])
             .in_run(1)
             .on_screen("executor")
-            .opening_beats(&[requested.marking(&[2, 3]), requested.marking(&[]), requested])
-            .answer_beats(std::slice::from_ref(&waiting)),
-        Chapter::text().in_run(1).on_screen("executor").opening_beats(&[waiting.marking(&[]), waiting]),
-        Chapter::text().in_run(1).on_screen("executor").opening_beats(&[timed_out]),
+            .opening_beats(&[request_beat.marking_nodes(&[2, 3]), request_beat.marking_nodes(&[]), request_beat])
+            .answer_beats(std::slice::from_ref(&waiting_beat)),
+        Chapter::text().in_run(1).on_screen("executor").opening_beats(&[waiting_beat.marking_nodes(&[]), waiting_beat]),
+        Chapter::text().in_run(1).on_screen("executor").opening_beats(&[timeout_beat]),
     ];
-    PlayedLesson::expect_safe(&[&script, &alone], chapters)
+    PlayedLesson::expect_safe(&[&script, &lone_script], chapters)
 }

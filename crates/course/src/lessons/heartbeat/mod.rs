@@ -13,51 +13,52 @@ use crate::prelude::*;
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Rules, play, challenge::spec).minutes(4);
 
 /// Three nodes in term 1 that have committed index 1. Node 1 has a second entry, which the others lack.
-fn cluster(seed: u64) -> Script {
+fn initial_script(seed: u64) -> Script {
     let logs = [&[1, 1][..], &[1], &[1]];
     Script::new(3, seed, Timeouts::Forced).starting_from(logs.map(|log| initial_state(log, 1, 1)).into())
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    let mut script = cluster(seed);
+    let mut script = initial_script(seed);
     script.force_timeout(1);
-    let won = script.await_win(1)?;
+    let win_beat = script.await_win(1)?;
     script.await_all_messages();
     claim(script.nodes().all(|node| script.log(node) == [1, 1]), "every node has the second entry")?;
-    let rejection = script.decision_after(won.position, 2, RejectRequest, RuleName::Consistency)?;
+    let rejection_beat = script.decision_after(win_beat.position, 2, RejectRequest, RuleName::Consistency)?;
     // Will all three nodes get the entry at index 2? Offsets count from 0, so that is offset 1.
     let chapter_1 = Chapter::choices(&[Condition::Copies { offset: 1, count: 3 }])
         .on_screen("entry-2 <heartbeat")
-        .opening_beats(&[won.marking_entry(&[1], 2), won.marking(&[1])])
-        .answer_beats(&[rejection.pausing(), script.beat_now().marking_entry(&[1, 2, 3], 2)]);
+        .opening_beats(&[win_beat.marking_nodes_at_index(&[1], 2), win_beat.marking_nodes(&[1])])
+        .answer_beats(&[rejection_beat.with_playback_pause(), script.beat_now().marking_nodes_at_index(&[1, 2, 3], 2)]);
 
-    let mut unchecked = cluster(seed).without_rule("check_prev");
-    unchecked.force_timeout(1);
-    unchecked.await_all_messages();
-    claim(unchecked.log(2) == [1], "the heartbeat does not reveal the gap")?;
-    let acknowledged = unchecked.beat_now();
-    unchecked.idle_briefly();
+    let mut unchecked_script = initial_script(seed).without_rule("check_prev");
+    unchecked_script.force_timeout(1);
+    unchecked_script.await_all_messages();
+    claim(unchecked_script.log(2) == [1], "the heartbeat does not reveal the gap")?;
+    let acknowledgement_beat = unchecked_script.beat_now();
+    unchecked_script.idle_briefly();
     // Node 1 appends x = 3.
-    unchecked.write(1, 3);
-    let written = unchecked.beat_now();
-    unchecked.await_all_messages();
-    claim(unchecked.log(2).len() == 2 && unchecked.log(3).len() == 2, "the followers have two entries")?;
-    let answer = [
-        unchecked.decision_after(written.position, 2, Append, RuleName::Consistency)?.pausing(),
-        unchecked.decision_after(written.position, 1, Commit, RuleName::OwnTerm)?,
+    unchecked_script.write(1, 3);
+    let write_beat = unchecked_script.beat_now();
+    unchecked_script.await_all_messages();
+    claim(unchecked_script.log(2).len() == 2 && unchecked_script.log(3).len() == 2, "the followers have two entries")?;
+    let answer_beats = [
+        unchecked_script.decision_after(write_beat.position, 2, Append, RuleName::Consistency)?.with_playback_pause(),
+        unchecked_script.decision_after(write_beat.position, 1, Commit, RuleName::OwnTerm)?,
     ];
     // Is the committed entry at index 3 stored on one node, or on all three?
     let chapter_2 = Chapter::choices(&[1, 3].map(|count| Condition::Copies { offset: 2, count }))
         .in_run(1)
         .on_screen("log")
-        .opening_beats(&[acknowledged.marking(&[2, 3]), written.marking_entry(&[1], 3)])
-        .answer_beats(&answer);
+        .opening_beats(&[acknowledgement_beat.marking_nodes(&[2, 3]), write_beat.marking_nodes_at_index(&[1], 3)])
+        .answer_beats(&answer_beats);
 
     // The only node with the committed entry at index 2 crashes, and node 2 is elected without it.
-    unchecked.idle_briefly();
-    unchecked.crash(1);
-    let crashed = unchecked.beat_now().marking_entry(&[1], 2);
-    unchecked.force_timeout(2);
-    let chapter_3 = Chapter::text().in_run(1).on_screen("log").opening_beats(&[crashed, unchecked.await_win(2)?]);
-    PlayedLesson::expect_violation(&[&script, &unchecked], vec![chapter_1, chapter_2, chapter_3])
+    unchecked_script.idle_briefly();
+    unchecked_script.crash(1);
+    let crash_beat = unchecked_script.beat_now().marking_nodes_at_index(&[1], 2);
+    unchecked_script.force_timeout(2);
+    let chapter_3 =
+        Chapter::text().in_run(1).on_screen("log").opening_beats(&[crash_beat, unchecked_script.await_win(2)?]);
+    PlayedLesson::expect_violation(&[&script, &unchecked_script], vec![chapter_1, chapter_2, chapter_3])
 }

@@ -15,10 +15,10 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spe
 /// Writes at node 1, and waits longer than a heartbeat interval. Returns the moment of the write.
 fn write_and_wait(script: &mut Script, value: u64) -> Result<Beat, String> {
     script.write(1, value);
-    let written = script.beat_now();
+    let write_beat = script.beat_now();
     script.wait_ms(6_000);
     claim(script.leaders() == [1], "node 1 remains the leader")?;
-    Ok(written)
+    Ok(write_beat)
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
@@ -27,41 +27,47 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.await_all_messages();
     script.crash(5);
     write_and_wait(&mut script, 1)?;
-    let one_down = script.beat_now();
+    let first_crash_beat = script.beat_now();
     script.crash(4);
-    let two_down = script.beat_now();
+    let second_crash_beat = script.beat_now();
     script.idle_briefly();
-    let written = write_and_wait(&mut script, 2)?;
+    let write_beat = write_and_wait(&mut script, 2)?;
     // Will the second write (offset 1, which is index 2) be committed with two nodes down?
     let chapter_1 = Chapter::choices(&[committed_offset(ANY_NODE, 1)])
         .on_screen("log")
-        .opening_beats(&[one_down.marking_entry(&[1, 2, 3, 4], 1), two_down.marking(&[4])])
+        .opening_beats(&[
+            first_crash_beat.marking_nodes_at_index(&[1, 2, 3, 4], 1),
+            second_crash_beat.marking_nodes(&[4]),
+        ])
         .answer_beats(&[
-            written.marking_entry(&[1], 2),
-            script.decision_after(written.position, 1, Commit, RuleName::OwnTerm)?,
+            write_beat.marking_nodes_at_index(&[1], 2),
+            script.decision_after(write_beat.position, 1, Commit, RuleName::OwnTerm)?,
         ]);
 
     script.idle_briefly();
     script.crash(3);
-    let three_down = script.beat_now();
+    let third_crash_beat = script.beat_now();
     script.idle_briefly();
-    let written = write_and_wait(&mut script, 3)?;
-    let pending = script.bookmark_position();
+    let write_beat = write_and_wait(&mut script, 3)?;
+    let pending_write_position = script.bookmark_position();
     claim(script.commit_index(1) == 2, "the third write is not committed")?;
     // Will the third write be committed with three nodes down?
     let chapter_2 = Chapter::choices(&[committed_offset(ANY_NODE, 2)])
         .on_screen("log")
-        .opening_beats(&[three_down.marking(&[3]), three_down.marking(&[1, 2])])
-        .answer_beats(&[script.decision_after(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?])
+        .opening_beats(&[third_crash_beat.marking_nodes(&[3]), third_crash_beat.marking_nodes(&[1, 2])])
+        .answer_beats(&[script.decision_after(write_beat.position, 1, AwaitReplicas, RuleName::MajorityMatch)?])
         .use_as_thumbnail();
 
     script.restart(3);
     script.await_heartbeat_round();
-    let restored = script.beat_now();
+    let recovery_beat = script.beat_now();
     claim(script.commit_index(1) == 3, "three nodes commit it")?;
     // The student must get that write committed.
-    let chapter_3 =
-        Chapter::task(&[committed_offset(ANY_NODE, 2)]).on_screen("log").at(pending).answered_at(restored.position);
-    let chapter_4 = Chapter::text().on_screen("log").opening_beats(&[restored.marking(&[1, 2, 3]), restored]);
+    let chapter_3 = Chapter::task(&[committed_offset(ANY_NODE, 2)])
+        .on_screen("log")
+        .at(pending_write_position)
+        .answered_at(recovery_beat.position);
+    let chapter_4 =
+        Chapter::text().on_screen("log").opening_beats(&[recovery_beat.marking_nodes(&[1, 2, 3]), recovery_beat]);
     PlayedLesson::expect_safe(&[&script], vec![chapter_1, chapter_2, chapter_3, chapter_4])
 }

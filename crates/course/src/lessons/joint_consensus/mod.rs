@@ -19,7 +19,7 @@ const NEW_VOTERS: ReplicaSet = ReplicaSet::first(6).without(OLD_VOTERS);
 
 /// Node 1's latest configuration, with its index.
 fn configuration(script: &Script) -> (u64, Configuration) {
-    script.raft(1).expect("node 1 is running").members().latest()
+    script.raft_replica(1).expect("node 1 is running").members().latest()
 }
 
 /// The nodes whose logs reach an index.
@@ -28,14 +28,17 @@ fn holders(script: &Script, index: usize) -> Vec<u8> {
 }
 
 /// Elects node 1, and adds nodes 4 to 6 as learners. Index 1 is the leader's no-op, and index 2 adds the learners.
-fn with_learners(seed: u64) -> Result<Script, String> {
+fn script_with_learners(seed: u64) -> Result<Script, String> {
     let mut script = Script::new(6, seed, Timeouts::Forced).with_no_op().configure(|raft| raft.newcomers = NEW_VOTERS);
     script.force_timeout(1);
     script.await_all_messages();
     script.change_members(1, MemberChange::Learn, &[4, 5, 6]);
     script.await_all_messages();
-    let expected = Configuration { learners: NEW_VOTERS, ..Configuration::of(OLD_VOTERS) };
-    claim(configuration(&script) == (2, expected) && holders(&script, 2).len() == 6, "the learners have caught up")?;
+    let expected_configuration = Configuration { learners: NEW_VOTERS, ..Configuration::of(OLD_VOTERS) };
+    claim(
+        configuration(&script) == (2, expected_configuration) && holders(&script, 2).len() == 6,
+        "the learners have caught up",
+    )?;
     Ok(script)
 }
 
@@ -45,69 +48,70 @@ fn stall_joint_change(script: &mut Script, sides: &'static [&'static [u8]]) -> R
     script.write(1, 1);
     script.await_all_messages();
     script.partition(sides);
-    let partitioned = script.beat_now();
+    let partition_beat = script.beat_now();
     script.change_members(1, MemberChange::Replace, &[4, 5, 6]);
-    let appended = script.beat_now();
+    let append_beat = script.beat_now();
     claim(
         configuration(script) == (4, Configuration { old: OLD_VOTERS, ..Configuration::of(NEW_VOTERS) }),
         "C_old,new is at index 4",
     )?;
     script.await_all_messages();
     claim(holders(script, 4) == sides[0] && script.commit_index(1) == 3, "one majority does not commit C_old,new")?;
-    let awaiting = script.last_decision_after(appended.position, 1, AwaitReplicas, RuleName::MajorityMatch)?;
-    Ok([partitioned, appended, awaiting])
+    let waiting_beat = script.last_decision_after(append_beat.position, 1, AwaitReplicas, RuleName::MajorityMatch)?;
+    Ok([partition_beat, append_beat, waiting_beat])
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    const WITHOUT_OLD: &[&[u8]] = &[&[1, 4, 5, 6], &[2, 3]];
+    const OLD_VOTERS_CUT_OFF: &[&[u8]] = &[&[1, 4, 5, 6], &[2, 3]];
 
-    let mut learners_only = with_learners(seed)?;
-    let learners = learners_only.beat_now().marking(&[4, 5, 6]);
-    learners_only.partition(WITHOUT_OLD);
-    learners_only.write(1, 1);
-    let written = learners_only.beat_now();
-    learners_only.await_all_messages();
-    claim(holders(&learners_only, 3) == [1, 4, 5, 6] && learners_only.commit_index(1) == 2, "learners do not count")?;
-    let awaiting = learners_only.last_decision_after(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?;
+    let mut learner_script = script_with_learners(seed)?;
+    let learners_beat = learner_script.beat_now().marking_nodes(&[4, 5, 6]);
+    learner_script.partition(OLD_VOTERS_CUT_OFF);
+    learner_script.write(1, 1);
+    let write_beat = learner_script.beat_now();
+    learner_script.await_all_messages();
+    claim(holders(&learner_script, 3) == [1, 4, 5, 6] && learner_script.commit_index(1) == 2, "learners do not count")?;
+    let waiting_beat =
+        learner_script.last_decision_after(write_beat.position, 1, AwaitReplicas, RuleName::MajorityMatch)?;
     let mut chapters = vec![
         // Will node 1 commit the write at index 3 (offset 2)?
         Chapter::choices(&[committed_offset(1, 2)])
             .on_screen("entry-3 membership partition")
-            .opening_beats(&[learners.clone(), learners, written.marking(&[2, 3])])
-            .answer_beats(&[awaiting]),
+            .opening_beats(&[learners_beat.clone(), learners_beat, write_beat.marking_nodes(&[2, 3])])
+            .answer_beats(&[waiting_beat]),
     ];
 
-    let mut without_old = with_learners(seed)?;
-    let [partitioned, appended, awaiting] = stall_joint_change(&mut without_old, WITHOUT_OLD)?;
+    let mut cut_off_script = script_with_learners(seed)?;
+    let [partition_beat, append_beat, waiting_beat] = stall_joint_change(&mut cut_off_script, OLD_VOTERS_CUT_OFF)?;
     chapters.push(
         // Will C_old,new at index 4 be committed without a majority of the old voters?
         Chapter::choices(&[committed_offset(1, 3)])
             .in_run(1)
             .on_screen("entry-4 membership quorums")
             .opening_beats(&[
-                partitioned.marking_entry(&[1], 3),
-                appended.marking_entry(&[1], 4),
-                appended.marking(&[1, 2, 3]),
+                partition_beat.marking_nodes_at_index(&[1], 3),
+                append_beat.marking_nodes_at_index(&[1], 4),
+                append_beat.marking_nodes(&[1, 2, 3]),
             ])
-            .answer_beats(&[awaiting])
+            .answer_beats(&[waiting_beat])
             .use_as_thumbnail(),
     );
 
-    let mut script = with_learners(seed)?;
-    let [_, appended, awaiting] = stall_joint_change(&mut script, &[&[1, 2, 3, 4], &[5, 6]])?;
+    let mut script = script_with_learners(seed)?;
+    let [_, append_beat, waiting_beat] = stall_joint_change(&mut script, &[&[1, 2, 3, 4], &[5, 6]])?;
     chapters.push(
         // Will it be committed without a majority of the new voters?
         Chapter::choices(&[committed_offset(1, 3)])
             .in_run(2)
             .on_screen("entry-4 membership quorums partition")
-            .opening_beats(&[appended.marking(&[5, 6]), appended.marking(&[1, 2, 3])])
-            .answer_beats(&[awaiting]),
+            .opening_beats(&[append_beat.marking_nodes(&[5, 6]), append_beat.marking_nodes(&[1, 2, 3])])
+            .answer_beats(&[waiting_beat]),
     );
 
     script.idle_briefly();
     script.heal();
     script.run_until("the commit of C_old,new", |script| script.commit_index(1) == 4)?;
-    let leaving = script.decision_after(appended.position, 1, Commit, RuleName::OwnTerm)?;
+    let joint_commit_beat = script.decision_after(append_beat.position, 1, Commit, RuleName::OwnTerm)?;
     claim(
         configuration(&script) == (5, Configuration::of(NEW_VOTERS)) && script.leaders() == [1],
         "node 1 appends C_new",
@@ -120,13 +124,18 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::choices(&[leads(1)])
             .in_run(2)
             .on_screen("entry-4 entry-5 membership")
-            .opening_beats(&[leaving.clone(), leaving.marking_entry(&[1], 5)])
-            .answer_beats(&[script.decision_after(leaving.position, 1, StepDown, RuleName::RemovedLeader)?]),
+            .opening_beats(&[joint_commit_beat.clone(), joint_commit_beat.marking_nodes_at_index(&[1], 5)])
+            .answer_beats(&[script.decision_after(
+                joint_commit_beat.position,
+                1,
+                StepDown,
+                RuleName::RemovedLeader,
+            )?]),
     );
 
     script.await_all_messages();
     (1..=3).for_each(|node| script.crash(node));
-    let stopped = script.beat_now().marking(&[1, 2, 3]);
+    let crash_beat = script.beat_now().marking_nodes(&[1, 2, 3]);
     script.force_timeout(4);
     script.await_all_messages();
     claim(
@@ -137,7 +146,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::text()
             .in_run(2)
             .on_screen("log membership")
-            .opening_beats(&[stopped, script.beat_now().marking(&[4])]),
+            .opening_beats(&[crash_beat, script.beat_now().marking_nodes(&[4])]),
     );
-    PlayedLesson::expect_safe(&[&learners_only, &without_old, &script], chapters)
+    PlayedLesson::expect_safe(&[&learner_script, &cut_off_script, &script], chapters)
 }

@@ -18,37 +18,37 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::KRaft, play, challenge::spec
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut script = Script::kraft_with_brokers(seed, 0);
     claim(script.leaders() == [1], "node 1 leads")?;
-    let initial = script.beat_now();
+    let initial_beat = script.beat_now();
     script.crash(1);
     script.await_all_messages();
-    let crashed = script.beat_now();
+    let crash_beat = script.beat_now();
     script.perform_steps(&[ForceTimeout(2)])?;
     script.run_until("node 2's timeout", |script| script.role(2) != Some(Follower))?;
-    let prospective = script.beat_now();
+    let first_timeout_beat = script.beat_now();
     claim(script.role(2) == Some(Prospective) && script.term(2) == 1, "node 2 keeps its epoch")?;
-    let opening = [initial.clone(), initial.marking(&[2, 3]), crashed.marking(&[2])];
+    let opening_beats = [initial_beat.clone(), initial_beat.marking_nodes(&[2, 3]), crash_beat.marking_nodes(&[2])];
     let mut chapters = vec![
         Chapter::choices(&[Candidate, Prospective].map(|role| Condition::Role { node: 2, role }))
             .on_screen("states")
-            .opening_beats(&opening)
-            .answer_beats(&[prospective.marking(&[2])]),
+            .opening_beats(&opening_beats)
+            .answer_beats(&[first_timeout_beat.marking_nodes(&[2])]),
     ];
 
     script.await_all_messages();
     // The beat at which node 3 rejects the pre-vote because of its contact with the leader.
-    let rejection = script.decision_after(prospective.position, 3, RejectVote, RuleName::LeaderContact)?;
+    let rejection_beat = script.decision_after(first_timeout_beat.position, 3, RejectVote, RuleName::LeaderContact)?;
     chapters.push(
         Chapter::choices(&[Candidate, Prospective].map(|role| Condition::Role { node: 2, role }))
             .on_screen("states")
-            .opening_beats(&[prospective.marking(&[3])])
-            .answer_beats(&[rejection]),
+            .opening_beats(&[first_timeout_beat.marking_nodes(&[3])])
+            .answer_beats(&[rejection_beat]),
     );
 
     // Node 3 must ask while node 2 is still prospective. After its election timeout, node 2 would be a follower again,
     // and the student would see one follower grant the pre-vote that another has just refused.
     script.perform_steps(&[ForceTimeout(3)])?;
     script.run_until("node 3's timeout", |script| script.role(3) != Some(Follower))?;
-    let second_timeout = script.beat_now();
+    let second_timeout_beat = script.beat_now();
     script.await_delivery(3, 2)?;
     claim(script.role(2) == Some(Prospective), "node 2 is prospective when it is asked")?;
     script.run_until("a leader", |script| !script.leaders().is_empty())?;
@@ -56,30 +56,38 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         script.leaders() == [3] && script.term(3) == 2 && script.role(2) == Some(Unattached),
         "node 2 has elected node 3",
     )?;
-    let pre_vote = script.decision_after(second_timeout.position, 2, GrantVote, RuleName::UpToDate)?;
-    let candidate = script.decision_after(second_timeout.position, 3, WinPreVote, RuleName::MajorityPreVotes)?;
-    let vote = script.decision_after(candidate.position, 2, GrantVote, RuleName::UpToDate)?;
-    let won = script.decision_after(vote.position, 3, Win, RuleName::MajorityVotes)?;
+    let pre_vote_beat = script.decision_after(second_timeout_beat.position, 2, GrantVote, RuleName::UpToDate)?;
+    let candidacy_beat =
+        script.decision_after(second_timeout_beat.position, 3, WinPreVote, RuleName::MajorityPreVotes)?;
+    let vote_beat = script.decision_after(candidacy_beat.position, 2, GrantVote, RuleName::UpToDate)?;
+    let win_beat = script.decision_after(vote_beat.position, 3, Win, RuleName::MajorityVotes)?;
     chapters.push(
         Chapter::text()
             .on_screen("states")
-            .opening_beats(&[second_timeout.marking(&[3]), pre_vote, candidate.pausing(), vote.pausing(), won.clone()])
+            .opening_beats(&[
+                second_timeout_beat.marking_nodes(&[3]),
+                pre_vote_beat,
+                candidacy_beat.with_playback_pause(),
+                vote_beat.with_playback_pause(),
+                win_beat.clone(),
+            ])
             .use_as_thumbnail(),
     );
 
     script.await_delivery(3, 2)?;
     claim(script.role(2) == Some(Follower), "the announcement makes node 2 a follower")?;
-    let following = script.beat_now();
+    let announcement_beat = script.beat_now();
     chapters.push(
         Chapter::choices(&[Follower, Unattached].map(|role| Condition::Role { node: 2, role }))
             .on_screen("states <BeginQuorumEpoch")
-            .opening_beats(&[won.marking(&[2]), won.marking(&[3])])
-            .answer_beats(&[following.marking(&[2])]),
+            .opening_beats(&[win_beat.marking_nodes(&[2]), win_beat.marking_nodes(&[3])])
+            .answer_beats(&[announcement_beat.marking_nodes(&[2])]),
     );
 
     script.run_until("the first commit", |script| script.commit_index(3) == 2)?;
     claim(script.log(2) == [1, 2], "node 2 has fetched the leader's first record")?;
-    let commit = script.decision_after(following.position, 3, Commit, RuleName::OwnEpoch)?;
-    chapters.push(Chapter::text().on_screen("states").opening_beats(&[following.marking(&[3]), commit]));
+    let commit_beat = script.decision_after(announcement_beat.position, 3, Commit, RuleName::OwnEpoch)?;
+    chapters
+        .push(Chapter::text().on_screen("states").opening_beats(&[announcement_beat.marking_nodes(&[3]), commit_beat]));
     PlayedLesson::expect_safe(&[&script], chapters)
 }

@@ -18,7 +18,7 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::KRaft, play, challenge::spec
 
 /// Node 1 has just been elected in epoch 7, because it starts as a candidate. Node 2 follows it, and its
 /// first Fetch as a follower is in flight.
-fn elected(seed: u64, logs: [&[u32]; 3]) -> Result<Script, String> {
+fn script_after_election(seed: u64, logs: [&[u32]; 3]) -> Result<Script, String> {
     let mut run = Run::new(ProtocolSettings::KRaft(KRaftSettings::default()), 3, seed);
     run.starts = logs.map(|log| Start { log: log.to_vec(), epoch: 7, ..Start::default() }).into();
     run.starts[0].voted = Some(id(1));
@@ -40,54 +40,55 @@ fn elected(seed: u64, logs: [&[u32]; 3]) -> Result<Script, String> {
 
 /// Runs through one Fetch that reveals a diverging log. Returns the leader's rejection, and node 2's truncation to
 /// `truncated_length` entries.
-fn round_trip(script: &mut Script, length: usize) -> Result<[Beat; 2], String> {
-    let (start, before) = (script.session.position(), script.log(2).len());
-    script.run_until("the truncation", |script| script.log(2).len() != before)?;
-    claim(script.log(2).len() == length, "the log is truncated where the epoch ends")?;
-    let diverges = script.decision_after(start, 1, RejectRequest, RuleName::Consistency)?;
+fn round_trip(script: &mut Script, truncated_length: usize) -> Result<[Beat; 2], String> {
+    let (start_position, old_length) = (script.session.position(), script.log(2).len());
+    script.run_until("the truncation", |script| script.log(2).len() != old_length)?;
+    claim(script.log(2).len() == truncated_length, "the log is truncated where the epoch ends")?;
+    let divergence_beat = script.decision_after(start_position, 1, RejectRequest, RuleName::Consistency)?;
     claim(
-        diverges == script.last_decision_after(start, 1, RejectRequest, RuleName::Consistency)?,
+        divergence_beat == script.last_decision_after(start_position, 1, RejectRequest, RuleName::Consistency)?,
         "one response causes it",
     )?;
-    Ok([diverges, script.decision_after(start, 2, Truncate, RuleName::Truncate)?])
+    Ok([divergence_beat, script.decision_after(start_position, 2, Truncate, RuleName::Truncate)?])
 }
 
 /// Runs until node 2, whose log has been truncated to one record, appends the rest of the leader's log.
 fn catch_up(script: &mut Script) -> Result<Beat, String> {
-    let start = script.session.position();
+    let start_position = script.session.position();
     script.run_until("the next response", |script| script.log(2).len() != 1)?;
     claim(script.log(2) == script.log(1), "one more Fetch brings all records")?;
-    script.decision_after(start, 2, Append, RuleName::Append)
+    script.decision_after(start_position, 2, Append, RuleName::Append)
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    let mut once = elected(seed, [LEADER_LOG, FOLLOWER_LOG, LEADER_LOG])?;
-    let won = once.beat_now();
-    let [diverges, truncated] = round_trip(&mut once, 1)?;
-    let opening = [won.marking(&[1, 2]), won.marking(&[]), won.marking_entry(&[2], 3)];
+    let mut one_trip_script = script_after_election(seed, [LEADER_LOG, FOLLOWER_LOG, LEADER_LOG])?;
+    let win_beat = one_trip_script.beat_now();
+    let [divergence_beat, truncation_beat] = round_trip(&mut one_trip_script, 1)?;
+    let opening_beats =
+        [win_beat.marking_nodes(&[1, 2]), win_beat.marking_nodes(&[]), win_beat.marking_nodes_at_index(&[2], 3)];
     let mut chapters = vec![
         // Will node 2 keep one record, or two?
         Chapter::choices(&[Condition::Entries { node: 2, count: 1 }, Condition::Entries { node: 2, count: 2 }])
             .on_screen("entry-1 entry-2")
-            .opening_beats(&opening)
-            .answer_beats(&[diverges.pausing(), truncated.clone()]),
+            .opening_beats(&opening_beats)
+            .answer_beats(&[divergence_beat.with_playback_pause(), truncation_beat.clone()]),
         Chapter::text()
             .on_screen("entry-1")
-            .opening_beats(&[truncated.marking_entry(&[1, 2], 1), catch_up(&mut once)?]),
+            .opening_beats(&[truncation_beat.marking_nodes_at_index(&[1, 2], 1), catch_up(&mut one_trip_script)?]),
     ];
 
     // Each log is given as the epochs of its records.
-    let mut twice = elected(seed, [&[1, 2, 4, 4], &[1, 3, 3, 5], &[1, 2, 4, 4]])?;
-    let won = twice.beat_now();
-    let [diverges, truncated] = round_trip(&mut twice, 3)?;
+    let mut two_trip_script = script_after_election(seed, [&[1, 2, 4, 4], &[1, 3, 3, 5], &[1, 2, 4, 4]])?;
+    let win_beat = two_trip_script.beat_now();
+    let [divergence_beat, truncation_beat] = round_trip(&mut two_trip_script, 3)?;
     chapters.push(
         Chapter::choices(&[Condition::Entries { node: 2, count: 1 }])
             .in_run(1)
             .on_screen("entry-1 entry-3")
-            .opening_beats(&[won.marking(&[1, 2])])
-            .answer_beats(&[diverges.pausing(), truncated]),
+            .opening_beats(&[win_beat.marking_nodes(&[1, 2])])
+            .answer_beats(&[divergence_beat.with_playback_pause(), truncation_beat]),
     );
-    let [diverges, truncated] = round_trip(&mut twice, 1)?;
-    chapters.push(Chapter::text().in_run(1).on_screen("entry-1").opening_beats(&[diverges, truncated]));
-    PlayedLesson::expect_safe(&[&once, &twice], chapters)
+    let [divergence_beat, truncation_beat] = round_trip(&mut two_trip_script, 1)?;
+    chapters.push(Chapter::text().in_run(1).on_screen("entry-1").opening_beats(&[divergence_beat, truncation_beat]));
+    PlayedLesson::expect_safe(&[&one_trip_script, &two_trip_script], chapters)
 }

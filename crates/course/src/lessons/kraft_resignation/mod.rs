@@ -17,57 +17,58 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::KRaft, play, challenge::spec
 const FETCH_TIMEOUT_US: u64 = 2_000_000;
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    let mut isolated = Script::kraft_with_brokers(seed, 1);
-    claim(isolated.leaders() == [1], "node 1 leads")?;
-    let initial = isolated.beat_now();
+    let mut isolation_script = Script::kraft_with_brokers(seed, 1);
+    claim(isolation_script.leaders() == [1], "node 1 leads")?;
+    let initial_beat = isolation_script.beat_now();
     // Node 4 is the broker. It still fetches from node 1, but is not a voter.
-    isolated.partition(&[&[2, 3], &[1, 4]]);
-    let split = isolated.beat_now();
-    isolated.run_until("node 1's resignation", |script| script.role(1) != Some(Leader))?;
-    let resigned = isolated.decision_after(split.position, 1, StepDown, RuleName::CheckQuorum)?;
-    isolated.run_until("node 1's timeout", |script| script.role(1) != Some(Resigned))?;
+    isolation_script.partition(&[&[2, 3], &[1, 4]]);
+    let partition_beat = isolation_script.beat_now();
+    isolation_script.run_until("node 1's resignation", |script| script.role(1) != Some(Leader))?;
+    let resignation_beat =
+        isolation_script.decision_after(partition_beat.position, 1, StepDown, RuleName::CheckQuorum)?;
+    isolation_script.run_until("node 1's timeout", |script| script.role(1) != Some(Resigned))?;
     claim(
-        isolated.role(1) == Some(Prospective) && isolated.term(1) == 2,
+        isolation_script.role(1) == Some(Prospective) && isolation_script.term(1) == 2,
         "node 1 asks for pre-votes in the next epoch",
     )?;
-    let opening = [initial, split.marking(&[4]), split.marking(&[1])];
+    let opening_beats = [initial_beat, partition_beat.marking_nodes(&[4]), partition_beat.marking_nodes(&[1])];
     let mut chapters = vec![
         // Which state will node 1 be in next?
         Chapter::choices(&[Leader, Resigned].map(|role| Condition::Role { node: 1, role }))
             .on_screen("states partition")
-            .opening_beats(&opening)
-            .answer_beats(std::slice::from_ref(&resigned)),
+            .opening_beats(&opening_beats)
+            .answer_beats(std::slice::from_ref(&resignation_beat)),
         Chapter::text()
             .on_screen("states partition")
             .opening_beats(&[
-                resigned.marking(&[1]),
-                isolated.beat_now().marking(&[1]),
-                isolated.beat_now().marking(&[4]),
+                resignation_beat.marking_nodes(&[1]),
+                isolation_script.beat_now().marking_nodes(&[1]),
+                isolation_script.beat_now().marking_nodes(&[4]),
             ])
             .use_as_thumbnail(),
     ];
 
-    let mut graceful = Script::kraft_with_brokers(seed, 1);
-    claim(graceful.leaders() == [1], "node 1 leads")?;
-    let (initial, start_us) = (graceful.beat_now(), graceful.session.playhead_us());
-    graceful.shut_down(1);
+    let mut shutdown_script = Script::kraft_with_brokers(seed, 1);
+    claim(shutdown_script.leaders() == [1], "node 1 leads")?;
+    let (initial_beat, start_us) = (shutdown_script.beat_now(), shutdown_script.session.playhead_us());
+    shutdown_script.shut_down(1);
     let successor = |script: &Script| [2, 3].into_iter().find(|&node| script.role(node) == Some(Prospective));
-    graceful.run_until("a successor's pre-vote", |script| successor(script).is_some())?;
-    let campaigning = graceful.beat_now().marking(successor(&graceful).as_slice());
-    graceful.run_until("another leader", |script| script.leaders().iter().any(|&node| node != 1))?;
-    claim(graceful.session.playhead_us() - start_us < FETCH_TIMEOUT_US / 2, "no fetch timeout has passed")?;
-    let answer = [
-        graceful.decision_after(initial.position, 1, StepDown, RuleName::Resign)?.pausing(),
-        campaigning,
-        graceful.decision_after(initial.position, ANY_NODE, Win, RuleName::MajorityVotes)?,
+    shutdown_script.run_until("a successor's pre-vote", |script| successor(script).is_some())?;
+    let pre_vote_beat = shutdown_script.beat_now().marking_nodes(successor(&shutdown_script).as_slice());
+    shutdown_script.run_until("another leader", |script| script.leaders().iter().any(|&node| node != 1))?;
+    claim(shutdown_script.session.playhead_us() - start_us < FETCH_TIMEOUT_US / 2, "no fetch timeout has passed")?;
+    let answer_beats = [
+        shutdown_script.decision_after(initial_beat.position, 1, StepDown, RuleName::Resign)?.with_playback_pause(),
+        pre_vote_beat,
+        shutdown_script.decision_after(initial_beat.position, ANY_NODE, Win, RuleName::MajorityVotes)?,
     ];
     chapters.push(
         // Will the cluster be without a leader for two seconds?
         Chapter::choices(&[leaderless_for_ms(2_000)])
             .in_run(1)
             .on_screen("states")
-            .opening_beats(&[initial.clone(), initial.marking(&[1])])
-            .answer_beats(&answer),
+            .opening_beats(&[initial_beat.clone(), initial_beat.marking_nodes(&[1])])
+            .answer_beats(&answer_beats),
     );
-    PlayedLesson::expect_safe(&[&isolated, &graceful], chapters)
+    PlayedLesson::expect_safe(&[&isolation_script, &shutdown_script], chapters)
 }

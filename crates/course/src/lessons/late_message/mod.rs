@@ -17,7 +17,7 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spe
 
 /// Three nodes whose leader sends a request without waiting for the previous response, so that one can overtake
 /// another.
-fn cluster(seed: u64) -> Script {
+fn pipelining_cluster(seed: u64) -> Script {
     Script::new(3, seed, Timeouts::Forced).configure(|raft| raft.off.set_pipelining(true))
 }
 
@@ -34,13 +34,13 @@ fn overtake(script: &mut Script) -> Result<(Chapter, FlightName), String> {
     script.await_all_messages();
     // Node 1 appends x = 2, and its request to node 2 is held in flight.
     script.write(1, 2);
-    let request = script.hold(1, 2)?;
-    let delayed = script.beat_now();
+    let held_request = script.hold(1, 2)?;
+    let request_held = script.beat_now();
     script.write(1, 3);
-    let overtaking = script.beat_now();
+    let later_request_sent = script.beat_now();
     script.idle_briefly();
     script.await_delivery(1, 2)?;
-    let rejection = script.decision_after(overtaking.position, 2, RejectRequest, RuleName::Consistency)?;
+    let rejection = script.decision_after(later_request_sent.position, 2, RejectRequest, RuleName::Consistency)?;
     script.await_all_messages();
     claim(
         script.nodes().all(|node| script.log(node).len() == 3) && script.commit_index(1) == 3,
@@ -48,39 +48,43 @@ fn overtake(script: &mut Script) -> Result<(Chapter, FlightName), String> {
     )?;
     let chapter = Chapter::choices(&[2, 1].map(node_2_has_entries))
         .on_screen("log nextIndex")
-        .opening_beats(&[delayed.marking(&[1]), delayed.marking_entry(&[1], 2), overtaking.marking_entry(&[1], 3)])
+        .opening_beats(&[
+            request_held.marking_nodes(&[1]),
+            request_held.marking_nodes_at_index(&[1], 2),
+            later_request_sent.marking_nodes_at_index(&[1], 3),
+        ])
         .answer_beats(&[rejection]);
-    Ok((chapter, request))
+    Ok((chapter, held_request))
 }
 
 /// Returns the moments before the release of the request, after it, and at its arrival.
-fn deliver_late(script: &mut Script, request: FlightName) -> Result<[Beat; 3], String> {
-    let before = script.beat_now();
+fn deliver_late(script: &mut Script, held_request: FlightName) -> Result<[Beat; 3], String> {
+    let before_release = script.beat_now();
     script.idle_briefly();
-    script.release(request);
-    let released = script.beat_now().marking(&[2]);
+    script.release(held_request);
+    let after_release = script.beat_now().marking_nodes(&[2]);
     script.await_delivery(1, 2)?;
-    Ok([before, released, script.beat_now()])
+    Ok([before_release, after_release, script.beat_now()])
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    let mut script = cluster(seed);
-    let (chapter_1, request) = overtake(&mut script)?;
-    let [before, released, arrived] = deliver_late(&mut script, request)?;
+    let mut script = pipelining_cluster(seed);
+    let (chapter_1, held_request) = overtake(&mut script)?;
+    let [before_release, after_release, after_arrival] = deliver_late(&mut script, held_request)?;
     claim(script.log(2).len() == 3, "node 2 keeps its entries")?;
     let chapter_2 = Chapter::choices(&[3, 2, 1].map(node_2_has_entries))
         .on_screen("log")
-        .opening_beats(&[before.marking_entry(&[1, 2, 3], 3), released])
-        .answer_beats(&[arrived.marking_entry(&[2], 3)]);
+        .opening_beats(&[before_release.marking_nodes_at_index(&[1, 2, 3], 3), after_release])
+        .answer_beats(&[after_arrival.marking_nodes_at_index(&[2], 3)]);
 
-    let mut truncating = cluster(seed).without_rule("cut_at_conflict");
-    let (_, request) = overtake(&mut truncating)?;
-    let [before, released, _] = deliver_late(&mut truncating, request)?;
-    let truncation = truncating.decision_after(released.position, 2, Truncate, RuleName::Conflict)?;
+    let mut truncating_script = pipelining_cluster(seed).without_rule("cut_at_conflict");
+    let (_, held_request) = overtake(&mut truncating_script)?;
+    let [before_release, after_release, _] = deliver_late(&mut truncating_script, held_request)?;
+    let truncation = truncating_script.decision_after(after_release.position, 2, Truncate, RuleName::Conflict)?;
     let chapter_3 = Chapter::choices(&[3, 2].map(node_2_has_entries))
         .in_run(1)
         .on_screen("log matchIndex")
-        .opening_beats(&[before.marking(&[2]), released])
+        .opening_beats(&[before_release.marking_nodes(&[2]), after_release])
         .answer_beats(&[truncation]);
-    PlayedLesson::expect_safe(&[&script, &truncating], vec![chapter_1, chapter_2, chapter_3])
+    PlayedLesson::expect_safe(&[&script, &truncating_script], vec![chapter_1, chapter_2, chapter_3])
 }

@@ -29,15 +29,15 @@ fn crash_after_commit(seed: u64) -> Result<(Script, (u64, u64)), String> {
         "only the leader has applied x = 1",
     )?;
     script.crash(1);
-    let crashed = script.bookmark_position();
+    let crash_position = script.bookmark_position();
     script.force_timeout(2);
     script.run_until("node 2 applies x = 1", |script| script.value_of_x(2) == Some(1))?;
     claim(
         script.leaders() == [2] && script.log(2) == [1, 1, 2] && script.commit_index(2) == 3,
         "its own entry commits x = 1",
     )?;
-    let applied = script.bookmark_position();
-    Ok((script, (crashed, applied)))
+    let apply_position = script.bookmark_position();
+    Ok((script, (crash_position, apply_position)))
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
@@ -53,19 +53,19 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.write(1, 3);
     script.await_all_messages();
     script.heal();
-    let before = script.bookmark_position();
+    let before_crash = script.bookmark_position();
     let count_holders =
-        |script: &Script, count: usize| script.nodes().filter(|&node| script.log(node).len() >= count).count();
+        |script: &Script, index: usize| script.nodes().filter(|&node| script.log(node).len() >= index).count();
     claim(
-        [1, 2, 3].map(|count| count_holders(&script, count)) == [5, 3, 1],
+        [1, 2, 3].map(|index| count_holders(&script, index)) == [5, 3, 1],
         "one everywhere, one on three, one alone",
     )?;
     claim(script.commit_index(1) == 2, "two are done")?;
     script.crash(1);
     script.await_timeout(4)?;
-    let campaigning = script.bookmark_position();
+    let campaign_position = script.bookmark_position();
     script.await_all_messages();
-    let refused = script.bookmark_position();
+    let refusal_position = script.bookmark_position();
     claim(script.leaders().is_empty() && script.votes(4) == [4, 5], "nodes 2 and 3 refuse")?;
     script.await_timeout(2)?;
     script.await_all_messages();
@@ -73,27 +73,31 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.write(2, 4);
     script.await_all_messages();
     script.restart(1);
-    let restarted = script.bookmark_position();
+    let restart_position = script.bookmark_position();
     claim(script.log(1).len() == 3 && script.log(2).len() == 3, "both have a third write")?;
     script.await_heartbeat_round();
     script.await_heartbeat_round();
-    let truncated = script.bookmark_position();
+    let truncation_position = script.bookmark_position();
     claim(script.nodes().all(|node| script.log(node) == script.log(2)), "all logs are the same")?;
-    let (unannounced, (crashed, applied)) = crash_after_commit(seed)?;
+    let (second_run, (crash_position, apply_position)) = crash_after_commit(seed)?;
     let chapters = vec![
-        Chapter::text().marking(&[1]).on_screen("entry-1 entry-2 entry-3").at(before),
-        Chapter::choices(&[leads(4)]).marking(&[4]).on_screen("entry-2 <votes").at(campaigning).answered_at(refused),
+        Chapter::text().marking(&[1]).on_screen("entry-1 entry-2 entry-3").at(before_crash),
+        Chapter::choices(&[leads(4)])
+            .marking(&[4])
+            .on_screen("entry-2 <votes")
+            .at(campaign_position)
+            .answered_at(refusal_position),
         Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 2, term: 1 }])
             .marking(&[1])
             .on_screen("entry-3")
-            .at(restarted)
-            .answered_at(truncated),
+            .at(restart_position)
+            .answered_at(truncation_position),
         Chapter::choices(&[Condition::Value { node: 2, x: 1 }])
             .in_run(1)
             .marking(&[2])
             .on_screen("entry-2 >entry-3 machine")
-            .at(crashed)
-            .answered_at(applied),
+            .at(crash_position)
+            .answered_at(apply_position),
     ];
-    PlayedLesson::expect_safe(&[&script, &unannounced], chapters)
+    PlayedLesson::expect_safe(&[&script, &second_run], chapters)
 }

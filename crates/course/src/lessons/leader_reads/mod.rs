@@ -22,55 +22,60 @@ fn read_at_old_leader(script: &mut Script) -> Result<[Beat; 3], String> {
     script.await_all_messages();
     script.await_heartbeat_round();
     script.add_client(Writes::Set);
-    let initial = script.beat_now();
+    let initial_beat = script.beat_now();
     claim(script.nodes().all(|node| script.value_of_x(node) == Some(1)), "x is 1 everywhere")?;
     script.partition(&[&[2, 3], &[1, CLIENT]]);
     script.force_timeout(2);
     script.await_all_messages();
     script.write(2, 2);
     script.await_all_messages();
-    let commit = script.decision_after(initial.position, 2, Commit, RuleName::OwnTerm)?;
+    let commit_beat = script.decision_after(initial_beat.position, 2, Commit, RuleName::OwnTerm)?;
     script.client_read();
-    Ok([initial, commit, script.beat_now()])
+    Ok([initial_beat, commit_beat, script.beat_now()])
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    let mut unconfirmed = Script::new(3, seed, Timeouts::Forced).without_rule("round_for_reads");
-    let [initial, commit, read_sent] = read_at_old_leader(&mut unconfirmed)?;
-    unconfirmed.run_until("the response", |script| script.is_answered(1))?;
-    let answered = unconfirmed.beat_now();
+    let mut stale_read_script = Script::new(3, seed, Timeouts::Forced).without_rule("round_for_reads");
+    let [initial_beat, commit_beat, read_sent_beat] = read_at_old_leader(&mut stale_read_script)?;
+    stale_read_script.run_until("the response", |script| script.is_answered(1))?;
+    let response_beat = stale_read_script.beat_now();
     claim(
-        unconfirmed.leaders() == [1, 2] && unconfirmed.violates(Property::LinearizableReads),
+        stale_read_script.leaders() == [1, 2] && stale_read_script.violates(Property::LinearizableReads),
         "node 1 returns a stale value",
     )?;
-    claim([1, 2, 3].map(|node| unconfirmed.value_of_x(node)) == [1, 2, 1].map(Some), "only node 2 has applied x = 2")?;
+    claim(
+        [1, 2, 3].map(|node| stale_read_script.value_of_x(node)) == [1, 2, 1].map(Some),
+        "only node 2 has applied x = 2",
+    )?;
     let mut chapters = vec![
-        Chapter::text().on_screen("receipts machine").opening_beats(&[initial.marking(&[1]), initial.clone()]),
+        Chapter::text()
+            .on_screen("receipts machine")
+            .opening_beats(&[initial_beat.marking_nodes(&[1]), initial_beat.clone()]),
         // The student predicts whether node 1 returns 1 or 2. The condition that holds is the right answer.
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 1, x }))
             .on_screen("receipts machine partition")
-            .opening_beats(&[commit, read_sent.marking_client(1)])
-            .answer_beats(&[answered.marking_client(1)])
+            .opening_beats(&[commit_beat, read_sent_beat.marking_client(1)])
+            .answer_beats(&[response_beat.marking_client(1)])
             .use_as_thumbnail(),
         Chapter::pick_node(Condition::Value { node: ANY_NODE, x: 2 })
             .on_screen("receipts machine log")
-            .opening_beats(&[answered.marking_entry(&[3], 2)])
-            .answer_beats(&[answered.marking(&[2])]),
+            .opening_beats(&[response_beat.marking_nodes_at_index(&[3], 2)])
+            .answer_beats(&[response_beat.marking_nodes(&[2])]),
     ];
 
-    let mut read_index = Script::new(3, seed, Timeouts::Forced);
-    let [_, _, read_sent] = read_at_old_leader(&mut read_index)?;
-    read_index.await_delivery(CLIENT, 1)?;
-    let confirming = read_index.beat_now();
-    read_index.wait_ms(1_000);
-    claim(read_index.is_safe() && !read_index.is_answered(1), "node 1 does not respond")?;
-    claim(confirming.position > read_sent.position, "the request arrives")?;
+    let mut read_index_script = Script::new(3, seed, Timeouts::Forced);
+    let [_, _, read_sent_beat] = read_at_old_leader(&mut read_index_script)?;
+    read_index_script.await_delivery(CLIENT, 1)?;
+    let confirmation_beat = read_index_script.beat_now();
+    read_index_script.wait_ms(1_000);
+    claim(read_index_script.is_safe() && !read_index_script.is_answered(1), "node 1 does not respond")?;
+    claim(confirmation_beat.position > read_sent_beat.position, "the request arrives")?;
     chapters.push(
         Chapter::text()
             .in_run(1)
             .on_screen("receipts machine commitIndex without-round_for_reads")
-            .opening_beats(&[confirming.marking(&[1]), read_index.beat_now().marking_client(1)])
+            .opening_beats(&[confirmation_beat.marking_nodes(&[1]), read_index_script.beat_now().marking_client(1)])
             .exercise(challenge::blocked_read),
     );
-    PlayedLesson::expect_violation(&[&unconfirmed, &read_index], chapters)
+    PlayedLesson::expect_violation(&[&stale_read_script, &read_index_script], chapters)
 }

@@ -27,7 +27,7 @@ pub fn spec() -> ChallengeSpec {
 
 /// An exercise: node 1 is isolated with two uncommitted entries, and the student must make it delete them.
 pub fn conflicting_entries() -> ChallengeSpec {
-    let old_entry = |node| Is(EntryTerm { node, offset: 1, term: 1 });
+    let has_old_entry = |node| Is(EntryTerm { node, offset: 1, term: 1 });
     ChallengeSpec {
         setup: &[
             ForceTimeout(1),
@@ -41,8 +41,8 @@ pub fn conflicting_entries() -> ChallengeSpec {
             WaitMs(500),
         ],
         allowed_tools: &[Tool::Timeout, Tool::Write, Tool::Partition],
-        goal: vec![not(old_entry(1))],
-        failures: vec![old_entry(2), old_entry(3)],
+        goal: vec![not(has_old_entry(1))],
+        failures: vec![has_old_entry(2), has_old_entry(3)],
         solution: &[ForceTimeout(2), Write(2, 4), Heal],
         // The page must show the entries at index 2, which is offset 1.
         on_screen: "entry-2",

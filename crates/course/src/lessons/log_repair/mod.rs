@@ -21,10 +21,16 @@ pub const FOLLOWER_LOG: &[u32] = &[4, 5, 5];
 
 /// Node 1 has just been elected with `leader_log`, which node 3 shares. Node 2 has the conflicting `follower_log`.
 /// All started in term 6, with index 1 committed.
-fn elected(seed: u64, leader: &[u32], follower: &[u32], backtracking: Backtracking) -> Result<Script, String> {
-    let starts = [leader, follower, leader].map(|log| initial_state(log, 6, 1)).to_vec();
-    let mut script =
-        Script::new(3, seed, Timeouts::Forced).starting_from(starts).configure(|raft| raft.backtracking = backtracking);
+fn elect_node_1(
+    seed: u64,
+    leader_log: &[u32],
+    follower_log: &[u32],
+    backtracking: Backtracking,
+) -> Result<Script, String> {
+    let initial_states = [leader_log, follower_log, leader_log].map(|log| initial_state(log, 6, 1)).to_vec();
+    let mut script = Script::new(3, seed, Timeouts::Forced)
+        .starting_from(initial_states)
+        .configure(|raft| raft.backtracking = backtracking);
     script.assign_entry_values();
     script.force_timeout(1);
     script.run_until("node 1's election", |script| script.leaders() == [1])?;
@@ -33,11 +39,11 @@ fn elected(seed: u64, leader: &[u32], follower: &[u32], backtracking: Backtracki
 }
 
 /// Node 2 rejects the request in flight, and the leader lowers nextIndex to `next_index`. Returns both decisions.
-fn await_rejection(script: &mut Script, next: u64) -> Result<[Beat; 2], String> {
+fn await_rejection(script: &mut Script, next_index: u64) -> Result<[Beat; 2], String> {
     let start = script.bookmark_position();
     script.await_delivery(1, 2)?;
     script.await_delivery(2, 1)?;
-    claim(script.next_and_match_index(1, 2) == Some((next, 0)), "nextIndex is lowered and matchIndex stays 0")?;
+    claim(script.next_and_match_index(1, 2) == Some((next_index, 0)), "nextIndex is lowered and matchIndex stays 0")?;
     Ok([
         script.decision_after(start, 2, RejectRequest, RuleName::Consistency)?,
         script.decision_after(start, 1, Backtrack, RuleName::NextIndex)?,
@@ -56,74 +62,75 @@ fn await_repair(script: &mut Script) -> Result<Beat, String> {
 fn await_acknowledgement(script: &mut Script) -> Result<Beat, String> {
     script.await_delivery(2, 1)?;
     claim(script.next_and_match_index(1, 2) == Some((5, 4)), "matchIndex is 4 and nextIndex is 5")?;
-    Ok(Beat { position: script.bookmark_position(), ..Beat::default() }.marking_entry(&[1, 2], 4))
+    Ok(Beat { position: script.bookmark_position(), ..Beat::default() }.marking_nodes_at_index(&[1, 2], 4))
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    let mut slow = elected(seed, LEADER_LOG, FOLLOWER_LOG, Backtracking::OneByOne)?;
-    let won = slow.decision_after(RUN_START, 1, Win, RuleName::MajorityVotes)?;
-    let [missing, first_retry] = await_rejection(&mut slow, 4)?;
-    let [conflict, second_retry] = await_rejection(&mut slow, 3)?;
-    let [next_conflict, third_retry] = await_rejection(&mut slow, 2)?;
-    let (repaired, confirmed) = (await_repair(&mut slow)?, await_acknowledgement(&mut slow)?);
+    let mut by_entry_run = elect_node_1(seed, LEADER_LOG, FOLLOWER_LOG, Backtracking::OneByOne)?;
+    let election_win = by_entry_run.decision_after(RUN_START, 1, Win, RuleName::MajorityVotes)?;
+    let [missing_entry_rejection, first_retry] = await_rejection(&mut by_entry_run, 4)?;
+    let [conflict_rejection, second_retry] = await_rejection(&mut by_entry_run, 3)?;
+    let [second_conflict_rejection, third_retry] = await_rejection(&mut by_entry_run, 2)?;
+    let (repair, acknowledgement) = (await_repair(&mut by_entry_run)?, await_acknowledgement(&mut by_entry_run)?);
     let mut chapters = vec![
         Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 1, term: 6 }])
             .on_screen("entry-4 nextIndex matchIndex")
             .opening_beats(&[
-                won.marking_entry(&[1, 2, 3], 1),
-                won.marking(&[]),
-                won.marking(&[1, 2]),
-                won.marking(&[2]),
+                election_win.marking_nodes_at_index(&[1, 2, 3], 1),
+                election_win.marking_nodes(&[]),
+                election_win.marking_nodes(&[1, 2]),
+                election_win.marking_nodes(&[2]),
             ])
-            .answer_beats(&[won.marking_entry(&[1], 4), missing]),
+            .answer_beats(&[election_win.marking_nodes_at_index(&[1], 4), missing_entry_rejection]),
         Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 1, term: 6 }])
             .on_screen("entry-2 entry-3 nextIndex matchIndex")
-            .opening_beats(&[first_retry, conflict, second_retry.marking_entry(&[1, 2], 2)])
-            .answer_beats(&[next_conflict]),
+            .opening_beats(&[first_retry, conflict_rejection, second_retry.marking_nodes_at_index(&[1, 2], 2)])
+            .answer_beats(&[second_conflict_rejection]),
         Chapter::text().on_screen("entry-1 nextIndex matchIndex").opening_beats(&[
-            third_retry.marking_entry(&[1, 2], 1),
-            repaired.pausing(),
-            confirmed,
+            third_retry.marking_nodes_at_index(&[1, 2], 1),
+            repair.with_playback_pause(),
+            acknowledgement,
         ]),
     ];
 
-    let mut fast = elected(seed, LEADER_LOG, FOLLOWER_LOG, Backtracking::TermHint)?;
-    let won = fast.decision_after(RUN_START, 1, Win, RuleName::MajorityVotes)?;
-    let [missing, _] = await_rejection(&mut fast, 4)?;
-    let [conflict, skip] = await_rejection(&mut fast, 2)?;
-    let answer = [missing, conflict, skip.pausing(), await_repair(&mut fast)?];
+    let mut by_term_run = elect_node_1(seed, LEADER_LOG, FOLLOWER_LOG, Backtracking::TermHint)?;
+    let election_win = by_term_run.decision_after(RUN_START, 1, Win, RuleName::MajorityVotes)?;
+    let [missing_entry_rejection, _] = await_rejection(&mut by_term_run, 4)?;
+    let [conflict_rejection, term_skip] = await_rejection(&mut by_term_run, 2)?;
+    let answer_beats =
+        [missing_entry_rejection, conflict_rejection, term_skip.with_playback_pause(), await_repair(&mut by_term_run)?];
     chapters.push(
         Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 1, term: 6 }])
             .in_run(1)
             .on_screen("log nextIndex matchIndex")
-            .opening_beats(&[won.marking(&[1, 2]), won.marking(&[2])])
-            .answer_beats(&answer),
+            .opening_beats(&[election_win.marking_nodes(&[1, 2]), election_win.marking_nodes(&[2])])
+            .answer_beats(&answer_beats),
     );
 
     // Skipping all of term 5 overshoots here, because the logs share two entries of that term.
-    let mut overshooting = elected(seed, &[4, 5, 5, 6], &[4, 5, 5, 5], Backtracking::TermHint)?;
-    let [conflict, skip] = await_rejection(&mut overshooting, 2)?;
-    let resends = matches!(overshooting.message(1, 2),
+    let mut overshooting_run = elect_node_1(seed, &[4, 5, 5, 6], &[4, 5, 5, 5], Backtracking::TermHint)?;
+    let [conflict_rejection, term_skip] = await_rejection(&mut overshooting_run, 2)?;
+    let sends_three_entries = matches!(overshooting_run.last_message_in_flight(1, 2),
         Some(ClassicMessage::AppendEntries { records: Some(records), .. }) if records.entries().len() == 3);
-    claim(resends, "the leader sends three entries")?;
-    let repaired = await_repair(&mut overshooting)?;
-    claim(overshooting.has_noted(Note::Overwrote { from: 4, cut: 1, count: 1 }), "only index 4 is replaced")?;
-    let confirmed = await_acknowledgement(&mut overshooting)?;
+    claim(sends_three_entries, "the leader sends three entries")?;
+    let repair = await_repair(&mut overshooting_run)?;
+    claim(overshooting_run.has_noted(Note::Overwrote { from: 4, cut: 1, count: 1 }), "only index 4 is replaced")?;
+    let acknowledgement = await_acknowledgement(&mut overshooting_run)?;
     chapters.push(
         // Does node 2 end with four entries, or with seven because it appends all three that were sent?
         Chapter::choices(&[4, 7].map(|count| Condition::Entries { node: 2, count }))
             .in_run(2)
             .on_screen("entry-4 nextIndex matchIndex")
-            .opening_beats(&[conflict, skip.clone(), skip.marking(&[1, 2])])
-            .answer_beats(&[repaired])
+            .opening_beats(&[conflict_rejection, term_skip.clone(), term_skip.marking_nodes(&[1, 2])])
+            .answer_beats(&[repair])
             .exercise(challenge::conflicting_entries),
     );
     chapters.push(
         Chapter::text()
             .in_run(2)
             .on_screen("log nextIndex matchIndex")
-            .opening_beats(&[confirmed.marking(&[2]), confirmed]),
+            .opening_beats(&[acknowledgement.marking_nodes(&[2]), acknowledgement]),
     );
 
-    PlayedLesson::expect_safe(&[&slow, &fast, &overshooting], chapters)
+    PlayedLesson::expect_safe(&[&by_entry_run, &by_term_run, &overshooting_run], chapters)
 }

@@ -7,7 +7,7 @@ use crate::challenges::prelude::*;
 
 /// The five logs of each [case](crate::challenges::cases) of the challenge, as the term of each entry. The third log is
 /// always the most up-to-date: by its last term, by its length, or by both.
-const ELECTION_LOGS: [[&[u32]; 5]; CASES] = [
+const ELECTION_LOGS: [[&[u32]; 5]; CASE_COUNT] = [
     [&[1, 1, 1, 1], &[1, 1, 1], &[1, 2], &[1], &[1]],
     [&[1, 1, 1, 1], &[1, 2], &[1, 2, 2], &[1], &[1]],
     [&[1, 2, 2, 2], &[1, 2], &[1, 3], &[1], &[1]],

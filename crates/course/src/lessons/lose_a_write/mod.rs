@@ -18,12 +18,12 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.write_every_ms(1_000);
     script.run_until("a leader", |script| !script.leaders().is_empty())?;
     script.wait_ms(1_500);
-    let start = script.bookmark_position();
+    let start_position = script.bookmark_position();
     claim(script.leaders() != [3], "another node leads")?;
     script.force_timeout(3);
     script.await_all_messages();
     claim(script.leaders() == [3], "node 3 leads")?;
-    let elected = script.bookmark_position();
+    let election_position = script.bookmark_position();
     script.wait_ms(3_000);
     // Node 3 keeps accepting the client's writes, but cannot commit them. The next leader overwrites them.
     script.partition(&[&[1, 2, 4, 5], &[3, CLIENT]]);
@@ -32,13 +32,17 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.heal();
     let write_is_lost = Condition::Vanished;
     script.run_until("a write is on no log any more", |script| script.session.holds(write_is_lost, RUN_START))?;
-    let write_lost = script.bookmark_position();
+    let loss_position = script.bookmark_position();
     let chapters = vec![
-        Chapter::task(&[leads(3)]).on_screen("client").at(start).answered_at(elected),
-        Chapter::task(&[write_is_lost]).on_screen("log").at(elected).answered_at(write_lost).use_as_thumbnail(),
+        Chapter::task(&[leads(3)]).on_screen("client").at(start_position).answered_at(election_position),
+        Chapter::task(&[write_is_lost])
+            .on_screen("log")
+            .at(election_position)
+            .answered_at(loss_position)
+            .use_as_thumbnail(),
         // This task is impossible, so it has no solution to show.
-        Chapter::task(&[SAFETY_VIOLATED]).on_screen("log").at(write_lost),
-        Chapter::text().on_screen("log").at(write_lost),
+        Chapter::task(&[SAFETY_VIOLATED]).on_screen("log").at(loss_position),
+        Chapter::text().on_screen("log").at(loss_position),
     ];
     PlayedLesson::expect_safe(&[&script], chapters)
 }

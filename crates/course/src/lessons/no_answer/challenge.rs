@@ -14,18 +14,18 @@ use crate::challenges::prelude::*;
 fn vary_request(spec: &mut ChallengeSpec, case: usize) {
     // Each message takes 100 ms. So after 30 ms the request is in flight, after 130 ms the entry, and after 330 ms the
     // response.
-    let (age_ms, solution): (u64, &[Step]) = match case % 3 {
+    let (request_age_ms, solution): (u64, &[Step]) = match case % 3 {
         0 => (30, &[Duplicate(CLIENT, 1)]),
         1 => (330, &[DropMessage(1, CLIENT)]),
         _ => (130, &[WaitMs(200), DropMessage(1, CLIENT)]),
     };
     let earlier_additions = case.div_ceil(2);
-    let earlier = [ClientWrite(1), WaitMs(2_000)].repeat(earlier_additions);
-    spec.clusters[0].links = latency(100, 100);
+    let earlier_steps = [ClientWrite(1), WaitMs(2_000)].repeat(earlier_additions);
+    spec.clusters[0].links = link_with_latency(100, 100);
     spec.setup = concat_steps(&[
         &[ForceTimeout(1), WaitMs(1_000), AddClient(Writes::Add, 1_500)],
-        &earlier,
-        &[ClientWrite(1), WaitMs(age_ms)],
+        &earlier_steps,
+        &[ClientWrite(1), WaitMs(request_age_ms)],
     ]);
     // Each earlier addition counts once, and the last one twice.
     spec.goal = vec![Is(Value { node: 1, x: earlier_additions as u64 + 2 })];

@@ -26,7 +26,7 @@ fn with_two_clients(seed: u64, writes: Writes) -> Script {
 
 /// The session of the addition at an index of node 1's log.
 fn session_at(script: &Script, index: u64) -> Option<u32> {
-    let Payload::Add { session, .. } = script.raft(1)?.log().get(index - 1)?.payload else { return None };
+    let Payload::Add { session, .. } = script.raft_replica(1)?.log().get(index - 1)?.payload else { return None };
     Some(session)
 }
 
@@ -39,10 +39,10 @@ fn with_sessions(seed: u64) -> Result<(Script, Chapter), String> {
     script.client_write(2, 2);
     script.run_until("client 1's addition", |script| script.log(1).len() == 3)?;
     script.set_blocked(1, CLIENT, true);
-    let first_added = script.beat_now();
+    let first_addition_beat = script.beat_now();
     script.run_until("the response to client 2", |script| script.value_of_x(1) == Some(3) && script.is_answered(2))?;
     script.set_blocked(1, CLIENT, false);
-    let second_added = script.beat_now();
+    let second_addition_beat = script.beat_now();
     claim(!script.is_answered(1), "client 1 has no response")?;
     script.run_until("the response to client 1", |script| script.is_answered(1))?;
     let sessions = [3, 4, 5].map(|index| session_at(&script, index));
@@ -50,15 +50,20 @@ fn with_sessions(seed: u64) -> Result<(Script, Chapter), String> {
         sessions == [1, 2, 1].map(Some) && script.value_of_x(1) == Some(3),
         "the retry is in the log and changes nothing",
     )?;
-    let commit = script.decision_after(second_added.position, 1, Commit, RuleName::OwnTerm)?;
-    let opening = [first_added.marking(&[]), first_added.marking_entry(&[1], 3), second_added.marking_entry(&[1], 4)];
-    let answer = [commit.marking_entry(&[1], 5).pausing(), script.beat_now().marking_client(1)];
+    let commit_beat = script.decision_after(second_addition_beat.position, 1, Commit, RuleName::OwnTerm)?;
+    let opening_beats = [
+        first_addition_beat.marking_nodes(&[]),
+        first_addition_beat.marking_nodes_at_index(&[1], 3),
+        second_addition_beat.marking_nodes_at_index(&[1], 4),
+    ];
+    let answer_beats =
+        [commit_beat.marking_nodes_at_index(&[1], 5).with_playback_pause(), script.beat_now().marking_client(1)];
     // The student predicts whether x ends up as 3 or 4.
     let chapter = Chapter::choices(&[3, 4].map(|x| Condition::Value { node: 1, x }))
         .in_run(1)
         .on_screen("receipts entry-3 >entry-5 machine without-run_once")
-        .opening_beats(&opening)
-        .answer_beats(&answer)
+        .opening_beats(&opening_beats)
+        .answer_beats(&answer_beats)
         .exercise(challenge::repeated_request);
     Ok((script, chapter))
 }
@@ -72,29 +77,29 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.wait_ms(500);
     script.set_blocked(1, CLIENT, false);
     script.wait_ms(200);
-    let unanswered = script.beat_now();
+    let unanswered_beat = script.beat_now();
     claim(
         script.commit_index(1) == 2 && !script.is_answered(1) && script.is_answered(2),
         "only client 2 has a response",
     )?;
     script.run_until("the response to client 1", |script| script.is_answered(1))?;
     claim(script.value_of_x(1) == Some(1) && script.log(1).len() == 3, "the retry is applied")?;
-    let retry = [
-        script.decision_after(unanswered.position, 1, Commit, RuleName::OwnTerm)?,
+    let retry_beats = [
+        script.decision_after(unanswered_beat.position, 1, Commit, RuleName::OwnTerm)?,
         script.beat_now().marking_client(1),
     ];
-    let (deduplicated, chapter_3) = with_sessions(seed)?;
+    let (sessions_script, chapter_3) = with_sessions(seed)?;
     let chapters = vec![
         // The student is asked whether the first write is committed, and then whether x ends up as 1 or 2.
         Chapter::choices(&[committed_offset(ANY_NODE, 0)])
             .on_screen("receipts log machine")
-            .opening_beats(&[unanswered.clone(), unanswered.marking_client(1)])
-            .answer_beats(&[unanswered.marking_entry(&[1, 2, 3], 1)]),
+            .opening_beats(&[unanswered_beat.clone(), unanswered_beat.marking_client(1)])
+            .answer_beats(&[unanswered_beat.marking_nodes_at_index(&[1, 2, 3], 1)]),
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 1, x }))
             .on_screen("receipts log machine")
-            .opening_beats(&[unanswered.marking_client(2), unanswered.marking_client(1)])
-            .answer_beats(&retry),
+            .opening_beats(&[unanswered_beat.marking_client(2), unanswered_beat.marking_client(1)])
+            .answer_beats(&retry_beats),
         chapter_3,
     ];
-    PlayedLesson::expect_safe(&[&script, &deduplicated], chapters)
+    PlayedLesson::expect_safe(&[&script, &sessions_script], chapters)
 }

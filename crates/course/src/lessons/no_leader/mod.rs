@@ -20,25 +20,28 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         let mut script = Script::kraft(seed, 0, settings);
         claim(script.leaders() == [1], "node 1 leads")?;
         script.partition(&[&[1], &[2], &[3]]);
-        let split = script.bookmark_position();
+        let after_partition = script.bookmark_position();
         script.wait_ms(20_000);
-        let later = script.bookmark_position();
+        let after_wait = script.bookmark_position();
         claim(script.leaders().is_empty(), "nobody leads")?;
         script.heal();
         script.run_until("a leader", |script| !script.leaders().is_empty())?;
-        let healed = script.bookmark_position();
+        let after_healing = script.bookmark_position();
         script.wait_ms(300);
-        Ok::<_, String>((script, split, later, healed))
+        Ok::<_, String>((script, after_partition, after_wait, after_healing))
     };
-    let (script, split, later, _) = play_with_pre_vote(true)?;
-    let (without_pre_vote, split_again, later_again, healed) = play_with_pre_vote(false)?;
+    let (script, after_partition, after_wait, _) = play_with_pre_vote(true)?;
+    let (without_pre_vote, after_second_partition, after_second_wait, after_healing) = play_with_pre_vote(false)?;
 
     // Both questions ask whether the epoch rises by several, and the run decides: the first choice is correct if node 2
     // reaches epoch 9 or higher, and the second otherwise.
     let chapters = vec![
-        Chapter::choices(&[Condition::Term { node: 2, from: 9 }]).at(split).answered_at(later),
-        Chapter::choices(&[Condition::Term { node: 2, from: 9 }]).in_run(1).at(split_again).answered_at(later_again),
-        Chapter::text().in_run(1).at(healed),
+        Chapter::choices(&[Condition::Term { node: 2, from: 9 }]).at(after_partition).answered_at(after_wait),
+        Chapter::choices(&[Condition::Term { node: 2, from: 9 }])
+            .in_run(1)
+            .at(after_second_partition)
+            .answered_at(after_second_wait),
+        Chapter::text().in_run(1).at(after_healing),
     ];
     PlayedLesson::expect_safe(&[&script, &without_pre_vote], chapters)
 }

@@ -33,35 +33,43 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         for link in [(2, 3), (2, 4), (2, 5), (3, 4), (3, 5), (4, 5)] {
             set_link_blocked(&mut script, link, true);
         }
-        let blocked = script.bookmark_position();
+        let after_blocking = script.bookmark_position();
         script.wait_ms(20_000);
         claim(script.leaders() == [3] && script.term(1) > 3, "nobody new leads")?;
-        let later = script.bookmark_position();
+        let after_wait = script.bookmark_position();
         set_link_blocked(&mut script, restored_link, false);
-        let restored = script.bookmark_position();
+        let after_restoring = script.bookmark_position();
         script.wait_ms(20_000);
-        Ok::<_, String>((script, blocked, later, restored))
+        Ok::<_, String>((script, after_blocking, after_wait, after_restoring))
     };
-    let (mut script, blocked, later, restored) = play_restoring((2, 4))?;
+    let (mut script, after_blocking, after_wait, after_restoring) = play_restoring((2, 4))?;
     // The isolated node 3 still considers itself the leader, so a new leader makes two.
     claim(script.leaders().len() == 2, "somebody new leads")?;
-    let elected = script.bookmark_position();
-    let (mut second_run, _, _, joined) = play_restoring((1, 3))?;
+    let after_election = script.bookmark_position();
+    let (mut second_run, _, _, after_second_restoring) = play_restoring((1, 3))?;
     claim(second_run.leaders().is_empty(), "nobody leads")?;
-    let end = second_run.bookmark_position();
+    let second_run_end = second_run.bookmark_position();
     // Each condition belongs to one choice in `en.toml`, which is correct if the condition holds at `answered_at`. If
     // none holds, the first choice without a condition is. `Leaders(n)` means that exactly n nodes lead, and `marking`
     // highlights nodes.
     let chapters = vec![
-        Chapter::choices(&[leads(1), leads(2)]).marking(&[1, 2]).on_screen("log").at(blocked).answered_at(later),
-        Chapter::choices(&[Condition::Leaders(2)]).marking(&[2, 4]).on_screen("log").at(restored).answered_at(elected),
+        Chapter::choices(&[leads(1), leads(2)])
+            .marking(&[1, 2])
+            .on_screen("log")
+            .at(after_blocking)
+            .answered_at(after_wait),
+        Chapter::choices(&[Condition::Leaders(2)])
+            .marking(&[2, 4])
+            .on_screen("log")
+            .at(after_restoring)
+            .answered_at(after_election),
         Chapter::choices(&[Condition::Leaders(1)])
             .in_run(1)
             .marking(&[1, 3])
             .on_screen("log")
-            .at(joined)
-            .answered_at(end),
-        Chapter::text().in_run(1).on_screen("log").at(end),
+            .at(after_second_restoring)
+            .answered_at(second_run_end),
+        Chapter::text().in_run(1).on_screen("log").at(second_run_end),
     ];
     PlayedLesson::expect_safe(&[&script, &second_run], chapters)
 }

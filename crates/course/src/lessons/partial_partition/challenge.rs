@@ -6,11 +6,11 @@
 use crate::challenges::prelude::*;
 
 /// Node 1 cannot reach the leader, node 3, and misses a write.
-pub const BROKEN_LINK: &[Step] = &[ForceTimeout(3), WaitMs(1_500), Block(1, 3), Write(3, 1), WaitMs(300)];
+pub const BROKEN_LINK_SETUP: &[Step] = &[ForceTimeout(3), WaitMs(1_500), Block(1, 3), Write(3, 1), WaitMs(300)];
 
 pub fn spec() -> ChallengeSpec {
     ChallengeSpec {
-        setup: BROKEN_LINK,
+        setup: BROKEN_LINK_SETUP,
         time_limit_ms: 16_000,
         goal: vec![Steady(15)],
         failures: vec![not(leader(3))],

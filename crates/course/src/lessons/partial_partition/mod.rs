@@ -13,35 +13,46 @@ use crate::prelude::*;
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::spec).minutes(5);
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    let mut script = Script::after_setup(production_raft(|_| ()), seed, challenge::BROKEN_LINK)?;
-    let blocked = script.beat_now();
+    let mut script = Script::after_setup(production_raft(|_| ()), seed, challenge::BROKEN_LINK_SETUP)?;
+    let broken_link_beat = script.beat_now();
     claim(script.leaders() == [3] && script.commit_index(3) == 2, "node 3 commits without node 1")?;
-    let (candidate, timeout) = script.await_candidate()?;
+    let (candidate, timeout_beat) = script.await_candidate()?;
     script.run_until("the end of node 3's leadership", |script| script.leaders().is_empty())?;
     claim(
         candidate == 1 && script.term(1) == 2 && script.votes(1) == [1],
         "node 1 starts an election and gets no vote",
     )?;
     // Each call finds a decision by its node, its outcome and the rule behind it.
-    let no_vote = script.decision_after(timeout.position, 2, RejectVote, RuleName::UpToDate)?;
-    let rejection = script.decision_after(timeout.position, 2, RejectRequest, RuleName::LeaderTerm)?;
-    let deposed = script.decision_after(timeout.position, 3, StepDown, RuleName::HigherTerm)?;
+    let vote_rejection_beat = script.decision_after(timeout_beat.position, 2, RejectVote, RuleName::UpToDate)?;
+    let append_rejection_beat = script.decision_after(timeout_beat.position, 2, RejectRequest, RuleName::LeaderTerm)?;
+    let step_down_beat = script.decision_after(timeout_beat.position, 3, StepDown, RuleName::HigherTerm)?;
     // The student chooses among these causes. Only the condition of the true one holds.
     let (crash, higher_term, no_majority) =
         (tolerates_failures(0), Condition::Term { node: 2, from: 2 }, Condition::NoMajority);
     let chapters = vec![
-        Chapter::text().on_screen("log").opening_beats(&[blocked.clone(), blocked.marking(&[1]), blocked.clone()]),
+        Chapter::text().on_screen("log").opening_beats(&[
+            broken_link_beat.clone(),
+            broken_link_beat.marking_nodes(&[1]),
+            broken_link_beat.clone(),
+        ]),
         // Asks whether node 3 will remain the leader.
         Chapter::choices(&[leads(3)])
             .on_screen("log")
-            .opening_beats(&[blocked.marking(&[1, 3]), blocked.marking_entry(&[2, 3], 2)])
-            .answer_beats(&[timeout.clone(), no_vote.clone(), deposed.clone()]),
+            .opening_beats(&[
+                broken_link_beat.marking_nodes(&[1, 3]),
+                broken_link_beat.marking_nodes_at_index(&[2, 3], 2),
+            ])
+            .answer_beats(&[timeout_beat.clone(), vote_rejection_beat.clone(), step_down_beat.clone()]),
         Chapter::choices(&[crash, higher_term, no_majority])
             .on_screen("log")
-            .opening_beats(&[timeout])
-            .answer_beats(&[no_vote.marking(&[2]), rejection.pausing(), deposed.clone()])
+            .opening_beats(&[timeout_beat])
+            .answer_beats(&[
+                vote_rejection_beat.marking_nodes(&[2]),
+                append_rejection_beat.with_playback_pause(),
+                step_down_beat.clone(),
+            ])
             .use_as_thumbnail(),
-        Chapter::text().on_screen("log").opening_beats(&[deposed.marking(&[1, 3])]),
+        Chapter::text().on_screen("log").opening_beats(&[step_down_beat.marking_nodes(&[1, 3])]),
     ];
     PlayedLesson::expect_safe(&[&script], chapters)
 }

@@ -22,38 +22,40 @@ fn isolate_node_3(seed: u64, has_pre_vote: bool) -> Result<(Script, [Beat; 3]), 
     script.await_all_messages();
     script.partition(&[&[1, 2], &[3]]);
     script.write(1, 1);
-    let isolated = script.beat_now().marking(&[3]);
+    let isolation_beat = script.beat_now().marking_nodes(&[3]);
     let end_us = script.session.playhead_us() + 20_000_000;
     script.run_until("node 3's timeout", |script| script.role(3) != Some(RoleKind::Follower))?;
-    let timeout = script.beat_now().marking(&[3]);
+    let timeout_beat = script.beat_now().marking_nodes(&[3]);
     script.wait_ms((end_us - script.session.playhead_us()) / 1_000);
     claim(script.leaders() == [1] && script.term(1) == 1, "node 1 still leads term 1")?;
-    let end = script.beat_now().marking(&[3]);
+    let isolation_end_beat = script.beat_now().marking_nodes(&[3]);
     script.idle_briefly();
     script.heal();
-    Ok((script, [isolated, timeout, end]))
+    Ok((script, [isolation_beat, timeout_beat, isolation_end_beat]))
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    let (mut script, [isolated, _, end]) = isolate_node_3(seed, false)?;
+    let (mut script, [isolation_beat, _, isolation_end_beat]) = isolate_node_3(seed, false)?;
     claim(script.term(3) >= 7, "node 3's term has risen")?;
-    let healed = script.beat_now();
+    let heal_beat = script.beat_now();
     script.run_until("the end of node 1's leadership", |script| script.role(1) != Some(RoleKind::Leader))?;
-    let deposed = script.decision_after(healed.position, 1, StepDown, RuleName::HigherTerm)?;
-    let chapter_1 = Chapter::choices(&[leads(1)]).opening_beats(&[isolated, end, healed]).answer_beats(&[deposed]);
+    let step_down_beat = script.decision_after(heal_beat.position, 1, StepDown, RuleName::HigherTerm)?;
+    let chapter_1 = Chapter::choices(&[leads(1)])
+        .opening_beats(&[isolation_beat, isolation_end_beat, heal_beat])
+        .answer_beats(&[step_down_beat]);
 
-    let (mut with_pre_vote, [_, timeout, _]) = isolate_node_3(seed, true)?;
-    let healed = with_pre_vote.beat_now().marking(&[3]);
-    with_pre_vote.run_until("node 3's return", |script| script.role(3) == Some(RoleKind::Follower))?;
-    let following = with_pre_vote.beat_now().marking(&[3]);
-    with_pre_vote.await_all_messages();
+    let (mut pre_vote_run, [_, timeout_beat, _]) = isolate_node_3(seed, true)?;
+    let heal_beat = pre_vote_run.beat_now().marking_nodes(&[3]);
+    pre_vote_run.run_until("node 3's return", |script| script.role(3) == Some(RoleKind::Follower))?;
+    let rejoin_beat = pre_vote_run.beat_now().marking_nodes(&[3]);
+    pre_vote_run.await_all_messages();
     claim(
-        with_pre_vote.leaders() == [1] && with_pre_vote.nodes().all(|node| with_pre_vote.term(node) == 1),
+        pre_vote_run.leaders() == [1] && pre_vote_run.nodes().all(|node| pre_vote_run.term(node) == 1),
         "term 1 continues",
     )?;
     let chapter_2 = Chapter::choices(&[leads(1)])
         .in_run(1)
-        .opening_beats(&[timeout, healed])
-        .answer_beats(&[following, with_pre_vote.beat_now().marking(&[1])]);
-    PlayedLesson::expect_safe(&[&script, &with_pre_vote], vec![chapter_1, chapter_2])
+        .opening_beats(&[timeout_beat, heal_beat])
+        .answer_beats(&[rejoin_beat, pre_vote_run.beat_now().marking_nodes(&[1])]);
+    PlayedLesson::expect_safe(&[&script, &pre_vote_run], vec![chapter_1, chapter_2])
 }

@@ -18,9 +18,9 @@ use raftwerk::sim::{NetworkMessage, ReplyStatus};
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Clients, play, challenge::spec).minutes(5);
 
 /// Node 2 is the leader, and a client has just sent x = 1 to node 1.
-fn misdirected(seed: u64) -> Script {
+fn misdirected_write(seed: u64) -> Script {
     let mut script = Script::new(3, seed, Timeouts::Forced)
-        .configure(|raft| (raft.reads, raft.rules.check_quorum) = (Reads::Lease, true));
+        .configure(|settings| (settings.reads, settings.rules.check_quorum) = (Reads::Lease, true));
     script.force_timeout(2);
     script.await_all_messages();
     script.add_client(Writes::Set);
@@ -29,7 +29,7 @@ fn misdirected(seed: u64) -> Script {
 }
 
 /// The response that is in flight to the client.
-fn response(script: &Script) -> Option<ReplyStatus> {
+fn response_in_flight(script: &Script) -> Option<ReplyStatus> {
     script.session.sim().flights().find_map(|(_, flight)| match flight.message {
         NetworkMessage::Reply(reply) => Some(reply.says),
         NetworkMessage::Ask(_) | NetworkMessage::Peer(_) => None,
@@ -39,19 +39,19 @@ fn response(script: &Script) -> Option<ReplyStatus> {
 /// Renews node 2's lease, then isolates node 2 together with the client. Returns both moments.
 fn isolate_leader(script: &mut Script) -> [Beat; 2] {
     script.await_heartbeat_round();
-    let renewed = script.beat_now().marking(&[2]);
+    let renewal_beat = script.beat_now().marking_nodes(&[2]);
     script.partition(&[&[2], &[1, 3]]);
-    [renewed, script.beat_now().marking(&[2])]
+    [renewal_beat, script.beat_now().marking_nodes(&[2])]
 }
 
 /// Sends a read to node 2. Returns that moment, and the value with which node 2 responds at once, if it does.
-fn read(script: &mut Script) -> Result<(Beat, Option<u64>), String> {
+fn read_from_node_2(script: &mut Script) -> Result<(Beat, Option<u64>), String> {
     script.client_read();
-    let sent = script.beat_now().marking_client(1);
+    let request_beat = script.beat_now().marking_client(1);
     script.await_delivery(CLIENT, 2)?;
-    match response(script) {
-        Some(ReplyStatus::Answered { value: Some(value), .. }) => Ok((sent, Some(value))),
-        None => Ok((sent, None)),
+    match response_in_flight(script) {
+        Some(ReplyStatus::Answered { value: Some(value), .. }) => Ok((request_beat, Some(value))),
+        None => Ok((request_beat, None)),
         Some(other) => Err(format!("the response is a value, not {other:?}")),
     }
 }
@@ -62,85 +62,89 @@ fn await_response(script: &mut Script) -> Result<Beat, String> {
 }
 
 /// The second run and its chapter. Node 2's clock runs at 50%, so its lease outlasts the election of node 3.
-fn with_slow_clock(seed: u64) -> Result<(Script, Chapter), String> {
-    let mut script = misdirected(seed);
+fn play_slow_clock(seed: u64) -> Result<(Script, Chapter), String> {
+    let mut script = misdirected_write(seed);
     await_response(&mut script)?;
     isolate_leader(&mut script);
     script.set_clock_rate(2, 50);
-    let slowed = script.beat_now().marking(&[2]);
+    let slow_clock_beat = script.beat_now().marking_nodes(&[2]);
     script.await_timeout(3)?;
     script.await_all_messages();
     claim(script.leaders() == [2, 3], "node 3 is elected")?;
     script.write(3, 2);
     script.await_all_messages();
-    let replaced = script.beat_now().marking_entry(&[3], 2);
+    let new_write_beat = script.beat_now().marking_nodes_at_index(&[3], 2);
     script.idle_briefly();
-    let (sent, value) = read(&mut script)?;
+    let (request_beat, value) = read_from_node_2(&mut script)?;
     claim(script.value_of_x(3) == Some(2) && value == Some(1), "node 2 returns a stale value")?;
-    let answer = [script.beat_now().marking(&[2]), await_response(&mut script)?];
+    let answer_beats = [script.beat_now().marking_nodes(&[2]), await_response(&mut script)?];
     claim(script.violates(Property::LinearizableReads), "the read is not linearizable")?;
     let chapter = Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
         .in_run(1)
         .on_screen("receipts lease machine clock")
-        .opening_beats(&[slowed, replaced, sent])
-        .answer_beats(&answer);
+        .opening_beats(&[slow_clock_beat, new_write_beat, request_beat])
+        .answer_beats(&answer_beats);
     Ok((script, chapter))
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    let mut script = misdirected(seed);
-    let sent = script.beat_now();
+    let mut script = misdirected_write(seed);
+    let request_beat = script.beat_now();
     script.run_until("a redirect to node 2", |script| {
-        response(script) == Some(ReplyStatus::Declined { leader: Some(id(2)) })
+        response_in_flight(script) == Some(ReplyStatus::Declined { leader: Some(id(2)) })
     })?;
     // The redirect is still in flight, so the client still takes node 1 for the leader.
     claim(script.log(1).is_empty() && script.session.sim().clients()[0].believes() == id(1), "node 1 appends nothing")?;
     let mut chapters = vec![
         Chapter::choices(&[Condition::Entries { node: 1, count: 1 }])
             .on_screen("receipts client log")
-            .opening_beats(&[sent.marking(&[2]), sent.marking_client(1)])
-            .answer_beats(&[script.beat_now().marking(&[1])]),
+            .opening_beats(&[request_beat.marking_nodes(&[2]), request_beat.marking_client(1)])
+            .answer_beats(&[script.beat_now().marking_nodes(&[1])]),
     ];
 
-    let retried = await_response(&mut script)?;
-    let [renewed, isolated] = isolate_leader(&mut script);
+    let retry_beat = await_response(&mut script)?;
+    let [renewal_beat, isolation_beat] = isolate_leader(&mut script);
     let renewed_us = script.session.playhead_us();
     chapters.push(Chapter::text().on_screen("receipts lease log").opening_beats(&[
-        retried.clone(),
-        retried.marking(&[2]),
-        renewed,
+        retry_beat.clone(),
+        retry_beat.marking_nodes(&[2]),
+        renewal_beat,
     ]));
 
-    let (_, value) = read(&mut script)?;
+    let (_, value) = read_from_node_2(&mut script)?;
     claim(value == Some(1), "node 2 serves the read without its followers")?;
     chapters.push(
         Chapter::text()
             .on_screen("receipts lease machine")
-            .opening_beats(&[isolated, await_response(&mut script)?])
+            .opening_beats(&[isolation_beat, await_response(&mut script)?])
             .use_as_thumbnail(),
     );
 
     script.force_timeout(3);
-    let candidate = script.beat_now();
+    let candidacy_beat = script.beat_now();
     script.await_delivery(3, 1)?;
     claim(script.has_noted(Note::Ignored { from: id(3), term: 2 }), "node 1 ignores the RequestVote")?;
     chapters.push(
         Chapter::choices(&[leads(3)])
             .on_screen("receipts lease")
-            .opening_beats(&[candidate.marking(&[3]), candidate.marking(&[1, 3])])
-            .answer_beats(&[script.decision_after(candidate.position, 1, RejectVote, RuleName::LeaderContact)?]),
+            .opening_beats(&[candidacy_beat.marking_nodes(&[3]), candidacy_beat.marking_nodes(&[1, 3])])
+            .answer_beats(&[script.decision_after(candidacy_beat.position, 1, RejectVote, RuleName::LeaderContact)?]),
     );
 
     // 19 s after its renewal, the lease has expired, but the shortest election timeout of 20 s has not.
     script.wait_ms(19_000 - (script.session.playhead_us() - renewed_us) / 1_000);
-    let (sent, value) = read(&mut script)?;
+    let (request_beat, value) = read_from_node_2(&mut script)?;
     claim(
         value.is_none() && script.leaders() == [2] && script.is_safe(),
         "the lease expires before a new leader is elected",
     )?;
-    chapters.push(Chapter::text().on_screen("receipts lease").opening_beats(&[sent, script.beat_now().marking(&[2])]));
+    chapters.push(
+        Chapter::text()
+            .on_screen("receipts lease")
+            .opening_beats(&[request_beat, script.beat_now().marking_nodes(&[2])]),
+    );
 
-    let (slow, stale) = with_slow_clock(seed)?;
-    chapters.push(stale);
-    PlayedLesson::expect_violation(&[&script, &slow], chapters)
+    let (slow_clock_script, stale_read_chapter) = play_slow_clock(seed)?;
+    chapters.push(stale_read_chapter);
+    PlayedLesson::expect_violation(&[&script, &slow_clock_script], chapters)
 }

@@ -24,49 +24,52 @@ fn with_failed_controller(seed: u64) -> Result<Script, String> {
 
 /// Asks the leader for a change, and runs until it has appended it. Returns the number of its record, from 1.
 fn append_change(script: &mut Script, change: MemberChange, node: u8) -> Result<u64, String> {
-    let length = script.log(1).len();
+    let old_log_length = script.log(1).len();
     script.change_members(1, change, &[node]);
-    script.run_until("the record of the change", |script| script.log(1).len() > length)?;
+    script.run_until("the record of the change", |script| script.log(1).len() > old_log_length)?;
     Ok(script.log(1).len() as u64)
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Chapters 1 and 2 ask how many more failures the quorum tolerates. The condition that holds is the right answer.
-    let spare_voters = [tolerates_failures(0), tolerates_failures(1)];
+    let tolerance_choices = [tolerates_failures(0), tolerates_failures(1)];
     let mut script = with_failed_controller(seed)?;
-    let failed = script.beat_now();
-    let chapter_1 = Chapter::choices(&spare_voters)
+    let failure_beat = script.beat_now();
+    let chapter_1 = Chapter::choices(&tolerance_choices)
         .on_screen("membership log")
-        .opening_beats(&[failed.marking(&[3]), failed.marking(&[4])])
-        .answer_beats(&[failed.marking(&[1, 2])]);
+        .opening_beats(&[failure_beat.marking_nodes(&[3]), failure_beat.marking_nodes(&[4])])
+        .answer_beats(&[failure_beat.marking_nodes(&[1, 2])]);
 
     script.wait_ms(340);
-    let index = append_change(&mut script, MemberChange::Add, 4)?;
-    script.run_until("the commit of the change", |script| script.commit_index(1) >= index)?;
-    let added = script.beat_now();
-    let chapter_2 = Chapter::choices(&spare_voters)
+    let change_index = append_change(&mut script, MemberChange::Add, 4)?;
+    script.run_until("the commit of the change", |script| script.commit_index(1) >= change_index)?;
+    let voter_added_beat = script.beat_now();
+    let chapter_2 = Chapter::choices(&tolerance_choices)
         .on_screen("voters log")
-        .opening_beats(&[added.marking_entry(&[1, 2, 4], index), added.marking(&[1, 2, 3, 4])])
-        .answer_beats(&[added.marking(&[1, 2, 4])])
+        .opening_beats(&[
+            voter_added_beat.marking_nodes_at_index(&[1, 2, 4], change_index),
+            voter_added_beat.marking_nodes(&[1, 2, 3, 4]),
+        ])
+        .answer_beats(&[voter_added_beat.marking_nodes(&[1, 2, 4])])
         .use_as_thumbnail();
 
     script.wait_ms(320);
-    let start = script.bookmark_position();
-    let index = append_change(&mut script, MemberChange::Remove, 3)?;
-    script.run_until("the commit of the change", |script| script.commit_index(1) >= index)?;
+    let task_position = script.bookmark_position();
+    let change_index = append_change(&mut script, MemberChange::Remove, 3)?;
+    script.run_until("the commit of the change", |script| script.commit_index(1) >= change_index)?;
     claim(script.leaders() == [1], "node 1 has led throughout")?;
     let chapter_3 = Chapter::task(&[tolerates_failures(1), Condition::Leaders(1)])
         .on_screen("voters log")
-        .at(start)
+        .at(task_position)
         .answered_at(script.bookmark_position());
 
-    let mut overlapping = with_failed_controller(seed)?;
-    let index = append_change(&mut overlapping, MemberChange::Add, 4)?;
-    let appended = overlapping.beat_now().marking_entry(&[1], index);
-    overlapping.change_members(1, MemberChange::Remove, &[3]);
+    let mut overlap_script = with_failed_controller(seed)?;
+    let change_index = append_change(&mut overlap_script, MemberChange::Add, 4)?;
+    let append_beat = overlap_script.beat_now().marking_nodes_at_index(&[1], change_index);
+    overlap_script.change_members(1, MemberChange::Remove, &[3]);
     let chapter_4 = Chapter::text()
         .in_run(1)
         .on_screen("voters log")
-        .opening_beats(&[appended, overlapping.beat_at_rejected_change(1)?]);
-    PlayedLesson::expect_safe(&[&script, &overlapping], vec![chapter_1, chapter_2, chapter_3, chapter_4])
+        .opening_beats(&[append_beat, overlap_script.beat_at_rejected_change(1)?]);
+    PlayedLesson::expect_safe(&[&script, &overlap_script], vec![chapter_1, chapter_2, chapter_3, chapter_4])
 }

@@ -15,45 +15,45 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::sp
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut script =
-        Script::after_setup(production_raft(|raft| raft.rules.pre_vote = true), seed, challenge::OLD_BACKUP)?;
-    let stored = script.beat_now();
+        Script::after_setup(production_raft(|raft| raft.rules.pre_vote = true), seed, challenge::OLD_BACKUP_SETUP)?;
+    let commit_beat = script.beat_now();
     script.idle_briefly();
     claim(
         script.commit_index(1) == 2 && script.log(2).len() == 2 && script.log(3).len() == 1,
         "nodes 1 and 2 commit x = 7",
     )?;
-    let (partition, restore) = challenge::RESTORE.split_at(1);
-    script.perform_steps(partition)?;
-    let isolated = script.beat_now();
-    script.perform_steps(restore)?;
-    let restored = script.beat_now();
+    let (partition_steps, restore_steps) = challenge::RESTORE_STEPS.split_at(1);
+    script.perform_steps(partition_steps)?;
+    let partition_beat = script.beat_now();
+    script.perform_steps(restore_steps)?;
+    let restore_beat = script.beat_now();
     script.run_until("an election", |script| script.leaders().len() == 2)?;
-    let vote = script.last_decision_after(restored.position, ANY_NODE, GrantVote, RuleName::UpToDate)?;
-    let won = script.beat_now();
-    let (two_leaders, no_quorum, crash) = (Condition::Leaders(2), Condition::NoMajority, tolerates_failures(0));
+    let vote_beat = script.last_decision_after(restore_beat.position, ANY_NODE, GrantVote, RuleName::UpToDate)?;
+    let win_beat = script.beat_now();
+    let (two_leaders, no_quorum, one_node_down) = (Condition::Leaders(2), Condition::NoMajority, tolerates_failures(0));
     let chapters = vec![
         Chapter::text().on_screen("entry-2 partition").opening_beats(&[
-            stored.clone(),
-            stored.clone(),
-            stored.marking_entry(&[1, 2], 2),
+            commit_beat.clone(),
+            commit_beat.clone(),
+            commit_beat.marking_nodes_at_index(&[1, 2], 2),
         ]),
         // Will a safety property be violated? "Yes" is correct if this condition holds at the answer.
         Chapter::choices(&[SAFETY_VIOLATED])
             .on_screen("log")
-            .opening_beats(&[isolated.marking(&[1]), restored.marking(&[2])])
-            .answer_beats(&[vote.pausing(), won.marking_entry(&script.leaders(), 2)]),
+            .opening_beats(&[partition_beat.marking_nodes(&[1]), restore_beat.marking_nodes(&[2])])
+            .answer_beats(&[vote_beat.with_playback_pause(), win_beat.marking_nodes_at_index(&script.leaders(), 2)]),
         // The student chooses the cause. The right one is that node 2 forgot the entry. No condition expresses that, so
         // `two_leaders`, which holds here, marks that choice as correct.
-        Chapter::choices(&[two_leaders, no_quorum, crash])
+        Chapter::choices(&[two_leaders, no_quorum, one_node_down])
             .on_screen("log")
-            .opening_beats(&[stored.marking(&[1, 2]), stored.marking(&[2])])
+            .opening_beats(&[commit_beat.marking_nodes(&[1, 2]), commit_beat.marking_nodes(&[2])])
             .answer_beats(&[
-                stored.marking_entry(&[2], 2),
-                restored.marking_entry(&[2], 2).pausing(),
-                won.marking(&script.leaders()[1..]),
+                commit_beat.marking_nodes_at_index(&[2], 2),
+                restore_beat.marking_nodes_at_index(&[2], 2).with_playback_pause(),
+                win_beat.marking_nodes(&script.leaders()[1..]),
             ])
             .use_as_thumbnail(),
-        Chapter::text().on_screen("log").opening_beats(&[won.marking(&[2])]),
+        Chapter::text().on_screen("log").opening_beats(&[win_beat.marking_nodes(&[2])]),
     ];
     PlayedLesson::expect_violation(&[&script], chapters)
 }

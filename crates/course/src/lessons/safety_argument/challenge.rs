@@ -8,24 +8,24 @@
 
 use crate::challenges::prelude::*;
 use crate::script::Script;
-use raftwerk::lesson::majorities::VALUE;
+use raftwerk::lesson::majorities::ENTRY_VALUE;
 
 /// The starting state of one attempt to elect a leader that lacks x = 7.
 pub struct Attack {
     /// The term of each entry in node 5's initial log.
-    log_of_5: &'static [u32],
+    node_5_log: &'static [u32],
     /// The steps of the setup, in groups that the attacks share.
-    phases: &'static [&'static [Step]],
+    setup_phases: &'static [&'static [Step]],
 }
 
 const ELECTION: &[Step] = &[WaitMs(10), ForceTimeout(1), WaitMs(1_000)];
 /// Node 1 writes x = 7, and its requests to nodes 4 and 5 are lost.
-const WRITE: &[Step] = &[Write(1, VALUE), WaitMs(1), DropMessage(1, 4), DropMessage(1, 5)];
+const WRITE: &[Step] = &[Write(1, ENTRY_VALUE), WaitMs(1), DropMessage(1, 4), DropMessage(1, 5)];
 const SETTLE: &[Step] = &[WaitMs(1_000)];
 
 pub const EARLY_VOTE: Attack = Attack {
-    log_of_5: &[1],
-    phases: &[
+    node_5_log: &[1],
+    setup_phases: &[
         ELECTION,
         WRITE,
         &[Hold(1, 3)],
@@ -36,11 +36,11 @@ pub const EARLY_VOTE: Attack = Attack {
     ],
 };
 pub const CRASH: Attack =
-    Attack { log_of_5: &[1], phases: &[ELECTION, WRITE, SETTLE, &[Crash(1), Crash(2), Crash(3)]] };
+    Attack { node_5_log: &[1], setup_phases: &[ELECTION, WRITE, SETTLE, &[Crash(1), Crash(2), Crash(3)]] };
 pub const LONGER_LOG: Attack =
-    Attack { log_of_5: &[1, 1, 1, 1], phases: &[ELECTION, WRITE, SETTLE, &[Crash(1), Crash(2)]] };
-pub const SAME_TERM: Attack = Attack { log_of_5: &[1], phases: &[ELECTION, WRITE, SETTLE] };
-pub const LATER_TERM: Attack = Attack { log_of_5: &[1], phases: &[ELECTION, WRITE, SETTLE, &[Crash(1)]] };
+    Attack { node_5_log: &[1, 1, 1, 1], setup_phases: &[ELECTION, WRITE, SETTLE, &[Crash(1), Crash(2)]] };
+pub const SAME_TERM: Attack = Attack { node_5_log: &[1], setup_phases: &[ELECTION, WRITE, SETTLE] };
+pub const LATER_TERM: Attack = Attack { node_5_log: &[1], setup_phases: &[ELECTION, WRITE, SETTLE, &[Crash(1)]] };
 
 impl Attack {
     /// Nothing happens by itself, not even a heartbeat, and the leader does not wait for responses.
@@ -50,11 +50,11 @@ impl Attack {
             raft.off.set_pipelining(true);
         });
         // All nodes start in term 1, with index 1 committed.
-        run.starts = [&[1], &[1], &[1], &[1], self.log_of_5].map(|log| initial_state(log, 1, 1)).into();
+        run.starts = [&[1], &[1], &[1], &[1], self.node_5_log].map(|log| initial_state(log, 1, 1)).into();
         // Record the command that gives the initial entries distinct values, so that each attempt replays it.
-        let mut numbered = Script::from_run(run.clone());
-        numbered.assign_entry_values();
-        run.commands = numbered.session.run().commands;
+        let mut script = Script::from_run(run.clone());
+        script.assign_entry_values();
+        run.commands = script.session.run().commands;
         run
     }
 
@@ -68,7 +68,7 @@ impl Attack {
     }
 
     pub fn setup(&self) -> &'static [Step] {
-        self.phases.concat().leak()
+        self.setup_phases.concat().leak()
     }
 
     fn spec(&self, tools: &'static [Tool], goal: Vec<Check>, solution: &'static [Step]) -> ChallengeSpec {
@@ -81,7 +81,7 @@ fn refusal(rule: RuleName) -> Check {
     Refusal(rule.as_str().to_owned())
 }
 
-const CANDIDATE: Check = Is(Role { node: 5, role: RoleKind::Candidate });
+const NODE_5_IS_CANDIDATE: Check = Is(Role { node: 5, role: RoleKind::Candidate });
 
 /// Node 3 has voted before x = 7 reaches it. It then rejects the old leader's request.
 pub fn early_vote() -> ChallengeSpec {
@@ -93,7 +93,7 @@ pub fn early_vote() -> ChallengeSpec {
 
 /// Every node with x = 7 has crashed. Node 3 restarts with the entry, and refuses its vote.
 pub fn crash() -> ChallengeSpec {
-    let goal = vec![not(Down(3)), CANDIDATE, refusal(RuleName::UpToDate)];
+    let goal = vec![not(Down(3)), NODE_5_IS_CANDIDATE, refusal(RuleName::UpToDate)];
     ChallengeSpec {
         failures: vec![leader(ANY_NODE)],
         ..CRASH.spec(&[Tool::Restart, Tool::Timeout], goal, &[Restart(3), ForceTimeout(5)])
@@ -102,7 +102,7 @@ pub fn crash() -> ChallengeSpec {
 
 /// Node 5 has a longer log, but it ends in an earlier term.
 pub fn longer_log() -> ChallengeSpec {
-    let goal = vec![CANDIDATE, refusal(RuleName::UpToDate)];
+    let goal = vec![NODE_5_IS_CANDIDATE, refusal(RuleName::UpToDate)];
     ChallengeSpec { failures: vec![leader(ANY_NODE)], ..LONGER_LOG.spec(&[Tool::Timeout], goal, &[ForceTimeout(5)]) }
 }
 

@@ -18,7 +18,7 @@ use raftwerk::sim::FlightName;
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Rules, play, challenge::spec).minutes(12);
 
 /// The run at the start of an attack's exercise.
-fn prepared(attack: &Attack, seed: u64) -> Result<Script, String> {
+fn prepare_attack(attack: &Attack, seed: u64) -> Result<Script, String> {
     let mut script = attack.script(seed);
     script.perform_steps(attack.setup())?;
     Ok(script)
@@ -34,7 +34,7 @@ fn with_delayed_heartbeat(seed: u64) -> Result<(Script, FlightName), String> {
     script.await_all_messages();
     // Node 1 appends x = 7, and its requests to nodes 4 and 5 are lost.
     script.perform_steps(&[
-        Write(1, majorities::VALUE),
+        Write(1, majorities::ENTRY_VALUE),
         WaitMs(1),
         DropMessage(1, 4),
         DropMessage(1, 5),
@@ -46,108 +46,151 @@ fn with_delayed_heartbeat(seed: u64) -> Result<(Script, FlightName), String> {
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     // The student first selects the majority that stores x = 7, and then the one that votes. The page replaces this run
     // with one built from those choices.
-    let choosing = Script { session: majorities::cluster(seed).ok_or("the cluster is invalid")? };
-    let start = choosing.session.position();
+    let majorities_script = Script { session: majorities::cluster(seed).ok_or("the cluster is invalid")? };
+    let start_position = majorities_script.session.position();
     let mut chapters = vec![
-        Chapter::pick_majority(Group::Holders).on_screen("log").at(start),
-        Chapter::pick_majority(Group::Voters).on_screen("log").at(start),
+        Chapter::pick_majority(Group::Holders).on_screen("log").at(start_position),
+        Chapter::pick_majority(Group::Voters).on_screen("log").at(start_position),
     ];
 
     // Node 3 votes for node 5 before the entry reaches it.
-    let early = prepared(&challenge::EARLY_VOTE, seed)?;
-    let written = early.decision_after(RUN_START, 2, Append, RuleName::Consistency)?;
-    let vote = early.decision_after(written.position, 3, GrantVote, RuleName::UpToDate)?;
-    let ready = early.beat_now();
-    claim(early.leaders() == [1, 5] && early.log(3) == [1], "node 5 has won without the entry")?;
+    let early_vote_script = prepare_attack(&challenge::EARLY_VOTE, seed)?;
+    let append_beat = early_vote_script.decision_after(RUN_START, 2, Append, RuleName::Consistency)?;
+    let vote_beat = early_vote_script.decision_after(append_beat.position, 3, GrantVote, RuleName::UpToDate)?;
+    let setup_beat = early_vote_script.beat_now();
+    claim(
+        early_vote_script.leaders() == [1, 5] && early_vote_script.log(3) == [1],
+        "node 5 has won without the entry",
+    )?;
     chapters.push(
         Chapter::text()
             .in_run(1)
             .on_screen("entry-2 held without-refuse_old_term")
-            .opening_beats(&[written.marking(&[3]), vote.pausing(), ready.marking_entry(&[1, 2], 2)])
+            .opening_beats(&[
+                append_beat.marking_nodes(&[3]),
+                vote_beat.with_playback_pause(),
+                setup_beat.marking_nodes_at_index(&[1, 2], 2),
+            ])
             .exercise(challenge::early_vote),
     );
 
     // Node 3 stores the entry, and the student tries to make it forget that in a crash.
-    let crashed = prepared(&challenge::CRASH, seed)?;
-    let commit = crashed.decision_after(RUN_START, 1, Commit, RuleName::OwnTerm)?;
+    let crash_script = prepare_attack(&challenge::CRASH, seed)?;
+    let commit_beat = crash_script.decision_after(RUN_START, 1, Commit, RuleName::OwnTerm)?;
     chapters.push(
         Chapter::text()
             .in_run(2)
             .on_screen("entry-2 without-entries_on_disk")
-            .opening_beats(&[commit.clone(), commit.marking_entry(&[3], 2), crashed.beat_now().marking(&[3])])
+            .opening_beats(&[
+                commit_beat.clone(),
+                commit_beat.marking_nodes_at_index(&[3], 2),
+                crash_script.beat_now().marking_nodes(&[3]),
+            ])
             .exercise(challenge::crash),
     );
 
     // An old heartbeat reaches node 3. The question is whether node 3 keeps the entry.
-    let (mut delayed, heartbeat) = with_delayed_heartbeat(seed)?;
-    let waiting = delayed.beat_now();
-    claim(delayed.commit_index(1) == 2 && delayed.log(3) == [1, 2], "x = 7 is committed with node 3")?;
-    delayed.release(heartbeat);
-    delayed.await_delivery(1, 3)?;
-    claim(delayed.session.sim().flights().any(|(key, _)| key.from == id(3)), "node 3 responds to the old request")?;
-    let opening = [waiting.marking_entry(&[3], 2), waiting.marking(&[1, 3])];
+    let (mut heartbeat_script, heartbeat) = with_delayed_heartbeat(seed)?;
+    let held_beat = heartbeat_script.beat_now();
+    claim(
+        heartbeat_script.commit_index(1) == 2 && heartbeat_script.log(3) == [1, 2],
+        "x = 7 is committed with node 3",
+    )?;
+    heartbeat_script.release(heartbeat);
+    heartbeat_script.await_delivery(1, 3)?;
+    claim(
+        heartbeat_script.session.sim().flights().any(|(key, _)| key.from == id(3)),
+        "node 3 responds to the old request",
+    )?;
+    let opening_beats = [held_beat.marking_nodes_at_index(&[3], 2), held_beat.marking_nodes(&[1, 3])];
     chapters.push(
         Chapter::choices(&[Condition::EntryTerm { node: 3, offset: 1, term: 2 }])
             .in_run(3)
             .on_screen("entry-2 <held without-cut_at_conflict")
-            .opening_beats(&opening)
-            .answer_beats(&[delayed.beat_now().marking_entry(&[3], 2)]),
+            .opening_beats(&opening_beats)
+            .answer_beats(&[heartbeat_script.beat_now().marking_nodes_at_index(&[3], 2)]),
     );
 
-    let longer = prepared(&challenge::LONGER_LOG, seed)?;
-    let ready = longer.beat_now();
-    claim(longer.log(5) == [1, 1, 1, 1] && longer.commit_index(1) == 2, "node 5 has a longer log of an earlier term")?;
+    let longer_log_script = prepare_attack(&challenge::LONGER_LOG, seed)?;
+    let setup_beat = longer_log_script.beat_now();
+    claim(
+        longer_log_script.log(5) == [1, 1, 1, 1] && longer_log_script.commit_index(1) == 2,
+        "node 5 has a longer log of an earlier term",
+    )?;
     chapters.push(
         Chapter::text()
             .in_run(4)
             .on_screen("entry-2 entry-4 without-compare_logs")
-            .opening_beats(&[ready.marking_entry(&[3], 2), ready.marking(&[5]), ready.marking_entry(&[5], 4)])
+            .opening_beats(&[
+                setup_beat.marking_nodes_at_index(&[3], 2),
+                setup_beat.marking_nodes(&[5]),
+                setup_beat.marking_nodes_at_index(&[5], 4),
+            ])
             .exercise(challenge::longer_log)
             .use_as_thumbnail(),
     );
 
-    let same_term = prepared(&challenge::SAME_TERM, seed)?;
-    let ready = same_term.beat_now();
+    let same_term_script = prepare_attack(&challenge::SAME_TERM, seed)?;
+    let setup_beat = same_term_script.beat_now();
     claim(
-        same_term.log(5) == [1] && same_term.next_and_match_index(1, 5) == Some((3, 1)),
+        same_term_script.log(5) == [1] && same_term_script.next_and_match_index(1, 5) == Some((3, 1)),
         "the leader would skip index 2",
     )?;
     chapters.push(
         Chapter::text()
             .in_run(5)
             .on_screen("entry-2 without-check_prev")
-            .opening_beats(&[ready.marking_entry(&[3], 2), ready.marking(&[1]), ready.marking_entry(&[5], 2)])
+            .opening_beats(&[
+                setup_beat.marking_nodes_at_index(&[3], 2),
+                setup_beat.marking_nodes(&[1]),
+                setup_beat.marking_nodes_at_index(&[5], 2),
+            ])
             .exercise(challenge::same_term),
     );
 
-    let mut later = prepared(&challenge::LATER_TERM, seed)?;
-    let ready = later.beat_now();
+    let mut later_term_script = prepare_attack(&challenge::LATER_TERM, seed)?;
+    let setup_beat = later_term_script.beat_now();
     chapters.push(
         Chapter::text()
             .in_run(6)
             .on_screen("entry-2 without-check_prev")
-            .opening_beats(&[ready.marking(&[5]), ready.marking(&[]), ready.marking(&[1])])
+            .opening_beats(&[
+                setup_beat.marking_nodes(&[5]),
+                setup_beat.marking_nodes(&[]),
+                setup_beat.marking_nodes(&[1]),
+            ])
             .exercise(challenge::later_term),
     );
     // For the conclusion, node 3 is elected and writes x = 8.
-    later.force_timeout(3);
-    later.await_all_messages();
-    later.write(3, 8);
-    later.await_all_messages();
-    later.await_heartbeat_round();
-    let end = later.beat_now();
-    claim((2..=5).all(|node| later.value_of_x(node) == Some(8)), "the state machines agree")?;
-    claim((2..=5).all(|node| later.log(node) == [1, 2, 3]), "every running node has x = 7")?;
+    later_term_script.force_timeout(3);
+    later_term_script.await_all_messages();
+    later_term_script.write(3, 8);
+    later_term_script.await_all_messages();
+    later_term_script.await_heartbeat_round();
+    let final_beat = later_term_script.beat_now();
+    claim((2..=5).all(|node| later_term_script.value_of_x(node) == Some(8)), "the state machines agree")?;
+    claim((2..=5).all(|node| later_term_script.log(node) == [1, 2, 3]), "every running node has x = 7")?;
     chapters.push(Chapter::text().in_run(6).on_screen("entry-1 entry-2 machine without-count_own_term").opening_beats(
         &[
-            end.marking_entry(&[2, 3, 4, 5], 2),
-            end.marking(&[]).pausing(),
-            end.marking_entry(&[2, 3, 4, 5], 1),
-            end.marking(&[]),
-            end.marking(&[2, 3, 4, 5]),
+            final_beat.marking_nodes_at_index(&[2, 3, 4, 5], 2),
+            final_beat.marking_nodes(&[]).with_playback_pause(),
+            final_beat.marking_nodes_at_index(&[2, 3, 4, 5], 1),
+            final_beat.marking_nodes(&[]),
+            final_beat.marking_nodes(&[2, 3, 4, 5]),
         ],
     ));
 
     // `in_run` above refers to these scripts by their index.
-    PlayedLesson::expect_safe(&[&choosing, &early, &crashed, &delayed, &longer, &same_term, &later], chapters)
+    PlayedLesson::expect_safe(
+        &[
+            &majorities_script,
+            &early_vote_script,
+            &crash_script,
+            &heartbeat_script,
+            &longer_log_script,
+            &same_term_script,
+            &later_term_script,
+        ],
+        chapters,
+    )
 }

@@ -19,12 +19,12 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::sp
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut script = Script::after_setup(production_raft(|_| ()), seed, challenge::SLOW_DISKS)?;
     let is_syncing = |script: &Script| script.session.sim().busy(id(1)).is_some();
-    let idle = script.beat_now();
+    let before_write = script.beat_now();
     script.idle_briefly();
     script.client_write(1, 1);
     script.run_until("the leader's sync", is_syncing)?;
-    let syncing = script.beat_now();
-    let (_, timeout) = script.await_candidate()?;
+    let during_sync = script.beat_now();
+    let (_, timeout_beat) = script.await_candidate()?;
     claim(is_syncing(&script) && script.leaders() == [1], "a follower times out during the sync")?;
     let is_overdue = |(due_us, task)| {
         due_us < script.session.sim().now_us() && task == TaskKind::Timer(Timer::new(TimerKind::Heartbeat))
@@ -32,22 +32,22 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.tasks(1).into_iter().any(is_overdue), "a heartbeat waits behind the sync")?;
     script.run_until("the end of node 1's leadership", |script| script.role(1) != Some(RoleKind::Leader))?;
     claim(script.commit_index(1) < 2, "the write is not committed")?;
-    let deposed = script.decision_after(timeout.position, 1, StepDown, RuleName::HigherTerm)?;
+    let step_down = script.decision_after(timeout_beat.position, 1, StepDown, RuleName::HigherTerm)?;
     // The student chooses among these causes. No condition expresses a busy leader, so "all three nodes are running"
     // takes its place.
     let (partition, busy_leader, crash) = (Condition::NoMajority, tolerates_failures(1), tolerates_failures(0));
     let chapters = vec![
-        Chapter::text().on_screen("log").opening_beats(&[idle.clone(), idle.marking(&[1, 2, 3])]),
+        Chapter::text().on_screen("log").opening_beats(&[before_write.clone(), before_write.marking_nodes(&[1, 2, 3])]),
         Chapter::choices(&[leads(1)])
             .on_screen("log")
-            .opening_beats(&[syncing.marking_entry(&[1], 2), syncing.marking(&[2, 3])])
-            .answer_beats(&[timeout.pausing(), deposed]),
+            .opening_beats(&[during_sync.marking_nodes_at_index(&[1], 2), during_sync.marking_nodes(&[2, 3])])
+            .answer_beats(&[timeout_beat.with_playback_pause(), step_down]),
         Chapter::choices(&[partition, busy_leader, crash])
             .on_screen("executor")
-            .opening_beats(std::slice::from_ref(&timeout))
-            .answer_beats(&[timeout.marking(&[1])])
+            .opening_beats(std::slice::from_ref(&timeout_beat))
+            .answer_beats(&[timeout_beat.marking_nodes(&[1])])
             .use_as_thumbnail(),
-        Chapter::text().on_screen("log").opening_beats(&[timeout.marking_entry(&[1], 2)]),
+        Chapter::text().on_screen("log").opening_beats(&[timeout_beat.marking_nodes_at_index(&[1], 2)]),
     ];
     PlayedLesson::expect_safe(&[&script], chapters)
 }

@@ -15,47 +15,47 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::sp
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut script = Script::after_setup(production_raft(|_| ()), seed, challenge::SLOW_LEADER)?;
-    let idle = script.beat_now();
+    let idle_beat = script.beat_now();
     script.idle_briefly();
     // Client 1 writes x = 1.
     script.client_write(1, 1);
     script.await_delivery(CLIENT, 1)?;
-    let arrived = script.beat_now();
+    let arrival_beat = script.beat_now();
     script.wait_ms(1_000);
     script.await_heartbeat();
     script.await_leader_messages();
     claim(script.commit_index(1) == 1, "a heartbeat arrives during the sync")?;
-    let heartbeat = script.beat_now().marking(&[2, 3]);
+    let heartbeat_beat = script.beat_now().marking_nodes(&[2, 3]);
     script.run_until("the commit", |script| script.commit_index(1) == 2)?;
     // The write was sent just after the setup, which takes 1.5 s.
     claim(script.session.playhead_us() > 3_500_000, "the write takes over two seconds")?;
-    let commit = script.decision_after(arrived.position, 1, Commit, RuleName::OwnTerm)?;
+    let commit_beat = script.decision_after(arrival_beat.position, 1, Commit, RuleName::OwnTerm)?;
     script.wait_ms(300);
     script.client_write(1, 2);
     script.wait_ms(1_400);
-    let syncing = script.beat_now();
+    let sync_beat = script.beat_now();
     claim(
         script.leaders() == [1] && script.log(1).len() == 3 && script.log(2).len() == 2,
         "the entry waits at the leader",
     )?;
     let chapters = vec![
         Chapter::text().on_screen("receipts log").opening_beats(&[
-            idle.clone(),
-            idle.clone(),
-            idle.marking(&[1, 2, 3]),
+            idle_beat.clone(),
+            idle_beat.clone(),
+            idle_beat.marking_nodes(&[1, 2, 3]),
         ]),
         // Will there be an election, which would raise the term to at least 2?
         Chapter::choices(&[Condition::Term { node: ANY_NODE, from: 2 }])
             .on_screen("receipts log")
-            .opening_beats(&[arrived.marking(&[1, 2, 3]), arrived.marking_client(1)])
-            .answer_beats(&[heartbeat.pausing(), commit]),
+            .opening_beats(&[arrival_beat.marking_nodes(&[1, 2, 3]), arrival_beat.marking_client(1)])
+            .answer_beats(&[heartbeat_beat.with_playback_pause(), commit_beat]),
         // The node to pick is the only one whose log has three entries: the leader.
         Chapter::pick_node(Condition::Entries { node: ANY_NODE, count: 3 })
             .on_screen("receipts entry-3")
-            .opening_beats(&[syncing.marking_client(1), syncing.clone()])
-            .answer_beats(&[syncing.marking_entry(&[1], 3)])
+            .opening_beats(&[sync_beat.marking_client(1), sync_beat.clone()])
+            .answer_beats(&[sync_beat.marking_nodes_at_index(&[1], 3)])
             .use_as_thumbnail(),
-        Chapter::text().on_screen("receipts log").opening_beats(&[syncing.marking(&[1])]),
+        Chapter::text().on_screen("receipts log").opening_beats(&[sync_beat.marking_nodes(&[1])]),
     ];
     PlayedLesson::expect_safe(&[&script], chapters)
 }

@@ -6,7 +6,7 @@
 use crate::challenges::prelude::*;
 
 /// Node 3 is down for nine seconds, during which the client writes twice a second.
-pub const LAGGING: &[Step] = &[
+pub const LAGGING_FOLLOWER: &[Step] = &[
     ForceTimeout(1),
     WaitMs(1_000),
     Crash(3),
@@ -19,21 +19,21 @@ pub const LAGGING: &[Step] = &[
 
 /// A cluster that takes a snapshot every `snapshot_interval` entries, and keeps the last `kept_entries` that it covers
 /// in the log. A snapshot has 16 chunks, so it takes 16 round trips to send.
-pub fn compacting(every: u32, trailing: u32) -> Run {
+pub fn compacting_cluster(snapshot_interval: u32, kept_entries: u32) -> Run {
     production_raft(|raft| {
-        (raft.snapshot_every, raft.snapshot_keep, raft.snapshot_chunks) = (every, trailing, 16);
+        (raft.snapshot_every, raft.snapshot_keep, raft.snapshot_chunks) = (snapshot_interval, kept_entries, 16);
         raft.rules.pre_vote = true;
     })
 }
 
 pub fn spec() -> ChallengeSpec {
     ChallengeSpec {
-        setup: LAGGING,
+        setup: LAGGING_FOLLOWER,
         true_at_start: vec![leader(1)],
         time_limit_ms: 15_000,
         goal: vec![CaughtUp(3)],
         on_screen: "snapshot log",
         solution_setting: 2,
-        ..choice_of_settings(vec![compacting(4, 1), compacting(2, 1), compacting(4, 12)])
+        ..choice_of_settings(vec![compacting_cluster(4, 1), compacting_cluster(2, 1), compacting_cluster(4, 12)])
     }
 }

@@ -15,35 +15,36 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::sp
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     // No quorum check, and the default fetch timeout of 2 s.
     let mut script = Script::after_setup(challenge::controllers(false, 2_000), seed, challenge::ISOLATED_CONTROLLER)?;
-    let blocked = script.beat_now();
+    let isolation_beat = script.beat_now();
     claim(script.leaders() == [1], "node 1 leads")?;
     script.wait_ms(8_000);
-    let won = script.decision_after(blocked.position, ANY_NODE, Win, RuleName::MajorityVotes)?;
-    let stale = script.beat_now();
+    let win_beat = script.decision_after(isolation_beat.position, ANY_NODE, Win, RuleName::MajorityVotes)?;
+    let two_leaders_beat = script.beat_now();
     let leader_of_broker = script.session.sim().status(id(4)).and_then(|status| status.leader);
     claim(script.leaders().len() == 2 && leader_of_broker == Some(id(1)), "the broker follows the deposed leader")?;
     script.run_until("the broker's next Fetch", |script| !script.in_flight(4, 1).is_empty())?;
-    let fetch = script.beat_now().marking(&[4]);
+    let fetch_beat = script.beat_now().marking_nodes(&[4]);
     script.run_until("its response", |script| !script.in_flight(1, 4).is_empty())?;
-    let response = script.beat_now().marking(&[1]);
+    let response_beat = script.beat_now().marking_nodes(&[1]);
     // The student chooses among these causes. Only the condition of the true one holds.
-    let (crash, old_leader, nothing_new) = (tolerates_failures(0), leads(1), committed_offset(4, 1));
+    let (controller_crashed, old_leader_remains, broker_is_current) =
+        (tolerates_failures(0), leads(1), committed_offset(4, 1));
     let chapters = vec![
         Chapter::text().on_screen("membership log").opening_beats(&[
-            blocked.clone(),
-            blocked.marking(&[1]),
-            blocked.marking(&[4]),
+            isolation_beat.clone(),
+            isolation_beat.marking_nodes(&[1]),
+            isolation_beat.marking_nodes(&[4]),
         ]),
         Chapter::choices(&[0, 1, 2].map(Condition::Leaders))
             .on_screen("membership log")
-            .opening_beats(&[blocked.marking(&[2, 3])])
-            .answer_beats(&[won.clone(), stale.marking(&[1])]),
-        Chapter::choices(&[crash, old_leader, nothing_new])
+            .opening_beats(&[isolation_beat.marking_nodes(&[2, 3])])
+            .answer_beats(&[win_beat.clone(), two_leaders_beat.marking_nodes(&[1])]),
+        Chapter::choices(&[controller_crashed, old_leader_remains, broker_is_current])
             .on_screen("membership log")
-            .opening_beats(&[stale.marking_entry(&[won.nodes[0], 4], 2)])
-            .answer_beats(&[fetch, response.clone()])
+            .opening_beats(&[two_leaders_beat.marking_nodes_at_index(&[win_beat.nodes[0], 4], 2)])
+            .answer_beats(&[fetch_beat, response_beat.clone()])
             .use_as_thumbnail(),
-        Chapter::text().on_screen("membership log").opening_beats(&[response.marking(&[4])]),
+        Chapter::text().on_screen("membership log").opening_beats(&[response_beat.marking_nodes(&[4])]),
     ];
     PlayedLesson::expect_safe(&[&script], chapters)
 }

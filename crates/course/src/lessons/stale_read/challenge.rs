@@ -6,7 +6,7 @@
 use crate::challenges::prelude::*;
 
 /// A partition leaves the client alone with the deposed leader, node 1. Node 2 has committed x = 2.
-pub const DEPOSED: &[Step] = &[
+pub const DEPOSED_LEADER_SETUP: &[Step] = &[
     ForceTimeout(1),
     WaitMs(1_000),
     // The client's requests time out after 1,500 ms.
@@ -30,7 +30,7 @@ pub fn cluster(confirms_leadership: bool, heartbeat_ms: u32) -> Run {
 
 pub fn spec() -> ChallengeSpec {
     ChallengeSpec {
-        setup: DEPOSED,
+        setup: DEPOSED_LEADER_SETUP,
         scheduled_steps: &[WaitMs(200), ClientRead, WaitMs(2_000), Heal],
         time_limit_ms: 15_000,
         goal: vec![Returned(2)],

@@ -18,28 +18,28 @@ pub const PLAN: LessonPlan =
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Leaders do not confirm their leadership before a read, and send a heartbeat every 2 s.
-    let mut script = Script::after_setup(challenge::cluster(false, 2_000), seed, challenge::DEPOSED)?;
-    let before = script.bookmark_position();
+    let mut script = Script::after_setup(challenge::cluster(false, 2_000), seed, challenge::DEPOSED_LEADER_SETUP)?;
+    let before_read = script.bookmark_position();
     claim(script.leaders() == [1, 2] && script.value_of_x(2) == Some(2), "node 2 has committed x = 2")?;
     script.client_read();
-    let asked = script.bookmark_position();
+    let after_request = script.bookmark_position();
     script.run_until("the stale value", |script| Check::Returned(1).holds(&script.session, RUN_START))?;
-    let end = script.bookmark_position();
+    let after_response = script.bookmark_position();
     let chapters = vec![
-        Chapter::text().on_screen("machine partition client").at(before),
+        Chapter::text().on_screen("machine partition client").at(before_read),
         Chapter::choices(&[1, 2].map(|x| Value { node: 1, x }))
             .marking(&[1])
             .on_screen("machine")
-            .at(asked)
-            .answered_at(end),
+            .at(after_request)
+            .answered_at(after_response),
         // Why was the value stale? The conditions stand for a deposed leader, an uncommitted write, and a crash.
         Chapter::choices(&[Leaders(2), Copies { offset: 3, count: 1 }, tolerates_failures(0)])
             .marking(&[1])
             .on_screen("machine")
-            .at(end)
-            .answered_at(end)
+            .at(after_response)
+            .answered_at(after_response)
             .use_as_thumbnail(),
-        Chapter::text().on_screen("machine").at(end),
+        Chapter::text().on_screen("machine").at(after_response),
     ];
     PlayedLesson::expect_violation(&[&script], chapters)
 }

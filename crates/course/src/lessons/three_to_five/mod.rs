@@ -24,13 +24,13 @@ fn change_voters(script: &mut Script, change: MemberChange, nodes: &'static [u8]
     script.await_all_messages();
     script.await_heartbeat_round();
     script.partition(&[&[3, 4, 5], &[1, 2]]);
-    let before = script.beat_now();
+    let before_change = script.beat_now();
     script.change_members(3, change, nodes);
     let has_grown =
         |script: &Script| script.session.sim().votes(id(3)).is_some_and(|votes| votes.voters.all().len() > 3);
     script.run_until("the new configuration", has_grown)?;
     script.await_all_messages();
-    Ok([before, script.beat_now()])
+    Ok([before_change, script.beat_now()])
 }
 
 fn write_on_both_sides(script: &mut Script) -> Claim {
@@ -45,35 +45,44 @@ fn write_on_both_sides(script: &mut Script) -> Claim {
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Without joint consensus, the new voters replace the old ones in a single step.
-    let mut two_at_once = cluster(seed).without_rule("joint");
-    let [before, changed] = change_voters(&mut two_at_once, MemberChange::Replace, &[1, 2, 3, 4, 5])?;
-    write_on_both_sides(&mut two_at_once)?;
-    let won = two_at_once.decision_after(changed.position, 1, Win, RuleName::MajorityVotes)?;
-    let answer = [
-        two_at_once.decision_after(changed.position, 3, Commit, RuleName::OwnTerm)?.pausing(),
-        won.pausing(),
-        two_at_once.decision_after(won.position, 1, Commit, RuleName::OwnTerm)?,
+    let mut two_voters_script = cluster(seed).without_rule("joint");
+    let [before_change, after_change] = change_voters(&mut two_voters_script, MemberChange::Replace, &[1, 2, 3, 4, 5])?;
+    write_on_both_sides(&mut two_voters_script)?;
+    let win_beat = two_voters_script.decision_after(after_change.position, 1, Win, RuleName::MajorityVotes)?;
+    let answer_beats = [
+        two_voters_script.decision_after(after_change.position, 3, Commit, RuleName::OwnTerm)?.with_playback_pause(),
+        win_beat.with_playback_pause(),
+        two_voters_script.decision_after(win_beat.position, 1, Commit, RuleName::OwnTerm)?,
     ];
-    let opening = [before.marking(&[4, 5]), changed.marking_entry(&[3, 4, 5], 2), changed.marking(&[1, 2])];
+    let opening_beats = [
+        before_change.marking_nodes(&[4, 5]),
+        after_change.marking_nodes_at_index(&[3, 4, 5], 2),
+        after_change.marking_nodes(&[1, 2]),
+    ];
     // Both chapters ask the student whether both sides can commit, which would violate safety.
     let chapter_1 = Chapter::choices(&[SAFETY_VIOLATED])
         .on_screen("voters partition")
-        .opening_beats(&opening)
-        .answer_beats(&answer);
+        .opening_beats(&opening_beats)
+        .answer_beats(&answer_beats);
 
-    let mut single = cluster(seed);
-    let [before, changed] = change_voters(&mut single, MemberChange::Add, &[4])?;
-    write_on_both_sides(&mut single)?;
-    claim(single.is_safe() && single.commit_index(3) < single.commit_index(1), "only nodes 1 and 2 commit")?;
-    let answer = [
-        single.decision_after(changed.position, 3, AwaitReplicas, RuleName::MajorityMatch)?.pausing(),
-        single.decision_after(changed.position, 1, Commit, RuleName::OwnTerm)?,
+    let mut one_voter_script = cluster(seed);
+    let [before_change, after_change] = change_voters(&mut one_voter_script, MemberChange::Add, &[4])?;
+    write_on_both_sides(&mut one_voter_script)?;
+    claim(
+        one_voter_script.is_safe() && one_voter_script.commit_index(3) < one_voter_script.commit_index(1),
+        "only nodes 1 and 2 commit",
+    )?;
+    let answer_beats = [
+        one_voter_script
+            .decision_after(after_change.position, 3, AwaitReplicas, RuleName::MajorityMatch)?
+            .with_playback_pause(),
+        one_voter_script.decision_after(after_change.position, 1, Commit, RuleName::OwnTerm)?,
     ];
     let chapter_2 = Chapter::choices(&[SAFETY_VIOLATED])
         .in_run(1)
         .on_screen("voters partition without-change_after_own_entry")
-        .opening_beats(&[before, changed.marking(&[4])])
-        .answer_beats(&answer)
+        .opening_beats(&[before_change, after_change.marking_nodes(&[4])])
+        .answer_beats(&answer_beats)
         .exercise(challenge::second_change);
-    PlayedLesson::expect_violation(&[&two_at_once, &single], vec![chapter_1, chapter_2])
+    PlayedLesson::expect_violation(&[&two_voters_script, &one_voter_script], vec![chapter_1, chapter_2])
 }

@@ -18,8 +18,8 @@ use raftwerk::sim::{Command, TraceEvent, TraceEventKind};
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Faults, play, challenge::spec).minutes(4);
 
 /// Ranges of the one-way latency.
-const LOCAL: (u32, u32) = (5, 10);
-const WORLDWIDE: (u32, u32) = (200, 250);
+const LOCAL_LATENCY_MS: (u32, u32) = (5, 10);
+const WORLDWIDE_LATENCY_MS: (u32, u32) = (200, 250);
 
 /// Three nodes with election timeouts between `timeout_ms` and twice that.
 fn cluster(seed: u64, latency_ms: (u32, u32), timeout_ms: u32) -> Script {
@@ -28,83 +28,87 @@ fn cluster(seed: u64, latency_ms: (u32, u32), timeout_ms: u32) -> Script {
 
 /// Runs through the next election. Returns the last timeout of its winner, and the win.
 fn elect(script: &mut Script, term: u32) -> Result<[Beat; 2], String> {
-    let mut timeouts = Vec::new();
+    let mut timeout_beats = Vec::new();
     while script.leaders().is_empty() {
-        let candidates = script.candidates();
-        script.run_until("an election", |script| script.candidates() != candidates)?;
-        let new_candidates = script.candidates().into_iter().filter(|node| !candidates.contains(node));
-        timeouts.extend(new_candidates.map(|node| script.beat_now().marking(&[node])));
+        let earlier_candidates = script.candidates();
+        script.run_until("an election", |script| script.candidates() != earlier_candidates)?;
+        let new_candidates = script.candidates().into_iter().filter(|node| !earlier_candidates.contains(node));
+        timeout_beats.extend(new_candidates.map(|node| script.beat_now().marking_nodes(&[node])));
     }
     let leader = script.leaders()[0];
     claim(script.term(leader) == term, "the first attempt succeeds")?;
-    let timeout = timeouts.into_iter().rfind(|beat| beat.nodes == [leader]).ok_or("the leader has timed out")?;
-    let won = script.decision_after(timeout.position, leader, Win, RuleName::MajorityVotes)?;
-    Ok([timeout, won])
+    let timeout_beat =
+        timeout_beats.into_iter().rfind(|beat| beat.nodes == [leader]).ok_or("the leader has timed out")?;
+    let win_beat = script.decision_after(timeout_beat.position, leader, Win, RuleName::MajorityVotes)?;
+    Ok([timeout_beat, win_beat])
 }
 
 /// Node 1 gets both votes, but times out again before either arrives.
-fn livelock(script: &mut Script) -> Result<Chapter, String> {
+fn livelock_chapter(script: &mut Script) -> Result<Chapter, String> {
     // The others wait as long as the range allows, so that only one candidate's messages are in the picture.
     for (node, after_us) in [(1, 10_000), (2, 299_000), (3, 299_000)] {
         script.act(Command::SetTimeout { replica: id(node), after_us });
     }
-    let start = script.beat_now();
-    let (candidate, timeout) = script.await_candidate()?;
+    let start_beat = script.beat_now();
+    let (candidate, timeout_beat) = script.await_candidate()?;
     script.run_until("its second term", |script| script.term(candidate) == 2)?;
     claim(script.votes(candidate) == [candidate], "it times out again")?;
-    let second_timeout = script.beat_now().marking(&[candidate]);
+    let second_timeout = script.beat_now().marking_nodes(&[candidate]);
     let is_granted_vote = |event: &TraceEvent| {
         event.replica == id(candidate)
             && matches!(event.what, TraceEventKind::Delivered { summary, .. } if summary.verdict == Verdict::Granted)
     };
     script.run_until("a vote", |script| script.session.last_step().iter().any(is_granted_vote))?;
-    let late_vote = script.beat_now().marking(&[candidate]);
+    let late_vote = script.beat_now().marking_nodes(&[candidate]);
     script.wait_ms(10_000);
     claim(script.session.holds(Condition::Elected(0), RUN_START), "no leader is ever elected")?;
     Ok(Chapter::choices(&[leads(ANY_NODE)])
         .in_run(1)
         .on_screen("sequence")
-        .opening_beats(&[start.marking(&[1, 2, 3]), start])
-        .answer_beats(&[timeout, second_timeout, late_vote]))
+        .opening_beats(&[start_beat.marking_nodes(&[1, 2, 3]), start_beat])
+        .answer_beats(&[timeout_beat, second_timeout, late_vote]))
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    let mut local = cluster(seed, LOCAL, 150);
-    let start = local.beat_now().marking(&[1, 2, 3]);
-    let [timeout, won] = elect(&mut local, 1)?;
-    let mut chapters = vec![Chapter::text().on_screen("sequence").opening_beats(&[start, timeout, won])];
+    let mut local_run = cluster(seed, LOCAL_LATENCY_MS, 150);
+    let start_beat = local_run.beat_now().marking_nodes(&[1, 2, 3]);
+    let [timeout_beat, win_beat] = elect(&mut local_run, 1)?;
+    let mut chapters = vec![Chapter::text().on_screen("sequence").opening_beats(&[start_beat, timeout_beat, win_beat])];
 
-    let mut worldwide = cluster(seed, WORLDWIDE, 150);
-    chapters.push(livelock(&mut worldwide)?);
+    let mut worldwide_run = cluster(seed, WORLDWIDE_LATENCY_MS, 150);
+    chapters.push(livelock_chapter(&mut worldwide_run)?);
 
-    let mut tuned = cluster(seed, WORLDWIDE, 5_000);
-    let start = tuned.beat_now();
+    let mut long_timeout_run = cluster(seed, WORLDWIDE_LATENCY_MS, 5_000);
+    let start_beat = long_timeout_run.beat_now();
     chapters.push(
         Chapter::choices(&[leads(ANY_NODE)])
             .in_run(2)
             .on_screen("sequence")
-            .opening_beats(&[start])
-            .answer_beats(&elect(&mut tuned, 1)?),
+            .opening_beats(&[start_beat])
+            .answer_beats(&elect(&mut long_timeout_run, 1)?),
     );
 
-    tuned.await_all_messages();
-    let leader = tuned.leaders()[0];
-    tuned.crash(leader);
-    let crashed = tuned.beat_now();
-    let others: Vec<u8> = tuned.nodes().filter(|&node| node != leader).collect();
-    let answer = elect(&mut tuned, 2)?;
-    claim(tuned.session.holds(leaderless_for_ms(4_001), RUN_START), "the outage lasts more than 4 s")?;
+    long_timeout_run.await_all_messages();
+    let leader = long_timeout_run.leaders()[0];
+    long_timeout_run.crash(leader);
+    let crash_beat = long_timeout_run.beat_now();
+    let followers: Vec<u8> = long_timeout_run.nodes().filter(|&node| node != leader).collect();
+    let election_beats = elect(&mut long_timeout_run, 2)?;
+    claim(long_timeout_run.session.holds(leaderless_for_ms(4_001), RUN_START), "the outage lasts more than 4 s")?;
     chapters.push(
         Chapter::choices(&[leaderless_for_ms(4_000)])
             .in_run(2)
             .on_screen("sequence")
-            .opening_beats(&[crashed.marking(&[leader]), crashed.marking(&others)])
-            .answer_beats(&answer)
+            .opening_beats(&[crash_beat.marking_nodes(&[leader]), crash_beat.marking_nodes(&followers)])
+            .answer_beats(&election_beats)
             .exercise(super::figure_16::challenge::spec)
             .use_as_thumbnail(),
     );
     chapters.push(
-        Chapter::text().in_run(2).on_screen("sequence").opening_beats(&[tuned.beat_now().marking(&tuned.leaders())]),
+        Chapter::text()
+            .in_run(2)
+            .on_screen("sequence")
+            .opening_beats(&[long_timeout_run.beat_now().marking_nodes(&long_timeout_run.leaders())]),
     );
-    PlayedLesson::expect_safe(&[&local, &worldwide, &tuned], chapters)
+    PlayedLesson::expect_safe(&[&local_run, &worldwide_run, &long_timeout_run], chapters)
 }

@@ -16,29 +16,30 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut script = Script::new(4, seed, Timeouts::Natural);
     script.force_timeout(1);
     script.force_timeout(2);
-    let both = script.beat_now();
+    let two_candidates_beat = script.beat_now();
     script.idle_briefly();
     // Node 1's request reaches node 3 first, and node 2's reaches node 4 first.
     script.deliver(1, 3)?;
     script.deliver(2, 4)?;
     script.await_all_messages();
-    let split = script.beat_now();
+    let split_vote_beat = script.beat_now();
     claim((script.votes(1), script.votes(2)) == (vec![1, 3], vec![2, 4]), "each candidate has two votes")?;
-    let rejection = script.decision_after(both.position, 3, RejectVote, RuleName::OneVote)?;
+    let rejection_beat = script.decision_after(two_candidates_beat.position, 3, RejectVote, RuleName::OneVote)?;
     // How many leaders will term 1 have: none, one or two?
     let chapter_1 = Chapter::choices(&[0, 1, 2].map(Condition::Leaders))
         .on_screen("votes <RequestVote")
-        .opening_beats(&[both.marking(&[1, 2]), both.marking(&[3, 4])])
-        .answer_beats(&[rejection.pausing(), split.marking(&[1, 2])]);
+        .opening_beats(&[two_candidates_beat.marking_nodes(&[1, 2]), two_candidates_beat.marking_nodes(&[3, 4])])
+        .answer_beats(&[rejection_beat.with_playback_pause(), split_vote_beat.marking_nodes(&[1, 2])]);
 
-    let (candidate, timeout) = script.await_candidate()?;
-    let won = script.await_win(candidate)?;
+    let (candidate, timeout_beat) = script.await_candidate()?;
+    let victory_beat = script.await_win(candidate)?;
     claim(script.term(candidate) == 2, "the second election succeeds")?;
     // Which node will win?
     let chapter_2 = Chapter::pick_node(leads(ANY_NODE))
         .on_screen("<timers")
-        .opening_beats(&[split.marking(&[1, 2, 3, 4]), split])
-        .answer_beats(&[timeout, won.clone()]);
-    let chapter_3 = Chapter::text().opening_beats(&[won.marking(&[candidate]), won.marking(&[])]);
+        .opening_beats(&[split_vote_beat.marking_nodes(&[1, 2, 3, 4]), split_vote_beat])
+        .answer_beats(&[timeout_beat, victory_beat.clone()]);
+    let chapter_3 =
+        Chapter::text().opening_beats(&[victory_beat.marking_nodes(&[candidate]), victory_beat.marking_nodes(&[])]);
     PlayedLesson::expect_safe(&[&script], vec![chapter_1, chapter_2, chapter_3])
 }

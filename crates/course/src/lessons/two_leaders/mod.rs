@@ -18,58 +18,70 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.force_timeout(1);
     script.await_all_messages();
     script.partition(&[&[3, 4, 5], &[1, 2]]);
-    let split = script.beat_now();
+    let partition_beat = script.beat_now();
     script.force_timeout(3);
-    let campaigning = script.beat_now();
+    let campaign_beat = script.beat_now();
     script.idle_briefly();
     script.await_all_messages();
-    let both_lead = script.beat_now();
+    let two_leaders_beat = script.beat_now();
     script.idle_briefly();
     claim(script.leaders() == [1, 3] && (script.term(1), script.term(3)) == (1, 2), "two lead, in two terms")?;
-    let answer =
-        [script.decision_after(campaigning.position, 3, Win, RuleName::MajorityVotes)?, both_lead.marking(&[1])];
+    let answer_beats = [
+        script.decision_after(campaign_beat.position, 3, Win, RuleName::MajorityVotes)?,
+        two_leaders_beat.marking_nodes(&[1]),
+    ];
     let mut chapters = vec![
         Chapter::choices(&[0, 1, 2].map(Condition::Leaders))
             .on_screen("partition <votes")
-            .opening_beats(&[split.clone(), split.marking(&[1, 2]), campaigning.marking(&[3])])
-            .answer_beats(&answer),
+            .opening_beats(&[
+                partition_beat.clone(),
+                partition_beat.marking_nodes(&[1, 2]),
+                campaign_beat.marking_nodes(&[3]),
+            ])
+            .answer_beats(&answer_beats),
     ];
 
     // Chapter 2: node 1 appends x = 1, and node 3 appends x = 2. Which of them commits index 1 (offset 0)? Each choice
     // is a condition on one node, and the one that comes true is correct.
     script.write(1, 1);
     script.write(3, 2);
-    let written = script.beat_now();
+    let writes_beat = script.beat_now();
     script.idle_briefly();
     script.await_all_messages();
-    let replicated = script.beat_now();
+    let replication_beat = script.beat_now();
     script.idle_briefly();
     claim((script.commit_index(1), script.commit_index(3)) == (0, 1), "only node 3 commits its write")?;
     // No sentence uses this beat. The call only checks that node 1 waits for a majority.
-    script.decision_after(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?;
-    let answer =
-        [script.decision_after(written.position, 3, Commit, RuleName::OwnTerm)?, replicated.marking_entry(&[1, 2], 1)];
+    script.decision_after(writes_beat.position, 1, AwaitReplicas, RuleName::MajorityMatch)?;
+    let answer_beats = [
+        script.decision_after(writes_beat.position, 3, Commit, RuleName::OwnTerm)?,
+        replication_beat.marking_nodes_at_index(&[1, 2], 1),
+    ];
     chapters.push(
         Chapter::choices(&[committed_offset(1, 0), committed_offset(3, 0)])
             .on_screen("partition log")
-            .opening_beats(&[both_lead.marking(&[1, 3]), both_lead, written.marking_entry(&[1, 3], 1)])
-            .answer_beats(&answer)
+            .opening_beats(&[
+                two_leaders_beat.marking_nodes(&[1, 3]),
+                two_leaders_beat,
+                writes_beat.marking_nodes_at_index(&[1, 3], 1),
+            ])
+            .answer_beats(&answer_beats)
             .use_as_thumbnail(),
     );
 
     // Chapter 3: node 1 steps down, and every log ends up with the one entry of term 2.
     script.heal();
-    let healed = script.beat_now();
+    let heal_beat = script.beat_now();
     script.await_heartbeat_round();
-    let repaired = script.beat_now();
+    let repair_beat = script.beat_now();
     script.idle_briefly();
     claim(script.leaders() == [3] && script.nodes().all(|node| script.log(node) == [2]), "one log is left")?;
-    let deposed = script.decision_after(healed.position, 1, StepDown, RuleName::HigherTerm)?;
+    let step_down_beat = script.decision_after(heal_beat.position, 1, StepDown, RuleName::HigherTerm)?;
     chapters.push(Chapter::text().on_screen("log").opening_beats(&[
-        healed.clone(),
-        healed,
-        deposed.pausing(),
-        repaired.marking_entry(&[1, 2], 1),
+        heal_beat.clone(),
+        heal_beat,
+        step_down_beat.with_playback_pause(),
+        repair_beat.marking_nodes_at_index(&[1, 2], 1),
     ]));
 
     // Chapter 4: the student must leave no side with a majority. This partition is the model answer.
@@ -77,7 +89,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     chapters.push(
         Chapter::task(&[Condition::NoMajority])
             .on_screen("log")
-            .at(repaired.position)
+            .at(repair_beat.position)
             .answered_at(script.bookmark_position()),
     );
     PlayedLesson::expect_safe(&[&script], chapters)

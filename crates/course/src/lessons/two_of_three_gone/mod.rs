@@ -19,34 +19,37 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.crash(3);
     // The record gets offset 1, after the leader's own first record. It is committed once `commit_index` reaches 2.
     script.write(1, 1);
-    let down = script.bookmark_position();
+    let crash_position = script.bookmark_position();
     script.run_until("node 1 resigns", |script| script.leaders().is_empty())?;
     script.wait_ms(30_000);
-    let leaderless = script.bookmark_position();
+    let leaderless_position = script.bookmark_position();
     claim(script.leaders().is_empty(), "nobody leads")?;
     script.restart(2);
     script.run_until("node 1 leads", |script| script.leaders() == [1])?;
-    let elected = script.bookmark_position();
+    let election_position = script.bookmark_position();
     claim(script.commit_index(1) < 2, "the record is not committed yet")?;
     script.wait_ms(2_000);
-    let record_committed = script.bookmark_position();
+    let commit_position = script.bookmark_position();
     claim(script.commit_index(1) >= 2, "the record is committed")?;
     let chapters = vec![
         // Who will lead: controller 1, broker 4, or nobody?
         Chapter::choices(&[leads(1), leads(4)])
             .marking(&[1])
             .on_screen("log membership")
-            .at(down)
-            .answered_at(leaderless),
+            .at(crash_position)
+            .answered_at(leaderless_position),
         // The student must get a leader elected.
-        Chapter::task(&[Condition::Elected(1)]).on_screen("log membership").at(leaderless).answered_at(elected),
+        Chapter::task(&[Condition::Elected(1)])
+            .on_screen("log membership")
+            .at(leaderless_position)
+            .answered_at(election_position),
         // Will the record be committed after all?
         Chapter::choices(&[committed_offset(ANY_NODE, 1)])
             .marking(&[1])
             .on_screen("log membership")
-            .at(elected)
-            .answered_at(record_committed),
-        Chapter::text().marking(&[4, 5]).on_screen("log membership").at(record_committed),
+            .at(election_position)
+            .answered_at(commit_position),
+        Chapter::text().marking(&[4, 5]).on_screen("log membership").at(commit_position),
     ];
     PlayedLesson::expect_safe(&[&script], chapters)
 }

@@ -19,47 +19,47 @@ fn delay_request(script: &mut Script) -> Result<FlightName, String> {
     script.await_all_messages();
     script.partition(&[&[1, 2, 3], &[4], &[5]]);
     script.write(1, 1);
-    let request = script.hold(1, 3)?;
+    let held_request = script.hold(1, 3)?;
     script.await_all_messages();
     claim(script.commit_index(1) == 0 && script.log(2).len() == 1, "the entry is on two nodes")?;
-    Ok(request)
+    Ok(held_request)
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Chapter 1: node 2 is elected without node 3. The page displays the entry at index 1 and the held request.
     let mut script = Script::new(5, seed, Timeouts::Forced);
-    let request = delay_request(&mut script)?;
-    let delayed = script.beat_now();
+    let held_request = delay_request(&mut script)?;
+    let delay_beat = script.beat_now();
     script.partition(&[&[2, 4, 5], &[1, 3]]);
     script.force_timeout(2);
-    let elected = script.await_win(2)?;
+    let election_beat = script.await_win(2)?;
     let mut chapters = vec![Chapter::text().on_screen("entry-1 held").opening_beats(&[
-        delayed.marking_entry(&[1, 2], 1),
-        delayed.marking(&[1]),
-        elected,
+        delay_beat.marking_nodes_at_index(&[1, 2], 1),
+        delay_beat.marking_nodes(&[1]),
+        election_beat,
     ])];
 
     // Chapters 2 and 3: the request arrives. Does node 1 commit index 1 (offset 0), and does that violate safety?
     script.idle_briefly();
-    script.release(request);
-    let released = script.beat_now();
+    script.release(held_request);
+    let release_beat = script.beat_now();
     script.run_until("node 1's commit", |script| script.commit_index(1) == 1)?;
     claim(script.leaders() == [1, 2] && script.term(1) == 1, "node 2 leads term 2 meanwhile")?;
-    let commit = script.decision_after(released.position, 1, Commit, RuleName::OwnTerm)?;
+    let commit_beat = script.decision_after(release_beat.position, 1, Commit, RuleName::OwnTerm)?;
     chapters.push(
         Chapter::choices(&[committed_offset(1, 0)])
             .on_screen("entry-1")
-            .opening_beats(&[released.marking(&[1, 3]), released.marking(&[3])])
+            .opening_beats(&[release_beat.marking_nodes(&[1, 3]), release_beat.marking_nodes(&[3])])
             .answer_beats(&[
-                script.decision_after(released.position, 3, Append, RuleName::Consistency)?.pausing(),
-                commit.clone(),
+                script.decision_after(release_beat.position, 3, Append, RuleName::Consistency)?.with_playback_pause(),
+                commit_beat.clone(),
             ]),
     );
     chapters.push(
         Chapter::choices(&[SAFETY_VIOLATED])
             .on_screen("entry-1")
-            .opening_beats(&[commit.marking(&[1])])
-            .answer_beats(&[commit.marking_entry(&[1, 2], 1)]),
+            .opening_beats(&[commit_beat.marking_nodes(&[1])])
+            .answer_beats(&[commit_beat.marking_nodes_at_index(&[1, 2], 1)]),
     );
 
     script.await_all_messages();
@@ -68,28 +68,32 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.write(2, 2);
     script.await_heartbeat_round();
     claim(script.nodes().all(|node| script.log(node) == [1, 2]), "every node has both entries")?;
-    chapters.push(
-        Chapter::text()
-            .on_screen("log")
-            .opening_beats(&[commit.marking(&[2]), script.beat_now().marking_entry(&[1, 2, 3, 4, 5], 1)]),
-    );
+    chapters.push(Chapter::text().on_screen("log").opening_beats(&[
+        commit_beat.marking_nodes(&[2]),
+        script.beat_now().marking_nodes_at_index(&[1, 2, 3, 4, 5], 1),
+    ]));
 
     // Chapter 5, in a second run: node 3 votes in term 2 before the request arrives. Does node 1 still commit?
-    let mut fenced = Script::new(5, seed, Timeouts::Forced);
-    let request = delay_request(&mut fenced)?;
-    fenced.partition(&[&[3, 4, 5], &[1, 2]]);
-    fenced.force_timeout(4);
-    let elected = fenced.await_win(4)?;
-    fenced.release(request);
-    let released = fenced.beat_now();
-    fenced.await_all_messages();
-    claim(fenced.commit_index(1) == 0 && fenced.log(3).is_empty(), "node 3 does not store the entry")?;
+    let mut second_script = Script::new(5, seed, Timeouts::Forced);
+    let held_request = delay_request(&mut second_script)?;
+    second_script.partition(&[&[3, 4, 5], &[1, 2]]);
+    second_script.force_timeout(4);
+    let election_beat = second_script.await_win(4)?;
+    second_script.release(held_request);
+    let release_beat = second_script.beat_now();
+    second_script.await_all_messages();
+    claim(second_script.commit_index(1) == 0 && second_script.log(3).is_empty(), "node 3 does not store the entry")?;
     chapters.push(
         Chapter::choices(&[committed_offset(1, 0)])
             .in_run(1)
             .on_screen("log")
-            .opening_beats(&[elected, released.marking(&[3])])
-            .answer_beats(&[fenced.decision_after(released.position, 3, RejectRequest, RuleName::LeaderTerm)?]),
+            .opening_beats(&[election_beat, release_beat.marking_nodes(&[3])])
+            .answer_beats(&[second_script.decision_after(
+                release_beat.position,
+                3,
+                RejectRequest,
+                RuleName::LeaderTerm,
+            )?]),
     );
-    PlayedLesson::expect_safe(&[&script, &fenced], chapters)
+    PlayedLesson::expect_safe(&[&script, &second_script], chapters)
 }

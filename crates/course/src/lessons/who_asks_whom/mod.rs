@@ -14,13 +14,13 @@ pub const PLAN: LessonPlan = LessonPlan::new(Topic::KRaft, play, challenge::spec
 /// Holds the next Fetch of each of the four other nodes to the leader, and releases them together, so that one picture
 /// shows them all.
 fn align_fetches(script: &mut Script) -> Claim {
-    let sender = |script: &Script| (2..=5).find(|&node| !script.in_flight(node, 1).is_empty());
-    let mut held = Vec::new();
-    while held.len() < 4 {
-        script.run_until("a Fetch", |script| sender(script).is_some())?;
-        held.push(script.hold(sender(script).ok_or("a Fetch is in flight")?, 1)?);
+    let fetching_node = |script: &Script| (2..=5).find(|&node| !script.in_flight(node, 1).is_empty());
+    let mut held_fetches = Vec::new();
+    while held_fetches.len() < 4 {
+        script.run_until("a Fetch", |script| fetching_node(script).is_some())?;
+        held_fetches.push(script.hold(fetching_node(script).ok_or("a Fetch is in flight")?, 1)?);
     }
-    for fetch in held {
+    for fetch in held_fetches {
         script.release(fetch);
     }
     Ok(())
@@ -31,52 +31,61 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut script = Script::kraft_with_brokers(seed, 2);
     claim(script.leaders() == [1], "node 1 leads")?;
     align_fetches(&mut script)?;
-    let initial = script.beat_now();
-    let opening =
-        [initial.marking(&[1]), initial.marking(&[2, 3, 4, 5]), initial.marking(&[1, 2, 3]), initial.marking(&[4, 5])];
-    let mut chapters = vec![Chapter::text().on_screen("membership").opening_beats(&opening)];
+    let start_beat = script.beat_now();
+    let opening_beats = [
+        start_beat.marking_nodes(&[1]),
+        start_beat.marking_nodes(&[2, 3, 4, 5]),
+        start_beat.marking_nodes(&[1, 2, 3]),
+        start_beat.marking_nodes(&[4, 5]),
+    ];
+    let mut chapters = vec![Chapter::text().on_screen("membership").opening_beats(&opening_beats)];
 
     // Chapter 2: only the brokers fetch a new record. Is it committed? It is the second in the log: offset 1, index 2.
     script.pause(2);
     script.pause(3);
-    let paused = script.beat_now();
+    let pause_beat = script.beat_now();
     script.write(1, 1);
     script.run_until("the brokers have the record", |script| script.log(4).len() == 2 && script.log(5).len() == 2)?;
-    let replicated = script.beat_now();
+    let brokers_store_beat = script.beat_now();
     script.wait_ms(600);
     claim(script.commit_index(1) == 1, "it is not committed")?;
     chapters.push(
         // "Yes" is the correct choice if this condition holds at the answer, and "no" otherwise.
         Chapter::choices(&[committed_offset(ANY_NODE, 1)])
             .on_screen("membership log")
-            .opening_beats(&[paused.marking(&[2, 3]), replicated.marking_entry(&[1, 4, 5], 2)])
-            .answer_beats(&[script.beat_now().marking_entry(&[1], 2)]),
+            .opening_beats(&[
+                pause_beat.marking_nodes(&[2, 3]),
+                brokers_store_beat.marking_nodes_at_index(&[1, 4, 5], 2),
+            ])
+            .answer_beats(&[script.beat_now().marking_nodes_at_index(&[1], 2)]),
     );
 
     // Chapter 3: a controller fetches it too. Which node is the first to know that it is committed?
     script.resume(2);
     script.resume(3);
-    let holders = |script: &Script| [2, 3].into_iter().filter(|&node| script.log(node).len() == 2).collect::<Vec<_>>();
-    script.run_until("a controller stores it", |script| !holders(script).is_empty())?;
-    let stored = script.beat_now().marking_entry(&holders(&script), 2);
+    let voters_with_record =
+        |script: &Script| [2, 3].into_iter().filter(|&node| script.log(node).len() == 2).collect::<Vec<_>>();
+    script.run_until("a controller stores it", |script| !voters_with_record(script).is_empty())?;
+    let controller_stores_beat = script.beat_now().marking_nodes_at_index(&voters_with_record(&script), 2);
     script.run_until("the commit", |script| script.commit_index(1) == 2)?;
     claim(script.nodes().filter(|&node| script.commit_index(node) == 2).eq([1]), "node 1 knows first")?;
-    let commit = script.decision_after(stored.position, 1, Commit, RuleName::OwnEpoch)?;
+    let commit_beat = script.decision_after(controller_stores_beat.position, 1, Commit, RuleName::OwnEpoch)?;
     chapters.push(
         Chapter::pick_node(committed_offset(ANY_NODE, 1))
             .on_screen("log fetchOffset")
-            .opening_beats(&[stored])
-            .answer_beats(std::slice::from_ref(&commit)),
+            .opening_beats(&[controller_stores_beat])
+            .answer_beats(std::slice::from_ref(&commit_beat)),
     );
 
     // Chapter 4: the others learn the high watermark from their Fetch responses.
     script.wait_ms(900);
     claim(script.nodes().all(|node| script.commit_index(node) == 2), "then all know")?;
-    let commit_learned = script.decision_after(commit.position, ANY_NODE, LearnCommit, RuleName::FollowerWatermark)?;
+    let learn_commit_beat =
+        script.decision_after(commit_beat.position, ANY_NODE, LearnCommit, RuleName::FollowerWatermark)?;
     chapters.push(
         Chapter::text()
             .on_screen("log highWatermark")
-            .opening_beats(&[commit_learned, script.beat_now().marking(&[1])]),
+            .opening_beats(&[learn_commit_beat, script.beat_now().marking_nodes(&[1])]),
     );
     PlayedLesson::expect_safe(&[&script], chapters)
 }

@@ -15,113 +15,139 @@ use raftwerk::raft::classic::ClassicMessage;
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Paper, play, challenge::spec).minutes(5);
 
 /// The second run, and its chapter. Node 3 votes twice in one term, and then confirms both leaders' entries.
-fn two_leaders(seed: u64) -> Result<(Script, Chapter), String> {
+fn play_two_leaders(seed: u64) -> Result<(Script, Chapter), String> {
     let mut script = Script::new(3, seed, Timeouts::Forced).without_rule("one_vote");
     script.set_blocked(1, 2, true);
     script.set_blocked(2, 1, true);
     script.force_timeout(1);
     script.force_timeout(2);
     script.await_all_messages();
-    let elected = script.beat_now();
+    let both_elected_beat = script.beat_now();
     claim(script.leaders() == [1, 2] && script.term(1) == script.term(2), "one term has two leaders")?;
     // Node 1 writes x = 1, and node 2 then writes x = 2 at the same index.
     script.write(1, 1);
     script.await_all_messages();
-    let first_commit = script.decision_after(elected.position, 1, Commit, RuleName::OwnTerm)?;
+    let first_commit = script.decision_after(both_elected_beat.position, 1, Commit, RuleName::OwnTerm)?;
     script.write(2, 2);
-    let conflicting = script.beat_now();
+    let conflicting_write_beat = script.beat_now();
     script.await_delivery(2, 3)?;
-    let confirmed = script.beat_now();
+    let confirmation_beat = script.beat_now();
     script.await_all_messages();
-    let second_commit = script.decision_after(confirmed.position, 2, Commit, RuleName::OwnTerm)?;
+    let second_commit = script.decision_after(confirmation_beat.position, 2, Commit, RuleName::OwnTerm)?;
     claim((script.value_of_x(1), script.value_of_x(2)) == (Some(1), Some(2)), "the state machines differ")?;
     claim(script.violates(Property::StateMachineSafety), "the run is unsafe")?;
-    let opening = [elected.marking(&[]), elected.marking(&[1, 2]), first_commit, conflicting.marking_entry(&[2], 1)];
+    let opening_beats = [
+        both_elected_beat.marking_nodes(&[]),
+        both_elected_beat.marking_nodes(&[1, 2]),
+        first_commit,
+        conflicting_write_beat.marking_nodes_at_index(&[2], 1),
+    ];
     // The last chapter: what is x on node 2?
     let chapter = Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
         .in_run(1)
         .on_screen("log machine")
-        .opening_beats(&opening)
-        .answer_beats(&[confirmed.marking_entry(&[3], 1).pausing(), second_commit]);
+        .opening_beats(&opening_beats)
+        .answer_beats(&[confirmation_beat.marking_nodes_at_index(&[3], 1).with_playback_pause(), second_commit]);
     Ok((script, chapter))
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Chapter 1 introduces the three replicas, in four sentences about the initial state.
     let mut script = Script::new(3, seed, Timeouts::Forced);
-    let start = script.beat_now();
+    let start_beat = script.beat_now();
     claim(script.nodes().all(|node| script.role(node) == Some(Follower)), "all nodes start as followers")?;
-    let all = start.marking(&[1, 2, 3]);
-    let mut chapters =
-        vec![Chapter::text().on_screen("machine").opening_beats(&[start.clone(), all.clone(), all, start.clone()])];
+    let all_nodes_beat = start_beat.marking_nodes(&[1, 2, 3]);
+    let mut chapters = vec![Chapter::text().on_screen("machine").opening_beats(&[
+        start_beat.clone(),
+        all_nodes_beat.clone(),
+        all_nodes_beat,
+        start_beat.clone(),
+    ])];
 
     script.force_timeout(1);
     // Chapter 2: node 1 has timed out. Which role will it end up in?
-    let candidate = script.beat_now().marking(&[1]);
+    let candidate_beat = script.beat_now().marking_nodes(&[1]);
     script.await_all_messages();
-    let answer = [
+    let answer_beats = [
         script.decision_after(RUN_START, ANY_NODE, GrantVote, RuleName::UpToDate)?,
         script.decision_after(RUN_START, 1, Win, RuleName::MajorityVotes)?,
     ];
     chapters.push(
         Chapter::choices(&[Follower, Candidate, Leader].map(|role| Condition::Role { node: 1, role }))
             .on_screen("votes machine")
-            .opening_beats(&[start.clone(), start.marking(&[2, 3]), candidate.clone(), candidate])
-            .answer_beats(&answer),
+            .opening_beats(&[
+                start_beat.clone(),
+                start_beat.marking_nodes(&[2, 3]),
+                candidate_beat.clone(),
+                candidate_beat,
+            ])
+            .answer_beats(&answer_beats),
     );
 
     // Chapter 3: node 1 appends x = 1 and x = 2. Which node applies them first? One request carries both entries, so
     // the followers learn of no commit in between.
     script.write_batch(1, 1, 2);
-    let appended = script.beat_now();
+    let leader_append_beat = script.beat_now();
     script.await_all_messages();
-    let committed = script.beat_now();
+    let commit_beat = script.beat_now();
     claim(script.commit_index(1) == 2 && script.last_applied(1) == 2, "the leader has applied both entries")?;
     let is_waiting =
         |node| script.log(node) == [1, 1] && script.commit_index(node) == 0 && script.last_applied(node) == 0;
     claim(is_waiting(2) && is_waiting(3), "the followers store both entries but have applied neither")?;
-    let stored = script.decision_after(appended.position, ANY_NODE, Append, RuleName::Consistency)?;
-    let answer =
-        [stored.marking(&stored.nodes), script.decision_after(appended.position, 1, Commit, RuleName::OwnTerm)?];
+    let follower_append_beat =
+        script.decision_after(leader_append_beat.position, ANY_NODE, Append, RuleName::Consistency)?;
+    let answer_beats = [
+        follower_append_beat.marking_nodes(&follower_append_beat.nodes),
+        script.decision_after(leader_append_beat.position, 1, Commit, RuleName::OwnTerm)?,
+    ];
     chapters.push(
         Chapter::pick_node(Condition::Value { node: ANY_NODE, x: 2 })
             .on_screen("entry-1 entry-2 lastApplied")
-            .opening_beats(&[appended.marking(&[1]), appended.marking(&[2, 3]), appended])
-            .answer_beats(&answer)
+            .opening_beats(&[
+                leader_append_beat.marking_nodes(&[1]),
+                leader_append_beat.marking_nodes(&[2, 3]),
+                leader_append_beat,
+            ])
+            .answer_beats(&answer_beats)
             .use_as_thumbnail(),
     );
 
     // Chapter 4: what is x on node 2 after the next heartbeat?
     script.run_until("a heartbeat with leaderCommit 2", |script| {
-        matches!(script.message(1, 2), Some(ClassicMessage::AppendEntries { commit: 2, .. }))
+        matches!(script.last_message_in_flight(1, 2), Some(ClassicMessage::AppendEntries { commit: 2, .. }))
     })?;
-    let heartbeat = script.beat_now();
+    let heartbeat_sent = script.beat_now();
     claim(script.last_applied(2) == 0, "node 2 is still waiting")?;
     script.await_all_messages();
     claim(script.nodes().all(|node| script.value_of_x(node) == Some(2)), "x is 2 on every node")?;
-    let applied = script.decision_after(heartbeat.position, 2, LearnCommit, RuleName::FollowerCommit)?;
+    let apply_beat = script.decision_after(heartbeat_sent.position, 2, LearnCommit, RuleName::FollowerCommit)?;
     chapters.push(
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
             .on_screen("machine lastApplied <heartbeat")
-            .opening_beats(&[committed.marking(&[2, 3]), heartbeat.marking(&[1])])
-            .answer_beats(&[applied]),
+            .opening_beats(&[commit_beat.marking_nodes(&[2, 3]), heartbeat_sent.marking_nodes(&[1])])
+            .answer_beats(&[apply_beat]),
     );
 
     // Chapter 5: node 2 campaigns in a later term. Which role does node 1 have once it hears of that?
-    let initial = script.beat_now();
+    let before_timeout = script.beat_now();
     script.force_timeout(2);
-    let challenged = script.beat_now();
+    let after_timeout = script.beat_now();
     script.await_delivery(2, 1)?;
     claim(script.role(1) == Some(Follower) && script.term(1) == 2 && script.is_safe(), "node 1 steps down in term 2")?;
-    let deposed = script.decision_after(challenged.position, 1, StepDown, RuleName::HigherTerm)?;
+    let step_down_beat = script.decision_after(after_timeout.position, 1, StepDown, RuleName::HigherTerm)?;
     chapters.push(
         Chapter::choices(&[Follower, Candidate, Leader].map(|role| Condition::Role { node: 1, role }))
             .on_screen("machine <RequestVote")
-            .opening_beats(&[initial.clone(), initial.clone(), initial.marking(&[1]), challenged.marking(&[2])])
-            .answer_beats(&[deposed]),
+            .opening_beats(&[
+                before_timeout.clone(),
+                before_timeout.clone(),
+                before_timeout.marking_nodes(&[1]),
+                after_timeout.marking_nodes(&[2]),
+            ])
+            .answer_beats(&[step_down_beat]),
     );
 
-    let (unsafe_run, diverging) = two_leaders(seed)?;
-    chapters.push(diverging);
-    PlayedLesson::expect_violation(&[&script, &unsafe_run], chapters)
+    let (unsafe_script, divergence_chapter) = play_two_leaders(seed)?;
+    chapters.push(divergence_chapter);
+    PlayedLesson::expect_violation(&[&script, &unsafe_script], chapters)
 }

@@ -8,14 +8,15 @@ use crate::challenges::prelude::*;
 /// running, so the student must first crash or restart some.
 fn vary_running_nodes(spec: &mut ChallengeSpec, case: usize) {
     // The cases start with five, four, one or two running nodes.
-    let (crashes, repair): (&[Step], &[Step]) = match case {
+    let (crashes, steps_to_three_running): (&[Step], &[Step]) = match case {
         0 => (&[], &[Crash(4), Crash(5)]),
         2 | 4 => (&[Crash(5)], &[Crash(4)]),
         3 => (&[Crash(2), Crash(3), Crash(4), Crash(5)], &[Restart(3), Restart(4)]),
         _ => (&[Crash(3), Crash(4), Crash(5)], &[Restart(3)]),
     };
     spec.allowed_tools = &[Tool::Crash, Tool::Restart, Tool::Partition, Tool::Write];
-    (spec.setup, spec.solution) = (concat_steps(&[spec.setup, crashes]), concat_steps(&[repair, &[Write(1, 1)]]));
+    (spec.setup, spec.solution) =
+        (concat_steps(&[spec.setup, crashes]), concat_steps(&[steps_to_three_running, &[Write(1, 1)]]));
 }
 
 pub fn spec() -> ChallengeSpec {

@@ -19,55 +19,57 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.await_all_messages();
     claim(script.leaders() == [1], "node 1 leads")?;
     // Chapter 1 introduces the client, the leader and the two distant nodes, whose requests take 3 s to arrive.
-    for far in [4, 5] {
-        script.set_latency(1, far, 3_000);
+    for distant_node in [4, 5] {
+        script.set_latency(1, distant_node, 3_000);
     }
     script.add_client(Writes::Set);
-    let initial = script.beat_now();
+    let initial_beat = script.beat_now();
     let mut chapters = vec![Chapter::text().on_screen("client receipts delay").opening_beats(&[
-        initial.marking_client(1),
-        initial.clone(),
-        initial.marking(&[1]),
-        initial.marking(&[4, 5]),
+        initial_beat.marking_client(1),
+        initial_beat.clone(),
+        initial_beat.marking_nodes(&[1]),
+        initial_beat.marking_nodes(&[4, 5]),
     ])];
 
     // Chapter 2: client 1 writes x = 7 at index 1 (offset 0). How many nodes store it when the client gets its answer?
     script.client_write(1, 7);
     script.run_until("node 1 has the write", |script| script.log(1).len() == 1)?;
-    let written = script.beat_now();
+    let write_beat = script.beat_now();
     script.run_until("the response", |script| script.is_answered(1))?;
-    let answered = script.beat_now();
+    let response_beat = script.beat_now();
     claim(script.nodes().filter(|&node| !script.log(node).is_empty()).eq([1, 2, 3]), "three of five have it")?;
     claim(script.nodes().filter(|&node| script.commit_index(node) == 1).eq([1]), "node 1 alone knows")?;
-    let answer = [
-        script.decision_after(written.position, 1, AwaitReplicas, RuleName::MajorityMatch)?,
-        script.decision_after(written.position, 1, Commit, RuleName::OwnTerm)?.pausing(),
-        answered.marking_client(1),
+    let answer_beats = [
+        script.decision_after(write_beat.position, 1, AwaitReplicas, RuleName::MajorityMatch)?,
+        script.decision_after(write_beat.position, 1, Commit, RuleName::OwnTerm)?.with_playback_pause(),
+        response_beat.marking_client(1),
     ];
     chapters.push(
         Chapter::choices(&[1, 2, 3, 5].map(|count| Condition::Copies { offset: 0, count }))
             .on_screen("entry-1 client receipts <AppendEntries")
-            .opening_beats(&[written.marking_entry(&[1], 1), written.marking(&[2, 3, 4, 5])])
-            .answer_beats(&answer)
+            .opening_beats(&[write_beat.marking_nodes_at_index(&[1], 1), write_beat.marking_nodes(&[2, 3, 4, 5])])
+            .answer_beats(&answer_beats)
             .use_as_thumbnail(),
     );
     // Chapter 3: which node knows at that moment that the write is committed?
-    let opening = [answered.marking_entry(&[1, 2, 3], 1), answered.clone(), answered.clone()];
+    let opening_beats =
+        [response_beat.marking_nodes_at_index(&[1, 2, 3], 1), response_beat.clone(), response_beat.clone()];
     chapters.push(
         Chapter::pick_node(committed_offset(ANY_NODE, 0))
             .on_screen("entry-1 receipts commitIndex machine")
-            .opening_beats(&opening)
-            .answer_beats(&[answered.marking_entry(&[1], 1)]),
+            .opening_beats(&opening_beats)
+            .answer_beats(&[response_beat.marking_nodes_at_index(&[1], 1)]),
     );
 
     // Chapter 4: the next heartbeat tells the followers.
     script.await_heartbeat_round();
     claim(script.nodes().all(|node| script.commit_index(node) == 1), "all know")?;
-    let commit_learned = script.decision_after(answered.position, ANY_NODE, LearnCommit, RuleName::FollowerCommit)?;
+    let commit_learned =
+        script.decision_after(response_beat.position, ANY_NODE, LearnCommit, RuleName::FollowerCommit)?;
     chapters.push(
         Chapter::text()
             .on_screen("entry-1 receipts commitIndex machine")
-            .opening_beats(&[commit_learned, script.beat_now().marking(&[2, 3, 4, 5])]),
+            .opening_beats(&[commit_learned, script.beat_now().marking_nodes(&[2, 3, 4, 5])]),
     );
     PlayedLesson::expect_safe(&[&script], chapters)
 }

@@ -108,23 +108,23 @@ pub struct Election {
     pub unknown_from: Option<usize>,
     /// Whether `cause_event` may belong to an earlier outage, which a leader that is missing from the table ended. The
     /// time since then would overstate this outage, so it is not reported.
-    pub(super) is_sign_stale: bool,
+    pub(super) is_cause_event_stale: bool,
 }
 
 impl Election {
     /// An estimate of the outage: the time from `cause_event` to the election. `shortest` and `longest` are its bounds.
     #[must_use]
     pub fn leaderless_us(&self, events: &[Event]) -> Option<u64> {
-        self.since(self.cause_event, events)
+        self.elapsed_since_us(self.cause_event, events)
     }
 
     /// The time between the first node giving up on the previous leader and the election.
     #[must_use]
     pub fn since_detection_us(&self, events: &[Event]) -> Option<u64> {
-        self.since(self.detection_event, events)
+        self.elapsed_since_us(self.detection_event, events)
     }
 
-    fn since(&self, event: Option<usize>, events: &[Event]) -> Option<u64> {
-        (!self.is_sign_stale).then_some(Interval { from: event?, to: self.event }.length_us(events))
+    fn elapsed_since_us(&self, event_index: Option<usize>, events: &[Event]) -> Option<u64> {
+        (!self.is_cause_event_stale).then_some(Interval { from: event_index?, to: self.event }.length_us(events))
     }
 }

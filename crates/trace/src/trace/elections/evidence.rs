@@ -27,7 +27,7 @@ pub(super) struct FollowerEvidence {
     pub gave_up_at: Option<usize>,
     pub timeouts: u32,
     /// The rounds of pre-votes that it began. For hashicorp/raft, it is 2 once the node has timed out again.
-    campaigns: u32,
+    pre_vote_rounds: u32,
     /// The epochs in which it was a Kafka candidate. Kafka 3 has no pre-vote, and logs few of its timeouts.
     pub candidacies: u32,
     /// Whether it restarted before it logged any sign. The time at which it then gives up says nothing about the
@@ -47,7 +47,7 @@ impl FollowerEvidence {
 
     /// The number of elections that it has attempted, by whichever count its system logs.
     pub(super) fn rounds(&self) -> u32 {
-        self.timeouts.max(self.campaigns).max(self.candidacies)
+        self.timeouts.max(self.pre_vote_rounds).max(self.candidacies)
     }
 }
 
@@ -59,11 +59,11 @@ pub(super) struct ElectionEvidence {
     /// The leader whose loss the signs are about, if it is known.
     pub leader: Option<ReplicaId>,
     /// Its election, if the table has it.
-    pub elected: Option<Victory>,
+    pub leader_victory: Option<Victory>,
     /// Whether a line shows that a leader without a row was in office since the previous row.
     pub is_after_unlisted: bool,
     /// With `is_after_unlisted`: the first sign that the leader of the previous row was out of office.
-    pub listed_end: Option<usize>,
+    pub listed_leader_left_at: Option<usize>,
     pub electorate: Electorate,
     /// Indexed by node.
     pub followers: Vec<FollowerEvidence>,
@@ -78,11 +78,11 @@ pub(super) struct ElectionEvidence {
     /// Whether the leader could not reach a majority when it gave up.
     pub was_cut_off: bool,
     /// The start of a transfer that is not known to have failed.
-    pub transfer: Option<usize>,
+    pub transfer_started_at: Option<usize>,
     /// Whether the leader logged that the transfer is complete.
     pub is_transferred: bool,
     /// The first start with a configuration that an operator has forced.
-    pub forced_new_cluster: Option<usize>,
+    pub forced_new_cluster_at: Option<usize>,
     /// The voters that a node could not reach in its elections, if they were too many for a quorum.
     pub missing_quorum: Option<ReplicaSet>,
     /// Whether the cluster started in this period.
@@ -93,7 +93,7 @@ pub(super) struct ElectionEvidence {
 
 impl ElectionEvidence {
     pub(super) fn term(&self) -> Option<u32> {
-        self.elected?.term
+        self.leader_victory?.term
     }
 }
 
@@ -101,23 +101,24 @@ impl ElectionEvidence {
 #[derive(Clone, Copy, Default)]
 struct Peers {
     voters: ReplicaSet,
-    unreachable: ReplicaSet,
+    unreachable_peers: ReplicaSet,
     /// The peers that it has logged as reachable. A failed health check of one is ignored, because its result may be
     /// older than the connection.
-    connected: ReplicaSet,
+    connected_peers: ReplicaSet,
     /// The votes that it counted in its latest campaign.
     tally: u32,
     /// After a failed pre-vote, a Kafka node follows its last leader again, even if that is down. These are its signs
     /// from before, which are restored if a request to that leader promptly fails.
-    before_return: Option<FollowerEvidence>,
+    signs_before_return: Option<FollowerEvidence>,
 }
 
 impl Peers {
     /// The unreachable voters, if they are too many for a quorum.
     fn missing_quorum(&self, trace_index: &TraceIndex<'_>) -> Option<ReplicaSet> {
-        let is_stated = !self.voters.is_empty() && trace_index.format != Format::Hashicorp;
-        let voters = if is_stated { self.voters } else { trace_index.nodes };
-        Some(self.unreachable.intersection(voters)).filter(|down| down.len() as usize >= blocking_size(voters))
+        let has_logged_voters = !self.voters.is_empty() && trace_index.format != Format::Hashicorp;
+        let voters = if has_logged_voters { self.voters } else { trace_index.nodes };
+        Some(self.unreachable_peers.intersection(voters))
+            .filter(|unreachable_voters| unreachable_voters.len() as usize >= blocking_size(voters))
     }
 }
 
@@ -130,45 +131,52 @@ pub(super) struct EvidenceCollector<'a> {
     /// The quorum sizes that lines state, by line number.
     logged_quorums: &'a BTreeMap<u32, u32>,
     /// The latest of these, or any higher tally since then: a candidate stops counting when it has a majority.
-    quorum: u32,
+    quorum_size: u32,
 }
 
 impl<'a> EvidenceCollector<'a> {
     pub(super) fn new(trace_index: &'a TraceIndex<'a>, logged_quorums: &'a BTreeMap<u32, u32>) -> Self {
         let peers = vec![Peers::default(); trace_index.nodes.len() as usize];
-        Self { trace_index, peers, predecessor: None, logged_quorums, quorum: 0 }
+        Self { trace_index, peers, predecessor: None, logged_quorums, quorum_size: 0 }
     }
 
     /// Reads the events from one victory to the next, or from the start or to the end of the log.
-    pub(super) fn collect(&mut self, previous: Option<Victory>, next: Option<Victory>) -> ElectionEvidence {
+    pub(super) fn collect(
+        &mut self,
+        previous_victory: Option<Victory>,
+        next_victory: Option<Victory>,
+    ) -> ElectionEvidence {
         let events = self.trace_index.events;
-        let start = previous.map_or(0, |victory| victory.event);
+        let start = previous_victory.map_or(0, |victory| victory.event);
         let mut evidence = ElectionEvidence {
-            leader: previous.map(|victory| victory.leader),
-            elected: previous,
+            leader: previous_victory.map(|victory| victory.leader),
+            leader_victory: previous_victory,
             ..self.empty_evidence(start)
         };
-        let before = previous.map(|victory| self.electorate(Some(victory)));
-        let period = &events[start..next.map_or(events.len(), |victory| victory.event)];
-        for (position, event) in (start..).zip(period) {
+        let old_electorate = previous_victory.map(|victory| self.electorate(Some(victory)));
+        let period_events = &events[start..next_victory.map_or(events.len(), |victory| victory.event)];
+        for (position, event) in (start..).zip(period_events) {
             self.track_peers(event);
             self.track_quorum(event);
-            self.track_leader(&mut evidence, position, next);
-            self.read(&mut evidence, position);
+            self.track_leader(&mut evidence, position, next_victory);
+            self.apply_event(&mut evidence, position);
         }
-        let after = self.electorate(next);
+        let new_electorate = self.electorate(next_victory);
         // The membership may have changed in this period, so the larger number of voters is required.
         evidence.electorate = Electorate {
-            blocking_size: after.blocking_size.max(before.map_or(0, |electorate| electorate.blocking_size)),
-            ..after
+            blocking_size: new_electorate
+                .blocking_size
+                .max(old_electorate.map_or(0, |electorate| electorate.blocking_size)),
+            ..new_electorate
         };
-        evidence.missing_quorum =
-            evidence.missing_quorum.filter(|down| down.len() as usize >= self.blocking_by_quorum());
-        evidence.has_startup = evidence.has_startup && self.is_cluster_start(period, evidence.electorate);
-        if next.is_some_and(|victory| self.steps_down_after(&evidence, victory)) {
+        evidence.missing_quorum = evidence
+            .missing_quorum
+            .filter(|unreachable_voters| unreachable_voters.len() as usize >= self.blocking_by_quorum());
+        evidence.has_startup = evidence.has_startup && self.is_cluster_start(period_events, evidence.electorate);
+        if next_victory.is_some_and(|victory| self.steps_down_after(&evidence, victory)) {
             evidence.step_down = None;
         }
-        self.peers.iter_mut().for_each(|peers| peers.before_return = None);
+        self.peers.iter_mut().for_each(|peers| peers.signs_before_return = None);
         self.predecessor = evidence.leader;
         evidence
     }
@@ -181,19 +189,23 @@ impl<'a> EvidenceCollector<'a> {
     /// The voters at a victory: the winner's configuration, or else the largest logged one, or else all nodes.
     fn electorate(&self, victory: Option<Victory>) -> Electorate {
         let TraceIndex { format, nodes, events, .. } = *self.trace_index;
-        let winner = victory.map(|victory| &self.peers[victory.leader.index()]);
+        let winner_peers = victory.map(|victory| &self.peers[victory.leader.index()]);
         let largest_configuration = || self.peers.iter().map(|peers| peers.voters).max_by_key(|voters| voters.len());
-        let stated_at_victory = victory.and_then(|victory| events[victory.event].now.voters);
-        let winner_voters = stated_at_victory.into_iter().chain(winner.map(|peers| peers.voters));
+        let voters_at_victory = victory.and_then(|victory| events[victory.event].now.voters);
+        let winner_voters = voters_at_victory.into_iter().chain(winner_peers.map(|peers| peers.voters));
         let logged_voters = winner_voters.chain(largest_configuration()).find(|voters| !voters.is_empty());
         // hashicorp/raft logs its configuration only at startup, so it may be outdated.
         match logged_voters.filter(|_| format != Format::Hashicorp) {
             Some(voters) => Electorate { voters, blocking_size: blocking_size(voters) },
             None => {
                 // A real cluster has three voters unless its winner needed another number of votes.
-                let assumed = if format.is_known_system() { blocking_size(nodes).max(2) } else { blocking_size(nodes) };
-                let tally = winner.map(|peers| peers.tally as usize).filter(|&votes| votes > 0);
-                Electorate { voters: nodes, blocking_size: tally.unwrap_or(assumed.max(self.blocking_by_quorum())) }
+                let assumed_blocking_size =
+                    if format.is_known_system() { blocking_size(nodes).max(2) } else { blocking_size(nodes) };
+                let tally = winner_peers.map(|peers| peers.tally as usize).filter(|&votes| votes > 0);
+                Electorate {
+                    voters: nodes,
+                    blocking_size: tally.unwrap_or(assumed_blocking_size.max(self.blocking_by_quorum())),
+                }
             }
         }
     }
@@ -202,25 +214,28 @@ impl<'a> EvidenceCollector<'a> {
     /// there may be five voters even if the log names only three, so it takes 3. Returns 0 if a logged configuration is
     /// large enough to explain the quorum size.
     fn blocking_by_quorum(&self) -> usize {
-        let quorum = self.quorum as usize;
-        let is_stated =
-            self.peers.iter().any(|peers| !peers.voters.is_empty() && peers.voters.len() as usize / 2 + 1 >= quorum);
-        if is_stated { 0 } else { quorum }
+        let quorum_size = self.quorum_size as usize;
+        let is_quorum_explained = self
+            .peers
+            .iter()
+            .any(|peers| !peers.voters.is_empty() && peers.voters.len() as usize / 2 + 1 >= quorum_size);
+        if is_quorum_explained { 0 } else { quorum_size }
     }
 
     /// Whether the starts among these events are those of the cluster. A minority that starts in a later term may be
     /// rejoining a cluster that kept running.
-    fn is_cluster_start(&self, period: &[Event], electorate: Electorate) -> bool {
+    fn is_cluster_start(&self, period_events: &[Event], electorate: Electorate) -> bool {
         // A new etcd cluster starts in term 1. hashicorp/raft does too, but first logs the term of a campaign.
         let initial_term = match self.trace_index.format {
             Format::Kafka => 0,
             Format::Hashicorp => 2,
             _ => 1,
         };
-        let started: ReplicaSet = period.iter().filter(|event| is_start(event)).map(|event| event.node).collect();
-        started.len() as usize >= electorate.blocking_size
-            || period.iter().any(|event| event.what == EventKind::Note(Note::NewServer))
-            || period.iter().filter_map(|event| event.now.term).min().is_none_or(|term| term <= initial_term)
+        let started_nodes: ReplicaSet =
+            period_events.iter().filter(|event| is_start(event)).map(|event| event.node).collect();
+        started_nodes.len() as usize >= electorate.blocking_size
+            || period_events.iter().any(|event| event.what == EventKind::Note(Note::NewServer))
+            || period_events.iter().filter_map(|event| event.now.term).min().is_none_or(|term| term <= initial_term)
     }
 
     /// Whether the leader stepped down on a message from its elected successor, so that the step-down did not cause
@@ -229,15 +244,16 @@ impl<'a> EvidenceCollector<'a> {
         let Some((position, _)) = evidence.step_down.filter(|_| !victory.is_exact) else { return false };
         let Event { node, what: event_kind, .. } = &self.trace_index.events[position];
         // The next two lines may be the change of role and the one that names the new leader.
-        let next = self.trace_index.events_from(*node, position + 1).map(|(_, event)| event).take(2);
-        let mut states = next.take_while(|event| event.what == EventKind::State && event.now.term == victory.term);
+        let next_events = self.trace_index.events_from(*node, position + 1).map(|(_, event)| event).take(2);
+        let mut state_events =
+            next_events.take_while(|event| event.what == EventKind::State && event.now.term == victory.term);
         victory.term.is_some_and(|term| *event_kind == EventKind::Note(Note::HigherTerm { from: victory.leader, term }))
-            && states.any(|event| event.now.leader == Some(victory.leader))
+            && state_events.any(|event| event.now.leader == Some(victory.leader))
     }
 
     fn track_quorum(&mut self, event: &Event) {
         if let EventKind::Note(Note::Tally(votes) | Note::PreVoteTally(votes)) = event.what {
-            self.quorum = self.logged_quorums.get(&event.line).copied().unwrap_or(self.quorum.max(votes));
+            self.quorum_size = self.logged_quorums.get(&event.line).copied().unwrap_or(self.quorum_size.max(votes));
         }
     }
 
@@ -246,26 +262,26 @@ impl<'a> EvidenceCollector<'a> {
         peers.voters = event.now.voters.filter(|voters| !voters.is_empty()).unwrap_or(peers.voters);
         match event.what {
             EventKind::Note(Note::Unreachable(peer) | Note::RequestFailed(peer)) => {
-                peers.unreachable.insert(peer);
-                peers.connected.remove(peer);
+                peers.unreachable_peers.insert(peer);
+                peers.connected_peers.remove(peer);
             }
-            EventKind::Note(Note::ProbeFailed(peer)) if !peers.connected.contains(peer) => {
-                peers.unreachable.insert(peer);
+            EventKind::Note(Note::ProbeFailed(peer)) if !peers.connected_peers.contains(peer) => {
+                peers.unreachable_peers.insert(peer);
             }
             EventKind::Note(Note::Reachable(peer)) => {
-                peers.unreachable.remove(peer);
-                peers.connected.insert(peer);
+                peers.unreachable_peers.remove(peer);
+                peers.connected_peers.insert(peer);
             }
-            EventKind::Receive(ref message) => peers.unreachable.remove(message.from),
+            EventKind::Receive(ref message) => peers.unreachable_peers.remove(message.from),
             EventKind::Note(Note::Tally(votes)) => peers.tally = votes,
             EventKind::Start | EventKind::Note(Note::Gap | Note::Timeout { leader: Some(_) }) => {
-                (peers.unreachable, peers.connected, peers.tally) = Default::default();
+                (peers.unreachable_peers, peers.connected_peers, peers.tally) = Default::default();
             }
             // Only etcd logs that a peer is reachable again.
             _ if self.trace_index.format != Format::Etcd
                 && matches!(event.now.role, Some(RoleKind::Follower | RoleKind::Leader)) =>
             {
-                peers.unreachable = ReplicaSet::default();
+                peers.unreachable_peers = ReplicaSet::default();
             }
             _ => {}
         }
@@ -273,7 +289,7 @@ impl<'a> EvidenceCollector<'a> {
 
     /// Updates `evidence.leader` from a line that reveals a leader in passing, such as a timeout that names the leader
     /// that was lost. If that is an unlisted successor, the signs so far concern an earlier outage, and are discarded.
-    fn track_leader(&self, evidence: &mut ElectionEvidence, position: usize, next: Option<Victory>) {
+    fn track_leader(&self, evidence: &mut ElectionEvidence, position: usize, next_victory: Option<Victory>) {
         let trace_index = self.trace_index;
         let event = &trace_index.events[position];
         let follower = evidence.followers[event.node.index()];
@@ -283,7 +299,7 @@ impl<'a> EvidenceCollector<'a> {
             evidence.leader == Some(event.node) || follower.gave_up_at.is_some() && cause != Cause::Shutdown
         });
         // A quiet follower starts a campaign without a timeout only if a leader tells it to.
-        let is_prompted = event.now.role == Some(RoleKind::Candidate)
+        let is_told_to_campaign = event.now.role == Some(RoleKind::Candidate)
             && evidence.quiet_followers.contains(event.node)
             && follower.started_at.or(evidence.leader_started_at).is_none()
             && evidence.step_down.is_none_or(|(_, cause)| cause != Cause::QuorumLost);
@@ -297,15 +313,15 @@ impl<'a> EvidenceCollector<'a> {
         let is_later_term = evidence.term().is_some() && event.now.term > evidence.term();
         // The leader that the line names, if any, and whether it shows a later leadership than the known one.
         let (named_leader, is_later_leadership) = match event.what {
-            _ if is_prompted => {
-                (None, saw_leadership_end || follower.gave_up_at.is_some() && evidence.transfer.is_none())
+            _ if is_told_to_campaign => {
+                (None, saw_leadership_end || follower.gave_up_at.is_some() && evidence.transfer_started_at.is_none())
             }
             EventKind::Note(Note::Timeout { leader: Some(leader) }) if leader != event.node => {
-                let others_noticed = || evidence.followers.iter().filter_map(FollowerEvidence::first_sign);
+                let first_signs = || evidence.followers.iter().filter_map(FollowerEvidence::first_sign);
                 // A follower that never heard of the current leader still names the one before.
                 let is_lagging = Some(leader) == self.predecessor
                     && follower.last_event.is_none()
-                    && others_noticed().any(|sign| trace_index.is_same_incident(sign, position));
+                    && first_signs().any(|sign| trace_index.is_same_incident(sign, position));
                 (Some(leader), saw_leadership_end || evidence.leader.is_some_and(|node| node != leader) && !is_lagging)
             }
             EventKind::Note(Note::Timeout { leader: Some(_) } | Note::Follows) => (None, saw_leadership_end),
@@ -316,22 +332,22 @@ impl<'a> EvidenceCollector<'a> {
             }
             EventKind::Note(Note::SteppedDown) => {
                 if evidence.leader.is_none() {
-                    evidence.step_down = follower.shut_down_at.map(|first| (first, Cause::Shutdown));
+                    evidence.step_down = follower.shut_down_at.map(|shut_down_at| (shut_down_at, Cause::Shutdown));
                 }
                 (Some(event.node), false)
             }
             _ => return,
         };
-        if is_later_leadership && self.may_have_unlisted_leader(evidence, named_leader, position, next) {
+        if is_later_leadership && self.may_have_unlisted_leader(evidence, named_leader, position, next_victory) {
             let first_signs = evidence.followers.iter().filter_map(FollowerEvidence::first_sign);
-            let end = first_signs.chain(evidence.step_down.map(|(at, _)| at)).min().unwrap_or(position);
-            let listed_end = evidence.listed_end.or(Some(end));
-            let transfer = is_prompted.then_some(position);
+            let first_sign_at = first_signs.chain(evidence.step_down.map(|(at, _)| at)).min().unwrap_or(position);
+            let listed_leader_left_at = evidence.listed_leader_left_at.or(Some(first_sign_at));
+            let transfer_started_at = is_told_to_campaign.then_some(position);
             *evidence = ElectionEvidence {
                 leader: named_leader,
                 is_after_unlisted: true,
-                listed_end,
-                transfer,
+                listed_leader_left_at,
+                transfer_started_at,
                 ..self.empty_evidence(position)
             };
         } else if evidence.leader.is_none()
@@ -342,7 +358,7 @@ impl<'a> EvidenceCollector<'a> {
             if is_after_unlisted && follower.last_event.is_some() {
                 *evidence = ElectionEvidence {
                     is_after_unlisted,
-                    listed_end: evidence.listed_end,
+                    listed_leader_left_at: evidence.listed_leader_left_at,
                     ..self.empty_evidence(position)
                 };
             }
@@ -359,14 +375,17 @@ impl<'a> EvidenceCollector<'a> {
         evidence: &ElectionEvidence,
         named_leader: Option<ReplicaId>,
         position: usize,
-        next: Option<Victory>,
+        next_victory: Option<Victory>,
     ) -> bool {
-        let Some((left, Cause::QuorumLost)) = evidence.step_down else { return true };
-        let next_term = next.filter(|victory| victory.is_exact).and_then(|victory| victory.term);
-        let is_next_term = evidence.term().zip(next_term).is_some_and(|(old, new)| old.checked_add(1) == Some(new));
+        let Some((stepped_down_at, Cause::QuorumLost)) = evidence.step_down else { return true };
+        let next_term = next_victory.filter(|victory| victory.is_exact).and_then(|victory| victory.term);
+        let is_next_term = evidence
+            .term()
+            .zip(next_term)
+            .is_some_and(|(old_term, new_term)| old_term.checked_add(1) == Some(new_term));
         // A node's own log would show its election.
-        let is_covered = |node: ReplicaId| self.trace_index.covers(node, left, position);
-        let electorate = self.electorate(evidence.elected);
+        let is_covered = |node: ReplicaId| self.trace_index.covers(node, stepped_down_at, position);
+        let electorate = self.electorate(evidence.leader_victory);
         let is_excluded = match named_leader {
             Some(node) => is_covered(node),
             None => electorate.is_fully_named() && electorate.voters.iter().all(is_covered),
@@ -375,14 +394,14 @@ impl<'a> EvidenceCollector<'a> {
     }
 
     /// Adds one event to the evidence.
-    fn read(&mut self, evidence: &mut ElectionEvidence, position: usize) {
+    fn apply_event(&mut self, evidence: &mut ElectionEvidence, position: usize) {
         let trace_index = self.trace_index;
         let event = &trace_index.events[position];
         let Event { node, what: event_kind, now: state, .. } = event;
         evidence.has_startup |=
             matches!(event_kind, EventKind::Start | EventKind::Note(Note::NewServer)) || state.term == Some(0);
         if *event_kind == EventKind::Note(Note::ForcedNewCluster) {
-            evidence.forced_new_cluster.get_or_insert(position);
+            evidence.forced_new_cluster_at.get_or_insert(position);
         }
         // A lagging node may still be reacting to the leadership before this one.
         if state.term.is_some() && state.term < evidence.term() && *event_kind != EventKind::Start {
@@ -409,16 +428,21 @@ impl<'a> EvidenceCollector<'a> {
 
     /// Records the start of a transfer. Of several lines about one transfer, the first counts.
     fn start_transfer(&self, evidence: &mut ElectionEvidence, position: usize) {
-        evidence.transfer =
-            evidence.transfer.filter(|&first| self.trace_index.is_same_incident(first, position)).or(Some(position));
+        evidence.transfer_started_at = evidence
+            .transfer_started_at
+            .filter(|&started_at| self.trace_index.is_same_incident(started_at, position))
+            .or(Some(position));
     }
 
     /// Whether a leader's line has the term that it led. In an excerpt, that is the term of its last entry.
     fn is_in_own_term(&self, evidence: &ElectionEvidence, position: usize) -> bool {
         let Event { node, now: state, .. } = &self.trace_index.events[position];
-        let later = self.trace_index.events_from(*node, position).take(CAMPAIGN_EVENTS).map(|(_, event)| &event.now);
+        let later_states =
+            self.trace_index.events_from(*node, position).take(CAMPAIGN_EVENTS).map(|(_, event)| &event.now);
         let last_term = || {
-            later.take_while(|later_state| later_state.leader.is_none()).find_map(|later_state| later_state.last_term)
+            later_states
+                .take_while(|later_state| later_state.leader.is_none())
+                .find_map(|later_state| later_state.last_term)
         };
         state.term.is_some() && state.term == evidence.term().or_else(last_term)
     }
@@ -426,22 +450,29 @@ impl<'a> EvidenceCollector<'a> {
     /// The line in which a node learned of the term that it has just entered. In an excerpt, only etcd's later
     /// `lost leader` shows that the node was the leader until then.
     fn higher_term_before(&self, position: usize) -> Option<(usize, Cause)> {
-        let (trace_index, lost) = (self.trace_index, &self.trace_index.events[position]);
-        let recent = (0..position).rev().take_while(|&earlier| trace_index.is_same_incident(earlier, position));
-        let mut own = recent.filter(|&earlier| trace_index.events[earlier].node == lost.node);
-        let first =
-            own.find(|&earlier| trace_index.events[earlier].now.term.is_some_and(|term| Some(term) != lost.now.term))?;
-        let EventKind::Note(Note::HigherTerm { from, term }) = trace_index.events[first].what else { return None };
-        let has_won = (first..position).any(|earlier| trace_index.events[earlier].now.role == Some(RoleKind::Leader));
-        (Some(term) == lost.now.term && !has_won).then_some((first, Cause::HigherTerm(from)))
+        let (trace_index, lost_leader_event) = (self.trace_index, &self.trace_index.events[position]);
+        let recent_positions = (0..position)
+            .rev()
+            .take_while(|&earlier_position| trace_index.is_same_incident(earlier_position, position));
+        let mut node_positions = recent_positions
+            .filter(|&earlier_position| trace_index.events[earlier_position].node == lost_leader_event.node);
+        let higher_term_at = node_positions.find(|&earlier_position| {
+            trace_index.events[earlier_position].now.term.is_some_and(|term| Some(term) != lost_leader_event.now.term)
+        })?;
+        let EventKind::Note(Note::HigherTerm { from, term }) = trace_index.events[higher_term_at].what else {
+            return None;
+        };
+        let has_won = (higher_term_at..position)
+            .any(|earlier_position| trace_index.events[earlier_position].now.role == Some(RoleKind::Leader));
+        (Some(term) == lost_leader_event.now.term && !has_won).then_some((higher_term_at, Cause::HigherTerm(from)))
     }
 
     /// Records what a line of the leader shows: a transfer, a pause, a step-down or a restart.
     fn read_leader(&self, evidence: &mut ElectionEvidence, position: usize) {
         let event = &self.trace_index.events[position];
         let is_in_office = evidence.step_down.is_none();
-        if is_in_office && evidence.transfer.is_none() {
-            let Peers { voters, unreachable, .. } = self.peers[event.node.index()];
+        if is_in_office && evidence.transfer_started_at.is_none() {
+            let Peers { voters, unreachable_peers: unreachable, .. } = self.peers[event.node.index()];
             let voters = if voters.is_empty() { self.trace_index.nodes } else { voters };
             evidence.was_cut_off = unreachable.intersection(voters).len() as usize >= blocking_size(voters);
         }
@@ -454,25 +485,29 @@ impl<'a> EvidenceCollector<'a> {
                 self.start_transfer(evidence, position);
                 evidence.is_transferred = true;
             }
-            EventKind::Note(Note::TransferFailed) => (evidence.transfer, evidence.is_transferred) = (None, false),
+            EventKind::Note(Note::TransferFailed) => {
+                (evidence.transfer_started_at, evidence.is_transferred) = (None, false)
+            }
             EventKind::Note(Note::Pause { .. }) if is_in_office && !evidence.was_cut_off => {
                 evidence.last_before_restart = evidence
                     .last_before_restart
                     .or(Some(position).filter(|_| self.trace_index.starts_next(event.node, position)));
             }
             // Without a later term, only the lack of a quorum makes a leader step down.
-            EventKind::Note(Note::LostLeader(lost))
-                if lost == event.node && self.is_in_own_term(evidence, position) =>
+            EventKind::Note(Note::LostLeader(lost_leader))
+                if lost_leader == event.node && self.is_in_own_term(evidence, position) =>
             {
-                let (first, cause) = evidence.step_down.unwrap_or((position, Cause::Unknown));
-                evidence.step_down = Some((first, if cause == Cause::Unknown { Cause::QuorumLost } else { cause }));
+                let (stepped_down_at, cause) = evidence.step_down.unwrap_or((position, Cause::Unknown));
+                evidence.step_down =
+                    Some((stepped_down_at, if cause == Cause::Unknown { Cause::QuorumLost } else { cause }));
             }
             _ => evidence.step_down = evidence.step_down.or_else(|| Some((position, step_down_cause(event)?))),
         }
         if let (Format::Etcd, Some((_, Cause::QuorumLost))) = (self.trace_index.format, evidence.step_down) {
             evidence.leader_timeouts += u32::from(matches!(event.what, EventKind::Note(Note::Timeout { .. })));
-            let missing = self.peers[event.node.index()].missing_quorum(self.trace_index);
-            evidence.missing_quorum = missing.filter(|_| evidence.leader_timeouts > 1).or(evidence.missing_quorum);
+            let unreachable_voters = self.peers[event.node.index()].missing_quorum(self.trace_index);
+            evidence.missing_quorum =
+                unreachable_voters.filter(|_| evidence.leader_timeouts > 1).or(evidence.missing_quorum);
         }
         if is_start(event) {
             evidence.leader_started_at.get_or_insert(position);
@@ -489,9 +524,11 @@ impl<'a> EvidenceCollector<'a> {
         let is_later_term = state.term.is_none() || state.term > term;
 
         // Some systems do not log that they find a leader. A running node that stopped timing out must have found one.
-        let was_quiet = !trace_index.names_leaders
-            && follower.last_event.is_some_and(|last| trace_index.elapsed_us(last, position) > TIMEOUT_MAX_US)
-            && follower.shut_down_at.is_none_or(|earlier| Some(earlier) < follower.started_at)
+        let was_quiet = !trace_index.followers_log_leaders
+            && follower
+                .last_event
+                .is_some_and(|last_position| trace_index.elapsed_us(last_position, position) > TIMEOUT_MAX_US)
+            && follower.shut_down_at.is_none_or(|earlier_position| Some(earlier_position) < follower.started_at)
             && !trace_index.starts_next(*node, position);
         if was_quiet || matches!(event_kind, EventKind::Note(Note::Timeout { leader: Some(_) } | Note::Follows)) {
             (*follower, evidence.missing_quorum) = (FollowerEvidence::default(), None);
@@ -508,14 +545,18 @@ impl<'a> EvidenceCollector<'a> {
             }
             EventKind::Note(Note::RequestFailed(peer)) if is_leader(peer) => {
                 // The leader to which it has just returned is still down, so its earlier signs count again.
-                let is_prompt = follower.last_event.is_some_and(|last| trace_index.is_same_incident(last, position));
-                *follower = peers.before_return.take().filter(|_| is_prompt).unwrap_or(*follower);
+                let fails_promptly = follower
+                    .last_event
+                    .is_some_and(|last_position| trace_index.is_same_incident(last_position, position));
+                *follower = peers.signs_before_return.take().filter(|_| fails_promptly).unwrap_or(*follower);
                 false
             }
             EventKind::Stop | EventKind::Note(Note::ShuttingDown) => {
                 // Keeps the first shutdown line since its last start.
-                follower.shut_down_at =
-                    follower.shut_down_at.filter(|&earlier| Some(earlier) > follower.started_at).or(Some(position));
+                follower.shut_down_at = follower
+                    .shut_down_at
+                    .filter(|&earlier_position| Some(earlier_position) > follower.started_at)
+                    .or(Some(position));
                 false
             }
             EventKind::Note(Note::Timeout { .. }) => {
@@ -528,27 +569,27 @@ impl<'a> EvidenceCollector<'a> {
         };
         if gives_up {
             if trace_index.format != Format::Hashicorp {
-                follower.campaigns += u32::from(state.role == Some(RoleKind::Prospective));
+                follower.pre_vote_rounds += u32::from(state.role == Some(RoleKind::Prospective));
             } else if follower.gave_up_at.is_some() && matches!(event_kind, EventKind::Note(Note::Timeout { .. })) {
                 // An excerpt may lack the timeout that began the first round.
-                follower.campaigns = 2;
+                follower.pre_vote_rounds = 2;
             }
             follower.gave_up_at.get_or_insert(position);
             follower.candidacies +=
                 u32::from(trace_index.format == Format::Kafka && state.role == Some(RoleKind::Candidate));
         } else if state.leader.is_some_and(is_leader) && (state.term.is_none() || state.term == term) {
             // After a failed pre-vote, a Kafka node returns to its last leader, even to one that is down.
-            peers.before_return =
+            peers.signs_before_return =
                 Some(*follower).filter(|signs| trace_index.format == Format::Kafka && signs.gave_up_at.is_some());
             *follower = FollowerEvidence::default();
-            evidence.missing_quorum = evidence.missing_quorum.filter(|_| peers.before_return.is_some());
+            evidence.missing_quorum = evidence.missing_quorum.filter(|_| peers.signs_before_return.is_some());
         }
         if is_start(event) {
             follower.has_restarted |= follower.first_sign().is_none() && state.leader.is_none();
             follower.was_stuck |= follower.rounds() > 1 && follower.started_at.is_none();
             follower.started_at = follower
                 .started_at
-                .filter(|&earlier| trace_index.is_same_incident(earlier, position))
+                .filter(|&earlier_position| trace_index.is_same_incident(earlier_position, position))
                 .or(Some(position));
         }
         // Once its elections keep failing, the peers that it cannot reach may be the reason.

@@ -39,16 +39,16 @@ use trace_index::TraceIndex;
 use victories::{Victory, victories};
 
 /// Builds the row for a victory, or for the end of a log without a leader if `victory` is `None`.
-fn row(
+fn election_row(
     trace_index: &TraceIndex<'_>,
     evidence: &ElectionEvidence,
     explanation: &Explanation,
     victory: Option<Victory>,
 ) -> Election {
     let outage = Outage::new(trace_index, evidence, explanation, victory);
-    let shortest = outage.shortest();
+    let proven_outage = outage.shortest();
     // The part of the outage that the log proves may begin before the first sign.
-    let cause_event = explanation.first_sign.into_iter().chain(shortest.map(|interval| interval.from)).min();
+    let cause_event = explanation.first_sign.into_iter().chain(proven_outage.map(|interval| interval.from)).min();
     let election = Election {
         leader: victory.map(|victory| victory.leader),
         term: victory.and_then(|victory| victory.term),
@@ -59,29 +59,29 @@ fn row(
         cause_event,
         detection_event: explanation.detection,
         missing_quorum: explanation.missing_quorum,
-        shortest,
+        shortest: proven_outage,
         longest: outage.longest(),
-        on_one_node: outage.on_one_node(),
+        on_one_node: outage.longest_on_one_node(),
         since_step_down: outage.since_step_down(),
         may_follow_unlisted: outage.may_follow_unlisted(),
         unknown_from: None,
-        is_sign_stale: cause_event.is_some_and(|sign| outage.is_stale(sign)),
+        is_cause_event_stale: cause_event.is_some_and(|sign| outage.is_stale_sign(sign)),
     };
-    if !election.is_sign_stale || !election.may_follow_unlisted || election.cause.is_cluster_wide() {
+    if !election.is_cause_event_stale || !election.may_follow_unlisted || election.cause.is_cluster_wide() {
         return election;
     }
     // An unlisted leader may have been in office since the signs, so they explain only how the previous row's
     // leadership ended. This election is explained from the start of the search that directly led to it.
-    let campaign = election.on_one_node.map(|interval| interval.from);
+    let campaign_start = election.on_one_node.map(|interval| interval.from);
     let is_timeout = |&event: &usize| matches!(trace_index.events[event].what, EventKind::Note(Note::Timeout { .. }));
     Election {
         previous: None,
-        cause: campaign.filter(is_timeout).map_or(Cause::Unknown, |_| Cause::Timeout),
-        cause_event: campaign,
-        detection_event: campaign,
+        cause: campaign_start.filter(is_timeout).map_or(Cause::Unknown, |_| Cause::Timeout),
+        cause_event: campaign_start,
+        detection_event: campaign_start,
         missing_quorum: None,
         since_step_down: None,
-        is_sign_stale: campaign.is_some_and(|sign| outage.is_stale(sign)),
+        is_cause_event_stale: campaign_start.is_some_and(|sign| outage.is_stale_sign(sign)),
         ..election
     }
 }
@@ -89,7 +89,7 @@ fn row(
 /// The rows that the report shows. If lines are missing, a last row without a leader is omitted, because the missing
 /// lines may contain an election.
 pub fn listed_elections(trace: &Trace, calls: &Calls) -> Vec<Election> {
-    let mut rows = rows(trace, calls);
+    let mut rows = election_rows(trace, calls);
     rows.pop_if(|election| election.leader.is_none() && calls.missing_from().is_some());
     rows
 }
@@ -97,30 +97,33 @@ pub fn listed_elections(trace: &Trace, calls: &Calls) -> Vec<Election> {
 /// The elections of a trace, in order.
 #[must_use]
 pub fn elections(trace: &Trace) -> Vec<Election> {
-    rows(trace, &Calls::default())
+    election_rows(trace, &Calls::default())
 }
 
-fn rows(trace: &Trace, calls: &Calls) -> Vec<Election> {
-    if messages::applies(trace) {
+fn election_rows(trace: &Trace, calls: &Calls) -> Vec<Election> {
+    if messages::lacks_roles(trace) {
         return messages::elections(trace, calls);
     }
     let trace_index = TraceIndex::new(trace);
     let mut collector = EvidenceCollector::new(&trace_index, &calls.quorums);
-    let (mut rows, mut previous) = (Vec::<Election>::new(), None::<Victory>);
+    let (mut rows, mut previous_victory) = (Vec::<Election>::new(), None::<Victory>);
     // The final `None` stands for the period from the last victory to the end of the log.
     for victory in victories(trace, &trace_index).into_iter().map(Some).chain([None]) {
-        let evidence = collector.collect(previous, victory);
+        let evidence = collector.collect(previous_victory, victory);
         let explanation = cause::explain(&trace_index, &evidence, victory);
         let election =
-            explanation.map(|explanation| row(&trace_index, &evidence, &explanation, victory)).or_else(|| {
-                let (explanation, wait) = waiting::explain(trace, &evidence)?;
-                Some(Election { on_one_node: Some(wait), ..row(&trace_index, &evidence, &explanation, None) })
+            explanation.map(|explanation| election_row(&trace_index, &evidence, &explanation, victory)).or_else(|| {
+                let (explanation, wait_interval) = waiting::explain(trace, &evidence)?;
+                Some(Election {
+                    on_one_node: Some(wait_interval),
+                    ..election_row(&trace_index, &evidence, &explanation, None)
+                })
             });
         // The previous row's leader normally stays in office until this row's cause. Otherwise, its row records the
         // event from which it is unknown who led.
-        if let Some(last) = rows.last_mut() {
-            last.unknown_from = match election {
-                _ if evidence.is_after_unlisted => evidence.listed_end,
+        if let Some(previous_row) = rows.last_mut() {
+            previous_row.unknown_from = match election {
+                _ if evidence.is_after_unlisted => evidence.listed_leader_left_at,
                 // The leader's last line before it restarted.
                 Some(Election { cause: Cause::ClusterRestart(_), .. }) => evidence.last_before_restart,
                 Some(election) if election.may_follow_unlisted => {
@@ -131,7 +134,7 @@ fn rows(trace: &Trace, calls: &Calls) -> Vec<Election> {
             };
         }
         rows.extend(election);
-        previous = victory;
+        previous_victory = victory;
     }
     rows
 }

@@ -36,15 +36,15 @@ struct LeaderAbsence {
     /// Its previous search, if that ended without a sign of a leader: it restarted or became a quiet follower.
     previous_search: Option<Interval>,
     /// Whether its vote requests to the old leader failed.
-    has_missed_leader: bool,
+    failed_to_reach_leader: bool,
     /// The term of its first campaign since it had a leader.
-    first_campaign: Option<u32>,
+    first_campaign_term: Option<u32>,
     last_event: usize,
 }
 
 impl LeaderAbsence {
     /// Updates the facts from the node's next event.
-    fn read(&mut self, trace_index: &TraceIndex<'_>, evidence: &ElectionEvidence, position: usize) {
+    fn apply_event(&mut self, trace_index: &TraceIndex<'_>, evidence: &ElectionEvidence, position: usize) {
         let event = &trace_index.events[position];
         let Event { what: event_kind, now: state, .. } = event;
         let is_campaigning = matches!(state.role, Some(RoleKind::Prospective | RoleKind::Candidate));
@@ -64,11 +64,9 @@ impl LeaderAbsence {
             EventKind::Note(Note::Reachable(peer))
                 if evidence.leader == Some(peer) && self.searching_since.is_none() =>
             {
-                if !self.has_later_term {
-                    *self = Self::default();
-                }
+                *self = if self.has_later_term { *self } else { Self::default() };
             }
-            EventKind::Note(Note::RequestFailed(peer)) => self.has_missed_leader |= evidence.leader == Some(peer),
+            EventKind::Note(Note::RequestFailed(peer)) => self.failed_to_reach_leader |= evidence.leader == Some(peer),
             EventKind::Note(Note::Timeout { .. }) => {
                 self.record_lost_leader(position);
                 self.record_leaderless(position);
@@ -78,15 +76,15 @@ impl LeaderAbsence {
                 self.record_leaderless(position)
             }
             _ if is_campaigning => {
-                self.first_campaign = self.first_campaign.or(state.term);
+                self.first_campaign_term = self.first_campaign_term.or(state.term);
                 self.record_leaderless(position);
             }
             // If the system logs each leader that it accepts, a node that starts has none until it says so. In other
             // systems, a node that starts or becomes a follower may have found one without a line.
-            _ if trace_index.names_leaders && (is_start(event) || state.role == Some(RoleKind::Unattached)) => {
+            _ if trace_index.followers_log_leaders && (is_start(event) || state.role == Some(RoleKind::Unattached)) => {
                 self.record_leaderless(position);
             }
-            _ if !trace_index.names_leaders && (is_start(event) || state.role == Some(RoleKind::Follower)) => {
+            _ if !trace_index.followers_log_leaders && (is_start(event) || state.role == Some(RoleKind::Follower)) => {
                 // A hashicorp/raft candidate that becomes a follower without a leader has seen a later term.
                 let was_candidate = self.searching_since.is_some() && !is_start(event);
                 self.has_later_term |= was_candidate && trace_index.format == Format::Hashicorp;
@@ -108,9 +106,11 @@ impl LeaderAbsence {
 
     /// Ends the current search at the event `to`, and merges it with the previous search if it continues that.
     fn end_search(&mut self, trace_index: &TraceIndex<'_>, to: usize) {
-        let Some(since) = self.searching_since.take() else { return };
-        let earlier = self.previous_search.filter(|interval| continues(trace_index, *interval, since));
-        self.previous_search = Some(Interval { from: earlier.map_or(since, |interval| interval.from), to });
+        let Some(search_start) = self.searching_since.take() else { return };
+        let earlier_search =
+            self.previous_search.filter(|interval| continues_search(trace_index, *interval, search_start));
+        self.previous_search =
+            Some(Interval { from: earlier_search.map_or(search_start, |interval| interval.from), to });
     }
 
     /// Whether the node may be following the old leader again at this event: it had lost only the connection, and logs
@@ -122,12 +122,12 @@ impl LeaderAbsence {
         node: ReplicaId,
         position: usize,
     ) -> bool {
-        let mut simultaneous =
+        let mut simultaneous_events =
             trace_index.events_from(node, position).take_while(|&(at, _)| trace_index.elapsed_us(position, at) == 0);
         !self.has_later_term
             && self.searching_since.is_none()
             && evidence.leader.is_some_and(|leader| {
-                simultaneous.any(|(_, event)| event.what == EventKind::Note(Note::Reachable(leader)))
+                simultaneous_events.any(|(_, event)| event.what == EventKind::Note(Note::Reachable(leader)))
             })
     }
 
@@ -145,8 +145,9 @@ impl LeaderAbsence {
 
 /// Whether the search that starts at `search_start` continues an earlier one, with no leader in between. It does not
 /// if it starts with a candidacy instead of a timeout, because only a leader's transfer causes that.
-fn continues(trace_index: &TraceIndex<'_>, earlier: Interval, since: usize) -> bool {
-    trace_index.is_same_incident(earlier.to, since) && trace_index.events[since].now.role != Some(RoleKind::Candidate)
+fn continues_search(trace_index: &TraceIndex<'_>, earlier_search: Interval, search_start: usize) -> bool {
+    trace_index.is_same_incident(earlier_search.to, search_start)
+        && trace_index.events[search_start].now.role != Some(RoleKind::Candidate)
 }
 
 /// The period before one row of the election table.
@@ -167,7 +168,7 @@ impl<'a> Outage<'a> {
     ) -> Self {
         let mut absences = vec![LeaderAbsence::default(); evidence.followers.len()];
         for position in evidence.start..victory.map_or(trace_index.events.len(), |victory| victory.event) {
-            absences[trace_index.events[position].node.index()].read(trace_index, evidence, position);
+            absences[trace_index.events[position].node.index()].apply_event(trace_index, evidence, position);
         }
         Self { trace_index, evidence, explanation, victory, absences }
     }
@@ -179,31 +180,34 @@ impl<'a> Outage<'a> {
     /// Whether the winner's term directly follows the old leader's, so that no other leader can have come between.
     fn is_next_term(&self) -> bool {
         let terms = self.evidence.term().zip(self.victory.and_then(|victory| victory.term));
-        terms.is_some_and(|(old, new)| old.checked_add(1) == Some(new))
+        terms.is_some_and(|(old_term, new_term)| old_term.checked_add(1) == Some(new_term))
     }
 
     /// Whether any leader between two events would have left a line in the log.
     fn would_log_any_leader(&self, from: usize, to: usize) -> bool {
-        let sign = self.explanation.first_sign.map_or(from, |sign| sign.max(from));
+        let sign_at = self.explanation.first_sign.map_or(from, |sign_at| sign_at.max(from));
         let electorate = self.evidence.electorate;
-        let covered: ReplicaSet =
+        let covered_voters: ReplicaSet =
             electorate.voters.iter().filter(|&node| self.trace_index.covers(node, from, to)).collect();
         // The log of a leader that never restarted simply ends. It counts as covered if the winner kept trying to reach
         // it and failed.
         let is_first_to_campaign = |absence: LeaderAbsence| {
-            self.evidence.term().is_some_and(|old| absence.first_campaign == old.checked_add(1))
+            self.evidence.term().is_some_and(|old_term| absence.first_campaign_term == old_term.checked_add(1))
         };
-        let winner = self.victory.map(|victory| self.absences[victory.leader.index()]);
-        let is_gone = winner.is_some_and(|absence| {
-            absence.has_missed_leader
+        let winner_absence = self.victory.map(|victory| self.absences[victory.leader.index()]);
+        let is_old_leader_gone = winner_absence.is_some_and(|absence| {
+            absence.failed_to_reach_leader
                 && self.evidence.leader_started_at.is_none()
                 && is_first_to_campaign(absence)
-                && absence.searching_since.is_some_and(|since| self.trace_index.is_same_incident(sign, since))
+                && absence
+                    .searching_since
+                    .is_some_and(|search_start| self.trace_index.is_same_incident(sign_at, search_start))
         });
-        let is_known = |node: ReplicaId| covered.contains(node) || is_gone && self.evidence.leader == Some(node);
+        let is_accounted_for =
+            |node: ReplicaId| covered_voters.contains(node) || is_old_leader_gone && self.evidence.leader == Some(node);
         // Either the log of every possible leader is there, or every majority includes a node that would have named it.
-        electorate.is_fully_named() && electorate.voters.iter().all(is_known)
-            || self.trace_index.names_leaders && covered.len() as usize >= electorate.blocking_size
+        electorate.is_fully_named() && electorate.voters.iter().all(is_accounted_for)
+            || self.trace_index.followers_log_leaders && covered_voters.len() as usize >= electorate.blocking_size
     }
 
     /// Whether Consul told a server of this victory, and would have told it of any other since the previous one.
@@ -217,14 +221,15 @@ impl<'a> Outage<'a> {
     /// Whether a leader whose election is not in the log may have been in office since the previous row.
     pub(super) fn may_follow_unlisted(&self) -> bool {
         // Whether there is a term between the two victories, or may be one because their terms are not logged.
-        let has_spare_term = match self.evidence.elected.zip(self.victory).map(|(old, new)| old.term.zip(new.term)) {
-            Some(Some((old, new))) => new.saturating_sub(old) > 1,
-            Some(None) => {
-                self.trace_index.format.is_known_system()
-                    && !self.victory.is_some_and(|victory| self.is_announced(victory))
-            }
-            None => false,
-        };
+        let has_spare_term =
+            match self.evidence.leader_victory.zip(self.victory).map(|(old, new)| old.term.zip(new.term)) {
+                Some(Some((old_term, new_term))) => new_term.saturating_sub(old_term) > 1,
+                Some(None) => {
+                    self.trace_index.format.is_known_system()
+                        && !self.victory.is_some_and(|victory| self.is_announced(victory))
+                }
+                None => false,
+            };
         self.evidence.is_after_unlisted
             || self.victory.is_some_and(|victory| victory.follows_unlisted)
             || has_spare_term && !self.would_log_any_leader(self.evidence.start, self.explanation.event)
@@ -232,41 +237,43 @@ impl<'a> Outage<'a> {
 
     /// Whether this sign may belong to an earlier outage: an unlisted leader is possible, and the nodes did not search
     /// for a leader throughout. One node's search may continue another's.
-    pub(super) fn is_stale(&self, sign: usize) -> bool {
+    pub(super) fn is_stale_sign(&self, sign_at: usize) -> bool {
         let (trace_index, end) = (self.trace_index, self.explanation.event);
         // Goes back from the last searches through those that they continue, to the start of the unbroken chain.
         let mut search_start = self.absences.iter().filter_map(|absence| absence.searching_since).min().unwrap_or(end);
-        let earlier = || self.absences.iter().filter_map(|absence| absence.previous_search);
-        while let Some(interval) =
-            earlier().find(|interval| interval.from < search_start && continues(trace_index, *interval, search_start))
+        let previous_searches = || self.absences.iter().filter_map(|absence| absence.previous_search);
+        while let Some(interval) = previous_searches()
+            .find(|interval| interval.from < search_start && continues_search(trace_index, *interval, search_start))
         {
             search_start = interval.from;
         }
         let falls_silent =
-            || (sign..end).any(|position| trace_index.elapsed_us(position, position + 1) > TIMEOUT_MAX_US);
+            || (sign_at..end).any(|position| trace_index.elapsed_us(position, position + 1) > TIMEOUT_MAX_US);
         !self.is_next_term()
-            && !self.would_log_any_leader(sign, end)
-            && (!trace_index.is_same_incident(sign, search_start) || falls_silent())
+            && !self.would_log_any_leader(sign_at, end)
+            && (!trace_index.is_same_incident(sign_at, search_start) || falls_silent())
     }
 
     /// The lower bound: an interval in which the cluster certainly had no leader.
     pub(super) fn shortest(&self) -> Option<Interval> {
         let Some(victory) = self.victory else { return self.shortest_at_end() };
         self.explanation.first_sign?;
-        let to = if victory.is_exact { victory.event } else { self.before_any_vote(victory)? };
-        let from = [self.leader_left(), self.followers_left(to), self.leader_crashed()].into_iter().flatten().min()?;
+        let to = if victory.is_exact { victory.event } else { self.first_event_in_winning_term(victory)? };
+        let from =
+            [self.leader_left_at(), self.followers_left_at(to), self.crash_noticed_at()].into_iter().flatten().min()?;
         let is_only_outage = victory.is_exact && self.is_next_term() || self.would_log_any_leader(from, to);
         (from < to && is_only_outage && !victory.follows_unlisted).then_some(Interval { from, to })
     }
 
     /// Stands in for an election that is not in the log: the first event in the winner's term. The election cannot be
     /// earlier, provided that the log of one of its voters is complete, which the caller checks.
-    fn before_any_vote(&self, victory: Victory) -> Option<usize> {
+    fn first_event_in_winning_term(&self, victory: Victory) -> Option<usize> {
         let events = self.trace_index.events;
-        let first =
+        let term_started_at =
             (self.evidence.start..=victory.event).find(|&position| events[position].now.term >= victory.term)?;
-        let is_prompt = self.trace_index.names_leaders && events[first].what != EventKind::Note(Note::Announced);
-        (is_prompt && victory.term.is_some()).then_some(first)
+        let is_logged_promptly =
+            self.trace_index.followers_log_leaders && events[term_started_at].what != EventKind::Note(Note::Announced);
+        (is_logged_promptly && victory.term.is_some()).then_some(term_started_at)
     }
 
     /// For a log that ends without a leader: an interval in which enough voters to block a majority had none. It is the
@@ -275,35 +282,39 @@ impl<'a> Outage<'a> {
         let mut searches: Vec<_> =
             self.voters().filter_map(|(_, absence)| Some((absence.last_event, absence.searching_since?))).collect();
         searches.sort();
-        let latest = &searches[searches.len().checked_sub(self.evidence.electorate.blocking_size)?..];
-        let (from, (to, _)) = (latest.iter().map(|&(_, since)| since).max()?, latest[0]);
+        let latest_searches = &searches[searches.len().checked_sub(self.evidence.electorate.blocking_size)?..];
+        let (from, (to, _)) =
+            (latest_searches.iter().map(|&(_, search_start)| search_start).max()?, latest_searches[0]);
         (from < to).then_some(Interval { from, to })
     }
 
     /// The old leader's first line after its leadership. While it shuts down, it leads until its output ends.
-    fn leader_left(&self) -> Option<usize> {
-        let (first, _) = self.evidence.step_down?;
-        let own = self.trace_index.events_from(self.evidence.leader?, first);
+    fn leader_left_at(&self) -> Option<usize> {
+        let (stepped_down_at, _) = self.evidence.step_down?;
+        let leader_events = self.trace_index.events_from(self.evidence.leader?, stepped_down_at);
         let has_left = |event: &Event| match event.what {
             EventKind::Note(Note::ShuttingDown) => false,
             EventKind::Note(Note::Pause { .. }) => true,
             _ => step_down_cause(event).is_some(),
         };
-        own.take_while(|&(at, _)| at < self.explanation.event).find(|(_, event)| has_left(event)).map(|(at, _)| at)
+        leader_events
+            .take_while(|&(at, _)| at < self.explanation.event)
+            .find(|(_, event)| has_left(event))
+            .map(|(at, _)| at)
     }
 
     /// The event from which enough voters to block a majority no longer supported the old leader.
-    fn followers_left(&self, to: usize) -> Option<usize> {
+    fn followers_left_at(&self, to: usize) -> Option<usize> {
         let (trace_index, evidence) = (self.trace_index, self.evidence);
         let left = |(node, absence): (ReplicaId, &LeaderAbsence)| {
-            let left = absence.left_at.filter(|_| !absence.may_have_returned(trace_index, evidence, node, to))?;
+            let left_at = absence.left_at.filter(|_| !absence.may_have_returned(trace_index, evidence, node, to))?;
             // It may have left one leader for another whose election is not in the log.
-            let is_same_outage = match evidence.elected {
-                Some(_) => self.is_next_term() || trace_index.covers(node, evidence.start, left),
-                None => Some(left) >= self.explanation.first_sign,
+            let is_same_outage = match evidence.leader_victory {
+                Some(_) => self.is_next_term() || trace_index.covers(node, evidence.start, left_at),
+                None => Some(left_at) >= self.explanation.first_sign,
             };
-            let left = if is_same_outage { left } else { absence.searching_since? };
-            (absence.has_later_term || trace_index.covers(node, left, to)).then_some(left)
+            let left_at = if is_same_outage { left_at } else { absence.searching_since? };
+            (absence.has_later_term || trace_index.covers(node, left_at, to)).then_some(left_at)
         };
         let mut departures: Vec<_> = self.voters().filter_map(left).collect();
         departures.sort();
@@ -313,27 +324,31 @@ impl<'a> Outage<'a> {
     /// The event in which a follower lost a leader that logged nothing more until it restarted.
     ///
     /// A running leader of etcd or hashicorp/raft would have logged the loss too. Kafka's leader does not.
-    fn leader_crashed(&self) -> Option<usize> {
+    fn crash_noticed_at(&self) -> Option<usize> {
         let trace_index = self.trace_index;
-        let pause = self.evidence.last_before_restart.filter(|_| trace_index.format != Format::Kafka)?;
-        let EventKind::Note(Note::Pause { ms }) = trace_index.events[pause].what else { return None };
-        let is_during = |node: ReplicaId, lost: usize| {
-            pause < lost && trace_index.elapsed_us(pause, lost) / 1000 < ms && trace_index.covers(node, pause, lost)
+        let paused_at = self.evidence.last_before_restart.filter(|_| trace_index.format != Format::Kafka)?;
+        let EventKind::Note(Note::Pause { ms }) = trace_index.events[paused_at].what else { return None };
+        let is_during_pause = |node: ReplicaId, lost_at: usize| {
+            paused_at < lost_at
+                && trace_index.elapsed_us(paused_at, lost_at) / 1000 < ms
+                && trace_index.covers(node, paused_at, lost_at)
         };
         let has_restarted = |node: ReplicaId| self.evidence.followers[node.index()].started_at.is_some();
         self.voters()
-            .filter_map(|(node, absence)| absence.lost_at.filter(|&lost| is_during(node, lost) && !has_restarted(node)))
+            .filter_map(|(node, absence)| {
+                absence.lost_at.filter(|&lost_at| is_during_pause(node, lost_at) && !has_restarted(node))
+            })
             .min()
     }
 
     /// The upper bound: an interval that contains the whole outage.
     pub(super) fn longest(&self) -> Option<Interval> {
-        let (to, sign) = (self.victory?.event, self.explanation.first_sign);
-        let from = self.voluntary_end().or_else(|| self.last_seen_as_leader(sign.unwrap_or(to)))?;
+        let (to, sign_at) = (self.victory?.event, self.explanation.first_sign);
+        let from = self.voluntary_end().or_else(|| self.last_seen_as_leader(sign_at.unwrap_or(to)))?;
         // Followers that were running would have noticed earlier. The bound is then true, but far too wide to be of
         // use.
         let was_down = self.explanation.cause == Cause::Restart || self.explanation.cause.is_cluster_wide();
-        (was_down || self.trace_index.elapsed_us(from, sign.unwrap_or(to)) <= TIMEOUT_MAX_US)
+        (was_down || self.trace_index.elapsed_us(from, sign_at.unwrap_or(to)) <= TIMEOUT_MAX_US)
             .then_some(Interval { from, to })
     }
 
@@ -348,31 +363,31 @@ impl<'a> Outage<'a> {
             return None;
         }
         let shutdowns = evidence.followers.iter().filter_map(|follower| {
-            follower.shut_down_at.filter(|_| follower.started_at.is_none_or(|up| up > position))
+            follower.shut_down_at.filter(|_| follower.started_at.is_none_or(|started_at| started_at > position))
         });
-        shutdowns.filter(|&earlier| trace_index.is_same_incident(earlier, position)).chain([position]).min()
+        shutdowns.filter(|&shut_down_at| trace_index.is_same_incident(shut_down_at, position)).chain([position]).min()
     }
 
     /// The last line before `end` that shows the old leader in office.
     fn last_seen_as_leader(&self, end: usize) -> Option<usize> {
         let (trace_index, evidence) = (self.trace_index, self.evidence);
-        let elected = evidence.elected?;
+        let old_victory = evidence.leader_victory?;
         let shows_leader = |&position: &usize| {
             let Event { node, what: event_kind, now: state, .. } = &trace_index.events[position];
-            let is_same_term = state.term.is_none() || state.term == elected.term;
+            let is_same_term = state.term.is_none() || state.term == old_victory.term;
             // etcd and hashicorp/raft name a leader on receiving its message. Others may name one that they only
             // remember.
             let is_contact =
                 matches!(trace_index.format, Format::Etcd | Format::Hashicorp) && *event_kind == EventKind::State;
             // Only in a cluster of up to three does one follower complete the leader's majority.
             let is_majority = evidence.electorate.voters.len() <= 3 && evidence.electorate.blocking_size <= 2;
-            let is_contact = is_contact && (is_majority || position == elected.event);
+            let is_contact = is_contact && (is_majority || position == old_victory.event);
             let is_victory =
-                position == elected.event && *node == elected.leader && state.role == Some(RoleKind::Leader);
-            let is_followed = is_contact && state.leader == Some(elected.leader);
+                position == old_victory.event && *node == old_victory.leader && state.role == Some(RoleKind::Leader);
+            let is_followed = is_contact && state.leader == Some(old_victory.leader);
             evidence.last_before_restart == Some(position) || is_same_term && (is_victory || is_followed)
         };
-        (elected.event..end).rev().find(shows_leader)
+        (old_victory.event..end).rev().find(shows_leader)
     }
 
     /// The interval from the step-down to the election or to the end of the log. A line that only names the winner
@@ -384,17 +399,18 @@ impl<'a> Outage<'a> {
     }
 
     /// The longest interval in which one node's own lines show that it had no leader.
-    pub(super) fn on_one_node(&self) -> Option<Interval> {
+    pub(super) fn longest_on_one_node(&self) -> Option<Interval> {
         let is_same_outage = self.explanation.cause != Cause::Unknown || self.is_next_term();
-        let sign = self.explanation.first_sign.filter(|_| is_same_outage)?;
+        let sign_at = self.explanation.first_sign.filter(|_| is_same_outage)?;
         let interval = |(node, absence): (ReplicaId, &LeaderAbsence)| {
             // Both ends must be the node's own lines, so after a victory, only the node that logged it qualifies.
             let victory = self.victory.filter(|victory| self.trace_index.events[victory.event].node == node);
             let to = if self.victory.is_some() { victory?.event } else { absence.last_event };
             // The candidate became a follower when the winner asked for its vote, and learned the result only now.
-            let campaign = absence.lost_at.filter(|_| victory.is_some_and(|victory| self.is_announced(victory)));
-            Some(Interval { from: absence.searching_since.or(campaign)?, to })
-                .filter(|interval| sign <= interval.from && interval.from < to)
+            let campaign_started_at =
+                absence.lost_at.filter(|_| victory.is_some_and(|victory| self.is_announced(victory)));
+            Some(Interval { from: absence.searching_since.or(campaign_started_at)?, to })
+                .filter(|interval| sign_at <= interval.from && interval.from < to)
         };
         (0..)
             .map(ReplicaId)

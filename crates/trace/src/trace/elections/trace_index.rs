@@ -6,11 +6,11 @@ use crate::trace::import::{Format, Trace};
 use crate::trace::line::{Event, EventKind, Note};
 
 /// Events that are further apart than this belong to different incidents.
-pub(super) const INCIDENT_US: u64 = 10_000_000;
+pub(super) const INCIDENT_GAP_US: u64 = 10_000_000;
 /// A running voter without a leader times out within this time. etcd accepts timeouts of up to 100 s.
 pub(super) const TIMEOUT_MAX_US: u64 = 120_000_000;
 /// How many of a node's next events are searched for its start. A starting process may log other things first.
-const START_EVENTS: usize = 6;
+const START_LOOKAHEAD_EVENTS: usize = 6;
 
 /// The voters during one election.
 #[derive(Clone, Copy, Default)]
@@ -46,9 +46,9 @@ pub(super) struct TraceIndex<'a> {
     pub events: &'a [Event],
     pub format: Format,
     pub nodes: ReplicaSet,
-    pub authors: ReplicaSet,
+    pub nodes_with_lines: ReplicaSet,
     /// Whether a follower logs each leader that it accepts. Otherwise a quiet follower may have any leader, or none.
-    pub names_leaders: bool,
+    pub followers_log_leaders: bool,
     /// For each node, the indexes of all its events, and of its [`Note::Gap`] events, which mark missing lines.
     events_by_node: Vec<(Vec<usize>, Vec<usize>)>,
 }
@@ -58,16 +58,16 @@ impl<'a> TraceIndex<'a> {
         let (events, format) = (trace.events.as_slice(), trace.format);
         let mut events_by_node = vec![(Vec::new(), Vec::new()); trace.names.len()];
         for (position, event) in events.iter().enumerate() {
-            let (positions, gaps) = &mut events_by_node[event.node.index()];
+            let (positions, gap_positions) = &mut events_by_node[event.node.index()];
             positions.push(position);
-            gaps.extend((event.what == EventKind::Note(Note::Gap)).then_some(position));
+            gap_positions.extend((event.what == EventKind::Note(Note::Gap)).then_some(position));
         }
         Self {
             events,
             format,
             nodes: (0..).map(ReplicaId).take(events_by_node.len()).collect(),
-            authors: events.iter().map(|event| event.node).collect(),
-            names_leaders: matches!(format, Format::Etcd | Format::Kafka)
+            nodes_with_lines: events.iter().map(|event| event.node).collect(),
+            followers_log_leaders: matches!(format, Format::Etcd | Format::Kafka)
                 && events.iter().any(|event| event.now.leader.is_some()),
             events_by_node,
         }
@@ -78,25 +78,25 @@ impl<'a> TraceIndex<'a> {
     }
 
     pub(super) fn is_same_incident(&self, earlier: usize, later: usize) -> bool {
-        self.elapsed_us(earlier, later) <= INCIDENT_US
+        self.elapsed_us(earlier, later) <= INCIDENT_GAP_US
     }
 
     /// The node's events from `position` on.
     pub(super) fn events_from(&self, node: ReplicaId, position: usize) -> impl Iterator<Item = (usize, &Event)> {
         let (positions, _) = &self.events_by_node[node.index()];
-        positions[positions.partition_point(|&event| event < position)..]
+        positions[positions.partition_point(|&event_index| event_index < position)..]
             .iter()
-            .map(|&event| (event, &self.events[event]))
+            .map(|&event_index| (event_index, &self.events[event_index]))
     }
 
     /// Whether the trace has every line that the node logged between two events: its log begins by `from`, and
     /// continues without a gap until `to` or later.
     pub(super) fn covers(&self, node: ReplicaId, from: usize, to: usize) -> bool {
-        let (positions, gaps) = &self.events_by_node[node.index()];
-        let next_gap = gaps.get(gaps.partition_point(|&gap| gap <= from));
-        let next = self.events_from(node, to).next();
+        let (positions, gap_positions) = &self.events_by_node[node.index()];
+        let next_gap = gap_positions.get(gap_positions.partition_point(|&gap| gap <= from));
+        let next_event = self.events_from(node, to).next();
         positions.first().is_some_and(|&first| first <= from)
-            && next.is_some_and(|(next, _)| next_gap.is_none_or(|&gap| gap > next))
+            && next_event.is_some_and(|(next_event, _)| next_gap.is_none_or(|&gap| gap > next_event))
     }
 
     /// Whether the next thing that the node does from `position` on is to start. Lines that a stopping or starting
@@ -109,7 +109,7 @@ impl<'a> TraceIndex<'a> {
                 EventKind::Stop | EventKind::Note(Note::Pause { .. } | Note::Unreachable(_) | Note::ProbeFailed(_))
             ),
         };
-        let mut next = self.events_from(node, position).take(START_EVENTS);
-        next.find(|(_, event)| !is_preliminary(event)).is_some_and(|(_, event)| is_start(event))
+        let mut next_events = self.events_from(node, position).take(START_LOOKAHEAD_EVENTS);
+        next_events.find(|(_, event)| !is_preliminary(event)).is_some_and(|(_, event)| is_start(event))
     }
 }

@@ -14,33 +14,40 @@ use crate::trace::line::{EventKind, Note};
 /// of the log. The result is `None` if the cluster may have a leader.
 pub(super) fn explain(trace: &Trace, evidence: &ElectionEvidence) -> Option<(Explanation, Interval)> {
     let node_activities = trace.format.is_known_system().then(|| activities(trace, &Calls::default()))?;
-    let nodes = || (0..).map(ReplicaId).zip(&node_activities).filter(|(_, activity)| activity.has_lines);
+    let nodes_with_lines = || (0..).map(ReplicaId).zip(&node_activities).filter(|(_, activity)| activity.has_lines);
     // A node's repeated reports that it has no leader. A single report is normal in any election or start.
     let leaderless_reports = |activity: &Activity| {
         activity.leaderless.filter(|repetitions| repetitions.count > 1 && repetitions.events[0] >= evidence.start)
     };
-    let waiting: ReplicaSet =
-        nodes().filter(|(_, activity)| leaderless_reports(activity).is_some()).map(|(node, _)| node).collect();
+    let waiting_nodes: ReplicaSet = nodes_with_lines()
+        .filter(|(_, activity)| leaderless_reports(activity).is_some())
+        .map(|(node, _)| node)
+        .collect();
     // There is no leader if all running servers wait, or so many voters that the others are no majority.
-    let is_unanimous = nodes().all(|(node, activity)| waiting.contains(node) || activity.stopped.is_some());
-    let is_blocking =
-        waiting.intersection(evidence.electorate.voters).len() as usize >= evidence.electorate.blocking_size;
-    let [from, to] = nodes()
+    let are_all_waiting =
+        nodes_with_lines().all(|(node, activity)| waiting_nodes.contains(node) || activity.stopped.is_some());
+    let blocks_majority =
+        waiting_nodes.intersection(evidence.electorate.voters).len() as usize >= evidence.electorate.blocking_size;
+    let [first_report, last_report] = nodes_with_lines()
         .filter_map(|(_, activity)| Some(leaderless_reports(activity)?.events))
         .min()
-        .filter(|_| is_unanimous || is_blocking)?;
-    let cause = |node: ReplicaId| match node_activities[node.index()].aborted.map(|event| &trace.events[event].what) {
+        .filter(|_| are_all_waiting || blocks_majority)?;
+    let cause_at_node = |node: ReplicaId| match node_activities[node.index()]
+        .aborted
+        .map(|event| &trace.events[event].what)
+    {
         Some(&EventKind::Note(Note::ElectionAborted { has_peers })) => Some(Cause::ElectionAborted { node, has_peers }),
         _ => node_activities[node.index()].rejected_candidate().map(|(id, _)| Cause::RejectedCandidate(id)),
     };
-    let fallback = if evidence.has_startup && evidence.leader.is_none() { Cause::Startup } else { Cause::Unknown };
+    let fallback_cause =
+        if evidence.has_startup && evidence.leader.is_none() { Cause::Startup } else { Cause::Unknown };
     let explanation = Explanation {
         event: trace.events.len() - 1,
-        cause: waiting.iter().find_map(cause).unwrap_or(fallback),
-        first_sign: Some(from),
+        cause: waiting_nodes.iter().find_map(cause_at_node).unwrap_or(fallback_cause),
+        first_sign: Some(first_report),
         is_voluntary: false,
-        detection: Some(from),
+        detection: Some(first_report),
         missing_quorum: None,
     };
-    Some((explanation, Interval { from, to }))
+    Some((explanation, Interval { from: first_report, to: last_report }))
 }

@@ -66,7 +66,7 @@ pub(super) fn read(text: &str) -> Result<Option<ParsedLine>, String> {
         serde_json::from_str(text).map_err(|error| format!("invalid etcd trace event: {error}"))?;
     let Event { name, nid, state, role, log, conf, msg } = event;
     let is_sent = name.starts_with("Send");
-    let event_kind = match msg.and_then(message) {
+    let event_kind = match msg.and_then(convert_message) {
         _ if name == "InitState" => EventKind::Start,
         Some(message) if is_sent => EventKind::Send(message),
         Some(message) if name.starts_with("Receive") => EventKind::Receive(message),
@@ -75,7 +75,7 @@ pub(super) fn read(text: &str) -> Result<Option<ParsedLine>, String> {
     // An empty list means that the voters are unknown. That applies during joint consensus, because a majority of one
     // set alone proves nothing.
     let voters = match conf.as_slice() {
-        [voters, old] if old.is_empty() && !voters.is_empty() => Some(voters.clone()),
+        [voters, outgoing_voters] if outgoing_voters.is_empty() && !voters.is_empty() => Some(voters.clone()),
         _ => Some(Vec::new()),
     };
     Ok(Some(ParsedLine {
@@ -85,7 +85,7 @@ pub(super) fn read(text: &str) -> Result<Option<ParsedLine>, String> {
             Time::Date(date) => timestamp::find(&date),
         }),
         event_kind,
-        role: statement::role(&role),
+        role: statement::parse_role(&role),
         term: Some(state.term),
         // etcd sends its response before it records the vote, so the vote in a sending line may be stale.
         vote: (!is_sent).then(|| Some(state.vote).filter(|vote| vote != "0")),
@@ -98,7 +98,7 @@ pub(super) fn read(text: &str) -> Result<Option<ParsedLine>, String> {
 }
 
 /// Converts a message. etcd prints every field, so only those that have a meaning for its type are kept.
-fn message(msg: Msg) -> Option<Message<String>> {
+fn convert_message(msg: Msg) -> Option<Message<String>> {
     let (kind, is_answer) = match msg.r#type.as_str() {
         "MsgVote" => (Kind::Vote, false),
         "MsgVoteResp" => (Kind::Vote, true),

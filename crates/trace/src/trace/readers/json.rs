@@ -3,7 +3,7 @@
 //!
 //! Accepts text around the object, extra fields, any letter case, numbers as strings, and Python dictionaries.
 
-use super::statement::role;
+use super::statement::parse_role;
 use crate::trace::calls::CallTag;
 use crate::trace::lazy_regex::LazyRegex;
 use crate::trace::line::{EventKind, Kind, Message};
@@ -26,22 +26,22 @@ const ALIASES: [(&str, [&str; 2]); 4] = [
 /// The Raft group and the content of each event in a line. There are several in an array, or if threads printed at
 /// once.
 pub(super) fn read(line: &str) -> Result<Vec<(String, ParsedLine)>, String> {
-    static NODE: LazyRegex = LazyRegex::new(r#"["']node["']\s*:"#);
-    static OBJECT: LazyRegex = LazyRegex::new(r#"\{\s*["']"#);
+    static NODE_KEY: LazyRegex = LazyRegex::new(r#"["']node["']\s*:"#);
+    static OBJECT_START: LazyRegex = LazyRegex::new(r#"\{\s*["']"#);
     // The JSON logs of Consul and Vault have a field `node` too, and are recognised by `@message`.
-    if !line.contains("node") || !NODE.is_match(line) || line.contains("\"@message\"") {
+    if !line.contains("node") || !NODE_KEY.is_match(line) || line.contains("\"@message\"") {
         return Ok(Vec::new());
     }
-    let Some(opening) = OBJECT.find(line) else {
+    let Some(object_start) = OBJECT_START.find(line) else {
         return Err(
             "`node` is not in a complete object; print one object per line (`jq -c '.[]'` converts an array)".into()
         );
     };
-    let (prefix, json) = line.split_at(opening.start());
-    let converted = opening.as_str().ends_with('\'').then(|| python_to_json(json));
-    let (mut rest, mut events) = (converted.as_deref().unwrap_or(json), Vec::new());
+    let (prefix, json) = line.split_at(object_start.start());
+    let converted_python = object_start.as_str().ends_with('\'').then(|| python_to_json(json));
+    let (mut rest, mut events) = (converted_python.as_deref().unwrap_or(json), Vec::new());
     let prefix_time = timestamp::find(prefix);
-    while rest.starts_with('{') && NODE.is_match(rest) {
+    while rest.starts_with('{') && NODE_KEY.is_match(rest) {
         let mut values = Deserializer::from_str(rest).into_iter::<Value>();
         let value = values.next().transpose().map_err(|error| {
             let reason = error.to_string().replace(" at line 1 column", " at character");
@@ -52,9 +52,9 @@ pub(super) fn read(line: &str) -> Result<Vec<(String, ParsedLine)>, String> {
             format!("invalid JSON ({reason}); print each object whole, with a single call")
         })?;
         let Some(Value::Object(fields)) = value else { break };
-        let object = Object { fields: &fields, path: "" };
+        let object = Object { fields: &fields, field_prefix: "" };
         if let Some(parsed_line) = object.parsed_line()? {
-            let group = object.get("group").and_then(name).map(|group| format!("group {group}"));
+            let group = object.get("group").and_then(scalar_text).map(|group| format!("group {group}"));
             let time = parsed_line.time.or(prefix_time);
             events.push((group.unwrap_or_default(), ParsedLine { time, ..parsed_line }));
         }
@@ -79,7 +79,7 @@ fn python_to_json(text: &str) -> String {
 }
 
 /// A string or a number as text. `1`, `1.0` and `"1"` all give `1`.
-fn name(value: &Value) -> Option<String> {
+fn scalar_text(value: &Value) -> Option<String> {
     match value {
         Value::String(text) => Some(text.trim().to_owned()),
         Value::Number(number) => Some(number.to_string().trim_end_matches(".0").to_owned()),
@@ -88,7 +88,7 @@ fn name(value: &Value) -> Option<String> {
 }
 
 fn integer<T: TryFrom<u64>>(value: &Value) -> Option<T> {
-    value.as_u64().or_else(|| name(value)?.trim_end_matches(".0").parse().ok())?.try_into().ok()
+    value.as_u64().or_else(|| scalar_text(value)?.trim_end_matches(".0").parse().ok())?.try_into().ok()
 }
 
 /// The terms of entries, given as numbers or as objects with a `term`. Many programs start their log with a dummy
@@ -99,12 +99,15 @@ fn terms(value: &Value) -> Option<Vec<u32>> {
 }
 
 /// A string in lower case and without separators, so that `Pre_Vote` equals `prevote`.
-fn keyword(value: &Value) -> Option<String> {
+fn normalized_keyword(value: &Value) -> Option<String> {
     Some(value.as_str()?.to_ascii_lowercase().replace(['_', '-', ' '], ""))
 }
 
 fn boolean(value: &Value) -> Option<bool> {
-    value.as_bool().or_else(|| keyword(value)?.parse().ok()).or_else(|| integer::<u8>(value).map(|number| number > 0))
+    value
+        .as_bool()
+        .or_else(|| normalized_keyword(value)?.parse().ok())
+        .or_else(|| integer::<u8>(value).map(|number| number > 0))
 }
 
 /// A timestamp, or a number of seconds (a unit of 1e6 microseconds).
@@ -114,27 +117,28 @@ fn time(value: &Value) -> Option<Stamp> {
 
 /// The RPC that a `type` names, and whether it is the response.
 fn message_type(value: &Value) -> Option<(Kind, bool)> {
-    let name = keyword(value)?;
-    let request = ["answer", "reply", "response"].iter().find_map(|suffix| name.strip_suffix(suffix));
-    let kind = match request.unwrap_or(&name) {
+    let name = normalized_keyword(value)?;
+    let name_without_response_suffix =
+        ["answer", "reply", "response"].iter().find_map(|suffix| name.strip_suffix(suffix));
+    let kind = match name_without_response_suffix.unwrap_or(&name) {
         "prevote" => Kind::PreVote,
         "vote" | "requestvote" => Kind::Vote,
         "append" | "appendentries" | "heartbeat" => Kind::Append,
         "snapshot" | "installsnapshot" => Kind::Snapshot,
         _ => return None,
     };
-    Some((kind, request.is_some()))
+    Some((kind, name_without_response_suffix.is_some()))
 }
 
 struct Object<'a> {
     fields: &'a Map<String, Value>,
     /// The prefix of field names in errors.
-    path: &'static str,
+    field_prefix: &'static str,
 }
 
 impl Object<'_> {
     fn get(&self, key: &str) -> Option<&Value> {
-        let mut aliases = ALIASES.iter().filter(|(known, _)| *known == key).flat_map(|(_, aliases)| aliases);
+        let mut aliases = ALIASES.iter().filter(|(field_name, _)| *field_name == key).flat_map(|(_, aliases)| aliases);
         self.fields.get(key).or_else(|| aliases.find_map(|&alias| self.fields.get(alias)))
     }
 
@@ -143,11 +147,12 @@ impl Object<'_> {
         let Some(value) = self.get(key).filter(|value| !value.is_null()) else { return Ok(None) };
         read(value)
             .map(Some)
-            .ok_or_else(|| format!("`{}{key}` is {:.40}; print {expected}", self.path, value.to_string()))
+            .ok_or_else(|| format!("`{}{key}` is {:.40}; print {expected}", self.field_prefix, value.to_string()))
     }
 
     fn required<T>(&self, key: &str, expected: &str, read: fn(&Value) -> Option<T>) -> Result<T, String> {
-        self.optional(key, expected, read)?.ok_or_else(|| format!("`{}{key}` is missing; print {expected}", self.path))
+        self.optional(key, expected, read)?
+            .ok_or_else(|| format!("`{}{key}` is missing; print {expected}", self.field_prefix))
     }
 
     /// A term or an index. -1, a common initial value, is unknown.
@@ -159,12 +164,12 @@ impl Object<'_> {
     }
 
     fn node(&self, key: &str) -> Result<String, String> {
-        self.required(key, "a node's number or name", |value| name(value).filter(|name| !name.is_empty()))
+        self.required(key, "a node's number or name", |value| scalar_text(value).filter(|name| !name.is_empty()))
     }
 
     /// Reads `vote` or `leader`. The result is `None` if the field is absent or null, and `Some(None)` for "no node".
     fn optional_node(&self, key: &str) -> Result<Option<Option<String>>, String> {
-        Ok(self.optional(key, "a node's number or name, or -1 for none", name)?.map(|name| node_or_none(&name)))
+        Ok(self.optional(key, "a node's number or name, or -1 for none", scalar_text)?.map(|name| node_or_none(&name)))
     }
 
     /// Converts the object. Returns `None` if it is some other program's structured log line.
@@ -173,23 +178,26 @@ impl Object<'_> {
             return Ok(None);
         }
         let event_kind = self.event_kind()?;
-        let state = self.get("state").and_then(|state| role(state.as_str()?));
+        let state_field_role = self.get("state").and_then(|state_field_role| parse_role(state_field_role.as_str()?));
         // An object that says nothing about Raft counts only if it has no foreign fields either.
-        if event_kind == EventKind::State && state.is_none() && RAFT_FIELDS.iter().all(|key| self.get(key).is_none()) {
+        if event_kind == EventKind::State
+            && state_field_role.is_none()
+            && RAFT_FIELDS.iter().all(|key| self.get(key).is_none())
+        {
             self.check_spelling()?;
             if !self.fields.keys().all(|key| matches!(key.as_str(), "node" | "time" | "text" | "index")) {
                 return Ok(None);
             }
         }
-        let roles = r#""follower", "pre_candidate", "candidate" or "leader""#;
+        let expected_roles = r#""follower", "pre_candidate", "candidate" or "leader""#;
         Ok(Some(ParsedLine {
             node: self.node("node")?,
             alias: None,
             identity: None,
             time: self.optional("time", "seconds or an ISO 8601 time", time)?,
-            call: self.tag().filter(|_| matches!(event_kind, EventKind::Send(_) | EventKind::Receive(_))),
+            call: self.call_tag().filter(|_| matches!(event_kind, EventKind::Send(_) | EventKind::Receive(_))),
             event_kind,
-            role: self.optional("role", roles, |value| role(value.as_str()?))?.or(state),
+            role: self.optional("role", expected_roles, |value| parse_role(value.as_str()?))?.or(state_field_role),
             term: self.number("term")?,
             // `"vote": null` states that the node has not voted, while an absent field states nothing.
             vote: self.optional_node("vote")?.or_else(|| self.get("vote").map(|_| None)),
@@ -198,14 +206,15 @@ impl Object<'_> {
             last: self.number("last")?,
             last_term: self.number("last_term")?,
             log: self.optional("log", "the terms of the entries, such as [1, 1, 2]", terms)?,
-            voters: self.optional("voters", "a list of nodes", |list| list.as_array()?.iter().map(name).collect())?,
+            voters: self
+                .optional("voters", "a list of nodes", |list| list.as_array()?.iter().map(scalar_text).collect())?,
             quorum: None,
         }))
     }
 
     /// The id of the message's RPC, and whether it was sent on a disabled link (`cut`). An `id` that is not a number
     /// belongs to the program, like any other extra field.
-    fn tag(&self) -> Option<CallTag> {
+    fn call_tag(&self) -> Option<CallTag> {
         let id = integer(self.get("message")?.get("id")?)?;
         Some(CallTag::new(id, self.get("cut").and_then(boolean).unwrap_or(false)))
     }
@@ -213,11 +222,13 @@ impl Object<'_> {
     /// Rejects a field that differs from a known one only in case or in the order of its letters.
     fn check_spelling(&self) -> Result<(), String> {
         for key in self.fields.keys() {
-            let lower = key.to_ascii_lowercase();
-            let is_meant =
-                |known: &&str| known.len() == lower.len() && known.chars().all(|character| lower.contains(character));
-            if let Some(known) = RAFT_FIELDS.into_iter().find(is_meant) {
-                return Err(format!("`{key}` is not a field; print `{known}`"));
+            let lowercase_key = key.to_ascii_lowercase();
+            let resembles_key = |field_name: &&str| {
+                field_name.len() == lowercase_key.len()
+                    && field_name.chars().all(|character| lowercase_key.contains(character))
+            };
+            if let Some(field_name) = RAFT_FIELDS.into_iter().find(resembles_key) {
+                return Err(format!("`{key}` is not a field; print `{field_name}`"));
             }
         }
         Ok(())
@@ -225,8 +236,9 @@ impl Object<'_> {
 
     fn event_kind(&self) -> Result<EventKind<String>, String> {
         // A `message` that is text belongs to the logging library.
-        let message = self.get("message").and_then(Value::as_object).map(|fields| Object { fields, path: "message." });
-        Ok(match (self.get("event").and_then(keyword).as_deref(), message) {
+        let message =
+            self.get("message").and_then(Value::as_object).map(|fields| Object { fields, field_prefix: "message." });
+        Ok(match (self.get("event").and_then(normalized_keyword).as_deref(), message) {
             (Some("send"), Some(message)) => EventKind::Send(message.message(self.node("node")?, message.node("to")?)?),
             (Some("receive" | "recv"), Some(message)) => {
                 EventKind::Receive(message.message(message.node("from")?, self.node("node")?)?)
@@ -245,9 +257,10 @@ impl Object<'_> {
     }
 
     fn message(&self, from: String, to: String) -> Result<Message<String>, String> {
-        let types = r#""vote", "pre_vote", "append" or "snapshot", with "_answer" for a response"#;
-        let (kind, is_answer) = self.required("type", types, message_type)?;
-        let count = |value: &Value| terms(value).map_or_else(|| integer(value), |terms| terms.len().try_into().ok());
+        let expected_types = r#""vote", "pre_vote", "append" or "snapshot", with "_answer" for a response"#;
+        let (kind, is_answer) = self.required("type", expected_types, message_type)?;
+        let entry_count =
+            |value: &Value| terms(value).map_or_else(|| integer(value), |terms| terms.len().try_into().ok());
         Ok(Message {
             kind,
             is_answer,
@@ -256,7 +269,7 @@ impl Object<'_> {
             term: self.number("term")?,
             index: self.optional("index", "indexes counted from 1, and 0 for an empty log", integer)?,
             log_term: self.number("log_term")?,
-            entries: self.optional("entries", "their number, or a list of their terms", count)?,
+            entries: self.optional("entries", "their number, or a list of their terms", entry_count)?,
             terms: self.get("entries").and_then(terms).unwrap_or_default(),
             commit: self.number("commit")?,
             ok: self.optional("ok", "true or false", boolean)?,

@@ -9,54 +9,67 @@ use crate::trace::line::{EventKind, Message, Note};
 use crate::trace::parsed_line::ParsedLine;
 
 pub(super) static GRAMMAR: LogGrammar =
-    LogGrammar { format: Format::Kafka, statements: STATEMENTS, node, group: |_| None };
+    LogGrammar { format: Format::Kafka, statements: STATEMENTS, find_node: node, find_group: |_| None };
 
 /// In these patterns, `<name>` captures a word and `#name#` a number.
 const STATEMENTS: &[Statement] = &[
-    (r"Completed transition to <state>\(", transition),
-    (r"Vote request VoteRequestData\(", vote),
-    (r"High watermark set to (?:Optional\[)?LogOffsetMetadata\(offset=#commit#,", |found| Some(found.state())),
-    (r"Truncated to offset #last# ", |found| Some(found.state())),
+    (r"Completed transition to <state>\(", parse_transition),
+    (r"Vote request VoteRequestData\(", parse_vote),
+    (r"High watermark set to (?:Optional\[)?LogOffsetMetadata\(offset=#commit#,", |line_match| {
+        Some(line_match.state_line())
+    }),
+    (r"Truncated to offset #last# ", |line_match| Some(line_match.state_line())),
     (
         r"due to fetch timeout|Re-elect as candidate after election backoff|Election timed out before receiving",
-        |found| found.note(Note::Timeout { leader: None }),
+        |line_match| line_match.note_line(Note::Timeout { leader: None }),
     ),
-    (r"Election has timed out, backing off", |found| found.note(Note::Timeout { leader: None })),
-    (r"Insufficient remaining votes to (?:become leader|win election)", |found| found.note(Note::NoLeader)),
-    (r"Connection to node #peer# \(.*\) could not be established", |found| {
-        found.note(Note::RequestFailed(found.get("peer")?))
+    (r"Election has timed out, backing off", |line_match| line_match.note_line(Note::Timeout { leader: None })),
+    (r"Insufficient remaining votes to (?:become leader|win election)", |line_match| {
+        line_match.note_line(Note::NoLeader)
     }),
-    (r"Error connecting to node \S+ \(id: #peer# ", |found| found.note(Note::RequestFailed(found.get("peer")?))),
-    (r"Disconnecting from node #peer# due to socket connection setup timeout", |found| {
-        found.note(Note::RequestFailed(found.get("peer")?))
+    (r"Connection to node #peer# \(.*\) could not be established", |line_match| {
+        line_match.note_line(Note::RequestFailed(line_match.parse_capture("peer")?))
     }),
-    (r"Did not receive fetch request from the majority", |found| found.note(Note::QuorumLost)),
-    (r"Beginning graceful shutdown", |found| found.note(Note::ShuttingDown)),
-    (r"Graceful shutdown (?:of RaftClient )?(?:completed|timed out)", |found| found.event(EventKind::Stop)),
-    (r"(?:Starting voters are|Latest set of voters is) VoterSet\(", |found| {
-        Some(ParsedLine { voters: voters(found.rest()), ..found.state() })
+    (r"Error connecting to node \S+ \(id: #peer# ", |line_match| {
+        line_match.note_line(Note::RequestFailed(line_match.parse_capture("peer")?))
+    }),
+    (r"Disconnecting from node #peer# due to socket connection setup timeout", |line_match| {
+        line_match.note_line(Note::RequestFailed(line_match.parse_capture("peer")?))
+    }),
+    (r"Did not receive fetch request from the majority", |line_match| line_match.note_line(Note::QuorumLost)),
+    (r"Beginning graceful shutdown", |line_match| line_match.note_line(Note::ShuttingDown)),
+    (r"Graceful shutdown (?:of RaftClient )?(?:completed|timed out)", |line_match| {
+        line_match.event_line(EventKind::Stop)
+    }),
+    (r"(?:Starting voters are|Latest set of voters is) VoterSet\(", |line_match| {
+        Some(ParsedLine { voters: parse_voters(line_match.rest()), ..line_match.state_line() })
     }),
     // The controller, which has a log file of its own. The capture `controller` only tells `node` which prefix to read.
-    (r"Becoming the (?<controller>active) controller at epoch #term#,", |found| announcement(found, RoleKind::Leader)),
-    (r"[Ii]n the (?<controller>new) epoch #term#, the leader is (?:#leader#\.|\(none\))", |found| {
-        announcement(found, if found.text("leader").is_some() { RoleKind::Follower } else { RoleKind::Unattached })
+    (r"Becoming the (?<controller>active) controller at epoch #term#,", |line_match| {
+        announcement(line_match, RoleKind::Leader)
+    }),
+    (r"[Ii]n the (?<controller>new) epoch #term#, the leader is (?:#leader#\.|\(none\))", |line_match| {
+        announcement(
+            line_match,
+            if line_match.capture("leader").is_some() { RoleKind::Follower } else { RoleKind::Unattached },
+        )
     }),
 ];
 
 /// The id of the node that wrote a line, from its prefix: `[RaftManager id=1]` or `[QuorumController id=1]`.
-fn node<'a>(found: &StatementMatch<'a>) -> Option<&'a str> {
+fn node<'a>(line_match: &StatementMatch<'a>) -> Option<&'a str> {
     static NODE: LazyRegex = LazyRegex::new(r"\[RaftManager (?:id|nodeId)=(\d+)\]");
     static CONTROLLER: LazyRegex = LazyRegex::new(r"\[(?:QuorumController id=|Controller (?:id=)?)(\d+)\]");
-    let prefix = if found.text("controller").is_some() { &CONTROLLER } else { &NODE };
-    prefix.first_group(found.line)
+    let prefix_pattern = if line_match.capture("controller").is_some() { &CONTROLLER } else { &NODE };
+    prefix_pattern.first_group(line_match.line)
 }
 
-fn announcement(found: &StatementMatch<'_>, role: RoleKind) -> Option<ParsedLine> {
-    Some(ParsedLine { role: Some(role), ..found.note(Note::Announced)? })
+fn announcement(line_match: &StatementMatch<'_>, role: RoleKind) -> Option<ParsedLine> {
+    Some(ParsedLine { role: Some(role), ..line_match.note_line(Note::Announced)? })
 }
 
 /// Reads the voters from a list, `voters=[1, 2, 3]`, or from the keys of a map, `{1=GRANTED, 2=UNRECORDED}`.
-fn voters(state: &str) -> Option<Vec<String>> {
+fn parse_voters(state: &str) -> Option<Vec<String>> {
     static LIST: LazyRegex = LazyRegex::new(r"\bvoters=\[([\d, ]*)\]");
     static KEY: LazyRegex = LazyRegex::new(r"(?:\{|, )(\d+)=");
     if let Some(list) = LIST.first_group(state) {
@@ -67,13 +80,13 @@ fn voters(state: &str) -> Option<Vec<String>> {
 
 /// Parses a change of state, such as `CandidateState(localId=1, epoch=5, ...) from FollowerState(...)`. A node that has
 /// just started comes `from null`.
-fn transition(found: &StatementMatch<'_>) -> Option<ParsedLine> {
+fn parse_transition(line_match: &StatementMatch<'_>) -> Option<ParsedLine> {
     static EPOCH: LazyRegex = LazyRegex::new(r"\bepoch=(\d+)[,)]");
     static VOTE: LazyRegex = LazyRegex::new(r"\bvoted(?:Id|Key=(?:Optional\[)?ReplicaKey\(id)=(\d+)[,)]");
     static LEADER: LazyRegex = LazyRegex::new(r"\bleader(?:Id)?=(?:OptionalInt\[)?(\d+)[,)\]]");
     static COMMIT: LazyRegex = LazyRegex::new(r"highWatermark=Optional\[LogOffsetMetadata\(offset=(\d+),");
-    let (state, before) = found.rest().split_once(" from ").unwrap_or((found.rest(), ""));
-    let role = match found.text("state")?.trim_end_matches("State") {
+    let (state, previous_state) = line_match.rest().split_once(" from ").unwrap_or((line_match.rest(), ""));
+    let role = match line_match.capture("state")?.trim_end_matches("State") {
         "Unattached" | "Voted" => RoleKind::Unattached,
         "Prospective" => RoleKind::Prospective,
         "Candidate" => RoleKind::Candidate,
@@ -82,13 +95,13 @@ fn transition(found: &StatementMatch<'_>) -> Option<ParsedLine> {
         "Resigned" => RoleKind::Resigned,
         _ => return None,
     };
-    let parsed_line = found.state();
+    let parsed_line = line_match.state_line();
     let votes_for_itself = matches!(role, RoleKind::Candidate | RoleKind::Leader);
     let vote = if votes_for_itself { Some(&*parsed_line.node) } else { VOTE.first_group(state) };
-    let has_led = ["Leader", "Resigned"].iter().any(|state| before.starts_with(state));
+    let has_led = ["Leader", "Resigned"].iter().any(|state| previous_state.starts_with(state));
     Some(ParsedLine {
         event_kind: match role {
-            _ if before.starts_with("null") => EventKind::Start,
+            _ if previous_state.starts_with("null") => EventKind::Start,
             RoleKind::Resigned | RoleKind::Unattached if has_led => EventKind::Note(Note::SteppedDown),
             _ => EventKind::State,
         },
@@ -98,20 +111,20 @@ fn transition(found: &StatementMatch<'_>) -> Option<ParsedLine> {
         // Other states remember a leader that they no longer follow.
         leader: LEADER.first_group(state).filter(|_| role == RoleKind::Follower).map(str::to_owned),
         commit: COMMIT.first_group(state).and_then(|offset| offset.parse().ok()),
-        voters: voters(state),
+        voters: parse_voters(state),
         ..parsed_line
     })
 }
 
 /// Parses the decision on a vote request, such as `VoteRequestData(...) with epoch 5 is granted`.
-fn vote(found: &StatementMatch<'_>) -> Option<ParsedLine> {
+fn parse_vote(line_match: &StatementMatch<'_>) -> Option<ParsedLine> {
     static RESULT: LazyRegex = LazyRegex::new(r" with epoch \d+ is (granted|rejected)");
-    let candidate = found.field("replicaId").or_else(|| found.field("candidateId"))?;
-    let is_granted = RESULT.first_group(found.rest())? == "granted";
-    found.event(EventKind::Send(Message {
-        term: found.field("replicaEpoch").or_else(|| found.field("candidateEpoch")),
-        index: found.field("lastOffset"),
-        log_term: found.field("lastOffsetEpoch"),
-        ..found.vote(candidate, found.field("preVote").unwrap_or(false), is_granted)
+    let candidate = line_match.field("replicaId").or_else(|| line_match.field("candidateId"))?;
+    let is_granted = RESULT.first_group(line_match.rest())? == "granted";
+    line_match.event_line(EventKind::Send(Message {
+        term: line_match.field("replicaEpoch").or_else(|| line_match.field("candidateEpoch")),
+        index: line_match.field("lastOffset"),
+        log_term: line_match.field("lastOffsetEpoch"),
+        ..line_match.vote_response(candidate, line_match.field("preVote").unwrap_or(false), is_granted)
     }))
 }

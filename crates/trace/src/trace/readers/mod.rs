@@ -48,27 +48,34 @@ impl Readers {
 
     /// The events in a line: none for unrelated output, and an error for an invalid trace line.
     pub(super) fn read(&self, line: &str) -> Result<Vec<Reading>, String> {
-        let reading = |format, group, parsed_line: ParsedLine| {
+        let validated_reading = |format, group, parsed_line: ParsedLine| {
             Ok(Reading { format, group, parsed_line: parsed_line.validate()? })
         };
         if let Some(parsed_line) = self.patterns.iter().find_map(|pattern| pattern.read(line)) {
-            return Ok(vec![reading(Format::Pattern, String::new(), parsed_line?)?]);
+            return Ok(vec![validated_reading(Format::Pattern, String::new(), parsed_line?)?]);
         }
         if let Some((group, parsed_line)) = recorded::read(line) {
-            return Ok(vec![reading(Format::Lines, group, parsed_line)?]);
+            return Ok(vec![validated_reading(Format::Lines, group, parsed_line)?]);
         }
         if let Some(parsed_line) = etcd_state::read(line)? {
-            return Ok(vec![reading(Format::Etcd, String::new(), parsed_line)?]);
+            return Ok(vec![validated_reading(Format::Etcd, String::new(), parsed_line)?]);
         }
         // A JSON error is reported only if the line is no built-in log message either.
-        let objects = json::read(line);
-        if !objects.as_ref().is_ok_and(|objects| !objects.is_empty())
-            && let Some((grammar, start, parsed_line)) = CATALOGUE.read(line)
+        let json_lines = json::read(line);
+        if !json_lines.as_ref().is_ok_and(|json_lines| !json_lines.is_empty())
+            && let Some((grammar, message_start, parsed_line)) = CATALOGUE.read(line)
         {
             let identity = parsed_line.identity.or_else(|| identity::read(grammar.format, line));
-            let parsed_line = ParsedLine { time: timestamp::of_line(line, start), identity, ..parsed_line };
-            return Ok(vec![reading(grammar.format, (grammar.group)(line).unwrap_or_default(), parsed_line)?]);
+            let parsed_line = ParsedLine { time: timestamp::of_line(line, message_start), identity, ..parsed_line };
+            return Ok(vec![validated_reading(
+                grammar.format,
+                (grammar.find_group)(line).unwrap_or_default(),
+                parsed_line,
+            )?]);
         }
-        objects?.into_iter().map(|(group, parsed_line)| reading(Format::Lines, group, parsed_line)).collect()
+        json_lines?
+            .into_iter()
+            .map(|(group, parsed_line)| validated_reading(Format::Lines, group, parsed_line))
+            .collect()
     }
 }

@@ -40,7 +40,7 @@ struct Message {
 
 /// Whether a line has the recorder's layout, `{"time":0.1234,"node":1,…`, with exactly four decimals. That
 /// distinguishes it from the tested program's own output.
-pub(in crate::trace) fn has_layout(text: &str) -> bool {
+pub(in crate::trace) fn has_recorder_layout(text: &str) -> bool {
     static LAYOUT: LazyRegex = LazyRegex::new(r#"\{"time":\d+\.\d{4},"node":\d"#);
     LAYOUT.is_match(text)
 }
@@ -54,14 +54,14 @@ pub(in crate::trace) fn has_message_layout(text: &str) -> bool {
 pub(in crate::trace) fn is_fragment(text: &str) -> bool {
     static FRAGMENT: LazyRegex =
         LazyRegex::new(r#""message":\{"|"event":"(?:start|stop)"|"(?:id|to|from)":\d+,"(?:to|from|term)":\d"#);
-    has_layout(text) || FRAGMENT.is_match(text)
+    has_recorder_layout(text) || FRAGMENT.is_match(text)
 }
 
 /// The Raft group and the content of a line; `None` unless it is a message in exactly the recorder's format.
 pub(super) fn read(text: &str) -> Option<(String, ParsedLine)> {
     // A cheap test that spares most other lines the parser. The last field is `message`, `cut` or a string.
     let may_be_recorded =
-        text.starts_with("{\"time\":") && ["}}", "true}", "\"}"].iter().any(|end| text.ends_with(end));
+        text.starts_with("{\"time\":") && ["}}", "true}", "\"}"].iter().any(|suffix| text.ends_with(suffix));
     let Line { time, node, group, event, message, cut } =
         serde_json::from_str(Some(text).filter(|_| may_be_recorded)?).ok()?;
     let Message { id, kind, from, to, term, index, log_term, entries, commit, ok } = message;

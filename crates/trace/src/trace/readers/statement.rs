@@ -5,7 +5,7 @@
 
 use crate::raft::RoleKind;
 use crate::trace::import::Format;
-use crate::trace::lazy_regex::{LazyRegex, ascii};
+use crate::trace::lazy_regex::{LazyRegex, with_ascii_classes};
 use crate::trace::line::{EventKind, Kind, Message, Note};
 use crate::trace::parsed_line::{Alias, ParsedLine};
 use regex::{Captures, Regex, RegexSet};
@@ -21,23 +21,23 @@ pub(super) struct LogGrammar {
     pub format: Format,
     pub statements: &'static [Statement],
     /// The node that wrote a line: empty if the line does not say, and `None` if the line is from another system.
-    pub node: for<'a> fn(&StatementMatch<'a>) -> Option<&'a str>,
+    pub find_node: for<'a> fn(&StatementMatch<'a>) -> Option<&'a str>,
     /// The Raft group that a line names, where several groups share a log.
-    pub group: fn(&str) -> Option<String>,
+    pub find_group: fn(&str) -> Option<String>,
 }
 
 /// The statements of all systems. A statement's own `Regex`, which finds its captures, is compiled on its first match.
 pub(super) struct Catalogue {
-    set: RegexSet,
+    regex_set: RegexSet,
     entries: Vec<(&'static LogGrammar, &'static Statement, OnceLock<Regex>)>,
 }
 
 /// Replaces `<name>` and `#name#` with named capture groups.
-fn expand(source: &str) -> String {
+fn expand_placeholders(pattern: &str) -> String {
     // A `<name>` after a question mark is already a group, as in `(?<role>…)`.
     static WORD: LazyRegex = LazyRegex::new(r"(^|[^?])<(\w+)>");
     static NUMBER: LazyRegex = LazyRegex::new(r"#(\w+)#");
-    ascii(&NUMBER.replace_all(&WORD.replace_all(source, r"${1}(?<${2}>[\w-]+)"), r"(?<${1}>\d+)"))
+    with_ascii_classes(&NUMBER.replace_all(&WORD.replace_all(pattern, r"${1}(?<${2}>[\w-]+)"), r"(?<${1}>\d+)"))
 }
 
 impl Catalogue {
@@ -46,21 +46,22 @@ impl Catalogue {
             .iter()
             .flat_map(|&grammar| grammar.statements.iter().map(move |statement| (grammar, statement, OnceLock::new())))
             .collect();
-        let set = RegexSet::new(entries.iter().map(|(_, (source, _), _)| expand(source)));
-        Self { set: set.expect("built-in statements are valid"), entries }
+        let regex_set = RegexSet::new(entries.iter().map(|(_, (pattern, _), _)| expand_placeholders(pattern)));
+        Self { regex_set: regex_set.expect("built-in statements are valid"), entries }
     }
 
     /// The grammar that matches a line, the byte offset of the match, and the line's content.
     pub(super) fn read(&self, line: &str) -> Option<(&'static LogGrammar, usize, ParsedLine)> {
-        if !self.set.is_match(line) {
+        if !self.regex_set.is_match(line) {
             return None;
         }
-        self.set.matches(line).into_iter().find_map(|index| {
+        self.regex_set.matches(line).into_iter().find_map(|index| {
             let (grammar, (_, read), regex) = &self.entries[index];
-            let regex = regex.get_or_init(|| Regex::new(&self.set.patterns()[index]).expect("it compiled in the set"));
-            let mut found = StatementMatch { line, node: "", captures: regex.captures(line)? };
-            found.node = (grammar.node)(&found)?;
-            Some((*grammar, found.captures.get(0)?.start(), read(&found)?))
+            let regex =
+                regex.get_or_init(|| Regex::new(&self.regex_set.patterns()[index]).expect("it compiled in the set"));
+            let mut statement_match = StatementMatch { line, node: "", captures: regex.captures(line)? };
+            statement_match.node = (grammar.find_node)(&statement_match)?;
+            Some((*grammar, statement_match.captures.get(0)?.start(), read(&statement_match)?))
         })
     }
 }
@@ -74,13 +75,13 @@ pub(super) struct StatementMatch<'a> {
 
 impl<'a> StatementMatch<'a> {
     /// The text that a named group of the pattern has captured.
-    pub(super) fn text(&self, group: &str) -> Option<&'a str> {
-        self.captures.name(group).map(|matched| matched.as_str())
+    pub(super) fn capture(&self, group: &str) -> Option<&'a str> {
+        self.captures.name(group).map(|capture| capture.as_str())
     }
 
     /// Parses the text that a named group has captured.
-    pub(super) fn get<T: FromStr>(&self, group: &str) -> Option<T> {
-        self.text(group)?.parse().ok()
+    pub(super) fn parse_capture<T: FromStr>(&self, group: &str) -> Option<T> {
+        self.capture(group)?.parse().ok()
     }
 
     /// Parses a structured field, such as `term=5`, from anywhere in the line.
@@ -90,51 +91,51 @@ impl<'a> StatementMatch<'a> {
 
     /// The line after the statement.
     pub(super) fn rest(&self) -> &'a str {
-        &self.line[self.captures.get(0).map_or(0, |matched| matched.end())..]
+        &self.line[self.captures.get(0).map_or(0, |capture| capture.end())..]
     }
 
     /// A parsed line that only reports the captured state of its node.
-    pub(super) fn state(&self) -> ParsedLine {
+    pub(super) fn state_line(&self) -> ParsedLine {
         ParsedLine {
             node: self.node.to_owned(),
-            role: self.text("role").and_then(role),
-            term: self.get("term"),
-            leader: self.get("leader"),
-            commit: self.get("commit"),
-            last: self.get("last"),
-            last_term: self.get("last_term"),
+            role: self.capture("role").and_then(parse_role),
+            term: self.parse_capture("term"),
+            leader: self.parse_capture("leader"),
+            commit: self.parse_capture("commit"),
+            last: self.parse_capture("last"),
+            last_term: self.parse_capture("last_term"),
             ..ParsedLine::default()
         }
     }
 
-    pub(super) fn event(&self, event_kind: EventKind<String>) -> Option<ParsedLine> {
-        Some(ParsedLine { event_kind, ..self.state() })
+    pub(super) fn event_line(&self, event_kind: EventKind<String>) -> Option<ParsedLine> {
+        Some(ParsedLine { event_kind, ..self.state_line() })
     }
 
-    pub(super) fn note(&self, note: Note<String>) -> Option<ParsedLine> {
-        Some(self.state().with_note(note))
+    pub(super) fn note_line(&self, note: Note<String>) -> Option<ParsedLine> {
+        Some(self.state_line().with_note(note))
     }
 
     /// A parsed line that gives its node the captured `name`, cut to 100 characters, as its display name. `is_banner`
     /// says that the line is printed at startup, before the process logs its ID.
-    pub(super) fn alias(&self, is_banner: bool) -> Option<ParsedLine> {
-        let name = self.text("name")?.chars().take(100).collect();
-        Some(ParsedLine { alias: Some(Alias { name, is_banner }), ..self.state() })
+    pub(super) fn alias_line(&self, is_banner: bool) -> Option<ParsedLine> {
+        let name = self.capture("name")?.chars().take(100).collect();
+        Some(ParsedLine { alias: Some(Alias { name, is_banner }), ..self.state_line() })
     }
 
     /// This node's response to a vote request. The groups `index` and `log_term` are the candidate's last entry.
-    pub(super) fn vote(&self, candidate: String, is_pre_vote: bool, is_granted: bool) -> Message<String> {
+    pub(super) fn vote_response(&self, candidate: String, is_pre_vote: bool, is_granted: bool) -> Message<String> {
         Message {
             kind: if is_pre_vote { Kind::PreVote } else { Kind::Vote },
-            index: self.get("index"),
-            log_term: self.get("log_term"),
-            ..Message::vote(self.node.to_owned(), candidate, self.get("term"), is_granted)
+            index: self.parse_capture("index"),
+            log_term: self.parse_capture("log_term"),
+            ..Message::vote(self.node.to_owned(), candidate, self.parse_capture("term"), is_granted)
         }
     }
 }
 
 /// A role in any letter case, with or without separators and prefixes such as `State` and `Role.`.
-pub(super) fn role(name: &str) -> Option<RoleKind> {
+pub(super) fn parse_role(name: &str) -> Option<RoleKind> {
     let name = name.rsplit(['.', ':']).next()?.to_ascii_lowercase().replace(['-', '_', ' '], "");
     match name.trim_start_matches("state") {
         "follower" | "learner" => Some(RoleKind::Follower),
@@ -149,8 +150,9 @@ pub(super) fn role(name: &str) -> Option<RoleKind> {
 pub(super) fn field<'a>(line: &'a str, key: &str) -> Option<&'a str> {
     // The separator, and then a quoted value, an IPv6 address such as `[::1]:8300`, or a bare word.
     static VALUE: LazyRegex = LazyRegex::new(r#"^(?:"?=|": ?|: )(?:"([^"]+)"|(\[[\w:]+\]:\d+|[^\s",\]})]+))"#);
-    let mut keys = line.rmatch_indices(key).filter(|(at, _)| line[..*at].ends_with([' ', '[', '"', ',', '(']));
-    keys.find_map(|(at, _)| VALUE.first_group(&line[at + key.len()..]))
+    let mut key_matches =
+        line.rmatch_indices(key).filter(|(key_start, _)| line[..*key_start].ends_with([' ', '[', '"', ',', '(']));
+    key_matches.find_map(|(key_start, _)| VALUE.first_group(&line[key_start + key.len()..]))
 }
 
 /// The decimal numbers in a list.

@@ -6,7 +6,7 @@
 
 use super::log::{AppendSlice, Conflict, KnownLog};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
-use crate::trace::calls::stage;
+use crate::trace::calls::stage_and_message;
 use crate::trace::detail::Entry;
 use crate::trace::inferred_node::{InferredNode, TRACKED_ENTRIES_MAX};
 use crate::trace::line::{Event, Kind, Message};
@@ -46,14 +46,15 @@ pub(super) struct Acknowledgement {
 }
 
 /// The highest index that a leader may commit with these acknowledgements.
-fn committable(acknowledged: &BTreeMap<ReplicaId, Acknowledgement>, term: u32, nodes: usize) -> u64 {
-    let followers = |index: u64| acknowledged.values().filter(|acknowledgement| acknowledgement.index >= index).count();
+fn committable_index(acknowledgements: &BTreeMap<ReplicaId, Acknowledgement>, term: u32, node_count: usize) -> u64 {
+    let follower_count_at =
+        |index: u64| acknowledgements.values().filter(|acknowledgement| acknowledgement.index >= index).count();
     // An entry that every node stores is committed whatever its term (§5.4.2).
     let may_commit = |acknowledgement: &&Acknowledgement| {
         let may_be_own_term = acknowledgement.term.is_none_or(|entry_term| entry_term == term);
-        followers(acknowledgement.index) >= if may_be_own_term { nodes / 2 } else { nodes - 1 }
+        follower_count_at(acknowledgement.index) >= if may_be_own_term { node_count / 2 } else { node_count - 1 }
     };
-    acknowledged.values().filter(may_commit).map(|acknowledgement| acknowledgement.index).max().unwrap_or(0)
+    acknowledgements.values().filter(may_commit).map(|acknowledgement| acknowledgement.index).max().unwrap_or(0)
 }
 
 #[derive(Clone, Debug)]
@@ -88,7 +89,7 @@ pub(super) struct ObservedNode {
     pub led_term: u32,
     pub acknowledgements: BTreeMap<ReplicaId, Acknowledgement>,
     /// The same, without those that are only assumed because their lines may be missing.
-    pub delivered: BTreeMap<ReplicaId, Acknowledgement>,
+    pub logged_acknowledgements: BTreeMap<ReplicaId, Acknowledgement>,
     /// The part of `allowed_commit` that needs no acknowledgement in that term.
     pub inherited_commit: u64,
     /// Whether a request of unknown extent may have been acknowledged, which allows any commit index.
@@ -133,7 +134,7 @@ impl ObservedNode {
             votes: ReplicaSet::default(),
             led_term: 0,
             acknowledgements: BTreeMap::new(),
-            delivered: BTreeMap::new(),
+            logged_acknowledgements: BTreeMap::new(),
             inherited_commit: 0,
             has_unbounded_acknowledgement: false,
             has_run: false,
@@ -143,9 +144,9 @@ impl ObservedNode {
 
     /// A common bug is to delete all entries after those in an append request, even without a conflict. Returns the
     /// node's response to a request at which that bug would have cut its log to `last_entry` or less.
-    pub(super) fn possible_truncation(&self, last: Entry) -> Option<usize> {
-        let (event, end) = self.shortest_append?;
-        (Some(event) > self.log.extended_by && end <= last).then_some(event)
+    pub(super) fn possible_truncation(&self, last_entry: Entry) -> Option<usize> {
+        let (event, append_end) = self.shortest_append?;
+        (Some(event) > self.log.extended_by_event && append_end <= last_entry).then_some(event)
     }
 
     /// Whether no other handler that can change the log has overlapped this one.
@@ -167,7 +168,7 @@ impl ObservedNode {
     /// Records that the node may lead this term, and may therefore append entries of its own.
     fn record_possible_leadership(&mut self, term: u32) {
         if term >= self.log_term {
-            self.log.allow_term(term);
+            self.log.raise_bounds_to_term(term);
             (self.log_term, self.leader_term) = (term, self.leader_term.max(term));
         }
     }
@@ -177,25 +178,25 @@ impl ObservedNode {
         self.log.forget_from(0);
         self.log_term = self.log_term.max(term);
         self.leader_term = self.leader_term.max(self.log_term);
-        self.log.allow_term(self.log_term);
+        self.log.raise_bounds_to_term(self.log_term);
     }
 
     /// Treats the outcome of an unfinished append handler as unknown.
-    pub(super) fn mark_outcome_unknown(&mut self, start: usize) {
-        self.open_writers -= u64::from(self.handlers.remove(&start).is_some());
+    pub(super) fn mark_outcome_unknown(&mut self, start_event: usize) {
+        self.open_writers -= u64::from(self.handlers.remove(&start_event).is_some());
     }
 
     /// A request was, or may have been, applied to the log, with an unknown outcome.
     fn record_possible_write(&mut self, request: &Message) {
         let term = request.term.unwrap_or(u32::MAX);
         match (request.kind, Entry::named_by(request), AppendSlice::of(request)) {
-            (Kind::Snapshot, Some(last), _) => self.log.receive_snapshot(last),
+            (Kind::Snapshot, Some(last_entry), _) => self.log.receive_snapshot(last_entry),
             (Kind::Append, _, Some(slice)) if term >= self.log_term => {
                 if !self.log.has(slice.last()) {
                     // The request may have replaced everything after its previous entry. That entry itself is certain
                     // to remain only if it matches.
                     self.log.forget_from(slice.previous.index + u64::from(self.log.has(slice.previous)));
-                    self.log.allow(slice.last());
+                    self.log.raise_bounds_to(slice.last());
                 }
             }
             _ => self.record_unknown_log_change(term),
@@ -204,7 +205,9 @@ impl ObservedNode {
 
     /// Keeps only what must survive a crash. Each unfinished handler may or may not have changed the log.
     pub(super) fn crash(&mut self, events: &[Event]) {
-        let requests = std::mem::take(&mut self.handlers).into_keys().filter_map(|start| stage(&events[start]));
+        let requests = std::mem::take(&mut self.handlers)
+            .into_keys()
+            .filter_map(|start_event| stage_and_message(&events[start_event]));
         let mut tracked_writers = 0;
         for (_, request) in requests.filter(|(_, request)| writes_log(request)) {
             self.record_possible_write(request);
@@ -222,18 +225,18 @@ impl ObservedNode {
     }
 
     /// Records what a request proves about its sender.
-    pub(super) fn send_request(&mut self, request: &Message, term: u32, event: usize, is_complete: bool) {
+    pub(super) fn send_request(&mut self, request: &Message, term: u32, event: usize, has_all_messages: bool) {
         self.raise_min_term(term, event);
-        let is_current = term == self.min_term.term && !self.displayed.is_down;
+        let is_current_term = term == self.min_term.term && !self.displayed.is_down;
         if request.kind == Kind::Vote {
-            if let Some(last) = Entry::named_by(request).filter(|_| self.is_unchanged_since_campaign(term)) {
-                self.log.end_at(last, event);
+            if let Some(last_entry) = Entry::named_by(request).filter(|_| self.is_unchanged_since_campaign(term)) {
+                self.log.end_at(last_entry, event);
             }
-            if !is_complete {
+            if !has_all_messages {
                 // The responses may be missing, so it may win unnoticed.
                 self.record_possible_leadership(term);
             }
-            if is_current && self.displayed.role.is_none() {
+            if is_current_term && self.displayed.role.is_none() {
                 (self.displayed.role, self.displayed.voted) = (Some(RoleKind::Candidate), Some((term, request.from)));
             }
             return;
@@ -241,13 +244,13 @@ impl ObservedNode {
         self.record_possible_leadership(term);
         if term > self.led_term {
             (self.led_term, self.acknowledgements) = (term, BTreeMap::new());
-            (self.delivered, self.inherited_commit) = (BTreeMap::new(), self.allowed_commit);
+            (self.logged_acknowledgements, self.inherited_commit) = (BTreeMap::new(), self.allowed_commit);
         }
         let is_own_log = term == self.log_term && !self.displayed.is_down && request.kind == Kind::Append;
         if let Some(slice) = AppendSlice::of(request).filter(|_| is_own_log) {
             self.log.learn(slice, event);
         }
-        if is_current {
+        if is_current_term {
             (self.displayed.role, self.displayed.leader) = (Some(RoleKind::Leader), Some((term, request.from)));
             self.displayed.commit = self.displayed.commit.max(request.commit);
         }
@@ -262,7 +265,7 @@ impl ObservedNode {
             min_term: self.min_term,
             allowed_commit: self.allowed_commit,
             last_entry: self.log.last(),
-            extended_by: self.log.extended_by,
+            extended_by: self.log.extended_by_event,
             writers_if_alone: is_alone.then_some(self.started_writers),
         };
         if self.handlers.len() < HANDLERS_MAX {
@@ -293,7 +296,7 @@ impl ObservedNode {
 
     /// Records what the node's response proves about its term and log. `request` includes the handler's first event.
     pub(super) fn end_handler(&mut self, response: &Message, request: Option<(usize, &Message)>, event: usize) {
-        let handler = request.and_then(|(start, _)| self.handlers.remove(&start));
+        let handler = request.and_then(|(start_event, _)| self.handlers.remove(&start_event));
         self.raise_min_term(response.term.unwrap_or(0), event);
         let (Some(handler), Some((_, request @ &Message { term: Some(term), .. }))) = (handler, request) else {
             if writes_log(response) {
@@ -347,7 +350,7 @@ impl ObservedNode {
     }
 
     /// Counts a vote or an acknowledgement that the node receives. A response without a result may be a success.
-    pub(super) fn receive_response(&mut self, response: &Message, request: &Message, event: usize, nodes: usize) {
+    pub(super) fn receive_response(&mut self, response: &Message, request: &Message, event: usize, node_count: usize) {
         let Some(term) = request.term.filter(|_| response.ok != Some(false)) else { return };
         if request.kind == Kind::Vote {
             if term > self.election_term {
@@ -355,35 +358,36 @@ impl ObservedNode {
             }
             if term == self.election_term {
                 self.votes.insert(response.from);
-                if self.votes.len() as usize > nodes / 2 && term > self.log_term {
+                if self.votes.len() as usize > node_count / 2 && term > self.log_term {
                     self.record_possible_leadership(term);
-                    self.log.bounded_by = Some(event);
+                    self.log.bounded_by_event = Some(event);
                 }
             }
             return;
         }
-        self.acknowledge(request, Some(response), event, nodes);
+        self.acknowledge(request, Some(response), event, node_count);
     }
 
     /// Its request or the response was lost, or their lines are missing.
-    pub(super) fn record_possible_success(&mut self, request: &Message, event: usize, nodes: usize) {
+    pub(super) fn record_possible_success(&mut self, request: &Message, event: usize, node_count: usize) {
         match request.term {
             Some(term) if request.kind == Kind::Vote => self.record_possible_leadership(term),
-            _ => self.acknowledge(request, None, event, nodes),
+            _ => self.acknowledge(request, None, event, node_count),
         }
     }
 
     /// Records that a follower has the entries of a request, and raises `allowed_commit`. Without a `response`, the
     /// success is only assumed.
-    fn acknowledge(&mut self, request: &Message, response: Option<&Message>, event: usize, nodes: usize) {
+    fn acknowledge(&mut self, request: &Message, response: Option<&Message>, event: usize, node_count: usize) {
         let Some(term) = request.term.filter(|&term| term == self.led_term) else { return };
         // A request whose extent is not printed may have carried any entries.
-        let entries = request.entries.or((request.kind == Kind::Snapshot).then_some(0));
-        let sent = request.index.zip(entries).map_or(u64::MAX, |(index, entries)| index + u64::from(entries));
-        let index = sent.max(response.and_then(|message| message.index).unwrap_or(0));
-        let entry_term = AppendSlice::of(request).map(|slice| slice.last().term).filter(|_| index == sent);
+        let entry_count = request.entries.or((request.kind == Kind::Snapshot).then_some(0));
+        let last_sent_index =
+            request.index.zip(entry_count).map_or(u64::MAX, |(index, entry_count)| index + u64::from(entry_count));
+        let index = last_sent_index.max(response.and_then(|message| message.index).unwrap_or(0));
+        let entry_term = AppendSlice::of(request).map(|slice| slice.last().term).filter(|_| index == last_sent_index);
         self.has_unbounded_acknowledgement |= index == u64::MAX;
-        let raise = |acknowledgements: &mut BTreeMap<ReplicaId, Acknowledgement>| {
+        let insert_if_higher = |acknowledgements: &mut BTreeMap<ReplicaId, Acknowledgement>| {
             let is_higher = acknowledgements.get(&request.to).is_none_or(|earlier| earlier.index < index);
             if is_higher {
                 acknowledgements.insert(request.to, Acknowledgement { index, term: entry_term, event });
@@ -391,10 +395,10 @@ impl ObservedNode {
             is_higher
         };
         if response.is_some() {
-            raise(&mut self.delivered);
+            insert_if_higher(&mut self.logged_acknowledgements);
         }
-        if raise(&mut self.acknowledgements) {
-            self.allowed_commit = self.allowed_commit.max(committable(&self.acknowledgements, term, nodes));
+        if insert_if_higher(&mut self.acknowledgements) {
+            self.allowed_commit = self.allowed_commit.max(committable_index(&self.acknowledgements, term, node_count));
         }
     }
 
@@ -403,18 +407,21 @@ impl ObservedNode {
     ///
     /// Only logged responses count for the majority. A missing one cannot justify the commit, since it would have moved
     /// the index on to an entry of the leader's own term. The exception is an entry that every follower may have.
-    pub(super) fn commits_earlier_term(&self, request: &Message, index: u64, nodes: usize) -> bool {
-        let (term, assumed) = (self.led_term, &self.acknowledgements);
+    pub(super) fn commits_earlier_term(&self, request: &Message, index: u64, node_count: usize) -> bool {
+        let (term, possible_acknowledgements) = (self.led_term, &self.acknowledgements);
         // Some leaders send no higher commit index than the follower can use.
         let may_be_capped = || {
             AppendSlice::of(request).is_none_or(|slice| slice.last().index == index)
-                || assumed.get(&request.to).is_some_and(|acknowledgement| acknowledgement.index == index)
+                || possible_acknowledgements
+                    .get(&request.to)
+                    .is_some_and(|acknowledgement| acknowledgement.index == index)
         };
         index > self.inherited_commit
             && (request.term, self.log_term) == (Some(term), term)
             && self.log.term_at(index).is_some_and(|entry_term| entry_term < term)
-            && index > committable(&self.delivered, term, nodes)
-            && assumed.values().filter(|acknowledgement| acknowledgement.index >= index).count() < nodes - 1
+            && index > committable_index(&self.logged_acknowledgements, term, node_count)
+            && possible_acknowledgements.values().filter(|acknowledgement| acknowledgement.index >= index).count()
+                < node_count - 1
             && !may_be_capped()
     }
 
@@ -425,21 +432,21 @@ impl ObservedNode {
     }
 
     /// Copies its role, term, vote and commit index for display.
-    pub(super) fn copy_state_to(&self, inferred_node: &mut InferredNode, is_complete: bool) {
+    pub(super) fn copy_state_to(&self, inferred_node: &mut InferredNode, has_all_messages: bool) {
         let DisplayedState { is_down, stored_term, role, voted, leader, commit } = self.displayed;
         (inferred_node.is_down, inferred_node.role, inferred_node.voted, inferred_node.leader, inferred_node.commit) =
             (is_down, role, voted, leader, commit);
-        inferred_node.term = Some(self.min_term.term.max(stored_term)).filter(|&term| term > 0 || is_complete);
+        inferred_node.term = Some(self.min_term.term.max(stored_term)).filter(|&term| term > 0 || has_all_messages);
         inferred_node.granted =
             if self.election_term == self.min_term.term { self.votes } else { ReplicaSet::default() };
     }
 
     /// Copies the end of its known log for display.
     pub(super) fn copy_log_to(&self, inferred_node: &mut InferredNode) {
-        let last = self.log.last().index;
+        let last_index = self.log.last().index;
         inferred_node.may_have_more = !self.log.knows_last_entry() || self.open_writers > 0;
-        inferred_node.last = (last > 0 || !inferred_node.may_have_more).then_some(last);
-        let indexes = last.saturating_sub(TRACKED_ENTRIES_MAX) + 1..=last;
+        inferred_node.last = (last_index > 0 || !inferred_node.may_have_more).then_some(last_index);
+        let indexes = last_index.saturating_sub(TRACKED_ENTRIES_MAX) + 1..=last_index;
         inferred_node.log = indexes.filter_map(|index| Some((index, self.log.term_at(index)?))).collect();
     }
 }

@@ -3,7 +3,7 @@
 //! [recording](crate::trace#terms).
 
 use crate::raft::ReplicaId;
-use crate::trace::calls::{CallStage, Calls, stage};
+use crate::trace::calls::{CallStage, Calls, stage_and_message};
 use crate::trace::detail::Entry;
 use crate::trace::line::{Event, EventKind, Kind};
 use crate::trace::violation::{Hint, Stall};
@@ -17,7 +17,7 @@ const TERMS_MIN: usize = 2;
 struct Voter {
     /// The last entry according to its latest vote request, and the index of that event. `None` once its log may have
     /// changed.
-    advertised: Option<(Entry, usize)>,
+    known_last_entry: Option<(Entry, usize)>,
     /// The highest term that it has seen, and the highest in which it may have led or followed a leader.
     term: u32,
     leader_term: u32,
@@ -31,31 +31,44 @@ struct Voter {
 #[derive(Clone, Copy)]
 struct Rejection {
     /// The voter's own vote request, which shows its last entry, and its rejection.
-    events: [usize; 2],
+    event_indexes: [usize; 2],
     candidate: ReplicaId,
-    offered: Entry,
-    own: Entry,
+    candidate_last_entry: Entry,
+    voter_last_entry: Entry,
 }
 
 impl Voter {
     /// Describes its last rejection, if it has rejected up-to-date candidates in enough terms without voting for
     /// anyone.
     fn hint(&self, node: ReplicaId) -> Option<Hint> {
-        let withheld: Vec<_> = self.rejections.iter().filter(|(term, _)| !self.voted_terms.contains(term)).collect();
-        let (&term, &Rejection { events, candidate, offered, own }) = *withheld.last()?;
-        let terms = u32::try_from(withheld.len()).ok().filter(|_| withheld.len() >= TERMS_MIN)?;
-        Some(Hint { node, events, stall: Stall::StrictVoter { term, terms, candidate, offered, own } })
+        let withheld_votes: Vec<_> =
+            self.rejections.iter().filter(|(term, _)| !self.voted_terms.contains(term)).collect();
+        let (&term, &Rejection { event_indexes, candidate, candidate_last_entry, voter_last_entry }) =
+            *withheld_votes.last()?;
+        let term_count = u32::try_from(withheld_votes.len()).ok().filter(|_| withheld_votes.len() >= TERMS_MIN)?;
+        Some(Hint {
+            node,
+            events: event_indexes,
+            stall: Stall::StrictVoter {
+                term,
+                terms: term_count,
+                candidate,
+                offered: candidate_last_entry,
+                own: voter_last_entry,
+            },
+        })
     }
 }
 
 /// The voters that have withheld their vote since the last election.
-pub(in crate::trace) fn strict_voters(nodes: usize, events: &[Event], calls: &Calls) -> Vec<Hint> {
-    let (mut voters, mut leader_term) = (vec![Voter::default(); nodes], 0);
-    for (position, event) in events.iter().enumerate() {
+pub(in crate::trace) fn strict_voters(node_count: usize, events: &[Event], calls: &Calls) -> Vec<Hint> {
+    let (mut voters, mut leader_term) = (vec![Voter::default(); node_count], 0);
+    for (event_index, event) in events.iter().enumerate() {
         let voter = &mut voters[event.node.index()];
         // A restart may lose entries that were not persisted.
-        voter.advertised.take_if(|_| event.what == EventKind::Start);
-        let Some((stage, message)) = stage(event).filter(|(_, message)| message.kind != Kind::PreVote) else {
+        voter.known_last_entry.take_if(|_| event.what == EventKind::Start);
+        let Some((stage, message)) = stage_and_message(event).filter(|(_, message)| message.kind != Kind::PreVote)
+        else {
             continue;
         };
         let term = message.term.unwrap_or(0);
@@ -65,18 +78,25 @@ pub(in crate::trace) fn strict_voters(nodes: usize, events: &[Event], calls: &Ca
             (CallStage::Request, Kind::Vote) => {
                 voter.voted_terms.insert(term);
                 // A delayed request is outdated if the node has since had a leader in that term or a later one.
-                voter.advertised = Entry::named_by(message).filter(|_| term > voter.leader_term).zip(Some(position));
+                voter.known_last_entry =
+                    Entry::named_by(message).filter(|_| term > voter.leader_term).zip(Some(event_index));
             }
             (CallStage::HandlerEnd, Kind::Vote) => {
-                let Some((_, request)) = calls.request(events, position) else { continue };
+                let Some((_, request)) = calls.request(events, event_index) else { continue };
                 let term = request.term.unwrap_or(0);
                 if message.ok != Some(false) {
                     voter.voted_terms.insert(term);
-                } else if let Some((offered, (own, event))) = Entry::named_by(request).zip(voter.advertised)
-                    && offered >= own
+                } else if let Some((candidate_last_entry, (voter_last_entry, own_request_index))) =
+                    Entry::named_by(request).zip(voter.known_last_entry)
+                    && candidate_last_entry >= voter_last_entry
                     && term == voter.term
                 {
-                    let rejection = Rejection { events: [event, position], candidate: request.from, offered, own };
+                    let rejection = Rejection {
+                        event_indexes: [own_request_index, event_index],
+                        candidate: request.from,
+                        candidate_last_entry,
+                        voter_last_entry,
+                    };
                     voter.rejections.insert(term, rejection);
                 }
             }
@@ -84,7 +104,7 @@ pub(in crate::trace) fn strict_voters(nodes: usize, events: &[Event], calls: &Ca
             (CallStage::HandlerEnd, _) if message.ok == Some(false) => {}
             // The node leads, or has accepted a leader's request, so its log may have changed.
             (CallStage::Request | CallStage::HandlerEnd, _) => {
-                (voter.advertised, voter.leader_term) = (None, voter.term);
+                (voter.known_last_entry, voter.leader_term) = (None, voter.term);
                 // A new leader was elected, so the earlier rejections did no lasting harm.
                 if stage == CallStage::Request && term > leader_term {
                     leader_term = term;

@@ -10,9 +10,9 @@ const BYTES_MAX: usize = 16_000_000;
 #[derive(Default)]
 pub(super) struct DocumentReader {
     lines: Vec<String>,
-    bytes: usize,
+    buffered_bytes: usize,
     /// Whether the file has had a line outside a document. No further document is then looked for.
-    is_plain: bool,
+    is_line_by_line: bool,
 }
 
 /// Splits a complete document into lines. It is either the export of a search tool, or pretty-printed events of
@@ -24,8 +24,8 @@ fn split_into_records(text: &str) -> Option<Unwrapped<'static>> {
             event => vec![event],
         };
         let lines = events.iter().map(|event| event.is_object().then(|| event.to_string()));
-        let has_node = events.iter().any(|event| event.get("node").is_some());
-        lines.collect::<Option<_>>().filter(|_| has_node).map(Unwrapped::Batch)
+        let has_node_field = events.iter().any(|event| event.get("node").is_some());
+        lines.collect::<Option<_>>().filter(|_| has_node_field).map(Unwrapped::Batch)
     })
 }
 
@@ -33,14 +33,14 @@ impl DocumentReader {
     /// Buffers a line of a document, and returns `None` for any other line. A document starts and ends with a bracket
     /// that is alone on its line and not indented.
     pub(super) fn read(&mut self, line: &str) -> Option<Unwrapped<'static>> {
-        if self.lines.is_empty() && (self.is_plain || !matches!(line.trim_end(), "[" | "{")) {
-            self.is_plain |= !line.trim().is_empty();
+        if self.lines.is_empty() && (self.is_line_by_line || !matches!(line.trim_end(), "[" | "{")) {
+            self.is_line_by_line |= !line.trim().is_empty();
             return None;
         }
         self.lines.push(line.to_owned());
-        self.bytes += line.len() + 1;
-        let is_last = matches!(line.trim_end(), "]" | "}");
-        if let Some(records) = is_last.then(|| split_into_records(&self.lines.concat())).flatten()
+        self.buffered_bytes += line.len() + 1;
+        let is_closing_line = matches!(line.trim_end(), "]" | "}");
+        if let Some(records) = is_closing_line.then(|| split_into_records(&self.lines.concat())).flatten()
             && !matches!(records, Unwrapped::Invalid(_))
         {
             *self = Self::default();
@@ -48,7 +48,7 @@ impl DocumentReader {
         }
         // An array with one record per line needs no collecting.
         let has_record_per_line = self.lines.len() == 2 && line.trim_start().starts_with("{\"");
-        Some(if is_last || has_record_per_line || self.bytes > BYTES_MAX {
+        Some(if is_closing_line || has_record_per_line || self.buffered_bytes > BYTES_MAX {
             self.flush_as_lines()
         } else {
             Unwrapped::Incomplete
@@ -57,9 +57,9 @@ impl DocumentReader {
 
     /// Gives up on reading the buffer as one document, and returns its lines, each unwrapped on its own.
     pub(super) fn flush_as_lines(&mut self) -> Unwrapped<'static> {
-        self.is_plain = true;
+        self.is_line_by_line = true;
         let unwrap = |line: String| match unwrap_export(line.trim_start()) {
-            Some(Unwrapped::Line(inner)) => inner.into_owned(),
+            Some(Unwrapped::Line(log_line)) => log_line.into_owned(),
             _ => line,
         };
         Unwrapped::Batch(std::mem::take(&mut self.lines).into_iter().map(unwrap).collect())

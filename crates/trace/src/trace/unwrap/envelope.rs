@@ -1,6 +1,6 @@
 //! Extracts log lines from the JSON records of Docker, journald, stern, Loki and Elasticsearch.
 
-use crate::trace::decode::clean;
+use crate::trace::decode::strip_escapes;
 use crate::trace::lazy_regex::LazyRegex;
 use crate::trace::timestamp::{self, Stamp};
 use serde_json::Value;
@@ -63,32 +63,32 @@ impl<'a> Fields<'a> {
     }
 
     /// The values whose paths end with one of the names, in the order of the names.
-    fn named(&self, names: &[&str]) -> impl Iterator<Item = &'a Value> {
-        let with_name = |name: &&str| {
+    fn values_named(&self, names: &[&str]) -> impl Iterator<Item = &'a Value> {
+        let values_with_name = |name: &&str| {
             let has_name = |path: &str| path.strip_suffix(name).is_some_and(|parent| parent.ends_with('.'));
             self.0.iter().filter(|(path, _)| has_name(path)).map(|(_, &value)| value).collect::<Vec<_>>()
         };
-        names.iter().flat_map(with_name)
+        names.iter().flat_map(values_with_name)
     }
 
-    fn texts(&self, names: &[&str]) -> impl Iterator<Item = &'a str> {
-        self.named(names).filter_map(Value::as_str).filter(|text| !matches!(*text, "" | "-"))
+    fn texts_named(&self, names: &[&str]) -> impl Iterator<Item = &'a str> {
+        self.values_named(names).filter_map(Value::as_str).filter(|text| !matches!(*text, "" | "-"))
     }
 
     /// `host | `, or nothing.
-    fn prefix(&self) -> String {
+    fn host_prefix(&self) -> String {
         // Docker Swarm gives each restart a new task ID, so `etcd.1.<25 characters>` is shortened to `etcd.1`.
-        static TASK: LazyRegex = LazyRegex::new(r"^(.+\.\d+)\.[a-z\d]{25}$");
-        let Some(host) = self.texts(&HOST_FIELDS).next() else { return String::new() };
+        static SWARM_TASK: LazyRegex = LazyRegex::new(r"^(.+\.\d+)\.[a-z\d]{25}$");
+        let Some(host) = self.texts_named(&HOST_FIELDS).next() else { return String::new() };
         // A DNS name has at most 253 characters.
-        let characters = TASK.first_group(host).unwrap_or(host).trim_start_matches('/').chars().take(253);
+        let characters = SWARM_TASK.first_group(host).unwrap_or(host).trim_start_matches('/').chars().take(253);
         let is_safe = |character: char| character.is_ascii_alphanumeric() || "./:-".contains(character);
         characters.map(|character| if is_safe(character) { character } else { '_' }).collect::<String>() + " | "
     }
 
     /// The collector's timestamp. One without a time zone is ignored, since it is in the exporting user's unknown zone.
     fn time(&self) -> Option<jiff::Timestamp> {
-        self.named(&TIME_FIELDS).find_map(|value| {
+        self.values_named(&TIME_FIELDS).find_map(|value| {
             let Stamp { local_us, offset_min, .. } = match value {
                 Value::String(text) => timestamp::parse(text, SECOND_US)?,
                 number => Stamp::from_number(number.as_f64()?, SECOND_US)?,
@@ -98,11 +98,11 @@ impl<'a> Fields<'a> {
     }
 
     /// Formats a message as `host | time message`.
-    fn line(&self, message: &str) -> String {
-        let message = clean(message.trim_end());
+    fn format_line(&self, message: &str) -> String {
+        let message = strip_escapes(message.trim_end());
         // A program's own time is more exact than the collector's.
         let time = self.time().filter(|_| !(message.starts_with('{') && timestamp::of_line(&message, 0).is_some()));
-        format!("{}{} {message}", self.prefix(), time.map(|time| format!("{time:.6}")).unwrap_or_default())
+        format!("{}{} {message}", self.host_prefix(), time.map(|time| format!("{time:.6}")).unwrap_or_default())
     }
 }
 
@@ -114,7 +114,7 @@ fn is_whole_line(message: &str) -> bool {
 
 /// Returns the log line in a record, as `host | time message`. If a collector has parsed the line into fields, the
 /// whole record follows the host instead. `raw_record` is the record's original text, if available.
-pub(super) fn extract_line(record: &Value, raw: Option<&str>) -> Option<String> {
+pub(super) fn extract_line(record: &Value, raw_record: Option<&str>) -> Option<String> {
     // A `node` field marks Raftwerk's own JSON-lines format, which needs no unwrapping.
     if record.get("node").is_some() && record.get("@message").is_none() {
         return None;
@@ -124,12 +124,12 @@ pub(super) fn extract_line(record: &Value, raw: Option<&str>) -> Option<String> 
     // journald exports a message with control characters as bytes.
     if let Some(Value::Array(bytes)) = record.get("MESSAGE") {
         let bytes = bytes.iter().filter_map(|byte| u8::try_from(byte.as_u64()?).ok()).collect();
-        return Some(fields.line(&String::from_utf8(bytes).ok()?));
+        return Some(fields.format_line(&String::from_utf8(bytes).ok()?));
     }
     let message = LINE_FIELDS.iter().find_map(|name| record.get(name)?.as_str());
-    match message.or_else(|| fields.texts(&MESSAGE_FIELDS).find(|message| is_whole_line(message))) {
-        Some(message) => Some(fields.line(message)),
-        None => Some(fields.prefix() + &raw.map_or_else(|| record.to_string(), str::to_owned)),
+    match message.or_else(|| fields.texts_named(&MESSAGE_FIELDS).find(|message| is_whole_line(message))) {
+        Some(message) => Some(fields.format_line(message)),
+        None => Some(fields.host_prefix() + &raw_record.map_or_else(|| record.to_string(), str::to_owned)),
     }
 }
 
@@ -142,7 +142,7 @@ pub(super) fn unwrap_runtime_record(line: &str) -> Option<Unwrapped<'static>> {
 /// The lines in any supported record, search result or array.
 pub(super) fn unwrap_export(line: &str) -> Option<Unwrapped<'static>> {
     // A cheap test before parsing: the line must have a collector's field, such as `"log": "` or `"_source": {`.
-    static FIELD: LazyRegex = LazyRegex::new(
+    static COLLECTOR_FIELD: LazyRegex = LazyRegex::new(
         r#""(?:MESSAGE"|(?:log|message|[Ll]ine|_raw|host|hostname|pod|pod_name)": ?"|(?:_source|fields|host|kubernetes|labels|stream)": ?\{)"#,
     );
     if !line.starts_with(['{', '[']) {
@@ -150,20 +150,20 @@ pub(super) fn unwrap_export(line: &str) -> Option<Unwrapped<'static>> {
     }
     // An array may have one record per line.
     let text = line.trim_end().trim_end_matches(',');
-    let value: Value = match FIELD.is_match(line).then(|| serde_json::from_str(text))? {
+    let value: Value = match COLLECTOR_FIELD.is_match(line).then(|| serde_json::from_str(text))? {
         Ok(value) => value,
-        Err(error) => return has_several_records(text).then(|| Unwrapped::Invalid(describe(&error))),
+        Err(error) => return has_several_records(text).then(|| Unwrapped::Invalid(describe_json_error(&error))),
     };
     // Loki lists its streams in `data.result`. Elasticsearch lists `hits.hits`, each with its record in `_source`.
-    let line_of_hit = |hit: &Value, raw| extract_line(hit.get("_source").unwrap_or(hit), raw);
+    let line_of_hit = |hit: &Value, raw_record| extract_line(hit.get("_source").unwrap_or(hit), raw_record);
     if let Some(streams) = value["data"]["result"].as_array() {
         return Some(Unwrapped::Batch(streams.iter().filter_map(loki_stream_lines).flatten().collect()));
     }
     match value.as_array().or_else(|| value["hits"]["hits"].as_array()) {
         Some(hits) => hits.iter().map(|hit| line_of_hit(hit, None)).collect::<Option<_>>().map(Unwrapped::Batch),
         None => {
-            let raw = value.get("_source").is_none().then_some(line);
-            line_of_hit(&value, raw).map(|line| Unwrapped::Line(line.into()))
+            let raw_record = value.get("_source").is_none().then_some(line);
+            line_of_hit(&value, raw_record).map(|line| Unwrapped::Line(line.into()))
         }
     }
 }
@@ -171,11 +171,11 @@ pub(super) fn unwrap_export(line: &str) -> Option<Unwrapped<'static>> {
 /// Whether a text is an array or a search response. Read as one line, all but one of its records would be lost.
 fn has_several_records(text: &str) -> bool {
     // Matches `[{"a": 1}, {"`, or an object that contains `"hits": [` or `"values": [`.
-    static EXPORT: LazyRegex = LazyRegex::new(r#"^\[\s*\{\s*".*\}\s*,?\s*\{\s*"|^\{.*"(?:hits|values)": ?\["#);
-    EXPORT.is_match(text)
+    static SEVERAL_RECORDS: LazyRegex = LazyRegex::new(r#"^\[\s*\{\s*".*\}\s*,?\s*\{\s*"|^\{.*"(?:hits|values)": ?\["#);
+    SEVERAL_RECORDS.is_match(text)
 }
 
-fn describe(error: &serde_json::Error) -> String {
+fn describe_json_error(error: &serde_json::Error) -> String {
     let text = error.to_string();
     format!("at column {}: {}", error.column(), text.rsplit_once(" at line ").map_or(&*text, |(cause, _)| cause))
 }
@@ -185,10 +185,10 @@ fn loki_stream_lines(stream: &Value) -> Option<Vec<String>> {
     let mut fields = Fields::default();
     fields.add("", &stream["stream"]);
     // Only the host is kept, and cut to 300 bytes, because it is copied into a record for every line.
-    let host = fields.texts(&HOST_FIELDS).next().map(|host| &host[..host.floor_char_boundary(300)]);
-    let line =
+    let host = fields.texts_named(&HOST_FIELDS).next().map(|host| &host[..host.floor_char_boundary(300)]);
+    let line_of_entry =
         |entry: &Value| extract_line(&serde_json::json!({ "host": host, "time": entry[0], "log": entry[1] }), None);
-    Some(stream["values"].as_array()?.iter().filter_map(line).collect())
+    Some(stream["values"].as_array()?.iter().filter_map(line_of_entry).collect())
 }
 
 /// Unwraps a line from Loki's `logcli`, which has the form `time {label="value", ...} line`.

@@ -1,7 +1,7 @@
 //! Restores the output of a test from the records of `go test -json`.
 
 use super::envelope::Unwrapped;
-use crate::trace::decode::clean;
+use crate::trace::decode::strip_escapes;
 use crate::trace::error::Limit;
 use serde::Deserialize;
 
@@ -22,15 +22,16 @@ pub(super) struct GoTestReader(String);
 impl GoTestReader {
     /// Adds the output in a record. Returns `None` if the line is not from `go test -json`.
     pub(super) fn read(&mut self, line: &str) -> Option<Unwrapped<'static>> {
-        let is_record = ["{\"Time\":", "{\"Action\":", "{\"ImportPath\":"].iter().any(|start| line.starts_with(start));
+        let is_record =
+            ["{\"Time\":", "{\"Action\":", "{\"ImportPath\":"].iter().any(|prefix| line.starts_with(prefix));
         let Record { output, .. } = is_record.then(|| serde_json::from_str(line).ok())??;
         self.0.push_str(&output);
-        let is_whole = self.0.is_empty() || self.0.ends_with('\n') || self.0.len() > Limit::LineLength.max();
-        Some(if is_whole { Unwrapped::Line(self.take().into()) } else { Unwrapped::Incomplete })
+        let is_line_complete = self.0.is_empty() || self.0.ends_with('\n') || self.0.len() > Limit::LineLength.max();
+        Some(if is_line_complete { Unwrapped::Line(self.take_line().into()) } else { Unwrapped::Incomplete })
     }
 
     /// Empties the buffer, and returns its line.
-    pub(super) fn take(&mut self) -> String {
-        clean(std::mem::take(&mut self.0).trim_end()).into_owned()
+    pub(super) fn take_line(&mut self) -> String {
+        strip_escapes(std::mem::take(&mut self.0).trim_end()).into_owned()
     }
 }

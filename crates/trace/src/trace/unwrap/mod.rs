@@ -19,9 +19,9 @@ pub(super) struct Unwrapper {
     /// Whether the exports of log search tools are unwrapped. The user's own line patterns disable this, since they may
     /// describe the very fields of an export.
     reads_exports: bool,
-    document: document::DocumentReader,
-    csv: csv::CsvReader,
-    go_test: go_test::GoTestReader,
+    document_reader: document::DocumentReader,
+    csv_reader: csv::CsvReader,
+    go_test_reader: go_test::GoTestReader,
 }
 
 impl Unwrapper {
@@ -30,13 +30,13 @@ impl Unwrapper {
     }
 
     pub(super) fn unwrap<'a>(&mut self, line: &'a str) -> Unwrapped<'a> {
-        if let Some(output) = self.go_test.read(line) {
+        if let Some(output) = self.go_test_reader.read(line) {
             return output;
         }
         let unwrapped = if self.reads_exports {
-            self.document
+            self.document_reader
                 .read(line)
-                .or_else(|| self.csv.read(line))
+                .or_else(|| self.csv_reader.read_row(line))
                 .or_else(|| envelope::unwrap_export(line.trim_start()))
         } else {
             envelope::unwrap_runtime_record(line)
@@ -46,7 +46,11 @@ impl Unwrapper {
 
     /// Returns the lines that are still buffered when the file ends.
     pub(super) fn finish(mut self) -> Unwrapped<'static> {
-        let rest = self.go_test.take();
-        if rest.is_empty() { self.document.flush_as_lines() } else { Unwrapped::Batch(vec![rest]) }
+        let buffered_output = self.go_test_reader.take_line();
+        if buffered_output.is_empty() {
+            self.document_reader.flush_as_lines()
+        } else {
+            Unwrapped::Batch(vec![buffered_output])
+        }
     }
 }

@@ -7,10 +7,10 @@ const NON_HOST_WORDS: [&str; 11] =
     ["trace", "debug", "info", "notice", "warn", "warning", "error", "fatal", "utc", "stdout", "stderr"];
 
 /// Whether a word can name a host, unlike a log level or a time. A number with three dots is an IPv4 address.
-fn is_name(word: &str) -> bool {
-    let is_number = || word.bytes().all(|byte| byte.is_ascii_digit() || b".:-/TZ".contains(&byte));
-    !NON_HOST_WORDS.iter().any(|level| word.eq_ignore_ascii_case(level))
-        && (!is_number() || word.matches('.').count() == 3)
+fn can_be_host_name(word: &str) -> bool {
+    let is_number_or_time = || word.bytes().all(|byte| byte.is_ascii_digit() || b".:-/TZ".contains(&byte));
+    !NON_HOST_WORDS.iter().any(|non_host_word| word.eq_ignore_ascii_case(non_host_word))
+        && (!is_number_or_time() || word.matches('.').count() == 3)
 }
 
 /// The pod, container, host or file that the line's prefix names; empty if there is none. It may have several words.
@@ -40,8 +40,8 @@ pub(in crate::trace) fn origin(line: &str) -> &str {
         return "";
     }
     // Most lines have no prefix, and a match is much cheaper than its groups.
-    let find = |prefix: &LazyRegex| prefix.is_match(line).then(|| prefix.first_group(line)).flatten();
+    let capture_origin = |prefix: &LazyRegex| prefix.is_match(line).then(|| prefix.first_group(line)).flatten();
     // etcd's Raft library joins its name to the date, as in `raft2024/05/01`.
-    let are_names = |words: &&str| !words.starts_with("raft2") && words.split([' ', '\t']).all(is_name);
-    find(&KNOWN_PREFIX).or_else(|| find(&LEADING_WORDS)).filter(are_names).unwrap_or_default()
+    let are_host_names = |words: &&str| !words.starts_with("raft2") && words.split([' ', '\t']).all(can_be_host_name);
+    capture_origin(&KNOWN_PREFIX).or_else(|| capture_origin(&LEADING_WORDS)).filter(are_host_names).unwrap_or_default()
 }

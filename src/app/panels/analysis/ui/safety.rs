@@ -16,13 +16,13 @@ pub fn properties(session: &Session, on_effect: &Callback<Effect>, on_shrink: &C
         let onclick = on_effect.reform(move |_| Effect::Playback(TimeMsg::GoToStep(step)));
         html! { <Button {onclick}>{ text }</Button> }
     };
-    let item = |property: Property| {
+    let property_item = |property: Property| {
         let (name, meaning) = language().property(terminology, property);
         let violation = violations.iter().find(|violation| violation.property == property);
-        let state = if violation.is_some() { label!("panel-violated") } else { label!("panel-holds") };
+        let status_text = if violation.is_some() { label!("panel-violated") } else { label!("panel-holds") };
         html! {
             <>
-                <dt class={violation.map(|_| "alarm")}>{ format!("{name}: {state}") }</dt>
+                <dt class={violation.map(|_| "alarm")}>{ format!("{name}: {status_text}") }</dt>
                 <dd>
                     { meaning }
                     if let Some(violation) = violation {
@@ -36,18 +36,18 @@ pub fn properties(session: &Session, on_effect: &Callback<Effect>, on_shrink: &C
             </>
         }
     };
-    let shrink = on_shrink.reform(|_| ());
+    let on_shrink_click = on_shrink.reform(|_| ());
     html! {
         <section class="analysis scrolls" tabindex="0" aria-label={label!("panel-safety")}>
             if !violations.is_empty() {
                 <p class="do">
-                    <Button kind={ButtonKind::Primary} onclick={shrink}>{ label!("search-shrink") }</Button>
+                    <Button kind={ButtonKind::Primary} onclick={on_shrink_click}>{ label!("search-shrink") }</Button>
                 </p>
             }
             <dl
                 class="promises"
             >
-                { for Property::ALL.map(item) }
+                { for Property::ALL.map(property_item) }
             </dl>
         </section>
     }

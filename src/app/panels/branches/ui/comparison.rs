@@ -30,11 +30,11 @@ pub fn branch_name(session: &Session, id: u32) -> String {
 /// The headings of the current run and the compared run, while two are shown side by side.
 pub fn headings(run: RunContext<'_>) -> Option<(String, String)> {
     let (compared_run, session) = (run.compared_run?, run.session?);
-    let protocol = |session: &Session| language().words_of(session.sim()).protocol.to_owned();
+    let protocol_name = |session: &Session| language().words_of(session.sim()).protocol.to_owned();
     Some(match compared_run.which() {
         _ if compared_run.is_from_lesson() => (label!("viewpoint-left"), label!("viewpoint-right")),
         ComparisonTarget::Future(id) => (branch_name(session, session.branch()), branch_name(session, id)),
-        ComparisonTarget::Protocol => (protocol(session), protocol(compared_run.session())),
+        ComparisonTarget::Protocol => (protocol_name(session), protocol_name(compared_run.session())),
     })
 }
 
@@ -61,14 +61,14 @@ pub fn compared_run_view(
 ) -> Html {
     let (Some(compared_run), Some(session)) = (run.compared_run, run.session) else { return html! {} };
     let heading = headings(run).map_or_else(String::new, |(_, compared)| compared);
-    let close = on_effect.reform(|_: MouseEvent| Effect::Branches(BranchMsg::Compare(None)));
+    let on_close = on_effect.reform(|_: MouseEvent| Effect::Branches(BranchMsg::Compare(None)));
     // *Go to first difference* is offered only for two branches of one run, which share a beginning.
-    let difference = session.first_difference(compared_run.session()).filter(|_| {
+    let first_differing_step = session.first_difference(compared_run.session()).filter(|_| {
         matches!(compared_run.which(), ComparisonTarget::Future(_))
             && !compared_run.is_from_lesson()
-            && controls.has_first_difference
+            && controls.has_first_difference_button
     });
-    let stage = match &viewport.layout {
+    let cluster_view = match &viewport.layout {
         Some(layout) => html! {
             <ClusterView
                 names={Rc::from(session.names())}
@@ -90,7 +90,7 @@ pub fn compared_run_view(
                 if compared_run.is_behind() {
                     <span class="note" role="status">{ label!("panel-catching-up") }</span>
                 }
-                if let Some(step) = difference {
+                if let Some(step) = first_differing_step {
                     <Button
                         size={ButtonSize::Small}
                         onclick={on_effect.reform(move |_: MouseEvent| Effect::Playback(TimeMsg::GoToStep(step + 1)))}
@@ -99,10 +99,10 @@ pub fn compared_run_view(
                     </Button>
                 }
                 if !compared_run.is_from_lesson() {
-                    <Button size={ButtonSize::Small} onclick={close}>{ label!("panel-close") }</Button>
+                    <Button size={ButtonSize::Small} onclick={on_close}>{ label!("panel-close") }</Button>
                 }
             </p>
-            { stage }
+            { cluster_view }
             if let Some(table) = table.map(Rc::new) {
                 <div class="panel">
                     <Table table={table.clone()} is_playing={run.is_moving} />

@@ -14,35 +14,40 @@ use crate::session::BranchView;
 use yew::prelude::*;
 
 /// A button whose accessible name also says which branch it acts on.
-fn button(text: String, branch: &str, msg: BranchMsg, on_effect: &Callback<Effect>) -> Html {
+fn button(text: String, branch_title: &str, msg: BranchMsg, on_effect: &Callback<Effect>) -> Html {
     let onclick = on_effect.reform(move |_| Effect::Branches(msg.clone()));
-    html! { <Button label={format!("{text}: {branch}")} {onclick}>{ text.clone() }</Button> }
+    html! { <Button label={format!("{text}: {branch_title}")} {onclick}>{ text.clone() }</Button> }
 }
 
-fn item(branch: &BranchView, &PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -> Html {
+fn branch_item(branch: &BranchView, &PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -> Html {
     let (id, name) = (branch.id, branch_name(session, branch.id));
     // A sentence that says where the branch left its parent, and by which action.
-    let origin = session.fork_of(id).map(|fork| {
-        let action = wording::action_sentence(session, &fork.command);
-        wording::phrases(session).branch_origin(&branch_name(session, fork.from), fork.at_us, action, branch.length)
+    let origin_sentence = session.fork_of(id).map(|fork| {
+        let action_sentence = wording::action_sentence(session, &fork.command);
+        wording::phrases(session).branch_origin(
+            &branch_name(session, fork.from),
+            fork.at_us,
+            action_sentence,
+            branch.length,
+        )
     });
     let this_branch = ComparisonTarget::Future(id);
-    let rename = on_effect.reform(move |name| Effect::Branches(BranchMsg::Name(id, name)));
+    let on_rename = on_effect.reform(move |name| Effect::Branches(BranchMsg::Name(id, name)));
     html! {
         <li key={id} aria-current={branch.is_current.then_some("true")}>
             <Text
                 label={format!("{}: {name}", label!("panel-name"))}
                 max_length=80
                 text={name.clone()}
-                on_change={rename}
+                on_change={on_rename}
             />
-            <p class="note">{ wording::plain(session, &origin.unwrap_or_default()) }</p>
+            <p class="note">{ wording::plain(session, &origin_sentence.unwrap_or_default()) }</p>
             <p class="do">
                 if branch.is_current {
                     <span class="note">{ label!("panel-you-are-here") }</span>
                 } else {
                     { button(label!("page-go-there"), &name, BranchMsg::Switch(id), on_effect) }
-                    if run.compared_run.is_some_and(|other| other.which() == this_branch) {
+                    if run.compared_run.is_some_and(|compared_run| compared_run.which() == this_branch) {
                         { button(label!("panel-close"), &name, BranchMsg::Compare(None), on_effect) }
                     } else {
                         { button(label!("panel-compare"), &name, BranchMsg::Compare(Some(this_branch)), on_effect) }
@@ -56,21 +61,21 @@ fn item(branch: &BranchView, &PanelContext { run, session, on_effect, .. }: &Pan
 
 pub fn panel(context: &PanelContext<'_>) -> Html {
     let PanelContext { session, on_effect, .. } = *context;
-    let other_protocol = wording::language().words(session.base().protocol.family().other()).protocol;
-    let compare = on_effect.reform(|_| Effect::Branches(BranchMsg::Compare(Some(ComparisonTarget::Protocol))));
+    let other_protocol_name = wording::language().words(session.base().protocol.family().other()).protocol;
+    let on_compare = on_effect.reform(|_| Effect::Branches(BranchMsg::Compare(Some(ComparisonTarget::Protocol))));
     html! {
         <section aria-label={label!("panel-branches")}>
             { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ label!("panel-branches") }</h1>
             <p class="note">{ label!("panel-branches-help") }</p>
-            <ol class="futures">{ for session.branches().iter().map(|branch| item(branch, context)) }</ol>
+            <ol class="futures">{ for session.branches().iter().map(|branch| branch_item(branch, context)) }</ol>
             if session.to_redo().is_some() {
                 <p class="do">{ button(label!("panel-redo"), "", BranchMsg::Redo, on_effect) }</p>
             }
             <p
                 class="do"
             >
-                <Button onclick={compare}>{ label!("menu-compare-with", protocol = other_protocol) }</Button>
+                <Button onclick={on_compare}>{ label!("menu-compare-with", protocol = other_protocol_name) }</Button>
             </p>
         </section>
     }

@@ -28,11 +28,11 @@ pub enum DiskOperation {
 /// The actions that apply an operation to `node`, or to all nodes for `None`. If the operation restarts nodes, the
 /// running ones are crashed first.
 pub fn actions(sim: &Sim, node: Option<ReplicaId>, operation: DiskOperation) -> Vec<Action> {
-    let nodes = || sim.ids().filter(move |&id| node.is_none_or(|selected| selected == id));
+    let target_nodes = || sim.ids().filter(move |&id| node.is_none_or(|selected_id| selected_id == id));
     let is_restart = matches!(operation, DiskOperation::FailPower | DiskOperation::Restore | DiskOperation::Damage(_));
-    let running = nodes().filter(|&id| is_restart && sim.replica(id).is_some());
-    let crashes = running.map(|replica| Command::Crash { replica, keep_unflushed: false }.into());
-    let action = |replica| match operation {
+    let nodes_to_crash = target_nodes().filter(|&id| is_restart && sim.replica(id).is_some());
+    let crashes = nodes_to_crash.map(|replica| Command::Crash { replica, keep_unflushed: false }.into());
+    let action_for = |replica| match operation {
         DiskOperation::SetDurations(durations) => Action::SetDurations { replica, durations },
         DiskOperation::Stall(duration_us) => Action::StallDisk { replica, duration_us },
         DiskOperation::SetSyncInterval(interval_us) => Action::SetSyncInterval { replica, interval_us },
@@ -41,13 +41,13 @@ pub fn actions(sim: &Sim, node: Option<ReplicaId>, operation: DiskOperation) -> 
         DiskOperation::Restore => Action::RestartFromBackup { replica },
         DiskOperation::Damage(offset) => Action::RestartTruncated { replica, offset },
     };
-    crashes.chain(nodes().map(action)).collect()
+    crashes.chain(target_nodes().map(action_for)).collect()
 }
 
 /// The offsets of the synced entries after a node's latest snapshot.
 pub fn damageable_offsets(sim: &Sim, node: ReplicaId, now_us: u64) -> Range<u64> {
     let Some(log) = crate::explain::stored_log(sim, node) else { return 0..0 };
-    let end = sim.first_unsynced(node, now_us).unwrap_or_else(|| log.end_offset());
+    let synced_end = sim.first_unsynced(node, now_us).unwrap_or_else(|| log.end_offset());
     let snapshot_end = sim.latest_snapshot(node).map_or(0, |(end, _)| end.end_offset);
-    snapshot_end.max(end.saturating_sub(DAMAGE_CHOICES_MAX))..end
+    snapshot_end.max(synced_end.saturating_sub(DAMAGE_CHOICES_MAX))..synced_end
 }

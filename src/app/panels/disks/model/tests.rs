@@ -44,9 +44,9 @@ fn a_slow_sync_appears_in_the_cluster_view_the_executor_panel_and_the_diagram() 
     write(&mut session, leader, 1);
     wait(&mut session, 1_050_000);
 
-    assert_eq!(badges(&session, false)[leader.index()].work.as_deref(), Some("sync, 4 queued"));
+    assert_eq!(badges(&session, false)[leader.index()].work_text.as_deref(), Some("sync, 4 queued"));
     let executor = ExecutorSnapshot::new(&session, session.sim(), None, &[]).nodes.remove(leader.index());
-    let (_, progress) = executor.busy.unwrap();
+    let (_, progress) = executor.blocking_task.unwrap();
     assert_eq!((progress.text.as_str(), progress.percent), ("sync: 1.050 s of 1.400 s", 75));
     let waiting: Vec<_> = executor.queues.ready.iter().map(|task| task.name.as_str()).collect();
     assert!(waiting.len() == 4 && waiting.contains(&"heartbeat"), "{waiting:?}");
@@ -74,7 +74,7 @@ fn the_diagram_has_a_bar_exactly_while_a_node_works() {
             let activity = Activity::of(&session, &diagram);
             for step in diagram.events.iter().map(|event| event.step).filter(|step| step % 3 == 0) {
                 let sim = session.after_step(step).unwrap();
-                for span in activity.spans.iter().filter(|span| span.covers(step) && span.start.is_some()) {
+                for span in activity.spans.iter().filter(|span| span.covers(step) && span.start_step.is_some()) {
                     let work = sim.node_work(span.node, sim.now_us());
                     assert!(
                         if span.is_blocking { work.busy } else { work.background_sync }.is_some(),
@@ -108,7 +108,10 @@ fn a_power_failure_loses_exactly_the_entries_marked_as_not_synced() {
         act(&mut session, None, DiskOperation::FailPower);
         for row in &table.rows {
             let marked = row.cells.iter().filter(|cell| cell.marks.contains(&CellMark::Unsynced));
-            assert!(marked.map(|cell| cell.column.first).eq(log_end(&session, row.id)..before), "{family:?} {row:?}");
+            assert!(
+                marked.map(|cell| cell.column.first_offset).eq(log_end(&session, row.id)..before),
+                "{family:?} {row:?}"
+            );
             assert_eq!(log_end(&session, row.id), before - 2);
         }
     }
@@ -144,7 +147,7 @@ fn the_executor_modes_differ_when_applying_takes_time() {
         act(&mut session, None, DiskOperation::SetDurations(Durations::new(0, apply_us, 0, SyncMode::Blocking)));
         write(&mut session, leader, 1);
         let mut mirror = Mirror::new(&session);
-        (0..80).any(|_| session.step() && mirror.other_mode(&session).unwrap().1)
+        (0..80).any(|_| session.step() && mirror.catch_up(&session).unwrap().1)
     };
     assert_eq!([0, 200_000].map(has_diverged), [false, true]);
 }

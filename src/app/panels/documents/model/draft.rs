@@ -56,7 +56,7 @@ impl TabState {
     /// Leaves out the history if there is no room for it.
     fn write(&self, key: &str, environment: &mut dyn PageEnvironment) -> bool {
         let mut write =
-            |state: &Self| serde_json::to_string(state).is_ok_and(|text| set_tab_item(key, &text, environment));
+            |tab_state: &Self| serde_json::to_string(tab_state).is_ok_and(|text| set_tab_item(key, &text, environment));
         write(self) || write(&Self { history: History::new(self.history.present().to_owned()), ..self.clone() })
     }
 
@@ -92,7 +92,7 @@ pub(crate) enum Target<D> {
 #[derive(Clone, Debug)]
 pub(crate) struct Draft<D> {
     content: D,
-    state: TabState,
+    tab_state: TabState,
     /// Whether `tab_state` could be written to this tab's storage.
     survives_reload: bool,
 }
@@ -107,8 +107,8 @@ impl<D: Document> Draft<D> {
     const KEYS: StorageKeys = StorageKeys(D::NAME);
 
     pub fn new(content: D) -> Self {
-        let state = TabState { history: History::new(content.write()), ..TabState::default() };
-        Self { content, state, survives_reload: false }
+        let tab_state = TabState { history: History::new(content.write()), ..TabState::default() };
+        Self { content, tab_state, survives_reload: false }
     }
 
     /// The draft that this tab had open before a reload.
@@ -120,25 +120,25 @@ impl<D: Document> Draft<D> {
     pub fn load(id: u64, environment: &dyn PageEnvironment) -> Option<Self> {
         let text = environment.item(&Self::KEYS.draft_key(id))?;
         let mut draft = Self::new(D::read(&text)?);
-        (draft.state.id, draft.state.seen) = (Some(id), Some(text));
-        let earlier = TabState::read(&Self::KEYS.history_key(id), environment)
-            .filter(|state| state.seen.is_some() && !state.is_unsaved);
-        earlier.and_then(|state| Self::resume(state, environment)).or(Some(draft))
+        (draft.tab_state.id, draft.tab_state.seen) = (Some(id), Some(text));
+        let earlier_state = TabState::read(&Self::KEYS.history_key(id), environment)
+            .filter(|tab_state| tab_state.seen.is_some() && !tab_state.is_unsaved);
+        earlier_state.and_then(|tab_state| Self::resume(tab_state, environment)).or(Some(draft))
     }
 
     /// Continues a draft from this tab's state. What another tab has changed meanwhile becomes an edit that can be
     /// undone.
-    fn resume(mut state: TabState, environment: &dyn PageEnvironment) -> Option<Self> {
-        let id = state.id.filter(|_| state.seen.is_some() && !state.is_unsaved);
+    fn resume(mut tab_state: TabState, environment: &dyn PageEnvironment) -> Option<Self> {
+        let id = tab_state.id.filter(|_| tab_state.seen.is_some() && !tab_state.is_unsaved);
         if let Some(text) = id.and_then(|id| environment.item(&Self::KEYS.draft_key(id)))
-            && Some(&text) != state.seen.as_ref()
-            && let Some(newer) = D::read(&text)
+            && Some(&text) != tab_state.seen.as_ref()
+            && let Some(newer_content) = D::read(&text)
         {
             // This is no keystroke, so its time does not matter.
-            state.history.record(newer.write(), None, 0.0);
-            state.seen = Some(text);
+            tab_state.history.record(newer_content.write(), None, 0.0);
+            tab_state.seen = Some(text);
         }
-        Some(Self { content: D::read(state.history.present())?, state, survives_reload: true })
+        Some(Self { content: D::read(tab_state.history.present())?, tab_state, survives_reload: true })
     }
 
     pub const fn content(&self) -> &D {
@@ -146,14 +146,14 @@ impl<D: Document> Draft<D> {
     }
 
     pub const fn can(&self, direction: Direction) -> bool {
-        self.state.history.can(direction)
+        self.tab_state.history.can_step(direction)
     }
 
     /// Whether there are edits that the storage rejected.
     pub fn is_unsaved(&self) -> bool {
         // An unedited document from a link or a file can be opened again, so nothing would be lost.
-        let is_own_work = self.can(Direction::Undo) || self.can(Direction::Redo) || self.state.is_restored;
-        self.state.is_unsaved && is_own_work && !self.content.is_blank()
+        let is_own_work = self.can(Direction::Undo) || self.can(Direction::Redo) || self.tab_state.is_restored;
+        self.tab_state.is_unsaved && is_own_work && !self.content.is_blank()
     }
 
     pub const fn survives_reload(&self) -> bool {
@@ -163,41 +163,41 @@ impl<D: Document> Draft<D> {
     /// Replaces the content as one undo step, which a keystroke may share with those before it.
     pub fn edit(&mut self, content: D, keystroke: Option<Keystroke>, environment: &mut dyn PageEnvironment) {
         if keystroke.is_none() {
-            self.keep_if_deleted(&content, environment);
+            self.back_up_if_cleared(&content, environment);
         }
-        self.state.history.record(content.write(), keystroke, environment.date_ms().unwrap_or(0.0));
+        self.tab_state.history.record(content.write(), keystroke, environment.date_ms().unwrap_or(0.0));
         self.content = content;
         self.save(environment);
     }
 
     /// Replaces the content without an undo step.
     pub fn amend(&mut self, content: D, environment: &mut dyn PageEnvironment) {
-        self.state.history.amend(content.write());
+        self.tab_state.history.amend(content.write());
         self.content = content;
         self.save(environment);
     }
 
     pub const fn end_typing(&mut self) {
-        self.state.history.end_typing();
+        self.tab_state.history.end_typing();
     }
 
     /// Undoes or redoes one step, if there is one.
     pub fn undo_or_redo(&mut self, direction: Direction, environment: &mut dyn PageEnvironment) {
         self.end_typing();
-        let Some(content) = self.state.history.peek(direction).and_then(|text| D::read(&text)) else { return };
+        let Some(content) = self.tab_state.history.peek(direction).and_then(|text| D::read(&text)) else { return };
         if direction == Direction::Redo {
-            self.keep_if_deleted(&content, environment);
+            self.back_up_if_cleared(&content, environment);
         }
-        self.state.history.undo_or_redo(direction);
+        self.tab_state.history.undo_or_redo(direction);
         self.content = content;
         self.save_restored(environment);
     }
 
     /// If the new content is blank, the draft's entry will be removed. This adds the current content to the tab's
     /// deleted drafts, from which the user can restore it.
-    fn keep_if_deleted(&self, next: &D, environment: &mut dyn PageEnvironment) {
-        if next.is_blank() && !self.content.is_blank() {
-            Self::KEYS.set_deleted(self.state.history.present(), true, environment);
+    fn back_up_if_cleared(&self, new_content: &D, environment: &mut dyn PageEnvironment) {
+        if new_content.is_blank() && !self.content.is_blank() {
+            Self::KEYS.set_deleted(self.tab_state.history.present(), true, environment);
         }
     }
 
@@ -208,64 +208,66 @@ impl<D: Document> Draft<D> {
         let is_restored = matches!(target, Target::Deleted(_));
         let (id, content) = match target {
             Target::Stored(id) => (Some(id), None),
-            Target::Deleted(index) => (None, Self::KEYS.deleted(environment).get(index).and_then(|text| D::read(text))),
+            Target::Deleted(index) => {
+                (None, Self::KEYS.deleted_drafts(environment).get(index).and_then(|text| D::read(text)))
+            }
             Target::Content(content) => (None, Some(content)),
         };
         let text = content.as_ref().map(D::write);
-        if text.as_deref() == Some(self.state.history.present()) {
+        if text.as_deref() == Some(self.tab_state.history.present()) {
             return true;
         }
         // Keep the undo history, in case the user returns to this draft.
-        if let Some(id) = self.state.id {
-            self.state.write(&Self::KEYS.history_key(id), environment);
+        if let Some(id) = self.tab_state.id {
+            self.tab_state.write(&Self::KEYS.history_key(id), environment);
         }
         let identical_draft =
-            Self::KEYS.drafts(environment).into_iter().find(|(_, stored)| Some(stored) == text.as_ref());
-        let stored = id.or(identical_draft.map(|(id, _)| id)).and_then(|id| Self::load(id, environment));
-        let Some(next) = stored.or_else(|| content.map(Self::new)) else { return true };
+            Self::KEYS.drafts(environment).into_iter().find(|(_, stored_text)| Some(stored_text) == text.as_ref());
+        let stored_draft = id.or(identical_draft.map(|(id, _)| id)).and_then(|id| Self::load(id, environment));
+        let Some(next_draft) = stored_draft.or_else(|| content.map(Self::new)) else { return true };
         if self.is_unsaved() {
             if !environment.confirm(&label!("draft-leave-unsaved")) {
                 return false;
             }
-            Self::KEYS.set_deleted(self.state.history.present(), true, environment);
+            Self::KEYS.set_deleted(self.tab_state.history.present(), true, environment);
         }
-        *self = next;
-        self.state.is_restored |= is_restored;
+        *self = next_draft;
+        self.tab_state.is_restored |= is_restored;
         self.save_restored(environment);
         true
     }
 
     /// Stores the draft, or removes a blank one.
     pub fn save(&mut self, environment: &mut dyn PageEnvironment) {
-        let text = (!self.content.is_blank()).then(|| self.state.history.present().to_owned());
-        self.state.save(text, Self::KEYS, environment);
-        self.survives_reload = self.state.write(&Self::KEYS.open_draft_key(), environment);
+        let text = (!self.content.is_blank()).then(|| self.tab_state.history.present().to_owned());
+        self.tab_state.save(text, Self::KEYS, environment);
+        self.survives_reload = self.tab_state.write(&Self::KEYS.open_draft_key(), environment);
     }
 
     /// Stores the history of a restored draft, which may have gained another tab's change as a step.
     pub fn save_history(&mut self, environment: &mut dyn PageEnvironment) {
-        self.survives_reload = self.survives_reload && self.state.write(&Self::KEYS.open_draft_key(), environment);
+        self.survives_reload = self.survives_reload && self.tab_state.write(&Self::KEYS.open_draft_key(), environment);
     }
 
     /// Saves the draft and, if that succeeds, takes its content off the list of deleted drafts.
     fn save_restored(&mut self, environment: &mut dyn PageEnvironment) {
         self.save(environment);
-        if !self.state.is_unsaved {
-            Self::KEYS.set_deleted(self.state.history.present(), false, environment);
+        if !self.tab_state.is_unsaved {
+            Self::KEYS.set_deleted(self.tab_state.history.present(), false, environment);
         }
     }
 
     /// The other readable drafts with their ids, newest first. If another tab has changed this draft, that version is
     /// among them.
     pub fn others(&self, environment: &dyn PageEnvironment) -> Vec<(u64, D)> {
-        let own = self.state.own_id(Self::KEYS, environment);
-        let others = Self::KEYS.drafts(environment).into_iter().filter(|(id, _)| Some(*id) != own);
+        let own_id = self.tab_state.own_id(Self::KEYS, environment);
+        let others = Self::KEYS.drafts(environment).into_iter().filter(|(id, _)| Some(*id) != own_id);
         others.filter_map(|(id, text)| Some((id, D::read(&text)?))).collect()
     }
 
     /// The drafts that were deleted in this tab by index, latest first.
     pub fn deleted(environment: &dyn PageEnvironment) -> Vec<(usize, D)> {
-        let texts = Self::KEYS.deleted(environment);
+        let texts = Self::KEYS.deleted_drafts(environment);
         texts.iter().enumerate().filter_map(|(index, text)| Some((index, D::read(text)?))).collect()
     }
 }

@@ -13,15 +13,15 @@ const BYTES_MAX: usize = 500_000;
 struct Patch(usize, usize, String);
 
 impl Patch {
-    fn between(from: &str, to: &str) -> Self {
-        let (start, removed, inserted) = difference(from, to);
+    fn between(old_text: &str, new_text: &str) -> Self {
+        let (start, removed, inserted) = difference(old_text, new_text);
         Self(start, start + removed.len(), inserted.to_owned())
     }
 
     /// `None` if the patch was damaged in storage.
-    fn apply(&self, from: &str) -> Option<String> {
+    fn apply(&self, old_text: &str) -> Option<String> {
         let Self(start, end, replacement) = self;
-        Some([from.get(..*start)?, replacement, from.get(*end..)?].concat())
+        Some([old_text.get(..*start)?, replacement, old_text.get(*end..)?].concat())
     }
 }
 
@@ -52,7 +52,7 @@ impl History {
         &self.present
     }
 
-    pub const fn can(&self, direction: Direction) -> bool {
+    pub const fn can_step(&self, direction: Direction) -> bool {
         match direction {
             Direction::Undo => !self.past.is_empty(),
             Direction::Redo => !self.future.is_empty(),
@@ -65,23 +65,24 @@ impl History {
         if text == self.present {
             return;
         }
-        let continues =
-            keystroke.zip(self.typing).is_some_and(|(key, (last, at_ms))| key.continues(last, now_ms - at_ms));
-        self.typing = keystroke.map(|key| (key, now_ms));
-        if continues {
+        let continues_typing = keystroke.zip(self.typing).is_some_and(|(keystroke, (previous_keystroke, at_ms))| {
+            keystroke.continues(previous_keystroke, now_ms - at_ms)
+        });
+        self.typing = keystroke.map(|keystroke| (keystroke, now_ms));
+        if continues_typing {
             return self.amend(text);
         }
         self.future.clear();
         self.past.push(Patch::between(&text, &self.present));
         self.present = text;
         // Forget the oldest steps beyond the limits.
-        let mut bytes = 0;
+        let mut total_bytes = 0;
         let fits = |Patch(.., replacement): &&Patch| {
-            bytes += replacement.len();
-            bytes <= BYTES_MAX
+            total_bytes += replacement.len();
+            total_bytes <= BYTES_MAX
         };
-        let kept = self.past.iter().rev().take_while(fits).count().clamp(1, STEPS_MAX);
-        self.past.drain(..self.past.len() - kept);
+        let kept_count = self.past.iter().rev().take_while(fits).count().clamp(1, STEPS_MAX);
+        self.past.drain(..self.past.len() - kept_count);
     }
 
     /// Changes the present without adding a step. Undo and redo lead where they led before.
@@ -106,12 +107,12 @@ impl History {
 
     pub fn undo_or_redo(&mut self, direction: Direction) {
         let Some(text) = self.peek(direction) else { return };
-        let (from, to) = match direction {
+        let (source_stack, opposite_stack) = match direction {
             Direction::Undo => (&mut self.past, &mut self.future),
             Direction::Redo => (&mut self.future, &mut self.past),
         };
-        from.pop();
-        to.push(Patch::between(&text, &self.present));
+        source_stack.pop();
+        opposite_stack.push(Patch::between(&text, &self.present));
         (self.present, self.typing) = (text, None);
     }
 }

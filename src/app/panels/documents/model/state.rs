@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 #[non_exhaustive]
 pub enum DocumentMsg {
     /// Undoes or redoes one edit.
-    Travel(Direction),
+    UndoOrRedo(Direction),
     /// Opens a stored draft by its id.
     Open(u64),
     /// Opens a deleted draft by its index.
@@ -67,7 +67,7 @@ pub(crate) struct Documents {
     /// run.
     pub undo_targets_run: bool,
     /// What was last written to the tab's storage.
-    pub(crate) stored: OpenDocument,
+    pub(crate) stored_document: OpenDocument,
     /// A document that is to be restored after a reload, but whose lesson has not loaded yet.
-    pub(crate) awaiting_lesson: Option<OpenDocument>,
+    pub(crate) document_to_restore: Option<OpenDocument>,
 }

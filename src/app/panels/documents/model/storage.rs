@@ -43,8 +43,8 @@ impl StorageKeys {
     /// The stored drafts by id, newest first.
     pub fn drafts(self, environment: &dyn PageEnvironment) -> Vec<(u64, String)> {
         let prefix = format!("{}.1.", self.0);
-        let draft = |(key, text): (String, String)| Some((key.strip_prefix(&prefix)?.parse().ok()?, text));
-        let mut drafts: Vec<(u64, String)> = environment.items().into_iter().filter_map(draft).collect();
+        let parse_draft = |(key, text): (String, String)| Some((key.strip_prefix(&prefix)?.parse().ok()?, text));
+        let mut drafts: Vec<(u64, String)> = environment.items().into_iter().filter_map(parse_draft).collect();
         drafts.sort_by_key(|(id, _)| std::cmp::Reverse(*id));
         drafts
     }
@@ -57,16 +57,18 @@ impl StorageKeys {
     }
 
     /// The drafts that were deleted in this tab, latest first.
-    pub fn deleted(self, environment: &dyn PageEnvironment) -> Vec<String> {
+    pub fn deleted_drafts(self, environment: &dyn PageEnvironment) -> Vec<String> {
         environment.tab_item(&self.deleted_key()).unwrap_or_default().lines().map(str::to_owned).collect()
     }
 
     /// Adds a draft to the deleted ones, or takes it out.
     pub fn set_deleted(self, text: &str, is_deleted: bool, environment: &mut dyn PageEnvironment) {
-        let others = self.deleted(environment).into_iter().filter(|other| other != text);
-        let mut deleted: Vec<_> =
-            is_deleted.then(|| text.to_owned()).into_iter().chain(others).take(DELETED_MAX).collect();
+        let other_drafts = self.deleted_drafts(environment).into_iter().filter(|other| other != text);
+        let mut deleted_drafts: Vec<_> =
+            is_deleted.then(|| text.to_owned()).into_iter().chain(other_drafts).take(DELETED_MAX).collect();
         // If the list does not fit, drop the oldest drafts until it does.
-        while !set_tab_item(&self.deleted_key(), &deleted.join("\n"), environment) && deleted.pop().is_some() {}
+        while !set_tab_item(&self.deleted_key(), &deleted_drafts.join("\n"), environment)
+            && deleted_drafts.pop().is_some()
+        {}
     }
 }

@@ -22,24 +22,24 @@ pub(crate) struct Keystroke {
 }
 
 /// Compares two texts. Returns the length of their common prefix in bytes, the text removed, and the text inserted.
-pub(crate) fn difference<'a>(before: &'a str, after: &'a str) -> (usize, &'a str, &'a str) {
-    let len_if_equal = |(one, other): (char, char)| (one == other).then(|| one.len_utf8());
-    let prefix_len: usize = before.chars().zip(after.chars()).map_while(len_if_equal).sum();
-    let (before, after) = (&before[prefix_len..], &after[prefix_len..]);
-    let suffix_len: usize = before.chars().rev().zip(after.chars().rev()).map_while(len_if_equal).sum();
-    (prefix_len, &before[..before.len() - suffix_len], &after[..after.len() - suffix_len])
+pub(crate) fn difference<'a>(old_text: &'a str, new_text: &'a str) -> (usize, &'a str, &'a str) {
+    let len_if_equal = |(old_char, new_char): (char, char)| (old_char == new_char).then(|| old_char.len_utf8());
+    let prefix_len: usize = old_text.chars().zip(new_text.chars()).map_while(len_if_equal).sum();
+    let (old_text, new_text) = (&old_text[prefix_len..], &new_text[prefix_len..]);
+    let suffix_len: usize = old_text.chars().rev().zip(new_text.chars().rev()).map_while(len_if_equal).sum();
+    (prefix_len, &old_text[..old_text.len() - suffix_len], &new_text[..new_text.len() - suffix_len])
 }
 
 impl Keystroke {
     /// `None` if the change is more than a keystroke, such as a paste or the deletion of a selection.
-    pub fn of(field: Field, before: &str, after: &str) -> Option<Self> {
-        let (_, removed, inserted) = difference(before, after);
-        let kind = match (removed.chars().count(), inserted.chars().count()) {
+    pub fn of(field: Field, old_text: &str, new_text: &str) -> Option<Self> {
+        let (_, removed_text, inserted_text) = difference(old_text, new_text);
+        let kind = match (removed_text.chars().count(), inserted_text.chars().count()) {
             (0, 0) => return None,
             // An input method for Chinese can add two characters at once (`ni` becomes `ni'h`), and later replaces the
             // Latin letters with Chinese characters. Both count as typing.
             (0, 1 | 2) => EditKind::Insert,
-            (1.., 1..) if removed.is_ascii() && inserted.chars().all(|character| !character.is_ascii()) => {
+            (1.., 1..) if removed_text.is_ascii() && inserted_text.chars().all(|character| !character.is_ascii()) => {
                 EditKind::Insert
             }
             (1, 0) => EditKind::Delete,
@@ -51,9 +51,9 @@ impl Keystroke {
 
     /// The keystroke, if exactly one of the fields has changed. Each is given with its text before and after.
     pub fn among<'a>(fields: impl Iterator<Item = (Field, &'a str, &'a str)>) -> Option<Self> {
-        let mut changed = fields.filter(|(_, before, after)| before != after);
-        let (field, before, after) = changed.next()?;
-        Self::of(field, before, after).filter(|_| changed.next().is_none())
+        let mut changed_fields = fields.filter(|(_, old_text, new_text)| old_text != new_text);
+        let (field, old_text, new_text) = changed_fields.next()?;
+        Self::of(field, old_text, new_text).filter(|_| changed_fields.next().is_none())
     }
 
     /// Whether this keystroke belongs to the same undo step as the previous one.

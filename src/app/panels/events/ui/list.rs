@@ -23,22 +23,23 @@ const FUTURE_ROWS: usize = 20;
 
 /// The search field and the two drop-down lists. Each emits the whole new filter, which the view state calls `sieve`.
 fn filter_controls(session: &Session, filter: &EventFilter, on_effect: &Callback<Effect>) -> Html {
-    let current = filter.clone();
+    let current_filter = filter.clone();
     let on_change = on_effect.reform(|filter| Effect::View(ViewMsg::Sieve(filter)));
-    let on_search =
-        on_change.reform(move |event: InputEvent| EventFilter { search: input_value(&event), ..current.clone() });
-    let current = filter.clone();
-    let on_kind = on_change.reform(move |kind| EventFilter { kind, ..current.clone() });
-    let kinds: Rc<[String]> = language().event_kinds().into_iter().map(str::to_owned).collect();
+    let on_search = on_change
+        .reform(move |event: InputEvent| EventFilter { search: input_value(&event), ..current_filter.clone() });
+    let current_filter = filter.clone();
+    let on_kind = on_change.reform(move |kind| EventFilter { kind, ..current_filter.clone() });
+    let kind_names: Rc<[String]> = language().event_kinds().into_iter().map(str::to_owned).collect();
 
-    let nodes: Vec<_> = [None].into_iter().chain(session.sim().ids().map(Some)).collect();
-    let names: Rc<[String]> = nodes
+    let node_options: Vec<_> = [None].into_iter().chain(session.sim().ids().map(Some)).collect();
+    let node_names: Rc<[String]> = node_options
         .iter()
         .map(|node| node.map_or_else(|| label!("list-any-node"), |id| wording::node(session, id)))
         .collect();
-    let selected = nodes.iter().position(|&node| node == filter.replica).unwrap_or(0);
-    let current = filter.clone();
-    let on_node = on_change.reform(move |index: usize| EventFilter { replica: nodes[index], ..current.clone() });
+    let selected = node_options.iter().position(|&node| node == filter.replica).unwrap_or(0);
+    let current_filter = filter.clone();
+    let on_node =
+        on_change.reform(move |index: usize| EventFilter { replica: node_options[index], ..current_filter.clone() });
     html! {
         <p class="event-filter">
             <input
@@ -48,8 +49,8 @@ fn filter_controls(session: &Session, filter: &EventFilter, on_effect: &Callback
                 value={filter.search.clone()}
                 oninput={on_search}
             />
-            <Select label={label!("list-event-type")} options={kinds} selected={filter.kind} on_change={on_kind} />
-            <Select label={label!("setting-nodes")} options={names} {selected} on_change={on_node} />
+            <Select label={label!("list-event-type")} options={kind_names} selected={filter.kind} on_change={on_kind} />
+            <Select label={label!("setting-nodes")} options={node_names} {selected} on_change={on_node} />
         </p>
     }
 }
@@ -59,12 +60,12 @@ fn time(at_us: u64) -> Html {
     html! { <time>{ language().time(at_us).trim_end_matches(" s").to_owned() }</time> }
 }
 
-fn hint(id: &str) -> Html {
-    html! { <p class="hint">{ label!(id) }</p> }
+fn hint(label_id: &str) -> Html {
+    html! { <p class="hint">{ label!(label_id) }</p> }
 }
 
 /// `lines` has the latest event first. Each row leads to its event.
-fn rows(name: String, lines: &[EventLine], on_effect: &Callback<Effect>) -> Html {
+fn rows(list_label: String, lines: &[EventLine], on_effect: &Callback<Effect>) -> Html {
     let row = |line: &EventLine| {
         html! {
             <li key={line.step} aria-current={line.is_here.then_some("true")}>
@@ -79,7 +80,7 @@ fn rows(name: String, lines: &[EventLine], on_effect: &Callback<Effect>) -> Html
             </li>
         }
     };
-    html! { <ol class="events" aria-label={name}>{ for lines.iter().rev().map(row) }</ol> }
+    html! { <ol class="events" aria-label={list_label}>{ for lines.iter().rev().map(row) }</ol> }
 }
 
 /// Only the last event. Its short name fits one line, so that the next events do not move.
@@ -95,10 +96,10 @@ fn collapsed_history(session: &Session) -> Html {
 fn expanded_history(run: RunContext<'_>, session: &Session, on_effect: &Callback<Effect>) -> (Html, Option<Html>) {
     let filter = &run.view_state.sieve;
     let is_filtered = *filter != EventFilter::default();
-    let future_rows = if is_filtered && !run.has_open_question() { FUTURE_ROWS } else { 0 };
-    let lines = events(session, filter, PAST_ROWS, future_rows);
+    let future_row_count = if is_filtered && !run.has_open_question() { FUTURE_ROWS } else { 0 };
+    let lines = events(session, filter, PAST_ROWS, future_row_count);
     let (future, past) = lines.split_at(lines.partition_point(|line| line.is_ahead));
-    let list = html! {
+    let past_list = html! {
         <div class="past-events scrolls">
             if lines.is_empty() {
                 <div role="status">{ hint(if is_filtered { "list-no-match" } else { "list-no-past" }) }</div>
@@ -107,16 +108,16 @@ fn expanded_history(run: RunContext<'_>, session: &Session, on_effect: &Callback
             }
         </div>
     };
-    let future = html! {
+    let future_list = html! {
         if !future.is_empty() {
             <div class="scrolls">{ rows(label!("next-events"), future, on_effect) }</div>
         }
     };
-    (list, is_filtered.then_some(future))
+    (past_list, is_filtered.then_some(future_list))
 }
 
 /// Renders the past events above `pending_list`. While a filter is set, the matching future events replace that list.
-pub fn event_list(run: RunContext<'_>, session: &Session, next: Html, on_effect: &Callback<Effect>) -> Html {
+pub fn event_list(run: RunContext<'_>, session: &Session, pending_list: Html, on_effect: &Callback<Effect>) -> Html {
     let is_expanded = run.view_state.tab == Tab::Events;
     let (heading, (past, future)) = if run.withheld() == Withheld::Commits {
         // The past events would give away the answer to a lesson's question.
@@ -126,19 +127,19 @@ pub fn event_list(run: RunContext<'_>, session: &Session, next: Html, on_effect:
     } else {
         (collapsed_history(session), Default::default())
     };
-    let toggle =
+    let toggle_history =
         click_handler(Effect::View(ViewMsg::Tab(if is_expanded { Tab::Next } else { Tab::Events })), on_effect);
     html! {
         <div class={classes!("event-list", is_expanded.then_some("with-history"))}>
             <div class="history-bar">
                 { heading }
-                <Button kind={ButtonKind::Text} expanded={is_expanded} onclick={toggle}>
+                <Button kind={ButtonKind::Text} expanded={is_expanded} onclick={toggle_history}>
                     { label!("past-events") }
                 </Button>
             </div>
             { past }
             <hr class="present" aria-label={label!("list-present")} />
-            { future.unwrap_or(next) }
+            { future.unwrap_or(pending_list) }
         </div>
     }
 }

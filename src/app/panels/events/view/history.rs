@@ -22,10 +22,11 @@ pub struct EventLine {
 }
 
 impl EventFilter {
-    fn accepts(&self, explanation: &Explanation, step: StepTrace<'_>) -> bool {
-        let kinds = || step.events.iter().map(|event| event.what);
-        let has_note = |wanted: &[NoteCategory]| {
-            kinds().any(|kind| matches!(kind, TraceEventKind::Note(note) if wanted.contains(&note.summary().theme)))
+    fn accepts(&self, explanation: &Explanation, trace: StepTrace<'_>) -> bool {
+        let event_kinds = || trace.events.iter().map(|event| event.what);
+        let has_note = |categories: &[NoteCategory]| {
+            event_kinds()
+                .any(|kind| matches!(kind, TraceEventKind::Note(note) if categories.contains(&note.summary().theme)))
         };
         let is_vote_response = |trigger: &Trigger| {
             matches!(trigger, Trigger::Delivery { summary, .. }
@@ -44,23 +45,23 @@ impl EventFilter {
             5 => has_note(&[NoteCategory::Log, NoteCategory::TRUNCATION, NoteCategory::WRITE_ACCEPTED]),
             6 => {
                 matches!(explanation.trigger, Trigger::Command(_))
-                    || step.action().is_some()
-                    || kinds().any(|kind| matches!(kind, TraceEventKind::Failed(..) | TraceEventKind::Ended(_)))
+                    || trace.action().is_some()
+                    || event_kinds().any(|kind| matches!(kind, TraceEventKind::Failed(..) | TraceEventKind::Ended(_)))
             }
-            7 => kinds().any(|kind| matches!(kind, TraceEventKind::Call(_))),
+            7 => event_kinds().any(|kind| matches!(kind, TraceEventKind::Call(_))),
             _ => true,
         };
-        matches_kind && self.replica.is_none_or(|id| step.involves(id))
+        matches_kind && self.replica.is_none_or(|id| trace.involves(id))
     }
 }
 
 /// The event list, with at most `past_limit` lines up to the current position and `future_limit` lines after it.
 #[must_use]
-pub fn events(session: &Session, filter: &EventFilter, limit: usize, ahead: usize) -> Vec<EventLine> {
+pub fn events(session: &Session, filter: &EventFilter, past_limit: usize, future_limit: usize) -> Vec<EventLine> {
     // The current step counts even if it is still *open*, which means that only some of its tasks have run.
     let position = session.begun();
-    let search = filter.search.trim().to_lowercase();
-    let line = |(step, trace): (u64, StepTrace<'_>)| {
+    let search_text = filter.search.trim().to_lowercase();
+    let to_line = |(step, trace): (u64, StepTrace<'_>)| {
         let is_unfinished = session.is_open() && step == position;
         let explanation = explain_step(trace, is_unfinished);
         let at_us = trace.at_us()?;
@@ -68,12 +69,12 @@ pub fn events(session: &Session, filter: &EventFilter, limit: usize, ahead: usiz
             return None;
         }
         let text = wording::plain(session, &wording::describe(session, trace, is_unfinished));
-        let matches_search = search.is_empty() || text.to_lowercase().contains(&search);
+        let matches_search = search_text.is_empty() || text.to_lowercase().contains(&search_text);
         matches_search.then_some(EventLine { step, at_us, text, is_here: step == position, is_ahead: step > position })
     };
     let mut lines: Vec<EventLine> =
-        session.traces().skip_while(|&(step, _)| step <= position).filter_map(line).take(ahead).collect();
+        session.traces().skip_while(|&(step, _)| step <= position).filter_map(to_line).take(future_limit).collect();
     lines.reverse();
-    lines.extend(session.traces().rev().skip_while(|&(step, _)| step > position).filter_map(line).take(limit));
+    lines.extend(session.traces().rev().skip_while(|&(step, _)| step > position).filter_map(to_line).take(past_limit));
     lines
 }

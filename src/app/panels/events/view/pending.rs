@@ -27,16 +27,16 @@ pub struct PendingItem {
 }
 
 /// Describes the pending event of a task that has started slow work, such as a disk sync.
-fn end_of_work(session: &Session, replica: ReplicaId, task: u64) -> Option<Sentence> {
+fn end_of_work(session: &Session, replica: ReplicaId, task_number: u64) -> Option<Sentence> {
     let sim = session.sim();
-    let node = sim.node_work(replica, sim.now_us());
-    let in_progress = node.busy.into_iter().chain(node.background_sync);
-    let work = in_progress.filter(|work| work.task == task).min_by_key(|work| work.end_us)?;
+    let node_work = sim.node_work(replica, sim.now_us());
+    let work_in_progress = node_work.busy.into_iter().chain(node_work.background_sync);
+    let work = work_in_progress.filter(|work| work.task == task_number).min_by_key(|work| work.end_us)?;
     // During a long sync, a KRaft follower's next event may be a Fetch that reports only what is already synced.
-    Some(if node.fetch_due_us.is_some_and(|at_us| at_us < work.end_us) {
+    Some(if node_work.fetch_due_us.is_some_and(|at_us| at_us < work.end_us) {
         tr!("work-pending-fetch")
     } else {
-        tr!("work-pending", work = wording::phrases(session).work(work.kind, work.entries))
+        tr!("work-pending", work = wording::phrases(session).describe_work(work.kind, work.entries))
     })
 }
 
@@ -84,15 +84,15 @@ pub fn tasks(sim: &Sim, replica: ReplicaId) -> Vec<QueuedTask> {
         // A poll is described by what it will find: the armed timers that have expired by then, and the queued
         // messages.
         TaskKind::Poll => {
-            let mut expired: Vec<_> = raft_client
+            let mut expired_timers: Vec<_> = raft_client
                 .waking()
                 .filter(|(_, deadline)| raft_client.clock().global_us(deadline.at_us) <= due_us)
                 .collect();
-            expired.sort_by_key(|(timer, deadline)| (deadline.at_us, timer.kind as u64, timer.peer));
-            let timers: Vec<Timer> = expired.into_iter().map(|(timer, _)| timer).collect();
+            expired_timers.sort_by_key(|(timer, deadline)| (deadline.at_us, timer.kind as u64, timer.peer));
+            let timers: Vec<Timer> = expired_timers.into_iter().map(|(timer, _)| timer).collect();
             language().poll_finds(&timers, raft_client.inbox_len())
         }
-        other => language().task(other),
+        other_kind => language().task(other_kind),
     };
     let queue = raft_client.queue().into_iter();
     queue.map(|(due_us, number, kind)| QueuedTask { number, due_us, says: describe_task(kind, due_us) }).collect()

@@ -3,8 +3,8 @@
 
 use super::pending::{PendingItem, pending};
 use crate::app::common::view::flights::{duplicate, find_flight, message_of};
-use crate::app::common::view::rpc::{MessageNamer, describe};
-use crate::app::common::view::values::value;
+use crate::app::common::view::rpc::{MessageNamer, accessible_name};
+use crate::app::common::view::values::format_value;
 use crate::app::common::view::wording::{self, language};
 use crate::executor::NEVER;
 use crate::label;
@@ -35,29 +35,29 @@ pub struct NextEvent {
 #[must_use]
 pub fn message_actions(
     sim: &Sim,
-    name @ (from, to, number, is_copy): FlightName,
+    flight_name @ (from, to, number, is_copy): FlightName,
 ) -> Vec<(&'static str, Option<Command>)> {
-    let Some(flight) = find_flight(sim, name) else { return Vec::new() };
+    let Some(flight) = find_flight(sim, flight_name) else { return Vec::new() };
     let is_held = flight.held.is_some();
     vec![
-        ("action-deliver", (!sim.is_paused(to)).then(|| Command::RunNow { event: name.into() })),
+        ("action-deliver", (!sim.is_paused(to)).then(|| Command::RunNow { event: flight_name.into() })),
         (
             if is_held { "action-release" } else { "action-hold" },
             Some(Command::SetHeld { from, to, number, is_copy, is_held: !is_held }),
         ),
         ("action-drop", Some(Command::Drop { from, to, number, is_copy })),
-        ("action-duplicate", duplicate(sim, name)),
+        ("action-duplicate", duplicate(sim, flight_name)),
     ]
 }
 
 /// The actions on an event that is not a delivery.
 pub fn timer_actions(event: EventName) -> Vec<(&'static str, Option<Command>)> {
-    let (run, delay) = (Command::RunNow { event }, Command::PushBack { event, by_us: DELAY_US });
+    let (run_now, delay) = (Command::RunNow { event }, Command::PushBack { event, by_us: DELAY_US });
     match event {
         EventName::Timer { .. } | EventName::Client { .. } => {
-            vec![("action-fire", Some(run)), ("action-delay", Some(delay))]
+            vec![("action-fire", Some(run_now)), ("action-delay", Some(delay))]
         }
-        _ => vec![("action-run", Some(run))],
+        _ => vec![("action-run", Some(run_now))],
     }
 }
 
@@ -70,13 +70,13 @@ pub fn arguments(session: &Session, name @ (from, ..): FlightName) -> String {
     let mut fields = Vec::new();
     message.fields(from, &mut |name, value| fields.push((name, value)));
     // The paper lists the sender, such as `candidateId`, after the term. The simulated message does not store it.
-    if let Some(sender) = message.summary().kind.sender_field() {
-        fields.insert(1, (sender, Value::Node(Some(from))));
+    if let Some(sender_field) = message.summary().kind.sender_field() {
+        fields.insert(1, (sender_field, Value::Node(Some(from))));
     }
-    let field = |(name, argument): (&'static str, Value)| {
-        format!("{}\u{a0}{}", language().protocol_field(name).trim_end_matches("[]"), value(session, argument))
+    let format_field = |(name, argument): (&'static str, Value)| {
+        format!("{}\u{a0}{}", language().protocol_field(name).trim_end_matches("[]"), format_value(session, argument))
     };
-    fields.into_iter().map(field).collect::<Vec<_>>().join(", ")
+    fields.into_iter().map(format_field).collect::<Vec<_>>().join(", ")
 }
 
 fn next_event(session: &Session, namer: &MessageNamer, item: PendingItem) -> NextEvent {
@@ -91,20 +91,20 @@ fn next_event(session: &Session, namer: &MessageNamer, item: PendingItem) -> Nex
         actions: timer_actions(event),
     };
     if let EventName::Task { replica, .. } | EventName::Timer { replica, .. } = event
-        && let Some(rest) = row.description.strip_prefix(&wording::node(session, replica))
+        && let Some(text_after_name) = row.description.strip_prefix(&wording::node(session, replica))
     {
         // Like a message, the row starts with the bare name of its node.
-        row.title = format!("{}{rest}", wording::short_node_name(session, replica));
+        row.title = format!("{}{text_after_name}", wording::short_node_name(session, replica));
     }
-    if let Some(name @ (from, to, number, is_copy)) = message_of(event) {
-        let Some(flight) = find_flight(sim, name) else { return row };
+    if let Some(flight_name @ (from, to, number, is_copy)) = message_of(event) {
+        let Some(flight) = find_flight(sim, flight_name) else { return row };
         let rpc = namer.name_message((from, to, number), &flight.message);
         let [sender, receiver] = [from, to].map(|id| wording::short_node_name(session, id));
         row.title = format!("{sender}→{receiver} {}", rpc.title);
-        row.description = describe(session, &rpc, from, to);
+        row.description = accessible_name(session, &rpc, from, to);
         row.outcome = rpc.outcome;
-        row.arguments = arguments(session, name);
-        row.actions = message_actions(sim, name);
+        row.arguments = arguments(session, flight_name);
+        row.actions = message_actions(sim, flight_name);
         row.status = match flight.held {
             Some(_) => label!("arrow-held"),
             None if item.at_us == NEVER => label!("next-receiver-paused"),
@@ -119,7 +119,7 @@ fn next_event(session: &Session, namer: &MessageNamer, item: PendingItem) -> Nex
 /// The first `limit` events in the order in which they are due, and the number of remaining events.
 #[must_use]
 pub fn next_events(session: &Session, limit: usize) -> (Vec<NextEvent>, usize) {
-    let (items, count) = pending(session, limit);
+    let (items, pending_count) = pending(session, limit);
     let namer = MessageNamer::in_flight(session);
-    (items.into_iter().map(|item| next_event(session, &namer, item)).collect(), count.saturating_sub(limit))
+    (items.into_iter().map(|item| next_event(session, &namer, item)).collect(), pending_count.saturating_sub(limit))
 }

@@ -19,56 +19,57 @@ pub struct Drawing<'a> {
     pub lanes: &'a [Lane],
     pub layout: Layout<'a>,
     /// The captions of the past, the clock and the future.
-    pub axis: [String; 3],
+    pub axis_captions: [String; 3],
     /// The nodes whose names are highlighted.
-    pub marked: ReplicaSet,
-    pub rem: f64,
+    pub marked_nodes: ReplicaSet,
+    pub px_per_rem: f64,
     pub buttons: Option<TaskButtons<'a>>,
 }
 
 impl Drawing<'_> {
     /// The class also sets the alignment: for example, an `aside` ends at `x`.
     fn text(&self, class: &'static str, (x, y): Point, text: &str) -> Html {
-        html! { <text {class} x={px(x * self.rem)} y={px(y * self.rem)}>{ text.to_owned() }</text> }
+        html! { <text {class} x={px(x * self.px_per_rem)} y={px(y * self.px_per_rem)}>{ text.to_owned() }</text> }
     }
 
     /// A rectangle centred on `(x, y)`.
     fn rect(&self, class: &'static str, (x, y): Point, (width, height): Point) -> Html {
-        let [x, y, width, height] = [x - width / 2.0, y - height / 2.0, width, height].map(|rems| px(rems * self.rem));
+        let [x, y, width, height] =
+            [x - width / 2.0, y - height / 2.0, width, height].map(|rems| px(rems * self.px_per_rem));
         html! { <rect {class} {x} {y} {width} {height} /> }
     }
 
     /// A lane's line, its name, its notes, and the number of cards that do not fit.
     fn lane(&self, index: usize) -> Html {
-        let (lane, Layout { left, size: (width, _), .. }) = (&self.lanes[index], &self.layout);
-        let (y, omitted) = (self.layout.lane_ys[index], self.layout.omitted[index]);
+        let (lane, Layout { lanes_start_x: left, size: (width, _), .. }) = (&self.lanes[index], &self.layout);
+        let (y, omitted_count) = (self.layout.lane_ys[index], self.layout.omitted_counts[index]);
         // With all nodes shown, the name is in the left margin. A single node has no margin, so it goes above the lane.
-        let name = if *left > 0.0 {
+        let name_and_subtitle = if *left > 0.0 {
             [self.text("lifeline", (0.0, y - 0.5), &lane.name), self.text("role", (0.0, y + 0.6), &lane.subtitle)]
         } else {
             [self.text("lifeline", (0.0, y - 3.1), &lane.name), self.text("aside", (*width, y - 3.1), &lane.subtitle)]
         };
         html! {
             <>
-                { lifeline_segment(lane.phase, (left * self.rem, y * self.rem), width * self.rem) }
-                if self.marked.contains(lane.id) && !self.layout.cards.iter().any(|placed| placed.card.is_marked) {
+                { lifeline_segment(lane.role_and_term, (left * self.px_per_rem, y * self.px_per_rem), width * self.px_per_rem) }
+                if self.marked_nodes.contains(lane.id) && !self.layout.cards.iter().any(|placed_card| placed_card.card.is_marked) {
                     { self.rect("marked-lane", (left / 2.0 - 0.125, y), (left - 0.25, CARD_HEIGHT)) }
                 }
-                { for name }
+                { for name_and_subtitle }
                 { self.text("aside", (*width, y - CARD_HEIGHT / 2.0 - 0.6), &lane.notes.join(" · ")) }
-                if omitted > 0 {
-                    { self.text("aside", (*width, y - 0.6), &format!("+{omitted}")) }
+                if omitted_count > 0 {
+                    { self.text("aside", (*width, y - 0.6), &format!("+{omitted_count}")) }
                 }
             </>
         }
     }
 
-    fn card(&self, placed: &PlacedCard<'_>) -> Html {
-        let PlacedCard { card, lane, centre: (x, y), width } = *placed;
+    fn card(&self, placed_card: &PlacedCard<'_>) -> Html {
+        let PlacedCard { card, lane_index: lane, centre: (x, y), width } = *placed_card;
         let text_x = if self.layout.has_button(lane, card) { x - BUTTON_WIDTH / 2.0 + 0.2 } else { x };
         html! {
             <g class={card_classes(card)}>
-                { self.rect("", (x, y), (width, placed.height())) }
+                { self.rect("", (x, y), (width, placed_card.height())) }
                 if card.state == TaskState::Cancelled {
                     { self.text("name", (x - width / 2.0 + 0.375, y), &card.name) }
                     { self.text("aside", (x + width / 2.0 - 0.375, y), &card.detail) }
@@ -81,16 +82,17 @@ impl Drawing<'_> {
     }
 
     /// The button at the right end of a waiting card, which cancels the task or makes it fail.
-    fn button(&self, placed: &PlacedCard<'_>) -> Option<Html> {
+    fn button(&self, placed_card: &PlacedCard<'_>) -> Option<Html> {
         let buttons = self.buttons?;
-        let (name, onclick) = buttons.label_and_callback(&self.lanes[placed.lane], placed.card)?;
-        let centre = (placed.centre.0 + (placed.width - BUTTON_WIDTH) / 2.0, placed.centre.1);
+        let (accessible_name, onclick) =
+            buttons.label_and_callback(&self.lanes[placed_card.lane_index], placed_card.card)?;
+        let centre = (placed_card.centre.0 + (placed_card.width - BUTTON_WIDTH) / 2.0, placed_card.centre.1);
         Some(html! {
             <g
-                class={classes!("cancel", (placed.card.state == TaskState::Due).then_some("due"))}
+                class={classes!("cancel", (placed_card.card.state == TaskState::Due).then_some("due"))}
                 role="button"
                 tabindex="0"
-                aria-label={name}
+                aria-label={accessible_name}
                 {onclick}
             >
                 { self.rect("", centre, (BUTTON_WIDTH, CARD_HEIGHT)) }
@@ -100,28 +102,28 @@ impl Drawing<'_> {
     }
 
     fn arrow(&self, arrow: &Arrow<'_>) -> Html {
-        let [from, to] = [arrow.from, arrow.to].map(|(x, y)| (x * self.rem, y * self.rem));
+        let [from, to] = [arrow.from, arrow.to].map(|(x, y)| (x * self.px_per_rem, y * self.px_per_rem));
         let class = classes!("call", term_class(arrow.message.term), arrow.message.is_response.then_some("answer"));
-        html! { <g {class}>{ arrow_shape(&Route::straight(from, to), false, self.rem) }</g> }
+        html! { <g {class}>{ arrow_shape(&Route::straight(from, to), false, self.px_per_rem) }</g> }
     }
 
     pub fn view(&self) -> Html {
-        let Layout { left, clock_x, size: (width, height), .. } = self.layout;
-        let (bottom, [past, now, future]) = (height - AXIS_HEIGHT, &self.axis);
-        let (captions_y, labels) =
+        let Layout { lanes_start_x: left, clock_x, size: (width, height), .. } = self.layout;
+        let (bottom, [past_caption, clock_caption, future_caption]) = (height - AXIS_HEIGHT, &self.axis_captions);
+        let (captions_y, arrow_labels) =
             (height - AXIS_HEIGHT / 2.0, self.layout.arrows.iter().filter_map(|arrow| arrow.label.as_ref()));
         html! {
-            <svg height={px((height * self.rem).floor())} font-size={px(FONT_SIZE * self.rem)}>
+            <svg height={px((height * self.px_per_rem).floor())} font-size={px(FONT_SIZE * self.px_per_rem)}>
                 <g aria-hidden="true">
                     { self.rect("elapsed", (left.midpoint(clock_x), bottom / 2.0), (clock_x - left, bottom)) }
                     { self.rect("clock-line", (clock_x, bottom / 2.0), (0.125, bottom)) }
                     { for (0..self.lanes.len()).map(|index| self.lane(index)) }
                     { for self.layout.arrows.iter().map(|arrow| self.arrow(arrow)) }
                     { for self.layout.cards.iter().map(|card| self.card(card)) }
-                    { for labels.map(|(text, at)| self.text("", *at, text)) }
-                    { self.text("role", (left, captions_y), past) }
-                    { self.text("mock-clock", (clock_x, captions_y), now) }
-                    { self.text("aside", (width, captions_y), future) }
+                    { for arrow_labels.map(|(text, position)| self.text("", *position, text)) }
+                    { self.text("role", (left, captions_y), past_caption) }
+                    { self.text("mock-clock", (clock_x, captions_y), clock_caption) }
+                    { self.text("aside", (width, captions_y), future_caption) }
                 </g>
                 { for self.layout.cards.iter().filter_map(|card| self.button(card)) }
             </svg>

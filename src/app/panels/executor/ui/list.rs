@@ -7,18 +7,18 @@ use crate::app::panels::executor::view::lanes::{Card, Lane, Message};
 use crate::label;
 use yew::prelude::*;
 
-fn item(lane: &Lane, card: &Card, buttons: Option<TaskButtons<'_>>) -> Html {
-    let received = card.received.iter().map(|message| ("received", message));
-    let messages = received.chain(card.sent.iter().map(|message| ("sent", message)));
+fn task_item(lane: &Lane, card: &Card, buttons: Option<TaskButtons<'_>>) -> Html {
+    let received_messages = card.received.iter().map(|message| ("received", message));
+    let messages = received_messages.chain(card.sent.iter().map(|message| ("sent", message)));
     html! {
         <li class={card_classes(card)}>
             <b>{ card.name.clone() }</b>
             { " " }
             <span>{ card.detail.clone() }</span>
-            if let Some(buttons) = buttons && let Some((name, onclick)) = buttons.label_and_callback(lane, card) {
+            if let Some(buttons) = buttons && let Some((button_label, onclick)) = buttons.label_and_callback(lane, card) {
                 <Button
                     kind={ButtonKind::Cell}
-                    label={name}
+                    label={button_label}
                     attribute={("data-symbol", buttons.symbol().to_owned())}
                     {onclick}
                 />
@@ -29,9 +29,14 @@ fn item(lane: &Lane, card: &Card, buttons: Option<TaskButtons<'_>>) -> Html {
 }
 
 /// `flights` are the messages in flight, each with its arrival time.
-pub fn lane_list(lane: &Lane, clock: &str, flights: &[(u64, Message)], buttons: Option<TaskButtons<'_>>) -> Html {
-    let incoming = flights.iter().filter(|(_, message)| message.receiver() == lane.id);
-    let in_flight = |(_, message): &(u64, Message)| {
+pub fn lane_list(
+    lane: &Lane,
+    clock_caption: &str,
+    flights: &[(u64, Message)],
+    buttons: Option<TaskButtons<'_>>,
+) -> Html {
+    let incoming_flights = flights.iter().filter(|(_, message)| message.receiver() == lane.id);
+    let flight_item = |(_, message): &(u64, Message)| {
         html! { <li class="in-flight">{ label!("executor-in-flight", message = message.caption.clone()) }</li> }
     };
     html! {
@@ -42,10 +47,10 @@ pub fn lane_list(lane: &Lane, clock: &str, flights: &[(u64, Message)], buttons: 
                 { lane.subtitle.clone() }
             </p>
             <ol>
-                { for lane.past.iter().map(|card| item(lane, card, buttons)) }
-                <li class="mock-clock">{ clock.to_owned() }</li>
-                { for incoming.map(in_flight) }
-                { for lane.future.iter().map(|card| item(lane, card, buttons)) }
+                { for lane.past_cards.iter().map(|card| task_item(lane, card, buttons)) }
+                <li class="mock-clock">{ clock_caption.to_owned() }</li>
+                { for incoming_flights.map(flight_item) }
+                { for lane.future_cards.iter().map(|card| task_item(lane, card, buttons)) }
             </ol>
             <p>{ lane.notes.join(" · ") }</p>
         </div>

@@ -29,7 +29,7 @@ pub struct ExecutorProps {
     /// Whether the user may run tasks and advance the clock.
     pub can_run: bool,
     /// The nodes that the text of a lesson is about.
-    pub referenced: ReplicaSet,
+    pub referenced_nodes: ReplicaSet,
     /// The panel's width and height, and the size of 1 rem, in pixels.
     pub size: Point,
     pub rem: f64,
@@ -41,8 +41,8 @@ pub struct ExecutorProps {
 /// The buttons that run a task and advance the clock. They are enabled in turn, so the disabled one must be able to
 /// keep the focus.
 fn step_buttons(ExecutorProps { picture, can_run, on_effect, .. }: &ExecutorProps) -> Html {
-    let is_task_due = picture.next_us.is_some_and(|at_us| at_us <= picture.now_us);
-    let is_task_ahead = picture.next_us.is_some() && !is_task_due;
+    let is_task_due = picture.next_event_us.is_some_and(|at_us| at_us <= picture.now_us);
+    let is_task_ahead = picture.next_event_us.is_some() && !is_task_due;
     let button = |name: String, is_possible: bool, effect: Effect| {
         let onclick = (*can_run && is_possible).then(|| click_handler(effect, on_effect));
         html! { <Button size={ButtonSize::Small} {onclick}>{ name }</Button> }
@@ -56,76 +56,77 @@ fn step_buttons(ExecutorProps { picture, can_run, on_effect, .. }: &ExecutorProp
 }
 
 /// Scrolls a list so that the card that a lesson names, or else the start of the queue, is in its middle.
-fn reveal_marked_card(diagram: &NodeRef) {
-    let Some(panel) = diagram.cast::<web_sys::Element>() else { return };
+fn reveal_marked_card(diagram_ref: &NodeRef) {
+    let Some(panel) = diagram_ref.cast::<web_sys::Element>() else { return };
     let find = |selector| panel.query_selector(selector).ok().flatten();
     if let Some(card) =
         find(".lanes :is(.marked, .failed)").or_else(|| find(":not(.designs) > .lanes .mock-clock ~ .task"))
     {
         let [card_box, panel_box] = [&card, &panel].map(web_sys::Element::get_bounding_client_rect);
-        let offset = card_box.top().midpoint(card_box.bottom()) - panel_box.top().midpoint(panel_box.bottom());
-        panel.scroll_by_with_x_and_y(0.0, offset);
+        let scroll_px = card_box.top().midpoint(card_box.bottom()) - panel_box.top().midpoint(panel_box.bottom());
+        panel.scroll_by_with_x_and_y(0.0, scroll_px);
     }
 }
 
 #[component]
 pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
-    let ExecutorProps { picture, is_lesson, referenced, rem, is_slide, on_effect, .. } = props;
+    let ExecutorProps { picture, is_lesson, referenced_nodes, rem, is_slide, on_effect, .. } = props;
     // The node that the user chose to show alone. With `None`, the panel shows `picture.followed_node`.
-    let selection = use_state_eq(|| None::<usize>);
-    use_effect_with(*referenced, {
-        let selection = selection.setter();
-        move |_| selection.set(None)
+    let node_selection = use_state_eq(|| None::<usize>);
+    use_effect_with(*referenced_nodes, {
+        let node_selection = node_selection.setter();
+        move |_| node_selection.set(None)
     });
     // Whether the buttons on the cards make a task fail, instead of cancelling it.
-    let fails = use_state_eq(|| false);
+    let is_fail_mode = use_state_eq(|| false);
     let toggle_failing = {
-        let fails = fails.clone();
-        Callback::from(move |_| fails.set(!*fails))
+        let is_fail_mode = is_fail_mode.clone();
+        Callback::from(move |_| is_fail_mode.set(!*is_fail_mode))
     };
-    let diagram = use_node_ref();
+    let diagram_ref = use_node_ref();
     use_effect_with(picture.clone(), {
-        let (diagram, is_lesson) = (diagram.clone(), *is_lesson);
+        let (diagram_ref, is_lesson) = (diagram_ref.clone(), *is_lesson);
         move |_| {
             if is_lesson {
-                reveal_marked_card(&diagram);
+                reveal_marked_card(&diagram_ref);
             }
         }
     });
     let (width_px, height_px) = props.size;
-    let unit = if *is_slide { slide_unit(width_px, *rem) } else { *rem };
-    let size @ (width, _) = (width_px / unit, height_px / unit);
+    let unit_px = if *is_slide { slide_unit(width_px, *rem) } else { *rem };
+    let size @ (width, _) = (width_px / unit_px, height_px / unit_px);
     let compares_designs = picture.subject == Subject::Designs;
-    let shows_all_nodes = !compares_designs && fits(picture.nodes.len(), size);
-    let selected = selection.filter(|&node| node < picture.nodes.len());
+    let shows_all_nodes = !compares_designs && fits(picture.node_lanes.len(), size);
+    let selected_node = node_selection.filter(|&node_index| node_index < picture.node_lanes.len());
     // A node that is shown alone has one lane for each design that is being compared.
     let lanes = if shows_all_nodes {
-        &picture.nodes
+        &picture.node_lanes
     } else {
-        &picture.single_node_lanes[selected.unwrap_or(picture.followed_node)]
+        &picture.single_node_lanes[selected_node.unwrap_or(picture.followed_node)]
     };
-    let follow_option = label!("executor-follow", node = picture.nodes[picture.followed_node].name.clone());
+    let follow_option = label!("executor-follow", node = picture.node_lanes[picture.followed_node].name.clone());
     let options: Rc<[String]> =
-        [follow_option].into_iter().chain(picture.nodes.iter().map(|lane| lane.name.clone())).collect();
-    let on_change = Callback::from(move |option: usize| selection.set(option.checked_sub(1)));
+        [follow_option].into_iter().chain(picture.node_lanes.iter().map(|lane| lane.name.clone())).collect();
+    let on_change = Callback::from(move |option: usize| node_selection.set(option.checked_sub(1)));
 
     // The illustration of Kafka's polling threads has a real clock, and no tasks to step through.
     let shows_threads = picture.subject == Subject::Threads;
-    let clock = label!(
+    let clock_label = label!(
         if shows_threads { "executor-real-clock" } else { "executor-clock" },
         time = language().time(picture.now_us)
     );
-    let buttons = (!is_lesson).then_some(TaskButtons { fails: *fails, on_effect });
+    let task_buttons = (!is_lesson).then_some(TaskButtons { makes_task_fail: *is_fail_mode, on_effect });
     let drawing = (width >= WIDTH_MIN).then(|| {
         let layout = if shows_all_nodes {
-            Layout::of_cluster(lanes, &picture.flights, size, buttons.is_some())
+            Layout::of_cluster(lanes, &picture.flights, size, task_buttons.is_some())
         } else {
-            Layout::of_single_node(lanes, size, buttons.is_some())
+            Layout::of_single_node(lanes, size, task_buttons.is_some())
         };
-        let future = label!(if shows_threads { "executor-no-tasks" } else { "executor-future" });
-        let axis = [label!("executor-past"), clock.clone(), future];
-        let marked = if shows_all_nodes { *referenced } else { ReplicaSet::default() };
-        Drawing { lanes, layout, axis, marked, rem: unit, buttons }.view()
+        let future_label = label!(if shows_threads { "executor-no-tasks" } else { "executor-future" });
+        let axis_labels = [label!("executor-past"), clock_label.clone(), future_label];
+        let marked_nodes = if shows_all_nodes { *referenced_nodes } else { ReplicaSet::default() };
+        Drawing { lanes, layout, axis_captions: axis_labels, marked_nodes, px_per_rem: unit_px, buttons: task_buttons }
+            .view()
     });
     let flights = if compares_designs { &[] } else { picture.flights.as_slice() };
     let other_pane = if compares_designs { Pane::Executor } else { Pane::Modes };
@@ -138,7 +139,7 @@ pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
                     { step_buttons(props) }
                 }
                 if !is_lesson {
-                    <Button size={ButtonSize::Small} pressed={*fails} onclick={toggle_failing}>
+                    <Button size={ButtonSize::Small} pressed={*is_fail_mode} onclick={toggle_failing}>
                         { label!("executor-fail-a-task") }
                     </Button>
                     <Button
@@ -153,19 +154,19 @@ pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
                     <Select
                         label={label!("executor-shown-node")}
                         {options}
-                        selected={selected.map_or(0, |node| node + 1)}
+                        selected={selected_node.map_or(0, |node_index| node_index + 1)}
                         {on_change}
                     />
                 }
                 if !compares_designs {
-                    <b>{ picture.design.clone() }</b>
+                    <b>{ picture.design_name.clone() }</b>
                 }
             </div>
             if let Some(warning) = &picture.warning {
                 <p role="status">{ warning.clone() }</p>
             }
             <div
-                ref={diagram}
+                ref={diagram_ref}
                 class={classes!("diagram", "executors", (compares_designs && *is_lesson).then_some("designs"))}
                 tabindex="0"
                 role="group"
@@ -173,7 +174,7 @@ pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
             >
                 { drawing }
                 <div class={if is_drawn { "spoken" } else { "lanes" }}>
-                    { for lanes.iter().map(|lane| lane_list(lane, &clock, flights, buttons.filter(|_| !is_drawn))) }
+                    { for lanes.iter().map(|lane| lane_list(lane, &clock_label, flights, task_buttons.filter(|_| !is_drawn))) }
                 </div>
             </div>
         </>

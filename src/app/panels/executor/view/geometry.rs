@@ -20,12 +20,12 @@ pub const AXIS_HEIGHT: f64 = 1.625;
 pub const WIDTH_MIN: f64 = 46.0;
 /// The least height of a lane among the other nodes, and of a lane with its own heading and arrows.
 const LANE_HEIGHT_MIN: f64 = 4.0;
-const DETAIL_HEIGHT_MIN: f64 = 6.75;
+const SINGLE_NODE_LANE_HEIGHT_MIN: f64 = 6.75;
 const GAP: f64 = 0.375;
 /// The least distance between consecutive cards of different lanes.
 const CARD_STAGGER: f64 = 1.25;
 /// The room for the number of cards that do not fit.
-const COUNT_WIDTH: f64 = 2.0;
+const OMITTED_COUNT_WIDTH: f64 = 2.0;
 const FLIGHTS_MAX: usize = 12;
 /// The share of a lane that lies before the clock: usually, and at least.
 const PAST_SHARE: f64 = 0.48;
@@ -38,7 +38,7 @@ const SLIDE_UNIT_MIN_PX: f64 = 16.0 / FONT_SIZE;
 #[derive(Clone, Copy, Debug)]
 pub struct PlacedCard<'a> {
     pub card: &'a Card,
-    pub lane: usize,
+    pub lane_index: usize,
     pub centre: Point,
     pub width: f64,
 }
@@ -62,12 +62,12 @@ pub struct Arrow<'a> {
 pub struct Layout<'a> {
     lanes: &'a [Lane],
     pub size: Point,
-    pub left: f64,
+    pub lanes_start_x: f64,
     pub clock_x: f64,
     pub lane_ys: Vec<f64>,
     pub cards: Vec<PlacedCard<'a>>,
     /// For each lane, the number of waiting cards that do not fit.
-    pub omitted: Vec<usize>,
+    pub omitted_counts: Vec<usize>,
     pub arrows: Vec<Arrow<'a>>,
     has_buttons: bool,
 }
@@ -82,28 +82,28 @@ fn label_width(text: &str) -> f64 {
 }
 
 /// Whether a picture of this size has room for a lane for each node.
-pub fn fits(nodes: usize, (width, height): Point) -> bool {
-    width >= WIDTH_MIN && count_to_f64(nodes) * LANE_HEIGHT_MIN + AXIS_HEIGHT <= height
+pub fn fits(node_count: usize, (width, height): Point) -> bool {
+    width >= WIDTH_MIN && count_to_f64(node_count) * LANE_HEIGHT_MIN + AXIS_HEIGHT <= height
 }
 
 /// The unit of a picture on a slide, in pixels. It is smaller than the slide's rem if the lanes need that.
-pub fn slide_unit(width_px: f64, rem: f64) -> f64 {
-    (width_px / SLIDE_WIDTH).max(SLIDE_UNIT_MIN_PX).min(rem)
+pub fn slide_unit(width_px: f64, rem_px: f64) -> f64 {
+    (width_px / SLIDE_WIDTH).max(SLIDE_UNIT_MIN_PX).min(rem_px)
 }
 
 impl<'a> Layout<'a> {
-    fn empty(lanes: &'a [Lane], size: Point, left: f64, has_buttons: bool) -> Self {
+    fn empty(lanes: &'a [Lane], size: Point, lanes_start_x: f64, has_buttons: bool) -> Self {
         let lane_height = (size.1 - AXIS_HEIGHT) / count_to_f64(lanes.len());
         let lane_ys = (0..lanes.len()).map(|index| (count_to_f64(index) + 0.5) * lane_height).collect();
-        let omitted = vec![0; lanes.len()];
+        let omitted_counts = vec![0; lanes.len()];
         let layout = Self {
             lanes,
             size,
-            left,
-            clock_x: left,
+            lanes_start_x,
+            clock_x: lanes_start_x,
             lane_ys,
             cards: Vec::new(),
-            omitted,
+            omitted_counts,
             arrows: Vec::new(),
             has_buttons,
         };
@@ -117,33 +117,35 @@ impl<'a> Layout<'a> {
     /// The x of the clock. It moves left if the longest queue needs the space, and right to keep a highlighted card in
     /// view.
     fn clock_position(&self) -> f64 {
-        let queue_width =
-            |lane: usize| self.lanes[lane].waiting().map(|card| self.card_width(lane, card) + GAP).sum::<f64>();
-        let widest_queue = (0..self.lanes.len()).map(queue_width).fold(0.0, f64::max);
-        let at_share = |share: f64| self.left + share * (self.width() - self.left);
-        let width_from_marked_card = |lane: usize| {
-            let cards = self.lanes[lane].past.iter().skip_while(|card| !card.is_marked);
-            cards.map(|card| self.card_width(lane, card) + GAP).sum::<f64>()
+        let queue_width = |lane_index: usize| {
+            self.lanes[lane_index].waiting_cards().map(|card| self.card_width(lane_index, card) + GAP).sum::<f64>()
         };
-        let clock_x_min = self.left + (0..self.lanes.len()).map(width_from_marked_card).fold(0.0, f64::max) + GAP;
-        (self.width() - widest_queue - GAP).min(at_share(PAST_SHARE)).max(at_share(PAST_SHARE_MIN)).max(clock_x_min)
+        let widest_queue = (0..self.lanes.len()).map(queue_width).fold(0.0, f64::max);
+        let x_at_share = |share: f64| self.lanes_start_x + share * (self.width() - self.lanes_start_x);
+        let width_from_marked_card = |lane_index: usize| {
+            let cards = self.lanes[lane_index].past_cards.iter().skip_while(|card| !card.is_marked);
+            cards.map(|card| self.card_width(lane_index, card) + GAP).sum::<f64>()
+        };
+        let clock_x_min =
+            self.lanes_start_x + (0..self.lanes.len()).map(width_from_marked_card).fold(0.0, f64::max) + GAP;
+        (self.width() - widest_queue - GAP).min(x_at_share(PAST_SHARE)).max(x_at_share(PAST_SHARE_MIN)).max(clock_x_min)
     }
 
     /// The lanes of all nodes, with the arrows between them.
     pub fn of_cluster(lanes: &'a [Lane], flights: &'a [(u64, Message)], size: Point, has_buttons: bool) -> Self {
         // The left margin fits the longest name, within 5 to 10 rem.
-        let names = lanes.iter().flat_map(|lane| [&lane.name, &lane.subtitle]).map(|text| label_width(text));
-        let mut layout = Self::empty(lanes, size, names.fold(5.0, f64::max).min(10.0) + GAP, has_buttons);
+        let name_widths = lanes.iter().flat_map(|lane| [&lane.name, &lane.subtitle]).map(|text| label_width(text));
+        let mut layout = Self::empty(lanes, size, name_widths.fold(5.0, f64::max).min(10.0) + GAP, has_buttons);
         let flights = &flights[..flights.len().min(FLIGHTS_MAX)];
         layout.place_past(0..lanes.len());
         let arrivals = layout.place_future(0..lanes.len(), flights);
-        for placed in layout.cards.clone() {
-            if let Some(message) = &placed.card.received {
-                layout.add_arrow(message, placed.centre, Some(placed.card));
+        for placed_card in layout.cards.clone() {
+            if let Some(message) = &placed_card.card.received {
+                layout.add_arrow(message, placed_card.centre, Some(placed_card.card));
             }
         }
-        for (message, at) in arrivals {
-            layout.add_arrow(message, at, None);
+        for (message, arrival_point) in arrivals {
+            layout.add_arrow(message, arrival_point, None);
         }
         layout
     }
@@ -151,13 +153,13 @@ impl<'a> Layout<'a> {
     /// The lanes of one node, one for each executor design that is compared. Each has a heading, and short arrows that
     /// name the node at their other end.
     pub fn of_single_node(lanes: &'a [Lane], (width, height): Point, has_buttons: bool) -> Self {
-        let height = height.max(count_to_f64(lanes.len()) * DETAIL_HEIGHT_MIN + AXIS_HEIGHT);
+        let height = height.max(count_to_f64(lanes.len()) * SINGLE_NODE_LANE_HEIGHT_MIN + AXIS_HEIGHT);
         let mut layout = Self::empty(lanes, (width, height), 0.0, has_buttons);
-        for lane in 0..lanes.len() {
+        for lane_index in 0..lanes.len() {
             // Make room for the heading above the lane.
-            layout.lane_ys[lane] += 0.5;
-            layout.place_past(lane..lane + 1);
-            layout.place_future(lane..lane + 1, &[]);
+            layout.lane_ys[lane_index] += 0.5;
+            layout.place_past(lane_index..lane_index + 1);
+            layout.place_future(lane_index..lane_index + 1, &[]);
         }
         for PlacedCard { card, centre: (x, y), .. } in layout.cards.clone() {
             let bottom = y + CARD_HEIGHT / 2.0;
@@ -165,8 +167,9 @@ impl<'a> Layout<'a> {
                 layout.add_short_arrow(message, (x, y - CARD_HEIGHT / 2.0));
             }
             if let Some(message) = card.sent.first() {
-                let more = if card.sent.len() > 1 { format!(" +{}", card.sent.len() - 1) } else { String::new() };
-                let text = format!("{}{more}", message.caption);
+                let count_suffix =
+                    if card.sent.len() > 1 { format!(" +{}", card.sent.len() - 1) } else { String::new() };
+                let text = format!("{}{count_suffix}", message.caption);
                 let half_width = label_width(&text) / 2.0;
                 // The arrow slants 1 rem to the right and 1.2 down. Its label is on the left, if there is room.
                 let label_x =
@@ -178,45 +181,46 @@ impl<'a> Layout<'a> {
         layout
     }
 
-    pub fn has_button(&self, lane: usize, card: &Card) -> bool {
-        self.has_buttons && self.lanes[lane].can_cancel && card.number.is_some()
+    pub fn has_button(&self, lane_index: usize, card: &Card) -> bool {
+        self.has_buttons && self.lanes[lane_index].can_cancel && card.task_number.is_some()
     }
 
-    fn card_width(&self, lane: usize, card: &Card) -> f64 {
-        let button = if self.has_button(lane, card) { BUTTON_WIDTH - GAP } else { 0.0 };
-        label_width(&card.name).max(label_width(&card.detail)) + 2.0 * GAP + button
+    fn card_width(&self, lane_index: usize, card: &Card) -> f64 {
+        let button_width = if self.has_button(lane_index, card) { BUTTON_WIDTH - GAP } else { 0.0 };
+        label_width(&card.name).max(label_width(&card.detail)) + 2.0 * GAP + button_width
     }
 
     /// Places the tasks that have run, from the clock leftwards and latest first, until a card does not fit.
     fn place_past(&mut self, lane_indexes: std::ops::Range<usize>) {
         let lanes = self.lanes;
-        let mut cards: Vec<_> =
-            lane_indexes.flat_map(|lane| lanes[lane].past.iter().map(move |card| (lane, card))).collect();
-        cards.sort_by_key(|(_, card)| card.order);
+        let mut cards: Vec<_> = lane_indexes
+            .flat_map(|lane_index| lanes[lane_index].past_cards.iter().map(move |card| (lane_index, card)))
+            .collect();
+        cards.sort_by_key(|(_, card)| card.sort_key);
         // `next_x` is the centre of the task that ran next.
-        let (mut ends, mut next_x) = (vec![self.clock_x - GAP; lanes.len()], f64::MAX);
-        for (lane, card) in cards.into_iter().rev() {
-            let width = self.card_width(lane, card);
-            let x = (ends[lane] - width / 2.0).min(next_x - CARD_STAGGER);
-            if x - width / 2.0 < self.left {
+        let (mut free_right_edges, mut next_x) = (vec![self.clock_x - GAP; lanes.len()], f64::MAX);
+        for (lane_index, card) in cards.into_iter().rev() {
+            let width = self.card_width(lane_index, card);
+            let x = (free_right_edges[lane_index] - width / 2.0).min(next_x - CARD_STAGGER);
+            if x - width / 2.0 < self.lanes_start_x {
                 break;
             }
-            ends[lane] = x - width / 2.0 - GAP;
+            free_right_edges[lane_index] = x - width / 2.0 - GAP;
             if card.state != TaskState::Running {
                 next_x = x;
             }
-            self.cards.push(PlacedCard { card, lane, centre: (x, self.lane_ys[lane]), width });
+            self.cards.push(PlacedCard { card, lane_index, centre: (x, self.lane_ys[lane_index]), width });
         }
     }
 
-    fn place_cancelled(&mut self, lane: usize) {
-        let y = self.lane_ys[lane] + (CARD_HEIGHT + CANCELLED_HEIGHT) / 2.0 + 0.125;
-        let mut start = self.clock_x + GAP;
-        for card in self.lanes[lane].future.iter().filter(|card| card.state == TaskState::Cancelled) {
+    fn place_cancelled(&mut self, lane_index: usize) {
+        let y = self.lane_ys[lane_index] + (CARD_HEIGHT + CANCELLED_HEIGHT) / 2.0 + 0.125;
+        let mut left_edge = self.clock_x + GAP;
+        for card in self.lanes[lane_index].future_cards.iter().filter(|card| card.state == TaskState::Cancelled) {
             let width = label_width(&card.name) + label_width(&card.detail) + 3.0 * GAP;
-            if start + width <= self.width() {
-                self.cards.push(PlacedCard { card, lane, centre: (start + width / 2.0, y), width });
-                start += width + GAP;
+            if left_edge + width <= self.width() {
+                self.cards.push(PlacedCard { card, lane_index, centre: (left_edge + width / 2.0, y), width });
+                left_edge += width + GAP;
             }
         }
     }
@@ -229,35 +233,41 @@ impl<'a> Layout<'a> {
         flights: &'a [(u64, Message)],
     ) -> Vec<(&'a Message, Point)> {
         let lanes = self.lanes;
-        lane_indexes.clone().for_each(|lane| self.place_cancelled(lane));
+        lane_indexes.clone().for_each(|lane_index| self.place_cancelled(lane_index));
         // Each item is a time, a lane, and either a waiting card (`Ok`) or an arriving message (`Err`).
-        let cards = lane_indexes.flat_map(|lane| lanes[lane].waiting().map(move |card| (card.order, lane, Ok(card))));
+        let cards = lane_indexes.flat_map(|lane_index| {
+            lanes[lane_index].waiting_cards().map(move |card| (card.sort_key, lane_index, Ok(card)))
+        });
         let flights = flights.iter().map(|(at_us, message)| (*at_us, message.receiver().index(), Err(message)));
-        let mut items: Vec<_> = cards.chain(flights).filter(|&(_, lane, _)| lane < lanes.len()).collect();
+        let mut items: Vec<_> = cards.chain(flights).filter(|&(_, lane_index, _)| lane_index < lanes.len()).collect();
         items.sort_by_key(|&(at_us, ..)| at_us);
         let widths: Vec<f64> = items
             .iter()
-            .map(|&(_, lane, item)| item.map_or(CARD_STAGGER, |card| self.card_width(lane, card)))
+            .map(|&(_, lane_index, item)| item.map_or(CARD_STAGGER, |card| self.card_width(lane_index, card)))
             .collect();
         // `previous_x` is the rightmost centre so far.
-        let (mut starts, mut previous_x, mut arrivals) =
+        let (mut free_left_edges, mut previous_x, mut arrivals) =
             (vec![self.clock_x + GAP; lanes.len()], self.clock_x, Vec::new());
-        for (index, &(_, lane, item)) in items.iter().enumerate() {
-            let rest = items.iter().zip(&widths).skip(index).filter(|((_, other, _), _)| *other == lane);
-            let (width, remaining_width) = (widths[index], rest.map(|(_, width)| width + GAP).sum::<f64>());
+        for (index, &(_, lane_index, item)) in items.iter().enumerate() {
+            let remaining_items =
+                items.iter().zip(&widths).skip(index).filter(|((_, other_lane, _), _)| *other_lane == lane_index);
+            let (width, remaining_width) = (widths[index], remaining_items.map(|(_, width)| width + GAP).sum::<f64>());
             // A crowded lane gives up its alignment with the others before it omits a card.
-            let start = (previous_x + CARD_STAGGER - width / 2.0).min(self.width() - remaining_width).max(starts[lane]);
-            let is_crowded = start + remaining_width > self.width() + GAP && start + width > self.width() - COUNT_WIDTH;
-            let centre = (start + width / 2.0, self.lane_ys[lane]);
+            let left_edge = (previous_x + CARD_STAGGER - width / 2.0)
+                .min(self.width() - remaining_width)
+                .max(free_left_edges[lane_index]);
+            let is_crowded = left_edge + remaining_width > self.width() + GAP
+                && left_edge + width > self.width() - OMITTED_COUNT_WIDTH;
+            let centre = (left_edge + width / 2.0, self.lane_ys[lane_index]);
             match item {
-                Ok(_) if is_crowded || self.omitted[lane] > 0 => {
-                    self.omitted[lane] += 1;
+                Ok(_) if is_crowded || self.omitted_counts[lane_index] > 0 => {
+                    self.omitted_counts[lane_index] += 1;
                     continue;
                 }
-                Ok(card) => self.cards.push(PlacedCard { card, lane, centre, width }),
+                Ok(card) => self.cards.push(PlacedCard { card, lane_index, centre, width }),
                 Err(message) => arrivals.push((message, (centre.0.min(self.width() - GAP), centre.1))),
             }
-            (starts[lane], previous_x) = (start + width + GAP, previous_x.max(centre.0));
+            (free_left_edges[lane_index], previous_x) = (left_edge + width + GAP, previous_x.max(centre.0));
         }
         arrivals
     }
@@ -270,11 +280,12 @@ impl<'a> Layout<'a> {
     /// The first of these positions at which a label covers no card and no other label.
     fn place_label(&self, text: &str, candidates: impl IntoIterator<Item = Point>) -> Option<(String, Point)> {
         let labels = self.arrows.iter().filter_map(|arrow| arrow.label.as_ref());
-        let labels = labels.map(|(other, at)| (*at, (label_width(other), FONT_SIZE)));
-        let occupied = labels.chain(self.cards.iter().map(|card| (card.centre, (card.width, card.height()))));
+        let labels = labels.map(|(other_text, centre)| (*centre, (label_width(other_text), FONT_SIZE)));
+        let occupied_boxes = labels.chain(self.cards.iter().map(|card| (card.centre, (card.width, card.height()))));
         let is_free = |&(x, y): &Point| {
-            occupied.clone().all(|(at, size)| {
-                2.0 * (x - at.0).abs() > label_width(text) + size.0 || 2.0 * (y - at.1).abs() > FONT_SIZE + size.1
+            occupied_boxes.clone().all(|(centre, size)| {
+                2.0 * (x - centre.0).abs() > label_width(text) + size.0
+                    || 2.0 * (y - centre.1).abs() > FONT_SIZE + size.1
             })
         };
         Some((text.to_owned(), candidates.into_iter().find(is_free)?))
@@ -293,16 +304,19 @@ impl<'a> Layout<'a> {
     /// Adds the arrow of a message that ends at a card or, while it is in flight, on a lane.
     fn add_arrow(&mut self, message: &'a Message, end: Point, card: Option<&Card>) {
         // The arrow stops at the edge of the row of cards if it ends at a card, or could cross a waiting one.
-        let mut lane_cards = self.cards.iter().filter(|placed| placed.lane == message.receiver().index());
-        let is_behind_card = lane_cards.any(|placed| placed.card.number.is_some() && placed.centre.0 < end.0);
+        let mut lane_cards =
+            self.cards.iter().filter(|placed_card| placed_card.lane_index == message.receiver().index());
+        let is_behind_card =
+            lane_cards.any(|placed_card| placed_card.card.task_number.is_some() && placed_card.centre.0 < end.0);
         let end_gap = if card.is_some() || is_behind_card { CARD_HEIGHT / 2.0 } else { 0.0 };
         // If the task that sent it is out of view, it comes from the start of the sender's lane.
-        let lane_start = || Some((self.left + GAP, *self.lane_ys.get(message.sender().index())?));
-        let Some(sender) = self.sending_card_centre(message.id).or_else(lane_start) else {
+        let lane_start = || Some((self.lanes_start_x + GAP, *self.lane_ys.get(message.sender().index())?));
+        let Some(sender_point) = self.sending_card_centre(message.id).or_else(lane_start) else {
             return self.add_short_arrow(message, (end.0, end.1 - end_gap));
         };
-        let direction = (end.1 - sender.1).signum();
-        let (from, to) = ((sender.0, sender.1 + direction * CARD_HEIGHT / 2.0), (end.0, end.1 - direction * end_gap));
+        let direction = (end.1 - sender_point.1).signum();
+        let (from, to) =
+            ((sender_point.0, sender_point.1 + direction * CARD_HEIGHT / 2.0), (end.0, end.1 - direction * end_gap));
         // The label is placed in the gap beside the receiver's lane, unless the card has the message's name.
         let lane_height = (self.size.1 - AXIS_HEIGHT) / count_to_f64(self.lane_ys.len());
         // Try the point at which the arrow crosses the middle of that gap, then one line of text lower or higher.

@@ -4,7 +4,7 @@
 //! The waiting cards of a lane are exactly the queue of its executor, in order.
 
 use super::queues::{ExecutorSnapshot, NodeExecutor, Task, task_name};
-use crate::app::common::view::disk_work::duration;
+use crate::app::common::view::disk_work::format_duration;
 use crate::app::common::view::rpc::{MessageId, MessageNamer};
 use crate::app::common::view::wording::{self, language};
 use crate::label;
@@ -54,9 +54,9 @@ pub struct Card {
     pub detail: String,
     pub state: TaskState,
     /// The task's number, while it waits.
-    pub number: Option<u64>,
+    pub task_number: Option<u64>,
     /// Orders the cards of all lanes: a count for a task that has run, and otherwise the deadline in microseconds.
-    pub order: u64,
+    pub sort_key: u64,
     pub received: Option<Message>,
     pub sent: Vec<Message>,
     /// Whether it is highlighted, because the current sentence of a lesson is about it.
@@ -64,8 +64,8 @@ pub struct Card {
 }
 
 impl Card {
-    pub const fn new(name: String, detail: String, state: TaskState, order: u64) -> Self {
-        Self { name, detail, state, number: None, order, received: None, sent: Vec::new(), is_marked: false }
+    pub const fn new(name: String, detail: String, state: TaskState, sort_key: u64) -> Self {
+        Self { name, detail, state, task_number: None, sort_key, received: None, sent: Vec::new(), is_marked: false }
     }
 }
 
@@ -74,27 +74,27 @@ pub struct Lane {
     pub id: ReplicaId,
     pub name: String,
     /// The role (`None` while the node is down) and the term.
-    pub phase: (Option<RoleKind>, u32),
+    pub role_and_term: (Option<RoleKind>, u32),
     /// The name of the role, or a description of the lane.
     pub subtitle: String,
     /// What the cards cannot show, such as the `RaftMessageQueue`.
     pub notes: Vec<String>,
-    pub past: Vec<Card>,
+    pub past_cards: Vec<Card>,
     /// The queue, and then the cancelled tasks.
-    pub future: Vec<Card>,
+    pub future_cards: Vec<Card>,
     /// Whether the user can cancel the waiting tasks, or make them fail.
     pub can_cancel: bool,
 }
 
 impl Lane {
     /// The executor's queue.
-    pub fn waiting(&self) -> impl DoubleEndedIterator<Item = &Card> {
-        self.future.iter().filter(|card| card.state != TaskState::Cancelled)
+    pub fn waiting_cards(&self) -> impl DoubleEndedIterator<Item = &Card> {
+        self.future_cards.iter().filter(|card| card.state != TaskState::Cancelled)
     }
 }
 
 /// A caption for each of the three kinds of task into which KAFKA-19830 splits Kafka's `poll()`.
-fn purpose(kind: TaskKind) -> Option<String> {
+fn purpose_caption(kind: TaskKind) -> Option<String> {
     Some(label!(match kind {
         TaskKind::PollState => "executor-purpose-state",
         TaskKind::Message(_) => "executor-purpose-message",
@@ -127,8 +127,8 @@ impl<'a> LaneReader<'a> {
             _ => rpc.name,
         };
         let (from, to, _) = id;
-        let (caption, peer) = if is_received { ("executor-received", from) } else { ("executor-sent", to) };
-        let caption = label!(caption, message = name.clone(), node = wording::short_node_name(self.session, peer));
+        let (caption_id, peer) = if is_received { ("executor-received", from) } else { ("executor-sent", to) };
+        let caption = label!(caption_id, message = name.clone(), node = wording::short_node_name(self.session, peer));
         Message { id, name, caption, term: summary.epoch, is_response }
     }
 
@@ -145,19 +145,19 @@ impl<'a> LaneReader<'a> {
 
     /// The tasks that a node ran in these events, and a message that was delivered but has not been handled.
     fn past_cards(&self, id: ReplicaId, traces: &[&[TraceEvent]]) -> (Vec<Card>, Option<Message>) {
-        let (mut cards, mut delivered) = (Vec::<Card>::new(), None);
+        let (mut cards, mut unhandled_message) = (Vec::<Card>::new(), None);
         let events = traces.iter().flat_map(|&trace| trace.iter().map(move |event| (trace, event)));
-        for (order, (trace, event)) in (0..).zip(events).filter(|(_, (_, event))| event.replica == id) {
+        for (sort_key, (trace, event)) in (0..).zip(events).filter(|(_, (_, event))| event.replica == id) {
             match event.what {
                 TraceEventKind::Delivered { from, number, summary, is_wasted: false } => {
-                    delivered = Some(self.message((from, id, number), &summary, true));
+                    unhandled_message = Some(self.message((from, id, number), &summary, true));
                 }
                 TraceEventKind::Task { kind, .. } => {
                     let name = task_name(self.session, kind, trace);
-                    let detail = purpose(kind).unwrap_or_else(|| language().time(event.at_us));
-                    let mut card = Card::new(name, detail, TaskState::Ran, order);
+                    let detail = purpose_caption(kind).unwrap_or_else(|| language().time(event.at_us));
+                    let mut card = Card::new(name, detail, TaskState::Ran, sort_key);
                     // A delivered message belongs to the next poll, or to its own task, which then takes its name.
-                    card.received = delivered
+                    card.received = unhandled_message
                         .take_if(|message| kind == TaskKind::Poll || kind == TaskKind::Message(message.sender()));
                     if let Some(message) = card.received.as_ref().filter(|_| kind != TaskKind::Poll) {
                         card.name.clone_from(&message.name);
@@ -177,31 +177,31 @@ impl<'a> LaneReader<'a> {
                 _ => {}
             }
         }
-        (cards, delivered)
+        (cards, unhandled_message)
     }
 
-    fn waiting_card(&self, node: &NodeExecutor, task: &Task) -> Card {
-        let (now_us, time) = (self.snapshot.now_us, language().time(task.due_us));
+    fn waiting_card(&self, executor: &NodeExecutor, task: &Task) -> Card {
+        let (now_us, due_time_text) = (self.snapshot.now_us, language().time(task.due_us));
         let (state, detail) = if task.due_us < now_us {
-            (TaskState::Due, label!("executor-waited", time = duration(now_us - task.due_us)))
+            (TaskState::Due, label!("executor-waited", time = format_duration(now_us - task.due_us)))
         } else if task.due_us == now_us {
             (TaskState::Due, label!("executor-due"))
         } else if self.snapshot.mode == ExecutorMode::OnePoll {
-            (TaskState::Scheduled, label!("executor-waits-until", time = time))
-        } else if node.queues.cancelled.iter().any(|cancelled| cancelled.name == task.name) {
-            (TaskState::Rescheduled, label!("executor-moved", time = time))
+            (TaskState::Scheduled, label!("executor-waits-until", time = due_time_text))
+        } else if executor.queues.cancelled.iter().any(|cancelled_task| cancelled_task.name == task.name) {
+            (TaskState::Rescheduled, label!("executor-moved", time = due_time_text))
         } else {
-            (TaskState::Scheduled, time)
+            (TaskState::Scheduled, due_time_text)
         };
-        Card { number: Some(task.number), ..Card::new(task.name.clone(), detail, state, task.due_us) }
+        Card { task_number: Some(task.number), ..Card::new(task.name.clone(), detail, state, task.due_us) }
     }
 
     /// The waiting tasks, and then the cancelled ones. The task that will handle `unhandled_message` is named after it.
-    fn future_cards(&self, node: &NodeExecutor, delivered: Option<Message>) -> Vec<Card> {
-        let queues = &node.queues;
+    fn future_cards(&self, executor: &NodeExecutor, unhandled_message: Option<Message>) -> Vec<Card> {
+        let queues = &executor.queues;
         let mut cards: Vec<_> =
-            queues.ready.iter().chain(&queues.scheduled).map(|task| self.waiting_card(node, task)).collect();
-        if let Some(message) = delivered {
+            queues.ready.iter().chain(&queues.scheduled).map(|task| self.waiting_card(executor, task)).collect();
+        if let Some(message) = unhandled_message {
             let name = task_name(self.session, TaskKind::Message(message.sender()), &[]);
             if let Some(card) = cards.iter_mut().rfind(|card| card.name == name) {
                 (card.name, card.received) = (message.name.clone(), Some(message));
@@ -209,53 +209,57 @@ impl<'a> LaneReader<'a> {
         }
         // With one poll task, the simulator reschedules that task to end its wait early. A real poll would just wake
         // up, so this is not shown as a cancellation.
-        if node.is_stopped || self.snapshot.mode == ExecutorMode::SeparateEvents {
-            let detail = label!(if node.is_stopped { "executor-dropped" } else { "executor-cancelled" });
+        if executor.is_stopped || self.snapshot.mode == ExecutorMode::SeparateEvents {
+            let detail = label!(if executor.is_stopped { "executor-dropped" } else { "executor-cancelled" });
             let card = |task: &Task| Card::new(task.name.clone(), detail.clone(), TaskState::Cancelled, task.due_us);
             cards.extend(queues.cancelled.iter().map(card));
         }
         cards
     }
 
-    fn notes(&self, node: &NodeExecutor) -> Vec<String> {
+    fn notes(&self, executor: &NodeExecutor) -> Vec<String> {
         let sim = self.session.sim();
-        let stop_reason = match sim.ended(node.id) {
+        let stop_reason = match sim.ended(executor.id) {
             Some(ShutdownOutcome::Completed) => Some(label!("executor-shutdown-completed")),
             Some(ShutdownOutcome::TimedOut) => Some(label!("executor-shutdown-timed-out")),
-            None => sim.fault(node.id).map(|failure| {
+            None => sim.fault(executor.id).map(|failure| {
                 label!(if failure.fault == Fault::ExecutorFull { "executor-fault-full" } else { "executor-fault" })
             }),
         };
-        let has_message_queue = self.snapshot.mode == ExecutorMode::OnePoll && !node.is_stopped;
+        let has_message_queue = self.snapshot.mode == ExecutorMode::OnePoll && !executor.is_stopped;
         let notes = [
             stop_reason,
-            has_message_queue.then(|| label!("executor-messages", count = node.queued_messages)),
-            node.background_sync.as_ref().map(|progress| label!("executor-background", work = progress.text.clone())),
-            (node.withheld_messages > 0).then(|| label!("executor-withheld", count = node.withheld_messages)),
+            has_message_queue.then(|| label!("executor-messages", count = executor.queued_messages)),
+            executor
+                .background_sync
+                .as_ref()
+                .map(|progress| label!("executor-background", work = progress.text.clone())),
+            (executor.withheld_messages > 0).then(|| label!("executor-withheld", count = executor.withheld_messages)),
         ];
         notes.into_iter().flatten().collect()
     }
 
     /// A node's lane. Its past shows the tasks in `traces`, which has one trace for each step.
-    pub fn lane(&self, node: &NodeExecutor, traces: &[&[TraceEvent]]) -> Lane {
-        let (mut past, delivered) = self.past_cards(node.id, traces);
+    pub fn lane(&self, executor: &NodeExecutor, traces: &[&[TraceEvent]]) -> Lane {
+        let (mut past_cards, unhandled_message) = self.past_cards(executor.id, traces);
         // A busy node is still doing the work of its last task, such as a sync, so that card shows the progress.
-        if let Some((name, progress)) = &node.busy {
-            let last = past.pop().unwrap_or_else(|| Card::new(name.clone(), String::new(), TaskState::Running, 0));
+        if let Some((name, progress)) = &executor.blocking_task {
+            let last_card =
+                past_cards.pop().unwrap_or_else(|| Card::new(name.clone(), String::new(), TaskState::Running, 0));
             let detail = progress.text.clone();
-            past.push(Card { detail, state: TaskState::Running, order: AFTER_ALL_OTHERS, ..last });
+            past_cards.push(Card { detail, state: TaskState::Running, sort_key: AFTER_ALL_OTHERS, ..last_card });
         }
-        let status = self.session.sim().status(node.id).filter(|_| !node.is_stopped);
+        let status = self.session.sim().status(executor.id).filter(|_| !executor.is_stopped);
         let role = |role| wording::words(self.session).role(role).to_owned();
         Lane {
-            id: node.id,
-            name: node.name.clone(),
-            phase: status.map_or((None, 0), |status| (Some(status.role), status.epoch)),
+            id: executor.id,
+            name: executor.name.clone(),
+            role_and_term: status.map_or((None, 0), |status| (Some(status.role), status.epoch)),
             subtitle: status.map_or_else(|| label!("executor-down"), |status| role(status.role)),
-            notes: self.notes(node),
-            past,
-            future: self.future_cards(node, delivered),
-            can_cancel: node.can_cancel,
+            notes: self.notes(executor),
+            past_cards,
+            future_cards: self.future_cards(executor, unhandled_message),
+            can_cancel: executor.can_cancel,
         }
     }
 }

@@ -32,18 +32,18 @@ pub struct Comparison {
 /// Advances the mirror through the event that starts with `cause` in the original run, and appends to `trace`. A
 /// `task_limit` above 0 stops after that many of the event's tasks.
 fn mirror_event(sim: &mut Sim, cause: &TraceEvent, task_limit: u32, trace: &mut Vec<TraceEvent>) {
-    let is_delivery = |next: &NextEvent| matches!(next.name, EventName::Delivery { .. });
+    let is_delivery = |next_event: &NextEvent| matches!(next_event.name, EventName::Delivery { .. });
     // The mirror must run every event that is not later than `cause`. Simultaneous events are ordered by node, and at
     // one node, timers and tasks precede deliveries. A command precedes them all.
-    let is_due = |next: &NextEvent| match cause.what {
-        _ if next.at_us != cause.at_us => next.at_us < cause.at_us,
+    let is_due = |next_event: &NextEvent| match cause.what {
+        _ if next_event.at_us != cause.at_us => next_event.at_us < cause.at_us,
         TraceEventKind::Command(_) => false,
-        TraceEventKind::Delivered { .. } => next.replica <= cause.replica,
-        _ => next.replica <= cause.replica && !is_delivery(next),
+        TraceEventKind::Delivered { .. } => next_event.replica <= cause.replica,
+        _ => next_event.replica <= cause.replica && !is_delivery(next_event),
     };
-    while let Some(next) = sim.next_event().filter(is_due) {
-        let is_counterpart = (next.at_us, next.replica) == (cause.at_us, cause.replica)
-            && is_delivery(&next) == matches!(cause.what, TraceEventKind::Delivered { .. });
+    while let Some(next_event) = sim.next_event().filter(is_due) {
+        let is_counterpart = (next_event.at_us, next_event.replica) == (cause.at_us, cause.replica)
+            && is_delivery(&next_event) == matches!(cause.what, TraceEventKind::Delivered { .. });
         if is_counterpart && task_limit > 0 {
             let step = sim.steps();
             // `tasks_into` counts the tasks that have run in the unfinished event.
@@ -68,8 +68,8 @@ fn mirror_event(sim: &mut Sim, cause: &TraceEvent, task_limit: u32, trace: &mut 
 /// The same action for the mirror. Task numbers differ there, so failing a task fails the node's next one.
 fn mirrored_action(sim: &Sim, action: Action) -> Option<Action> {
     let Action::FailTask { replica, .. } = action else { return Some(action) };
-    let &(_, number, _) = sim.raft_client(replica)?.queue().first()?;
-    Some(Action::FailTask { replica, number: number.try_into().ok()? })
+    let &(_, task_number, _) = sim.raft_client(replica)?.queue().first()?;
+    Some(Action::FailTask { replica, number: task_number.try_into().ok()? })
 }
 
 /// Repeats a step of the original run in the mirror. The step is an action such as a disk stall, an ordinary event, or
@@ -110,36 +110,40 @@ impl Mirror {
 
     /// The other mode at the session's current event; `None` beyond [`EVENTS_MAX`].
     pub fn compare(&mut self, session: &Session) -> Option<Comparison> {
-        let (snapshot, has_diverged) = self.other_mode(session)?;
+        let (snapshot, has_diverged) = self.catch_up(session)?;
         Some(Comparison { executors: Executors::of(snapshot), has_diverged })
     }
 
     /// Advances the mirror to the session's current event. Returns its executors in full, and whether it has diverged.
-    pub(crate) fn other_mode(&mut self, session: &Session) -> Option<(ExecutorSnapshot, bool)> {
+    pub(crate) fn catch_up(&mut self, session: &Session) -> Option<(ExecutorSnapshot, bool)> {
         // `begun` is the number of the current event, even if that is unfinished.
         if session.begun() > EVENTS_MAX {
             return None;
         }
         let previous_step = session.begun().saturating_sub(1);
-        let digests = |step: u64| session.after_step(step).map(|sim| sim.digests());
+        let digests_after = |step: u64| session.after_step(step).map(|sim| sim.digests());
         let (synced_step, synced_digests) = self.synced_to;
-        if synced_step > previous_step || digests(synced_step) != synced_digests {
+        if synced_step > previous_step || digests_after(synced_step) != synced_digests {
             *self = Self::new(session);
         }
         let mut trace = Vec::new();
-        session.visit_traces(self.synced_to.0 + 1, previous_step, &mut |_, original| {
-            mirror_step(&mut self.sim, original, 0, &mut trace);
+        session.visit_traces(self.synced_to.0 + 1, previous_step, &mut |_, original_step| {
+            mirror_step(&mut self.sim, original_step, 0, &mut trace);
             trace.clear();
         });
-        self.synced_to = (previous_step, digests(previous_step));
+        self.synced_to = (previous_step, digests_after(previous_step));
 
         // The current event runs on a copy, and only as far as it has in the original.
-        let (mut other, own) = (self.sim.clone(), session.sim());
+        let (mut mirror_sim, original_sim) = (self.sim.clone(), session.sim());
         if session.begun() > 0 {
-            mirror_step(&mut other, session.last_trace(), own.tasks_into(), &mut trace);
+            mirror_step(&mut mirror_sim, session.last_trace(), original_sim.tasks_into(), &mut trace);
         }
         // In the middle of an event (`is_open`), a difference does not count as divergence.
-        let is_same = own.sent() == other.sent() && own.ids().all(|id| own.status(id) == other.status(id));
-        Some((ExecutorSnapshot::new(session, &other, Some(&self.sim), &trace), !is_same && !session.is_open()))
+        let is_same_state = original_sim.sent() == mirror_sim.sent()
+            && original_sim.ids().all(|id| original_sim.status(id) == mirror_sim.status(id));
+        Some((
+            ExecutorSnapshot::new(session, &mirror_sim, Some(&self.sim), &trace),
+            !is_same_state && !session.is_open(),
+        ))
     }
 }

@@ -30,11 +30,11 @@ pub enum Subject {
 pub struct Picture {
     pub subject: Subject,
     /// The name of the design that the `node_lanes` show.
-    pub design: String,
+    pub design_name: String,
     pub now_us: u64,
     /// The time of the next event; `None` if nothing is left to do.
-    pub next_us: Option<u64>,
-    pub nodes: Vec<Lane>,
+    pub next_event_us: Option<u64>,
+    pub node_lanes: Vec<Lane>,
     /// For each node, the lanes to draw if it is shown alone: three when designs are compared, and otherwise one. Of
     /// the tasks that have run, they include only those of one event.
     pub single_node_lanes: Vec<Vec<Lane>>,
@@ -65,23 +65,23 @@ fn followed_node(snapshot: &ExecutorSnapshot, focus: Focus) -> usize {
     // The lowest rank wins, and `false` sorts first.
     let rank = |node: &NodeExecutor| {
         let is_in_focus = focus.nodes.contains(node.id);
-        (!is_in_focus, !has_failed(node.id), node.busy.is_none(), node.is_stopped, node.queues.ran.is_empty())
+        (!is_in_focus, !has_failed(node.id), node.blocking_task.is_none(), node.is_stopped, node.queues.ran.is_empty())
     };
     (0..snapshot.nodes.len()).min_by_key(|&index| rank(&snapshot.nodes[index])).unwrap_or(0)
 }
 
 /// Marks the card that a lesson's sentence names.
-fn mark_card(session: &Session, lane: &mut Lane, task: TaskMark) {
+fn mark_card(session: &Session, lane: &mut Lane, task_mark: TaskMark) {
     let is_of_kind = |kind| move |card: &&mut Card| card.name == task_name(session, kind, &[]);
     let is_timer = |kind| is_of_kind(TaskKind::Timer(Timer::new(kind)));
-    let (mut latest_first, mut waiting) = (lane.past.iter_mut().rev(), lane.future.iter_mut());
-    let card = match task {
-        TaskMark::WaitingPoll => waiting.next(),
-        TaskMark::Message => latest_first.find(|card| card.received.is_some()),
-        TaskMark::PollState => latest_first.find(is_of_kind(TaskKind::PollState)),
-        TaskMark::PollListeners => latest_first.find(is_of_kind(TaskKind::PollListeners)),
-        TaskMark::FetchTimeout => waiting.chain(latest_first).find(is_timer(TimerKind::Fetch)),
-        TaskMark::ShutdownTimeout => latest_first.chain(waiting).find(is_timer(TimerKind::Shutdown)),
+    let (mut recent_cards, mut waiting_cards) = (lane.past_cards.iter_mut().rev(), lane.future_cards.iter_mut());
+    let card = match task_mark {
+        TaskMark::WaitingPoll => waiting_cards.next(),
+        TaskMark::Message => recent_cards.find(|card| card.received.is_some()),
+        TaskMark::PollState => recent_cards.find(is_of_kind(TaskKind::PollState)),
+        TaskMark::PollListeners => recent_cards.find(is_of_kind(TaskKind::PollListeners)),
+        TaskMark::FetchTimeout => waiting_cards.chain(recent_cards).find(is_timer(TimerKind::Fetch)),
+        TaskMark::ShutdownTimeout => recent_cards.chain(waiting_cards).find(is_timer(TimerKind::Shutdown)),
     };
     if let Some(card) = card {
         card.is_marked = true;
@@ -95,7 +95,7 @@ fn design_lanes(session: &Session, snapshots: &[ExecutorSnapshot], index: usize)
         .iter()
         .filter_map(|&mode| snapshots.iter().find(|snapshot| snapshot.mode == mode))
     {
-        let (node, is_runs_mode) = (&snapshot.nodes[index], snapshot.mode == snapshots[0].mode);
+        let (node, is_current_mode) = (&snapshot.nodes[index], snapshot.mode == snapshots[0].mode);
         let lane = LaneReader::new(session, snapshot).lane(node, &[&snapshot.trace]);
         if snapshot.mode == ExecutorMode::OnePoll {
             lanes.push(Lane {
@@ -109,7 +109,7 @@ fn design_lanes(session: &Session, snapshots: &[ExecutorSnapshot], index: usize)
         lanes.push(Lane {
             name: design_name(snapshot.mode),
             subtitle,
-            can_cancel: lane.can_cancel && is_runs_mode,
+            can_cancel: lane.can_cancel && is_current_mode,
             ..lane
         });
     }
@@ -119,11 +119,11 @@ fn design_lanes(session: &Session, snapshots: &[ExecutorSnapshot], index: usize)
 impl Picture {
     /// `snapshots` has the executors in the run's own mode and then, if designs are compared, in the other mode.
     pub fn new(session: &Session, snapshots: &[ExecutorSnapshot], subject: Subject, focus: Focus) -> Self {
-        let (own_snapshot, position) = (&snapshots[0], session.begun());
-        let recent = session.recent().rev().skip_while(|&(step, _)| step > position);
-        let mut traces: Vec<&[TraceEvent]> = recent.take(PAST_EVENTS).map(|(_, trace)| trace).collect();
+        let (run_snapshot, position) = (&snapshots[0], session.begun());
+        let recent_steps = session.recent().rev().skip_while(|&(step, _)| step > position);
+        let mut traces: Vec<&[TraceEvent]> = recent_steps.take(PAST_EVENTS).map(|(_, trace)| trace).collect();
         traces.reverse();
-        let reader = LaneReader::new(session, own_snapshot);
+        let reader = LaneReader::new(session, run_snapshot);
         let lane = |node: &NodeExecutor, traces: &[&[TraceEvent]]| {
             let lane = reader.lane(node, traces);
             let mut lane = if subject == Subject::Threads { polling_thread_lane(&lane) } else { lane };
@@ -136,22 +136,22 @@ impl Picture {
             if subject == Subject::Designs {
                 return design_lanes(session, snapshots, index);
             }
-            let last_own_trace = traces.iter().rev().find(|trace| trace.iter().any(|event| event.replica == node.id));
-            vec![lane(node, last_own_trace.copied().as_slice())]
+            let last_node_trace = traces.iter().rev().find(|trace| trace.iter().any(|event| event.replica == node.id));
+            vec![lane(node, last_node_trace.copied().as_slice())]
         };
         Self {
             subject,
-            design: if subject == Subject::Threads {
+            design_name: if subject == Subject::Threads {
                 label!("executor-thread")
             } else {
-                design_name(own_snapshot.mode)
+                design_name(run_snapshot.mode)
             },
-            now_us: own_snapshot.now_us,
-            next_us: Some(session.next_due_us()).filter(|&at_us| at_us != NEVER),
-            nodes: own_snapshot.nodes.iter().map(|node| lane(node, &traces)).collect(),
-            single_node_lanes: own_snapshot.nodes.iter().enumerate().map(lanes_when_alone).collect(),
+            now_us: run_snapshot.now_us,
+            next_event_us: Some(session.next_due_us()).filter(|&at_us| at_us != NEVER),
+            node_lanes: run_snapshot.nodes.iter().map(|node| lane(node, &traces)).collect(),
+            single_node_lanes: run_snapshot.nodes.iter().enumerate().map(lanes_when_alone).collect(),
             flights: reader.flights(),
-            followed_node: followed_node(own_snapshot, focus),
+            followed_node: followed_node(run_snapshot, focus),
             warning: None,
         }
     }

@@ -8,33 +8,36 @@ use super::lanes::{Card, Lane, TaskState};
 use crate::label;
 
 /// Splits one poll task into a card for each phase of the thread's loop, between two waits.
-fn phases(poll: &Card) -> Vec<Card> {
-    let phase = |name| Card::new(name, poll.detail.clone(), TaskState::Ran, poll.order);
-    let Some(message) = poll.received.clone() else {
-        return vec![Card { sent: poll.sent.clone(), ..phase(label!("executor-phase-state")) }];
+fn phase_cards(poll_card: &Card) -> Vec<Card> {
+    let phase_card = |name| Card::new(name, poll_card.detail.clone(), TaskState::Ran, poll_card.sort_key);
+    let Some(message) = poll_card.received.clone() else {
+        return vec![Card { sent: poll_card.sent.clone(), ..phase_card(label!("executor-phase-state")) }];
     };
-    let (responses, requests) = poll.sent.iter().cloned().partition(|sent| sent.is_response);
+    let (responses, requests) = poll_card.sent.iter().cloned().partition(|sent_message| sent_message.is_response);
     vec![
-        Card { received: Some(message), sent: responses, ..phase(label!("executor-phase-message")) },
-        phase(label!("executor-phase-listeners")),
-        Card { sent: requests, ..phase(label!("executor-phase-state")) },
+        Card { received: Some(message), sent: responses, ..phase_card(label!("executor-phase-message")) },
+        phase_card(label!("executor-phase-listeners")),
+        Card { sent: requests, ..phase_card(label!("executor-phase-state")) },
     ]
 }
 
 /// Redraws a lane of poll tasks as the phases of the thread.
 pub fn polling_thread_lane(poll_lane: &Lane) -> Lane {
-    let mut past: Vec<Card> = Vec::new();
-    for card in poll_lane.past.iter().flat_map(phases) {
-        match past.last_mut() {
+    let mut past_cards: Vec<Card> = Vec::new();
+    for card in poll_lane.past_cards.iter().flat_map(phase_cards) {
+        match past_cards.last_mut() {
             // Handling a message ends with a state check. If another poll follows at the same time (a card's `detail`),
             // its state check is merged into that card.
-            Some(last) if last.name == card.name && last.detail == card.detail => last.sent.extend(card.sent),
-            _ => past.push(card),
+            Some(last_card) if last_card.name == card.name && last_card.detail == card.detail => {
+                last_card.sent.extend(card.sent)
+            }
+            _ => past_cards.push(card),
         }
     }
     // A thread has no queue of tasks. Its future is a single wait, which ends when the last queued poll is due.
-    let wait_card =
-        |card: &Card| Card::new(label!("executor-phase-wait"), card.detail.clone(), TaskState::Scheduled, card.order);
-    let future = poll_lane.waiting().next_back().map(wait_card).into_iter().collect();
-    Lane { past, future, can_cancel: false, ..poll_lane.clone() }
+    let wait_card = |card: &Card| {
+        Card::new(label!("executor-phase-wait"), card.detail.clone(), TaskState::Scheduled, card.sort_key)
+    };
+    let future_cards = poll_lane.waiting_cards().next_back().map(wait_card).into_iter().collect();
+    Lane { past_cards, future_cards, can_cancel: false, ..poll_lane.clone() }
 }

@@ -41,7 +41,7 @@ pub(crate) struct NodeExecutor {
     /// The number of received messages that wait in Kafka's `RaftMessageQueue`. Only [`ExecutorMode::OnePoll`] has it.
     pub queued_messages: usize,
     /// The name of the task that blocks the executor, for example with a disk sync, and the progress of that work.
-    pub busy: Option<(String, Progress)>,
+    pub blocking_task: Option<(String, Progress)>,
     /// A disk sync during which the executor keeps running tasks.
     pub background_sync: Option<Progress>,
     /// The number of outgoing messages that wait for that work.
@@ -63,7 +63,7 @@ pub(crate) struct ExecutorSnapshot {
 struct QueueReader<'a> {
     session: &'a Session,
     sim: &'a Sim,
-    before: Option<&'a Sim>,
+    sim_before: Option<&'a Sim>,
     trace: &'a [TraceEvent],
     now_us: u64,
 }
@@ -109,13 +109,14 @@ impl QueueReader<'_> {
 
     /// The deadline, the number and the kind of each task that was queued before the event.
     fn queued_before(&self, id: ReplicaId) -> impl Iterator<Item = (u64, u64, TaskKind)> {
-        self.before.and_then(|sim| sim.raft_client(id)).into_iter().flat_map(|client| client.queue())
+        self.sim_before.and_then(|sim| sim.raft_client(id)).into_iter().flat_map(|client| client.queue())
     }
 
     fn running_queues(&self, id: ReplicaId) -> Option<Queues> {
         let (client, ran) = (self.sim.raft_client(id)?, self.tasks_run(id));
-        let queued = client.queue().into_iter().map(|task| self.task(task));
-        let (ready, scheduled): (Vec<_>, Vec<_>) = queued.partition(|task| task.due_us <= self.ready_until_us(id));
+        let queued_tasks = client.queue().into_iter().map(|task| self.task(task));
+        let (ready, scheduled): (Vec<_>, Vec<_>) =
+            queued_tasks.partition(|task| task.due_us <= self.ready_until_us(id));
         let is_gone = |number: u64| ran.iter().chain(&ready).chain(&scheduled).all(|task| task.number != number);
         let cancelled =
             self.queued_before(id).filter(|&(_, number, _)| is_gone(number)).map(|task| self.task(task)).collect();
@@ -132,7 +133,7 @@ impl QueueReader<'_> {
         // A shutdown cancels its timers before the executor stops, so they have neither run nor been dropped.
         let was_cancelled_earlier = |&(_, number, kind): &(u64, u64, TaskKind)| {
             ran.iter().all(|task| task.number != number)
-                && stopped_executor.dropped.iter().all(|&(.., dropped)| dropped != kind)
+                && stopped_executor.dropped.iter().all(|&(.., dropped_kind)| dropped_kind != kind)
         };
         let cancelled_earlier = self.queued_before(id).filter(was_cancelled_earlier);
         let cancelled =
@@ -151,7 +152,9 @@ impl QueueReader<'_> {
             is_stopped: client.is_none(),
             can_cancel: client.is_some() && !self.sim.is_paused(id),
             queued_messages: client.map_or(0, |client| client.inbox_len()),
-            busy: work.busy.map(|busy| (self.task((busy.start_us, busy.task, busy.task_kind)).name, progress(busy))),
+            blocking_task: work
+                .busy
+                .map(|busy| (self.task((busy.start_us, busy.task, busy.task_kind)).name, progress(busy))),
             background_sync: work.background_sync.map(progress),
             withheld_messages: work.withheld,
         }
@@ -160,9 +163,9 @@ impl QueueReader<'_> {
 
 impl ExecutorSnapshot {
     /// The executors of `sim`, whose last event started from `sim_before` and left `trace`.
-    pub(crate) fn new(session: &Session, sim: &Sim, before: Option<&Sim>, trace: &[TraceEvent]) -> Self {
+    pub(crate) fn new(session: &Session, sim: &Sim, sim_before: Option<&Sim>, trace: &[TraceEvent]) -> Self {
         let now_us = session.playhead_us().max(sim.now_us());
-        let reader = QueueReader { session, sim, before, trace, now_us };
+        let reader = QueueReader { session, sim, sim_before, trace, now_us };
         let nodes = sim.ids().map(|id| reader.node(id)).collect();
         Self { mode: sim.settings().client.form, now_us, nodes, trace: trace.to_vec() }
     }
@@ -179,8 +182,8 @@ pub struct Executors {
 impl Executors {
     /// The executors of `sim`, whose last event started from `sim_before` and left `trace`.
     #[must_use]
-    pub fn new(session: &Session, sim: &Sim, before: Option<&Sim>, trace: &[TraceEvent]) -> Self {
-        Self::of(ExecutorSnapshot::new(session, sim, before, trace))
+    pub fn new(session: &Session, sim: &Sim, sim_before: Option<&Sim>, trace: &[TraceEvent]) -> Self {
+        Self::of(ExecutorSnapshot::new(session, sim, sim_before, trace))
     }
 
     pub(crate) fn of(snapshot: ExecutorSnapshot) -> Self {

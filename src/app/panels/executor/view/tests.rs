@@ -22,7 +22,7 @@ fn picture(session: &Session, subject: Subject) -> Picture {
     let before = Transition::last(session).map(|last| last.before);
     let mut snapshots = vec![ExecutorSnapshot::new(session, session.sim(), before.as_ref(), session.last_step())];
     if subject == Subject::Designs {
-        snapshots.push(Mirror::new(session).other_mode(session).unwrap().0);
+        snapshots.push(Mirror::new(session).catch_up(session).unwrap().0);
     }
     Picture::new(session, &snapshots, subject, Focus::default())
 }
@@ -54,11 +54,13 @@ fn random_runs(check: impl Fn(&Session, &Picture, &str)) {
 #[test]
 fn the_lanes_equal_the_queues_of_the_executors() {
     random_runs(|session, picture, context| {
-        for lane in picture.nodes.iter().chain(picture.single_node_lanes.iter().flatten()) {
+        for lane in picture.node_lanes.iter().chain(picture.single_node_lanes.iter().flatten()) {
             let queue = session.sim().raft_client(lane.id).map(|client| client.queue()).unwrap_or_default();
             let queued: Vec<_> = queue.iter().map(|it| (it.0, it.1, it.0 <= session.playhead_us())).collect();
-            let shown =
-                lane.future.iter().filter_map(|card| Some((card.order, card.number?, card.state == TaskState::Due)));
+            let shown = lane
+                .future_cards
+                .iter()
+                .filter_map(|card| Some((card.sort_key, card.task_number?, card.state == TaskState::Due)));
             assert_eq!(shown.collect::<Vec<_>>(), queued, "{context}");
         }
     });
@@ -67,23 +69,23 @@ fn the_lanes_equal_the_queues_of_the_executors() {
 #[test]
 fn every_waiting_task_is_drawn_or_counted_and_no_cards_overlap() {
     random_runs(|_, picture, context| {
-        let layout = Layout::of_cluster(&picture.nodes, &picture.flights, STAGE, true);
-        for (index, lane) in picture.nodes.iter().enumerate() {
+        let layout = Layout::of_cluster(&picture.node_lanes, &picture.flights, STAGE, true);
+        for (index, lane) in picture.node_lanes.iter().enumerate() {
             let mut cards: Vec<_> = layout
                 .cards
                 .iter()
-                .filter(|card| card.lane == index && card.card.state != TaskState::Cancelled)
+                .filter(|card| card.lane_index == index && card.card.state != TaskState::Cancelled)
                 .collect();
-            let drawn = cards.iter().filter(|card| card.card.number.is_some()).count();
+            let drawn = cards.iter().filter(|card| card.card.task_number.is_some()).count();
             assert_eq!(
-                drawn + layout.omitted[index],
-                lane.future.iter().filter_map(|card| card.number).count(),
+                drawn + layout.omitted_counts[index],
+                lane.future_cards.iter().filter_map(|card| card.task_number).count(),
                 "{context}"
             );
             cards.sort_by(|a, b| a.centre.0.total_cmp(&b.centre.0));
             let sides =
                 cards.iter().flat_map(|card| [card.centre.0 - card.width / 2.0, card.centre.0 + card.width / 2.0]);
-            assert!([layout.left].into_iter().chain(sides).chain([STAGE.0]).is_sorted(), "{context}");
+            assert!([layout.lanes_start_x].into_iter().chain(sides).chain([STAGE.0]).is_sorted(), "{context}");
         }
     });
 }
@@ -106,8 +108,8 @@ fn a_message_becomes_a_task_that_replaces_the_election_timeout() {
     let follower = replicate(&mut session);
     let picture = picture(&session, Subject::Executors);
     assert_eq!(picture.followed_node, follower);
-    let layout = Layout::of_cluster(&picture.nodes, &picture.flights, STAGE, false);
-    let cards = || layout.cards.iter().filter(|card| card.lane == follower);
+    let layout = Layout::of_cluster(&picture.node_lanes, &picture.flights, STAGE, false);
+    let cards = || layout.cards.iter().filter(|card| card.lane_index == follower);
     let task = cards().find(|card| card.card.name == "AppendEntries").unwrap();
     assert!(layout.arrows.iter().any(|arrow| Some(arrow.message) == task.card.received.as_ref()));
     let timeouts: Vec<_> =
@@ -123,11 +125,11 @@ fn a_completed_shutdown_shows_that_its_timeout_never_ran() {
     for variant in &lesson.variants {
         let session = variant.at(&lesson.chapters[0], variant.places[0].1.unwrap()).unwrap();
         let picture = picture(&session, Subject::Executors);
-        let layout = Layout::of_cluster(&picture.nodes, &picture.flights, STAGE, false);
+        let layout = Layout::of_cluster(&picture.node_lanes, &picture.flights, STAGE, false);
         assert!(
             layout.cards.iter().any(|card| card.card.name == "shutdown timeout" && card.card.detail == "never ran")
         );
-        assert_eq!(picture.nodes[0].notes, ["The graceful shutdown completed."]);
+        assert_eq!(picture.node_lanes[0].notes, ["The graceful shutdown completed."]);
     }
 }
 
@@ -138,7 +140,7 @@ fn the_comparison_shows_one_message_under_all_three_designs() {
         let follower = replicate(&mut session);
         let lanes = picture(&session, Subject::Designs).single_node_lanes.remove(follower);
         let receiver = |cards: &[Card]| cards.iter().find(|card| card.received.is_some()).unwrap().name.clone();
-        let receivers: Vec<_> = lanes.iter().map(|lane| receiver(&lane.past)).collect();
+        let receivers: Vec<_> = lanes.iter().map(|lane| receiver(&lane.past_cards)).collect();
         assert_eq!(receivers, ["handle message", "poll", "AppendEntries"]);
         assert!(lanes[0].name.contains("illustration"));
         let can_cancel: Vec<_> = lanes.iter().map(|lane| lane.can_cancel).collect();
@@ -150,19 +152,19 @@ fn the_comparison_shows_one_message_under_all_three_designs() {
 fn any_waiting_task_can_fail_and_its_link_shows_the_stopped_driver() {
     let count = std::cell::Cell::new(0);
     random_runs(|session, before, context| {
-        let Some(lane) = before.nodes.iter().find(|lane| lane.can_cancel).filter(|_| session.position() % 10 == 0)
+        let Some(lane) = before.node_lanes.iter().find(|lane| lane.can_cancel).filter(|_| session.position() % 10 == 0)
         else {
             return;
         };
-        for number in lane.waiting().filter_map(|card| card.number) {
+        for number in lane.waiting_cards().filter_map(|card| card.task_number) {
             let mut session = session.detached();
             session.perform(Action::FailTask { replica: lane.id, number: number.try_into().unwrap() }).expect(context);
             let reopened = Session::from_run(Run::from_link(&session.run().to_link()).unwrap().unwrap()).unwrap();
             assert!(reopened.sim().fault(lane.id).is_some() && reopened.sim().replica(lane.id).is_none(), "{context}");
             let after = picture(&reopened, Subject::Executors);
-            let failed = &after.nodes[after.followed_node];
-            assert_eq!((failed.id, failed.past.last().unwrap().state), (lane.id, TaskState::Failed), "{context}");
-            assert_eq!(failed.waiting().count(), 0, "{context}");
+            let failed = &after.node_lanes[after.followed_node];
+            assert_eq!((failed.id, failed.past_cards.last().unwrap().state), (lane.id, TaskState::Failed), "{context}");
+            assert_eq!(failed.waiting_cards().count(), 0, "{context}");
             count.set(count.get() + 1);
         }
     });
@@ -183,14 +185,14 @@ fn every_card_that_a_lesson_names_is_in_the_picture() {
                         [ExecutorSnapshot::new(&session, session.sim(), before.as_ref(), session.last_step())];
                     let focus = Focus { nodes: ReplicaSet::only(ReplicaId(beat.nodes[0] - 1)), task: beat.task };
                     let picture = Picture::new(&session, &snapshots, Subject::Executors, focus);
-                    let layout = Layout::of_cluster(&picture.nodes, &picture.flights, STAGE, false);
+                    let layout = Layout::of_cluster(&picture.node_lanes, &picture.flights, STAGE, false);
                     let context = format!("{}, seed {}: {beat:?}", unit.lesson.name, variant.seed);
                     assert_eq!(layout.cards.iter().filter(|placed| placed.card.is_marked).count(), 1, "{context}");
                     assert!(
                         picture.single_node_lanes[picture.followed_node][0]
-                            .past
+                            .past_cards
                             .iter()
-                            .chain(&picture.single_node_lanes[picture.followed_node][0].future)
+                            .chain(&picture.single_node_lanes[picture.followed_node][0].future_cards)
                             .any(|card| card.is_marked),
                         "{context}"
                     );

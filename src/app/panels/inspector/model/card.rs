@@ -45,14 +45,14 @@ pub struct Inspection {
     pub rules: Vec<AppliedRule>,
     pub pager: Option<Pager>,
     /// The action that Enter selects.
-    pub primary: Option<Offer>,
+    pub primary_offer: Option<Offer>,
     pub actions: Vec<Offer>,
     /// Selects the node's election timer.
-    pub timer: Option<Offer>,
+    pub timer_offer: Option<Offer>,
     /// Shows the run from the selected node's point of view.
-    pub view: Option<Offer>,
+    pub viewpoint_offer: Option<Offer>,
     /// What *More* does, if the card has that button.
-    pub more: Option<Effect>,
+    pub more_effect: Option<Effect>,
     pub details: Option<Details>,
 }
 
@@ -61,9 +61,9 @@ fn messages_in_flight(sim: &Sim) -> Vec<FlightName> {
     sim.pending().into_iter().filter_map(|event| message_of(event.name)).collect()
 }
 
-fn pager(sim: &Sim, name: FlightName) -> Option<Pager> {
+fn pager(sim: &Sim, flight_name: FlightName) -> Option<Pager> {
     let in_flight = messages_in_flight(sim);
-    let (index, count) = (in_flight.iter().position(|&other| other == name)?, in_flight.len());
+    let (index, count) = (in_flight.iter().position(|&other| other == flight_name)?, in_flight.len());
     (count > 1).then(|| Pager {
         number: index + 1,
         count,
@@ -75,16 +75,17 @@ fn pager(sim: &Sim, name: FlightName) -> Option<Pager> {
 /// Selects the response to a delivered message, or else another message, so that Enter steps through an exchange.
 fn next_message_offer(sim: &Sim, event: &EventView) -> Option<Offer> {
     let (in_flight, sender) = (messages_in_flight(sim), message_of(event.name).map(|(from, ..)| from));
-    let summary = |name: FlightName| find_flight(sim, name).map(|flight| flight.message.summary());
-    let is_response = |name @ (_, to, ..): FlightName| {
-        event.reaction.as_ref().is_some_and(|reaction| reaction.sent.contains(&name))
+    let summary_of = |flight_name: FlightName| find_flight(sim, flight_name).map(|flight| flight.message.summary());
+    let is_response = |flight_name @ (_, to, ..): FlightName| {
+        event.reaction.as_ref().is_some_and(|reaction| reaction.sent_messages.contains(&flight_name))
             && Some(to) == sender
-            && summary(name).is_some_and(|message| message.verdict != Verdict::REQUEST)
+            && summary_of(flight_name).is_some_and(|message| message.verdict != Verdict::REQUEST)
     };
-    let is_heartbeat = |name| summary(name).is_some_and(|message| message.traffic() == Traffic::HEARTBEATS);
-    let is_obsolete = |name @ (from, to, ..): FlightName| {
+    let is_heartbeat =
+        |flight_name| summary_of(flight_name).is_some_and(|message| message.traffic() == Traffic::HEARTBEATS);
+    let is_obsolete = |flight_name @ (from, to, ..): FlightName| {
         let [sender, receiver] = [from, to].map(|id| sim.ids().find(|&node| node == id).and_then(|id| sim.status(id)));
-        summary(name).is_some_and(|message| {
+        summary_of(flight_name).is_some_and(|message| {
             let is_pre_vote_over = message.kind.rpc() == Some("PreVote")
                 && sender.is_some_and(|status| status.role != RoleKind::Prospective);
             is_pre_vote_over
@@ -93,9 +94,12 @@ fn next_message_offer(sim: &Sim, event: &EventView) -> Option<Offer> {
         })
     };
     // `false` sorts first: the response is preferred, then a message that still matters, then one that is no heartbeat.
-    let next = in_flight.into_iter().min_by_key(|&name| (!is_response(name), is_obsolete(name), is_heartbeat(name)))?;
-    let text = if is_response(next) { label!("inspector-show-response") } else { label!("inspector-next-message") };
-    Some(Offer::new(text, Effect::Inspect(next.into())))
+    let next_message = in_flight
+        .into_iter()
+        .min_by_key(|&flight_name| (!is_response(flight_name), is_obsolete(flight_name), is_heartbeat(flight_name)))?;
+    let text =
+        if is_response(next_message) { label!("inspector-show-response") } else { label!("inspector-next-message") };
+    Some(Offer::new(text, Effect::Inspect(next_message.into())))
 }
 
 fn holds_or_duplicates(offer: &Offer) -> bool {
@@ -106,31 +110,33 @@ fn holds_or_duplicates(offer: &Offer) -> bool {
 }
 
 fn event_card(run: RunContext<'_>, session: &Session, event: EventView) -> Inspection {
-    let (sim, name) = (session.sim(), event.name);
+    let (sim, event_name) = (session.sim(), event.name);
     let mut inspection = Inspection { title: event.title.clone(), ..Inspection::default() };
-    match (event.event_status, message_of(name)) {
-        (EventStatus::Past(number) | EventStatus::Dropped(number), _) => {
-            inspection.primary = next_message_offer(sim, &event);
+    match (event.event_status, message_of(event_name)) {
+        (EventStatus::Past(event_number) | EventStatus::Dropped(event_number), _) => {
+            inspection.primary_offer = next_message_offer(sim, &event);
             // *Rewind* goes to just before the event, where the user can decide differently.
-            inspection.actions.push(Offer::new(label!("inspector-change"), Effect::InspectAt(number - 1, name)));
+            inspection
+                .actions
+                .push(Offer::new(label!("inspector-change"), Effect::InspectAt(event_number - 1, event_name)));
         }
         (EventStatus::Pending, Some(message @ (_, receiver, ..))) => {
             // Outside a challenge, holding and duplicating are under *More*.
             let is_shown = |offer: &Offer| run.challenge_attempt().is_some() || !holds_or_duplicates(offer);
             let mut offers = run.actions_on(Selected::Message(message)).into_iter().filter(is_shown);
-            (inspection.primary, inspection.actions, inspection.pager) =
+            (inspection.primary_offer, inspection.actions, inspection.pager) =
                 (offers.next(), offers.collect(), pager(sim, message));
             if sim.is_paused(receiver) {
-                (inspection.primary, inspection.text) = (None, tr!("inspector-receiver-paused"));
+                (inspection.primary_offer, inspection.text) = (None, tr!("inspector-receiver-paused"));
             }
         }
         (EventStatus::Pending, None) => {
-            let offer = |(id, command): (&str, Option<Command>)| {
+            let offer = |(label_id, command): (&str, Option<Command>)| {
                 let commands = [command?];
-                run.allows(&commands).then(|| Offer::new(label!(id), Effect::perform(commands)))
+                run.allows(&commands).then(|| Offer::new(label!(label_id), Effect::perform(commands)))
             };
-            let mut offers = timer_actions(name).into_iter().filter_map(offer);
-            (inspection.primary, inspection.actions) = (offers.next(), offers.collect());
+            let mut offers = timer_actions(event_name).into_iter().filter_map(offer);
+            (inspection.primary_offer, inspection.actions) = (offers.next(), offers.collect());
         }
     }
     let is_protocol_view = run.view_state.is_close;
@@ -147,9 +153,12 @@ pub fn node_view_offer(node: ReplicaId) -> Offer {
 /// For a selected node: a button that says when its election timer fires, and selects that timer.
 fn election_timer_offer(run: RunContext<'_>, sim: &Sim, subject: Selected) -> Option<Offer> {
     let Selected::Node(id) = subject else { return None };
-    let name = sim.campaign(id).filter(|_| !run.has_open_question())?;
-    let due = sim.pending().into_iter().find(|event| event.name == name && event.at_us != NEVER)?;
-    Some(Offer::new(label!("inspector-times-out", time = language().time(due.at_us)), Effect::Inspect(name)))
+    let timer_name = sim.campaign(id).filter(|_| !run.has_open_question())?;
+    let timer_event = sim.pending().into_iter().find(|event| event.name == timer_name && event.at_us != NEVER)?;
+    Some(Offer::new(
+        label!("inspector-times-out", time = language().time(timer_event.at_us)),
+        Effect::Inspect(timer_name),
+    ))
 }
 
 /// Whether an offer of the card makes a button with these commands redundant.
@@ -172,19 +181,20 @@ impl Inspection {
         details.acts.retain(|button| {
             let ButtonAction::Do(commands) = &button.does else { return true };
             run.allows(commands)
-                && !self.primary.iter().chain(&self.actions).any(|offer| offers_same_command(offer, commands))
+                && !self.primary_offer.iter().chain(&self.actions).any(|offer| offers_same_command(offer, commands))
         });
         // These are the actions that take a number, such as a delay. 0 stands in for the value yet to be typed.
         details.numbers.retain(|purpose| run.allows(&[purpose.command(0)]));
         // A challenge does not let the user edit a link's latency or loss.
         details.conditions.take_if(|_| run.challenge_attempt().is_some());
-        self.more = (!is_always_unfolded).then_some(toggle);
+        self.more_effect = (!is_always_unfolded).then_some(toggle);
         self.details = (is_unfolded || is_always_unfolded).then_some(details);
         self
     }
 
     fn of_selection(run: RunContext<'_>, session: &Session) -> Option<Self> {
-        let event = run.view_state.event().and_then(|name| event_view(session, name, run.has_open_question()));
+        let event =
+            run.view_state.inspected_event().and_then(|name| event_view(session, name, run.has_open_question()));
         let inspection = event.map(|event| event_card(run, session, event));
         let Some(subject) = run.view_state.subject() else { return inspection };
         let Some(details) = details(session, subject) else { return inspection };
@@ -196,8 +206,8 @@ impl Inspection {
             title: if subject == Selected::PARTITION { label!("toolbar-partition") } else { details.title.clone() },
             text: details.reason.clone(),
             actions: run.actions_on(subject),
-            timer: election_timer_offer(run, session.sim(), subject),
-            view: match subject {
+            timer_offer: election_timer_offer(run, session.sim(), subject),
+            viewpoint_offer: match subject {
                 Selected::Node(id) if !run.lesson_player.has_task() => Some(node_view_offer(id)),
                 _ => None,
             },

@@ -80,18 +80,18 @@ pub enum Purpose {
 impl Purpose {
     /// The command that applies a value, which is given in the stored unit.
     #[must_use]
-    pub const fn command(self, number: u32) -> Command {
+    pub const fn command(self, value: u32) -> Command {
         match self {
             Self::Delay((from, to, message_number, is_copy)) => {
-                Command::Delay { from, to, number: message_number, is_copy, by_us: number }
+                Command::Delay { from, to, number: message_number, is_copy, by_us: value }
             }
             Self::Again(from, to, message_number) => {
-                Command::Duplicate { from, to, number: message_number, after_us: number }
+                Command::Duplicate { from, to, number: message_number, after_us: value }
             }
-            Self::Clock(replica) => Command::SetClock { replica, rate_ppm: number },
-            Self::Steadily(client) => Command::SetRate { client, every_us: number },
-            Self::STAGGER_TIMEOUTS => Command::SpaceTimers { apart_us: number },
-            Self::PushBack(event) => Command::PushBack { event, by_us: number },
+            Self::Clock(replica) => Command::SetClock { replica, rate_ppm: value },
+            Self::Steadily(client) => Command::SetRate { client, every_us: value },
+            Self::STAGGER_TIMEOUTS => Command::SpaceTimers { apart_us: value },
+            Self::PushBack(event) => Command::PushBack { event, by_us: value },
         }
     }
 
@@ -131,7 +131,7 @@ pub struct Details {
     pub links: Vec<Button>,
 }
 
-fn button(text: String, command: Command) -> Button {
+fn command_button(text: String, command: Command) -> Button {
     Button { text, does: ButtonAction::Do(vec![command]) }
 }
 
@@ -157,11 +157,11 @@ fn node_details(session: &Session, id: ReplicaId) -> Option<Details> {
     let description = describe(session, Selected::Node(id))?;
     let current_rows = fields::replica(session, sim, id);
     let rows = match session.before() {
-        Some(before) => fields::mark_changes(current_rows, &fields::replica(session, before, id)),
+        Some(sim_before) => fields::mark_changes(current_rows, &fields::replica(session, sim_before, id)),
         None => current_rows,
     };
-    let others = sim.ids().filter(|&other| other != id);
-    let links = others.map(|to| Button {
+    let other_nodes = sim.ids().filter(|&other| other != id);
+    let link_buttons = other_nodes.map(|to| Button {
         text: wording::plain(session, &language().to(to)),
         does: ButtonAction::Look(Selected::Link(id, to)),
     });
@@ -173,7 +173,7 @@ fn node_details(session: &Session, id: ReplicaId) -> Option<Details> {
         acts: node_actions(session, id),
         numbers: vec![Purpose::Clock(id)],
         list: task_list(session, id),
-        links: links.collect(),
+        links: link_buttons.collect(),
         conditions: None,
     })
 }
@@ -181,28 +181,30 @@ fn node_details(session: &Session, id: ReplicaId) -> Option<Details> {
 fn node_actions(session: &Session, id: ReplicaId) -> Vec<Button> {
     let sim = session.sim();
     let replica = id;
-    let Some(running) = sim.replica(id) else {
+    let Some(running_replica) = sim.replica(id) else {
         return vec![
-            button(label!("action-restart"), Command::Restart { replica, is_wiped: false }),
-            button(label!("action-restart-with-an-empty-disk"), Command::Restart { replica, is_wiped: true }),
+            command_button(label!("action-restart"), Command::Restart { replica, is_wiped: false }),
+            command_button(label!("action-restart-with-an-empty-disk"), Command::Restart { replica, is_wiped: true }),
         ];
     };
     let mut buttons = vec![
-        button(label!("action-crash"), Command::Crash { replica, keep_unflushed: false }),
-        button(label!("details-flush-and-crash"), Command::Crash { replica, keep_unflushed: true }),
+        command_button(label!("action-crash"), Command::Crash { replica, keep_unflushed: false }),
+        command_button(label!("details-flush-and-crash"), Command::Crash { replica, keep_unflushed: true }),
     ];
     if sim.is_paused(id) {
-        buttons.push(button(label!("action-resume"), Command::Resume { replica }));
+        buttons.push(command_button(label!("action-resume"), Command::Resume { replica }));
         return buttons;
     }
-    buttons.push(button(label!("details-pause"), Command::Pause { replica }));
-    if let Some(vote) = last_vote(session, id) {
-        buttons
-            .push(Button { text: label!("details-explain-vote"), does: ButtonAction::Look(Selected::Message(vote)) });
+    buttons.push(command_button(label!("details-pause"), Command::Pause { replica }));
+    if let Some(vote_response) = last_vote(session, id) {
+        buttons.push(Button {
+            text: label!("details-explain-vote"),
+            does: ButtonAction::Look(Selected::Message(vote_response)),
+        });
     }
-    buttons.push(button(label!("details-shut-down"), shutdown(replica)));
-    if running.status().role == RoleKind::Leader && sim.settings().protocol.has_resignation() {
-        buttons.push(button(label!("details-resign"), Command::Resign { replica }));
+    buttons.push(command_button(label!("details-shut-down"), shutdown(replica)));
+    if running_replica.status().role == RoleKind::Leader && sim.settings().protocol.has_resignation() {
+        buttons.push(command_button(label!("details-resign"), Command::Resign { replica }));
     }
     buttons.extend(log_actions(session, id));
     // The node runs the next task if it has the next event, or is in the middle of the current one.
@@ -216,9 +218,9 @@ fn node_actions(session: &Session, id: ReplicaId) -> Vec<Button> {
 fn log_actions(session: &Session, id: ReplicaId) -> Vec<Button> {
     let sim = session.sim();
     let settings = &sim.settings().protocol;
-    let mut buttons = vec![button(label!("details-take-a-snapshot"), Command::TakeSnapshot { replica: id })];
+    let mut buttons = vec![command_button(label!("details-take-a-snapshot"), Command::TakeSnapshot { replica: id })];
     if settings.is_upgradable() && sim.leader().is_some_and(|(leader, _)| leader == id) {
-        buttons.push(button(label!("details-upgrade-to-dynamic-quorum"), Command::Upgrade { replica: id }));
+        buttons.push(command_button(label!("details-upgrade-to-dynamic-quorum"), Command::Upgrade { replica: id }));
     }
     buttons
 }
@@ -238,33 +240,36 @@ fn last_vote(session: &Session, id: ReplicaId) -> Option<FlightName> {
 
 /// A leader's replication state for each other replica.
 fn replication_table(session: &Session, id: ReplicaId) -> Option<Table> {
-    let lines = fields::peers(session.sim(), id);
-    let has_next_index = lines.iter().any(|line| line.next.is_some());
-    let [matched, next, heard, _] = wording::words(session).peers;
-    let node = label!("details-node");
-    let heads = [node.as_str(), matched].into_iter().chain(has_next_index.then_some(next)).chain([heard]);
+    let peer_lines = fields::peers(session.sim(), id);
+    let has_next_index = peer_lines.iter().any(|line| line.next.is_some());
+    let [match_heading, next_index_heading, contact_heading, _] = wording::words(session).peers;
+    let node_heading = label!("details-node");
+    let headings = [node_heading.as_str(), match_heading]
+        .into_iter()
+        .chain(has_next_index.then_some(next_index_heading))
+        .chain([contact_heading]);
     let row = |line: &fields::PeerLine| {
-        let first = [wording::short_node_name(session, line.id), line.matched.clone()];
-        let next = line.next.clone().filter(|_| has_next_index);
-        first.into_iter().chain(next).chain([line.heard.clone()]).collect()
+        let leading_cells = [wording::short_node_name(session, line.id), line.matched.clone()];
+        let next_index_cell = line.next.clone().filter(|_| has_next_index);
+        leading_cells.into_iter().chain(next_index_cell).chain([line.heard.clone()]).collect()
     };
     let caption = label!("details-replication-state");
-    let rows: Vec<Vec<String>> = lines.iter().map(row).collect();
-    (!rows.is_empty()).then(|| Table { caption, heads: heads.map(str::to_owned).collect(), rows })
+    let rows: Vec<Vec<String>> = peer_lines.iter().map(row).collect();
+    (!rows.is_empty()).then(|| Table { caption, heads: headings.map(str::to_owned).collect(), rows })
 }
 
 /// The tasks that are queued on a node's executor, each with a button that runs it now.
 fn task_list(session: &Session, id: ReplicaId) -> Option<List> {
     let sim = session.sim();
-    let client = sim.raft_client(id)?;
-    let (_, tasks_run) = client.executor().counters();
-    let last = sim.last_ran(id).map(|last| wording::plain(session, &language().last_task(last)));
-    let notes = [Some(language().task_counters(tasks_run, client.empty_polls())), last].into_iter().flatten();
+    let raft_client = sim.raft_client(id)?;
+    let (_, tasks_run) = raft_client.executor().counters();
+    let last_task = sim.last_ran(id).map(|last_task| wording::plain(session, &language().last_task(last_task)));
+    let notes = [Some(language().task_counters(tasks_run, raft_client.empty_polls())), last_task].into_iter().flatten();
     let task = |task: QueuedTask| {
         let number = u32::try_from(task.number).ok()?;
         let event = EventName::Task { replica: id, number };
         let text = language().task_at(&wording::plain(session, &task.says), task.due_us);
-        Some(button(text, Command::RunNow { event }))
+        Some(command_button(text, Command::RunNow { event }))
     };
     let buttons = tasks(sim, id).into_iter().filter_map(task).collect();
     let note_texts: Vec<String> = notes.collect();
@@ -278,38 +283,38 @@ const SWAPS_MAX: usize = 4;
 
 fn message_details(session: &Session, name: FlightName) -> Option<Details> {
     let (from, to, number, _) = name;
-    let view = fields::message(session, &name.into())?;
+    let message_fields = fields::message(session, &name.into())?;
     let causal_chain = Thread::of(session, (from, to, number));
     let cause_button = |&step: &u64| {
         let text = wording::plain(session, &wording::describe(session, session.trace_at(step)?, false));
         Some(Button { text, does: ButtonAction::Time(TimeMsg::GoToStep(step)) })
     };
-    let causes = causal_chain.cause_steps.iter().take(CAUSES_MAX).filter_map(cause_button).collect();
+    let cause_buttons = causal_chain.cause_steps.iter().take(CAUSES_MAX).filter_map(cause_button).collect();
     let in_flight_description = describe(session, Selected::Message(name));
-    let (mut buttons, mut numbers) = (Vec::new(), Vec::new());
+    let (mut buttons, mut numeric_fields) = (Vec::new(), Vec::new());
     if in_flight_description.is_some() {
-        numbers = vec![Purpose::Delay(name), Purpose::Again(from, to, number)];
+        numeric_fields = vec![Purpose::Delay(name), Purpose::Again(from, to, number)];
         buttons.extend(session.sim().flights().filter_map(|(key, flight)| {
-            let other = (key.from, key.to, key.number, key.is_copy);
+            let other_flight = (key.from, key.to, key.number, key.is_copy);
             // A message that is held, or waits for a paused receiver (`door_us`), has no arrival time to swap.
-            let can_swap = other != name && flight.held.is_none() && flight.door_us.is_none();
-            let label = EventName::from(other).to_string();
-            can_swap.then(|| button(language().swap(&label), Command::Swap { one: name, other }))
+            let can_swap = other_flight != name && flight.held.is_none() && flight.door_us.is_none();
+            let label = EventName::from(other_flight).to_string();
+            can_swap.then(|| command_button(language().swap(&label), Command::Swap { one: name, other: other_flight }))
         }));
         buttons.truncate(SWAPS_MAX);
         let actions = message_actions(session.sim(), name).into_iter();
-        buttons.splice(0..0, actions.filter_map(|(id, command)| Some(button(label!(id), command?))));
+        buttons.splice(0..0, actions.filter_map(|(id, command)| Some(command_button(label!(id), command?))));
     }
     Some(Details {
-        title: view.line,
+        title: message_fields.line,
         reason: in_flight_description.map(|description| description.reason).unwrap_or_default(),
-        rows: view.rows,
+        rows: message_fields.rows,
         acts: buttons,
-        numbers,
+        numbers: numeric_fields,
         list: Some(List {
             heading: constant(language().code(), "details-caused-by"),
             note: String::new(),
-            buttons: causes,
+            buttons: cause_buttons,
         }),
         ..Details::default()
     })
@@ -328,7 +333,7 @@ fn link_details(session: &Session, from: ReplicaId, to: ReplicaId) -> Details {
         title: capital(&wording::plain(session, &language().link(from, to))),
         rows: fields::link(session, from, to),
         acts: vec![
-            button(text, Command::SetCut { from, to, is_cut: !is_cut }),
+            command_button(text, Command::SetCut { from, to, is_cut: !is_cut }),
             Button {
                 text: if is_cut { label!("details-restore-both-ways") } else { label!("details-block-both-ways") },
                 does: set_both_directions(!is_cut),
@@ -350,14 +355,14 @@ fn field_row((name, value): (&'static str, String)) -> Row {
 /// How many requests of a client are listed.
 const REQUESTS_MAX: usize = 12;
 
-fn client_details(session: &Session, client: u8) -> Option<Details> {
+fn client_details(session: &Session, client_number: u8) -> Option<Details> {
     let (sim, terminology) = (session.sim(), wording::words(session));
-    let description = describe(session, Selected::Client(client))?;
-    let state = sim.clients().get(usize::from(client));
+    let description = describe(session, Selected::Client(client_number))?;
+    let client_state = sim.clients().get(usize::from(client_number));
     let request = |request: &crate::sim::ClientRequest| {
         // What became of each log entry that was appended for the request. The client may believe otherwise.
         let actual_outcomes = request.taken.iter().map(|&appended_at| {
-            language().truth(terminology, fate(sim, client, request.number, appended_at), appended_at.offset)
+            language().truth(terminology, fate(sim, client_number, request.number, appended_at), appended_at.offset)
         });
         let actual_outcomes: Vec<String> = actual_outcomes.collect();
         vec![
@@ -370,31 +375,36 @@ fn client_details(session: &Session, client: u8) -> Option<Details> {
             },
         ]
     };
-    let requests: Vec<Vec<String>> =
-        state.into_iter().flat_map(|state| state.requests().rev().take(REQUESTS_MAX).map(request)).collect();
-    let heads = vec![label!("rpc-client"), label!("details-clients-view"), label!("details-actual-outcome")];
-    let table = Table { caption: label!("details-requests-newest-first"), heads, rows: requests };
-    let write_command = state.map(|_| Command::ClientRequest { client, key: 0, value: next_value(sim) });
-    let write = write_command.map(|command| button(label!("action-write"), command));
-    let periodic_writer = state.filter(|state| state.every_us() > 0);
-    let stop = periodic_writer.map(|_| button(label!("action-stop-writing"), Command::SetRate { client, every_us: 0 }));
-    let links = state.into_iter().flat_map(|_| sim.ids()).map(|to| Button {
+    let request_rows: Vec<Vec<String>> = client_state
+        .into_iter()
+        .flat_map(|client_state| client_state.requests().rev().take(REQUESTS_MAX).map(request))
+        .collect();
+    let headings = vec![label!("rpc-client"), label!("details-clients-view"), label!("details-actual-outcome")];
+    let table = Table { caption: label!("details-requests-newest-first"), heads: headings, rows: request_rows };
+    let write_command =
+        client_state.map(|_| Command::ClientRequest { client: client_number, key: 0, value: next_value(sim) });
+    let write_button = write_command.map(|command| command_button(label!("action-write"), command));
+    let periodic_writer = client_state.filter(|client_state| client_state.every_us() > 0);
+    let stop_button = periodic_writer.map(|_| {
+        command_button(label!("action-stop-writing"), Command::SetRate { client: client_number, every_us: 0 })
+    });
+    let link_buttons = client_state.into_iter().flat_map(|_| sim.ids()).map(|to| Button {
         text: wording::plain(session, &language().to(to)),
-        does: ButtonAction::Look(Selected::Link(client_id(client), to)),
+        does: ButtonAction::Look(Selected::Link(client_id(client_number), to)),
     });
     Some(Details {
-        title: capital(&wording::plain(session, &language().who(client_id(client)))),
+        title: capital(&wording::plain(session, &language().who(client_id(client_number)))),
         reason: description.reason,
-        rows: state
-            .map(|state| language().client_fields(state))
+        rows: client_state
+            .map(|client_state| language().client_fields(client_state))
             .unwrap_or_default()
             .into_iter()
             .map(field_row)
             .collect(),
         tables: (!table.rows.is_empty()).then_some(table).into_iter().collect(),
-        acts: write.into_iter().chain(stop).collect(),
-        numbers: state.map(|_| Purpose::Steadily(client)).into_iter().collect(),
-        links: links.collect(),
+        acts: write_button.into_iter().chain(stop_button).collect(),
+        numbers: client_state.map(|_| Purpose::Steadily(client_number)).into_iter().collect(),
+        links: link_buttons.collect(),
         ..Details::default()
     })
 }
@@ -410,7 +420,7 @@ fn entry_details(session: &Session, holder: Option<ReplicaId>, offset: u64) -> D
         let term = entry.map_or_else(String::new, |entry| entry.epoch.to_string());
         vec![wording::short_node_name(session, id), term, content.unwrap_or_else(|| label!("details-none"))]
     };
-    let heads = vec![label!("details-node"), terminology.epoch.to_owned(), label!("details-content")];
+    let headings = vec![label!("details-node"), terminology.epoch.to_owned(), label!("details-content")];
     let selected_entry = holder.and_then(|id| entry_on(sim, id, offset)).or_else(|| entry_at(sim, offset));
     let caption = language().on_nodes(selected_entry.map_or(0, |entry| holders(sim, offset, entry).len()));
     Details {
@@ -418,7 +428,7 @@ fn entry_details(session: &Session, holder: Option<ReplicaId>, offset: u64) -> D
         reason: holder
             .and_then(|id| wording::entry(session, id, offset))
             .unwrap_or_else(|| wording::answer(session, Question::WhyNotCommitted { offset })),
-        tables: vec![Table { caption, heads, rows: sim.ids().map(row).collect() }],
+        tables: vec![Table { caption, heads: headings, rows: sim.ids().map(row).collect() }],
         ..Details::default()
     }
 }

@@ -20,7 +20,7 @@ use crate::sim::FlightName;
 use yew::prelude::*;
 
 fn offer_button(offer: &Offer, kind: ButtonKind, size: ButtonSize, on_effect: &Callback<Effect>) -> Html {
-    let key = offer.key.map(String::from);
+    let key = offer.shortcut_key.map(String::from);
     html! {
         <Button
             {kind}
@@ -36,15 +36,15 @@ fn offer_button(offer: &Offer, kind: ButtonKind, size: ButtonSize, on_effect: &C
 
 /// The buttons that go to the previous and the next message in flight.
 fn pager(pager: Pager, on_effect: &Callback<Effect>) -> Html {
-    let page_button = |sign: &'static str, name: String, message: FlightName| {
+    let page_button = |arrow: &'static str, accessible_name: String, message: FlightName| {
         html! {
             <Button
                 kind={ButtonKind::Quiet}
                 size={ButtonSize::Small}
-                label={name}
+                label={accessible_name}
                 onclick={click_handler(Effect::Inspect(message.into()), on_effect)}
             >
-                { sign }
+                { arrow }
             </Button>
         }
     };
@@ -60,17 +60,19 @@ fn pager(pager: Pager, on_effect: &Callback<Effect>) -> Html {
 /// Letters select the actions, and A toggles *More*. While that is folded, the up and down arrows go through the
 /// messages in flight.
 fn on_key_down(inspection: &Inspection, on_effect: &Callback<Effect>) -> Callback<KeyboardEvent> {
-    let letters = inspection
-        .primary
+    let letter_keys = inspection
+        .primary_offer
         .iter()
         .chain(&inspection.actions)
-        .filter_map(|offer| Some((offer.key?.to_string(), offer.effect.clone())));
+        .filter_map(|offer| Some((offer.shortcut_key?.to_string(), offer.effect.clone())));
     let arrow_keys = inspection.pager.iter().flat_map(|pager| [("ArrowUp", pager.previous), ("ArrowDown", pager.next)]);
     let arrow_keys = arrow_keys
         .filter(|_| inspection.details.is_none())
-        .map(|(key, name)| (key.to_owned(), Effect::Inspect(name.into())));
-    let shortcuts: Vec<_> =
-        letters.chain(arrow_keys).chain(inspection.more.clone().map(|more| ("A".to_owned(), more))).collect();
+        .map(|(key, flight_name)| (key.to_owned(), Effect::Inspect(flight_name.into())));
+    let shortcuts: Vec<_> = letter_keys
+        .chain(arrow_keys)
+        .chain(inspection.more_effect.clone().map(|toggle_details| ("A".to_owned(), toggle_details)))
+        .collect();
     let on_effect = on_effect.clone();
     Callback::from(move |event: KeyboardEvent| {
         let is_typing = event.target_dyn_into::<web_sys::HtmlInputElement>().is_some();
@@ -89,13 +91,13 @@ pub fn inspector(
     &PanelContext { run, session, on_effect, on_sentence }: &PanelContext<'_>,
 ) -> Html {
     let disabled_rules = session.base().protocol.switched_off();
-    let rule_item = |applied: &AppliedRule| {
-        let is_disabled = applied.rule.switch.is_some_and(|setting| disabled_rules.contains(&setting));
-        html! { <li>{ rule_statement(applied.rule, Some(applied), is_disabled) }</li> }
+    let rule_item = |applied_rule: &AppliedRule| {
+        let is_disabled = applied_rule.rule.switch.is_some_and(|setting| disabled_rules.contains(&setting));
+        html! { <li>{ rule_statement(applied_rule.rule, Some(applied_rule), is_disabled) }</li> }
     };
     let rule_items = inspection.rules.iter().map(rule_item);
     let action_button = |offer| offer_button(offer, ButtonKind::Secondary, ButtonSize::Medium, on_effect);
-    let can_drag = inspection.primary.is_some()
+    let can_drag = inspection.primary_offer.is_some()
         && inspection
             .event
             .as_ref()
@@ -120,11 +122,11 @@ pub fn inspector(
                     <h2 id="inspector-title" aria-live={inspection.is_selected.then_some("polite")}>
                         { inspection.title.clone() }
                     </h2>
-                    if let Some(view) = &inspection.view {
-                        { offer_button(view, ButtonKind::Text, ButtonSize::Small, on_effect) }
+                    if let Some(viewpoint_offer) = &inspection.viewpoint_offer {
+                        { offer_button(viewpoint_offer, ButtonKind::Text, ButtonSize::Small, on_effect) }
                     }
-                    if let Some(position) = inspection.pager {
-                        { pager(position, on_effect) }
+                    if let Some(message_pager) = inspection.pager {
+                        { pager(message_pager, on_effect) }
                     }
                     if inspection.is_selected {
                         <Button
@@ -149,23 +151,23 @@ pub fn inspector(
                             { inspection.text.reference }
                         </cite>
                         { " " }
-                        if let Some(timer) = &inspection.timer {
-                            { offer_button(timer, ButtonKind::Text, ButtonSize::Medium, on_effect) }
+                        if let Some(timer_offer) = &inspection.timer_offer {
+                            { offer_button(timer_offer, ButtonKind::Text, ButtonSize::Medium, on_effect) }
                         }
                     </p>
                     <p class="buttons actions">
-                        if let Some(primary) = &inspection.primary {
-                            { offer_button(primary, ButtonKind::Primary, ButtonSize::Medium, on_effect) }
+                        if let Some(primary_offer) = &inspection.primary_offer {
+                            { offer_button(primary_offer, ButtonKind::Primary, ButtonSize::Medium, on_effect) }
                         }
                         <>
                             { for inspection.actions.iter().map(action_button) }
                         </>
-                        if let Some(more) = &inspection.more {
+                        if let Some(toggle_details) = &inspection.more_effect {
                             <Button
                                 kind={ButtonKind::Quiet}
                                 class="more"
                                 expanded={inspection.details.is_some()}
-                                onclick={click_handler(more.clone(), on_effect)}
+                                onclick={click_handler(toggle_details.clone(), on_effect)}
                             >
                                 { label!("toolbar-more") }
                             </Button>

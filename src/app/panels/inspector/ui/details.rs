@@ -11,7 +11,7 @@ use crate::label;
 use yew::prelude::*;
 
 /// A [`Purpose`] says which parameter a numeric field sets.
-fn caption(purpose: Purpose) -> (String, &'static str) {
+fn label_and_unit(purpose: Purpose) -> (String, &'static str) {
     match purpose {
         Purpose::Delay(_) => (label!("details-delay"), "ms"),
         Purpose::Again(..) => (label!("details-duplicate-after"), "ms"),
@@ -25,9 +25,9 @@ fn caption(purpose: Purpose) -> (String, &'static str) {
 /// A numeric field that applies its value as a command.
 pub fn command_field(purpose: Purpose, on_effect: &Callback<Effect>) -> Html {
     // `scale` converts the displayed unit to the command's, such as 1,000 for milliseconds to microseconds.
-    let ((label, unit), (initial, scale)) = (caption(purpose), purpose.first());
+    let ((label, unit), (initial_value, scale)) = (label_and_unit(purpose), purpose.first());
     let on_set = on_effect.reform(move |number: u32| Effect::perform([purpose.command(number)]));
-    html! { <Number {label} {unit} {initial} {scale} {on_set} /> }
+    html! { <Number {label} {unit} initial={initial_value} {scale} {on_set} /> }
 }
 
 fn action_button(button: &details::Button, kind: ButtonKind, on_effect: &Callback<Effect>) -> Html {
@@ -40,8 +40,8 @@ fn action_button(button: &details::Button, kind: ButtonKind, on_effect: &Callbac
 }
 
 fn table(table: &Table) -> Html {
-    let cell = |(column, text): (usize, &String)| {
-        if column == 0 {
+    let cell = |(column_index, text): (usize, &String)| {
+        if column_index == 0 {
             html! { <th scope="row">{ text.clone() }</th> }
         } else {
             html! { <td>{ text.clone() }</td> }
@@ -51,7 +51,7 @@ fn table(table: &Table) -> Html {
         <table class="data-table">
             <caption>{ table.caption.clone() }</caption>
             <thead>
-                <tr>{ for table.heads.iter().map(|head| html! { <th scope="col">{ head.clone() }</th> }) }</tr>
+                <tr>{ for table.heads.iter().map(|heading| html! { <th scope="col">{ heading.clone() }</th> }) }</tr>
             </thead>
             <tbody>
                 { for table.rows.iter().map(|row| html! { <tr>{ for row.iter().enumerate().map(cell) }</tr> }) }
@@ -69,7 +69,7 @@ pub fn details(details: &Details, on_effect: &Callback<Effect>) -> Html {
             </>
         }
     });
-    let buttons = |actions: &[details::Button]| {
+    let button_row = |actions: &[details::Button]| {
         html! {
             <p class="buttons">
                 { for actions.iter().map(|button| action_button(button, ButtonKind::Secondary, on_effect)) }
@@ -79,7 +79,7 @@ pub fn details(details: &Details, on_effect: &Callback<Effect>) -> Html {
     let list_item = |button| html! { <li>{ action_button(button, ButtonKind::Text, on_effect) }</li> };
     html! {
         <div class="details">
-            { buttons(&details.acts) }
+            { button_row(&details.acts) }
             { for details.numbers.iter().map(|&purpose| command_field(purpose, on_effect)) }
             if !details.rows.is_empty() {
                 <dl class="detail-rows">{ for rows }</dl>
@@ -97,7 +97,7 @@ pub fn details(details: &Details, on_effect: &Callback<Effect>) -> Html {
             }
             if !details.links.is_empty() {
                 <h3>{ label!("details-links") }</h3>
-                { buttons(&details.links) }
+                { button_row(&details.links) }
             }
         </div>
     }

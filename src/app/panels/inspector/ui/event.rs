@@ -8,22 +8,23 @@ use crate::app::panels::rules::view::{AppliedRule, wording};
 use crate::label;
 use yew::prelude::*;
 
-fn row(row: &Comparison) -> Html {
-    let verdict = row.passed.map(|passed| if passed { ("✓", "rules-passed") } else { ("✗", "rules-failed") });
+fn comparison_row(comparison: &Comparison) -> Html {
+    let sign_and_label =
+        comparison.passed.map(|passed| if passed { ("✓", "rules-passed") } else { ("✗", "rules-failed") });
     html! {
-        <tr class={classes!(row.is_deciding.then_some("deciding"))}>
-            <th scope="row">{ row.name.clone() }</th>
-            if row.receiver_value.is_empty() {
-                <td colspan="2">{ row.message_value.clone() }</td>
+        <tr class={classes!(comparison.is_deciding.then_some("deciding"))}>
+            <th scope="row">{ comparison.name.clone() }</th>
+            if comparison.receiver_value.is_empty() {
+                <td colspan="2">{ comparison.message_value.clone() }</td>
             } else {
-                <td>{ row.message_value.clone() }</td>
-                <td>{ row.receiver_value.clone() }</td>
+                <td>{ comparison.message_value.clone() }</td>
+                <td>{ comparison.receiver_value.clone() }</td>
             }
             <td>
-                if let Some((sign, name)) = verdict {
-                    <span role="img" aria-label={label!(name)}>{ sign }</span>
+                if let Some((sign, label_id)) = sign_and_label {
+                    <span role="img" aria-label={label!(label_id)}>{ sign }</span>
                 }
-                if row.is_deciding {
+                if comparison.is_deciding {
                     <span class="spoken">{ label!("inspector-deciding") }</span>
                 }
             </td>
@@ -49,15 +50,15 @@ pub fn comparison_table(event: &EventView) -> Html {
                         <td />
                     </tr>
                 </thead>
-                <tbody>{ for event.rows.iter().map(row) }</tbody>
+                <tbody>{ for event.rows.iter().map(comparison_row) }</tbody>
             </table>
         }
     }
 }
 
 /// The wording of the rule, the values that it compared, and its source. The term "up to date" gets its definition.
-fn deciding_rule_text(applied: &AppliedRule) -> Html {
-    let definition = match applied.rule.id {
+fn deciding_rule_text(applied_rule: &AppliedRule) -> Html {
+    let definition = match applied_rule.rule.id {
         "raft-up-to-date" => Some(label!("inspector-raft-up-to-date")),
         "kraft-up-to-date" => Some(label!("inspector-kraft-up-to-date")),
         _ => None,
@@ -65,17 +66,17 @@ fn deciding_rule_text(applied: &AppliedRule) -> Html {
     html! {
         <>
             { " " }
-            { wording(applied.rule) }
+            { wording(applied_rule.rule) }
             { " " }
             if let Some(definition) = definition {
                 { definition }
                 { " " }
             }
-            if !applied.values.is_empty() {
-                { label!("inspector-values", values = applied.values.join("; ")) }
+            if !applied_rule.values.is_empty() {
+                { label!("inspector-values", values = applied_rule.values.join("; ")) }
                 { " " }
             }
-            <cite>{ applied.rule.source }</cite>
+            <cite>{ applied_rule.rule.source }</cite>
         </>
     }
 }
@@ -87,7 +88,7 @@ pub fn reaction_text(event: &EventView, node_names: &[String]) -> Html {
         (EventStatus::Pending, Some(_)) => label!("inspector-if-delivered"),
         (EventStatus::Pending, None) => label!("inspector-if-run"),
         (EventStatus::Past(_), Some(_)) => label!("inspector-delivered"),
-        (EventStatus::Past(number), None) => label!("inspector-event", event = number),
+        (EventStatus::Past(event_number), None) => label!("inspector-event", event = event_number),
         (EventStatus::Dropped(_), _) => label!("inspector-dropped"),
     };
     html! {

@@ -1,6 +1,6 @@
 //! The form for the latency, loss, duplication and reordering of links.
 
-use crate::app::common::ui::number_form::{Field, Numbers};
+use crate::app::common::ui::number_form::{Field, NumberForm};
 use crate::label;
 use crate::raft::ReplicaId;
 use crate::sim::{Command, LinkConditions};
@@ -10,30 +10,33 @@ use yew::prelude::*;
 /// The form for the conditions of one direction of a link, or of all links if `link` is `None`.
 pub fn link_conditions_form(
     link: Option<(ReplicaId, ReplicaId)>,
-    current: &LinkConditions,
+    current_conditions: &LinkConditions,
     on_set: &Callback<Vec<Command>>,
 ) -> Html {
     // `scale` converts what the user types to the stored unit: microseconds, or parts per million.
-    let latency = |label, initial| Field { label, unit: "ms", initial, scale: 1_000 };
-    let probability = |label, initial| Field { label, unit: "%", initial, scale: 10_000 };
+    let latency_field = |label, initial| Field { label, unit: "ms", initial, scale: 1_000 };
+    let probability_field = |label, initial| Field { label, unit: "%", initial, scale: 10_000 };
     let fields: Rc<[Field]> = Rc::new([
-        latency(label!("setting-min-latency"), current.latency_min_us),
-        latency(label!("setting-max-latency"), current.latency_max_us),
-        probability(label!("details-loss"), current.loss_ppm),
-        probability(label!("details-duplication"), current.duplicate_ppm),
-        probability(label!("details-reordering"), current.reorder_ppm),
+        latency_field(label!("setting-min-latency"), current_conditions.latency_min_us),
+        latency_field(label!("setting-max-latency"), current_conditions.latency_max_us),
+        probability_field(label!("details-loss"), current_conditions.loss_ppm),
+        probability_field(label!("details-duplication"), current_conditions.duplicate_ppm),
+        probability_field(label!("details-reordering"), current_conditions.reorder_ppm),
     ]);
-    let (one_way, both_ways) = (label!("details-apply-one-way"), label!("details-apply-both-ways"));
-    let all_links = label!("details-apply-to-all-links");
-    let buttons: Rc<[String]> =
-        if link.is_some() { [one_way, both_ways, all_links].into() } else { [all_links].into() };
-    let on_set = on_set.reform(move |(button_index, numbers): (usize, Rc<[u32]>)| {
+    let (one_way_label, both_ways_label) = (label!("details-apply-one-way"), label!("details-apply-both-ways"));
+    let all_links_label = label!("details-apply-to-all-links");
+    let buttons: Rc<[String]> = if link.is_some() {
+        [one_way_label, both_ways_label, all_links_label].into()
+    } else {
+        [all_links_label].into()
+    };
+    let on_set = on_set.reform(move |(button_index, field_values): (usize, Rc<[u32]>)| {
         let conditions = LinkConditions {
-            latency_min_us: numbers[0],
-            latency_max_us: numbers[1],
-            loss_ppm: numbers[2],
-            duplicate_ppm: numbers[3],
-            reorder_ppm: numbers[4],
+            latency_min_us: field_values[0],
+            latency_max_us: field_values[1],
+            loss_ppm: field_values[2],
+            duplicate_ppm: field_values[3],
+            reorder_ppm: field_values[4],
         };
         // In the order of `buttons`: one direction, both directions, all links.
         let links = match (link, button_index) {
@@ -43,5 +46,5 @@ pub fn link_conditions_form(
         };
         links.into_iter().map(|link| Command::SetLink { link, conditions }).collect()
     });
-    html! { <Numbers {fields} {buttons} {on_set} /> }
+    html! { <NumberForm {fields} {buttons} {on_set} /> }
 }

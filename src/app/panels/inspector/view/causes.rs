@@ -36,14 +36,14 @@ pub struct Thread {
 const CONSEQUENCES_MAX: usize = 300;
 
 /// The message whose delivery caused a step, if there is one.
-fn trigger(trace: &[TraceEvent]) -> Option<MessageId> {
+fn delivered_message(trace: &[TraceEvent]) -> Option<MessageId> {
     trace.iter().find_map(|event| match event.what {
         TraceEventKind::Delivered { from, number, .. } => Some((from, event.replica, number)),
         _ => None,
     })
 }
 
-fn sent(trace: &[TraceEvent]) -> impl Iterator<Item = MessageId> {
+fn sent_messages(trace: &[TraceEvent]) -> impl Iterator<Item = MessageId> {
     trace.iter().filter_map(|event| match event.what {
         TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number)),
         _ => None,
@@ -53,40 +53,42 @@ fn sent(trace: &[TraceEvent]) -> impl Iterator<Item = MessageId> {
 impl Thread {
     /// The causal chain of a message, within the retained traces.
     #[must_use]
-    pub fn of(session: &Session, pinned: MessageId) -> Self {
+    pub fn of(session: &Session, selected_message: MessageId) -> Self {
         let position = session.begun();
-        let mut chain = Self { pinned: Some(pinned), ..Self::default() };
+        let mut causal_chain = Self { pinned: Some(selected_message), ..Self::default() };
         // Backwards: find the step that sent the message, and continue with the message delivered in that step.
-        let mut wanted = pinned;
+        let mut earliest_message = selected_message;
         for (step, trace) in session.recent().rev().filter(|&(step, _)| step <= position) {
-            if sent(trace).any(|id| id == wanted) {
-                chain.cause_steps.push(step);
-                let Some(cause) = trigger(trace) else { break };
-                chain.causes.push(cause);
-                wanted = cause;
+            if sent_messages(trace).any(|message_id| message_id == earliest_message) {
+                causal_chain.cause_steps.push(step);
+                let Some(cause) = delivered_message(trace) else { break };
+                causal_chain.causes.push(cause);
+                earliest_message = cause;
             }
         }
         // Forwards: whatever is sent on delivery of the message, or of one of its consequences, is a consequence.
         for (step, trace) in session.recent().take_while(|&(step, _)| step <= position) {
-            let Some(id) = trigger(trace) else { continue };
-            if id == pinned {
-                chain.arrived = Some(step);
+            let Some(message_id) = delivered_message(trace) else { continue };
+            if message_id == selected_message {
+                causal_chain.arrived = Some(step);
             }
-            if (id == pinned || chain.consequences.contains(&id)) && chain.consequences.len() < CONSEQUENCES_MAX {
-                chain.consequences.extend(sent(trace));
+            if (message_id == selected_message || causal_chain.consequences.contains(&message_id))
+                && causal_chain.consequences.len() < CONSEQUENCES_MAX
+            {
+                causal_chain.consequences.extend(sent_messages(trace));
             }
         }
-        chain
+        causal_chain
     }
 
     /// The role of a message in this chain; `None` if it is not part of it.
     #[must_use]
-    pub fn part(&self, id: MessageId) -> Option<Part> {
-        if self.pinned == Some(id) {
+    pub fn part(&self, message_id: MessageId) -> Option<Part> {
+        if self.pinned == Some(message_id) {
             Some(Part::Pinned)
-        } else if self.causes.contains(&id) {
+        } else if self.causes.contains(&message_id) {
             Some(Part::Cause)
-        } else if self.consequences.contains(&id) {
+        } else if self.consequences.contains(&message_id) {
             Some(Part::Consequence)
         } else {
             None

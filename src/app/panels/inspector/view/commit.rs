@@ -23,23 +23,32 @@ fn counted_voters_sentence(
     if voters != before.votes(leader)?.voters || after.status(leader)?.role != RoleKind::Leader {
         return None;
     }
-    let (phrases, counted) =
+    let (phrases, counted_voters) =
         (wording::phrases(session), acknowledged(after, leader, offset).intersection(voters.all()));
-    let count_among =
-        |set: ReplicaSet| tr!("inspector-share", count = counted.intersection(set).len(), all = set.len());
-    let tally = match voters.both() {
-        Some([old, new]) => tr!("inspector-joint-voters", old = count_among(old), new = count_among(new)),
+    let count_among = |voter_set: ReplicaSet| {
+        tr!("inspector-share", count = counted_voters.intersection(voter_set).len(), all = voter_set.len())
+    };
+    let tally_phrase = match voters.both() {
+        Some([old_voters, new_voters]) => {
+            tr!("inspector-joint-voters", old = count_among(old_voters), new = count_among(new_voters))
+        }
         None => tr!("inspector-voters", share = count_among(voters.all())),
     };
-    let (entry, term) = (phrases.entry(offset), phrases.term(after.log(leader)?.get(offset)?.epoch));
-    Some(tr!("inspector-replicas", tally = tally, nodes = phrases.nodes(counted), entry = entry, term = term))
+    let (entry_phrase, term_phrase) = (phrases.entry(offset), phrases.term(after.log(leader)?.get(offset)?.epoch));
+    Some(tr!(
+        "inspector-replicas",
+        tally = tally_phrase,
+        nodes = phrases.nodes(counted_voters),
+        entry = entry_phrase,
+        term = term_phrase
+    ))
 }
 
 /// `None` unless the leader commits, or refuses to although a majority has the entry.
 pub(super) fn commit_evidence(session: &Session, replay: &Replay, leader: ReplicaId) -> Option<Sentence> {
     let decision = replay.decision()?;
     // The offset after the entry in question. Offsets count from 0, so this is also the entry's Raft index.
-    let end = match decision.outcome {
+    let end_offset = match decision.outcome {
         Outcome::Commit => replay.after.status(leader)?.committed?,
         Outcome::RefuseCommit => decision.checks.last(&[RuleName::MajorityMatch])?.number(&["N"])?,
         _ => return None,
@@ -47,6 +56,7 @@ pub(super) fn commit_evidence(session: &Session, replay: &Replay, leader: Replic
     // Only KRaft pulls entries from the leader.
     let is_kraft = wording::words(session).pulls;
     let message_id = if is_kraft { "inspector-commit-offset" } else { "inspector-commit-index" };
-    let counted = end.checked_sub(1).and_then(|offset| counted_voters_sentence(session, replay, leader, offset));
-    Some(wording::phrases(session).join([tr!(message_id, end = end), counted.unwrap_or_default()]))
+    let voters_sentence =
+        end_offset.checked_sub(1).and_then(|offset| counted_voters_sentence(session, replay, leader, offset));
+    Some(wording::phrases(session).join([tr!(message_id, end = end_offset), voters_sentence.unwrap_or_default()]))
 }

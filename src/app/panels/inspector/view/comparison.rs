@@ -2,7 +2,7 @@
 //! before it arrives: for example, a candidate's last log entry beside the voter's own.
 
 use crate::app::common::view::flights::find_flight;
-use crate::app::common::view::values::value;
+use crate::app::common::view::values::format_value;
 use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::checks::RuleName;
@@ -115,11 +115,11 @@ struct Arrival<'a> {
     fields: Vec<(&'static str, Value)>,
 }
 
-fn row(topic: Topic, name: impl Into<String>, sent: String, receiver_value: Option<String>) -> Comparison {
+fn row(topic: Topic, name: impl Into<String>, message_value: String, receiver_value: Option<String>) -> Comparison {
     Comparison {
         topic,
         name: name.into(),
-        message_value: sent,
+        message_value,
         receiver_value: receiver_value.unwrap_or_default(),
         passed: None,
         is_deciding: false,
@@ -127,7 +127,7 @@ fn row(topic: Topic, name: impl Into<String>, sent: String, receiver_value: Opti
 }
 
 /// Kafka sends -1 for an unknown value.
-fn number(value: &Value) -> Option<u64> {
+fn as_number(value: &Value) -> Option<u64> {
     match *value {
         Value::Number(number) => Some(number),
         Value::Signed(number) => number.try_into().ok(),
@@ -149,18 +149,19 @@ impl Arrival<'_> {
     /// Names the entry before `end_offset` by its term and its index or offset.
     fn entry_text(&self, term: u64, end_offset: u64) -> String {
         // A KRaft log has its leader's epoch before the first record of that epoch is written.
-        let position = self.position_text(end_offset).or_else(|| (term > 0).then(|| label!("inspector-empty-log")));
-        let term = format!("{}\u{a0}{term}", wording::words(self.session).epoch);
-        position.map_or_else(
+        let position_text =
+            self.position_text(end_offset).or_else(|| (term > 0).then(|| label!("inspector-empty-log")));
+        let term_text = format!("{}\u{a0}{term}", wording::words(self.session).epoch);
+        position_text.map_or_else(
             || label!("value-none"),
-            |position| label!("inspector-entry", term = term, position = position),
+            |position_text| label!("inspector-entry", term = term_text, position = position_text),
         )
     }
 
     /// Names the entry that the message refers to, taking its term from an argument such as `prevLogTerm`.
     fn message_entry_text(&self, end_offset: u64) -> String {
         let is_term = |name: &str| name.ends_with("Term") || name.starts_with("last") && name.ends_with("Epoch");
-        let term = self.fields.iter().find(|(name, _)| is_term(name)).and_then(|(_, value)| number(value));
+        let term = self.fields.iter().find(|(name, _)| is_term(name)).and_then(|(_, value)| as_number(value));
         self.entry_text(term.unwrap_or(0), end_offset)
     }
 
@@ -175,20 +176,25 @@ impl Arrival<'_> {
     }
 
     fn vote_row(&self) -> Comparison {
-        let name = |id| wording::short_node_name(self.session, id);
+        let node_name = |id| wording::short_node_name(self.session, id);
         let receiver_value = self.receiver_status().map(|status| match status.voted {
             None => label!("inspector-no-vote"),
             Some(_) if status.epoch < self.summary.epoch => {
                 let term = wording::phrases(self.session).term(self.summary.epoch);
                 label!("inspector-no-vote-in", term = wording::plain(self.session, &term))
             }
-            Some(id) => label!("node-voted-for", node = name(id)),
+            Some(id) => label!("node-voted-for", node = node_name(id)),
         });
-        row(Topic::Vote, label!("inspector-vote"), label!("inspector-vote-for", node = name(self.from)), receiver_value)
+        row(
+            Topic::Vote,
+            label!("inspector-vote"),
+            label!("inspector-vote-for", node = node_name(self.from)),
+            receiver_value,
+        )
     }
 
     /// How many votes the receiver has and needs, or its role if it is no longer collecting votes.
-    fn tally(&self) -> Option<String> {
+    fn tally_text(&self) -> Option<String> {
         let (role, tally) = (self.receiver_status()?.role, self.sim.votes(self.to)?);
         let granted = tally.granted.intersection(tally.voters.all());
         Some(if matches!(role, RoleKind::Candidate | RoleKind::Prospective) {
@@ -200,7 +206,7 @@ impl Arrival<'_> {
 
     fn entries_row(&self, records: Option<&Records>) -> Comparison {
         let terminology = wording::words(self.session);
-        let sent = match records.map_or(&[][..], Records::entries) {
+        let message_value = match records.map_or(&[][..], Records::entries) {
             [] => label!("value-none"),
             [entry] if matches!(entry.payload, Payload::Set { .. } | Payload::NoOp) => {
                 language().short_payload(entry.payload)
@@ -215,27 +221,27 @@ impl Arrival<'_> {
         let receiver_value = self.receiver_status().map(|status| {
             self.position_text(status.end_offset).map_or_else(
                 || label!("inspector-empty-log"),
-                |position| label!("inspector-log-end", position = position),
+                |position_text| label!("inspector-log-end", position = position_text),
             )
         });
-        row(Topic::Entries, terminology.entries, sent, receiver_value)
+        row(Topic::Entries, terminology.entries, message_value, receiver_value)
     }
 
     /// The first carried entry whose term differs from that of the receiver's entry at its position.
     fn conflict_row(&self, records: &Records) -> Option<Comparison> {
         let (log, term_word) = (self.sim.log(self.to)?, wording::words(self.session).epoch);
-        (records.base()..).zip(records.entries()).find_map(|(offset, sent)| {
-            let receiver_value = log.get(offset).filter(|receiver_value| receiver_value.epoch != sent.epoch)?;
-            let [sent, receiver_value] =
-                [sent.epoch, receiver_value.epoch].map(|term| format!("{term_word}\u{a0}{term}"));
+        (records.base()..).zip(records.entries()).find_map(|(offset, sent_entry)| {
+            let receiver_entry = log.get(offset).filter(|receiver_entry| receiver_entry.epoch != sent_entry.epoch)?;
+            let [message_value, receiver_value] =
+                [sent_entry.epoch, receiver_entry.epoch].map(|term| format!("{term_word}\u{a0}{term}"));
             let name = label!("inspector-at", position = self.position_text(offset + 1)?);
-            Some(row(Topic::Conflict, name, sent, Some(receiver_value)))
+            Some(row(Topic::Conflict, name, message_value, Some(receiver_value)))
         })
     }
 
     /// The second row of an argument that the receiver compares with two of its values.
-    fn second_row(&self, name: &str, sent: &Value) -> Option<Comparison> {
-        match (name, sent) {
+    fn extra_row(&self, name: &str, argument: &Value) -> Option<Comparison> {
+        match (name, argument) {
             (_, Value::Records(records)) => self.conflict_row(records.as_ref()?),
             ("fetchOffset", _) => {
                 let receiver_value =
@@ -243,7 +249,7 @@ impl Arrival<'_> {
                 Some(row(
                     Topic::FetchOffset,
                     label!("inspector-fetch-offset"),
-                    number(sent)?.to_string(),
+                    as_number(argument)?.to_string(),
                     receiver_value,
                 ))
             }
@@ -252,19 +258,21 @@ impl Arrival<'_> {
     }
 
     /// The row for the argument `name`; `None` if it gets no row of its own.
-    fn first_row(&self, name: &'static str, sent: &Value) -> Option<Comparison> {
+    fn main_row(&self, name: &'static str, argument: &Value) -> Option<Comparison> {
         let (terminology, status) = (wording::words(self.session), self.receiver_status());
         // `end_offset` is used only for arguments that are log positions. A Raft index equals the offset after its
         // entry.
-        let (text, end_offset) = (value(self.session, sent.clone()), number(sent).unwrap_or(0));
-        let peer = || self.sim.replica(self.to)?.peers()?.into_iter().find(|peer| peer.id == self.from);
-        let consistency_row = |id| {
-            let name = label!(id, entry_word = terminology.entry);
+        let (argument_text, end_offset) =
+            (format_value(self.session, argument.clone()), as_number(argument).unwrap_or(0));
+        let sender_progress =
+            || self.sim.replica(self.to)?.peers()?.into_iter().find(|sender_progress| sender_progress.id == self.from);
+        let consistency_row = |label_id| {
+            let name = label!(label_id, entry_word = terminology.entry);
             row(Topic::Consistency, name, self.message_entry_text(end_offset), self.receiver_entry_text(end_offset))
         };
-        Some(match (name, sent) {
+        Some(match (name, argument) {
             ("term" | "replicaEpoch" | "leaderEpoch" | "currentLeaderEpoch", _) => {
-                row(Topic::Term, terminology.epoch, text, status.map(|status| status.epoch.to_string()))
+                row(Topic::Term, terminology.epoch, argument_text, status.map(|status| status.epoch.to_string()))
             }
             ("lastLogIndex" | "lastOffset", _) => {
                 let receiver_value =
@@ -282,8 +290,8 @@ impl Arrival<'_> {
                 row(
                     Topic::Conflict,
                     label!("inspector-diverging-epoch"),
-                    text,
-                    receiver_value.map(|end_offset| value(self.session, end_offset)),
+                    argument_text,
+                    receiver_value.map(|epoch_end| format_value(self.session, epoch_end)),
                 )
             }
             (_, Value::Records(records)) => self.entries_row(records.as_ref()),
@@ -293,33 +301,37 @@ impl Arrival<'_> {
                 row(
                     Topic::Commit,
                     name,
-                    language().offset(number(sent)),
+                    language().offset(as_number(argument)),
                     status.map(|status| language().offset(status.committed)),
                 )
             }
             ("voteGranted", &Value::Yes(is_granted)) => {
-                let sent = if is_granted { label!("inspector-granted") } else { label!("arrow-rejected") };
-                row(Topic::Tally, label!("inspector-vote"), sent, self.tally())
+                let message_value = if is_granted { label!("inspector-granted") } else { label!("arrow-rejected") };
+                row(Topic::Tally, label!("inspector-vote"), message_value, self.tally_text())
             }
             // The simulator adds these two fields to the paper's AppendEntries response: how far the logs match after a
             // success, and which `prevLogIndex` was rejected after a failure.
-            ("matches up to", _) => {
-                row(Topic::Progress, "matchIndex", text, peer().map(|peer| language().offset(peer.matched)))
-            }
+            ("matches up to", _) => row(
+                Topic::Progress,
+                "matchIndex",
+                argument_text,
+                sender_progress().map(|sender_progress| language().offset(sender_progress.matched)),
+            ),
             ("of prevLogIndex", _) => {
-                let receiver_value =
-                    peer().and_then(|peer| peer.next).map(|next| format!("nextIndex {}", terminology.number(next)));
+                let receiver_value = sender_progress()
+                    .and_then(|sender_progress| sender_progress.next)
+                    .map(|next| format!("nextIndex {}", terminology.number(next)));
                 row(Topic::Progress, label!("inspector-no-match"), self.position_text(end_offset)?, receiver_value)
             }
             ("leaderId", _) => row(
                 Topic::Leader,
                 label!("inspector-leader"),
-                text,
-                status.map(|status| value(self.session, Value::Node(status.leader))),
+                argument_text,
+                status.map(|status| format_value(self.session, Value::Node(status.leader))),
             ),
             ("errorCode", Value::Word("NONE")) => return None,
             _ if OMITTED_ARGUMENTS.contains(&name) => return None,
-            _ => row(Topic::Other, language().protocol_field(name), text, None),
+            _ => row(Topic::Other, language().protocol_field(name), argument_text, None),
         })
     }
 }
@@ -331,8 +343,8 @@ pub fn comparisons(session: &Session, sim: &Sim, name @ (from, to, ..): FlightNa
     };
     let mut arrival = Arrival { session, sim, from, to, summary: message.summary(), fields: Vec::new() };
     message.fields(from, &mut |name, value| arrival.fields.push((name, value)));
-    let mut rows: Vec<_> = arrival.fields.iter().filter_map(|(name, value)| arrival.first_row(name, value)).collect();
-    rows.extend(arrival.fields.iter().filter_map(|(name, value)| arrival.second_row(name, value)));
+    let mut rows: Vec<_> = arrival.fields.iter().filter_map(|(name, value)| arrival.main_row(name, value)).collect();
+    rows.extend(arrival.fields.iter().filter_map(|(name, value)| arrival.extra_row(name, value)));
     if arrival.summary.verdict == Verdict::REQUEST && matches!(arrival.summary.kind.rpc(), Some("RequestVote" | "Vote"))
     {
         rows.push(arrival.vote_row());

@@ -1,13 +1,13 @@
 //! What the inspector says about one message delivery or timeout: the message's arguments beside the receiver's values,
 //! and how the node reacts, by which rule. The event may be pending or past. Either way, the reaction comes from a
-//! [`Replay`] of it on a copy of the cluster.
+//! replay of it on a copy of the cluster.
 //!
 //! An [`EventName`] identifies the event, and its `place()` is the node at which it occurs.
 
 use super::changes::changes;
 use super::commit::commit_evidence;
 use super::comparison::{Comparison, Topic, comparisons};
-use crate::app::common::view::flights::{find_flight, message_of, subject_of};
+use crate::app::common::view::flights::{find_flight, message_of, triggering_event};
 use crate::app::common::view::replay::Replay;
 use crate::app::common::view::rpc::MessageNamer;
 use crate::app::common::view::wording::{self, language};
@@ -44,7 +44,7 @@ pub struct Reaction {
     pub changes: Vec<String>,
     pub rules: Vec<AppliedRule>,
     /// The messages that it sends.
-    pub sent: Vec<FlightName>,
+    pub sent_messages: Vec<FlightName>,
 }
 
 #[derive(Clone, Debug)]
@@ -62,7 +62,7 @@ pub struct EventView {
 impl EventView {
     /// The title and the rows, without a reaction. `sim` is the cluster before the event. A timeout has no rows.
     fn new(session: &Session, sim: &Sim, name: EventName, event_status: EventStatus) -> Self {
-        let text = |sentence: Sentence| wording::plain(session, &sentence);
+        let plain_text = |sentence: Sentence| wording::plain(session, &sentence);
         let mut view = Self {
             name,
             title: String::new(),
@@ -78,7 +78,7 @@ impl EventView {
         };
         let rpc = MessageNamer::since(session, flight.sent_us).name_message((from, to, number), &flight.message);
         // Only a response has an outcome.
-        let (title, heading) = match rpc.outcome {
+        let (title_id, heading_id) = match rpc.outcome {
             Some(_) if client_number(to).is_some() => ("inspector-client-response-title", "inspector-response"),
             Some(_) => ("inspector-response-title", "inspector-response"),
             None => ("inspector-request-title", "inspector-request"),
@@ -86,8 +86,8 @@ impl EventView {
         // Two nodes get short names ("3"). With a client, whose id is the higher one, both get full names ("node 3").
         let involves_client = client_number(from.max(to)).is_some();
         let endpoint_name = |id| if involves_client { language().who(id) } else { language().mark(id) };
-        view.title = text(tr!(title, rpc = rpc.name, from = endpoint_name(from), to = endpoint_name(to)));
-        view.headings = [label!(heading), text(language().who(to))];
+        view.title = plain_text(tr!(title_id, rpc = rpc.name, from = endpoint_name(from), to = endpoint_name(to)));
+        view.headings = [label!(heading_id), plain_text(language().who(to))];
         view.rows = comparisons(session, sim, message);
         view
     }
@@ -95,8 +95,8 @@ impl EventView {
     /// Adds what the node does in `replay`, and marks each row with the result of the node's check.
     fn with_reaction(mut self, session: &Session, replay: &Replay) -> Self {
         let (protocol, checks) = (&session.base().protocol, &replay.checks);
-        let deciding = deciding_check(&replay.after, checks);
-        let (node, rule) = (self.name.place(), deciding.as_ref().map(|check| check.rule.name));
+        let decisive_check = deciding_check(&replay.after, checks);
+        let (node, rule) = (self.name.place(), decisive_check.as_ref().map(|check| check.rule.name));
         // If a task that was already due makes the voter a candidate first, its checks are not about the values shown.
         let is_outdated = self.rows.iter().any(|row| row.topic == Topic::Vote)
             && checks.iter().any(|check| check.rule.name == RuleName::StartElection);
@@ -107,28 +107,28 @@ impl EventView {
                 checks.iter().filter(|check| concerns_row(check)).filter_map(|check| verdict(protocol, check)).min();
             row.is_deciding = rule.is_some_and(|rule| row.topic.explains(rule));
         }
-        let mut deciding_rule = deciding.and_then(|check| applied_rules(session, &[check]).pop());
+        let mut deciding_rule = decisive_check.and_then(|check| applied_rules(session, &[check]).pop());
         // The rule's values are omitted if a highlighted row shows them. So are those of an action (a rule that
         // neither passes nor fails), unless its wording refers to an index.
         let refers_to_index = matches!(rule, Some(RuleName::Acknowledge | RuleName::Respond | RuleName::SendReadIndex));
         let has_deciding_row = self.rows.iter().any(|row| row.is_deciding);
-        if let Some(applied) = &mut deciding_rule
-            && (has_deciding_row || applied.passed.is_none() && !refers_to_index)
+        if let Some(applied_rule) = &mut deciding_rule
+            && (has_deciding_row || applied_rule.passed.is_none() && !refers_to_index)
         {
-            applied.values.clear();
+            applied_rule.values.clear();
         }
-        let sent = replay.after.last_step().iter().filter_map(|event| match event.what {
+        let sent_messages = replay.after.last_step().iter().filter_map(|event| match event.what {
             TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number, false)),
             _ => None,
         });
         self.reaction = Some(Reaction {
             effect: effect_sentence(session, replay, self.name),
             deciding_rule,
-            standard_behaviour: replay.departure(session, node),
+            standard_behaviour: replay.standard_behaviour(session, node),
             commit_evidence: commit_evidence(session, replay, node),
             changes: changes(session, replay, node).unwrap_or_default(),
             rules: applied_rules(session, checks),
-            sent: sent.collect(),
+            sent_messages: sent_messages.collect(),
         });
         self
     }
@@ -141,9 +141,9 @@ fn effect_sentence(session: &Session, Replay { before, after, .. }: &Replay, nam
     let preview =
         preview_sentence(wording::phrases(session), before, after, name).filter(|_| after.fault(id).is_none());
     let Some(mut effect) = preview else {
-        let leading_commands =
+        let command_count =
             trace.events.iter().take_while(|event| matches!(event.what, TraceEventKind::Command(_))).count();
-        return wording::describe(session, StepTrace::new(&trace.events[leading_commands..], trace.extended), false);
+        return wording::describe(session, StepTrace::new(&trace.events[command_count..], trace.extended), false);
     };
     // A preview starts with "3", but a sentence with "Node 3".
     let short_name = language().mark(id).parts;
@@ -166,7 +166,7 @@ fn is_pending(sim: &Sim, name: EventName) -> bool {
 pub fn past_event(session: &Session, number: u64) -> Option<EventView> {
     let replay = Replay::past(session, number)?;
     let Replay { before, after, .. } = &replay;
-    let mut name = subject_of(after.last_step())?;
+    let mut name = triggering_event(after.last_step())?;
     // A trace does not distinguish a message from its duplicate.
     if let EventName::Delivery { from, to, number, ref mut is_copy } = name {
         let duplicate = (from, to, number, true);
@@ -193,8 +193,9 @@ pub fn event_view(session: &Session, name: EventName, hides_effect: bool) -> Opt
     }
     let without_copy_flag =
         |name| message_of(name).map_or(name, |(from, to, number, _)| (from, to, number, false).into());
-    let past = session.recent().rev().skip_while(|&(step, _)| step > session.begun());
-    past.filter(|(_, trace)| subject_of(trace).map(without_copy_flag) == Some(without_copy_flag(name)))
+    let past_steps = session.recent().rev().skip_while(|&(step, _)| step > session.begun());
+    past_steps
+        .filter(|(_, trace)| triggering_event(trace).map(without_copy_flag) == Some(without_copy_flag(name)))
         .filter_map(|(step, _)| past_event(session, step))
         .find(|view| view.name == name)
 }

@@ -30,9 +30,9 @@ fn simulator_row(field: Field, value: impl Into<String>) -> Row {
 
 /// Marks the fields whose values have changed.
 #[must_use]
-pub fn mark_changes(mut rows: Vec<Row>, before: &[Row]) -> Vec<Row> {
+pub fn mark_changes(mut rows: Vec<Row>, rows_before: &[Row]) -> Vec<Row> {
     for row in &mut rows {
-        row.is_changed = !before.iter().any(|old| old.name == row.name && old.value == row.value);
+        row.is_changed = !rows_before.iter().any(|old_row| old_row.name == row.name && old_row.value == row.value);
     }
     rows
 }
@@ -42,17 +42,17 @@ pub fn mark_changes(mut rows: Vec<Row>, before: &[Row]) -> Vec<Row> {
 pub fn link(session: &Session, from: ReplicaId, to: ReplicaId) -> Vec<Row> {
     let sim = session.sim();
     let conditions = sim.link(from, to);
-    let ms = |us: u32| format!("{}.{} ms", us / 1_000, us % 1_000 / 100);
-    let percent = |ppm: u32| format!("{}.{:02} %", ppm / 10_000, ppm % 10_000 / 100);
+    let format_ms = |us: u32| format!("{}.{} ms", us / 1_000, us % 1_000 / 100);
+    let format_percent = |ppm: u32| format!("{}.{:02} %", ppm / 10_000, ppm % 10_000 / 100);
     let in_flight_count = sim.flights().filter(|(key, _)| (key.from, key.to) == (from, to)).count();
     vec![
         simulator_row(Field::State, language().link_state(sim.is_cut(from, to), sim.is_blocked(from, to))),
         simulator_row(Field::InFlight, in_flight_count.to_string()),
-        simulator_row(Field::ShortestLatency, ms(conditions.latency_min_us)),
-        simulator_row(Field::LongestLatency, ms(conditions.latency_max_us)),
-        simulator_row(Field::Lost, percent(conditions.loss_ppm)),
-        simulator_row(Field::Doubled, percent(conditions.duplicate_ppm)),
-        simulator_row(Field::Reordered, percent(conditions.reorder_ppm)),
+        simulator_row(Field::ShortestLatency, format_ms(conditions.latency_min_us)),
+        simulator_row(Field::LongestLatency, format_ms(conditions.latency_max_us)),
+        simulator_row(Field::Lost, format_percent(conditions.loss_ppm)),
+        simulator_row(Field::Doubled, format_percent(conditions.duplicate_ppm)),
+        simulator_row(Field::Reordered, format_percent(conditions.reorder_ppm)),
     ]
 }
 
@@ -69,16 +69,16 @@ pub fn replica_in(language: &dyn Language, session: &Session, sim: &Sim, id: Rep
     let Some(status) = sim.status(id) else {
         return Vec::new();
     };
-    let running = sim.replica(id);
+    let running_replica = sim.replica(id);
     let terminology = language.words_of(sim);
-    let [state, epoch, leader, voted, end, committed] = terminology.fields;
+    let [state_label, epoch_label, leader_label, vote_label, log_end_label, commit_label] = terminology.fields;
     let mut rows = vec![
-        row(state, language.condition(terminology, running.map(|_| status.role), sim.ended(id))),
-        row(epoch, status.epoch.to_string()),
-        row(leader, value_text(language, session, Value::Node(status.leader))),
-        row(voted, value_text(language, session, Value::Node(status.voted))),
-        row(end, status.end_offset.to_string()),
-        row(committed, language.offset(status.committed)),
+        row(state_label, language.condition(terminology, running_replica.map(|_| status.role), sim.ended(id))),
+        row(epoch_label, status.epoch.to_string()),
+        row(leader_label, value_text(language, session, Value::Node(status.leader))),
+        row(vote_label, value_text(language, session, Value::Node(status.voted))),
+        row(log_end_label, status.end_offset.to_string()),
+        row(commit_label, language.offset(status.committed)),
     ];
     if sim.is_paused(id) {
         rows.push(row(language.field(Field::Paused), language.is_paused()));
@@ -88,10 +88,10 @@ pub fn replica_in(language: &dyn Language, session: &Session, sim: &Sim, id: Rep
     if rate_ppm != 1_000_000 {
         rows.push(row(language.field(Field::Clock), language.clock(rate_ppm)));
     }
-    let Some(running) = running else {
+    let Some(running_replica) = running_replica else {
         return rows;
     };
-    running.fields(&mut |name, field_value| {
+    running_replica.fields(&mut |name, field_value| {
         rows.push(row(language.protocol_field(name), value_text(language, session, field_value)))
     });
     rows
@@ -123,8 +123,8 @@ pub fn peers(sim: &Sim, leader: ReplicaId) -> Vec<PeerLine> {
     let terminology = language().words_of(sim);
     let peers = sim.replica(leader).and_then(Replica::peers).unwrap_or_default();
     let now_us = sim.timers(leader).map_or(0, |(_, clock)| clock.local_us(sim.now_us()));
-    let others = peers.into_iter().filter(|peer| peer.id != leader);
-    others
+    let other_peers = peers.into_iter().filter(|peer| peer.id != leader);
+    other_peers
         .map(|peer| PeerLine {
             id: peer.id,
             is_voter: peer.is_voter,
@@ -148,40 +148,45 @@ pub struct MessageView {
 
 /// Describes a message that is in flight, or was sent in a step whose trace is retained. `None` for earlier messages.
 #[must_use]
-pub fn message(session: &Session, name: &EventName) -> Option<MessageView> {
-    if let Some(view) = in_flight(session, session.sim(), name) {
+pub fn message(session: &Session, delivery: &EventName) -> Option<MessageView> {
+    if let Some(view) = in_flight(session, session.sim(), delivery) {
         return Some(view);
     }
-    let (sender, receiver, message_number, _) = message_of(*name)?;
-    let wanted = (sender, receiver, message_number);
+    let (sender, receiver, message_number, _) = message_of(*delivery)?;
+    let message_id = (sender, receiver, message_number);
     let summary_if_sent = |event: &TraceEvent| match event.what {
-        TraceEventKind::Sent { to, number, summary, .. } if (event.replica, to, number) == wanted => Some(summary),
+        TraceEventKind::Sent { to, number, summary, .. } if (event.replica, to, number) == message_id => Some(summary),
         _ => None,
     };
     let (step, summary) =
         session.recent().find_map(|(step, trace)| Some((step, trace.iter().find_map(summary_if_sent)?)))?;
     let sim_after_send = session.after_step(step)?;
-    in_flight(session, &sim_after_send, name).or_else(|| {
+    in_flight(session, &sim_after_send, delivery).or_else(|| {
         // The network lost the message at once, so it was never in flight.
         Some(MessageView {
-            line: wording::plain(session, &language().pending(name, Some(&summary))),
+            line: wording::plain(session, &language().pending(delivery, Some(&summary))),
             is_refusal: summary.verdict == Verdict::Refused,
-            rows: vec![simulator_row(Field::Fate, language().lost()), simulator_row(Field::Name, name.to_string())],
+            rows: vec![simulator_row(Field::Fate, language().lost()), simulator_row(Field::Name, delivery.to_string())],
         })
     })
 }
 
 /// Describes a message that is in flight in `sim`, which need not be the session's current simulation.
 #[must_use]
-pub fn in_flight(session: &Session, sim: &Sim, name: &EventName) -> Option<MessageView> {
-    in_flight_in(language(), session, sim, name)
+pub fn in_flight(session: &Session, sim: &Sim, delivery: &EventName) -> Option<MessageView> {
+    in_flight_in(language(), session, sim, delivery)
 }
 
 /// Like [`in_flight`], in the given language.
 #[doc(hidden)]
 #[must_use]
-pub fn in_flight_in(language: &dyn Language, session: &Session, sim: &Sim, name: &EventName) -> Option<MessageView> {
-    let flight_name @ (from, ..) = message_of(*name)?;
+pub fn in_flight_in(
+    language: &dyn Language,
+    session: &Session,
+    sim: &Sim,
+    delivery: &EventName,
+) -> Option<MessageView> {
+    let flight_name @ (from, ..) = message_of(*delivery)?;
     let flight = find_flight(sim, flight_name)?;
     let summary = flight.message.summary();
     let terminology = language.words_of(sim);
@@ -213,7 +218,7 @@ pub fn in_flight_in(language: &dyn Language, session: &Session, sim: &Sim, name:
             row(language.field(Field::Says), wording::plain(session, &language.reply(terminology, reply.says))),
         ],
     };
-    rows.push(row(language.field(Field::Name), name.to_string()));
+    rows.push(row(language.field(Field::Name), delivery.to_string()));
     let is_refusal = summary.verdict == Verdict::Refused;
-    Some(MessageView { line: wording::plain(session, &language.pending(name, Some(&summary))), is_refusal, rows })
+    Some(MessageView { line: wording::plain(session, &language.pending(delivery, Some(&summary))), is_refusal, rows })
 }

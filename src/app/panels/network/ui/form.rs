@@ -3,7 +3,7 @@
 
 use super::schedule::schedule_section;
 use crate::app::common::ui::button::Button;
-use crate::app::common::ui::number_form::{Field, Numbers};
+use crate::app::common::ui::number_form::{Field, NumberForm};
 use crate::app::common::view::wording;
 use crate::app::panels::inspector::model::details::Purpose;
 use crate::app::panels::inspector::ui::details::command_field;
@@ -27,9 +27,9 @@ const CLIENT_KINDS: [(Writes, &str); 3] = [
 
 pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -> Html {
     let no_leader_reason = run.view_state.asks_why.then(|| wording::answer(session, Question::WhyNobodyElected));
-    let client_button = |number: u8| {
-        let onclick = on_effect.reform(move |_| Effect::Toggle(Overlay::Details(Selected::Client(number))));
-        html! { <Button {onclick}>{ wording::node(session, client_id(number)) }</Button> }
+    let client_button = |client_number: u8| {
+        let onclick = on_effect.reform(move |_| Effect::Toggle(Overlay::Details(Selected::Client(client_number))));
+        html! { <Button {onclick}>{ wording::node(session, client_id(client_number)) }</Button> }
     };
     let defaults = ClientOptions::default();
     let client_fields: Rc<[Field]> = Rc::new([
@@ -39,9 +39,9 @@ pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -
     ]);
     let add_client = on_effect.reform(|(button_index, values): (usize, Rc<[u32]>)| {
         // The values are in the order of `client_fields`.
-        let (writes, _) = CLIENT_KINDS[button_index];
+        let (write_kind, _) = CLIENT_KINDS[button_index];
         let attempts = u8::try_from(values[2]).unwrap_or(u8::MAX);
-        let options = ClientOptions { timeout_ms: values[0], backoff_ms: values[1], attempts, writes };
+        let options = ClientOptions { timeout_ms: values[0], backoff_ms: values[1], attempts, writes: write_kind };
         Effect::perform([Command::AddClient { options }])
     });
     html! {
@@ -52,9 +52,9 @@ pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -
             { link_conditions_form(None, &session.base().links, &on_effect.reform(Effect::perform)) }
             <h2>{ label!("panel-clients") }</h2>
             <p class="buttons">{ for (0..).take(session.sim().clients().len()).map(client_button) }</p>
-            <Numbers
+            <NumberForm
                 fields={client_fields}
-                buttons={Rc::from(CLIENT_KINDS.map(|(_, id)| label!(id)))}
+                buttons={Rc::from(CLIENT_KINDS.map(|(_, label_id)| label!(label_id)))}
                 on_set={add_client}
             />
             <h2>{ label!("panel-election-timers") }</h2>

@@ -16,8 +16,8 @@ pub fn schedule_section(run: RunContext<'_>, session: &Session, on_effect: &Call
     let describe = |plan: &Plan<Action>, error: Option<&CommandError>| {
         wording::phrases(session).scheduled(plan.at_us, wording::action_sentence(session, &plan.command), error)
     };
-    let pending = session.scheduled().iter().map(|plan| (describe(plan, None), Some(*plan)));
-    let skipped = session.skipped().map(|(plan, error)| (describe(&plan, Some(&error)), None));
+    let pending_items = session.scheduled().iter().map(|plan| (describe(plan, None), Some(*plan)));
+    let skipped_items = session.skipped().map(|(plan, error)| (describe(&plan, Some(&error)), None));
     let list_item = |(description, pending_plan): (Sentence, Option<Plan<Action>>)| {
         html! {
             <li>
@@ -32,7 +32,7 @@ pub fn schedule_section(run: RunContext<'_>, session: &Session, on_effect: &Call
         }
     };
     // The field displays seconds, initially 10, and reports microseconds.
-    let on_time_entered = on_effect.reform(|us: u32| Effect::Schedule(Some(us.into())));
+    let on_time_entered = on_effect.reform(|at_us: u32| Effect::Schedule(Some(at_us.into())));
     html! {
         <>
             <h2>{ label!("panel-scheduled") }</h2>
@@ -50,7 +50,7 @@ pub fn schedule_section(run: RunContext<'_>, session: &Session, on_effect: &Call
                     <Button onclick={on_effect.reform(|_| Effect::Schedule(None))}>{ label!("page-cancel") }</Button>
                 }
             </p>
-            <ol class="queue">{ for pending.chain(skipped).map(list_item) }</ol>
+            <ol class="queue">{ for pending_items.chain(skipped_items).map(list_item) }</ol>
         </>
     }
 }

@@ -56,11 +56,11 @@ macro_rules! accessors {
     };
 }
 
-const fn number(path: &'static str, (get, set): Accessors<u32>) -> Field {
+const fn number_field(path: &'static str, (get, set): Accessors<u32>) -> Field {
     Field { path, kind: Kind::Number(1, get, set) }
 }
 
-const fn checkbox(path: &'static str, (get, set): Accessors<bool>) -> Field {
+const fn checkbox_field(path: &'static str, (get, set): Accessors<bool>) -> Field {
     Field { path, kind: Kind::Tick(get, set) }
 }
 
@@ -139,9 +139,9 @@ const KRAFT_FIELDS: [Field; 8] = [
             },
         ),
     },
-    number("protocol.kraft.election_timeout_ms", accessors!(KRaft, kraft => kraft.election_timeout_ms)),
-    number("protocol.kraft.fetch_timeout_ms", accessors!(KRaft, kraft => kraft.fetch_timeout_ms)),
-    number("protocol.kraft.linger_ms", accessors!(KRaft, kraft => kraft.linger_ms)),
+    number_field("protocol.kraft.election_timeout_ms", accessors!(KRaft, kraft => kraft.election_timeout_ms)),
+    number_field("protocol.kraft.fetch_timeout_ms", accessors!(KRaft, kraft => kraft.fetch_timeout_ms)),
+    number_field("protocol.kraft.linger_ms", accessors!(KRaft, kraft => kraft.linger_ms)),
     Field {
         path: "protocol.kraft.bootstrap",
         kind: Kind::Tick(
@@ -160,7 +160,9 @@ const KRAFT_FIELDS: [Field; 8] = [
         path: "protocol.kraft.voters_from",
         kind: Kind::Choice(
             |record| match &record.protocol {
-                ProtocolSettings::KRaft(kraft) => VOTER_SOURCES.iter().position(|&from| from == kraft.voters_from),
+                ProtocolSettings::KRaft(kraft) => {
+                    VOTER_SOURCES.iter().position(|&voter_source| voter_source == kraft.voters_from)
+                }
                 ProtocolSettings::Classic(_) => None,
             },
             |record, index| {
@@ -170,15 +172,15 @@ const KRAFT_FIELDS: [Field; 8] = [
             },
         ),
     },
-    checkbox("protocol.kraft.auto_join", accessors!(KRaft, kraft => kraft.auto_join)),
-    number("protocol.kraft.snapshot_every", accessors!(KRaft, kraft => kraft.snapshot_every)),
+    checkbox_field("protocol.kraft.auto_join", accessors!(KRaft, kraft => kraft.auto_join)),
+    number_field("protocol.kraft.snapshot_every", accessors!(KRaft, kraft => kraft.snapshot_every)),
 ];
 
 #[expect(deprecated, reason = "the released accessors take a `Record`")]
 const RAFT_FIELDS: [Field; 13] = [
-    number("protocol.classic.election_min_ms", accessors!(Classic, raft => raft.election_min_ms)),
-    number("protocol.classic.election_max_ms", accessors!(Classic, raft => raft.election_max_ms)),
-    number("protocol.classic.heartbeat_ms", accessors!(Classic, raft => raft.heartbeat_ms)),
+    number_field("protocol.classic.election_min_ms", accessors!(Classic, raft => raft.election_min_ms)),
+    number_field("protocol.classic.election_max_ms", accessors!(Classic, raft => raft.election_max_ms)),
+    number_field("protocol.classic.heartbeat_ms", accessors!(Classic, raft => raft.heartbeat_ms)),
     Field {
         path: "protocol.classic.batch",
         kind: Kind::Number(
@@ -198,12 +200,14 @@ const RAFT_FIELDS: [Field; 13] = [
         path: "protocol.classic.backtracking",
         kind: Kind::Choice(
             |record| match &record.protocol {
-                ProtocolSettings::Classic(raft) => BACKTRACKING.iter().position(|&option| option == raft.backtracking),
+                ProtocolSettings::Classic(raft) => {
+                    BACKTRACKING_MODES.iter().position(|&option| option == raft.backtracking)
+                }
                 ProtocolSettings::KRaft(_) => None,
             },
             |record, index| {
                 if let ProtocolSettings::Classic(raft) = &mut record.protocol {
-                    raft.backtracking = BACKTRACKING[index.min(2)];
+                    raft.backtracking = BACKTRACKING_MODES[index.min(2)];
                 }
             },
         ),
@@ -238,24 +242,24 @@ const RAFT_FIELDS: [Field; 13] = [
             },
         ),
     },
-    number("protocol.classic.snapshot_every", accessors!(Classic, raft => raft.snapshot_every)),
+    number_field("protocol.classic.snapshot_every", accessors!(Classic, raft => raft.snapshot_every)),
     Field {
         path: "protocol.classic.reads",
         kind: Kind::Choice(
             |record| match &record.protocol {
-                ProtocolSettings::Classic(raft) => READS.iter().position(|&option| option == raft.reads),
+                ProtocolSettings::Classic(raft) => READ_MODES.iter().position(|&option| option == raft.reads),
                 ProtocolSettings::KRaft(_) => None,
             },
             |record, index| {
                 if let ProtocolSettings::Classic(raft) = &mut record.protocol {
-                    raft.reads = READS[index.min(3)];
+                    raft.reads = READ_MODES[index.min(3)];
                 }
             },
         ),
     },
-    checkbox("protocol.classic.rules.no_op", accessors!(Classic, raft => raft.rules.no_op)),
-    checkbox("protocol.classic.rules.pre_vote", accessors!(Classic, raft => raft.rules.pre_vote)),
-    checkbox("protocol.classic.rules.check_quorum", accessors!(Classic, raft => raft.rules.check_quorum)),
+    checkbox_field("protocol.classic.rules.no_op", accessors!(Classic, raft => raft.rules.no_op)),
+    checkbox_field("protocol.classic.rules.pre_vote", accessors!(Classic, raft => raft.rules.pre_vote)),
+    checkbox_field("protocol.classic.rules.check_quorum", accessors!(Classic, raft => raft.rules.check_quorum)),
     Field {
         path: "protocol.classic.pipelining",
         kind: Kind::Tick(
@@ -274,9 +278,10 @@ const RAFT_FIELDS: [Field; 13] = [
 ];
 
 const EXECUTOR_MODES: [ExecutorMode; 2] = [ExecutorMode::SeparateEvents, ExecutorMode::OnePoll];
-const BACKTRACKING: [Backtracking; 3] = [Backtracking::OneByOne, Backtracking::TermHint, Backtracking::TwoSidedHint];
+const BACKTRACKING_MODES: [Backtracking; 3] =
+    [Backtracking::OneByOne, Backtracking::TermHint, Backtracking::TwoSidedHint];
 
-const READS: [Reads; 4] = [Reads::Log, Reads::Index, Reads::Lease, Reads::Local];
+const READ_MODES: [Reads; 4] = [Reads::Log, Reads::Index, Reads::Lease, Reads::Local];
 
 /// The last `count` nodes of a cluster of `replicas` nodes.
 fn last_nodes(replicas: u8, count: u32) -> ReplicaSet {
@@ -342,14 +347,14 @@ impl Draft {
     #[must_use]
     pub fn of(record: &Record) -> Self {
         let family = record.protocol.family();
-        let text = |field: &Field| match field.kind {
+        let field_text = |field: &Field| match field.kind {
             Kind::Number(scale, get, _) => get(record).map_or_else(String::new, |number| format_number(number, scale)),
             Kind::Seed => record.seed.to_string(),
             Kind::Tick(get, _) => get(record).unwrap_or(false).to_string(),
             Kind::Choice(get, _) => get(record).unwrap_or(0).to_string(),
         };
-        let off = record.protocol.switched_off();
-        Self { family, texts: fields(family).map(text).collect(), off, error: None }
+        let disabled_rules = record.protocol.switched_off();
+        Self { family, texts: fields(family).map(field_text).collect(), off: disabled_rules, error: None }
     }
 
     pub(crate) fn of_run(run: &Run) -> Self {
@@ -426,11 +431,11 @@ impl Network {
     /// The link conditions of the preset.
     #[must_use]
     pub fn links(self) -> LinkConditions {
-        let good = LinkConditions::default();
+        let default_links = LinkConditions::default();
         match self {
-            Self::Good => good,
-            Self::Slow => LinkConditions { latency_min_us: 300_000, latency_max_us: 700_000, ..good },
-            Self::Lossy => LinkConditions { loss_ppm: 200_000, ..good },
+            Self::Good => default_links,
+            Self::Slow => LinkConditions { latency_min_us: 300_000, latency_max_us: 700_000, ..default_links },
+            Self::Lossy => LinkConditions { loss_ppm: 200_000, ..default_links },
         }
     }
 }
@@ -453,8 +458,8 @@ pub fn cluster(family: Family, nodes: u8, network: Network, seed: u64) -> Record
 
 /// The same cluster as a new run of another protocol. KRaft gets a dynamic quorum and bootstrap servers, without which
 /// no node could be added, unless the nodes have custom initial states (`starts`).
-pub(crate) fn with_protocol(start: &Run, family: Family) -> Run {
-    let mut run = start.under(family).into_new_run();
+pub(crate) fn with_protocol(base_run: &Run, family: Family) -> Run {
+    let mut run = base_run.under(family).into_new_run();
     if let ProtocolSettings::KRaft(kraft) = &mut run.protocol
         && run.starts.is_empty()
     {

@@ -2,7 +2,7 @@
 
 use super::settings::settings_fields;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::controls::switch;
+use crate::app::common::ui::controls::segmented_control;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::view::wording::language;
 use crate::app::panels::new_cluster::model::form::{NewCluster, NewClusterMsg};
@@ -19,23 +19,27 @@ use yew::prelude::*;
 const NODE_COUNTS: [u8; 5] = [3, 4, 5, 6, 7];
 
 fn option_group<T: Copy + PartialEq + 'static>(
-    name: String,
+    legend: String,
     options: &[(T, String)],
     selected: Option<T>,
-    send: &Callback<T>,
+    on_select: &Callback<T>,
 ) -> Html {
-    let choice = |(value, text): &(T, String)| {
-        let (value, is_on) = (*value, selected == Some(*value));
+    let option_button = |(value, text): &(T, String)| {
+        let (value, is_selected) = (*value, selected == Some(*value));
         html! {
-            <Button kind={ButtonKind::Segment} pressed={is_on} onclick={send.reform(move |_: MouseEvent| value)}>
+            <Button
+                kind={ButtonKind::Segment}
+                pressed={is_selected}
+                onclick={on_select.reform(move |_: MouseEvent| value)}
+            >
                 { text.clone() }
             </Button>
         }
     };
     html! {
         <fieldset class="field">
-            <legend>{ name }</legend>
-            <div class="switch">{ for options.iter().map(choice) }</div>
+            <legend>{ legend }</legend>
+            <div class="switch">{ for options.iter().map(option_button) }</div>
         </fieldset>
     }
 }
@@ -43,61 +47,63 @@ fn option_group<T: Copy + PartialEq + 'static>(
 /// The heading that this panel shares with the state editor, with buttons that switch between the two. `is_custom` is
 /// true in the state editor, where the nodes start from a custom state instead of empty.
 pub fn heading(is_custom: bool, on_effect: &Callback<Effect>) -> Html {
-    let forms = [
+    let panel_options = [
         (label!("new-cluster-empty"), !is_custom, Overlay::NewCluster),
         (label!("panel-custom-initial-state"), is_custom, Overlay::STATE_EDITOR),
     ];
     html! {
         <>
             <h1 class="headline" tabindex="-1">{ label!("page-new-cluster") }</h1>
-            <div class="field">{ switch(label!("new-cluster-state"), forms, &on_effect.reform(Effect::Show)) }</div>
+            <div class="field">
+                { segmented_control(label!("new-cluster-state"), panel_options, &on_effect.reform(Effect::Show)) }
+            </div>
         </>
     }
 }
 
 /// The basic settings: the protocol, the number of nodes and the network.
-fn basic_settings(run: &Run, send: &Callback<Run>) -> Html {
+fn basic_settings(run: &Run, on_change: &Callback<Run>) -> Html {
     let family = run.protocol.family();
     let network = Network::ALL.into_iter().find(|network| network.links() == run.links);
     let on_family = {
         let (replicas, seed, extensions) = (run.replicas, run.seed, run.extensions.clone());
-        send.reform(move |family| {
+        on_change.reform(move |family| {
             let mut run = Run::from(cluster(family, replicas, network.unwrap_or_default(), seed));
             run.extensions = extensions.clone();
             run
         })
     };
-    let on_nodes = {
+    let on_node_count = {
         let run = run.clone();
-        send.reform(move |replicas| run.clone().resized(replicas))
+        on_change.reform(move |replicas| run.clone().resized(replicas))
     };
     let on_network = {
         let run = run.clone();
-        send.reform(move |network: Network| {
+        on_change.reform(move |network: Network| {
             let mut run = run.clone();
             run.links = network.links();
             run
         })
     };
     let on_typed_node_count = {
-        let on_nodes = on_nodes.clone();
+        let on_node_count = on_node_count.clone();
         Callback::from(move |event: InputEvent| {
-            if let Ok(nodes @ 1..=REPLICAS_MAX) = input_value(&event).parse::<u8>() {
-                on_nodes.emit(nodes);
+            if let Ok(node_count @ 1..=REPLICAS_MAX) = input_value(&event).parse::<u8>() {
+                on_node_count.emit(node_count);
             }
         })
     };
-    let families = Family::ALL.map(|family| (family, language().words(family).protocol.to_owned()));
-    let counts = NODE_COUNTS.map(|count| (count, count.to_string()));
-    let networks = [
+    let protocol_options = Family::ALL.map(|family| (family, language().words(family).protocol.to_owned()));
+    let node_count_options = NODE_COUNTS.map(|count| (count, count.to_string()));
+    let network_options = [
         (Network::Good, label!("panel-good")),
         (Network::Slow, label!("panel-slow")),
         (Network::Lossy, label!("panel-lossy")),
     ];
     html! {
         <>
-            { option_group(label!("panel-protocol"), &families, Some(family), &on_family) }
-            { option_group(label!("setting-nodes"), &counts, Some(run.replicas), &on_nodes) }
+            { option_group(label!("panel-protocol"), &protocol_options, Some(family), &on_family) }
+            { option_group(label!("setting-nodes"), &node_count_options, Some(run.replicas), &on_node_count) }
             <label class="number">
                 <span>{ label!("setting-node-range") }</span>
                 <input
@@ -108,15 +114,15 @@ fn basic_settings(run: &Run, send: &Callback<Run>) -> Html {
                     oninput={on_typed_node_count}
                 />
             </label>
-            { option_group(label!("panel-network"), &networks, network, &on_network) }
+            { option_group(label!("panel-network"), &network_options, network, &on_network) }
         </>
     }
 }
 
 pub fn panel(form: &NewCluster, on_effect: &Callback<Effect>, send: &Callback<NewClusterMsg>) -> Html {
-    let Some(chosen) = &form.chosen else { return Html::default() };
+    let Some(chosen_run) = &form.chosen_run else { return Html::default() };
     let on_settings = send.reform(|draft| NewClusterMsg::Settings(Box::new(draft)));
-    let base = chosen.clone();
+    let base_run = chosen_run.clone();
     let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();
         NewClusterMsg::Start
@@ -125,7 +131,7 @@ pub fn panel(form: &NewCluster, on_effect: &Callback<Effect>, send: &Callback<Ne
         <section aria-label={label!("page-new-cluster")}>
             { close_panel_button(on_effect) }
             { heading(false, on_effect) }
-            if let Some(draft) = &form.settings {
+            if let Some(draft) = &form.settings_draft {
                 <form aria-label={label!("page-all-settings")} {onsubmit}>
                     { settings_fields(draft, true, &on_settings) }
                     <p class="do">
@@ -133,12 +139,12 @@ pub fn panel(form: &NewCluster, on_effect: &Callback<Effect>, send: &Callback<Ne
                     </p>
                 </form>
             } else {
-                { basic_settings(chosen, &send.reform(|run| NewClusterMsg::Choose(Some(Box::new(run))))) }
+                { basic_settings(chosen_run, &send.reform(|run| NewClusterMsg::Choose(Some(Box::new(run))))) }
                 <p class="do">
                     <Button kind={ButtonKind::Primary} onclick={send.reform(|_| NewClusterMsg::Start)}>
                         { label!("panel-start") }
                     </Button>
-                    <Button onclick={on_settings.reform(move |_| Draft::of_run(&base))}>
+                    <Button onclick={on_settings.reform(move |_| Draft::of_run(&base_run))}>
                         { label!("page-all-settings") }
                     </Button>
                 </p>

@@ -7,7 +7,7 @@ use crate::app::panels::new_cluster::model::settings::{Draft, Field, Kind, field
 use yew::prelude::*;
 
 /// One input for each setting, with its validation error.
-pub fn settings_fields(draft: &Draft, with_nodes: bool, on_change: &Callback<Draft>) -> Html {
+pub fn settings_fields(draft: &Draft, shows_node_counts: bool, on_change: &Callback<Draft>) -> Html {
     let field_row = |(index, field): (usize, &'static Field)| {
         let (label, unit_or_hint) = language().setting(field.path);
         // The draft keeps every value as text: "true" or "false" for a checkbox, and the index of a selected option.
@@ -15,9 +15,9 @@ pub fn settings_fields(draft: &Draft, with_nodes: bool, on_change: &Callback<Dra
         let on_text = {
             let draft = draft.clone();
             on_change.reform(move |text: String| {
-                let mut edited = draft.clone();
-                edited.texts[index] = text;
-                edited
+                let mut edited_draft = draft.clone();
+                edited_draft.texts[index] = text;
+                edited_draft
             })
         };
         let error = draft.error.as_ref().filter(|error| error.path == field.path);
@@ -34,9 +34,13 @@ pub fn settings_fields(draft: &Draft, with_nodes: bool, on_change: &Callback<Dra
                 />
             },
             Kind::Tick(..) => {
-                let is_on = text == "true";
+                let is_checked = text == "true";
                 html! {
-                    <input type="checkbox" checked={is_on} onchange={on_text.reform(move |_| (!is_on).to_string())} />
+                    <input
+                        type="checkbox"
+                        checked={is_checked}
+                        onchange={on_text.reform(move |_| (!is_checked).to_string())}
+                    />
                 }
             }
             Kind::Choice(..) => {
@@ -71,8 +75,9 @@ pub fn settings_fields(draft: &Draft, with_nodes: bool, on_change: &Callback<Dra
     };
     let has_no_field = |path: &str| !fields(draft.family).any(|field| field.path == path);
     let general_error = draft.error.as_ref().filter(|error| has_no_field(&error.path));
-    let is_shown =
-        |path: &str| with_nodes || !["replicas", "observers", "newcomers"].iter().any(|name| path.ends_with(name));
+    let is_shown = |path: &str| {
+        shows_node_counts || !["replicas", "observers", "newcomers"].iter().any(|suffix| path.ends_with(suffix))
+    };
     html! {
         <>
             { for fields(draft.family).enumerate().filter(|(_, field)| is_shown(field.path)).map(field_row) }

@@ -5,7 +5,7 @@ use super::percent::percentages;
 use super::reasons::Reasons;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::QuestionAnswer;
-use crate::outcome::{Defeat, Obstacle, Outcome, Outcomes, Possibility, Shares, wait_us};
+use crate::outcome::{Defeat, Obstacle, Outcome, Outcomes, Possibility, Shares, election_wait_limit_us};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::{Demonstration, Session};
 use crate::text::Sentence;
@@ -52,15 +52,18 @@ fn outcome_cards(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>, 
             ..Card::default()
         }
     };
-    let no_election = shares.filter(|shares| shares.no_election > 0).map(|shares| Card {
+    let no_election_card = shares.filter(|shares| shares.no_election > 0).map(|shares| Card {
         title: label!("outcome-no-election"),
-        reason: label!("outcome-no-candidate", duration = wording::phrases(session).duration(wait_us(session))),
+        reason: label!(
+            "outcome-no-candidate",
+            duration = wording::phrases(session).duration(election_wait_limit_us(session))
+        ),
         share: Some((shares.no_election, shares.runs)),
         ..Card::default()
     });
-    let mut cards: Vec<Card> = outcomes.possible.iter().map(card).chain(no_election).collect();
-    let counts: Vec<u32> = cards.iter().filter_map(|card| Some(card.share?.0)).collect();
-    cards.iter_mut().zip(percentages(&counts)).for_each(|(card, percent)| card.percent = percent);
+    let mut cards: Vec<Card> = outcomes.possible.iter().map(card).chain(no_election_card).collect();
+    let run_counts: Vec<u32> = cards.iter().filter_map(|card| Some(card.share?.0)).collect();
+    cards.iter_mut().zip(percentages(&run_counts)).for_each(|(card, percent)| card.percent = percent);
     // Unlikely outcomes come last: those that no random run reached, and wins by nodes that have yet to time out.
     let is_in_earlier_term =
         |id| session.sim().status(id).is_some_and(|status| outcomes.term.is_some_and(|term| status.epoch < term));
@@ -77,11 +80,11 @@ fn excluded_node_cards(session: &Session, outcomes: &Outcomes, reasons: &Reasons
     let phrases = wording::phrases(session);
     let card = |&(id, obstacle): &(ReplicaId, Obstacle)| {
         // `outcomes.term` is the term of the election in progress, if there is one.
-        let same_obstacle = outcomes
+        let nodes_with_obstacle = outcomes
             .excluded
             .iter()
             .filter(|&&(node, other_obstacle)| node == id || outcomes.term.is_some() && other_obstacle == obstacle);
-        let nodes: ReplicaSet = same_obstacle.map(|&(node, _)| node).collect();
+        let nodes: ReplicaSet = nodes_with_obstacle.map(|&(node, _)| node).collect();
         // Only the first node of a group produces its card.
         nodes.iter().next().filter(|&first| first == id)?;
         let title = match obstacle {
@@ -101,14 +104,15 @@ fn excluded_node_cards(session: &Session, outcomes: &Outcomes, reasons: &Reasons
 pub fn cards(session: &Session, outcomes: &Outcomes, shares: Option<&Shares>) -> Cards {
     let outcomes = &outcomes.with_samples(shares.unwrap_or(&Shares::default()));
     let (phrases, reasons) = (wording::phrases(session), Reasons::new(session, outcomes));
-    let completeness = if outcomes.is_exhaustive { tr!("outcome-exhaustive") } else { tr!("outcome-not-exhaustive") };
-    let sample_size = shares.map(|shares| tr!("outcome-shares", runs = shares.runs)).unwrap_or_default();
+    let completeness_note =
+        if outcomes.is_exhaustive { tr!("outcome-exhaustive") } else { tr!("outcome-not-exhaustive") };
+    let sample_size_note = shares.map(|shares| tr!("outcome-shares", runs = shares.runs)).unwrap_or_default();
     let title =
         outcomes.term.map_or_else(|| tr!("outcome-next"), |term| tr!("outcome-term", term = phrases.term(term)));
     Cards {
         title: capitalised_text(session, title),
         cards: [outcome_cards(session, outcomes, &reasons, shares), excluded_node_cards(session, outcomes, &reasons)]
             .concat(),
-        note: capitalised_text(session, phrases.join([tr!("outcome-assumption"), completeness, sample_size])),
+        note: capitalised_text(session, phrases.join([tr!("outcome-assumption"), completeness_note, sample_size_note])),
     }
 }

@@ -12,7 +12,7 @@ use crate::app::common::view::answers::Candidacy;
 use crate::app::common::view::commit_chance::{Chance, Chances};
 use crate::app::common::view::wording::{self, language};
 use crate::explain::durability::{
-    Segment, committed_end, has_guarantees, is_protected, is_provable, restarted, segments,
+    Segment, committed_end, has_guarantees, is_protected, is_provable, uncommitted_segments, with_all_restarted,
 };
 use crate::explain::{
     QuestionAnswer, committed_entry, entry_on, holders, is_superseded, is_timer_cancelled, prospect, stored_log,
@@ -58,8 +58,8 @@ pub struct EntryOutlook {
 
 /// One row for each node, which says whether it would win an election that it started now.
 #[must_use]
-pub fn elections(session: &Session) -> Vec<Forecast> {
-    let forecast = |Candidacy { id, can_win, says }| {
+pub fn election_forecasts(session: &Session) -> Vec<Forecast> {
+    let forecast = |Candidacy { id, can_win, says: explanation }| {
         let obstacle = prospect(session.sim(), session.playhead_us(), id).because;
         // `QuestionAnswer::Nothing` means that nothing keeps the node from winning.
         let can_start_election = (session.sim().campaign(id).is_some() || obstacle == QuestionAnswer::Nothing)
@@ -85,7 +85,7 @@ pub fn elections(session: &Session) -> Vec<Forecast> {
         }
         Forecast {
             subject: format!("{} {}", if can_win { '✓' } else { '✗' }, wording::node(session, id)),
-            reason: wording::plain(session, &says),
+            reason: wording::plain(session, &explanation),
             demonstration: can_start_election.then_some(Demonstration::Election(id)),
         }
     };
@@ -96,13 +96,13 @@ pub fn elections(session: &Session) -> Vec<Forecast> {
 /// of the run, to see whether one overwrites it.
 #[must_use]
 pub fn outlooks(session: &Session) -> Vec<EntryOutlook> {
-    let (sim, uncommitted_segments) = (session.sim(), segments(session.sim()));
+    let (sim, uncommitted_segments) = (session.sim(), uncommitted_segments(session.sim()));
     // A crashed node can come back and win, so safety is judged with every node running. It cannot be judged at all if,
     // for example, a rule is disabled or the voters are changing.
-    let with_all_restarted = is_provable(sim).then(|| restarted(sim));
+    let restarted_sim = is_provable(sim).then(|| with_all_restarted(sim));
     let is_safe = |segment: &&Segment| {
-        !is_superseded(sim, segment.last, segment.entry)
-            && with_all_restarted.as_ref().is_some_and(|sim| is_protected(sim, segment))
+        !is_superseded(sim, segment.last_offset, segment.entry)
+            && restarted_sim.as_ref().is_some_and(|sim| is_protected(sim, segment))
     };
     let last_safe_segment = uncommitted_segments.iter().rev().find(is_safe);
     // The nodes to try as leader: the current one first, and then the most up-to-date logs. Each cell caches the run in
@@ -110,97 +110,102 @@ pub fn outlooks(session: &Session) -> Vec<EntryOutlook> {
     let mut rivals: Vec<_> = sim.ids().map(|id| (id, OnceCell::new())).collect();
     let is_leader = |id| sim.leader().is_some_and(|(leader, _)| leader == id);
     rivals.sort_by_key(|&(id, _)| std::cmp::Reverse((is_leader(id), stored_log(sim, id).map(Log::last))));
-    let outlook = |&Segment { last: offset, first, entry, holders }: &Segment| {
-        if is_superseded(sim, offset, entry) {
+    let outlook_of = |&Segment { last_offset, first_offset, entry, holders }: &Segment| {
+        if is_superseded(sim, last_offset, entry) {
             return Outlook::Superseded;
         }
         // An entry that precedes a safe one in the same log is safe too.
-        if last_safe_segment
-            .is_some_and(|segment| offset <= segment.last && !segment.holders.intersection(holders).is_empty())
-        {
+        if last_safe_segment.is_some_and(|segment| {
+            last_offset <= segment.last_offset && !segment.holders.intersection(holders).is_empty()
+        }) {
             return Outlook::Safe;
         }
-        let entry = holders.iter().find_map(|id| stored_log(sim, id)?.get(first)).unwrap_or(entry);
-        let rival = rivals.iter().filter(|(id, _)| !holders.contains(*id)).find(|(id, takeover)| {
-            takeover
+        let entry = holders.iter().find_map(|id| stored_log(sim, id)?.get(first_offset)).unwrap_or(entry);
+        let rival = rivals.iter().filter(|(id, _)| !holders.contains(*id)).find(|(id, cached_takeover)| {
+            cached_takeover
                 .get_or_init(|| session.takeover(*id, |_| false))
                 .as_ref()
-                .is_some_and(|session| Session::is_overwritten(session.sim(), first, entry))
+                .is_some_and(|session| Session::is_overwritten(session.sim(), first_offset, entry))
         });
-        rival.map_or(Outlook::Undetermined, |&(by, _)| {
-            Outlook::Overwritable(Demonstration::Overwrite { by, offset: first, entry })
+        rival.map_or(Outlook::Undetermined, |&(rival_id, _)| {
+            Outlook::Overwritable(Demonstration::Overwrite { by: rival_id, offset: first_offset, entry })
         })
     };
     uncommitted_segments
         .iter()
         .map(|segment| EntryOutlook {
-            offsets: segment.first..=segment.last,
+            offsets: segment.first_offset..=segment.last_offset,
             term: segment.entry.epoch,
             holders: segment.holders,
-            outlook: outlook(segment),
+            outlook: outlook_of(segment),
         })
         .collect()
 }
 
 /// The rows of *Safe entries*: one for all committed entries, and one for each uncommitted segment.
 #[must_use]
-pub fn entries(session: &Session) -> Vec<Forecast> {
+pub fn entry_forecasts(session: &Session) -> Vec<Forecast> {
     let (sim, terminology) = (session.sim(), wording::words(session));
     let phrases = wording::phrases(session);
-    let number = |&offset: &u64| terminology.number(offset);
-    let range_name = |offsets: &RangeInclusive<u64>| match [offsets.start(), offsets.end()].map(number) {
+    let display_index = |&offset: &u64| terminology.number(offset);
+    let range_name = |offsets: &RangeInclusive<u64>| match [offsets.start(), offsets.end()].map(display_index) {
         [first, last] if first == last => capital(&format!("{} {first}", terminology.entry)),
         [first, last] => capital(&format!("{} {first}–{last}", terminology.entries)),
     };
-    let row = |subject, reason: Sentence, demonstration| Forecast {
+    let new_forecast = |subject, reason: Sentence, demonstration| Forecast {
         subject,
         reason: wording::plain(session, &reason),
         demonstration,
     };
-    let chances = Chances::new(session);
-    let uncommitted_row = |outlook: &EntryOutlook| {
-        let last = *outlook.offsets.end();
-        let chance =
-            outlook.holders.iter().find_map(|id| entry_on(sim, id, last)).and_then(|entry| chances.of(last, entry));
-        let count = outlook.offsets.end() - outlook.offsets.start() + 1;
-        let (verdict, reason, demonstration) = match outlook.outlook {
-            Outlook::Safe => (label!("outlook-safe"), tr!("outlook-safe-reason", count = count), None),
+    let commit_chances = Chances::new(session);
+    let uncommitted_forecast = |entry_outlook: &EntryOutlook| {
+        let last = *entry_outlook.offsets.end();
+        let commit_chance = entry_outlook
+            .holders
+            .iter()
+            .find_map(|id| entry_on(sim, id, last))
+            .and_then(|entry| commit_chances.of(last, entry));
+        let entry_count = entry_outlook.offsets.end() - entry_outlook.offsets.start() + 1;
+        let (verdict, reason, demonstration) = match entry_outlook.outlook {
+            Outlook::Safe => (label!("outlook-safe"), tr!("outlook-safe-reason", count = entry_count), None),
             Outlook::Superseded if !has_guarantees(sim) => {
                 (label!("outlook-conflicting"), tr!("outlook-conflicting-reason"), None)
             }
             Outlook::Superseded => (label!("outlook-superseded"), tr!("outlook-superseded-reason"), None),
-            Outlook::Overwritable(overwrite @ Demonstration::Overwrite { by, .. }) => {
-                let node = language().who(by);
-                let reason = if sim.leader().is_some_and(|(leader, _)| leader == by) {
-                    tr!("outlook-leader-lacks", node = node, count = count)
+            Outlook::Overwritable(overwrite @ Demonstration::Overwrite { by: rival_id, .. }) => {
+                let rival_name = language().who(rival_id);
+                let reason = if sim.leader().is_some_and(|(leader, _)| leader == rival_id) {
+                    tr!("outlook-leader-lacks", node = rival_name, count = entry_count)
                 } else {
-                    tr!("outlook-rival", node = node, count = count)
+                    tr!("outlook-rival", node = rival_name, count = entry_count)
                 };
                 (label!("outlook-overwritable"), reason.capital(), Some(overwrite))
             }
             _ => (label!("outlook-undetermined"), tr!("outlook-undetermined-reason"), None),
         };
         // If the entries can never be committed, that replaces the verdict.
-        let (verdict, reason) = match chance {
-            Some(never @ Chance::Never(_)) => (label!("outlook-superseded"), never.describe(phrases, count)),
-            Some(chance) if outlook.outlook != Outlook::Safe => {
-                (verdict, phrases.join([reason, chance.describe(phrases, count)]))
+        let (verdict, reason) = match commit_chance {
+            Some(no_chance @ Chance::Never(_)) => {
+                (label!("outlook-superseded"), no_chance.describe(phrases, entry_count))
+            }
+            Some(commit_chance) if entry_outlook.outlook != Outlook::Safe => {
+                (verdict, phrases.join([reason, commit_chance.describe(phrases, entry_count)]))
             }
             _ => (verdict, reason),
         };
         let subject = label!(
             "outlook-subject",
-            entries = range_name(&outlook.offsets),
-            term = phrases.term(outlook.term),
+            entries = range_name(&entry_outlook.offsets),
+            term = phrases.term(entry_outlook.term),
             verdict = verdict
         );
-        row(
+        new_forecast(
             subject,
-            phrases.join([tr!("outlook-holders", nodes = phrases.nodes(outlook.holders)), reason]),
+            phrases.join([tr!("outlook-holders", nodes = phrases.nodes(entry_outlook.holders)), reason]),
             demonstration,
         )
     };
-    let committed_row = committed_end(sim).checked_sub(1).map(|last| {
+    let committed_forecast = committed_end(sim).checked_sub(1).map(|last| {
         let reason = if committed_entry(sim, last).is_some_and(|entry| holders(sim, last, entry).is_empty()) {
             tr!("outlook-lost", entry = phrases.entry(last))
         } else if has_guarantees(sim) {
@@ -208,14 +213,14 @@ pub fn entries(session: &Session) -> Vec<Forecast> {
         } else {
             tr!("outlook-no-guarantee")
         };
-        row(label!("outlook-committed", entries = range_name(&(0..=last))), reason, None)
+        new_forecast(label!("outlook-committed", entries = range_name(&(0..=last))), reason, None)
     });
     let entry_outlooks = outlooks(session);
-    let truncation_row = (entry_outlooks.len() > SEGMENTS_MAX)
-        .then(|| row("…".to_owned(), tr!("outlook-more", limit = SEGMENTS_MAX), None));
-    committed_row
+    let overflow_forecast = (entry_outlooks.len() > SEGMENTS_MAX)
+        .then(|| new_forecast("…".to_owned(), tr!("outlook-more", limit = SEGMENTS_MAX), None));
+    committed_forecast
         .into_iter()
-        .chain(entry_outlooks.iter().take(SEGMENTS_MAX).map(uncommitted_row))
-        .chain(truncation_row)
+        .chain(entry_outlooks.iter().take(SEGMENTS_MAX).map(uncommitted_forecast))
+        .chain(overflow_forecast)
         .collect()
 }

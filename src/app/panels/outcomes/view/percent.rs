@@ -7,18 +7,18 @@ use std::cmp::Reverse;
 pub(super) fn percentages(counts: &[u32]) -> Vec<String> {
     let total = counts.iter().sum::<u32>().max(1);
     let mut percents: Vec<u32> = counts.iter().map(|count| count * 100 / total).collect();
-    let mut by_remainder: Vec<usize> = (0..counts.len()).filter(|&index| counts[index] > 0).collect();
-    by_remainder.sort_by_key(|&index| Reverse(counts[index] * 100 % total));
+    let mut indexes_by_remainder: Vec<usize> = (0..counts.len()).filter(|&index| counts[index] > 0).collect();
+    indexes_by_remainder.sort_by_key(|&index| Reverse(counts[index] * 100 % total));
     let missing_points = 100_u32.saturating_sub(percents.iter().sum());
-    for index in by_remainder.into_iter().take(missing_points as usize) {
+    for index in indexes_by_remainder.into_iter().take(missing_points as usize) {
         percents[index] += 1;
     }
-    let text = |(percent, &count)| match percent {
+    let format_percent = |(percent, &count)| match percent {
         0 if count > 0 => "<1%".to_owned(),
         100 if count < total => ">99%".to_owned(),
         percent => format!("{percent}%"),
     };
-    percents.into_iter().zip(counts).map(text).collect()
+    percents.into_iter().zip(counts).map(format_percent).collect()
 }
 
 #[test]

@@ -2,10 +2,10 @@
 //! winner. Frequencies come from random continuations of the run; a [`Share`] counts those with one outcome.
 
 use super::percent::percentages;
-use super::{Forecast, elections};
+use super::{Forecast, election_forecasts};
 use crate::app::common::view::wording::{self, language};
 use crate::explain::{QuestionAnswer, prospect};
-use crate::outcome::{Defeat, Example, Obstacle, Outcome, Outcomes, Possibility, Share, wait_us};
+use crate::outcome::{Defeat, Example, Obstacle, Outcome, Outcomes, Possibility, Share, election_wait_limit_us};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::{Demonstration, Session};
 use crate::text::{Phrases, Sentence};
@@ -19,10 +19,10 @@ fn obstacle_sentence(phrases: Phrases<'_>, obstacle: Obstacle) -> Sentence {
         Obstacle::NotAVoter => tr!("outcome-not-a-voter"),
         Obstacle::Voted { candidate } => tr!("outcome-voted", node = language().who(candidate)),
         Obstacle::PastTerm => tr!("outcome-past-term", term_word = phrases.terminology.epoch),
-        Obstacle::TooFewVotes { unavailable, left, need } => {
-            tr!("outcome-too-few", nodes = phrases.nodes(unavailable), left = left, need = need)
+        Obstacle::TooFewVotes { unavailable: unavailable_voters, left: votes_left, need: votes_needed } => {
+            tr!("outcome-too-few", nodes = phrases.nodes(unavailable_voters), left = votes_left, need = votes_needed)
         }
-        Obstacle::LogBehind { ahead } => phrases.about_nodes("outcome-log-behind", ahead),
+        Obstacle::LogBehind { ahead: voters_ahead } => phrases.about_nodes("outcome-log-behind", voters_ahead),
         Obstacle::Now(_) | Obstacle::NotFound => tr!("outcome-not-found"),
     }
 }
@@ -51,30 +51,33 @@ pub(super) struct Reasons<'a> {
     session: &'a Session,
     phrases: Phrases<'a>,
     /// For each node, whether it would win an election that it started now. Empty while an election is in progress.
-    prospects: Vec<Forecast>,
+    forecasts: Vec<Forecast>,
 }
 
 impl<'a> Reasons<'a> {
     pub fn new(session: &'a Session, outcomes: &Outcomes) -> Self {
-        let prospects = if outcomes.term.is_none() { elections(session) } else { Vec::new() };
-        Self { session, phrases: wording::phrases(session), prospects }
+        let forecasts = if outcomes.term.is_none() { election_forecasts(session) } else { Vec::new() };
+        Self { session, phrases: wording::phrases(session), forecasts }
     }
 
     /// Says who is elected after a term without a winner, as in "Next leader: node 2 (60%), node 3 (40%)."
     fn next_leader_sentence(&self, share: &Share) -> Sentence {
-        let (leaders, duration) = (next_leaders(share), self.phrases.duration(wait_us(self.session)));
+        let (leaders, wait_limit_text) =
+            (next_leaders(share), self.phrases.duration(election_wait_limit_us(self.session)));
         if leaders.is_empty() {
-            return tr!("outcome-no-next-leader", duration = duration);
+            return tr!("outcome-no-next-leader", duration = wait_limit_text);
         }
-        let mut items: Vec<_> = leaders.into_iter().map(|(id, count)| (language().who(id), count)).collect();
+        let mut names_and_counts: Vec<_> = leaders.into_iter().map(|(id, count)| (language().who(id), count)).collect();
         let leaderless_count = share.count - share.next.iter().sum::<u32>();
-        items.extend((leaderless_count > 0).then(|| (tr!("outcome-next-none", duration = duration), leaderless_count)));
-        let percents = percentages(&items.iter().map(|&(_, count)| count).collect::<Vec<_>>());
-        let items = items
+        names_and_counts.extend(
+            (leaderless_count > 0).then(|| (tr!("outcome-next-none", duration = wait_limit_text), leaderless_count)),
+        );
+        let percents = percentages(&names_and_counts.iter().map(|&(_, count)| count).collect::<Vec<_>>());
+        let items = names_and_counts
             .into_iter()
             .zip(percents)
-            .map(|((node, _), text)| tr!("outcome-next-share", node = node, share = text));
-        let list = items.reduce(|list, next| tr!("answer-list", list = list, next = next));
+            .map(|((node_name, _), percent_text)| tr!("outcome-next-share", node = node_name, share = percent_text));
+        let list = items.reduce(|list, next_item| tr!("answer-list", list = list, next = next_item));
         tr!("outcome-next-leader", list = list.unwrap_or_default())
     }
 
@@ -82,15 +85,15 @@ impl<'a> Reasons<'a> {
     pub fn of_outcome(&self, Possibility { outcome, nodes, example }: Possibility, share: Option<&Share>) -> String {
         let phrases = self.phrases;
         let text = match (outcome, example) {
-            (Outcome::NoWinner(reason), _) => phrases.join([
-                no_winner_sentence(phrases, reason, share.is_none_or(|share| share.has_same_nodes).then_some(nodes)),
+            (Outcome::NoWinner(defeat), _) => phrases.join([
+                no_winner_sentence(phrases, defeat, share.is_none_or(|share| share.has_same_nodes).then_some(nodes)),
                 share.map(|share| self.next_leader_sentence(share)).unwrap_or_default(),
             ]),
             // The node wins simply by timing out first, which is the case that `forecasts` explains.
-            (_, Example::Campaign(id)) => return self.prospects[id.index()].reason.clone(),
+            (_, Example::Campaign(id)) => return self.forecasts[id.index()].reason.clone(),
             (_, Example::Sample(_)) => tr!("outcome-sampled"),
             // An election is in progress.
-            _ if self.prospects.is_empty() => phrases.about_nodes("outcome-votes", nodes),
+            _ if self.forecasts.is_empty() => phrases.about_nodes("outcome-votes", nodes),
             (Outcome::Winner(id), _) => phrases.about_nodes(self.precondition_id(id), nodes),
         };
         wording::plain(self.session, &text)
@@ -109,8 +112,8 @@ impl<'a> Reasons<'a> {
     /// Says why a node cannot win. If no election is in progress, the reason may come with a demonstration, in which
     /// the node starts an election and loses it.
     pub fn of_excluded_node(&self, id: ReplicaId, obstacle: Obstacle) -> (String, Option<Demonstration>) {
-        match self.prospects.get(id.index()) {
-            Some(row) if obstacle != Obstacle::NotFound => (row.reason.clone(), row.demonstration),
+        match self.forecasts.get(id.index()) {
+            Some(forecast) if obstacle != Obstacle::NotFound => (forecast.reason.clone(), forecast.demonstration),
             _ => (wording::plain(self.session, &obstacle_sentence(self.phrases, obstacle)), None),
         }
     }

@@ -10,18 +10,18 @@ use serde_json::{Value, json};
 /// Lists each possible outcome with a link to a run that produces it, and each node that cannot win with the reason. It
 /// also plays `run_count` random continuations, which may be 0, and counts how many end in each way.
 #[must_use]
-pub fn outcomes(session: &Session, runs: u32) -> Value {
-    let shares = shares(session, runs);
+pub fn outcomes(session: &Session, run_count: u32) -> Value {
+    let shares = shares(session, run_count);
     let forecast = outcome::outcomes(session).with_samples(&shares);
     let reasons = Reasons::new(session, &forecast);
-    let possible = forecast.possible.iter().map(|&possibility @ Possibility { outcome, nodes, example }| {
+    let outcomes_json = forecast.possible.iter().map(|&possibility @ Possibility { outcome, nodes, example }| {
         let (code, node, nodes, reason) = match outcome {
             Outcome::Winner(id) => ("wins", Some(id), nodes, None),
             Outcome::NoWinner(Defeat::SplitVote) => ("split_vote", None, nodes, None),
             Outcome::NoWinner(reason) => ("no_winner", None, ReplicaSet::default(), Some(reason)),
         };
         let share = shares.of(outcome);
-        let next =
+        let next_leaders_json =
             share.into_iter().flat_map(next_leaders).map(|(node, count)| json!({ "node": node, "count": count }));
         json!({
             "code": code,
@@ -30,12 +30,12 @@ pub fn outcomes(session: &Session, runs: u32) -> Value {
             "reason": reason,
             "text": reasons.of_outcome(possibility, share),
             "count": share.map_or(0, |share| share.count),
-            "next_leaders": next.collect::<Value>(),
+            "next_leaders": next_leaders_json.collect::<Value>(),
             "fragment": example.play(session).map(|session| session.run().to_link()),
         })
     });
     // An excluded node always has a count of 0: had it won a random run, it would be among the outcomes.
-    let excluded = forecast.excluded.iter().map(|&(id, obstacle)| {
+    let excluded_json = forecast.excluded.iter().map(|&(id, obstacle)| {
         // If no election is in progress, the obstacle only wraps the reason why the node could not win one now.
         let (code, args) = if let Obstacle::Now(answer) = obstacle {
             codes::code_and_args(&answer)
@@ -47,8 +47,8 @@ pub fn outcomes(session: &Session, runs: u32) -> Value {
     });
     json!({
         "term": forecast.term,
-        "outcomes": possible.collect::<Value>(),
-        "excluded": excluded.collect::<Value>(),
+        "outcomes": outcomes_json.collect::<Value>(),
+        "excluded": excluded_json.collect::<Value>(),
         "is_exhaustive": forecast.is_exhaustive,
         "runs": shares.runs,
         "no_election": shares.no_election,

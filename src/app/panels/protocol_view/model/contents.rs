@@ -12,7 +12,7 @@ use crate::app::panels::executor::view::queues::ExecutorSnapshot;
 use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::outcomes::model::OutcomeSampling;
 use crate::app::panels::outcomes::view::cards::{Cards, cards};
-use crate::app::panels::outcomes::view::{Forecast, entries};
+use crate::app::panels::outcomes::view::{Forecast, entry_forecasts};
 use crate::app::panels::rules::view::states::{StateDiagram, state_diagram};
 use crate::app::panels::rules::view::{Rules, applied_rules};
 use crate::app::panels::sequence::view::activity::Activity;
@@ -38,8 +38,8 @@ const NEXT_ROWS_PLAYING: usize = 14;
 /// The space of the node table, and the width of the sequence diagram in rem.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct Widths {
-    pub table: LogSpace,
-    pub diagram: f64,
+    pub table_space: LogSpace,
+    pub diagram_rem: f64,
 }
 
 /// The content of each panel that is visible.
@@ -48,12 +48,12 @@ pub struct Contents {
     pub inspection: Option<Rc<Inspection>>,
     pub table: Option<Rc<NodeTable>>,
     /// The next events, and how many more there are.
-    pub next: Option<Rc<(Vec<NextEvent>, usize)>>,
+    pub next_events: Option<Rc<(Vec<NextEvent>, usize)>>,
     /// What each of the first few of those events would do. Empty while the run plays, or if that would reveal an
     /// answer.
     pub previews: Rc<[String]>,
     pub rules: Option<Rc<Rules>>,
-    pub states: Option<Rc<StateDiagram>>,
+    pub state_diagram: Option<Rc<StateDiagram>>,
     pub sequence: Option<Rc<Sequence>>,
     /// The busy time and the waiting timers in that diagram.
     pub activity: Rc<Activity>,
@@ -96,18 +96,18 @@ fn executor_picture(
     } else {
         Subject::Executors
     };
-    let nodes = match run.protocol_view.selected() {
+    let focused_nodes = match run.protocol_view.selected() {
         Some(Selected::Node(id)) if references.nodes.is_empty() => ReplicaSet::only(id),
         _ => references.nodes,
     };
-    let focus = Focus { nodes, task: references.task };
+    let focus = Focus { nodes: focused_nodes, task: references.task };
     Picture { warning: warning.clone(), ..Picture::new(session, snapshots, subject, focus) }
 }
 
 impl Contents {
     pub fn of(
         run: RunContext<'_>,
-        modes: &ModeComparison,
+        mode_comparison: &ModeComparison,
         sampling: &OutcomeSampling,
         is_visible: &dyn Fn(Pane) -> bool,
         widths: Widths,
@@ -121,41 +121,48 @@ impl Contents {
         let last_event = needs_last_event.then(|| Transition::last(session)).flatten();
         // The rules of the last event would say whether it has committed an entry.
         let last_event = last_event.filter(|_| run.withheld() != Withheld::Commits);
-        let before = last_event.as_ref().map(|last_event| &last_event.before);
+        let sim_before = last_event.as_ref().map(|last_event| &last_event.before);
         // The diagram normally includes later events that were already played. Those would reveal the answer to an open
         // question, or what a lesson has yet to narrate.
         let has_open_question = run.has_open_question();
-        let diagram = || {
-            let without_future =
+        let build_sequence = || {
+            let session_until_now =
                 (has_open_question || run.lesson_player.unfinished_passage().is_some()).then(|| session.detached());
-            let event_count = run.protocol_view.event_count(widths.diagram);
-            sequence(without_future.as_ref().unwrap_or(session), event_count, run.view_state.hidden)
+            let event_count = run.protocol_view.event_count(widths.diagram_rem);
+            sequence(session_until_now.as_ref().unwrap_or(session), event_count, run.view_state.hidden)
         };
-        let sequence = is_visible(Pane::Sequence).then(|| Rc::new(diagram()));
-        let next_rows = if is_playing { NEXT_ROWS_PLAYING } else { NEXT_ROWS_PAUSED };
-        let next = is_visible(Pane::Next).then(|| Rc::new(next_events(session, next_rows)));
+        let sequence = is_visible(Pane::Sequence).then(|| Rc::new(build_sequence()));
+        let next_event_limit = if is_playing { NEXT_ROWS_PLAYING } else { NEXT_ROWS_PAUSED };
+        let listed_events = is_visible(Pane::Next).then(|| Rc::new(next_events(session, next_event_limit)));
         let shows_forecast = |pane| run.protocol_view.pane == pane && is_visible(pane) && !has_open_question;
         // The inspector can list the last event's rules. It shares a column with a chapter's text, so beside such a
         // text it does so only if the *Rules* tab is selected.
         let has_chapter_text =
-            run.lesson_player.course().is_some() || run.scenario_chapter().is_some() || run.question().is_some();
+            run.lesson_player.course().is_some() || run.scenario_chapter_index().is_some() || run.question().is_some();
         let lists_rules =
             is_protocol_view && !is_playing && (!has_chapter_text || run.protocol_view.pane == Pane::Rules);
-        let executors = has_executors.then(|| Rc::new(modes.executors(session, before, is_visible(Pane::Modes))));
+        let executors =
+            has_executors.then(|| Rc::new(mode_comparison.executors(session, sim_before, is_visible(Pane::Modes))));
         Self {
             inspection: Inspection::of(run, last_event.as_ref().filter(|_| lists_rules)).map(Rc::new),
-            previews: next
+            previews: listed_events
                 .as_deref()
                 .filter(|_| !has_open_question && !is_playing)
                 .map(|(events, _)| previews(session, events))
                 .unwrap_or_default()
                 .into(),
-            next,
+            next_events: listed_events,
             table: is_visible(Pane::State).then(|| {
-                Rc::new(run_table(run, session, before.filter(|_| !is_playing), widths.table, shows_votes(run)))
+                Rc::new(run_table(
+                    run,
+                    session,
+                    sim_before.filter(|_| !is_playing),
+                    widths.table_space,
+                    shows_votes(run),
+                ))
             }),
             rules: has_rules.then(|| Rc::new(rules(session, last_event.as_ref(), run.withheld()))),
-            states: is_visible(Pane::States).then(|| Rc::new(state_diagram(session))),
+            state_diagram: is_visible(Pane::States).then(|| Rc::new(state_diagram(session))),
             activity: Rc::new(sequence.as_ref().map(|sequence| Activity::of(session, sequence)).unwrap_or_default()),
             sequence,
             executor_picture: executors
@@ -164,7 +171,7 @@ impl Contents {
             executors,
             outcomes: shows_forecast(Pane::Election)
                 .then(|| cards(session, &outcomes(session), sampling.shares(session))),
-            forecasts: (shows_forecast(Pane::Entries) && !is_playing).then(|| entries(session)),
+            forecasts: (shows_forecast(Pane::Entries) && !is_playing).then(|| entry_forecasts(session)),
         }
     }
 }
@@ -180,32 +187,32 @@ pub fn shows_votes(run: RunContext<'_>) -> bool {
 pub fn run_table(
     run: RunContext<'_>,
     session: &Session,
-    before: Option<&Sim>,
+    sim_before: Option<&Sim>,
     space: LogSpace,
     has_votes: bool,
 ) -> NodeTable {
     let (references, is_protocol_view) = (run.references().unwrap_or_default(), run.view_state.is_close);
-    let (message, entry) = match run.protocol_view.selected() {
+    let (selected_message, selected_offset) = match run.protocol_view.selected() {
         Some(Selected::Message(name)) => (Some(name), None),
         Some(Selected::Entry(offset) | Selected::EntryOn(_, offset)) => (None, Some(offset)),
         _ => (None, None),
     };
-    let offsets: Vec<u64> = entry.into_iter().chain(run.referenced_offsets()).collect();
+    let offsets: Vec<u64> = selected_offset.into_iter().chain(run.referenced_offsets()).collect();
     // The entries that a node's speech bubble or a lesson's narration mentions get a frame.
     let framed_entries = (run.callout.is_some() || run.lesson_player.passage().is_some()).then(|| run.framed_entries());
     let options = TableOptions {
         width_rem: space.width_rem,
         is_large: space.is_large,
-        before,
+        sim_before,
         has_all_variables: is_protocol_view,
         prefers_logs: run.walkthrough().is_some(),
         omits_empty_logs: run.is_sandbox() && !is_protocol_view,
         has_votes,
-        variables: &references.variables,
-        offsets: &offsets,
+        required_variables: &references.variables,
+        unfolded_offsets: &offsets,
         scrolled_offset: run.protocol_view.first_entry,
-        message,
-        framed: framed_entries.as_deref(),
+        selected_message,
+        framed_entries: framed_entries.as_deref(),
         withheld: run.withheld(),
     };
     node_table(session, &options)

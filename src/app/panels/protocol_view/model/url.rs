@@ -33,23 +33,26 @@ fn format_selection(session: &Session, selected: Selected) -> String {
 
 fn parse_selection(session: &Session, text: &str) -> Option<Selected> {
     let sim = session.sim();
-    let node = |text: &str| sim.ids().find(|id| id.to_string() == text);
+    let parse_node = |text: &str| sim.ids().find(|id| id.to_string() == text);
     // The first client is accepted even before the run has one.
-    let clients = || (0..).take(sim.clients().len().max(1));
-    let node_or_client = |text: &str| -> Option<ReplicaId> {
-        node(text).or_else(|| clients().map(client_id).find(|id| id.to_string() == text))
+    let client_indexes = || (0..).take(sim.clients().len().max(1));
+    let parse_node_or_client = |text: &str| -> Option<ReplicaId> {
+        parse_node(text).or_else(|| client_indexes().map(client_id).find(|id| id.to_string() == text))
     };
     // A URL numbers entries as the protocol does: from 1 in Raft, and from 0 in KRaft.
-    let offset = |text: &str| u64::from(text.parse::<u32>().ok()?).checked_sub(wording::words(session).first);
+    let parse_offset = |text: &str| u64::from(text.parse::<u32>().ok()?).checked_sub(wording::words(session).first);
     let selected = match *text.split('-').collect::<Vec<_>>() {
-        ["node", id] => Selected::Node(node(id)?),
-        [kind @ ("message" | "duplicate"), from, to, number] => {
-            Selected::Message((node_or_client(from)?, node_or_client(to)?, number.parse().ok()?, kind == "duplicate"))
-        }
-        ["entry", index] => Selected::Entry(offset(index)?),
-        ["entry", index, "on", id] => Selected::EntryOn(node(id)?, offset(index)?),
-        ["link", from, to] => Selected::Link(node_or_client(from)?, node_or_client(to)?),
-        ["client", number] => Selected::Client(clients().find(|client| (client + 1).to_string() == number)?),
+        ["node", id] => Selected::Node(parse_node(id)?),
+        [kind @ ("message" | "duplicate"), from, to, number] => Selected::Message((
+            parse_node_or_client(from)?,
+            parse_node_or_client(to)?,
+            number.parse().ok()?,
+            kind == "duplicate",
+        )),
+        ["entry", index] => Selected::Entry(parse_offset(index)?),
+        ["entry", index, "on", id] => Selected::EntryOn(parse_node(id)?, parse_offset(index)?),
+        ["link", from, to] => Selected::Link(parse_node_or_client(from)?, parse_node_or_client(to)?),
+        ["client", number] => Selected::Client(client_indexes().find(|client| (client + 1).to_string() == number)?),
         ["partition"] => Selected::PARTITION,
         _ => return None,
     };
@@ -59,7 +62,7 @@ fn parse_selection(session: &Session, text: &str) -> Option<Selected> {
 
 /// Lists, as `name=value`, the parameters that have no effect: their value is unknown, or they need another parameter
 /// that is missing. Unknown names are not listed, because they may belong to the hosting site.
-pub(crate) fn ignored_parameters(parameter: impl Fn(&str) -> Option<String>) -> Vec<String> {
+pub(crate) fn ignored_parameters(read_parameter: impl Fn(&str) -> Option<String>) -> Vec<String> {
     let has_effect = |name: &str, value: &str| match name {
         "view" => matches!(value, "simple" | "protocol"),
         "tab" => PANE_NAMES.iter().any(|&(_, tab)| tab == value),
@@ -68,15 +71,18 @@ pub(crate) fn ignored_parameters(parameter: impl Fn(&str) -> Option<String>) -> 
         "why" => parse_question(value).is_some(),
         "step" | "until" => value.parse::<u64>().is_ok(),
         "beat" => BeatParameter::parse(value).is_some(),
-        "seed" => parameter("practice").is_some(),
-        "answers" => value == "off" && parameter("lesson").is_some(),
+        "seed" => read_parameter("practice").is_some(),
+        "answers" => value == "off" && read_parameter("lesson").is_some(),
         // `chapter` and `variant`.
-        _ => parameter("lesson").is_some(),
+        _ => read_parameter("lesson").is_some(),
     };
     let names =
         ["view", "tab", "list", "spacing", "why", "step", "until", "beat", "seed", "answers", "chapter", "variant"];
-    let given = names.into_iter().filter_map(|name| Some((name, parameter(name)?)));
-    given.filter(|(name, value)| !has_effect(name, value)).map(|(name, value)| format!("{name}={value}")).collect()
+    let present_parameters = names.into_iter().filter_map(|name| Some((name, read_parameter(name)?)));
+    present_parameters
+        .filter(|(name, value)| !has_effect(name, value))
+        .map(|(name, value)| format!("{name}={value}"))
+        .collect()
 }
 
 /// The parameters of the view that differ from their defaults, without the selection.
@@ -119,14 +125,14 @@ pub fn restore_view(
     view_state: &mut ViewState,
     protocol_view: &mut ProtocolView,
     is_shared_run: bool,
-    parameter: impl Fn(&str) -> Option<String>,
+    read_parameter: impl Fn(&str) -> Option<String>,
 ) {
-    let has_value = |name: &str, value: &str| parameter(name).is_some_and(|given| given == value);
+    let has_value = |name: &str, value: &str| read_parameter(name).is_some_and(|actual_value| actual_value == value);
     view_state.is_close =
         has_value("view", "protocol") || view_state.is_close && !has_value("view", "simple") && !is_shared_run;
     view_state.tab = if has_value("list", "history") { Tab::Events } else { Tab::Next };
     protocol_view.pane =
         PANE_NAMES.iter().find(|(_, name)| has_value("tab", name)).map(|&(pane, _)| pane).unwrap_or_default();
     protocol_view.spacing = if has_value("spacing", "time") { Spacing::ByTime } else { Spacing::ByEvent };
-    protocol_view.requested_selection = parameter("select");
+    protocol_view.requested_selection = read_parameter("select");
 }

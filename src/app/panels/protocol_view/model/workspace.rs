@@ -23,7 +23,7 @@ pub enum Arrangement {
 impl Arrangement {
     pub fn shows(self, pane: Pane) -> bool {
         match self {
-            Self::Simple(only) => only == Some(pane),
+            Self::Simple(only_pane) => only_pane == Some(pane),
             // Who can win and which entries are safe depend on the logs, so the table stays beside those panes.
             Self::Tabs(tab) => tab == pane || pane == Pane::State && matches!(tab, Pane::Election | Pane::Entries),
             Self::Workspace(tab) => tab == pane || pane == Pane::State,
@@ -32,7 +32,7 @@ impl Arrangement {
 }
 
 /// The arrangement of a run's panels on a screen of this size, in rem.
-pub fn arrange_run(run: RunContext<'_>, screen: (f64, f64)) -> Arrangement {
+pub fn arrange_run(run: RunContext<'_>, screen_size_rem: (f64, f64)) -> Arrangement {
     if run.view_state.is_setting_up() || run.view_state.overlay() == Overlay::Why {
         return Arrangement::Simple(None);
     }
@@ -42,7 +42,7 @@ pub fn arrange_run(run: RunContext<'_>, screen: (f64, f64)) -> Arrangement {
         return Arrangement::Simple(run.references().map_or(Some(Pane::State), |references| references.pane));
     }
     let pane = run.protocol_view.pane;
-    if fits_workspace(screen) && run.compared_run.is_none() && pane != Pane::State {
+    if fits_workspace(screen_size_rem) && run.compared_run.is_none() && pane != Pane::State {
         Arrangement::Workspace(pane)
     } else {
         // *Share* can export the screen as an image, which should have the table whichever tab was open.

@@ -51,18 +51,18 @@ const ANALYSES: [(&str, Pane); 4] = [
 ];
 
 fn tab_label_id(pane: Pane) -> &'static str {
-    TABS.iter().find(|(_, panes)| panes.contains(&pane)).map_or("table", |(name, _)| name)
+    TABS.iter().find(|(_, panes)| panes.contains(&pane)).map_or("table", |(label_id, _)| label_id)
 }
 
 /// The callbacks for the requests that an [`Effect`] cannot express.
 pub struct PanelCallbacks {
     /// Delivers or drops many messages at once.
-    pub bulk: Callback<Bulk>,
+    pub on_bulk_action: Callback<Bulk>,
     pub show_me: Callback<ShowMe>,
     /// Searches for a shorter run with the same safety violation.
     pub shrink: Callback<()>,
     /// Opens a rule's variant in *What if?*.
-    pub variant: Callback<Variant>,
+    pub open_variant: Callback<Variant>,
     /// The pointer is on the row of this message, or has left it.
     pub hover_message: Callback<Option<FlightName>>,
 }
@@ -76,7 +76,7 @@ pub struct Panels<'a> {
     /// The message whose arrow is under the pointer.
     pub hovered_message: Option<FlightName>,
     /// The width and the height of the sequence diagram or the executor picture, in pixels.
-    pub diagram: Point,
+    pub diagram_size: Point,
     /// The size of 1 rem in pixels.
     pub rem: f64,
     /// Whether the page is laid out for a projector.
@@ -107,9 +107,9 @@ impl Panels<'_> {
                 </div>
             }
         };
-        let name = tab_label_id(pane);
+        let label_id = tab_label_id(pane);
         html! {
-            <section class="panel dock" aria-label={label!(name)} data-tab={name}>
+            <section class="panel dock" aria-label={label!(label_id)} data-tab={label_id}>
                 { bar }
                 <div class="dock-bodies">
                     if self.arrangement.shows(Pane::State) {
@@ -127,7 +127,7 @@ impl Panels<'_> {
     fn workspace(self, pane: Pane) -> Html {
         // While a toolbar action such as *Crash* waits for the user to pick a node, the cluster must stay visible.
         let is_maximised = self.run.protocol_view.fills_stage() && self.run.toolbar.tool().is_none();
-        let (name, icon_path) = if is_maximised {
+        let (button_label, icon_path) = if is_maximised {
             (label!("frame-restore"), "M14 7H9V2M2 9H7V14")
         } else {
             (label!("frame-maximise"), "M9 3H13V7M7 13H3V9")
@@ -144,8 +144,8 @@ impl Panels<'_> {
                             kind={ButtonKind::Quiet}
                             size={ButtonSize::Small}
                             class="maximise"
-                            label={name.clone()}
-                            title={name}
+                            label={button_label.clone()}
+                            title={button_label}
                             onclick={click_handler(Effect::Maximise(!is_maximised), self.on_effect)}
                         >
                             { button_icon(icon_path) }
@@ -158,7 +158,7 @@ impl Panels<'_> {
         }
     }
 
-    fn tabs(self, current: Pane) -> Html {
+    fn tabs(self, current_pane: Pane) -> Html {
         let is_offered = |pane| match pane {
             Pane::State => !self.has_table_room,
             Pane::Sequence => true,
@@ -167,10 +167,10 @@ impl Panels<'_> {
         let tabs = TABS.iter().filter(|(_, panes)| is_offered(panes[0]));
         html! {
             <p class="tabs panel-tabs" role="group" aria-label={label!("panels")}>
-                for (name, panes) in tabs {
-                    <Button kind={ButtonKind::Tab} pressed={panes.contains(&current)}
+                for (label_id, panes) in tabs {
+                    <Button kind={ButtonKind::Tab} pressed={panes.contains(&current_pane)}
                         onclick={click_handler(Effect::Protocol(ProtocolMsg::Show(panes[0])), self.on_effect)}>
-                        { label!(name) }
+                        { label!(label_id) }
                     </Button>
                 }
             </p>
@@ -198,7 +198,7 @@ impl Panels<'_> {
                 table={table.clone()}
                 {highlights}
                 send={self.on_effect.clone()}
-                {selectable}
+                selectable_rows={selectable}
                 is_playing={self.run.is_moving}
             />
         }
@@ -208,7 +208,7 @@ impl Panels<'_> {
     fn legend(self) -> Html {
         let Some(table) = &self.contents.table else { return Html::default() };
         let Some(offset) = self.run.protocol_view.first_entry else { return legend(table) };
-        let scroll_log_to = |first| Effect::Protocol(ProtocolMsg::FirstEntry(first));
+        let scroll_log_to = |first_offset| Effect::Protocol(ProtocolMsg::FirstEntry(first_offset));
         let oninput = self.on_effect.reform(move |event| scroll_log_to(input_value(&event).parse().ok()));
         html! {
             <p class="legend browsing">
@@ -216,7 +216,7 @@ impl Panels<'_> {
                     type="range"
                     aria-label={label!("table-position")}
                     min="0"
-                    max={table.columns.last().map_or(0, |column| column.last).to_string()}
+                    max={table.columns.last().map_or(0, |column| column.last_offset).to_string()}
                     value={offset.to_string()}
                     {oninput}
                 />
@@ -243,31 +243,31 @@ impl Panels<'_> {
     }
 
     fn events(self) -> Html {
-        let (run, Some(session), Some(events)) = (self.run, self.run.session, &self.contents.next) else {
+        let (run, Some(session), Some(events)) = (self.run, self.run.session, &self.contents.next_events) else {
             return Html::default();
         };
         let nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::short_node_name(session, id))).collect();
-        let next = html! {
+        let next_events = html! {
             <>
-                <BulkActions {nodes} send={self.callbacks.bulk.clone()} />
+                <BulkActions {nodes} send={self.callbacks.on_bulk_action.clone()} />
                 <NextEvents
                     events={events.clone()}
                     previews={self.contents.previews.clone()}
-                    selected={run.view_state.event()}
-                    pointed={self.hovered_message}
-                    on_point={self.callbacks.hover_message.clone()}
+                    selected_event={run.view_state.inspected_event()}
+                    hovered_message={self.hovered_message}
+                    on_hover={self.callbacks.hover_message.clone()}
                     on_effect={self.on_effect.clone()}
                 />
             </>
         };
-        event_list(run, session, next, self.on_effect)
+        event_list(run, session, next_events, self.on_effect)
     }
 
     fn analysis(self, pane: Pane) -> Option<Html> {
         let Self { run, contents, callbacks, on_effect, .. } = self;
         Some(match pane {
-            Pane::Election => outcomes::ui::outcomes(contents.outcomes.as_ref(), &callbacks.show_me),
-            Pane::Entries => outcomes::ui::entries(run, contents.forecasts.as_deref(), &callbacks.show_me),
+            Pane::Election => outcomes::ui::outcomes_pane(contents.outcomes.as_ref(), &callbacks.show_me),
+            Pane::Entries => outcomes::ui::safe_entries_pane(run, contents.forecasts.as_deref(), &callbacks.show_me),
             Pane::Safety => analysis::ui::safety::properties(run.session?, on_effect, &callbacks.shrink),
             _ => analysis::ui::statistics::tables(run, run.session?, on_effect),
         })
@@ -279,10 +279,10 @@ impl Panels<'_> {
         let pane_switch = |options: &[(&str, Pane)]| {
             html! {
                 <p class="switch small">
-                    for &(name, option) in options {
+                    for &(label_id, option) in options {
                         <Button kind={ButtonKind::Segment} size={ButtonSize::Small} pressed={option == pane}
                             onclick={click_handler(Effect::Protocol(ProtocolMsg::Show(option)), on_effect)}>
-                            { label!(name) }
+                            { label!(label_id) }
                         </Button>
                     }
                 </p>
@@ -299,14 +299,14 @@ impl Panels<'_> {
                     <RuleList
                         rules={rules.clone()}
                         is_playing={run.is_moving}
-                        found={run.protocol_view.found_rule}
+                        search_result={run.protocol_view.found_rule}
                         on_effect={on_effect.clone()}
                         protocol={run.session.map(|session| session.base().protocol.clone())}
-                        on_variant={self.callbacks.variant.clone()}
+                        on_variant={self.callbacks.open_variant.clone()}
                     />
                 </>
             },
-            (Pane::States, Contents { states: Some(states), .. }) => html! {
+            (Pane::States, Contents { state_diagram: Some(states), .. }) => html! {
                 <>
                     if !is_lesson {
                         { pane_switch(&[("states-list", Pane::Rules), ("states-diagram", pane)]) }
@@ -323,8 +323,8 @@ impl Panels<'_> {
                     picture={picture.clone()}
                     {is_lesson}
                     can_run={!run.has_open_question() && !is_challenge()}
-                    referenced={run.references().unwrap_or_default().nodes}
-                    size={self.diagram}
+                    referenced_nodes={run.references().unwrap_or_default().nodes}
+                    size={self.diagram_size}
                     rem={self.rem}
                     is_slide={self.is_slide}
                     on_effect={on_effect.clone()}
@@ -337,7 +337,7 @@ impl Panels<'_> {
                         sequence={sequence.clone()}
                         activity={contents.activity.clone()}
                         spacing={if is_lesson { Spacing::ByTime } else { run.protocol_view.spacing }}
-                        size={self.diagram}
+                        size={self.diagram_size}
                         rem={self.rem}
                         on_effect={on_effect.clone()}
                     />

@@ -4,7 +4,7 @@
 pub mod states;
 
 use crate::app::common::ui::button::{Button, ButtonSize};
-use crate::app::common::ui::controls::{click_handler, reveal};
+use crate::app::common::ui::controls::{click_handler, scroll_into_view};
 use crate::app::common::view::counterexample::counterexample_link;
 use crate::app::common::view::wording::{language, rule_change_name};
 use crate::app::panels::rules::view::{AppliedRule, Rules, wording};
@@ -25,14 +25,14 @@ pub struct RuleListProps {
     /// The settings of the run, which can change rules.
     pub protocol: Option<ProtocolSettings>,
     /// The rule that a search has led to. The panel then lists its protocol, which may not be the run's.
-    pub found: Option<(Family, &'static ProtocolRule)>,
+    pub search_result: Option<(Family, &'static ProtocolRule)>,
     pub on_effect: Callback<Effect>,
     pub on_variant: Callback<Variant>,
 }
 
 /// The CSS class, the symbol and the accessible name of a rule's outcome.
-fn outcome(applied: &AppliedRule) -> (&'static str, &'static str, String) {
-    match applied.passed {
+fn outcome_badge(applied_rule: &AppliedRule) -> (&'static str, &'static str, String) {
+    match applied_rule.passed {
         Some(true) => ("passed", "✓", label!("rules-passed")),
         Some(false) => ("failed", "✗", label!("rules-failed")),
         None => ("taken", "→", label!("rules-action")),
@@ -40,11 +40,11 @@ fn outcome(applied: &AppliedRule) -> (&'static str, &'static str, String) {
 }
 
 /// A rule with its source and, if it was applied, its outcome and the values compared.
-pub fn rule_statement(rule: &ProtocolRule, applied: Option<&AppliedRule>, is_disabled: bool) -> Html {
+pub fn rule_statement(rule: &ProtocolRule, applied_rule: Option<&AppliedRule>, is_disabled: bool) -> Html {
     html! {
         <>
-            if let Some((_, sign, name)) = applied.map(outcome) {
-                <span class="verdict" role="img" aria-label={name}>{ sign }</span>
+            if let Some((_, sign, outcome_name)) = applied_rule.map(outcome_badge) {
+                <span class="verdict" role="img" aria-label={outcome_name}>{ sign }</span>
             }
             // Only a deliberately changed rule has no source to cite.
             if rule.source.is_empty() {
@@ -58,19 +58,20 @@ pub fn rule_statement(rule: &ProtocolRule, applied: Option<&AppliedRule>, is_dis
                 <b class="alarm">{ label!("rules-disabled") }</b>
                 { " " }
             }
-            if let Some(applied) = applied {
-                <span class="values">{ applied.values.join("; ") }</span>
+            if let Some(applied_rule) = applied_rule {
+                <span class="values">{ applied_rule.values.join("; ") }</span>
             }
         </>
     }
 }
 
-fn rule_item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: &RuleListProps) -> Html {
-    let RuleListProps { rules, on_effect, found, .. } = props;
-    let is_search_result = found.is_some_and(|(_, found)| found == rule);
-    let class = classes!(applied.map(outcome).map(|(class, ..)| class), is_search_result.then_some("search-target"));
+fn rule_item(rule: &'static ProtocolRule, applied_rule: Option<&AppliedRule>, props: &RuleListProps) -> Html {
+    let RuleListProps { rules, on_effect, search_result, .. } = props;
+    let is_search_result = search_result.is_some_and(|(_, search_result)| search_result == rule);
+    let class =
+        classes!(applied_rule.map(outcome_badge).map(|(class, ..)| class), is_search_result.then_some("search-target"));
     // A rule of the other protocol cannot apply to this run, so it gets no buttons.
-    if found.is_some_and(|(family, _)| family != rules.family) {
+    if search_result.is_some_and(|(family, _)| family != rules.family) {
         return html! {
             <li {class} tabindex={is_search_result.then_some("-1")}>{ rule_statement(rule, None, false) }</li>
         };
@@ -84,16 +85,22 @@ fn rule_item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: 
             .reform(move |_: MouseEvent| Effect::Runs(RunsMsg::Given(counterexample_link(family, switch).to_owned())))
     });
     let variant = |&variant: &Variant| {
-        let name = label!("rules-what-if", change = rule_change_name(variant.name()));
-        html! { <Button onclick={props.on_variant.reform(move |_| variant)}>{ name }</Button> }
+        let button_label = label!("rules-what-if", change = rule_change_name(variant.name()));
+        html! { <Button onclick={props.on_variant.reform(move |_| variant)}>{ button_label }</Button> }
     };
-    let variants = Variant::ALL.iter().filter(|variant| variant.standard_rule() == rule).map(variant);
+    let variant_buttons = Variant::ALL.iter().filter(|variant| variant.standard_rule() == rule).map(variant);
     // The last rule applied counts as the deciding one, and starts unfolded.
-    let is_deciding = applied.zip(rules.applied.last()).is_some_and(|(this, last)| std::ptr::eq(this, last));
+    let is_deciding = applied_rule
+        .zip(rules.applied.last())
+        .is_some_and(|(applied_rule, last_applied)| std::ptr::eq(applied_rule, last_applied));
     html! {
-        <li {class} tabindex={is_search_result.then_some("-1")} aria-current={applied.is_some().then_some("true")}>
+        <li
+            {class}
+            tabindex={is_search_result.then_some("-1")}
+            aria-current={applied_rule.is_some().then_some("true")}
+        >
             <details open={is_deciding || is_search_result}>
-                <summary>{ rule_statement(rule, applied, is_disabled) }</summary>
+                <summary>{ rule_statement(rule, applied_rule, is_disabled) }</summary>
                 <p class="buttons small">
                     <Button
                         size={ButtonSize::Small}
@@ -104,7 +111,7 @@ fn rule_item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: 
                     if let Some(onclick) = open_counterexample {
                         <Button size={ButtonSize::Small} {onclick}>{ label!("rules-without") }</Button>
                     }
-                    { for variants }
+                    { for variant_buttons }
                 </p>
             </details>
         </li>
@@ -113,40 +120,42 @@ fn rule_item(rule: &'static ProtocolRule, applied: Option<&AppliedRule>, props: 
 
 #[component]
 pub fn RuleList(props: &RuleListProps) -> Html {
-    let (rules, list) = (&props.rules, use_node_ref());
+    let (rules, list_ref) = (&props.rules, use_node_ref());
     // Scrolls to the deciding rule after each event, which the caption identifies. During playback the list changes too
     // often to follow, and scrolling it would force a layout each time.
-    use_effect_with((!props.is_playing && props.found.is_none()).then(|| rules.caption.clone()), {
-        let list = list.clone();
+    use_effect_with((!props.is_playing && props.search_result.is_none()).then(|| rules.caption.clone()), {
+        let list_ref = list_ref.clone();
         move |caption_to_follow| {
             if caption_to_follow.is_some() {
-                reveal(&list, "[aria-current]:has([open])");
+                scroll_into_view(&list_ref, "[aria-current]:has([open])");
             }
         }
     });
     let topic = |(topic, topic_rules): &(&str, &[&'static ProtocolRule])| {
-        let applied = |rule: &ProtocolRule| rules.applied.iter().rfind(|applied| applied.rule == rule);
+        let applied = |rule: &ProtocolRule| rules.applied.iter().rfind(|applied_rule| applied_rule.rule == rule);
         // If the run changes a rule, the changed version follows the standard one.
-        let listed = topic_rules.iter().flat_map(|&rule| {
+        let listed_rules = topic_rules.iter().flat_map(|&rule| {
             [rule].into_iter().chain(props.protocol.as_ref().and_then(|settings| settings.changed_rule(rule)))
         });
         html! {
             <>
                 <h2>{ label!(&format!("topic-{topic}")) }</h2>
-                <ul>{ for listed.map(|rule| rule_item(rule, applied(rule), props)) }</ul>
+                <ul>{ for listed_rules.map(|rule| rule_item(rule, applied(rule), props)) }</ul>
             </>
         }
     };
-    let family = props.found.map_or(rules.family, |(family, _)| family);
-    let [listed, running] = [family, rules.family].map(|family| language().words(family).protocol);
+    let family = props.search_result.map_or(rules.family, |(family, _)| family);
+    let [listed_protocol, running_protocol] = [family, rules.family].map(|family| language().words(family).protocol);
     html! {
         <>
             if family != rules.family {
-                <p class="hint">{ label!("rules-other-protocol", listed = listed, running = running) }</p>
+                <p class="hint">
+                    { label!("rules-other-protocol", listed = listed_protocol, running = running_protocol) }
+                </p>
             }
             <div
                 class="rule-list scrolls"
-                ref={list}
+                ref={list_ref}
             >
                 { for family.rulebook().iter().map(topic) }
                 <p class="hint">{ label!("rules-sources") }</p>

@@ -3,7 +3,7 @@
 
 pub mod states;
 
-use crate::app::common::view::values::value;
+use crate::app::common::view::values::format_value;
 use crate::label;
 use crate::raft::checks::{Check, ProtocolRule};
 use crate::raft::{Family, Value};
@@ -57,7 +57,7 @@ pub fn applied_rules(session: &Session, checks: &[Check]) -> Vec<AppliedRule> {
             "new" => label!("operand-new"),
             identifier => identifier.to_owned(),
         };
-        format!("{name} {}", value(session, operand_value.clone()))
+        format!("{name} {}", format_value(session, operand_value.clone()))
     };
     // A check records its values in groups. A pair is shown as a comparison, and any other group as a list.
     let format_group = |group: &Vec<(&str, Value)>| {
@@ -67,11 +67,11 @@ pub fn applied_rules(session: &Session, checks: &[Check]) -> Vec<AppliedRule> {
     };
     let mut rows: Vec<AppliedRule> = Vec::new();
     for &Check { rule, passed, ref values } in checks {
-        let values = values.iter().map(format_group).collect::<Vec<_>>().join(", ");
+        let values_text = values.iter().map(format_group).collect::<Vec<_>>().join(", ");
         match rows.iter_mut().find(|row| (row.rule, row.passed) == (rule, passed)) {
-            Some(row) if row.values.contains(&values) => {}
-            Some(row) => row.values.push(values),
-            None => rows.push(AppliedRule { rule, passed, values: vec![values] }),
+            Some(row) if row.values.contains(&values_text) => {}
+            Some(row) => row.values.push(values_text),
+            None => rows.push(AppliedRule { rule, passed, values: vec![values_text] }),
         }
     }
     rows

@@ -9,9 +9,9 @@ use crate::session::Session;
 use crate::sim::TraceEventKind;
 
 /// The width and the height of the SVG view box. All positions in this file are in its units.
-pub const SIZE: Point = (420.0, 180.0);
+pub const VIEW_BOX_SIZE: Point = (420.0, 180.0);
 /// Where the transitions that are possible in every state begin.
-pub const ANY_STATE: Point = (58.0, 90.0);
+pub const ANY_STATE_CENTRE: Point = (58.0, 90.0);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Edge {
@@ -19,11 +19,11 @@ pub struct Edge {
     pub from: Option<RoleKind>,
     pub to: RoleKind,
     /// The Fluent id of its condition.
-    pub condition: &'static str,
+    pub condition_id: &'static str,
 }
 
 const fn edge(from: RoleKind, to: RoleKind, condition: &'static str) -> Edge {
-    Edge { from: Some(from), to, condition }
+    Edge { from: Some(from), to, condition_id: condition }
 }
 
 const RAFT_EDGES: [Edge; 9] = [
@@ -49,8 +49,8 @@ const KRAFT_EDGES: [Edge; 11] = [
     edge(Candidate, Leader, "states-votes"),
     edge(Leader, Resigned, "states-resigns"),
     edge(Resigned, Unattached, "states-resigned-ends"),
-    Edge { from: None, to: Follower, condition: "states-learns-leader" },
-    Edge { from: None, to: Unattached, condition: "states-higher-epoch" },
+    Edge { from: None, to: Follower, condition_id: "states-learns-leader" },
+    Edge { from: None, to: Unattached, condition_id: "states-higher-epoch" },
 ];
 
 fn edges(session: &Session) -> Vec<Edge> {
@@ -84,7 +84,7 @@ pub struct State {
     pub name: &'static str,
     pub centre: Point,
     /// The names of the running nodes that are in it.
-    pub nodes: Vec<String>,
+    pub node_names: Vec<String>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -92,7 +92,7 @@ pub struct StateDiagram {
     pub states: Vec<State>,
     pub edges: Vec<Edge>,
     /// The edges of the last event.
-    pub taken: Vec<Edge>,
+    pub taken_edges: Vec<Edge>,
     /// Describes the last transition: the node, its old and new state, and the condition.
     pub caption: String,
 }
@@ -120,22 +120,22 @@ pub fn state_diagram(session: &Session) -> StateDiagram {
     let state = |role| {
         let nodes = sim.ids().filter(|&id| sim.replica(id).is_some_and(|node| node.status().role == role));
         let nodes = nodes.map(|id| wording::short_node_name(session, id)).collect();
-        State { role, name: terminology.role(role), centre: box_centre(role, is_kraft), nodes }
+        State { role, name: terminology.role(role), centre: box_centre(role, is_kraft), node_names: nodes }
     };
     let roles = [Unattached, Follower, Prospective, Candidate, Leader, Resigned];
     let states = roles.into_iter().filter(|&role| edges.iter().any(|edge| edge.to == role)).map(state).collect();
     let caption = transitions(session).last().and_then(|(id, from, to)| {
-        let (node, condition) = (wording::node(session, id), label!(find_edge(&edges, from, to)?.condition));
+        let (node_name, condition) = (wording::node(session, id), label!(find_edge(&edges, from, to)?.condition_id));
         Some(label!(
             "states-transition",
-            node = node,
+            node = node_name,
             from = terminology.role(from),
             to = terminology.role(to),
             condition = condition
         ))
     });
     let taken = transitions(session).filter_map(|(_, from, to)| find_edge(&edges, from, to)).collect();
-    StateDiagram { states, edges, taken, caption: caption.unwrap_or_else(|| label!("states-none")) }
+    StateDiagram { states, edges, taken_edges: taken, caption: caption.unwrap_or_else(|| label!("states-none")) }
 }
 
 #[cfg(test)]
@@ -174,7 +174,7 @@ mod tests {
     #[test]
     fn every_transition_of_a_random_run_is_an_edge_and_every_running_node_is_in_one_state() {
         for protocol in protocols() {
-            let (mut seen, mut random) = (Vec::new(), 1_u64);
+            let (mut seen_edges, mut random) = (Vec::new(), 1_u64);
             for seed in 1..=12 {
                 let mut session = Session::from_run(Run::new(protocol.clone(), 3, seed).into_new_run()).unwrap();
                 for step in 0..1_500 {
@@ -185,18 +185,21 @@ mod tests {
                     }
                     let (diagram, sim) = (state_diagram(&session), session.sim());
                     let changes: Vec<_> = transitions(&session).collect();
-                    assert_eq!(diagram.taken.len(), changes.len(), "{changes:?} {}", session.run().to_link());
-                    let nodes_in_states: usize = diagram.states.iter().map(|state| state.nodes.len()).sum();
+                    assert_eq!(diagram.taken_edges.len(), changes.len(), "{changes:?} {}", session.run().to_link());
+                    let nodes_in_states: usize = diagram.states.iter().map(|state| state.node_names.len()).sum();
                     assert_eq!(nodes_in_states, sim.ids().filter_map(|id| sim.replica(id)).count());
-                    seen.extend(diagram.taken);
+                    seen_edges.extend(diagram.taken_edges);
                 }
             }
-            let unseen: Vec<_> = edges(&Session::from_run(Run::new(protocol, 3, 1)).unwrap())
+            let unseen_edges: Vec<_> = edges(&Session::from_run(Run::new(protocol, 3, 1)).unwrap())
                 .into_iter()
-                .filter(|edge| !seen.contains(edge))
+                .filter(|edge| !seen_edges.contains(edge))
                 .collect();
             // With PreVote, only a leadership transfer skips the pre-vote.
-            assert!(unseen.iter().all(|edge| edge.to == Candidate && edge.from != Some(Prospective)), "{unseen:?}");
+            assert!(
+                unseen_edges.iter().all(|edge| edge.to == Candidate && edge.from != Some(Prospective)),
+                "{unseen_edges:?}"
+            );
         }
     }
 }

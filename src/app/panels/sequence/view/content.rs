@@ -2,7 +2,7 @@
 //! were scheduled to arrive, so it shows the order in which things happened.
 
 use crate::app::common::view::message_filter::{TrafficKinds, is_routine_traffic, kind};
-use crate::app::common::view::rpc::{MessageId, MessageNamer, Rpc, describe};
+use crate::app::common::view::rpc::{MessageId, MessageNamer, Rpc, accessible_name};
 use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, RoleKind, TaskKind};
@@ -84,8 +84,8 @@ fn timer_or_command(session: &Session, trace: &[TraceEvent]) -> Option<(ReplicaI
     Some((id, label!(label_id)))
 }
 
-/// A lifeline for each node and client, with its roles and terms between the steps `first` and `last`.
-pub(crate) fn lifelines(session: &Session, first: u64, last: u64) -> Vec<Lifeline> {
+/// A lifeline for each node and client, with its roles and terms between the steps `first_step` and `last_step`.
+pub(crate) fn lifelines(session: &Session, first_step: u64, last_step: u64) -> Vec<Lifeline> {
     let clients = (0..).take(session.sim().clients().len()).map(client_id);
     let lifeline = |id: ReplicaId| {
         let term = session.base().starts.get(id.index()).map_or(0, |start| start.epoch);
@@ -96,7 +96,7 @@ pub(crate) fn lifelines(session: &Session, first: u64, last: u64) -> Vec<Lifelin
         }
     };
     let mut lifelines: Vec<Lifeline> = session.sim().ids().chain(clients).map(lifeline).collect();
-    for mark in session.marks().iter().take_while(|mark| mark.step <= last) {
+    for mark in session.marks().iter().take_while(|mark| mark.step <= last_step) {
         let phase = match mark.what {
             MarkKind::Became { role, epoch } => (Some(role), epoch),
             MarkKind::Stopped => (None, 0),
@@ -104,7 +104,7 @@ pub(crate) fn lifelines(session: &Session, first: u64, last: u64) -> Vec<Lifelin
         };
         let phases = &mut lifelines[mark.replica.index()].phases;
         // Of the phases that began before the diagram, only the last is visible.
-        if mark.step < first {
+        if mark.step < first_step {
             phases.clear();
         }
         phases.push((mark.step, phase));
@@ -112,92 +112,101 @@ pub(crate) fn lifelines(session: &Session, first: u64, last: u64) -> Vec<Lifelin
     lifelines
 }
 
-/// Up to `count` events around the current one. Events that involve only hidden kinds of messages are skipped.
-fn visible_events(session: &Session, count: usize, hidden: TrafficKinds) -> Vec<(u64, &[TraceEvent])> {
-    let here = session.begun();
+/// Up to `max_events` events around the current one. Events that involve only hidden kinds of messages are skipped.
+fn visible_events(session: &Session, max_events: usize, hidden_kinds: TrafficKinds) -> Vec<(u64, &[TraceEvent])> {
+    let current_step = session.begun();
     let is_shown = |&(step, trace): &(u64, &[TraceEvent])| {
         let mut kinds = trace.iter().filter_map(|event| match &event.what {
             TraceEventKind::Sent { summary, .. } | TraceEventKind::Delivered { summary, .. } => Some(kind(summary)),
             _ => None,
         });
-        step == here || kinds.clone().next().is_none() || kinds.any(|kind| !hidden.has(kind))
+        step == current_step || kinds.clone().next().is_none() || kinds.any(|kind| !hidden_kinds.has(kind))
     };
-    let future: Vec<_> = session.recent().skip_while(|&(step, _)| step <= here).filter(is_shown).take(count).collect();
-    let past = session.recent().rev().skip_while(|&(step, _)| step > here).filter(is_shown);
+    let future_events: Vec<_> =
+        session.recent().skip_while(|&(step, _)| step <= current_step).filter(is_shown).take(max_events).collect();
+    let past_events = session.recent().rev().skip_while(|&(step, _)| step > current_step).filter(is_shown);
     // After a rewind, later events are known too. They get a third of the diagram, or more if the past is short.
-    let mut events: Vec<_> = past.take(count - future.len().min(count / 3)).collect();
+    let mut events: Vec<_> = past_events.take(max_events - future_events.len().min(max_events / 3)).collect();
     events.reverse();
-    events.extend(future);
-    events.truncate(count);
+    events.extend(future_events);
+    events.truncate(max_events);
     events
 }
 
-/// The diagram of up to `count` events.
+/// The diagram of up to `max_events` events.
 #[must_use]
-pub fn sequence(session: &Session, count: usize, hidden: TrafficKinds) -> Sequence {
-    let (here, window) = (session.begun(), visible_events(session, count, hidden));
-    let mut sent: BTreeMap<MessageId, u64> = BTreeMap::new();
-    let mut ends: Vec<(MessageId, MessageSummary<AnyKind>, End)> = Vec::new();
-    for (step, event) in window.iter().flat_map(|&(step, trace)| trace.iter().map(move |event| (step, event))) {
+pub fn sequence(session: &Session, max_events: usize, hidden_kinds: TrafficKinds) -> Sequence {
+    let (current_step, shown_events) = (session.begun(), visible_events(session, max_events, hidden_kinds));
+    let mut send_steps: BTreeMap<MessageId, u64> = BTreeMap::new();
+    let mut message_ends: Vec<(MessageId, MessageSummary<AnyKind>, End)> = Vec::new();
+    for (step, event) in shown_events.iter().flat_map(|&(step, trace)| trace.iter().map(move |event| (step, event))) {
         match event.what {
             TraceEventKind::Sent { to, number, fate: outcome, summary, .. } => {
-                sent.insert((event.replica, to, number), step);
+                send_steps.insert((event.replica, to, number), step);
                 if matches!(outcome, SendOutcome::Lost | SendOutcome::Cut) {
-                    ends.push(((event.replica, to, number), summary, End::Lost(step)));
+                    message_ends.push(((event.replica, to, number), summary, End::Lost(step)));
                 }
             }
             TraceEventKind::Delivered { from, number, summary, is_wasted: is_receiver_down } => {
                 let end = if is_receiver_down { End::Lost(step) } else { End::Delivered(step) };
-                ends.push(((from, event.replica, number), summary, end));
+                message_ends.push(((from, event.replica, number), summary, end));
             }
             TraceEventKind::Command(Command::Drop { from, to, number, .. }) => {
                 let id = (from, to, number);
-                let before = session.after_step(step - 1);
-                let dropped =
-                    before.iter().flat_map(|sim| sim.flights()).find(|(key, _)| (key.from, key.to, key.number) == id);
-                ends.extend(dropped.map(|(_, flight)| (id, flight.message.summary(), End::Lost(step))));
+                let sim_before = session.after_step(step - 1);
+                let dropped_flight = sim_before
+                    .iter()
+                    .flat_map(|sim| sim.flights())
+                    .find(|(key, _)| (key.from, key.to, key.number) == id);
+                message_ends.extend(dropped_flight.map(|(_, flight)| (id, flight.message.summary(), End::Lost(step))));
             }
             _ => {}
         }
     }
     // A message that is in flight now already has an arrow if the diagram shows its later delivery or loss.
     let ends_later = |id: MessageId| {
-        ends.iter()
-            .any(|&(other, _, end)| other == id && matches!(end, End::Delivered(step) | End::Lost(step) if step > here))
+        message_ends.iter().any(|&(other_id, _, end)| {
+            other_id == id && matches!(end, End::Delivered(step) | End::Lost(step) if step > current_step)
+        })
     };
     let mut in_flight: Vec<_> = session
         .sim()
         .flights()
         .map(|(key, flight)| (key.at_us, (key.from, key.to, key.number), flight.message.summary()))
         .collect();
-    in_flight.retain(|(_, id, summary)| !ends_later(*id) && !hidden.has(kind(summary)));
+    in_flight.retain(|(_, id, summary)| !ends_later(*id) && !hidden_kinds.has(kind(summary)));
     in_flight.sort_by_key(|&(at_us, id, _)| (at_us, id));
-    let omitted = in_flight.len().saturating_sub(IN_FLIGHT_MAX);
-    ends.extend(in_flight.into_iter().take(IN_FLIGHT_MAX).map(|(_, id, summary)| (id, summary, End::InFlight)));
+    let omitted_count = in_flight.len().saturating_sub(IN_FLIGHT_MAX);
+    message_ends.extend(in_flight.into_iter().take(IN_FLIGHT_MAX).map(|(_, id, summary)| (id, summary, End::InFlight)));
 
     let namer = MessageNamer::since(session, 0);
-    let message = |(id @ (from, to, _), summary, end): (MessageId, MessageSummary<AnyKind>, End)| {
+    let to_message = |(id @ (from, to, _), summary, end): (MessageId, MessageSummary<AnyKind>, End)| {
         let rpc = namer.name_summary(id, &summary);
-        let description = describe(session, &rpc, from, to);
+        let description = accessible_name(session, &rpc, from, to);
         Message {
             id,
             rpc,
             description,
             term: summary.epoch,
             is_heartbeat: is_routine_traffic(&summary),
-            sent: sent.get(&id).copied(),
+            sent: send_steps.get(&id).copied(),
             end,
         }
     };
     let event = |&(step, trace): &(u64, &[TraceEvent])| {
         Some(Event { step, at_us: session.trace_at(step)?.at_us()?, note: timer_or_command(session, trace) })
     };
-    let [first_step, last_step] = [window.first(), window.last()].map(|event| event.map_or(0, |&(step, _)| step));
+    let [first_step, last_step] =
+        [shown_events.first(), shown_events.last()].map(|event| event.map_or(0, |&(step, _)| step));
     Sequence {
         lifelines: lifelines(session, first_step, last_step),
-        events: window.iter().filter_map(event).collect(),
-        messages: ends.into_iter().filter(|(_, summary, _)| !hidden.has(kind(summary))).map(message).collect(),
-        omitted,
-        here,
+        events: shown_events.iter().filter_map(event).collect(),
+        messages: message_ends
+            .into_iter()
+            .filter(|(_, summary, _)| !hidden_kinds.has(kind(summary)))
+            .map(to_message)
+            .collect(),
+        omitted: omitted_count,
+        here: current_step,
     }
 }

@@ -28,20 +28,22 @@ pub fn ending_options(
     outcomes: &Outcomes,
     extra_positions: impl IntoIterator<Item = u64>,
 ) -> Vec<EndingOption> {
-    let mut future = session.clone();
-    future.seek(question_position);
-    let milestones = std::iter::from_fn(|| Milestone::advance_to_next(&mut future).map(|_| future.position()));
-    let decided_writes = outcomes.fates.iter().map(|fate| fate.position).take(MILESTONES_MAX);
+    let mut future_session = session.clone();
+    future_session.seek(question_position);
+    let milestone_positions =
+        std::iter::from_fn(|| Milestone::advance_to_next(&mut future_session).map(|_| future_session.position()));
+    let write_outcome_positions = outcomes.fates.iter().map(|fate| fate.position).take(MILESTONES_MAX);
     let positions: BTreeSet<u64> =
-        milestones.take(MILESTONES_MAX).chain(decided_writes).chain(extra_positions).collect();
-    let describe = |position| {
-        future.seek(position);
+        milestone_positions.take(MILESTONES_MAX).chain(write_outcome_positions).chain(extra_positions).collect();
+    let option_at = |position| {
+        future_session.seek(position);
         // The headline of the answer at this position, or else that of the ordinary narration during playback.
-        let answer = Answer::at(&future, outcomes.fate_at(position));
-        let headline = answer.map_or_else(|| narration(&future, false).headline, |answer| answer.headline);
-        let headline = wording::plain(&future, &headline);
-        let text = label!("share-ending-option", time = language().time(future.playhead_us()), headline = headline);
+        let answer = Answer::at(&future_session, outcomes.fate_at(position));
+        let headline = answer.map_or_else(|| narration(&future_session, false).headline, |answer| answer.headline);
+        let headline = wording::plain(&future_session, &headline);
+        let text =
+            label!("share-ending-option", time = language().time(future_session.playhead_us()), headline = headline);
         EndingOption { position, text }
     };
-    positions.into_iter().filter(|&position| position > question_position).map(describe).collect()
+    positions.into_iter().filter(|&position| position > question_position).map(option_at).collect()
 }

@@ -17,13 +17,13 @@ const MILLIS_PER_SECOND: u32 = 1_000;
 ///
 /// # Errors
 /// [`Failure`] if a time is not a number, or the range is empty or too long. A range is never shortened.
-pub fn range(session: &Session, from: &str, to: &str) -> Result<(Session, u64, u64), Failure> {
+pub fn parse_step_range(session: &Session, from_text: &str, to_text: &str) -> Result<(Session, u64, u64), Failure> {
     let [from_label, to_label] = &[label!("share-start-time"), label!("share-end-time")];
-    let time_us = |label: &str, text| {
+    let parse_time_us = |label: &str, text| {
         let time_ms = read(label, text, MILLIS_PER_SECOND).map_err(|_| Failure::ExportTime(label.to_owned()));
         time_ms.map(|ms| u64::from(ms) * MICROS_PER_MILLI)
     };
-    let (from_us, to_us) = (time_us(from_label, from)?, time_us(to_label, to)?);
+    let (from_us, to_us) = (parse_time_us(from_label, from_text)?, parse_time_us(to_label, to_text)?);
     let mut export_session = session.clone();
     // Goes to just before the start time, so that events at exactly that time are included.
     match from_us.checked_sub(1) {
@@ -35,40 +35,42 @@ pub fn range(session: &Session, from: &str, to: &str) -> Result<(Session, u64, u
         }
         None => export_session.seek(0),
     }
-    let first = export_session.position() + 1;
+    let first_event = export_session.position() + 1;
     if !advance(&mut export_session, to_us) {
         // The error suggests the latest end time that stays within the limit.
-        let fitting_ms =
+        let fitting_end_ms =
             u32::try_from(export_session.next_due_us().saturating_sub(1) / MICROS_PER_MILLI).unwrap_or(u32::MAX);
-        return Err(Failure::ExportTooLong(format_number(fitting_ms, MILLIS_PER_SECOND)));
+        return Err(Failure::ExportTooLong(format_number(fitting_end_ms, MILLIS_PER_SECOND)));
     }
-    let last = export_session.position();
-    if last < first { Err(Failure::ExportEmpty) } else { Ok((export_session, first, last)) }
+    let last_event = export_session.position();
+    if last_event < first_event { Err(Failure::ExportEmpty) } else { Ok((export_session, first_event, last_event)) }
 }
 
 /// Checks that Mermaid renders the diagram of a range.
 ///
 /// # Errors
 /// [`Failure::DiagramTooLong`], with the last end time that fits.
-pub(crate) fn check_diagram(diagram: &str, session: &Session, from: &str, to: &str) -> Result<(), Failure> {
+pub(crate) fn check_diagram(diagram: &str, session: &Session, from_text: &str, to_text: &str) -> Result<(), Failure> {
     if mermaid_length(diagram) <= MERMAID_MAX {
         return Ok(());
     }
     let format_seconds = |ms| format_number(u32::try_from(ms).unwrap_or(u32::MAX), MILLIS_PER_SECOND);
     let diagram_until = |ms| {
-        range(session, from, &format_seconds(ms)).map(|(session, first, last)| mermaid(&session, first, last)).ok()
+        parse_step_range(session, from_text, &format_seconds(ms))
+            .map(|(session, first_event, last_event)| mermaid(&session, first_event, last_event))
+            .ok()
     };
     // The field name is empty, because it would only appear in an error.
-    let [from_ms, to_ms] = [from, to].map(|text| read("", text, MILLIS_PER_SECOND).map_or(0, u64::from));
-    let end = last_fitting_end(from_ms, to_ms, |ms| diagram_until(ms).unwrap_or_default());
-    Err(Failure::DiagramTooLong(end.filter(|&ms| diagram_until(ms).is_some()).map(format_seconds)))
+    let [from_ms, to_ms] = [from_text, to_text].map(|text| read("", text, MILLIS_PER_SECOND).map_or(0, u64::from));
+    let fitting_end_ms = last_fitting_end(from_ms, to_ms, |ms| diagram_until(ms).unwrap_or_default());
+    Err(Failure::DiagramTooLong(fitting_end_ms.filter(|&ms| diagram_until(ms).is_some()).map(format_seconds)))
 }
 
 /// Runs the events up to a time. Returns false if there are too many.
 fn advance(session: &mut Session, until_us: u64) -> bool {
-    let limit = session.position() + EVENTS_MAX;
+    let position_limit = session.position() + EVENTS_MAX;
     while session.next_due_us() <= until_us {
-        if session.position() >= limit {
+        if session.position() >= position_limit {
             return false;
         }
         // `step_unseen` runs a step without keeping its trace for display, which is faster.

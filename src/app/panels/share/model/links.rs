@@ -17,9 +17,12 @@ pub(crate) const LESSON_EMBED_SIZE: (u32, u32) = (900, 560);
 /// The question for the recipient of a link, as a chapter at `position`. The choices are sorted, so that their order
 /// does not reveal the correct one.
 fn question_chapter(position: u64, question_draft: &QuestionDraft) -> Option<Chapter> {
-    let right = question_draft.right.trim();
-    let answers =
-        [right].into_iter().chain(question_draft.others.lines()).map(str::trim).filter(|answer| !answer.is_empty());
+    let correct_answer = question_draft.right.trim();
+    let answers = [correct_answer]
+        .into_iter()
+        .chain(question_draft.others.lines())
+        .map(str::trim)
+        .filter(|answer| !answer.is_empty());
     let mut choices: Vec<String> = Vec::new();
     for answer in answers.take(CHOICES_MAX) {
         if let Err(index) = choices.binary_search_by(|choice| choice.as_str().cmp(answer)) {
@@ -35,14 +38,16 @@ fn question_chapter(position: u64, question_draft: &QuestionDraft) -> Option<Cha
         "" => label!("share-what-happens-next"),
         text => text.to_owned(),
     };
-    let right = choices.iter().position(|choice| choice == right).and_then(|index| u8::try_from(index).ok());
-    Some(Chapter { position, text, choices, right })
+    let correct_index =
+        choices.iter().position(|choice| choice == correct_answer).and_then(|index| u8::try_from(index).ok());
+    Some(Chapter { position, text, choices, right: correct_index })
 }
 
 /// Adds the question that the sender has typed to a run. If the run came with a question at another position, that one
 /// is dropped, unless `is_answering` says that its answer is being played.
 pub(super) fn with_question(mut run: Run, question_draft: &QuestionDraft, is_answering: bool) -> Run {
-    if matches!(run.chapters.as_slice(), [received] if received.position != run.position && !is_answering) {
+    if matches!(run.chapters.as_slice(), [received_question] if received_question.position != run.position && !is_answering)
+    {
         run.chapters.clear();
     }
     if let Some(question) = question_chapter(run.position, question_draft) {
@@ -63,31 +68,31 @@ pub fn links(session: &Session, address: &str, question_draft: &QuestionDraft) -
 /// and the student's answers with a link to the run.
 #[must_use]
 pub fn lesson(course: &Course, session: &Session, address: &str) -> [String; 3] {
-    let variant = course.variant() + 1;
-    let given: Vec<(usize, String)> = course
+    let variant_number = course.variant() + 1;
+    let student_answers: Vec<(usize, String)> = course
         .all_questions()
-        .filter_map(|(index, wording, given)| {
-            let answer_text = language().guess(given?, &wording.choices);
+        .filter_map(|(index, wording, response)| {
+            let answer_text = language().guess(response?, &wording.choices);
             Some((index + 1, wording::plain(session, &answer_text)))
         })
         .collect();
-    let [run, _] = links(session, address, &QuestionDraft::default());
-    let mut result = format!("{} {run}", language().result(course.title(), variant, &given));
+    let [run_link, _] = links(session, address, &QuestionDraft::default());
+    let mut result_text = format!("{} {run_link}", language().result(course.title(), variant_number, &student_answers));
     if let Some([hints, solutions]) = course.help().map(|help| help.counts()).filter(|&counts| counts != [0, 0]) {
-        result = format!("{result}\n{}", label!("challenge-help", hints = hints, solutions = solutions));
+        result_text = format!("{result_text}\n{}", label!("challenge-help", hints = hints, solutions = solutions));
     }
     // Each missed question gets a line with a link to its chapter.
-    let missed = course.questions().filter(|&(chapter, ..)| course.is_missed(chapter));
+    let missed_questions = course.questions().filter(|&(chapter, ..)| course.is_missed(chapter));
     for (chapter, wording, _) in
-        missed.chain(course.follow_ups().filter(|&(index, ..)| course.is_follow_up_missed(index)))
+        missed_questions.chain(course.follow_ups().filter(|&(index, ..)| course.is_follow_up_missed(index)))
     {
         let link = changed_url(address, |route| {
             route.subject = Subject::chapter(course.name(), LessonStart { chapter, ..LessonStart::default() });
         });
-        result = format!("{result}\n{} {link}", label!("lessons-to-review", question = wording.asks.clone()));
+        result_text = format!("{result_text}\n{} {link}", label!("lessons-to-review", question = wording.asks.clone()));
     }
     let [link, class_link] = [false, true].map(|hides_answers| chapter_link(course, address, hides_answers));
-    [link, class_link, result]
+    [link, class_link, result_text]
 }
 
 /// The page's URL after a change to its route.
@@ -133,7 +138,7 @@ fn chapter_link(course: &Course, address: &str, hides_answers: bool) -> String {
 
 fn iframe(title: &str, link: &str, (width, height): (u32, u32)) -> String {
     // The title is reduced to one line of at most 80 characters.
-    let (title, url) = (plain(title, 80), changed_url(link, |route| route.other.set("embed", Some(""))));
+    let (title, url) = (plain(title, 80), changed_url(link, |route| route.other_parameters.set("embed", Some(""))));
     let (title, url) = (escape_attribute(if title.is_empty() { PRODUCT } else { &title }), escape_attribute(&url));
     format!(
         "<iframe src=\"{url}\" title=\"{title}\" width=\"{width}\" height=\"{height}\" loading=\"lazy\" \
@@ -147,17 +152,21 @@ mod tests {
 
     #[test]
     fn answers_are_sorted_and_the_right_one_is_known() {
-        let ask = |text: &str, right: &str, others: &str| {
-            let question_draft = QuestionDraft { text: text.into(), right: right.into(), others: others.into() };
+        let ask = |text: &str, correct_answer: &str, others: &str| {
+            let question_draft =
+                QuestionDraft { text: text.into(), right: correct_answer.into(), others: others.into() };
             question_chapter(7, &question_draft).map(|chapter| (chapter.text, chapter.choices.join("|"), chapter.right))
         };
         let text = || "What happens to x = 1?".to_owned();
-        let (lost, rest) = ("lost, as it must be", " it stays \n\nit is copied\n");
-        let sorted = "it is copied|it stays|lost, as it must be".to_owned();
-        assert_eq!(ask(&text(), lost, rest), Some((text(), sorted.clone(), Some(2))));
-        assert_eq!(ask(&text(), "", &format!("{lost}\n{rest}")), Some((text(), sorted, None)));
+        let (correct_answer, wrong_answers) = ("lost, as it must be", " it stays \n\nit is copied\n");
+        let sorted_choices = "it is copied|it stays|lost, as it must be".to_owned();
+        assert_eq!(ask(&text(), correct_answer, wrong_answers), Some((text(), sorted_choices.clone(), Some(2))));
+        assert_eq!(
+            ask(&text(), "", &format!("{correct_answer}\n{wrong_answers}")),
+            Some((text(), sorted_choices, None))
+        );
         // A question needs at least two distinct choices.
-        assert_eq!(ask(&text(), lost, lost), Some((text(), String::new(), None)));
+        assert_eq!(ask(&text(), correct_answer, correct_answer), Some((text(), String::new(), None)));
         assert_eq!(ask("", "yes", "no"), Some((label!("share-what-happens-next"), "no|yes".to_owned(), Some(1))));
         assert_eq!(ask(" ", "yes", ""), None);
     }

@@ -62,9 +62,9 @@ pub struct Shareable<'a> {
     pub run: RunContext<'a>,
     pub session: &'a Session,
     /// The parameters that restore the view and the selection.
-    pub view: Parameters,
+    pub view_parameters: Parameters,
     /// For [`Target::Goal`]: the link through which the user received the task.
-    pub goal: Option<Route>,
+    pub goal_route: Option<Route>,
     /// Whether the user has acted in the task on screen.
     pub has_attempt: bool,
     /// The walkthrough that is being played or edited.
@@ -77,18 +77,18 @@ pub struct Shareable<'a> {
 pub struct Sharing {
     pub targets: Vec<Target>,
     /// The index of the selected target.
-    pub selected: usize,
+    pub target_index: usize,
     /// The link. It has no fragment if the target is a walkthrough that does not fit into a link.
     pub route: Route,
     /// The positions at which playback of the answer can stop. Empty unless the link opens at a question.
     pub endings: Vec<EndingOption>,
     /// The index of the selected ending.
-    pub ending: usize,
+    pub ending_index: usize,
 }
 
 impl Sharing {
     pub fn target(&self) -> Target {
-        self.targets[self.selected]
+        self.targets[self.target_index]
     }
 
     /// Makes a link to a run open on the screen on which the user holds an election by hand. The start of that election
@@ -122,14 +122,14 @@ impl Shareable<'_> {
         let is_later_step = lesson_player.course().is_some_and(|course| course.chapter_index() > 0);
         // A step is narrated in *beats*, and the beat parameter is set once the step has left its start.
         let is_past_start = is_playing_walkthrough && (is_later_step || lesson_player.beat_parameter().is_some());
-        let attempt = self.has_attempt.then_some(Attempt);
+        let attempt_target = self.has_attempt.then_some(Attempt);
         let (step, walkthrough) = (is_past_start.then_some(Step), self.walkthrough.map(|_| Walkthrough));
         let targets = if self.is_walkthrough_on_screen {
-            [step, walkthrough, attempt.or(Some(Moment)), (!is_past_start).then_some(Start)]
+            [step, walkthrough, attempt_target.or(Some(Moment)), (!is_past_start).then_some(Start)]
         } else if lesson_player.lesson().is_some() {
-            [Some(Chapter), Some(Lesson), attempt, walkthrough]
-        } else if self.goal.is_some() {
-            [Some(Goal), attempt, walkthrough, None]
+            [Some(Chapter), Some(Lesson), attempt_target, walkthrough]
+        } else if self.goal_route.is_some() {
+            [Some(Goal), attempt_target, walkthrough, None]
         } else {
             let paused_lesson = lesson_player.latest().filter(|course| course.is_lesson());
             [Some(Moment), Some(Start), paused_lesson.map(|_| Chapter), walkthrough]
@@ -141,15 +141,15 @@ impl Shareable<'_> {
     /// lesson, which then opens in its default view.
     fn course_view_parameters(&self) -> Parameters {
         let Some(course) = self.run.lesson_player.course() else { return Parameters::default() };
-        let mut view = self.view.clone();
+        let mut view_parameters = self.view_parameters.clone();
         // The link omits the *Why?* panel, and a node's point of view if the chapter selects that itself.
-        view.take(WHY);
+        view_parameters.take(WHY);
         if self.run.chapter_selects_node() {
-            view.take(NODE);
+            view_parameters.take(NODE);
         }
-        view.set("step", course.walkthrough().map(|_| course.chapter_index() + 1));
-        view.set(BEAT, self.run.lesson_player.beat_parameter());
-        view
+        view_parameters.set("step", course.walkthrough().map(|_| course.chapter_index() + 1));
+        view_parameters.set(BEAT, self.run.lesson_player.beat_parameter());
+        view_parameters
     }
 
     /// Sets the route of `sharing` to the run. If the run carries one question, this also lists and selects its
@@ -157,11 +157,12 @@ impl Shareable<'_> {
     fn set_run_link(&self, sharing: &mut Sharing, fields: &Fields) {
         let (session, view_state) = (self.session, self.run.view_state);
         let is_start = sharing.target() == Target::Start;
-        let moment = if is_start { session.run().rewound() } else { session.run() };
-        let is_answering = !is_start && (self.run.ending_ahead().is_some() || self.run.is_at_ending());
+        let shared_run = if is_start { session.run().rewound() } else { session.run() };
+        let is_answering =
+            !is_start && (self.run.question_ending_ahead().is_some() || self.run.is_at_question_ending());
         // `asks` is the question that the user has typed. A run stores it as its only chapter.
-        let run = with_question(moment, &view_state.asks, is_answering);
-        sharing.route = Route { fragment: run.to_link(), view: self.view.clone(), ..Route::default() };
+        let run = with_question(shared_run, &view_state.asks, is_answering);
+        sharing.route = Route { fragment: run.to_link(), view: self.view_parameters.clone(), ..Route::default() };
         let [question] = run.chapters.as_slice() else { return };
         let outcomes = Outcomes::of(session, question.position);
         let default_ending = outcomes.default_ending;
@@ -174,9 +175,9 @@ impl Shareable<'_> {
         let endings =
             ending_options(session, question.position, &outcomes, [proposed_ending, default_ending, session.length()]);
         let index_of = |position| endings.iter().position(|ending| ending.position == position);
-        let chosen = fields.get(ENDING_FIELD).and_then(|text| index_of(text.parse().ok()?));
-        sharing.ending = chosen.or_else(|| index_of(proposed_ending)).unwrap_or(0);
-        let position = endings.get(sharing.ending).map(|ending| ending.position);
+        let chosen_index = fields.get(ENDING_FIELD).and_then(|text| index_of(text.parse().ok()?));
+        sharing.ending_index = chosen_index.or_else(|| index_of(proposed_ending)).unwrap_or(0);
+        let position = endings.get(sharing.ending_index).map(|ending| ending.position);
         sharing.route.view.set(UNTIL, position.filter(|&position| position != default_ending));
         sharing.endings = endings;
     }
@@ -184,14 +185,14 @@ impl Shareable<'_> {
     /// The link for the target and the ending that the user has selected in the panel's `fields`.
     pub fn sharing(&self, fields: &Fields) -> Sharing {
         let targets = self.targets();
-        let selected =
+        let target_index =
             fields.get(TARGET_FIELD).and_then(|text| text.parse().ok()).filter(|&index| index < targets.len());
         let mut sharing = Sharing {
             targets,
-            selected: selected.unwrap_or(0),
+            target_index: target_index.unwrap_or(0),
             route: Route::default(),
             endings: Vec::new(),
-            ending: 0,
+            ending_index: 0,
         };
         let walkthrough = || self.walkthrough.and_then(|walkthrough| walkthrough.link().ok()).unwrap_or_default();
         match (sharing.target(), self.run.lesson_player.latest()) {
@@ -201,7 +202,8 @@ impl Shareable<'_> {
             }
             (Target::Lesson, Some(course)) => sharing.route = lesson_route(course, None),
             (Target::Goal, _) => {
-                sharing.route = Route { view: self.view.clone(), ..self.goal.clone().unwrap_or_default() }
+                sharing.route =
+                    Route { view: self.view_parameters.clone(), ..self.goal_route.clone().unwrap_or_default() }
             }
             (Target::Step, _) => {
                 sharing.route =

@@ -17,10 +17,10 @@ impl Recording {
     pub fn start(&mut self, first_event: u64, last_event: u64, session: &mut Session) -> [Effect; 3] {
         *self = Self { is_active: true, return_position: session.position() };
         // The start may be later than anything played so far.
-        let start = first_event.saturating_sub(1);
-        session.seek(start);
+        let start_position = first_event.saturating_sub(1);
+        session.seek(start_position);
         [
-            Effect::Playback(TimeMsg::GoToStep(start)),
+            Effect::Playback(TimeMsg::GoToStep(start_position)),
             Effect::Playback(TimeMsg::PlayTo(last_event)),
             Effect::Notify(Notice::Filming),
         ]

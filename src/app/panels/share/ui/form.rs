@@ -29,7 +29,7 @@ use yew::prelude::*;
 
 fn link_to(route: &Route, is_presentation: bool) -> String {
     let mut route = route.clone();
-    route.other.set("projector", is_presentation.then_some(""));
+    route.other_parameters.set("projector", is_presentation.then_some(""));
     address::shared(&route)
 }
 
@@ -47,14 +47,14 @@ pub struct ShareProps {
     pub sharing: Sharing,
     pub walkthrough: Option<SharedWalkthrough>,
     /// Opens the walkthrough editor.
-    pub on_author: Callback<()>,
+    pub on_open_editor: Callback<()>,
     /// The embed code of the selected link.
     pub embed_code: String,
     pub title: String,
     /// The note or the question in the link.
     pub note: String,
     /// In a lesson, two texts to copy: its link with the answers hidden, and the student's result.
-    pub class: Option<[String; 2]>,
+    pub classroom_texts: Option<[String; 2]>,
     /// The current virtual time, in microseconds.
     pub now_us: u64,
     pub on_title: Callback<String>,
@@ -66,11 +66,11 @@ pub struct ShareProps {
 }
 
 fn target_picker(sharing: &Sharing, on_select: &Callback<usize>) -> Html {
-    let option = |(index, target): (usize, &Target)| {
+    let target_button = |(index, target): (usize, &Target)| {
         html! {
             <Button
                 kind={ButtonKind::Segment}
-                pressed={sharing.selected == index}
+                pressed={sharing.target_index == index}
                 onclick={on_select.reform(move |_| index)}
             >
                 { target.label() }
@@ -81,7 +81,7 @@ fn target_picker(sharing: &Sharing, on_select: &Callback<usize>) -> Html {
         if sharing.targets.len() > 1 {
             <fieldset class="field">
                 <legend>{ label!("share-open-at") }</legend>
-                <div class="switch">{ for sharing.targets.iter().enumerate().map(option) }</div>
+                <div class="switch">{ for sharing.targets.iter().enumerate().map(target_button) }</div>
             </fieldset>
         }
     }
@@ -90,7 +90,7 @@ fn target_picker(sharing: &Sharing, on_select: &Callback<usize>) -> Html {
 /// For a link with a question: selects where playback of the answer stops.
 fn ending_picker(sharing: &Sharing, on_select: &Callback<u64>) -> Html {
     let options: Rc<[String]> = sharing.endings.iter().map(|ending| ending.text.clone()).collect();
-    let (endings, selected) = (sharing.endings.clone(), sharing.ending);
+    let (endings, selected) = (sharing.endings.clone(), sharing.ending_index);
     let on_change = on_select.reform(move |index: usize| endings[index].position);
     html! {
         if !options.is_empty() {
@@ -104,10 +104,10 @@ fn ending_picker(sharing: &Sharing, on_select: &Callback<u64>) -> Html {
 
 #[component]
 pub fn Share(props: &ShareProps) -> Html {
-    let ShareProps { sharing, walkthrough, on_author, on_effect, .. } = props;
+    let ShareProps { sharing, walkthrough, on_open_editor, on_effect, .. } = props;
     let form = use_form();
     // The text that was copied last, so that a changed link is not marked as copied.
-    let copied = use_state_eq(String::new);
+    let copied_text = use_state_eq(String::new);
     let ((_, on_target), (_, on_ending)) = (form.field(TARGET_FIELD, 0), form.field(ENDING_FIELD, 0));
     let (target, picker) = (sharing.target(), target_picker(sharing, &on_target));
     if let Some(walkthrough) = walkthrough.as_ref().filter(|_| target.is_walkthrough()) {
@@ -117,7 +117,7 @@ pub fn Share(props: &ShareProps) -> Html {
                 { close_panel_button(on_effect) }
                 <h1 class="headline" tabindex="-1">{ label!("author-share") }</h1>
                 { picker }
-                { share_walkthrough(walkthrough, &sharing.route, presentation_field, on_author, &copied) }
+                { share_walkthrough(walkthrough, &sharing.route, presentation_field, on_open_editor, &copied_text) }
             </section>
         };
     }
@@ -146,20 +146,20 @@ pub fn Share(props: &ShareProps) -> Html {
                 </p>
             }
             { ending_picker(sharing, &on_ending) }
-            { link_controls(&address::shared(&sharing.route), &link_label, &copied) }
+            { link_controls(&address::shared(&sharing.route), &link_label, &copied_text) }
             if let Some(walkthrough) = walkthrough {
                 <p class="do">
-                    <Button onclick={on_author.reform(|_| ())}>
+                    <Button onclick={on_open_editor.reform(|_| ())}>
                         { label!("author-edit", count = walkthrough.step_count) }
                     </Button>
                 </p>
             }
-            if let Some(texts) = &props.class {
-                { classroom_section(texts, &copied) }
+            if let Some(texts) = &props.classroom_texts {
+                { classroom_section(texts, &copied_text) }
             }
             <ExportSections
-                share={props.clone()}
-                copied={copied.clone()}
+                share_props={props.clone()}
+                copied_text={copied_text.clone()}
             />
             { manual::links(&[manual::SANDBOX, manual::SHARING]) }
         </section>
@@ -170,17 +170,18 @@ fn share_walkthrough(
     shared: &SharedWalkthrough,
     route: &Route,
     (is_presentation, on_presentation): (bool, Callback<bool>),
-    on_author: &Callback<()>,
-    copied: &UseStateHandle<String>,
+    on_open_editor: &Callback<()>,
+    copied_text: &UseStateHandle<String>,
 ) -> Html {
-    let file = shared.content.clone();
+    let walkthrough = shared.content.clone();
     // The route lacks a fragment if the walkthrough does not fit into a link. Encoding it again gives the reason, for
     // which `bad_link` returns a heading and the advice that is shown.
-    let error = route.fragment.is_empty().then(|| file.link().err()).flatten();
-    let has_panels = file.steps.iter().any(|step| step.is_lesson() || !["", "simple"].contains(&step.view.as_str()));
+    let error = route.fragment.is_empty().then(|| walkthrough.link().err()).flatten();
+    let has_panels =
+        walkthrough.steps.iter().any(|step| step.is_lesson() || !["", "simple"].contains(&step.view.as_str()));
     // The width and the height of the `iframe` in pixels. Panels beside the cluster need a larger one.
-    let size = if has_panels { (1100, 680) } else { (640, 560) };
-    let embed_code = links::embed_route(&file.title, route, &browser::shared_address(), size);
+    let iframe_size = if has_panels { (1100, 680) } else { (640, 560) };
+    let embed_code = links::embed_route(&walkthrough.title, route, &browser::shared_address(), iframe_size);
     html! {
         <>
             <label class="presentation-option">
@@ -192,19 +193,25 @@ fn share_walkthrough(
                 { label!("author-presents") }
             </label>
             { match &error {
-                None => link_controls(&link_to(route, is_presentation), &label!("walkthrough-link"), copied),
+                None => link_controls(&link_to(route, is_presentation), &label!("walkthrough-link"), copied_text),
                 Some(error) => html! { <p class="wrong" role="alert">{ language().bad_link(error).1 }</p> },
             } }
             <p class="buttons">
                 if error.is_none() {
-                    <CopyButton label={label!("share-copy-embed-code")} text={embed_code} copied={copied.clone()} />
+                    <CopyButton
+                        label={label!("share-copy-embed-code")}
+                        text={embed_code}
+                        last_copied_text={copied_text.clone()}
+                    />
                 }
                 <Button
-                    onclick={move |_| downloads::walkthrough(&file)}
+                    onclick={move |_| downloads::download_walkthrough(&walkthrough)}
                 >
                     { label!("author-download") }
                 </Button>
-                <Button onclick={on_author.reform(|_| ())}>{ label!("author-edit", count = shared.step_count) }</Button>
+                <Button onclick={on_open_editor.reform(|_| ())}>
+                    { label!("author-edit", count = shared.step_count) }
+                </Button>
             </p>
         </>
     }
@@ -212,23 +219,23 @@ fn share_walkthrough(
 
 #[derive(PartialEq, Properties)]
 struct ShareTableProps {
-    name: String,
+    table_summary: String,
     /// The URL fragment, or why there is none.
     link: Result<String, String>,
     on_effect: Callback<Effect>,
 }
 
 #[component]
-fn ShareTable(ShareTableProps { name, link, on_effect }: &ShareTableProps) -> Html {
-    let copied = use_state_eq(String::new);
+fn ShareTable(ShareTableProps { table_summary, link, on_effect }: &ShareTableProps) -> Html {
+    let copied_text = use_state_eq(String::new);
     let url = |fragment| address::shared(&Route { fragment, ..Route::default() });
     html! {
         <section aria-label={label!("page-share")}>
             { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ label!("editor-share") }</h1>
-            <p class="note drafts">{ name.clone() }</p>
+            <p class="note drafts">{ table_summary.clone() }</p>
             { match link {
-                Ok(fragment) => link_controls(&url(fragment.clone()), &label!("editor-link"), &copied),
+                Ok(fragment) => link_controls(&url(fragment.clone()), &label!("editor-link"), &copied_text),
                 Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
             } }
             <p class="buttons">
@@ -243,11 +250,11 @@ fn ShareTable(ShareTableProps { name, link, on_effect }: &ShareTableProps) -> Ht
 /// A collapsible section. It scrolls into view when it opens, because its content may be off screen.
 fn collapsible_section(caption: String, hint: String, content: Html) -> Html {
     let scroll_into_view = Callback::from(|event: Event| {
-        let opened = event.target_dyn_into::<Element>().filter(|row| row.has_attribute("open"));
+        let opened_section = event.target_dyn_into::<Element>().filter(|section| section.has_attribute("open"));
         let options = ScrollIntoViewOptions::new();
         options.set_block(ScrollLogicalPosition::Nearest);
-        if let Some(row) = opened {
-            row.scroll_into_view_with_scroll_into_view_options(&options);
+        if let Some(section) = opened_section {
+            section.scroll_into_view_with_scroll_into_view_options(&options);
         }
     });
     html! {
@@ -262,13 +269,14 @@ fn collapsible_section(caption: String, hint: String, content: Html) -> Html {
 }
 
 /// The link for a class that votes first, the student's result, and the lesson to print or read.
-fn classroom_section([link_without_answers, result]: &[String; 2], copied: &UseStateHandle<String>) -> Html {
-    let copy =
-        |label: String, text: &String| html! { <CopyButton {label} text={text.clone()} copied={copied.clone()} /> };
-    let print = Callback::from(|_: MouseEvent| {
+fn classroom_section([link_without_answers, result]: &[String; 2], copied_text: &UseStateHandle<String>) -> Html {
+    let copy_button = |label: String, text: &String| {
+        html! { <CopyButton {label} text={text.clone()} last_copied_text={copied_text.clone()} /> }
+    };
+    let on_print = Callback::from(|_: MouseEvent| {
         let _ = gloo_utils::window().print();
     });
-    let article = match address::current().subject {
+    let article_url = match address::current().subject {
         Subject::Lesson(lesson) => address::of_reading_page(&lesson.name),
         _ => None,
     };
@@ -276,10 +284,10 @@ fn classroom_section([link_without_answers, result]: &[String; 2], copied: &UseS
         <div class="takes">
             { collapsible_section(label!("lessons-for-a-class"), label!("lessons-lesson"), html! {
                 <p class="buttons">
-                    { copy(label!("lessons-copy-link-answers-hidden"), link_without_answers) }
-                    { copy(label!("lessons-copy-my-result"), result) }
-                    <Button onclick={print}>{ label!("lessons-print-questions-and-answers") }</Button>
-                    if let Some(href) = article {
+                    { copy_button(label!("lessons-copy-link-answers-hidden"), link_without_answers) }
+                    { copy_button(label!("lessons-copy-my-result"), result) }
+                    <Button onclick={on_print}>{ label!("lessons-print-questions-and-answers") }</Button>
+                    if let Some(href) = article_url {
                         <Button {href} target="_blank">{ label!("reading-lesson-link") }</Button>
                     }
                 </p>
@@ -290,20 +298,20 @@ fn classroom_section([link_without_answers, result]: &[String; 2], copied: &UseS
 
 #[derive(Clone, PartialEq, Properties)]
 struct ExportSectionsProps {
-    share: ShareProps,
-    copied: UseStateHandle<String>,
+    share_props: ShareProps,
+    copied_text: UseStateHandle<String>,
 }
 
 /// The three collapsible sections with the export options.
 #[component]
-fn ExportSections(ExportSectionsProps { share, copied }: &ExportSectionsProps) -> Html {
+fn ExportSections(ExportSectionsProps { share_props: share, copied_text }: &ExportSectionsProps) -> Html {
     let ShareProps { now_us, title, on_title, on_export, on_open_file, embed_code, .. } = share;
     // The default range is the last five seconds of virtual time.
     let now_ms = u32::try_from(now_us.div_ceil(1_000)).unwrap_or(u32::MAX);
     let form = use_form();
     let from = form.field("from", format_number(now_ms.saturating_sub(5_000), 1_000));
     let to = form.field("to", format_number(now_ms, 1_000));
-    let button = |caption: String, format: Format| {
+    let export_button = |caption: String, format: Format| {
         let [from, to] = [&from, &to].map(|(text, _)| text.clone());
         let onclick = on_export.reform(move |_: MouseEvent| (format, from.clone(), to.clone()));
         html! { <Button {onclick}>{ caption }</Button> }
@@ -328,12 +336,12 @@ fn ExportSections(ExportSectionsProps { share, copied }: &ExportSectionsProps) -
             { collapsible_section(label!("share-image-or-video"), label!("share-for-slides"), html! {
                 <>
                     <p class="buttons">
-                        { button(label!("share-image-svg"), Format::Svg) }
-                        { button(label!("share-image-png"), Format::Png) }
+                        { export_button(label!("share-image-svg"), Format::Svg) }
+                        { export_button(label!("share-image-png"), Format::Png) }
                     </p>
                     { time_field(label!("share-start-time"), &from) }
                     { time_field(label!("share-end-time"), &to) }
-                    <p class="buttons">{ button(label!("share-video"), Format::Video) }</p>
+                    <p class="buttons">{ export_button(label!("share-video"), Format::Video) }</p>
                 </>
             }) }
             { collapsible_section(label!("share-embed"), label!("share-for-web-pages"), html! {
@@ -341,7 +349,7 @@ fn ExportSections(ExportSectionsProps { share, copied }: &ExportSectionsProps) -
                     <CopyButton
                         label={label!("share-copy-embed-code")}
                         text={embed_code.clone()}
-                        copied={copied.clone()}
+                        last_copied_text={copied_text.clone()}
                     />
                 </p>
             }) }
@@ -351,13 +359,13 @@ fn ExportSections(ExportSectionsProps { share, copied }: &ExportSectionsProps) -
                         <label for="title">{ label!("share-title") }</label>
                         <Text id="title" max_length=200 text={title.clone()} on_change={on_title.clone()} />
                     </p>
-                    <p class="buttons">{ button(label!("share-scenario"), Format::Scenario) }</p>
+                    <p class="buttons">{ export_button(label!("share-scenario"), Format::Scenario) }</p>
                     { time_field(label!("share-start-time"), &from) }
                     { time_field(label!("share-end-time"), &to) }
                     <p class="buttons">
-                        { button(label!("share-events-as-text"), Format::Text) }
-                        { button(label!("share-events-as-json-lines"), Format::JsonLines) }
-                        { button(label!("share-events-as-a-sequence-diagram"), Format::Mermaid) }
+                        { export_button(label!("share-events-as-text"), Format::Text) }
+                        { export_button(label!("share-events-as-json-lines"), Format::JsonLines) }
+                        { export_button(label!("share-events-as-a-sequence-diagram"), Format::Mermaid) }
                     </p>
                     <p class="buttons">
                         <Button onclick={on_open_file.reform(|_| ())}>{ label!("share-open-a-file") }</Button>
@@ -375,18 +383,18 @@ pub fn table_panel(table: &crate::setup::Table, is_confirmed: bool, on_effect: &
     } else {
         Err(label!("paste-not-shared"))
     };
-    html! { <ShareTable name={summary(table)} {link} on_effect={on_effect.clone()} /> }
+    html! { <ShareTable table_summary={summary(table)} {link} on_effect={on_effect.clone()} /> }
 }
 
 pub fn panel(
     &PanelContext { run, session, on_effect, .. }: &PanelContext<'_>,
     sharing: Sharing,
     walkthrough: Option<SharedWalkthrough>,
-    on_author: Callback<()>,
+    on_open_editor: Callback<()>,
     on_export: Callback<(Format, String, String)>,
 ) -> Html {
     let (address, lesson) = (browser::shared_address(), run.lesson_player.latest().filter(|course| course.is_lesson()));
-    let class = lesson.map(|course| {
+    let classroom_texts = lesson.map(|course| {
         let [_, link_without_answers, result] = links::lesson(course, session, &address);
         [link_without_answers, result]
     });
@@ -399,12 +407,12 @@ pub fn panel(
         <Share
             {sharing}
             {walkthrough}
-            {class}
+            {classroom_texts}
             {embed_code}
             note={run.view_state.asks.text.clone()}
             title={session.base().title.clone()}
             now_us={session.playhead_us()}
-            {on_author}
+            {on_open_editor}
             on_title={on_effect.reform(Effect::Rename)}
             on_note={on_effect.reform(set_note)}
             {on_export}

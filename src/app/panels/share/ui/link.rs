@@ -13,7 +13,7 @@ const LINK_WARNING_LENGTH: usize = 2_000;
 /// The page cannot open a longer link, so it offers none.
 const LINK_LENGTH_MAX: usize = crate::scenario::link::FRAGMENT_MAX;
 
-pub(super) fn link_controls(link: &str, label: &str, copied: &UseStateHandle<String>) -> Html {
+pub(super) fn link_controls(link: &str, label: &str, copied_text: &UseStateHandle<String>) -> Html {
     html! {
         if link.len() > LINK_LENGTH_MAX {
             <p class="note">{ language().link_is_long(link.len()) }</p>
@@ -28,7 +28,7 @@ pub(super) fn link_controls(link: &str, label: &str, copied: &UseStateHandle<Str
                     kind={ButtonKind::Primary}
                     label={label!("page-copy-link")}
                     text={link.to_owned()}
-                    copied={copied.clone()}
+                    last_copied_text={copied_text.clone()}
                 />
                 <Qr link={link.to_owned()} />
                 <SingleFile link={link.to_owned()} />
@@ -50,10 +50,10 @@ pub struct PageLinkProps {
 
 #[component]
 pub fn PageLink(PageLinkProps { link, has_logs }: &PageLinkProps) -> Html {
-    let copied = use_state_eq(String::new);
+    let copied_text = use_state_eq(String::new);
     html! {
         <>
-            { link_controls(link, &label!("share-page-link"), &copied) }
+            { link_controls(link, &label!("share-page-link"), &copied_text) }
             if *has_logs {
                 <p class="note">{ label!("share-without-logs") }</p>
             }

@@ -1,14 +1,14 @@
 //! A link as a QR code.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::local_link::{is_from_file, is_local};
+use crate::app::common::ui::local_link::{has_file_link, has_local_link};
 use crate::label;
 use qrcodegen::{QrCode, QrCodeEcc};
 use std::fmt::Write;
 use yew::prelude::*;
 
 /// The capacity of the largest code, in bytes.
-const CAPACITY: usize = 2_953;
+const CAPACITY_BYTES: usize = 2_953;
 /// The light border that scanners need, in modules.
 const QUIET_ZONE: i32 = 4;
 
@@ -17,12 +17,12 @@ pub struct QrProps {
     pub link: String,
 }
 
-fn image(code: &QrCode) -> Html {
-    let mut path = String::new();
+fn qr_svg(code: &QrCode) -> Html {
+    let mut path_data = String::new();
     for y in 0..code.size() {
         for x in (0..code.size()).filter(|&x| code.get_module(x, y)) {
             // One unit square for each dark module.
-            let _ = write!(path, "M{},{}h1v1h-1z", x + QUIET_ZONE, y + QUIET_ZONE);
+            let _ = write!(path_data, "M{},{}h1v1h-1z", x + QUIET_ZONE, y + QUIET_ZONE);
         }
     }
     let size = code.size() + 2 * QUIET_ZONE;
@@ -34,7 +34,7 @@ fn image(code: &QrCode) -> Html {
             shape-rendering="crispEdges"
         >
             <rect width="100%" height="100%" fill="#fff" />
-            <path d={path} fill="#000" />
+            <path d={path_data} fill="#000" />
         </svg>
     }
 }
@@ -48,26 +48,31 @@ pub fn Qr(QrProps { link }: &QrProps) -> Html {
         dialog.cast::<web_sys::HtmlDialogElement>().map(|element| element.show_modal());
     });
     // A phone cannot open a `file:` link to this computer.
-    if is_from_file(link) {
+    if has_file_link(link) {
         return Html::default();
     }
-    if link.len() > CAPACITY {
-        return html! { <p class="note">{ label!("qr-too-long", length = link.len(), limit = CAPACITY) }</p> };
+    if link.len() > CAPACITY_BYTES {
+        return html! { <p class="note">{ label!("qr-too-long", length = link.len(), limit = CAPACITY_BYTES) }</p> };
     }
-    let (open, close) = (is_open.setter(), is_open.setter());
+    let (open_setter, close_setter) = (is_open.setter(), is_open.setter());
     html! {
         <>
-            <Button onclick={move |_| open.set(true)}>{ label!("qr-show") }</Button>
+            <Button onclick={move |_| open_setter.set(true)}>{ label!("qr-show") }</Button>
             if *is_open {
-                <dialog class="qr" ref={dialog} aria-label={label!("qr-code")} onclose={move |_| close.set(false)}>
-                    if is_local(link) {
+                <dialog
+                    class="qr"
+                    ref={dialog}
+                    aria-label={label!("qr-code")}
+                    onclose={move |_| close_setter.set(false)}
+                >
+                    if has_local_link(link) {
                         <p class="local-link">
                             { label!("qr-local") }
                             { " " }
                             <code>{ "raftwerk serve --host 0.0.0.0" }</code>
                         </p>
                     }
-                    { for QrCode::encode_text(link, QrCodeEcc::Low).ok().as_ref().map(image) }
+                    { for QrCode::encode_text(link, QrCodeEcc::Low).ok().as_ref().map(qr_svg) }
                     <form
                         method="dialog"
                     >

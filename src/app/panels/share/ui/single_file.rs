@@ -27,7 +27,7 @@ fn title(link: &str) -> String {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-enum Download {
+enum DownloadState {
     Idle,
     Running,
     Failed,
@@ -40,28 +40,31 @@ pub struct SingleFileProps {
 
 #[component]
 pub fn SingleFile(SingleFileProps { link }: &SingleFileProps) -> Html {
-    let download = use_state_eq(|| Download::Idle);
+    let download = use_state_eq(|| DownloadState::Idle);
     let (link_to_save, state) = (link.clone(), download.clone());
     let onclick = move |_| {
-        if *state == Download::Running {
+        if *state == DownloadState::Running {
             return;
         }
-        state.set(Download::Running);
+        state.set(DownloadState::Running);
         let name = format!("{}.html", file_name(&gloo_utils::document().title()));
         // A link is public if others can open it, unlike one to localhost or to a file.
         let is_public = sharing_limitation(&link_to_save).is_none();
-        let saved = JsFuture::from(save_single_file(&name, &link_to_save, &title(&link_to_save), is_public));
+        let save_future = JsFuture::from(save_single_file(&name, &link_to_save, &title(&link_to_save), is_public));
         let state = state.clone();
-        spawn_local(async move { state.set(if saved.await.is_ok() { Download::Idle } else { Download::Failed }) });
+        spawn_local(async move {
+            state.set(if save_future.await.is_ok() { DownloadState::Idle } else { DownloadState::Failed })
+        });
     };
-    let caption = label!(if *download == Download::Running { "single-file-running" } else { "single-file-download" });
+    let caption =
+        label!(if *download == DownloadState::Running { "single-file-running" } else { "single-file-download" });
     html! {
         <>
             <Button title={label!("single-file-about")} {onclick}>{ caption }</Button>
             if let Some(note) = sharing_limitation(link) {
                 <small class="local-link">{ note }{ " " }{ label!("single-file-suggestion") }</small>
             }
-            if *download == Download::Failed {
+            if *download == DownloadState::Failed {
                 <p class="wrong" role="alert">{ label!("single-file-failed") }</p>
             }
         </>

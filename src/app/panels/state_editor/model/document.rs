@@ -81,8 +81,8 @@ impl TableDocument {
     /// The table that this tab had before a reload, in this version or in version 1.1.
     pub fn restore(environment: &dyn PageEnvironment) -> Option<Draft<Self>> {
         Draft::restore(environment).or_else(|| {
-            let stored = environment.tab_item(LEGACY_TABLE_KEY)?;
-            let (_digest, link) = stored.split_once(' ')?;
+            let legacy_item = environment.tab_item(LEGACY_TABLE_KEY)?;
+            let (_digest, link) = legacy_item.split_once(' ')?;
             Some(Draft::new(Self::new(Table::from_link(link).ok()??)))
         })
     }
@@ -90,40 +90,40 @@ impl TableDocument {
     /// The form of the settings, with its error if it has one.
     pub fn settings_form(&self) -> Settings {
         let run = self.table.settings();
-        let mut draft = Settings::of_run(&run);
-        if self.settings.len() == draft.texts.len() {
-            draft.texts.clone_from(&self.settings);
-            draft.error = draft.apply(&run).err();
+        let mut form = Settings::of_run(&run);
+        if self.settings.len() == form.texts.len() {
+            form.texts.clone_from(&self.settings);
+            form.error = form.apply(&run).err();
         }
-        draft
+        form
     }
 
     /// Keeps the form as typed, and applies it if it is valid. Like the other setters, it returns the keystroke if the
     /// change was one, so that typing can be undone in one step.
-    pub fn set_settings(&mut self, draft: Settings) -> Option<Keystroke> {
-        let before = self.settings_form().texts;
-        let fields = before.iter().zip(&draft.texts).enumerate();
+    pub fn set_settings(&mut self, form: Settings) -> Option<Keystroke> {
+        let old_texts = self.settings_form().texts;
+        let fields = old_texts.iter().zip(&form.texts).enumerate();
         let keystroke =
             Keystroke::among(fields.map(|(index, (old, new))| ((SETTINGS_FIELD_ROW, index), &**old, &**new)));
-        if let Ok(run) = draft.apply(&self.table.settings()) {
+        if let Ok(run) = form.apply(&self.table.settings()) {
             self.table.set_settings(&run);
         }
-        self.settings = draft.texts;
+        self.settings = form.texts;
         keystroke
     }
 
     pub fn set_table(&mut self, table: Table) -> Option<Keystroke> {
         self.origins.truncate(table.rows.len());
-        let before = std::mem::replace(&mut self.table, table);
+        let old_table = std::mem::replace(&mut self.table, table);
         let row_count = self.table.rows.len();
         // Every input as ((row, column), old text, new text). A row's link delays count as further columns.
-        let fields = before.rows.iter().zip(&self.table.rows).enumerate().flat_map(|(index, (old, new))| {
+        let fields = old_table.rows.iter().zip(&self.table.rows).enumerate().flat_map(|(row_index, (old, new))| {
             let cells = COLUMNS.into_iter().map(|column| (old.get(column), new.get(column)));
             let delays = (0..row_count)
                 .map(move |to| [old, new].map(|row| row.delays.get(&to).map_or("", String::as_str)).into());
-            cells.chain(delays).enumerate().map(move |(column, (old, new))| ((index, column), old, new))
+            cells.chain(delays).enumerate().map(move |(column, (old, new))| ((row_index, column), old, new))
         });
-        Keystroke::among(fields).filter(|_| before.rows.len() == row_count)
+        Keystroke::among(fields).filter(|_| old_table.rows.len() == row_count)
     }
 
     pub fn was_filled_from(&self, parsed_rows: &[Row]) -> bool {
@@ -131,16 +131,16 @@ impl TableDocument {
     }
 
     /// Sets the text in *Paste logs*. The table changes only if parsing the text has produced rows.
-    pub fn set_pasted(&mut self, text: String, answers: Vec<Answer>, reading: &Reading) -> Option<Keystroke> {
+    pub fn set_pasted(&mut self, text: String, answers: Vec<Answer>, parse_result: &Reading) -> Option<Keystroke> {
         // Rows that the user has confirmed are no longer a guess, even if the new text fails to parse.
         self.is_inferred &= !self.is_confirmed;
-        if let Ok(parsed_rows) = &reading.rows {
+        if let Ok(parsed_rows) = &parse_result.rows {
             let rows = self.origins.merge(&self.table.rows, parsed_rows.clone());
             self.table.use_rows(rows);
-            self.is_inferred = !reading.is_plain;
+            self.is_inferred = !parse_result.is_plain;
         }
         (self.reading, self.answers, self.is_confirmed) = (None, answers, false);
-        let before = std::mem::replace(&mut self.pasted, text);
-        Keystroke::of((PASTE_FIELD_ROW, 0), &before, &self.pasted)
+        let old_text = std::mem::replace(&mut self.pasted, text);
+        Keystroke::of((PASTE_FIELD_ROW, 0), &old_text, &self.pasted)
     }
 }

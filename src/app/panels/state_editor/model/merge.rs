@@ -35,36 +35,43 @@ pub(super) struct Origins {
 ///
 /// `old_rows` holds pairs of an origin and a typed row: those from the text up to `pasted_count`, those added by hand
 /// up to `table_count`, and then the detached ones.
-fn match_rows(old_rows: &[(Row, Row)], pasted_count: usize, table_count: usize, parsed: &[Row]) -> Vec<Option<usize>> {
+fn match_rows(
+    old_rows: &[(Row, Row)],
+    pasted_count: usize,
+    table_count: usize,
+    parsed_rows: &[Row],
+) -> Vec<Option<usize>> {
     let origins: Vec<&Row> = old_rows.iter().map(|(origin, _)| origin).collect();
     // `starts_like` holds if both rows give a node the same initial state.
-    let is_same = |old: usize, new: usize| origins[old].starts_like(&parsed[new]);
-    let shorter_count = pasted_count.min(parsed.len());
-    let common_prefix = (0..shorter_count).take_while(|&at| is_same(at, at)).count();
+    let is_same = |old_index: usize, new_index: usize| origins[old_index].starts_like(&parsed_rows[new_index]);
+    let shorter_count = pasted_count.min(parsed_rows.len());
+    let common_prefix = (0..shorter_count).take_while(|&index| is_same(index, index)).count();
     let common_suffix = (1..=shorter_count - common_prefix)
-        .take_while(|from_end| is_same(pasted_count - from_end, parsed.len() - from_end))
+        .take_while(|from_end| is_same(pasted_count - from_end, parsed_rows.len() - from_end))
         .count();
-    let name = |new: usize| Some(parsed[new].get(Column::Name)).filter(|name| !name.is_empty());
+    let parsed_name =
+        |new_index: usize| Some(parsed_rows[new_index].get(Column::Name)).filter(|parsed_name| !parsed_name.is_empty());
     // In order of preference: in the unchanged start or end of the text, same name, same content, any row left.
     let criteria: [&dyn Fn(usize, usize) -> bool; 4] = [
-        &|old, new| {
-            if new < common_prefix {
-                old == new
+        &|old_index, new_index| {
+            if new_index < common_prefix {
+                old_index == new_index
             } else {
                 // Both rows are equally far from the end.
-                new + common_suffix >= parsed.len() && old + parsed.len() == new + pasted_count
+                new_index + common_suffix >= parsed_rows.len()
+                    && old_index + parsed_rows.len() == new_index + pasted_count
             }
         },
-        &|old, new| Some(origins[old].get(Column::Name)) == name(new),
-        &|old, new| !(pasted_count..table_count).contains(&old) && is_same(old, new),
-        &|old, _| old < table_count,
+        &|old_index, new_index| Some(origins[old_index].get(Column::Name)) == parsed_name(new_index),
+        &|old_index, new_index| !(pasted_count..table_count).contains(&old_index) && is_same(old_index, new_index),
+        &|old_index, _| old_index < table_count,
     ];
-    let mut old_indexes = vec![None; parsed.len()];
+    let mut old_indexes = vec![None; parsed_rows.len()];
     for criterion in criteria {
-        for new in 0..parsed.len() {
-            if old_indexes[new].is_none() {
-                old_indexes[new] =
-                    (0..old_rows.len()).find(|&old| !old_indexes.contains(&Some(old)) && criterion(old, new));
+        for new_index in 0..parsed_rows.len() {
+            if old_indexes[new_index].is_none() {
+                old_indexes[new_index] = (0..old_rows.len())
+                    .find(|&old_index| !old_indexes.contains(&Some(old_index)) && criterion(old_index, new_index));
             }
         }
     }
@@ -72,22 +79,22 @@ fn match_rows(old_rows: &[(Row, Row)], pasted_count: usize, table_count: usize, 
 }
 
 /// The typed row, with the cells that have changed in the text since `origin` was parsed.
-fn merge_row((origin, typed): &(Row, Row), parsed: &Row) -> Row {
-    let mut row = typed.clone();
-    for column in COLUMNS.into_iter().filter(|&column| parsed.get(column) != origin.get(column)) {
-        row.set(column, parsed.get(column));
+fn merge_row((origin, typed_row): &(Row, Row), parsed_row: &Row) -> Row {
+    let mut row = typed_row.clone();
+    for column in COLUMNS.into_iter().filter(|&column| parsed_row.get(column) != origin.get(column)) {
+        row.set(column, parsed_row.get(column));
     }
-    if parsed.role != origin.role || typed.chosen_role() == origin.chosen_role() {
-        row.choose_role(parsed.chosen_role());
+    if parsed_row.role != origin.role || typed_row.chosen_role() == origin.chosen_role() {
+        row.choose_role(parsed_row.chosen_role());
     }
     row
 }
 
 impl Origins {
     /// Whether these are the rows that the text last gave.
-    pub fn matches_rows(&self, parsed: &[Row]) -> bool {
-        (1..=parsed.len()).contains(&self.rows.len())
-            && self.rows.iter().zip(parsed).all(|(old, new)| old.starts_like(new))
+    pub fn matches_rows(&self, parsed_rows: &[Row]) -> bool {
+        (1..=parsed_rows.len()).contains(&self.rows.len())
+            && self.rows.iter().zip(parsed_rows).all(|(origin, parsed_row)| origin.starts_like(parsed_row))
     }
 
     /// Forgets the origins of rows that were removed.
@@ -96,37 +103,40 @@ impl Origins {
     }
 
     /// Returns `parsed_rows` with the cells that the user typed in `table_rows`. The first text replaces all rows.
-    pub fn merge(&mut self, rows: &[Row], parsed: Vec<Row>) -> Vec<Row> {
-        let mut origins = std::mem::replace(&mut self.rows, parsed.clone());
-        let (pasted_count, table_count) = (origins.len().min(rows.len()), rows.len());
+    pub fn merge(&mut self, table_rows: &[Row], parsed_rows: Vec<Row>) -> Vec<Row> {
+        let mut origins = std::mem::replace(&mut self.rows, parsed_rows.clone());
+        let (pasted_count, table_count) = (origins.len().min(table_rows.len()), table_rows.len());
         if pasted_count == 0 {
-            return parsed;
+            return parsed_rows;
         }
         origins.resize(table_count, Row::default());
-        let old_rows: Vec<_> = origins.into_iter().zip(rows.iter().cloned()).chain(self.detached.drain(..)).collect();
-        let mut old_indexes = match_rows(&old_rows, pasted_count, table_count, &parsed);
-        let row =
-            |(new, old): (&Row, &Option<usize>)| old.map_or_else(|| new.clone(), |old| merge_row(&old_rows[old], new));
-        let mut merged: Vec<Row> = parsed.iter().zip(&old_indexes).map(row).collect();
+        let old_rows: Vec<_> =
+            origins.into_iter().zip(table_rows.iter().cloned()).chain(self.detached.drain(..)).collect();
+        let mut old_indexes = match_rows(&old_rows, pasted_count, table_count, &parsed_rows);
+        let row = |(parsed_row, old_index): (&Row, &Option<usize>)| {
+            old_index.map_or_else(|| parsed_row.clone(), |old_index| merge_row(&old_rows[old_index], parsed_row))
+        };
+        let mut merged_rows: Vec<Row> = parsed_rows.iter().zip(&old_indexes).map(row).collect();
         // Of the old rows without a match, those added by hand stay in the table, and edited ones become detached.
-        for (old, (origin, mut typed)) in old_rows.into_iter().enumerate() {
-            if old_indexes.contains(&Some(old)) {
+        for (old_index, (origin, mut typed_row)) in old_rows.into_iter().enumerate() {
+            if old_indexes.contains(&Some(old_index)) {
                 continue;
             }
-            if (pasted_count..table_count).contains(&old) && merged.len() < REPLICAS_MAX.into() {
-                merged.push(typed);
-                old_indexes.push(Some(old));
-            } else if origin != typed && self.detached.len() < REPLICAS_MAX.into() {
-                typed.delays.clear();
-                self.detached.push((origin, typed));
+            if (pasted_count..table_count).contains(&old_index) && merged_rows.len() < REPLICAS_MAX.into() {
+                merged_rows.push(typed_row);
+                old_indexes.push(Some(old_index));
+            } else if origin != typed_row && self.detached.len() < REPLICAS_MAX.into() {
+                typed_row.delays.clear();
+                self.detached.push((origin, typed_row));
             }
         }
         // Delays refer to rows by their position.
-        let renumber_delay =
-            |(to, delay)| Some((old_indexes.iter().position(|&old| old == Some(to) && to < table_count)?, delay));
-        for row in &mut merged {
+        let renumber_delay = |(to, delay)| {
+            Some((old_indexes.iter().position(|&old_index| old_index == Some(to) && to < table_count)?, delay))
+        };
+        for row in &mut merged_rows {
             row.delays = std::mem::take(&mut row.delays).into_iter().filter_map(renumber_delay).collect();
         }
-        merged
+        merged_rows
     }
 }

@@ -37,8 +37,8 @@ impl StateEditor {
         let mut answers = document.answers.clone();
         // An `Answer::Mark` gives a meaning to the token at a position, and optionally to others like it. A second one
         // for the same token replaces the first, which may have covered more tokens.
-        answers.pop_if(|last| matches!((*last, answer), (Answer::Mark(old, ..), Answer::Mark(new, ..)) if old == new));
-        answers.retain(|earlier| *earlier != answer);
+        answers.pop_if(|last_answer| matches!((*last_answer, answer), (Answer::Mark(old_position, ..), Answer::Mark(new_position, ..)) if old_position == new_position));
+        answers.retain(|earlier_answer| *earlier_answer != answer);
         answers.push(answer);
         self.parse_into_table(document.pasted.clone(), answers, environment);
     }
@@ -52,7 +52,7 @@ impl StateEditor {
         let reading = self.reading_cache.get_or_parse(&text, &answers);
         // Rows that the parser guessed must stay unconfirmed, even if the new text fails to parse. A draft stored by
         // version 1.2 lacks that flag, so it is derived from the current status.
-        let had_rows = self.paste_status.reading.as_ref().is_some_and(|previous| previous.rows.is_ok());
+        let had_rows = self.paste_status.reading.as_ref().is_some_and(|previous_reading| previous_reading.rows.is_ok());
         let was_inferred = had_rows && self.paste_status.awaits_confirmation();
         let change = |document: &mut TableDocument| {
             document.is_inferred |= was_inferred;
@@ -74,19 +74,19 @@ impl StateEditor {
 /// The corrections that still apply once the text has become `text`, with their line numbers adjusted. They survive
 /// typing and appending. Any other change counts as a new paste, and drops them.
 fn kept_answers(document: &TableDocument, text: &str) -> Vec<Answer> {
-    let (start, removed, inserted) = difference(&document.pasted, text);
+    let (edit_start, removed_text, inserted_text) = difference(&document.pasted, text);
     // A keystroke changes at most two characters: it removes one and inserts one.
-    let is_keystroke = removed.chars().count() + inserted.chars().count() <= 2;
-    if text.trim().is_empty() || !is_keystroke && start < document.pasted.len() {
+    let is_keystroke = removed_text.chars().count() + inserted_text.chars().count() <= 2;
+    if text.trim().is_empty() || !is_keystroke && edit_start < document.pasted.len() {
         return Vec::new();
     }
     let line_breaks = |text: &str| text.matches('\n').count();
-    let (mut answers, lines_above) = (document.answers.clone(), text[..start].lines().count());
+    let (mut answers, lines_above) = (document.answers.clone(), text[..edit_start].lines().count());
     for answer in &mut answers {
         if let Answer::Mark((line, _), ..) = answer
             && *line > lines_above
         {
-            *line = line.saturating_add(line_breaks(inserted)).saturating_sub(line_breaks(removed));
+            *line = line.saturating_add(line_breaks(inserted_text)).saturating_sub(line_breaks(removed_text));
         }
     }
     answers

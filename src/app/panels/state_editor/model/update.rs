@@ -36,8 +36,8 @@ impl StateEditor {
     /// Prepares the table when the editor opens: the one that this tab has edited, or else the current moment.
     pub fn open(&mut self, session: Option<&Session>, environment: &mut dyn PageEnvironment) {
         self.is_table_resumed = self.draft.as_ref().is_some_and(|draft| !draft.content().follows_run);
-        if let Some(current) = session.filter(|_| !self.is_table_resumed).map(TableDocument::at_moment) {
-            self.draft.get_or_insert_with(|| Draft::new(current.clone())).amend(current, environment);
+        if let Some(current_table) = session.filter(|_| !self.is_table_resumed).map(TableDocument::at_moment) {
+            self.draft.get_or_insert_with(|| Draft::new(current_table.clone())).amend(current_table, environment);
         } else if let Some(draft) = &mut self.draft {
             draft.save(environment);
         }
@@ -132,7 +132,7 @@ impl StateEditor {
         environment: &mut dyn PageEnvironment,
     ) -> Result<(), String> {
         match msg {
-            DocumentMsg::Travel(direction) => {
+            DocumentMsg::UndoOrRedo(direction) => {
                 self.draft.iter_mut().for_each(|draft| draft.undo_or_redo(direction, environment))
             }
             DocumentMsg::Open(id) => self.switch_draft(Target::Stored(id), environment)?,
@@ -143,7 +143,7 @@ impl StateEditor {
             DocumentMsg::ResetAnswers => self.parse_into_table(editor.pasted.clone(), Vec::new(), environment),
             DocumentMsg::Confirm(is_confirmed) => self.confirm_paste(is_confirmed, environment),
             DocumentMsg::PasteCells(row, columns, text) => {
-                let table = cells::fill(&editor.table, row, &columns, &text)?;
+                let table = cells::fill_cells(&editor.table, row, &columns, &text)?;
                 // A paste never counts as a keystroke, so it is always an undo step of its own.
                 self.change_document(|document| document.set_table(table).and(None), environment);
             }

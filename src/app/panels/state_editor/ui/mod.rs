@@ -15,7 +15,7 @@ use crate::app::panels::documents::model::state::DocumentMsg;
 use crate::app::panels::documents::ui::{draft_list, undo_redo_buttons};
 use crate::app::panels::new_cluster::ui::form::heading;
 use crate::app::panels::new_cluster::ui::settings::settings_fields;
-use crate::app::panels::state_editor::model::cells::is_cells;
+use crate::app::panels::state_editor::model::cells::is_cell_block;
 use crate::app::panels::state_editor::model::form::{Editor, EditorMsg};
 use crate::app::panels::state_editor::model::paste_status::PasteStatus;
 use crate::app::panels::state_editor::model::state::{HistorySearch, StateEditor};
@@ -39,11 +39,11 @@ struct TableFormProps {
     pub on_edit: Callback<EditorMsg>,
     pub send: Callback<StateEditorMsg>,
     pub on_effect: Callback<Effect>,
-    pub status: Html,
-    pub undo_redo: Html,
+    pub draft_status: Html,
+    pub history_buttons: Html,
     pub drafts: Html,
     /// The search for a history: a run that leads from empty nodes to the state in the table.
-    pub search: HistorySearch,
+    pub history_search: HistorySearch,
 }
 
 /// Draws the table of nodes and the matrix of delays.
@@ -52,7 +52,7 @@ struct Grid<'a> {
     on_edit: &'a Callback<EditorMsg>,
     send: &'a Callback<StateEditorMsg>,
     family: Family,
-    names: Vec<String>,
+    node_names: Vec<String>,
 }
 
 impl Grid<'_> {
@@ -67,20 +67,24 @@ impl Grid<'_> {
     }
 
     fn node_name(&self, row: usize) -> String {
-        language().who(ReplicaId(u8::try_from(row).unwrap_or(0))).capital().plain(&self.names)
+        language().who(ReplicaId(u8::try_from(row).unwrap_or(0))).capital().plain(&self.node_names)
     }
 
     /// The columns after the name, the log and the role, with their headings. `Family::PAPER` is Raft; KRaft has no
     /// nextIndex or matchIndex. *Side* is the node's side of a network partition.
     fn columns(&self) -> Vec<(Column, String)> {
-        let names: &[&str] = if self.family == Family::PAPER {
+        let variable_names: &[&str] = if self.family == Family::PAPER {
             &["currentTerm", "votedFor", "commitIndex", "nextIndex", "matchIndex"]
         } else {
             &["leaderEpoch", "votedId", "highWatermark"]
         };
-        let variables = [Column::Term, Column::Vote, Column::Commit, Column::Next, Column::Match];
+        let variable_columns = [Column::Term, Column::Vote, Column::Commit, Column::Next, Column::Match];
         let other_columns = [(Column::Timeout, label!("editor-timeout")), (Column::Side, label!("editor-side"))];
-        variables.into_iter().zip(names.iter().map(|&name| name.to_owned())).chain(other_columns).collect()
+        variable_columns
+            .into_iter()
+            .zip(variable_names.iter().map(|&name| name.to_owned()))
+            .chain(other_columns)
+            .collect()
     }
 
     /// The id of the element that describes a cell's finding.
@@ -89,12 +93,12 @@ impl Grid<'_> {
         Some(format!("finding-{index}"))
     }
 
-    fn findings(&self, includes_cell: impl Fn(Cell) -> bool) -> Vec<Html> {
-        let matching =
+    fn finding_messages(&self, includes_cell: impl Fn(Cell) -> bool) -> Vec<Html> {
+        let matching_findings =
             self.editor.outcome.findings.iter().enumerate().filter(|(_, finding)| includes_cell(finding.cell));
-        matching
-            .map(|(index, reported)| {
-                let text = finding(&reported.problem, self.family).plain(&self.names);
+        matching_findings
+            .map(|(index, cell_finding)| {
+                let text = finding(&cell_finding.problem, self.family).plain(&self.node_names);
                 html! { <p id={format!("finding-{index}")} class="wrong" role="alert">{ text }</p> }
             })
             .collect()
@@ -102,30 +106,30 @@ impl Grid<'_> {
 
     /// Handles a paste of spreadsheet cells, which fill the table from this cell onwards. Any other paste is left to
     /// the input or to the table's own handler.
-    fn paste_cells(&self, index: usize, column: Column, heading: &str) -> Callback<Event> {
+    fn paste_cells(&self, row_index: usize, column: Column, heading: &str) -> Callback<Event> {
         let (send, mut columns) = (self.send.clone(), vec![(column, heading.to_owned())]);
-        columns.extend(self.columns().into_iter().skip_while(|(other, _)| *other != column).skip(1));
+        columns.extend(self.columns().into_iter().skip_while(|(other_column, _)| *other_column != column).skip(1));
         Callback::from(move |event: Event| {
             let (_, heading) = &columns[0];
-            if let Some(text) = pasted_text(&event).filter(|text| is_cells(text, column, heading)) {
+            if let Some(text) = pasted_text(&event).filter(|text| is_cell_block(text, column, heading)) {
                 event.prevent_default();
                 event.stop_propagation();
-                send.emit(StateEditorMsg::Document(DocumentMsg::PasteCells(index, columns.clone(), text)));
+                send.emit(StateEditorMsg::Document(DocumentMsg::PasteCells(row_index, columns.clone(), text)));
             }
         })
     }
 
-    fn text_cell(&self, index: usize, column: Column, heading: &str) -> Html {
-        let (row, finding) = (&self.editor.table.rows[index], self.finding_id(Cell::Text(index, column)));
-        let default = self.editor.outcome.defaults.get(index).map(|row| row.get(column));
+    fn text_cell(&self, row_index: usize, column: Column, heading: &str) -> Html {
+        let (row, finding_id) = (&self.editor.table.rows[row_index], self.finding_id(Cell::Text(row_index, column)));
+        let default_text = self.editor.outcome.defaults.get(row_index).map(|row| row.get(column));
         let is_unused = match column {
             // Only a leader has these variables, and so a default for them.
-            Column::Next | Column::Match => default == Some(""),
+            Column::Next | Column::Match => default_text == Some(""),
             Column::Timeout => !matches!(row.role, Role::Follower | Role::Candidate),
             _ => false,
         };
         let placeholder =
-            if column == Column::Name { (index + 1).to_string() } else { default.unwrap_or("").to_owned() };
+            if column == Column::Name { (row_index + 1).to_string() } else { default_text.unwrap_or("").to_owned() };
         let inputmode = if matches!(column, Column::Name | Column::Log | Column::Vote) { "text" } else { "decimal" };
         html! {
             <td class={(column == Column::Log).then_some("log")} data-label={heading.to_owned()}>
@@ -137,17 +141,17 @@ impl Grid<'_> {
                     {placeholder}
                     disabled={is_unused}
                     value={row.get(column).to_owned()}
-                    aria-label={format!("{}: {heading}", self.node_name(index))}
-                    aria-invalid={finding.is_some().to_string()}
-                    aria-describedby={finding}
-                    onpaste={self.paste_cells(index, column, heading)}
-                    oninput={self.edit_callback(move |table, event| table.rows[index].set(column, input_value(&event)))}
+                    aria-label={format!("{}: {heading}", self.node_name(row_index))}
+                    aria-invalid={finding_id.is_some().to_string()}
+                    aria-describedby={finding_id}
+                    onpaste={self.paste_cells(row_index, column, heading)}
+                    oninput={self.edit_callback(move |table, event| table.rows[row_index].set(column, input_value(&event)))}
                 />
             </td>
         }
     }
 
-    fn role_cell(&self, index: usize) -> Html {
+    fn role_cell(&self, row_index: usize) -> Html {
         let terminology = language().words(self.family);
         let mut roles = vec![
             (None, label!("editor-any-role")),
@@ -158,17 +162,19 @@ impl Grid<'_> {
             (Some(Role::Spare), label!("editor-spare")),
         ];
         roles.retain(|(role, _)| *role != Some(Role::Candidate) || self.family == Family::PAPER);
-        let (current, finding) = (self.editor.table.rows[index].chosen_role(), self.finding_id(Cell::Role(index)));
+        let (current_role, finding_id) =
+            (self.editor.table.rows[row_index].chosen_role(), self.finding_id(Cell::Role(row_index)));
         let options: Rc<[String]> = roles.iter().map(|(_, text)| text.clone()).collect();
-        let selected = roles.iter().position(|(role, _)| *role == current).unwrap_or(0);
-        let on_change = self.edit_callback(move |table, choice: usize| table.rows[index].choose_role(roles[choice].0));
+        let selected = roles.iter().position(|(role, _)| *role == current_role).unwrap_or(0);
+        let on_change =
+            self.edit_callback(move |table, choice: usize| table.rows[row_index].choose_role(roles[choice].0));
         html! {
             <td data-label={label!("state-role")}>
                 <Select
-                    label={format!("{}: {}", self.node_name(index), label!("state-role"))}
+                    label={format!("{}: {}", self.node_name(row_index), label!("state-role"))}
                     {options}
                     {selected}
-                    error_id={finding}
+                    error_id={finding_id}
                     {on_change}
                 />
             </td>
@@ -176,16 +182,17 @@ impl Grid<'_> {
     }
 
     fn node_table(&self) -> Html {
-        let (columns, name, log) = (self.columns(), label!("editor-node"), label!("editor-log"));
-        let row = |index: usize| {
-            let findings = self.findings(|cell| matches!(cell, Cell::Text(row, _) | Cell::Role(row) if row == index));
+        let (columns, name_heading, log_heading) = (self.columns(), label!("editor-node"), label!("editor-log"));
+        let row = |row_index: usize| {
+            let findings =
+                self.finding_messages(|cell| matches!(cell, Cell::Text(row, _) | Cell::Role(row) if row == row_index));
             html! {
-                <tbody key={index}>
+                <tbody key={row_index}>
                     <tr>
-                        { self.text_cell(index, Column::Name, &name) }
-                        { self.text_cell(index, Column::Log, &log) }
-                        { self.role_cell(index) }
-                        { for columns.iter().map(|(column, heading)| self.text_cell(index, *column, heading)) }
+                        { self.text_cell(row_index, Column::Name, &name_heading) }
+                        { self.text_cell(row_index, Column::Log, &log_heading) }
+                        { self.role_cell(row_index) }
+                        { for columns.iter().map(|(column, heading)| self.text_cell(row_index, *column, heading)) }
                     </tr>
                     if !findings.is_empty() {
                         <tr>
@@ -195,7 +202,7 @@ impl Grid<'_> {
                 </tbody>
             }
         };
-        let headings = [name.clone(), log.clone(), label!("state-role")]
+        let headings = [name_heading.clone(), log_heading.clone(), label!("state-role")]
             .into_iter()
             .chain(columns.iter().map(|(_, heading)| heading.clone()));
         // A paste of several lines goes to *Paste logs*, because a single-line input would join them.
@@ -211,17 +218,17 @@ impl Grid<'_> {
                 <thead>
                     <tr>{ for headings.map(|text| html! { <th scope="col">{ text }</th> }) }</tr>
                 </thead>
-                { for (0..self.names.len()).map(row) }
+                { for (0..self.node_names.len()).map(row) }
             </table>
         }
     }
 
     fn delay_matrix(&self) -> Html {
-        let (table, rows) = (&self.editor.table, || 0..self.names.len());
+        let (table, row_indexes) = (&self.editor.table, || 0..self.node_names.len());
         let typed_delay = |from: usize, to: usize| table.rows[from].delays.get(&to).cloned().unwrap_or_default();
         let cell = |from: usize, to: usize| {
             let value = typed_delay(from, to);
-            let finding = self.finding_id(Cell::Delay(from, to)).filter(|_| !value.is_empty());
+            let finding_id = self.finding_id(Cell::Delay(from, to)).filter(|_| !value.is_empty());
             let set_delay = move |table: &mut Table, event| _ = table.rows[from].delays.insert(to, input_value(&event));
             html! {
                 <td>
@@ -232,19 +239,19 @@ impl Grid<'_> {
                             {value}
                             placeholder={table.delay(from, to).map(str::to_owned)}
                             aria-label={format!("{} → {}", self.node_name(from), self.node_name(to))}
-                            aria-invalid={finding.is_some().to_string()}
-                            aria-describedby={finding}
+                            aria-invalid={finding_id.is_some().to_string()}
+                            aria-describedby={finding_id}
                             oninput={self.edit_callback(set_delay)}
                         />
                     }
                 </td>
             }
         };
-        let row = |from| {
+        let render_row = |from| {
             html! {
                 <tr>
                     <th scope="row">{ self.node_name(from) }</th>
-                    { for rows().map(|to| cell(from, to)) }
+                    { for row_indexes().map(|to| cell(from, to)) }
                 </tr>
             }
         };
@@ -257,13 +264,13 @@ impl Grid<'_> {
                         <table>
                             <tr>
                                 <td />
-                                { for rows().map(|to| html! { <th scope="col">{ "→ " }{ self.node_name(to) }</th> }) }
+                                { for row_indexes().map(|to| html! { <th scope="col">{ "→ " }{ self.node_name(to) }</th> }) }
                             </tr>
-                            { for rows().map(row) }
+                            { for row_indexes().map(render_row) }
                         </table>
                     </div>
                 </details>
-                { for self.findings(|cell| matches!(cell, Cell::Delay(from, to) if !typed_delay(from, to).is_empty())) }
+                { for self.finding_messages(|cell| matches!(cell, Cell::Delay(from, to) if !typed_delay(from, to).is_empty())) }
             </>
         }
     }
@@ -271,10 +278,20 @@ impl Grid<'_> {
 
 #[component]
 fn TableForm(props: &TableFormProps) -> Html {
-    let TableFormProps { editor, paste_status, on_edit, send, on_effect, status, undo_redo, drafts, search } = props;
+    let TableFormProps {
+        editor,
+        paste_status,
+        on_edit,
+        send,
+        on_effect,
+        draft_status,
+        history_buttons,
+        drafts,
+        history_search,
+    } = props;
     let copied = use_state_eq(String::new);
-    let names: Vec<String> = editor.table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();
-    let grid = Grid { editor, on_edit, send, family: editor.settings.family, names: plain_names(&names) };
+    let typed_names: Vec<String> = editor.table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();
+    let grid = Grid { editor, on_edit, send, family: editor.settings.family, node_names: plain_names(&typed_names) };
     let outcome = &editor.outcome;
     let onsubmit = on_edit.reform(|event: SubmitEvent| {
         event.prevent_default();
@@ -288,12 +305,13 @@ fn TableForm(props: &TableFormProps) -> Html {
     } else {
         label!("panel-start-from-here")
     };
-    let search_label = label!(if matches!(search, HistorySearch::Running(_)) { "search-stop" } else { "history-find" });
+    let search_label =
+        label!(if matches!(history_search, HistorySearch::Running(_)) { "search-stop" } else { "history-find" });
     let status_text = if awaits_confirmation {
         label!("paste-pending")
-    } else if let HistorySearch::Running(attempts) = *search {
+    } else if let HistorySearch::Running(attempts) = *history_search {
         label!("history-progress", attempts = attempts, limit = ATTEMPTS_MAX)
-    } else if let HistorySearch::Failed(reason) = search {
+    } else if let HistorySearch::Failed(reason) = history_search {
         reason.clone()
     } else {
         label!("editor-status", count = outcome.findings.len() + usize::from(editor.settings.error.is_some()))
@@ -303,7 +321,7 @@ fn TableForm(props: &TableFormProps) -> Html {
             { close_panel_button(on_effect) }
             { heading(true, on_effect) }
             <p class="note">{ label!("panel-initial-state-help") }</p>
-            { status.clone() }
+            { draft_status.clone() }
             <PasteField
                 editor={editor.clone()}
                 paste_status={paste_status.clone()}
@@ -312,7 +330,7 @@ fn TableForm(props: &TableFormProps) -> Html {
                 on_msg={on_document.clone()}
             />
             { grid.node_table() }
-            <div>{ for grid.findings(|cell| cell == Cell::All) }</div>
+            <div>{ for grid.finding_messages(|cell| cell == Cell::All) }</div>
             if grid.family != Family::PAPER {
                 <p class="note">{ label!("editor-kraft") }</p>
             }
@@ -321,14 +339,14 @@ fn TableForm(props: &TableFormProps) -> Html {
             >
                 <Button
                     size={ButtonSize::Small}
-                    disabled={names.len() >= REPLICAS_MAX.into()}
+                    disabled={typed_names.len() >= REPLICAS_MAX.into()}
                     onclick={grid.edit_callback(|table, _| table.rows.push(Row::default()))}
                 >
                     { label!("editor-add") }
                 </Button>
                 <Button
                     size={ButtonSize::Small}
-                    disabled={names.len() == 1}
+                    disabled={typed_names.len() == 1}
                     onclick={grid.edit_callback(|table, _| drop(table.rows.pop()))}
                 >
                     { label!("editor-remove") }
@@ -342,7 +360,7 @@ fn TableForm(props: &TableFormProps) -> Html {
                 <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::Clear)}>
                     { label!("editor-clear") }
                 </Button>
-                { undo_redo.clone() }
+                { history_buttons.clone() }
             </p>
             { grid.delay_matrix() }
             <details class="editor-settings">
@@ -380,7 +398,7 @@ fn TableForm(props: &TableFormProps) -> Html {
                     <CopyButton
                         label={label!("editor-copy")}
                         text={format!("{}#{fragment}", browser::shared_address())}
-                        {copied}
+                        last_copied_text={copied}
                     />
                 }
                 <span class="note" role="status">{ status_text }</span>
@@ -400,14 +418,15 @@ pub fn panel(
 ) -> Html {
     let Some(draft) = &state.draft else { return Html::default() };
     let on_document = &send.reform(StateEditorMsg::Document);
-    let unsaved_id = if state.paste_status.awaits_confirmation() { "editor-unsaved-paste" } else { "editor-unsaved" };
-    let status = html! {
+    let unsaved_label_id =
+        if state.paste_status.awaits_confirmation() { "editor-unsaved-paste" } else { "editor-unsaved" };
+    let draft_status = html! {
         <>
             if state.is_table_resumed && !draft.content().follows_run {
                 <p class="note">{ label!("editor-resumed") }</p>
             }
             if draft.is_unsaved() {
-                <p class="wrong" role="alert">{ label!(unsaved_id) }</p>
+                <p class="wrong" role="alert">{ label!(unsaved_label_id) }</p>
             }
         </>
     };
@@ -417,10 +436,10 @@ pub fn panel(
             on_edit={send.reform(StateEditorMsg::Edit)}
             on_effect={on_effect.clone()}
             send={send.clone()}
-            {status}
+            {draft_status}
             paste_status={state.paste_status.clone()}
-            search={state.history_search.clone()}
-            undo_redo={undo_redo_buttons(draft, ButtonSize::Small, on_document)}
+            history_search={state.history_search.clone()}
+            history_buttons={undo_redo_buttons(draft, ButtonSize::Small, on_document)}
             drafts={draft_list(draft, |document| summary(&document.table), Html::default(), on_document)}
         />
     }

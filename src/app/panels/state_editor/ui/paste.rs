@@ -59,8 +59,8 @@ impl PasteFieldProps {
             Role::Crashed => Some(label!("editor-crashed")),
             Role::Spare => Some(label!("editor-spare")),
         };
-        let cells = self.columns.iter().filter(|(column, _)| !row.get(*column).is_empty());
-        let variables = cells.map(|(column, heading)| format!("{heading} {}", plain(row.get(*column), 12)));
+        let filled_columns = self.columns.iter().filter(|(column, _)| !row.get(*column).is_empty());
+        let variables = filled_columns.map(|(column, heading)| format!("{heading} {}", plain(row.get(*column), 12)));
         role.into_iter().chain(variables).collect::<Vec<_>>().join(", ")
     }
 
@@ -88,16 +88,16 @@ impl PasteFieldProps {
     fn ambiguity_select(&self, question: &Question) -> Html {
         let options = question.options.clone();
         let (label, _) = choice_text(question.chosen);
-        let texts = options.iter().copied().map(choice_text).map(|(_, option_text)| option_text).collect();
+        let option_texts = options.iter().copied().map(choice_text).map(|(_, option_text)| option_text).collect();
         let selected = options.iter().position(|choice| *choice == question.chosen);
         let on_change = self.on_msg.reform(move |index: usize| DocumentMsg::Answer(Answer::Choose(options[index])));
-        labelled_select(label, texts, selected, on_change)
+        labelled_select(label, option_texts, selected, on_change)
     }
 
     /// The latest correction, if it is about the token at `token_position`: a line, and an index within that line.
-    fn last_correction_at(&self, place: (usize, usize)) -> Option<(Scope, Meaning)> {
-        let Answer::Mark(corrected_place, scope, meaning) = self.paste_status.last_answer? else { return None };
-        (corrected_place == place).then_some((scope, meaning))
+    fn last_correction_at(&self, token_position: (usize, usize)) -> Option<(Scope, Meaning)> {
+        let Answer::Mark(corrected_position, scope, meaning) = self.paste_status.last_answer? else { return None };
+        (corrected_position == token_position).then_some((scope, meaning))
     }
 
     /// The drop-down lists for the selected token's meaning and scope. `scope` is the one in effect, which can be
@@ -108,67 +108,71 @@ impl PasteFieldProps {
         (index, chosen_scope, scope): (usize, Scope, Scope),
         selection: &Selection,
     ) -> Html {
-        let (parts, place) = (&reading.parts, reading.parts[index].place);
-        let affected = targets(parts, index, scope);
-        let corrected_meaning = self.last_correction_at(place).map(|(_, meaning)| meaning);
+        let (parts, token_position) = (&reading.parts, reading.parts[index].line_and_position);
+        let affected_tokens = targets(parts, index, scope);
+        let corrected_meaning = self.last_correction_at(token_position).map(|(_, meaning)| meaning);
         // Correcting a heading changes the values below it instead, so the list shows the meaning of the first value.
-        let shown_index = if affected.contains(&index) { &index } else { affected.first().unwrap_or(&index) };
+        let shown_index =
+            if affected_tokens.contains(&index) { &index } else { affected_tokens.first().unwrap_or(&index) };
         let current_meaning = corrected_meaning.unwrap_or(parts[*shown_index].meaning);
         let mut meanings = meaning_labels(&self.columns);
         meanings.retain(|&(meaning, ..)| {
-            meaning == current_meaning || affected.iter().any(|&index| parts[index].can_mean(meaning))
+            meaning == current_meaning || affected_tokens.iter().any(|&index| parts[index].can_mean(meaning))
         });
         // Besides the current scope, offer those that include the selected token, unless an earlier option covers
         // exactly the same tokens.
         let mut scopes: Vec<(Scope, Vec<usize>)> = Vec::new();
-        for (other, covered_tokens) in Scope::ALL.map(|other| (other, targets(parts, index, other))) {
-            if other == scope
+        for (offered_scope, covered_tokens) in
+            Scope::ALL.map(|offered_scope| (offered_scope, targets(parts, index, offered_scope)))
+        {
+            if offered_scope == scope
                 || covered_tokens.contains(&index) && scopes.iter().all(|(_, tokens)| *tokens != covered_tokens)
             {
-                scopes.push((other, covered_tokens));
+                scopes.push((offered_scope, covered_tokens));
             }
         }
         let (selection, on_msg) = (selection.clone(), self.on_msg.clone());
-        let apply = Callback::from(move |(scope, meaning): (Scope, Option<Meaning>)| {
+        let apply_correction = Callback::from(move |(scope, meaning): (Scope, Option<Meaning>)| {
             selection.set(Some((index, scope)));
             if let Some(meaning) = meaning {
-                on_msg.emit(DocumentMsg::Answer(Answer::Mark(place, scope, meaning)));
+                on_msg.emit(DocumentMsg::Answer(Answer::Mark(token_position, scope, meaning)));
             }
         });
-        let text = plain(&reading.text[parts[index].bytes.clone()], 20);
-        let meaning_list = labelled_select(
-            label!("paste-meaning", text = text),
+        let token_text = plain(&reading.text[parts[index].bytes.clone()], 20);
+        let meaning_select = labelled_select(
+            label!("paste-meaning", text = token_text),
             meanings.iter().map(|(.., description)| description.clone()).collect(),
             meanings.iter().position(|&(meaning, ..)| meaning == current_meaning),
-            apply.reform(move |choice: usize| (chosen_scope, Some(meanings[choice].0))),
+            apply_correction.reform(move |choice: usize| (chosen_scope, Some(meanings[choice].0))),
         );
-        let scope_list = labelled_select(
+        let scope_select = labelled_select(
             label!("paste-scope"),
             scopes.iter().map(|(scope, tokens)| scope_text(*scope, tokens.len())).collect(),
-            scopes.iter().position(|&(other, _)| other == scope),
-            apply.reform(move |choice: usize| (scopes[choice].0, corrected_meaning)),
+            scopes.iter().position(|&(offered_scope, _)| offered_scope == scope),
+            apply_correction.reform(move |choice: usize| (scopes[choice].0, corrected_meaning)),
         );
-        html! { <>{ meaning_list }{ scope_list }</> }
+        html! { <>{ meaning_select }{ scope_select }</> }
     }
 
     /// The parsed tokens, the controls that correct them, and the resulting rows.
     fn review(&self, reading: &Reading, selection: &Selection) -> Html {
-        let selected = selection.filter(|&(index, _)| index < reading.parts.len()).map(|(index, chosen_scope)| {
-            // The scope in effect can be narrower than the chosen one. For example, a node has only one name, so that
-            // meaning cannot apply to every number on its line.
-            let answer = self.last_correction_at(reading.parts[index].place);
-            answer.map_or((index, chosen_scope, chosen_scope), |(chosen_scope, meaning)| {
-                (index, chosen_scope, fitting_scope(&reading.parts, index, chosen_scope, meaning))
-            })
-        });
-        let affected = selected.map(|(index, _, scope)| targets(&reading.parts, index, scope));
-        let setter = selection.setter();
+        let selected_token =
+            selection.filter(|&(index, _)| index < reading.parts.len()).map(|(index, chosen_scope)| {
+                // The scope in effect can be narrower than the chosen one. For example, a node has only one name, so that
+                // meaning cannot apply to every number on its line.
+                let last_correction = self.last_correction_at(reading.parts[index].line_and_position);
+                last_correction.map_or((index, chosen_scope, chosen_scope), |(chosen_scope, meaning)| {
+                    (index, chosen_scope, fitting_scope(&reading.parts, index, chosen_scope, meaning))
+                })
+            });
+        let affected_tokens = selected_token.map(|(index, _, scope)| targets(&reading.parts, index, scope));
+        let selection_setter = selection.setter();
         let token_view = TokenView {
             reading,
-            meanings: &meaning_labels(&self.columns),
-            selected: selected.map(|(index, ..)| index),
-            targets: &affected.unwrap_or_default(),
-            on_select: Callback::from(move |index| setter.set(Some((index, Scope::Similar)))),
+            meaning_labels: &meaning_labels(&self.columns),
+            selected_index: selected_token.map(|(index, ..)| index),
+            correction_targets: &affected_tokens.unwrap_or_default(),
+            on_select: Callback::from(move |index| selection_setter.set(Some((index, Scope::Similar)))),
         };
         let needs_confirmation = !reading.is_plain;
         let can_reset = self.paste_status.last_answer.is_some() || self.paste_status.is_outdated;
@@ -179,8 +183,8 @@ impl PasteFieldProps {
                     { token_view.html() }
                 </div>
                 <div id="paste-controls" class="paste-controls">
-                    { selected.map(|token| self.correction_selects(reading, token, selection)).unwrap_or_default() }
-                    if needs_confirmation || selected.is_some() || can_reset {
+                    { selected_token.map(|token| self.correction_selects(reading, token, selection)).unwrap_or_default() }
+                    if needs_confirmation || selected_token.is_some() || can_reset {
                         <>{ for reading.questions.iter().map(|question| self.ambiguity_select(question)) }</>
                         <Button onclick={can_reset.then(|| self.on_msg.reform(|_| DocumentMsg::ResetAnswers))}>
                             { label!("paste-reset") }
@@ -200,8 +204,8 @@ impl PasteFieldProps {
 pub(super) fn PasteField(props: &PasteFieldProps) -> Html {
     let (PasteFieldProps { paste_status, on_text, .. }, text) = (props, &props.editor.pasted);
     let selection: Selection = use_state_eq(|| None);
-    let setter = selection.setter();
-    use_effect_with(text.clone(), move |_| setter.set(None));
+    let selection_setter = selection.setter();
+    use_effect_with(text.clone(), move |_| selection_setter.set(None));
     // On a small screen, the lists for the selected token would open out of view.
     use_effect_with(selection.map(|(index, _)| index), |selected| {
         let options = ScrollIntoViewOptions::new();
@@ -224,13 +228,13 @@ pub(super) fn PasteField(props: &PasteFieldProps) -> Html {
         Ok(rows) => html! { <p>{ reading_summary(reading, rows.len()) }</p> },
     });
     // The field grows with its text, from two rows to six.
-    let rows = text.lines().take(6).count().max(2).to_string();
+    let row_count = text.lines().take(6).count().max(2).to_string();
     html! {
         <div class="paste-review">
             <label class="field">
                 { label!("editor-paste") }
                 <textarea
-                    {rows}
+                    rows={row_count}
                     spellcheck="false"
                     placeholder="S1: 1 1 2\nS2: 1 1 3"
                     value={text.clone()}

@@ -6,19 +6,19 @@
 
 use crate::app::common::view::wording::language;
 use crate::raft::{Family, ReplicaSet};
-use crate::setup::history::{Entries, Episode};
+use crate::setup::history::{Episode, GainedEntries};
 use crate::text::{Phrases, Sentence};
 use crate::tr;
 
-fn entry_range(Entries { first, last, .. }: Entries) -> Sentence {
+fn entry_range(GainedEntries { first, last, .. }: GainedEntries) -> Sentence {
     if first == last { tr!("history-entry", index = first) } else { tr!("history-entries", first = first, last = last) }
 }
 
 /// The senders and receivers of lost messages. Senders with the same receivers are named together.
 fn lost_message_groups(episode: &Episode) -> Vec<(ReplicaSet, ReplicaSet)> {
     let mut groups: Vec<(ReplicaSet, ReplicaSet)> = Vec::new();
-    for (&sender, &receivers) in &episode.lost {
-        match groups.iter_mut().find(|(_, known)| *known == receivers) {
+    for (&sender, &receivers) in &episode.lost_messages {
+        match groups.iter_mut().find(|(_, group_receivers)| *group_receivers == receivers) {
             Some((senders, _)) => senders.insert(sender),
             None => groups.push((ReplicaSet::only(sender), receivers)),
         }
@@ -39,25 +39,27 @@ pub(super) fn caption(episode: &Episode) -> Sentence {
         let (term, nodes) = (phrases.term(term_summary.term), phrases.nodes(term_summary.voters));
         sentences.push(match (leader(), episode.failed_elections) {
             (None, _) => tr!("history-no-leader", term = term, nodes = nodes),
-            (Some(node), 0) => tr!("history-elected", node = node, term = term, nodes = nodes),
-            (Some(node), count) => tr!("history-elected-late", node = node, term = term, nodes = nodes, count = count),
+            (Some(leader_name), 0) => tr!("history-elected", node = leader_name, term = term, nodes = nodes),
+            (Some(leader_name), failed_elections) => {
+                tr!("history-elected-late", node = leader_name, term = term, nodes = nodes, count = failed_elections)
+            }
         });
     }
-    if let Some((entries, node)) = episode.appended.zip(leader()) {
-        sentences.push(tr!("history-appended", node = node, entries = entry_range(entries)));
+    if let Some((entries, leader_name)) = episode.appended.zip(leader()) {
+        sentences.push(tr!("history-appended", node = leader_name, entries = entry_range(entries)));
     }
     for (&entries, &nodes) in &episode.received {
-        let message_id = if entries.replaces { "history-replaced" } else { "history-received" };
+        let message_id = if entries.has_overwritten { "history-replaced" } else { "history-received" };
         sentences.push(tr!(message_id, nodes = phrases.nodes(nodes), entries = entry_range(entries)));
     }
     for (&index, &nodes) in &episode.committed {
         sentences.push(tr!("history-committed", nodes = phrases.nodes(nodes), index = index));
     }
-    let links = lost_message_groups(episode)
+    let links_text = lost_message_groups(episode)
         .into_iter()
         .map(|(from, to)| tr!("history-link", from = phrases.nodes(from), to = phrases.nodes(to)));
-    let links = links.reduce(|list, next| tr!("history-links", list = list, next = next));
-    sentences.extend(links.map(|links| tr!("history-lost", links = links)));
+    let links_text = links_text.reduce(|list, next| tr!("history-links", list = list, next = next));
+    sentences.extend(links_text.map(|links_text| tr!("history-lost", links = links_text)));
     sentences.extend(episode.term_summary.is_none().then(|| tr!("history-end")));
     phrases.join(sentences.into_iter().map(Sentence::capital))
 }

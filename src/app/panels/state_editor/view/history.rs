@@ -30,8 +30,8 @@ const fn row_of(finding: &Finding) -> Option<usize> {
 /// Whether a finding is about a leader whose term the user left blank. The search then tries several terms, and the
 /// finding names only one of them.
 fn is_leader_without_term(table: &Table, finding: &Finding) -> bool {
-    let Cell::Role(index) = finding.cell else { return false };
-    table.rows[index].role == Role::Leader && table.rows[index].get(Column::Term).trim().is_empty()
+    let Cell::Role(row_index) = finding.cell else { return false };
+    table.rows[row_index].role == Role::Leader && table.rows[row_index].get(Column::Term).trim().is_empty()
 }
 
 /// The run that was found, rewound to its start. It gets a chapter with a caption after each episode, which is an
@@ -43,9 +43,9 @@ fn is_leader_without_term(table: &Table, finding: &Finding) -> bool {
 pub fn captioned_run(table: &Table, search_result: Answer) -> Result<Run, String> {
     let names = node_names(table);
     let describe_finding = |table_finding: &Finding| {
-        let node = language()
+        let node_name = language()
             .who(crate::raft::ReplicaId(row_of(table_finding).and_then(|row| row.try_into().ok()).unwrap_or(0)));
-        tr!("history-finding", node = node, reason = finding(&table_finding.problem, Family::PAPER))
+        tr!("history-finding", node = node_name, reason = finding(&table_finding.problem, Family::PAPER))
             .capital()
             .plain(&names)
     };
@@ -56,9 +56,11 @@ pub fn captioned_run(table: &Table, search_result: Answer) -> Result<Run, String
             for episode in found_history.episodes() {
                 let text = caption(&episode).plain(&names);
                 // Episodes that end at the same position share a chapter.
-                match chapters.last_mut().filter(|last| last.position == episode.position) {
+                match chapters.last_mut().filter(|last_chapter| last_chapter.position == episode.position) {
                     _ if text.is_empty() => {}
-                    Some(last) => last.text = label!("answer-join", first = last.text.as_str(), second = text),
+                    Some(last_chapter) => {
+                        last_chapter.text = label!("answer-join", first = last_chapter.text.as_str(), second = text)
+                    }
                     None => chapters.push(chapter(episode.position, text)),
                 }
             }
@@ -121,7 +123,7 @@ pub fn report(table: &Table, on_progress: &mut dyn FnMut(u32)) -> Value {
             (term_summary.event.to_string().into(), captions_of_term(Some(*term_summary)).into());
         value
     };
-    let (result_code, problem, terms, end_position) = match &search_result {
+    let (result_code, blocking_finding, term_reports, end_position) = match &search_result {
         Answer::Found(found_history) => {
             ("found", None, found_history.term_summaries.iter().map(term_json).collect(), found_history.run.position)
         }
@@ -130,7 +132,7 @@ pub fn report(table: &Table, on_progress: &mut dyn FnMut(u32)) -> Value {
         Answer::Unsupported => ("unsupported", None, Vec::new(), 0),
         Answer::NotFound => ("not_found", None, Vec::new(), 0),
     };
-    let reason = problem
+    let reason = blocking_finding
         .map(|finding| json!({ "code": problem_code(&finding.problem), "node": row_of(finding).map(|row| row + 1) }));
     let (fragment, text) = match captioned_run(table, search_result) {
         Ok(mut run) => {
@@ -139,5 +141,5 @@ pub fn report(table: &Table, on_progress: &mut dyn FnMut(u32)) -> Value {
         }
         Err(text) => (None, text),
     };
-    json!({ "code": result_code, "text": text, "reason": reason, "terms": terms, "fragment": fragment })
+    json!({ "code": result_code, "text": text, "reason": reason, "terms": term_reports, "fragment": fragment })
 }

@@ -20,8 +20,9 @@ pub fn summary(table: &Table) -> String {
         let cells = [Column::Name, Column::Log].map(|column| plain(row.get(column), 20));
         cells.join(if cells.iter().any(String::is_empty) { "" } else { ": " })
     };
-    let rows: Vec<String> = table.rows.iter().map(row).filter(|text| !text.is_empty()).collect();
-    let title = if rows.is_empty() { label!("panel-custom-initial-state") } else { plain(&rows.join(" / "), 60) };
+    let row_texts: Vec<String> = table.rows.iter().map(row).filter(|text| !text.is_empty()).collect();
+    let title =
+        if row_texts.is_empty() { label!("panel-custom-initial-state") } else { plain(&row_texts.join(" / "), 60) };
     label!("editor-draft-name", title = title, count = table.rows.len())
 }
 
@@ -32,7 +33,7 @@ pub fn finding(problem: &Problem, family: Family) -> Sentence {
     // A problem counts entries from 1. The first is "index 1" in Raft, but "offset 0" in KRaft.
     let index_name = |index: usize| format!("{} {}", terminology.place, terminology.number(index as u64 - 1));
     let term_name = |term: u32| format!("{} {term}", terminology.epoch);
-    let node = |id| language().who(id);
+    let node_name = |id| language().who(id);
     match *problem {
         Problem::NotANumber { ref text, min, max } => {
             tr!("finding-number", text = plain(text, 20), min = min, max = max)
@@ -58,36 +59,38 @@ pub fn finding(problem: &Problem, family: Family) -> Sentence {
             tr!(
                 "finding-prefix",
                 first = index_name(first),
-                other = node(other),
+                other = node_name(other),
                 index = index_name(index),
                 term = term_name(term)
             )
         }
         Problem::TermStartsTwice { other, index, other_index, term } => tr!(
             "finding-term-start",
-            other = node(other),
+            other = node_name(other),
             index = index_name(index),
             other_index = index_name(other_index),
             term = term_name(term)
         ),
-        Problem::TwoLeaders { other, term } => tr!("finding-two-leaders", other = node(other), term = term_name(term)),
+        Problem::TwoLeaders { other, term } => {
+            tr!("finding-two-leaders", other = node_name(other), term = term_name(term))
+        }
         Problem::LeaderLacksOwnEntry { other, index, term } => {
-            tr!("finding-own-entry", other = node(other), index = index_name(index), term = term_name(term))
+            tr!("finding-own-entry", other = node_name(other), index = index_name(index), term = term_name(term))
         }
         Problem::CandidateKnowsLeader { term } => tr!("finding-candidate", term = term_name(term)),
         Problem::NoOwnVote => tr!("finding-own-vote"),
         Problem::VoteWithoutCandidate { other, term } => {
-            tr!("finding-vote", other = node(other), term = term_name(term))
+            tr!("finding-vote", other = node_name(other), term = term_name(term))
         }
         Problem::NoMajority { term } => tr!("finding-majority", term = term_name(term)),
         Problem::ElectionRestriction { term } => tr!("finding-restriction", term = term_name(term)),
         Problem::CommitBeyondLog => tr!("finding-commit-beyond"),
         Problem::CommitsConflict { other, index } => {
-            tr!("finding-commit-conflict", other = node(other), index = index_name(index))
+            tr!("finding-commit-conflict", other = node_name(other), index = index_name(index))
         }
         Problem::CommitOnMinority { index } => tr!("finding-commit-minority", index = index_name(index)),
         Problem::CommitCanBeLost { other, index } => {
-            tr!("finding-commit-lost", other = node(other), index = index_name(index))
+            tr!("finding-commit-lost", other = node_name(other), index = index_name(index))
         }
         Problem::MatchTooHigh { index } => tr!("finding-match", index = index_name(index)),
     }

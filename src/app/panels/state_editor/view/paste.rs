@@ -44,14 +44,14 @@ pub fn choice_text(choice: Choice) -> (String, String) {
 }
 
 /// Says which tokens a correction applies to.
-pub fn scope_text(scope: Scope, count: usize) -> String {
+pub fn scope_text(scope: Scope, token_count: usize) -> String {
     match scope {
-        Scope::Similar => label!("paste-scope-similar", count = count),
-        Scope::FromStart => label!("paste-scope-start", count = count),
-        Scope::FromEnd => label!("paste-scope-end", count = count),
-        Scope::Alternate => label!("paste-scope-alternate", count = count),
-        Scope::Line => label!("paste-scope-line", count = count),
-        Scope::Numbers => label!("paste-scope-numbers", count = count),
+        Scope::Similar => label!("paste-scope-similar", count = token_count),
+        Scope::FromStart => label!("paste-scope-start", count = token_count),
+        Scope::FromEnd => label!("paste-scope-end", count = token_count),
+        Scope::Alternate => label!("paste-scope-alternate", count = token_count),
+        Scope::Line => label!("paste-scope-line", count = token_count),
+        Scope::Numbers => label!("paste-scope-numbers", count = token_count),
         Scope::Single => label!("paste-scope-single"),
     }
 }
@@ -86,11 +86,11 @@ pub fn meaning_labels(columns: &[(Column, String)]) -> Vec<(Meaning, String, Str
 pub fn reading_summary(reading: &Reading, node_count: usize) -> String {
     let mut sentences = vec![label!("paste-read", count = node_count)];
     // Only an ignored value or role is worth a warning, unlike the other words around the logs.
-    let mut unused =
+    let mut unused_tokens =
         reading.parts.iter().filter(|part| part.meaning == Meaning::Unused && (part.is_value || part.is_role));
-    if let Some(first) = unused.next() {
-        let text = plain(&reading.text[first.bytes.clone()], 20);
-        sentences.push(label!("paste-unused", count = 1 + unused.count(), text = text));
+    if let Some(first_unused) = unused_tokens.next() {
+        let text = plain(&reading.text[first_unused.bytes.clone()], 20);
+        sentences.push(label!("paste-unused", count = 1 + unused_tokens.count(), text = text));
     }
     sentences.extend(reading.notes.iter().map(|note| match *note {
         Note::AssumedTerms => label!("paste-assumed"),

@@ -17,9 +17,9 @@ const CELL_SEPARATORS: [char; 7] = [' ', '\t', '|', '&', ';', ',', '→'];
 pub struct Token {
     /// Its index in [`Reading::parts`].
     pub index: usize,
-    pub before: String,
+    pub punctuation_before: String,
     pub text: String,
-    pub after: String,
+    pub punctuation_after: String,
 }
 
 /// Cuts off a token, or the punctuation beside it, that is too long to display.
@@ -31,15 +31,16 @@ fn shortened(text: &str) -> String {
 pub fn token_lines(Reading { text, parts, .. }: &Reading) -> (Vec<Vec<Token>>, usize) {
     let (mut lines, mut first_token_index, mut shown_count) = (Vec::new(), 0, 0);
     // A token's `place` starts with its line number.
-    let mut remaining_lines = parts.chunk_by(|one, next| one.place.0 == next.place.0);
+    let mut remaining_lines = parts.chunk_by(|part, next| part.line_and_position.0 == next.line_and_position.0);
     while shown_count < TOKENS_MAX
         && let Some(line) = remaining_lines.next()
     {
         // Splits the text before a token into a suffix of the previous token, and a prefix of this one. In `(1), (2)`,
         // the 1 gets the suffix `), ` and the 2 gets the prefix `(`.
         let gap = |index: usize| {
-            let from = (first_token_index + index).checked_sub(1).map_or(0, |previous| parts[previous].bytes.end);
-            let gap = &text[from..parts.get(first_token_index + index).map_or(text.len(), |part| part.bytes.start)];
+            let gap_start = (first_token_index + index).checked_sub(1).map_or(0, |previous| parts[previous].bytes.end);
+            let gap =
+                &text[gap_start..parts.get(first_token_index + index).map_or(text.len(), |part| part.bytes.start)];
             match index {
                 0 => ("", gap.rsplit('\n').next().unwrap_or_default()),
                 _ if index == line.len() => (gap.split('\n').next().unwrap_or_default(), ""),
@@ -47,19 +48,23 @@ pub fn token_lines(Reading { text, parts, .. }: &Reading) -> (Vec<Vec<Token>>, u
             }
         };
         let is_shown = |index: &usize| *index < TOKENS_AT_EACH_END || index + TOKENS_AT_EACH_END >= line.len();
-        let token = |index: usize| {
+        let build_token = |index: usize| {
             let ends_cell = line[index].column.is_some()
                 && line.get(index + 1).is_none_or(|part| part.column != line[index].column);
             let ((_, prefix), (suffix, _)) = (gap(index), gap(index + 1));
-            let after = if ends_cell { suffix.trim_end_matches(CELL_SEPARATORS) } else { suffix };
+            let punctuation_after = if ends_cell { suffix.trim_end_matches(CELL_SEPARATORS) } else { suffix };
             Token {
                 index: first_token_index + index,
-                before: shortened(prefix.trim_start_matches(CELL_SEPARATORS)),
+                punctuation_before: shortened(prefix.trim_start_matches(CELL_SEPARATORS)),
                 text: shortened(&text[line[index].bytes.clone()]),
-                after: if is_shown(&(index + 1)) { shortened(after).replace('、', ",") } else { " … ".to_owned() },
+                punctuation_after: if is_shown(&(index + 1)) {
+                    shortened(punctuation_after).replace('、', ",")
+                } else {
+                    " … ".to_owned()
+                },
             }
         };
-        lines.push((0..line.len()).filter(is_shown).map(token).collect());
+        lines.push((0..line.len()).filter(is_shown).map(build_token).collect());
         (first_token_index, shown_count) =
             (first_token_index + line.len(), shown_count + line.len().min(2 * TOKENS_AT_EACH_END));
     }

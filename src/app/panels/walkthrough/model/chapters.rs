@@ -18,11 +18,12 @@ pub enum ChapterMsg {
 /// The numbers of the chapters that a step includes; empty unless it names a known lesson. If the range goes beyond the
 /// lesson's end, only the first missing number is listed.
 pub fn chapter_numbers(step: &Step, lessons: &[Unit]) -> Vec<u16> {
-    let Some(count) = included_lesson(step, lessons).and_then(|unit| u16::try_from(unit.step_count()).ok()) else {
+    let Some(chapter_count) = included_lesson(step, lessons).and_then(|unit| u16::try_from(unit.step_count()).ok())
+    else {
         return Vec::new();
     };
-    let [first, last] = step.chapters.unwrap_or([1, count]);
-    (first..=last.min(first.max(count + 1))).collect()
+    let [first, last] = step.chapters.unwrap_or([1, chapter_count]);
+    (first..=last.min(first.max(chapter_count + 1))).collect()
 }
 
 /// How many steps are played for one step of the draft.
@@ -37,6 +38,6 @@ pub fn step_count(walkthrough: &Walkthrough, lessons: &[Unit]) -> usize {
 
 /// A copy of `step` with only the chapters that `is_kept` accepts, which must be consecutive. `None` if there are none.
 pub fn with_chapters(step: &Step, lessons: &[Unit], is_kept: impl Fn(u16) -> bool) -> Option<Step> {
-    let kept: Vec<u16> = chapter_numbers(step, lessons).into_iter().filter(|&number| is_kept(number)).collect();
-    Some(Step { chapters: Some([*kept.first()?, *kept.last()?]), ..step.clone() })
+    let kept_numbers: Vec<u16> = chapter_numbers(step, lessons).into_iter().filter(|&number| is_kept(number)).collect();
+    Some(Step { chapters: Some([*kept_numbers.first()?, *kept_numbers.last()?]), ..step.clone() })
 }

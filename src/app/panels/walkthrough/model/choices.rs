@@ -39,25 +39,30 @@ impl ChoiceEdit {
                 if choices.get(index)?.0.trim().is_empty() {
                     choices[index].0 = lines.next().unwrap_or_default();
                 }
-                let rest = choices
+                let later_choices = choices
                     .split_off(index + 1)
                     .into_iter()
                     .filter(|(text, is_correct)| *is_correct || !text.is_empty());
-                choices.extend(lines.map(|line| (line, false)).chain(rest));
+                choices.extend(lines.map(|line| (line, false)).chain(later_choices));
                 if choices.len() > CHOICES_MAX {
                     return None;
                 }
             }
             Self::Remove(index) if index < choices.len() => drop(choices.remove(index)),
             Self::Swap(from, to) if from.max(to) < choices.len() => choices.swap(from, to),
-            Self::Mark(right) => {
-                choices.iter_mut().enumerate().for_each(|(index, (_, is_correct))| *is_correct = right == Some(index))
-            }
+            Self::Mark(correct_index) => choices
+                .iter_mut()
+                .enumerate()
+                .for_each(|(index, (_, is_correct))| *is_correct = correct_index == Some(index)),
             Self::Remove(_) | Self::Swap(..) => {}
         }
         // Empty fields at the end are not stored as choices.
         while choices.pop_if(|(text, is_correct)| text.is_empty() && !*is_correct).is_some() {}
-        let right = choices.iter().position(|(_, is_correct)| *is_correct);
-        Some(Step { choices: choices.into_iter().map(|(text, _)| text).collect(), right, ..step.clone() })
+        let correct_index = choices.iter().position(|(_, is_correct)| *is_correct);
+        Some(Step {
+            choices: choices.into_iter().map(|(text, _)| text).collect(),
+            right: correct_index,
+            ..step.clone()
+        })
     }
 }

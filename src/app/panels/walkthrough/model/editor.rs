@@ -46,13 +46,13 @@ pub struct Author {
     /// The index of the selected step.
     pub selected: usize,
     /// The number of the selected chapter, if the selection is one chapter of an included lesson.
-    pub(crate) chapter: Option<u16>,
+    pub(crate) selected_chapter: Option<u16>,
     /// Whether the authoring controls are shown beside the run.
     pub is_active: bool,
     /// Whether the storage rejected the last change.
     pub is_unsaved: bool,
     /// The open draft with its undo history. Every edit goes through it.
-    pub(crate) stored: Draft<Walkthrough>,
+    pub(crate) stored_draft: Draft<Walkthrough>,
 }
 
 impl Document for Walkthrough {
@@ -65,13 +65,13 @@ impl Document for Walkthrough {
 
 /// The keystroke that turned a step from `before` into `after`, so that undo can group typing. `None` unless exactly
 /// one text has changed, and the correct choice (`right`) has not.
-pub(super) fn keystroke(index: usize, before: &Step, after: &Step) -> Option<Keystroke> {
-    let count = before.choices.len().max(after.choices.len());
-    let choices = (0..count)
+pub(super) fn keystroke(step_index: usize, before: &Step, after: &Step) -> Option<Keystroke> {
+    let choice_count = before.choices.len().max(after.choices.len());
+    let choices = (0..choice_count)
         .map(|field_index| [before, after].map(|step| step.choices.get(field_index).map_or("", String::as_str)));
     let texts = [[&*before.note, &after.note], [&before.explanation, &after.explanation]].into_iter().chain(choices);
     // A text field is identified by its step's index and its own index within the step.
-    Keystroke::among(texts.enumerate().map(|(field_index, [old, new])| ((index, field_index), old, new)))
+    Keystroke::among(texts.enumerate().map(|(field_index, [old, new])| ((step_index, field_index), old, new)))
         .filter(|_| before.right == after.right)
 }
 
@@ -82,48 +82,48 @@ impl Author {
     /// The draft that this tab had open before a reload, in this version or in version 1.1.
     pub(crate) fn restore(environment: &dyn PageEnvironment) -> Self {
         let legacy_draft = || Draft::load(environment.tab_item(LEGACY_DRAFT_KEY)?.parse().ok()?, environment);
-        let Some(stored) = Draft::restore(environment).or_else(legacy_draft) else { return Self::default() };
-        let mut author = Self { stored, selected: Self::LAST_STEP, is_active: true, ..Self::default() };
+        let Some(stored_draft) = Draft::restore(environment).or_else(legacy_draft) else { return Self::default() };
+        let mut author = Self { stored_draft, selected: Self::LAST_STEP, is_active: true, ..Self::default() };
         author.sync_from_stored();
         author
     }
 
     #[must_use]
     pub const fn can_undo(&self) -> bool {
-        self.stored.can(Direction::Undo)
+        self.stored_draft.can(Direction::Undo)
     }
 
     /// The other stored drafts, by id.
     #[must_use]
     pub fn others(&self, environment: &dyn PageEnvironment) -> Vec<(u64, Walkthrough)> {
-        self.stored.others(environment)
+        self.stored_draft.others(environment)
     }
 
     /// Selects a step. An index beyond the end selects the last one.
-    pub(crate) fn select(&mut self, index: usize) {
-        self.selected = index.min(self.draft.steps.len().saturating_sub(1));
+    pub(crate) fn select(&mut self, step_index: usize) {
+        self.selected = step_index.min(self.draft.steps.len().saturating_sub(1));
     }
 
     /// Undoes or redoes an edit, and selects the first step that this changes.
     pub(super) fn undo_or_redo(&mut self, direction: Direction, environment: &mut dyn PageEnvironment) {
-        self.stored.undo_or_redo(direction, environment);
-        let (before, after) = (&self.draft.steps, &self.stored.content().steps);
+        self.stored_draft.undo_or_redo(direction, environment);
+        let (before, after) = (&self.draft.steps, &self.stored_draft.content().steps);
         if before != after {
-            self.chapter = None;
+            self.selected_chapter = None;
             self.selected = before.iter().zip(after).take_while(|(old, new)| old == new).count();
         }
         self.sync_from_stored();
     }
 
     pub(crate) fn save(&mut self, environment: &mut dyn PageEnvironment) {
-        self.stored.save(environment);
+        self.stored_draft.save(environment);
         self.sync_from_stored();
     }
 
     /// Brings the public fields up to date.
     pub(super) fn sync_from_stored(&mut self) {
-        self.draft.clone_from(self.stored.content());
-        self.is_unsaved = self.stored.is_unsaved();
+        self.draft.clone_from(self.stored_draft.content());
+        self.is_unsaved = self.stored_draft.is_unsaved();
         self.select(self.selected);
     }
 }

@@ -61,11 +61,11 @@ impl Author {
                     effects.extend(self.insert_step(Step { note, ..step }, &mut draft, lessons).err());
                 }
             }
-            AuthorMsg::Include(lesson) => {
-                effects.extend(self.insert_step(Step::of_lesson(&lesson), &mut draft, lessons).err());
+            AuthorMsg::Include(lesson_id) => {
+                effects.extend(self.insert_step(Step::of_lesson(&lesson_id), &mut draft, lessons).err());
             }
             AuthorMsg::Select(index) if index < step_count => {
-                (self.selected, self.chapter) = (index, None);
+                (self.selected, self.selected_chapter) = (index, None);
                 effects.extend(self.effect_showing_selection());
             }
             AuthorMsg::Edit(index, step) if index < step_count => {
@@ -84,15 +84,15 @@ impl Author {
             }
             AuthorMsg::Swap(from, to) if from.max(to) < step_count => {
                 draft.steps.swap(from, to);
-                (self.selected, self.chapter) = (to, None);
+                (self.selected, self.selected_chapter) = (to, None);
             }
             AuthorMsg::Delete(index) if index < step_count => {
                 draft.steps.remove(index);
-                self.chapter = None;
+                self.selected_chapter = None;
             }
             AuthorMsg::DeleteDraft => draft = Walkthrough::default(),
             AuthorMsg::Undo => {
-                return self.edit_document(&DocumentMsg::Travel(Direction::Undo), run, lessons, environment);
+                return self.edit_document(&DocumentMsg::UndoOrRedo(Direction::Undo), run, lessons, environment);
             }
             AuthorMsg::Preview if draft.link().is_ok() => {
                 effects.push(Effect::PlayWalkthrough(Box::new(draft.clone())));
@@ -100,10 +100,10 @@ impl Author {
             _ => {}
         }
         if draft == self.draft {
-            self.stored.end_typing();
-            self.stored.save(environment);
+            self.stored_draft.end_typing();
+            self.stored_draft.save(environment);
         } else {
-            self.stored.edit(draft, last_keystroke, environment);
+            self.stored_draft.edit(draft, last_keystroke, environment);
         }
         self.sync_from_stored();
         effects
@@ -111,23 +111,23 @@ impl Author {
 
     /// The selected chapter, if the selected step includes it.
     pub(crate) fn selected_chapter(&self, lessons: &[Unit]) -> Option<u16> {
-        let included = chapter_numbers(self.draft.steps.get(self.selected)?, lessons);
-        self.chapter.filter(|number| included.contains(number))
+        let included_chapters = chapter_numbers(self.draft.steps.get(self.selected)?, lessons);
+        self.selected_chapter.filter(|number| included_chapters.contains(number))
     }
 
     /// Inserts a step after the selection, and selects it. If chapter 2 of an included range 1–4 is selected, the range
     /// is split into 1–2 and 3–4 around the new step.
     fn insert_step(&mut self, step: Step, draft: &mut Walkthrough, lessons: &[Unit]) -> Result<(), Effect> {
         let (mut steps, index) = (draft.steps.clone(), draft.steps.len().min(self.selected + 1));
-        if let Some((chapter, lesson)) = self.selected_chapter(lessons).zip(draft.steps.get(self.selected))
-            && let Some(before) = with_chapters(lesson, lessons, |number| number <= chapter)
-            && let Some(after) = with_chapters(lesson, lessons, |number| number > chapter)
+        if let Some((chapter, lesson_step)) = self.selected_chapter(lessons).zip(draft.steps.get(self.selected))
+            && let Some(step_before) = with_chapters(lesson_step, lessons, |number| number <= chapter)
+            && let Some(step_after) = with_chapters(lesson_step, lessons, |number| number > chapter)
         {
-            steps.splice(self.selected..index, [before, after]);
+            steps.splice(self.selected..index, [step_before, step_after]);
         }
         steps.insert(index, step);
         draft.steps = check_step_limit(steps)?;
-        (self.selected, self.chapter) = (index, None);
+        (self.selected, self.selected_chapter) = (index, None);
         Ok(())
     }
 
@@ -140,7 +140,7 @@ impl Author {
         match msg {
             ChapterMsg::Select(index, number) => {
                 self.select(index);
-                self.chapter = Some(number);
+                self.selected_chapter = Some(number);
             }
             ChapterMsg::Delete => {
                 if let Err(rejection) = self.delete_chapter(lessons, environment) {
@@ -153,18 +153,20 @@ impl Author {
 
     /// Removes the selected chapter and selects what follows it, so that several can be deleted in a row.
     fn delete_chapter(&mut self, lessons: &[Unit], environment: &mut dyn PageEnvironment) -> Result<(), Effect> {
-        let Some((chapter, lesson)) = self.selected_chapter(lessons).zip(self.draft.steps.get(self.selected)) else {
+        let Some((chapter, lesson_step)) = self.selected_chapter(lessons).zip(self.draft.steps.get(self.selected))
+        else {
             return Ok(());
         };
-        let before = with_chapters(lesson, lessons, |number| number < chapter);
-        let after = with_chapters(lesson, lessons, |number| number > chapter);
-        let next = self.selected + usize::from(before.is_some());
+        let step_before = with_chapters(lesson_step, lessons, |number| number < chapter);
+        let step_after = with_chapters(lesson_step, lessons, |number| number > chapter);
+        let next_index = self.selected + usize::from(step_before.is_some());
         let mut draft = self.draft.clone();
-        draft.steps.splice(self.selected..=self.selected, before.into_iter().chain(after));
+        draft.steps.splice(self.selected..=self.selected, step_before.into_iter().chain(step_after));
         draft.steps = check_step_limit(draft.steps)?;
-        self.chapter = draft.steps.get(next).and_then(|step| chapter_numbers(step, lessons).first().copied());
-        self.selected = next;
-        self.stored.edit(draft, None, environment);
+        self.selected_chapter =
+            draft.steps.get(next_index).and_then(|step| chapter_numbers(step, lessons).first().copied());
+        self.selected = next_index;
+        self.stored_draft.edit(draft, None, environment);
         self.sync_from_stored();
         Ok(())
     }
@@ -178,7 +180,7 @@ impl Author {
         environment: &mut dyn PageEnvironment,
     ) -> Vec<Effect> {
         match *msg {
-            DocumentMsg::Travel(direction) => self.undo_or_redo(direction, environment),
+            DocumentMsg::UndoOrRedo(direction) => self.undo_or_redo(direction, environment),
             DocumentMsg::Open(id) => return self.switch_draft(Target::Stored(id), run, environment),
             DocumentMsg::Restore(index) => return self.switch_draft(Target::Deleted(index), run, environment),
             DocumentMsg::New => return self.update(AuthorMsg::Switch(None), run, lessons, environment),
@@ -198,9 +200,9 @@ impl Author {
         run: RunContext<'_>,
         environment: &mut dyn PageEnvironment,
     ) -> Vec<Effect> {
-        let has_switched = self.stored.switch(target, environment);
-        if *self.stored.content() != self.draft {
-            (self.selected, self.chapter) = (Self::LAST_STEP, None);
+        let has_switched = self.stored_draft.switch(target, environment);
+        if *self.stored_draft.content() != self.draft {
+            (self.selected, self.selected_chapter) = (Self::LAST_STEP, None);
         }
         let mut effects = self.open_editor(run);
         effects.extend((!has_switched).then(|| Effect::rejection(label!("draft-not-left"))));
@@ -211,7 +213,7 @@ impl Author {
     /// The effect that shows the selected step, or only its selected chapter, in the cluster view.
     pub(crate) fn effect_showing_selection(&self) -> Option<Effect> {
         let mut step = self.draft.steps.get(self.selected)?.clone();
-        if let Some(number) = self.chapter.filter(|_| step.is_lesson()) {
+        if let Some(number) = self.selected_chapter.filter(|_| step.is_lesson()) {
             step.chapters = Some([number, number]);
         }
         Some(Effect::ShowWalkthroughStep(Box::new(step)))
@@ -221,7 +223,7 @@ impl Author {
     fn open_editor(&mut self, run: RunContext<'_>) -> Vec<Effect> {
         // The course is the walkthrough's player. Its `part` is the index of the draft's step that it is playing.
         if let Some(course) = run.walkthrough().and(run.lesson_player.course()) {
-            (self.selected, self.chapter) = (course.part(), playing_chapter(course));
+            (self.selected, self.selected_chapter) = (course.part(), playing_chapter(course));
         }
         self.is_active = true;
         vec![Effect::EndWalkthrough, Effect::Show(Overlay::Walkthrough)]
@@ -239,10 +241,10 @@ fn check_step_limit(steps: Vec<Step>) -> Result<Vec<Step>, Effect> {
 fn playing_chapter(course: &Course) -> Option<u16> {
     let lesson_step = course.walkthrough()?.steps.get(course.part()).filter(|step| step.is_lesson())?;
     // The player expands an included lesson into one step for each chapter. These are their indexes.
-    let (steps, _) = course.agenda().nth(course.part())?;
+    let (step_range, _) = course.agenda().nth(course.part())?;
     let first_chapter = lesson_step.chapters.map_or(1, |[first_chapter, _]| first_chapter);
     let current_step = course.chapter_index();
-    first_chapter.checked_add(u16::try_from(current_step - steps.start).ok()?)
+    first_chapter.checked_add(u16::try_from(current_step - step_range.start).ok()?)
 }
 
 /// A step that shows the run as it is on screen. If the run is too long, this adds a rejection to `effects` instead.

@@ -13,23 +13,26 @@ use yew::prelude::*;
 
 pub fn panel(course: &Course, on_effect: &Callback<Effect>) -> Html {
     let current_step = course.chapter_index();
-    let item = |(steps, text): (Range<usize>, &str)| {
-        let first = steps.start + 1;
-        let text = text.lines().next().map_or_else(|| label!("author-step", number = first), |line| plain(line, 80));
+    let agenda_item = |(step_indexes, text): (Range<usize>, &str)| {
+        let first_step_number = step_indexes.start + 1;
+        let text = text
+            .lines()
+            .next()
+            .map_or_else(|| label!("author-step", number = first_step_number), |line| plain(line, 80));
         html! {
             <li>
                 <Button
                     kind={ButtonKind::Row}
-                    current={steps.contains(&current_step).then_some("step")}
-                    onclick={click_handler(Effect::GoToWalkthroughStep(first), on_effect)}
+                    current={step_indexes.contains(&current_step).then_some("step")}
+                    onclick={click_handler(Effect::GoToWalkthroughStep(first_step_number), on_effect)}
                 >
                     <span dir="auto">{ text }</span>
                     { " " }
                     <small>
-                        { first }
-                        if steps.len() > 1 {
+                        { first_step_number }
+                        if step_indexes.len() > 1 {
                             { "–" }
-                            { steps.end }
+                            { step_indexes.end }
                         }
                     </small>
                 </Button>
@@ -46,7 +49,7 @@ pub fn panel(course: &Course, on_effect: &Callback<Effect>) -> Html {
             <ol
                 class="steps"
             >
-                { for course.agenda().map(item) }
+                { for course.agenda().map(agenda_item) }
             </ol>
         </section>
     }

@@ -23,9 +23,10 @@ use yew::prelude::*;
 
 /// Names a draft in the list of drafts: by its title or else its first note, and its number of steps.
 fn draft_name(draft: &Walkthrough, lessons: &[Unit]) -> String {
-    let mut texts = [&draft.title].into_iter().chain(draft.steps.iter().map(|step| &step.note));
-    let title =
-        texts.find(|text| !text.trim().is_empty()).map_or_else(|| label!("walkthrough"), |text| plain(text, 60));
+    let mut title_candidates = [&draft.title].into_iter().chain(draft.steps.iter().map(|step| &step.note));
+    let title = title_candidates
+        .find(|text| !text.trim().is_empty())
+        .map_or_else(|| label!("walkthrough"), |text| plain(text, 60));
     label!("author-draft-name", title = title, count = step_count(draft, lessons))
 }
 
@@ -37,8 +38,8 @@ pub fn panel(
     on_chapter: &Callback<ChapterMsg>,
     on_document: &Callback<DocumentMsg>,
 ) -> Html {
-    let (draft, file) = (&author.draft, author.draft.clone());
-    let list = StepList { author, lessons, on_effect, send, on_chapter };
+    let (draft, draft_to_download) = (&author.draft, author.draft.clone());
+    let step_list = StepList { author, lessons, on_effect, send, on_chapter };
     let is_valid = !draft.steps.is_empty()
         && draft.title_error().is_none()
         && draft.steps.iter().all(|step| step.error().is_none());
@@ -54,9 +55,9 @@ pub fn panel(
             if author.is_unsaved {
                 <p class="wrong" role="alert">{ label!("author-unsaved") }</p>
             }
-            { list.view() }
-            if let count @ 1.. = estimated_minutes(draft, lessons) {
-                <p class="note duration">{ label!("author-minutes", count = count) }</p>
+            { step_list.view() }
+            if let minutes @ 1.. = estimated_minutes(draft, lessons) {
+                <p class="note duration">{ label!("author-minutes", count = minutes) }</p>
             }
             <p
                 class="buttons main-actions"
@@ -75,10 +76,13 @@ pub fn panel(
                 </Button>
             </p>
             <p class="buttons">
-                <Button disabled={draft.steps.is_empty()} onclick={move |_| downloads::walkthrough(&file)}>
+                <Button
+                    disabled={draft.steps.is_empty()}
+                    onclick={move |_| downloads::download_walkthrough(&draft_to_download)}
+                >
                     { label!("author-download") }
                 </Button>
-                { undo_redo_buttons(&author.stored, ButtonSize::Medium, on_document) }
+                { undo_redo_buttons(&author.stored_draft, ButtonSize::Medium, on_document) }
             </p>
             <label class="field">
                 { label!("share-title") }
@@ -92,7 +96,7 @@ pub fn panel(
             { error_message(draft.title_error()) }
             <p class="note">{ label!("author-limits", steps = STEPS_MAX, characters = NOTE_MAX) }</p>
             <h2>{ label!("draft-list") }</h2>
-            { draft_list(&author.stored, |draft| draft_name(draft, lessons), close_button, on_document) }
+            { draft_list(&author.stored_draft, |draft| draft_name(draft, lessons), close_button, on_document) }
         </section>
     }
 }

@@ -26,13 +26,13 @@ pub fn GoalField(GoalProps { step, on_edit }: &GoalProps) -> Html {
         names_and_labels
     });
     let options: Rc<[String]> = goals.iter().map(|(_, text)| text.clone()).collect();
-    let selected = goals.iter().position(|(name, _)| *name == step.goal).unwrap_or(0);
+    let selected_index = goals.iter().position(|(name, _)| *name == step.goal).unwrap_or(0);
     let step = step.clone();
     let on_change = on_edit.reform(move |index: usize| Step { goal: goals[index].0.clone(), ..step.clone() });
     html! {
         <label class="field goal">
             { label!("goal") }
-            <Select {options} {selected} {on_change} />
+            <Select {options} selected={selected_index} {on_change} />
         </label>
     }
 }

@@ -1,7 +1,7 @@
 //! The form for the selected step of a [walkthrough](crate::app::panels::walkthrough): its note, goal and answers, or
 //! the lesson that it includes, and the buttons that move or delete it.
 
-use super::choices::choices;
+use super::choices::choice_fields;
 use super::goal::GoalField;
 use super::lesson;
 use crate::app::common::ui::button::{Button, ButtonSize};
@@ -27,20 +27,20 @@ pub(super) fn error_message(error: Option<StepError>) -> Html {
 
 /// `displayed_number` counts each chapter of an included lesson as a step, whereas `step_index` counts the lesson once.
 pub(super) fn step_form(
-    (index, number): (usize, usize),
+    (step_index, displayed_number): (usize, usize),
     step: &Step,
     step_count: usize,
     lessons: &[Unit],
     send: &Callback<AuthorMsg>,
     on_effect: &Callback<Effect>,
 ) -> Html {
-    let on_edit = send.reform(move |step| AuthorMsg::Edit(index, step));
-    let field = |label: String, value: &str, set: fn(&mut Step, String)| {
+    let on_edit = send.reform(move |step| AuthorMsg::Edit(step_index, step));
+    let text_area = |label: String, value: &str, set_text: fn(&mut Step, String)| {
         let step = step.clone();
         let oninput = send.reform(move |event| {
             let mut step = step.clone();
-            set(&mut step, input_value(&event));
-            AuthorMsg::Edit(index, step)
+            set_text(&mut step, input_value(&event));
+            AuthorMsg::Edit(step_index, step)
         });
         html! {
             <label class="field">
@@ -51,38 +51,38 @@ pub(super) fn step_form(
     };
     let delete_label = if step.is_lesson() { label!("author-delete-lesson") } else { label!("author-delete") };
     html! {
-        <div class="step-form" role="group" aria-label={label!("author-step", number = number)}>
+        <div class="step-form" role="group" aria-label={label!("author-step", number = displayed_number)}>
             if step.is_lesson() {
                 { lesson::fields(step, lessons, &on_edit) }
             } else {
-                { field(label!("author-note", number = number), &step.note, |step, text| step.note = text) }
+                { text_area(label!("author-note", number = displayed_number), &step.note, |step, text| step.note = text) }
                 <GoalField step={step.clone()} {on_edit} />
                 <details>
                     <summary>{ label!("author-answers") }</summary>
                     if step.goal.is_empty() || !step.choices.is_empty() {
-                        { choices(index, step, send, on_effect) }
+                        { choice_fields(step_index, step, send, on_effect) }
                     }
-                    { field(label!("author-explanation"), &step.explanation, |step, text| step.explanation = text) }
+                    { text_area(label!("author-explanation"), &step.explanation, |step, text| step.explanation = text) }
                 </details>
             }
             <p class="buttons small">
                 <Button
                     size={ButtonSize::Small}
-                    onclick={index.checked_sub(1).map(|to| click_handler(AuthorMsg::Swap(index, to), send))}
+                    onclick={step_index.checked_sub(1).map(|previous_index| click_handler(AuthorMsg::Swap(step_index, previous_index), send))}
                 >
                     { label!("author-up") }
                 </Button>
                 <Button
                     size={ButtonSize::Small}
-                    onclick={(index + 1 < step_count).then(|| click_handler(AuthorMsg::Swap(index, index + 1), send))}
+                    onclick={(step_index + 1 < step_count).then(|| click_handler(AuthorMsg::Swap(step_index, step_index + 1), send))}
                 >
                     { label!("author-down") }
                 </Button>
-                <Button size={ButtonSize::Small} onclick={send.reform(move |_| AuthorMsg::Delete(index))}>
+                <Button size={ButtonSize::Small} onclick={send.reform(move |_| AuthorMsg::Delete(step_index))}>
                     { delete_label }
                 </Button>
                 if !step.is_lesson() {
-                    <Button size={ButtonSize::Small} onclick={send.reform(move |_| AuthorMsg::Recapture(index))}>
+                    <Button size={ButtonSize::Small} onclick={send.reform(move |_| AuthorMsg::Recapture(step_index))}>
                         { label!("author-recapture") }
                     </Button>
                 }

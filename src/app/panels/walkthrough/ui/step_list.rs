@@ -38,18 +38,18 @@ impl StepList<'_> {
     }
 
     /// The list item for a moment of a run, or for an included lesson with its chapters.
-    fn step_item(&self, index: usize, step: &Step, first_number: usize) -> Html {
+    fn step_item(&self, step_index: usize, step: &Step, first_number: usize) -> Html {
         let Self { author, lessons, send, .. } = *self;
-        let is_selected = index == author.selected && author.selected_chapter(lessons).is_none();
+        let is_selected = step_index == author.selected && author.selected_chapter(lessons).is_none();
         let unit = included_lesson(step, lessons);
         let text = if step.is_lesson() { &step.lesson } else { &step.note };
-        let time = step.run().map(|run| language().time(run.playhead_us)).unwrap_or_default();
+        let time_text = step.run().map(|run| language().time(run.playhead_us)).unwrap_or_default();
         html! {
             <li>
                 <Button
                     kind={ButtonKind::Row}
                     current={is_selected.then_some("step")}
-                    onclick={click_handler(AuthorMsg::Select(index), send)}
+                    onclick={click_handler(AuthorMsg::Select(step_index), send)}
                 >
                     if let Some(unit) = unit {
                         <span class="lesson-title">{ unit.wording.title.clone() }</span>
@@ -60,40 +60,41 @@ impl StepList<'_> {
                         { " " }
                         <span>{ plain(text, 60) }</span>
                         { " " }
-                        <small>{ time }</small>
+                        <small>{ time_text }</small>
                     }
                 </Button>
                 { error_message(step.error()) }
                 if is_selected {
-                    { step_form((index, first_number), step, author.draft.steps.len(), lessons, send, self.on_effect) }
+                    { step_form((step_index, first_number), step, author.draft.steps.len(), lessons, send, self.on_effect) }
                 }
                 if let Some(unit) = unit {
-                    <ol class="included">{ self.chapter_items(index, step, unit, first_number) }</ol>
+                    <ol class="included">{ self.chapter_items(step_index, step, unit, first_number) }</ol>
                 }
             </li>
         }
     }
 
     fn chapter_items(&self, index: usize, step: &Step, unit: &Unit, first_number: usize) -> Html {
-        let names = chapter_names(unit);
-        let selected = self.author.selected_chapter(self.lessons).filter(|_| index == self.author.selected);
-        let row = |(number, chapter): (usize, u16)| {
-            let name = usize::from(chapter).checked_sub(1).and_then(|index| names.get(index)).cloned();
-            let name = name.unwrap_or_else(|| label!("author-no-chapter", number = chapter));
-            let is_selected = selected == Some(chapter);
+        let names_of_chapters = chapter_names(unit);
+        let selected_chapter = self.author.selected_chapter(self.lessons).filter(|_| index == self.author.selected);
+        let chapter_item = |(step_number, chapter_number): (usize, u16)| {
+            let name =
+                usize::from(chapter_number).checked_sub(1).and_then(|index| names_of_chapters.get(index)).cloned();
+            let name = name.unwrap_or_else(|| label!("author-no-chapter", number = chapter_number));
+            let is_selected = selected_chapter == Some(chapter_number);
             html! {
                 <li>
                     <Button
                         kind={ButtonKind::Row}
                         current={is_selected.then_some("step")}
-                        onclick={click_handler(ChapterMsg::Select(index, chapter), self.on_chapter)}
+                        onclick={click_handler(ChapterMsg::Select(index, chapter_number), self.on_chapter)}
                     >
-                        <b>{ number }</b>
+                        <b>{ step_number }</b>
                         { " " }
                         <span>{ name }</span>
                     </Button>
                     if is_selected {
-                        <div class="step-form" role="group" aria-label={label!("author-step", number = number)}>
+                        <div class="step-form" role="group" aria-label={label!("author-step", number = step_number)}>
                             <p class="buttons small">
                                 <Button
                                     size={ButtonSize::Small}
@@ -107,6 +108,6 @@ impl StepList<'_> {
                 </li>
             }
         };
-        (first_number..).zip(chapter_numbers(step, self.lessons)).map(row).collect()
+        (first_number..).zip(chapter_numbers(step, self.lessons)).map(chapter_item).collect()
     }
 }

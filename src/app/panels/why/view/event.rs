@@ -13,24 +13,25 @@ use crate::text::{Part, Sentence};
 
 /// Lowers the first letter, unless the first word is a name such as AppendEntries or Raft.
 fn lowercase_first_word(text: &str) -> String {
-    let word = text.split(|letter: char| !letter.is_alphanumeric()).next().unwrap_or_default();
-    let is_name = word.chars().skip(1).any(char::is_uppercase) || matches!(word, "Raft" | "Kafka" | "Fetch");
-    if is_name { text.to_owned() } else { word.to_lowercase() + &text[word.len()..] }
+    let first_word = text.split(|letter: char| !letter.is_alphanumeric()).next().unwrap_or_default();
+    let is_name =
+        first_word.chars().skip(1).any(char::is_uppercase) || matches!(first_word, "Raft" | "Kafka" | "Fetch");
+    if is_name { text.to_owned() } else { first_word.to_lowercase() + &text[first_word.len()..] }
 }
 
 /// Turns the text of a note into one clause: "It refuses. The term is old. More detail." becomes "it refuses; the term
 /// is old." A note states its decision and the reason in the first two sentences, so the rest is omitted.
-pub(super) fn clause(mut text: Sentence) -> Sentence {
+pub(super) fn to_clause(mut text: Sentence) -> Sentence {
     let (full_stop, semicolon) = (label!("cause-full-stop"), label!("cause-semicolon"));
     let (part_count, mut starts_sentence, mut has_semicolon) = (text.parts.len(), true, false);
     for index in 0..part_count {
         let (Part::Words(words) | Part::Thing(_, words)) = &mut text.parts[index];
-        let mut rewritten = if starts_sentence { lowercase_first_word(words) } else { words.to_string() };
+        let mut rewritten_words = if starts_sentence { lowercase_first_word(words) } else { words.to_string() };
         starts_sentence = false;
-        let is_last = index + 1 == part_count;
+        let is_last_part = index + 1 == part_count;
         // The first full stop becomes a semicolon, and the second ends the clause. One at the very end stays.
         while let Some((before, after)) =
-            rewritten.split_once(&full_stop).filter(|(_, after)| !(is_last && after.is_empty()))
+            rewritten_words.split_once(&full_stop).filter(|(_, after)| !(is_last_part && after.is_empty()))
         {
             if has_semicolon {
                 *words = format!("{before}{}", full_stop.trim_end()).into();
@@ -38,18 +39,18 @@ pub(super) fn clause(mut text: Sentence) -> Sentence {
                 return text;
             }
             (starts_sentence, has_semicolon) = (after.is_empty(), true);
-            rewritten = format!("{before}{semicolon}{}", lowercase_first_word(after));
+            rewritten_words = format!("{before}{semicolon}{}", lowercase_first_word(after));
         }
-        *words = rewritten.into();
+        *words = rewritten_words.into();
     }
     text
 }
 
 /// Says why a node rejected a request in this event.
-pub(super) fn rejection(session: &Session, event: &TraceEvent) -> Sentence {
+pub(super) fn describe_rejection(session: &Session, event: &TraceEvent) -> Sentence {
     let explanation = explain_step(StepTrace::new(std::slice::from_ref(event), &[]), /* is_open */ false);
     let trigger = Trigger::Task { replica: event.replica, kind: None };
-    clause(wording::phrases(session).step(&Explanation { trigger, ..explanation }))
+    to_clause(wording::phrases(session).step(&Explanation { trigger, ..explanation }))
 }
 
 /// Describes the user's action in a step, or else the node's main decision. A delivery or a timeout is described in the
@@ -68,7 +69,8 @@ pub(super) fn describe(session: &Session, step: u64) -> Sentence {
     session.visit_traces(step, step, &mut |_, original_trace| {
         let events: Vec<TraceEvent> = original_trace.events.iter().filter_map(as_scheduled_event).collect();
         let trace = StepTrace::new(&events, original_trace.extended);
-        let Explanation { trigger, why, then, fault, refused, .. } = explain_step(trace, is_unfinished);
+        let Explanation { trigger, why: cause_note, then: effect_note, fault, refused: refusal, .. } =
+            explain_step(trace, is_unfinished);
         // A node that restarts as a candidate or a resigned leader has a note that says so, which explains more than
         // the restart itself.
         let resumed_role_note = events.iter().find_map(|event| {
@@ -76,12 +78,12 @@ pub(super) fn describe(session: &Session, step: u64) -> Sentence {
             let role_change = note.role_change().filter(|change| change.from.is_none())?;
             matches!(role_change.to, RoleKind::Resigned | RoleKind::Candidate).then_some(note)
         });
-        sentence = match (trigger, then.or(why)) {
+        sentence = match (trigger, effect_note.or(cause_note)) {
             (Trigger::Command(Command::Restart { replica, .. }), _) if let Some(note) = resumed_role_note => {
                 wording::phrases(session).note(replica, &note)
             }
             (Trigger::Began, _) => wording::describe(session, original_trace, is_unfinished),
-            _ if fault.is_some() || refused.is_some() || trace.action().is_some() => {
+            _ if fault.is_some() || refusal.is_some() || trace.action().is_some() => {
                 wording::describe(session, trace, is_unfinished)
             }
             (Trigger::Command(command), _) => wording::action_sentence(session, &command.into()),
@@ -89,5 +91,5 @@ pub(super) fn describe(session: &Session, step: u64) -> Sentence {
             (_, None) => wording::describe(session, trace, is_unfinished),
         };
     });
-    clause(sentence)
+    to_clause(sentence)
 }

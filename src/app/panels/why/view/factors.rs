@@ -1,7 +1,7 @@
 //! Names and describes the possible causes in the *Why?* panel. Each is a [`Factor`]: a fault, a request or a setting,
 //! such as a crash or a slow link. It consists of one or more actions, which are its `parts`.
 
-use super::event::clause;
+use super::event::to_clause;
 use crate::app::common::view::wording::{self, language};
 use crate::cause::{Factor, FactorKind, Part, Premise};
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -19,8 +19,8 @@ fn join_with_and(mut items: Vec<Sentence>) -> Sentence {
     }
 }
 
-/// A noun phrase for a factor that affects `nodes` and consists of `count` actions.
-fn factor_name(session: &Session, kind: FactorKind, nodes: ReplicaSet, count: usize) -> Sentence {
+/// A noun phrase for a factor that affects `nodes` and consists of `action_count` actions.
+fn factor_name(session: &Session, kind: FactorKind, nodes: ReplicaSet, action_count: usize) -> Sentence {
     let message_id = match kind {
         FactorKind::Crash => "factor-crash",
         FactorKind::Shutdown => "factor-shutdown",
@@ -46,7 +46,7 @@ fn factor_name(session: &Session, kind: FactorKind, nodes: ReplicaSet, count: us
         FactorKind::Resignation => "factor-resignation",
         FactorKind::MembershipChange => "factor-membership-change",
     };
-    tr!(message_id, nodes = wording::phrases(session).nodes(nodes), count = count)
+    tr!(message_id, nodes = wording::phrases(session).nodes(nodes), count = action_count)
 }
 
 /// Lists `factors` by name. One that shares its name with another of `all_causes` gets its event number.
@@ -100,17 +100,18 @@ fn affected_links(session: &Session, factor: &Factor) -> Sentence {
 /// Lists the nodes on each side of a partition.
 fn partition_sides(session: &Session, groups: Groups) -> Sentence {
     let ids = || session.sim().ids();
-    let side = |id| ids().filter(|&other| !groups.are_apart(id, other)).collect::<ReplicaSet>();
-    let first_of_each_side = ids().filter(|&id| side(id).iter().next() == Some(id));
+    let side_of = |id| ids().filter(|&other| !groups.are_apart(id, other)).collect::<ReplicaSet>();
+    let first_of_each_side = ids().filter(|&id| side_of(id).iter().next() == Some(id));
     join_with_and(
-        first_of_each_side.map(|id| tr!("factor-side", nodes = wording::phrases(session).nodes(side(id)))).collect(),
+        first_of_each_side.map(|id| tr!("factor-side", nodes = wording::phrases(session).nodes(side_of(id)))).collect(),
     )
 }
 
 /// Says whom a factor affects, and how much.
 pub(super) fn sentence(session: &Session, factor: &Factor) -> Sentence {
     let (phrases, action) = (wording::phrases(session), factor.parts[0].action);
-    let (nodes, time) = (phrases.nodes(factor.nodes()), |us: u32| phrases.duration(us.into()));
+    let (nodes, duration_text) =
+        (phrases.nodes(factor.nodes()), |duration_us: u32| phrases.duration(duration_us.into()));
     // A lasting condition, such as a slow link, is completed below with when it began. A single event, such as a crash,
     // returns its sentence at once.
     let condition = match (action, factor.kind) {
@@ -122,10 +123,14 @@ pub(super) fn sentence(session: &Session, factor: &Factor) -> Sentence {
             )
         }
         (Action::Command(Command::SetLink { conditions, .. }), _) => {
-            tr!("cause-latency", duration = time(conditions.latency_max_us), links = affected_links(session, factor))
+            tr!(
+                "cause-latency",
+                duration = duration_text(conditions.latency_max_us),
+                links = affected_links(session, factor)
+            )
         }
         (Action::SetDurations { durations, .. }, kind) => {
-            let (message_id, us) = match kind {
+            let (message_id, duration_us) = match kind {
                 FactorKind::SyncTime if durations.sync_mode == SyncMode::Background => {
                     ("cause-background-sync-time", durations.sync_us)
                 }
@@ -133,10 +138,15 @@ pub(super) fn sentence(session: &Session, factor: &Factor) -> Sentence {
                 FactorKind::ApplyTime => ("cause-apply-time", durations.apply_us),
                 _ => ("cause-snapshot-time", durations.snapshot_us),
             };
-            tr!(message_id, nodes = nodes, duration = time(us), entry_word = phrases.terminology.entry)
+            tr!(
+                message_id,
+                nodes = nodes,
+                duration = duration_text(duration_us),
+                entry_word = phrases.terminology.entry
+            )
         }
         (Action::SetSyncInterval { interval_us, .. }, _) => {
-            tr!("cause-sync-interval", nodes = nodes, duration = time(interval_us))
+            tr!("cause-sync-interval", nodes = nodes, duration = duration_text(interval_us))
         }
         (_, FactorKind::BlockedLinks) => tr!("cause-blocked", links = affected_links(session, factor)),
         (_, FactorKind::DroppedMessages) => {
@@ -150,7 +160,7 @@ pub(super) fn sentence(session: &Session, factor: &Factor) -> Sentence {
         (Action::RestartTruncated { replica, .. }, _) => {
             return tr!("cause-restarted-damaged", node = language().who(replica));
         }
-        _ => return clause(wording::action_sentence(session, &action)),
+        _ => return to_clause(wording::action_sentence(session, &action)),
     };
     let message_id = if factor.step() == 0 { "cause-from-start" } else { "cause-from-now" };
     tr!(message_id, state = condition)
@@ -158,13 +168,13 @@ pub(super) fn sentence(session: &Session, factor: &Factor) -> Sentence {
 
 /// Says that a fault on several links or nodes has ended.
 pub(super) fn repair_sentence(session: &Session, factor: &Factor) -> Sentence {
-    let fault = factor_name(session, factor.kind, factor.nodes(), factor.parts.len());
+    let fault_name = factor_name(session, factor.kind, factor.nodes(), factor.parts.len());
     match factor.kind {
         FactorKind::BlockedLinks => tr!("cause-links-restored", links = affected_links(session, factor)),
         FactorKind::MessageLoss | FactorKind::Latency => {
-            tr!("cause-ends-on-links", fault = fault, links = affected_links(session, factor))
+            tr!("cause-ends-on-links", fault = fault_name, links = affected_links(session, factor))
         }
-        _ => tr!("cause-reset", fault = fault),
+        _ => tr!("cause-reset", fault = fault_name),
     }
 }
 
@@ -172,21 +182,21 @@ pub(super) fn repair_sentence(session: &Session, factor: &Factor) -> Sentence {
 pub(super) fn premise_sentence(session: &Session, premise: Premise) -> Sentence {
     let protocol = &session.base().protocol;
     let timing = protocol.timing();
-    let (interval, timeout) = (timing.idle_interval_ms, timing.idle_timeout_ms);
+    let (interval_ms, timeout_ms) = (timing.idle_interval_ms, timing.idle_timeout_ms);
     let condition = match premise {
         Premise::LocalReads => return tr!("cause-local-reads"),
         Premise::LeaseReads => return tr!("cause-lease-reads"),
         Premise::ChangedRules => {
-            let quoted = wording::change_names(protocol).map(|name| label!("cause-rule", name = name));
-            return tr!("cause-changed-rules", rules = wording::list(quoted));
+            let quoted_names = wording::change_names(protocol).map(|name| label!("cause-rule", name = name));
+            return tr!("cause-changed-rules", rules = wording::join_list(quoted_names));
         }
         // In KRaft, followers pull, so the interval is how long a fetch waits, not the time between heartbeats.
         Premise::IdleInterval if wording::words(session).pulls => {
-            tr!("stall-fetch-wait", interval = interval, timeout = timeout)
+            tr!("stall-fetch-wait", interval = interval_ms, timeout = timeout_ms)
         }
-        Premise::IdleInterval => tr!("stall-heartbeats", interval = interval, timeout = timeout),
+        Premise::IdleInterval => tr!("stall-heartbeats", interval = interval_ms, timeout = timeout_ms),
         Premise::TimeoutRange => {
-            tr!("cause-timeout-range", min = timeout, max = timeout + timing.timeout_spread_ms.unwrap_or(0))
+            tr!("cause-timeout-range", min = timeout_ms, max = timeout_ms + timing.timeout_spread_ms.unwrap_or(0))
         }
     };
     tr!("cause-from-start", state = condition)

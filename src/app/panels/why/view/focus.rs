@@ -17,7 +17,7 @@ fn focus_of_headline(session: &Session) -> Focus {
         Part::Thing(Referent::Entry(offset), _) => Some(*offset),
         _ => None,
     });
-    let (topic, node) = match headline(session.sim(), last_notable_change(session).map(|(_, change, _)| change)) {
+    let (topic, candidate) = match headline(session.sim(), last_notable_change(session).map(|(_, change, _)| change)) {
         Headline::Broken { .. } => (Topic::Violation, None),
         // Too few nodes are available for a quorum.
         Headline::TooFew { .. } => (Topic::Stall, None),
@@ -33,7 +33,7 @@ fn focus_of_headline(session: &Session) -> Focus {
         _ if LostWrite::find(session).is_some() => (Topic::Loss, None),
         Headline::Done(_) | Headline::Leaders(_) | Headline::Leads { .. } => (Topic::Commit, None),
     };
-    Focus { topic, offset, node }
+    Focus { topic, offset, node: candidate }
 }
 
 /// Prepares the present moment of a run for questions about its causes.

@@ -9,24 +9,32 @@ use crate::text::Sentence;
 use crate::tr;
 
 /// Counts the lost messages: "3 heartbeats", or "3 messages" if they are of several kinds.
-fn lost_messages_phrase(session: &Session, lost: &[Hop]) -> Sentence {
+fn lost_messages_phrase(session: &Session, lost_messages: &[Hop]) -> Sentence {
     // KRaft's followers pull from the leader, so its counterpart of a heartbeat is a Fetch.
     let is_kraft = wording::words(session).pulls;
-    let noun = |hop: &Hop| match (hop.summary.traffic(), hop.summary.verdict, is_kraft) {
+    let noun_id = |hop: &Hop| match (hop.summary.traffic(), hop.summary.verdict, is_kraft) {
         (Traffic::HEARTBEATS, Verdict::REQUEST, false) => "unheard-heartbeats",
         (Traffic::HEARTBEATS, Verdict::REQUEST, true) => "unheard-fetches",
         (Traffic::Votes, Verdict::REQUEST, _) => "unheard-vote-requests",
         (_, Verdict::REQUEST, _) => "unheard-messages",
         _ => "unheard-responses",
     };
-    let shared_noun = lost.iter().map(noun).reduce(|one, next| if one == next { one } else { "unheard-messages" });
-    tr!(shared_noun.unwrap_or("unheard-any-message"), count = lost.len())
+    let shared_noun_id = lost_messages
+        .iter()
+        .map(noun_id)
+        .reduce(|shared_id, next_id| if shared_id == next_id { shared_id } else { "unheard-messages" });
+    tr!(shared_noun_id.unwrap_or("unheard-any-message"), count = lost_messages.len())
 }
 
 /// Says how `obstacle` kept the messages of `senders` from reaching `receivers`.
-pub(super) fn sentence(session: &Session, obstacle: Obstacle, [nodes, to]: [ReplicaSet; 2], lost: &[Hop]) -> Sentence {
+pub(super) fn obstacle_sentence(
+    session: &Session,
+    obstacle: Obstacle,
+    [senders, receivers]: [ReplicaSet; 2],
+    lost_messages: &[Hop],
+) -> Sentence {
     let is_one_fetch = wording::words(session).pulls
-        && matches!(lost, [hop] if matches!(hop.summary.traffic(), Traffic::HEARTBEATS | Traffic::Entries));
+        && matches!(lost_messages, [hop] if matches!(hop.summary.traffic(), Traffic::HEARTBEATS | Traffic::Entries));
     let message_id = match obstacle {
         Obstacle::Down => "unheard-down",
         Obstacle::Paused => "unheard-paused",
@@ -41,13 +49,13 @@ pub(super) fn sentence(session: &Session, obstacle: Obstacle, [nodes, to]: [Repl
         Obstacle::Unsent => "unheard-unsent",
         Obstacle::InFlight => "unheard-in-flight",
     };
-    let (phrases, count) = (wording::phrases(session), nodes.len().max(to.len()));
+    let (phrases, count) = (wording::phrases(session), senders.len().max(receivers.len()));
     tr!(
         message_id,
-        nodes = phrases.nodes(nodes),
-        to = phrases.nodes(to),
+        nodes = phrases.nodes(senders),
+        to = phrases.nodes(receivers),
         count = count,
-        messages = lost_messages_phrase(session, lost),
+        messages = lost_messages_phrase(session, lost_messages),
         entries_word = phrases.terminology.entries
     )
 }

@@ -4,10 +4,10 @@
 //! - A deviation says what the standard rules would have done, if the user has changed a rule.
 //! - The general reason gives the rule or the assumption of the protocol that explains the whole chain.
 
-use super::event::{clause, rejection};
+use super::event::{describe_rejection, to_clause};
 use super::factors::factor_names;
 use super::text::{competing_candidates, rule_change_argument, unambiguous_entry_name};
-use crate::app::common::view::values::value;
+use crate::app::common::view::values::format_value;
 use crate::app::common::view::wording::{self, language};
 use crate::cause::{
     Blame, Chain, Claim, Difference, Effect, Event, Factor, Link, Loss, Premise, Remark, Topic, Variable,
@@ -23,32 +23,39 @@ fn deviation_sentence(session: &Session, difference: &Difference) -> Sentence {
     let terminology = wording::words(session);
     match difference {
         Difference::Decision(id, note) => {
-            let decision = clause(Phrases::standard(language(), terminology).note(*id, note));
+            let decision = to_clause(Phrases::standard(language(), terminology).note(*id, note));
             tr!("cause-standard-decision", decision = decision)
         }
-        Difference::Rejection(event) => tr!("cause-standard-decision", decision = rejection(session, event)),
+        Difference::Rejection(event) => tr!("cause-standard-decision", decision = describe_rejection(session, event)),
         Difference::Joint(id) => tr!("cause-standard-joint", node = language().who(*id)),
         Difference::NoAnswer(id) => tr!("cause-standard-no-answer", node = language().who(*id)),
         Difference::State(id, variables) => {
             let [_, term_name, _, vote_name, ..] = terminology.fields;
             let ((commit_name, _), [match_index_name, ..]) = (terminology.committed, terminology.peers);
             // The same variable twice: under the standard rules, and in this run.
-            let [(name, standard), (_, actual)] = variables.map(|variable| {
+            let [(name, standard_value), (_, actual_value)] = variables.map(|variable| {
                 let (name, content) = match variable {
                     Variable::Term(term) => (term_name.to_owned(), Value::Number(term.into())),
                     Variable::Vote(vote) => (vote_name.to_owned(), Value::Node(vote)),
                     // An unknown commit index is displayed like a missing vote.
-                    Variable::Commit(end) => (commit_name.to_owned(), end.map_or(Value::Node(None), Value::Number)),
-                    Variable::Matched(peer, end) => {
-                        (format!("{match_index_name}[{}]", wording::short_node_name(session, peer)), Value::Number(end))
-                    }
+                    Variable::Commit(index) => (commit_name.to_owned(), index.map_or(Value::Node(None), Value::Number)),
+                    Variable::Matched(peer, index) => (
+                        format!("{match_index_name}[{}]", wording::short_node_name(session, peer)),
+                        Value::Number(index),
+                    ),
                     Variable::LogLength(length) => (label!("cause-log-length"), Value::Number(length)),
                     Variable::Sessions(count) => (label!("cause-sessions"), Value::Number(count)),
                     Variable::Voters(voters) => (label!("cause-voter-set"), Value::Nodes(voters)),
                 };
-                (name, value(session, content))
+                (name, format_value(session, content))
             });
-            tr!("cause-standard-state", node = language().who(*id), name = name, standard = standard, actual = actual)
+            tr!(
+                "cause-standard-state",
+                node = language().who(*id),
+                name = name,
+                standard = standard_value,
+                actual = actual_value
+            )
         }
         Difference::Other => tr!("cause-standard-other"),
     }
@@ -56,17 +63,19 @@ fn deviation_sentence(session: &Session, difference: &Difference) -> Sentence {
 
 /// The verdict if there is only one cause. `replay_result` says what happens in the replay without it. The sentence
 /// also says if the cause had replaced an earlier fault or setting, or began before the replay and had to be undone.
-fn single_cause_verdict(blame: &Blame, result_without: Sentence) -> Sentence {
+fn single_cause_verdict(blame: &Blame, replay_result: Sentence) -> Sentence {
     let cause = &blame.causes[0];
-    let event = blame.start.max(cause.step());
+    let event_number = blame.branch_step.max(cause.step());
     match cause.replaced_step(&[]) {
         // The initial settings count as actions at position 0.
-        Some(0) => tr!("cause-replaces-setting", event = event, result = result_without),
-        Some(earlier) => tr!("cause-replaces-fault", earlier = earlier, event = event, result = result_without),
-        None if blame.start > 0 && cause.step() <= blame.start => {
-            tr!("cause-undone", event = event, result = result_without)
+        Some(0) => tr!("cause-replaces-setting", event = event_number, result = replay_result),
+        Some(replaced_step) => {
+            tr!("cause-replaces-fault", earlier = replaced_step, event = event_number, result = replay_result)
         }
-        None => tr!("cause-without", result = result_without),
+        None if blame.branch_step > 0 && cause.step() <= blame.branch_step => {
+            tr!("cause-undone", event = event_number, result = replay_result)
+        }
+        None => tr!("cause-without", result = replay_result),
     }
 }
 
@@ -77,7 +86,7 @@ pub fn remark(session: &Session, chain: &Chain, chain_link: &Link) -> Option<Sen
         return Some(deviation_sentence(session, difference));
     }
     let blame = chain.blame.as_ref()?;
-    let result_without = match blame.effect {
+    let replay_result = match blame.effect {
         Effect::Violation => tr!("cause-no-violation"),
         Effect::Stall => tr!("cause-no-stall"),
         Effect::NoQuorum => tr!("cause-has-quorum"),
@@ -89,38 +98,42 @@ pub fn remark(session: &Session, chain: &Chain, chain_link: &Link) -> Option<Sen
         Effect::Timeout { node, .. } => tr!("cause-no-timeout", node = language().who(node)),
         Effect::StepDown { node, .. } => tr!("cause-no-step-down", node = language().who(node)),
     };
-    let (causes, count) = (factor_names(session, &blame.causes, &blame.causes), blame.causes.len());
+    let (causes, cause_count) = (factor_names(session, &blame.causes, &blame.causes), blame.causes.len());
     let verdict = match blame.claim {
-        Claim::EachNeeded | Claim::Together if count == 1 => {
-            return Some(tr!("cause-verdict", verdict = single_cause_verdict(blame, result_without)).capital());
+        Claim::EachNeeded | Claim::Together if cause_count == 1 => {
+            return Some(tr!("cause-verdict", verdict = single_cause_verdict(blame, replay_result)).capital());
         }
-        Claim::EachNeeded => tr!("cause-without-any", causes = causes, result = result_without),
+        Claim::EachNeeded => tr!("cause-without-any", causes = causes, result = replay_result),
         // The replays accept any election in the next few timeouts, not only the one in the chain.
-        Claim::AnySufficient(size) if matches!(blame.effect, Effect::Timeout { .. }) => {
-            tr!("cause-any-suffice-election", size = size, causes = causes, result = result_without)
+        Claim::AnySufficient(subset_size) if matches!(blame.effect, Effect::Timeout { .. }) => {
+            tr!("cause-any-suffice-election", size = subset_size, causes = causes, result = replay_result)
         }
-        Claim::AnySufficient(size) => tr!("cause-any-suffice", size = size, causes = causes, result = result_without),
-        Claim::Together => tr!("cause-without-all", causes = causes, result = result_without),
+        Claim::AnySufficient(subset_size) => {
+            tr!("cause-any-suffice", size = subset_size, causes = causes, result = replay_result)
+        }
+        Claim::Together => tr!("cause-without-all", causes = causes, result = replay_result),
         Claim::Sufficient if let Effect::Election { node, term } = blame.effect => {
-            let (node, term) = (language().who(node), wording::phrases(session).term(term));
-            tr!("cause-suffices-election", causes = causes, node = node, term = term)
+            let (node_name, term) = (language().who(node), wording::phrases(session).term(term));
+            tr!("cause-suffices-election", causes = causes, node = node_name, term = term)
         }
         Claim::Sufficient => tr!("cause-suffices", causes = causes),
     };
     // A cause may have overwritten an earlier fault, as one partition replaces another. A replay without the cause does
     // not bring that fault back, and the verdict has to say so.
     let remedies = blame.remedies().into_iter();
-    let replacing_faults: Vec<Factor> =
-        remedies.flat_map(|set| set.iter().filter(|factor| factor.replaced_step(set).is_some())).cloned().collect();
+    let replacing_faults: Vec<Factor> = remedies
+        .flat_map(|remedy| remedy.iter().filter(|factor| factor.replaced_step(remedy).is_some()))
+        .cloned()
+        .collect();
     let verdict = if replacing_faults.is_empty() {
         verdict
     } else {
         tr!("cause-not-restored", verdict = verdict, causes = factor_names(session, &replacing_faults, &blame.causes))
     };
     // The replays branch off the run at `branch_step`. If a cause is older, the verdict holds only from there on.
-    let precedes_replays = blame.start > 0 && blame.causes[0].step() <= blame.start;
+    let precedes_replays = blame.branch_step > 0 && blame.causes[0].step() <= blame.branch_step;
     if precedes_replays {
-        return Some(tr!("cause-verdict-from", verdict = verdict, event = blame.start).capital());
+        return Some(tr!("cause-verdict-from", verdict = verdict, event = blame.branch_step).capital());
     }
     Some(tr!("cause-verdict", verdict = verdict).capital())
 }
@@ -157,15 +170,15 @@ fn applied_rule(session: &Session, chain_link: &Link) -> Option<&'static str> {
 /// The general reason behind a chain: what is wrong with a changed rule, or else the rule of the last event.
 #[must_use]
 pub fn general_reason(session: &Session, chain: &Chain) -> Option<String> {
-    let (protocol, last) = (&session.base().protocol, chain.links.last()?);
+    let (protocol, last_link) = (&session.base().protocol, chain.links.last()?);
     let is_deviation = |chain_link: &Link| matches!(chain_link.remark, Some(Remark::Deviation(_)));
     let has_premise = |kind| chain.links.iter().any(|chain_link| chain_link.event == Event::Premise { kind });
     let violation = session.sim().violations().first();
     let has_lost_data =
-        violation.is_some_and(|first| session.sim().disk_losses().iter().any(|loss| loss.step <= first.step));
+        violation.is_some_and(|violation| session.sim().disk_losses().iter().any(|loss| loss.step <= violation.step));
     let is_low_watermark =
-        violation.is_some_and(|first| first.property == Property::LeaderHighWatermark) && chain.entry.is_none();
-    let is_stale_read = violation.is_some_and(|first| first.property == Property::LinearizableReads);
+        violation.is_some_and(|violation| violation.property == Property::LeaderHighWatermark) && chain.entry.is_none();
+    let is_stale_read = violation.is_some_and(|violation| violation.property == Property::LinearizableReads);
     let terminology = wording::words(session);
     let disk_assumption =
         || label!("cause-disk-assumption", term_word = terminology.epoch, entries_word = terminology.entries);
@@ -173,10 +186,16 @@ pub fn general_reason(session: &Session, chain: &Chain) -> Option<String> {
     match (chain.topic, &protocol.changes()[..], protocol.quorum()) {
         (Topic::Violation, ..) if has_premise(Premise::LocalReads) => Some(label!("cause-local-read-reason")),
         (Topic::Violation, ..) if has_lost_data && chain.blame.is_some() => Some(disk_assumption()),
-        (Topic::Violation, [QUORUM], Some(sizes)) if chain.links.iter().any(is_deviation) => {
-            let (election, commit, nodes) = (sizes.election, sizes.commit, session.sim().replicas());
-            let text = label!("what-if-quorums-disjoint", nodes = nodes, election = election, commit = commit);
-            (!sizes.intersects(nodes)).then_some(text)
+        (Topic::Violation, [QUORUM], Some(quorum_sizes)) if chain.links.iter().any(is_deviation) => {
+            let (election_quorum, commit_quorum, node_count) =
+                (quorum_sizes.election, quorum_sizes.commit, session.sim().replicas());
+            let text = label!(
+                "what-if-quorums-disjoint",
+                nodes = node_count,
+                election = election_quorum,
+                commit = commit_quorum
+            );
+            (!quorum_sizes.intersects(node_count)).then_some(text)
         }
         // A KRaft leader may report a high watermark before a majority has a record of its own epoch.
         (Topic::Violation, ["own_epoch"], _) if is_low_watermark => Some(label!("cause-watermark-reason")),
@@ -195,13 +214,13 @@ pub fn general_reason(session: &Session, chain: &Chain) -> Option<String> {
             });
             // Losing an entry is safe if it was never committed.
             let is_safe = violation.is_none()
-                && sim.ever_committed(entry.offset).is_none_or(|committed| committed.epoch != entry.term);
+                && sim.ever_committed(entry.offset).is_none_or(|committed_entry| committed_entry.epoch != entry.term);
             (is_overwritten && is_safe).then(|| {
                 label!("cause-uncommitted-reason", entry_word = terminology.entry, entries_word = terminology.entries)
             })
         }
         _ if competing_candidates(chain).is_some() => Some(label!("cause-rivals-reason")),
-        _ if last.event == Event::Leaderless => None,
-        _ => applied_rule(session, last).map(str::to_owned),
+        _ if last_link.event == Event::Leaderless => None,
+        _ => applied_rule(session, last_link).map(str::to_owned),
     }
 }

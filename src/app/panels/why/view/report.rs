@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 /// The responsible causes, whether they are necessary or sufficient, and the URL fragments of the runs without them.
 fn blame_json(session: &Session, investigation: &Investigation, blame: &Blame) -> Value {
-    let (code, sufficient_count) = match blame.claim {
+    let (claim_code, sufficient_count) = match blame.claim {
         Claim::EachNeeded => ("each_needed", None),
         Claim::AnySufficient(1) => ("each_sufficient", Some(1)),
         Claim::AnySufficient(size) => ("some_sufficient", Some(size as usize)),
@@ -28,13 +28,13 @@ fn blame_json(session: &Session, investigation: &Investigation, blame: &Blame) -
     };
     let replay_links =
         blame.remedies().into_iter().filter_map(|causes| Some(investigation.replay_without(causes)?.run().to_link()));
-    let (effect, args) = codes::code_and_args(&blame.effect);
+    let (effect_code, effect_args) = codes::code_and_args(&blame.effect);
     json!({
-        "code": code,
+        "code": claim_code,
         "causes": blame.causes.iter().map(cause_json).collect::<Value>(),
         "sufficient": sufficient_count,
-        "effect": { "code": effect, "args": args },
-        "start": blame.start.to_string(),
+        "effect": { "code": effect_code, "args": effect_args },
+        "start": blame.branch_step.to_string(),
         "end_us": blame.end_us.to_string(),
         "replays": replay_links.collect::<Value>(),
     })
@@ -53,22 +53,22 @@ pub fn causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
 /// release may change.
 #[must_use]
 pub fn stable_causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
-    let focused = inquire(session);
-    let unfocused = focused.without_focus();
-    let topics = unfocused.stable_topics();
+    let focused_inquiry = inquire(session);
+    let unfocused_inquiry = focused_inquiry.without_focus();
+    let topics = unfocused_inquiry.stable_topics();
     let topic = topic.or(topics.first().copied())?;
     // An inquiry's focus is the entry or node that the headline names. If that has no chain, try without the focus.
-    chain_json(&focused, topic, &topics).or_else(|| chain_json(&unfocused, topic, &topics))
+    chain_json(&focused_inquiry, topic, &topics).or_else(|| chain_json(&unfocused_inquiry, topic, &topics))
 }
 
 /// Finds the chain for `topic`. `topics` are all those that can be asked about, which the result lists.
 fn chain_json(inquiry: &Inquiry, topic: Topic, topics: &[Topic]) -> Option<Value> {
     let session = inquiry.session();
     let investigation = inquiry.investigate(topic)?.finish();
-    let chain = &investigation.chain;
+    let cause_chain = &investigation.chain;
     let message_json = |hop: &Hop| {
-        let (sent, delivered) = (hop.sent.to_string(), hop.delivered.to_string());
-        json!({ "from": hop.from, "to": hop.to, "number": hop.number, "sent": sent, "delivered": delivered })
+        let (sent_step, delivered_step) = (hop.sent_step.to_string(), hop.delivered_step.to_string());
+        json!({ "from": hop.from, "to": hop.to, "number": hop.number, "sent": sent_step, "delivered": delivered_step })
     };
     let link_json = |chain_link: &Link| {
         let (code, args) = codes::code_and_args(&chain_link.event);
@@ -78,19 +78,19 @@ fn chain_json(inquiry: &Inquiry, topic: Topic, topics: &[Topic]) -> Option<Value
             "code": code,
             "args": args,
             "text": wording::plain(session, &link_sentence(inquiry, chain_link)),
-            "remark": remark(session, chain, chain_link).map(|sentence| wording::plain(session, &sentence)),
+            "remark": remark(session, cause_chain, chain_link).map(|sentence| wording::plain(session, &sentence)),
             "is_cause": chain_link.is_cause,
             "is_deviation": matches!(chain_link.remark, Some(Remark::Deviation(_))),
             "messages": chain_link.hops.iter().map(message_json).collect::<Value>(),
         })
     };
     Some(json!({
-        "about": chain.topic.name(),
+        "about": cause_chain.topic.name(),
         "topics": topics.iter().copied().map(Topic::name).collect::<Value>(),
-        "question": wording::plain(session, &title(inquiry, chain)),
-        "links": chain.links.iter().map(link_json).collect::<Value>(),
-        "blame": chain.blame.as_ref().map(|blame| blame_json(session, &investigation, blame)),
-        "has_untested_faults": chain.has_untested_faults,
-        "reason": general_reason(session, chain),
+        "question": wording::plain(session, &title(inquiry, cause_chain)),
+        "links": cause_chain.links.iter().map(link_json).collect::<Value>(),
+        "blame": cause_chain.blame.as_ref().map(|blame| blame_json(session, &investigation, blame)),
+        "has_untested_faults": cause_chain.has_untested_faults,
+        "reason": general_reason(session, cause_chain),
     }))
 }

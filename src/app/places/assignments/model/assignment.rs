@@ -5,9 +5,9 @@
 //! from that code and their id. Links that were handed out must keep working, so neither the code nor the choice of
 //! seeds may change.
 
-use super::checksum::{checksum, verified};
+use super::checksum::{checksum, strip_valid_checksum};
 use super::student_id::{StudentId, to_half_width};
-use crate::app::places::practice::model::name;
+use crate::app::places::practice::model::kind_name;
 use crate::label;
 use crate::practice::{Kind, Problem, RandomStream};
 use crate::scenario::plain;
@@ -19,16 +19,16 @@ pub const KINDS: [Kind; 6] = [Kind::Vote, Kind::Append, Kind::Election, Kind::Co
 const SERIAL_COUNT: u64 = 1_000_000;
 /// The number of the random stream that draws the seeds. It differs from those of the problem generator (one for each
 /// kind) and of `Progress` (255).
-const STREAM: u8 = 254;
+const SEED_STREAM: u8 = 254;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Assignment {
     /// The number of problems of each kind, in the order of [`KINDS`].
-    pub counts: [usize; 6],
+    pub problem_counts: [usize; 6],
     /// Distinguishes assignments with the same counts.
     serial: u64,
     /// The [key](challenge_key) of each challenge, and then zeros.
-    challenges: [u32; CHALLENGES_MAX],
+    challenge_key_slots: [u32; CHALLENGES_MAX],
     pub format: ChallengeFormat,
 }
 
@@ -44,7 +44,7 @@ pub enum ChallengeFormat {
 }
 
 impl ChallengeFormat {
-    /// The digit that marks this format at the end of [`Assignment::digits`].
+    /// The digit that marks this format at the end of [`Assignment::code_digits`].
     const fn suffix(self) -> &'static str {
         match self {
             Self::Fixed => "",
@@ -76,17 +76,18 @@ pub const VERSIONS: [char; 5] = ['1', '2', '3', '4', '5'];
 impl Assignment {
     /// Reads the counts of the form, where an empty field means 0. The error is a message for the lecturer.
     pub fn new(typed_counts: &[String], challenge_keys: &[u32], entropy: u64) -> Result<Self, String> {
-        let mut counts = [0; 6];
-        for (count, text) in counts.iter_mut().zip(typed_counts).filter(|(_, text)| !text.trim().is_empty()) {
+        let mut problem_counts = [0; 6];
+        for (count, text) in problem_counts.iter_mut().zip(typed_counts).filter(|(_, text)| !text.trim().is_empty()) {
             let number = text.trim().chars().map(to_half_width).collect::<String>().parse().ok();
             *count = number
                 .filter(|&number| number <= PROBLEMS_MAX)
                 .ok_or_else(|| label!("assignment-bad-count", value = plain(text, 20), max = PROBLEMS_MAX))?;
         }
         let format = if challenge_keys.is_empty() { ChallengeFormat::Fixed } else { ChallengeFormat::WithFailures };
-        let mut assignment = Self { counts, serial: entropy % SERIAL_COUNT, challenges: [0; CHALLENGES_MAX], format };
-        let challenges = assignment.challenges.get_mut(..challenge_keys.len());
-        challenges
+        let mut assignment =
+            Self { problem_counts, serial: entropy % SERIAL_COUNT, challenge_key_slots: [0; CHALLENGES_MAX], format };
+        let challenge_key_slots = assignment.challenge_key_slots.get_mut(..challenge_keys.len());
+        challenge_key_slots
             .ok_or_else(|| label!("assignment-too-many-challenges", max = CHALLENGES_MAX))?
             .copy_from_slice(challenge_keys);
         assignment
@@ -100,14 +101,14 @@ impl Assignment {
     }
 
     pub fn challenge_keys(&self) -> &[u32] {
-        &self.challenges[..self.challenges.iter().take_while(|&&key| key > 0).count()]
+        &self.challenge_key_slots[..self.challenge_key_slots.iter().take_while(|&&key| key > 0).count()]
     }
 
     pub fn version(&self) -> char {
         match self.format {
             ChallengeFormat::WithFailures => '5',
             ChallengeFormat::Varied => '4',
-            ChallengeFormat::Fixed if self.counts[Kind::Node as usize] > 0 => '3',
+            ChallengeFormat::Fixed if self.problem_counts[Kind::Node as usize] > 0 => '3',
             ChallengeFormat::Fixed if !self.challenge_keys().is_empty() => '2',
             ChallengeFormat::Fixed => '1',
         }
@@ -125,12 +126,12 @@ impl Assignment {
 
     /// The number of problems.
     pub fn problem_count(&self) -> usize {
-        self.counts.iter().sum()
+        self.problem_counts.iter().sum()
     }
 
     /// The kind of each problem.
     pub fn kinds(&self) -> Vec<Kind> {
-        KINDS.into_iter().zip(self.counts).flat_map(|(kind, count)| std::iter::repeat_n(kind, count)).collect()
+        KINDS.into_iter().zip(self.problem_counts).flat_map(|(kind, count)| std::iter::repeat_n(kind, count)).collect()
     }
 
     pub fn serial(&self) -> String {
@@ -144,10 +145,10 @@ impl Assignment {
     /// - 5 digits for the key of each challenge
     /// - 2 digits for the count of [`Kind::Node`] (*Play a node*), unless it is 0
     /// - the format: `1` in version 4, `2` in version 5, and nothing before
-    pub fn digits(&self) -> String {
-        let [other_counts @ .., node_problems] = self.counts.map(|count| format!("{count:02}"));
-        let keys: String = self.challenge_keys().iter().map(|key| format!("{key:05}")).collect();
-        let digits = other_counts.concat() + &self.serial() + &keys;
+    pub fn code_digits(&self) -> String {
+        let [other_counts @ .., node_problems] = self.problem_counts.map(|count| format!("{count:02}"));
+        let key_digits: String = self.challenge_keys().iter().map(|key| format!("{key:05}")).collect();
+        let digits = other_counts.concat() + &self.serial() + &key_digits;
         digits + if node_problems == "00" { "" } else { &node_problems } + self.format.suffix()
     }
 
@@ -161,35 +162,36 @@ impl Assignment {
             _ => ChallengeFormat::Fixed,
         };
         let digits = text.strip_suffix(format.suffix())?;
-        let mut counts = [0; 6];
+        let mut problem_counts = [0; 6];
         if digits.len().checked_sub(16)? % 5 == 2 {
-            counts[Kind::Node as usize] = digits.get(digits.len() - 2..)?.parse().ok()?;
+            problem_counts[Kind::Node as usize] = digits.get(digits.len() - 2..)?.parse().ok()?;
         }
-        for (index, count) in counts.iter_mut().enumerate().take(Kind::SINGLE_QUESTION.len()) {
+        for (index, count) in problem_counts.iter_mut().enumerate().take(Kind::SINGLE_QUESTION.len()) {
             *count = digits.get(2 * index..2 * index + 2)?.parse().ok()?;
         }
-        let mut challenges = [0; CHALLENGES_MAX];
-        for (index, key) in challenges.iter_mut().enumerate() {
+        let mut challenge_key_slots = [0; CHALLENGES_MAX];
+        for (index, key) in challenge_key_slots.iter_mut().enumerate() {
             *key = digits.get(16 + 5 * index..21 + 5 * index).map_or(Some(0), |key| key.parse().ok())?;
         }
-        Self { counts, serial: digits.get(10..16)?.parse().ok()?, challenges, format }
+        Self { problem_counts, serial: digits.get(10..16)?.parse().ok()?, challenge_key_slots, format }
             .validated()
-            .filter(|assignment| assignment.digits() == text)
+            .filter(|assignment| assignment.code_digits() == text)
     }
 
     /// The value of the URL parameter: the version, the digits and a checksum.
     pub fn code(&self) -> String {
-        let (digits, version) = (self.digits(), self.version());
+        let (digits, version) = (self.code_digits(), self.version());
         format!("{version}-{}-{}-{}", &digits[..10], &digits[10..], checksum(&format!("{version}{digits}")))
     }
 
     /// Parses the result of [`Self::code`]. The error is a message for the user.
     pub fn from_code(code: &str) -> Result<Self, String> {
-        let symbols = code.trim().replace('-', "").to_ascii_uppercase();
-        let body = verified(&symbols).ok_or_else(|| label!("assignment-damaged-link"))?;
-        let digits = body.strip_prefix(VERSIONS).ok_or_else(|| label!("assignment-newer-link"))?;
+        let normalised_code = code.trim().replace('-', "").to_ascii_uppercase();
+        let version_and_digits =
+            strip_valid_checksum(&normalised_code).ok_or_else(|| label!("assignment-damaged-link"))?;
+        let digits = version_and_digits.strip_prefix(VERSIONS).ok_or_else(|| label!("assignment-newer-link"))?;
         Self::from_digits(digits)
-            .filter(|assignment| body.starts_with(assignment.version()))
+            .filter(|assignment| version_and_digits.starts_with(assignment.version()))
             .ok_or_else(|| label!("assignment-invalid-link", max = PROBLEMS_MAX))
     }
 
@@ -197,11 +199,12 @@ impl Assignment {
     /// has used every case.
     pub fn seeds(&self, student_id: &StudentId) -> Vec<(Kind, u64)> {
         const HASH: crc::Crc<u64> = crc::Crc::<u64>::new(&crc::CRC_64_XZ);
-        let mut random = RandomStream::new(HASH.checksum((self.digits() + student_id.key()).as_bytes()), STREAM);
+        let mut random =
+            RandomStream::new(HASH.checksum((self.code_digits() + student_id.key()).as_bytes()), SEED_STREAM);
         let mut seeds = Vec::new();
-        for (kind, count) in KINDS.into_iter().zip(self.counts) {
-            let (mut unused_cases, end) = (Vec::new(), seeds.len() + count);
-            while seeds.len() < end {
+        for (kind, count) in KINDS.into_iter().zip(self.problem_counts) {
+            let (mut unused_cases, target_length) = (Vec::new(), seeds.len() + count);
+            while seeds.len() < target_length {
                 if unused_cases.is_empty() {
                     unused_cases = kind.cases().to_vec();
                 }
@@ -217,11 +220,12 @@ impl Assignment {
 
     /// The content in one line, such as "2 × RequestVote · 1 × AppendEntries".
     pub fn summary(&self) -> String {
-        let used = KINDS.into_iter().zip(self.counts).filter(|&(_, count)| count > 0);
-        let mut parts: Vec<_> = used.map(|(kind, count)| format!("{count}\u{a0}×\u{a0}{}", name(kind))).collect();
+        let used_kinds = KINDS.into_iter().zip(self.problem_counts).filter(|&(_, count)| count > 0);
+        let mut count_labels: Vec<_> =
+            used_kinds.map(|(kind, count)| format!("{count}\u{a0}×\u{a0}{}", kind_name(kind))).collect();
         let count = self.challenge_keys().len();
-        parts.extend((count > 0).then(|| format!("{count}\u{a0}×\u{a0}{}", label!("assignment-challenges"))));
-        parts.join(" · ")
+        count_labels.extend((count > 0).then(|| format!("{count}\u{a0}×\u{a0}{}", label!("assignment-challenges"))));
+        count_labels.join(" · ")
     }
 }
 

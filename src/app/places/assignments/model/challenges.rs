@@ -22,7 +22,7 @@ const URL_KEY: &str = "assignment-url.1";
 pub const LINK_MAX: usize = 2_000;
 
 fn owner(assignment: &Assignment, student_id: &StudentId) -> String {
-    format!("{}.{}", assignment.digits(), hex(student_id.key()))
+    format!("{}.{}", assignment.code_digits(), hex(student_id.key()))
 }
 
 fn solution_key(owner: &str, key: u32) -> String {
@@ -56,14 +56,14 @@ pub fn release_claim(assignment: &Assignment, student_id: &StudentId, environmen
 }
 
 /// The owner of a lesson's challenge and the URL of their assignment, if the challenge is assigned.
-pub fn claim_for_lesson(lesson: &str, environment: &dyn PageEnvironment) -> Option<(String, String)> {
+pub fn claim_for_lesson(lesson_name: &str, environment: &dyn PageEnvironment) -> Option<(String, String)> {
     let claims = [
         environment.tab_item(OWNER_KEY).zip(environment.tab_item(URL_KEY)),
         environment.item(OWNER_KEY).zip(environment.item(URL_KEY)),
     ];
     claims.into_iter().flatten().find(|(owner, _)| {
-        let claimed = owner.split('.').next().and_then(Assignment::from_digits);
-        claimed.is_some_and(|assignment| assignment.challenge_keys().contains(&challenge_key(lesson)))
+        let claimed_assignment = owner.split('.').next().and_then(Assignment::from_digits);
+        claimed_assignment.is_some_and(|assignment| assignment.challenge_keys().contains(&challenge_key(lesson_name)))
     })
 }
 
@@ -78,35 +78,36 @@ pub fn help_counts(
     student_id: &StudentId,
     environment: &dyn PageEnvironment,
 ) -> Vec<help::HelpCounts> {
-    let counts = |&key: &u32| {
+    let counts_for = |&key: &u32| {
         let help = help::load(key, Some(&owner(assignment, student_id)), environment);
         help.counts().into_iter().chain([help.failures()]).take(assignment.format.recorded_counts()).collect()
     };
-    assignment.challenge_keys().iter().filter(|_| assignment.is_varied()).map(counts).collect()
+    assignment.challenge_keys().iter().filter(|_| assignment.is_varied()).map(counts_for).collect()
 }
 
-pub fn has_solution(owner: &str, lesson: &str, environment: &dyn PageEnvironment) -> bool {
-    environment.item(&solution_key(owner, challenge_key(lesson))).is_some()
+pub fn has_solution(owner: &str, lesson_name: &str, environment: &dyn PageEnvironment) -> bool {
+    environment.item(&solution_key(owner, challenge_key(lesson_name))).is_some()
 }
 
 /// Stores the first solution of a lesson's challenge, if `expected_owner` still has the claim to it.
 pub fn save_solution(
-    lesson: &str,
+    lesson_name: &str,
     expected_owner: &str,
-    solution: impl FnOnce() -> Option<Run>,
+    build_solution: impl FnOnce() -> Option<Run>,
     environment: &mut dyn PageEnvironment,
 ) -> Result<(), Failure> {
-    let Some((owner, url)) = claim_for_lesson(lesson, environment).filter(|(owner, _)| owner == expected_owner) else {
+    let Some((owner, url)) = claim_for_lesson(lesson_name, environment).filter(|(owner, _)| owner == expected_owner)
+    else {
         return Ok(());
     };
     // This tab keeps its student, even if another tab gets a new one.
     environment.set_tab_item(OWNER_KEY, &owner);
     environment.set_tab_item(URL_KEY, &url);
-    let key = solution_key(&owner, challenge_key(lesson));
+    let key = solution_key(&owner, challenge_key(lesson_name));
     if environment.item(&key).is_some() {
         return Ok(());
     }
-    let Some(run) = solution() else { return Ok(()) };
+    let Some(run) = build_solution() else { return Ok(()) };
     let link = run.to_link();
     if link.len() > LINK_MAX {
         return Err(Failure::SolutionTooLong);
@@ -121,20 +122,20 @@ pub fn save_solution(
 
 /// The link to each challenge's solution, which is empty if there is none, and whether all links will outlive this tab.
 /// For a link that only the tab's storage has, this tries again to save it in the browser's.
-pub fn solutions(
+pub fn solution_links(
     assignment: &Assignment,
     student_id: &StudentId,
     environment: &mut dyn PageEnvironment,
 ) -> (Vec<String>, bool) {
-    let mut is_saved = true;
+    let mut are_all_saved = true;
     let link = |&key: &u32| {
         let key = solution_key(&owner(assignment, student_id), key);
-        let link = environment
-            .item(&key)
-            .or_else(|| environment.tab_item(&key).inspect(|link| is_saved &= environment.set_item(&key, Some(link))));
+        let link = environment.item(&key).or_else(|| {
+            environment.tab_item(&key).inspect(|link| are_all_saved &= environment.set_item(&key, Some(link)))
+        });
         link.filter(|link| link.len() <= LINK_MAX).unwrap_or_default()
     };
-    (assignment.challenge_keys().iter().map(link).collect(), is_saved)
+    (assignment.challenge_keys().iter().map(link).collect(), are_all_saved)
 }
 
 /// The lesson whose challenge has this [key](challenge_key).
@@ -147,7 +148,7 @@ pub fn challenge_unit(key: u32, units: &[Unit]) -> Option<&Unit> {
 pub fn is_solved(assignment: &Assignment, index: usize, link: &str, units: &[Unit]) -> bool {
     let challenge = challenge_unit(assignment.challenge_keys()[index], units).and_then(|unit| unit.challenge.as_ref());
     let Some((challenge, run)) = challenge.zip(Run::from_link(link).ok().flatten()) else { return false };
-    let situations = challenge.rounds(/* ignores_cases */ !assignment.is_varied());
-    let case = situations.into_iter().find(|&(_, seed)| seed == run.seed);
-    case.and_then(|(case, _)| case.replay(&run)) == Some(Outcome::Solved)
+    let situations = challenge.cases_and_seeds(/* ignores_cases */ !assignment.is_varied());
+    let situation = situations.into_iter().find(|&(_, seed)| seed == run.seed);
+    situation.and_then(|(situation, _)| situation.replay(&run)) == Some(Outcome::Solved)
 }

@@ -9,7 +9,7 @@ pub fn checksum(text: &str) -> String {
 }
 
 /// A text without the checksum at its end, if that is correct.
-pub fn verified(text: &str) -> Option<&str> {
+pub fn strip_valid_checksum(text: &str) -> Option<&str> {
     let (body, sum) = text.split_at_checked(text.len().checked_sub(DIGITS)?)?;
     (checksum(body) == sum).then_some(body)
 }

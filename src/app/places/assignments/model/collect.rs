@@ -72,9 +72,9 @@ impl CollectPage {
             CollectMsg::Open(index) => {
                 self.shown_submission = self.collection.entries.get(index).and_then(|entry| entry.submission.clone());
             }
-            CollectMsg::Grade(slice_ms) => {
-                let end_ms = environment.date_ms().map(|now_ms| now_ms + slice_ms);
-                while self.collection.grade_next(units) && environment.date_ms() <= end_ms {}
+            CollectMsg::Grade(budget_ms) => {
+                let deadline_ms = environment.date_ms().map(|now_ms| now_ms + budget_ms);
+                while self.collection.grade_next(units) && environment.date_ms() <= deadline_ms {}
             }
         }
     }
@@ -84,7 +84,8 @@ impl CollectPage {
         let is_added = self.last_addition.insert(self.collection.add(sources, environment)).is_ok();
         // The field is the source without a file name. It is cleared once its results are added, but mail that could
         // not be decoded stays for another try.
-        let is_field_read = matches!(sources, [(name, Content::Text(_) | Content::Mail(_))] if name.is_empty());
+        let is_field_read =
+            matches!(sources, [(file_name, Content::Text(_) | Content::Mail(_))] if file_name.is_empty());
         if self.submitted_text.take().is_some_and(|text| is_added && is_field_read && text == self.text) {
             self.text.clear();
         }

@@ -17,7 +17,7 @@ use crate::practice::Mark;
 use crate::scenario::plain;
 use std::collections::BTreeMap;
 
-const NAME_MAX: usize = 120;
+const FILE_NAME_MAX: usize = 120;
 /// Placeholders that an entry has instead of a result's *symbols*, the encoded text that the student hands in. They
 /// stand for a file that has no result, one that could not be read, and mail that could not be decoded.
 pub const NO_RESULT: &str = "no-result";
@@ -27,7 +27,7 @@ pub const UNDECODED: &str = "undecoded";
 /// A result and where it was found: the file's name (empty for pasted text), the line (0 for a whole file) and its
 /// [symbols](crate::app::places::assignments::model::submission). For mail, a second line of the name has the sender,
 /// the subject and the attachment.
-pub type Received = (String, usize, String);
+pub type ReceivedResult = (String, usize, String);
 
 /// The content of a file or a paste. `www/bridge/results.js` sends it.
 #[derive(serde::Deserialize)]
@@ -35,7 +35,7 @@ pub type Received = (String, usize, String);
 pub enum Content {
     Text(String),
     /// What the worker has found in mail.
-    Mail(Vec<Received>),
+    Mail(Vec<ReceivedResult>),
     /// The source of mail, if the worker is unavailable or has failed.
     Undecoded(String),
     Unreadable,
@@ -43,22 +43,23 @@ pub enum Content {
 
 impl Content {
     /// The results in a file. A file without any gets a placeholder, so that the lecturer notices it.
-    fn find_results(&self, name: &str) -> Vec<Received> {
-        let placeholder = |symbols: &str| (name.to_owned(), 0, symbols.to_owned());
-        let scanned = |text| scan(text).into_iter().map(|(line, symbols)| (name.to_owned(), line, symbols));
+    fn find_results(&self, file_name: &str) -> Vec<ReceivedResult> {
+        let placeholder = |symbols: &str| (file_name.to_owned(), 0, symbols.to_owned());
+        let results_in = |text| scan(text).into_iter().map(|(line, symbols)| (file_name.to_owned(), line, symbols));
         let mut results: Vec<_> = match self {
-            Self::Text(text) => scanned(text).collect(),
-            Self::Mail(results) => {
-                results.iter().map(|(origin, line, text)| (format!("{name}\n{origin}"), *line, text.clone())).collect()
-            }
+            Self::Text(text) => results_in(text).collect(),
+            Self::Mail(results) => results
+                .iter()
+                .map(|(origin, line, text)| (format!("{file_name}\n{origin}"), *line, text.clone()))
+                .collect(),
             // In undecoded mail, an intact result can look damaged, so only the readable ones are listed.
-            Self::Undecoded(text) => scanned(text)
+            Self::Undecoded(text) => results_in(text)
                 .filter(|(_, _, symbols)| Submission::decode(symbols).is_ok())
                 .chain([placeholder(UNDECODED)])
                 .collect(),
             Self::Unreadable => Vec::new(),
         };
-        if results.is_empty() && !name.is_empty() {
+        if results.is_empty() && !file_name.is_empty() {
             results.push(placeholder(if matches!(self, Self::Unreadable) { UNREADABLE } else { NO_RESULT }));
         }
         results
@@ -87,7 +88,7 @@ pub enum Status {
 
 /// One received result, or the placeholder for a file without one.
 pub struct Entry {
-    pub received: Received,
+    pub received: ReceivedResult,
     /// The decoded result; `None` if it cannot be read.
     pub submission: Option<Submission>,
     /// The student, even if the rest of the result is damaged.
@@ -96,12 +97,12 @@ pub struct Entry {
     /// The marks of the problems graded so far. An unanswered problem has none.
     pub marks: Vec<Vec<Mark>>,
     /// Whether each of the challenges replayed so far is solved.
-    pub solved: Vec<bool>,
+    pub challenge_grades: Vec<bool>,
 }
 
 impl Entry {
     /// Decodes a result. It counts as another assignment's until [`Collection::classify`] has looked at it.
-    fn new(received: Received) -> Self {
+    fn new(received: ReceivedResult) -> Self {
         let (_, _, symbols) = &received;
         let submission = Submission::decode(symbols);
         let status = match (&submission, symbols.as_str()) {
@@ -118,12 +119,12 @@ impl Entry {
             submission: submission.ok(),
             status,
             marks: Vec::new(),
-            solved: Vec::new(),
+            challenge_grades: Vec::new(),
         }
     }
 
     const fn graded_count(&self) -> usize {
-        self.marks.len() + self.solved.len()
+        self.marks.len() + self.challenge_grades.len()
     }
 
     pub const fn is_counted(&self) -> bool {
@@ -141,48 +142,49 @@ pub struct Collection {
     /// In the order of arrival.
     pub entries: Vec<Entry>,
     /// The text in the storage as this tab last read or wrote it, which reveals changes by other tabs.
-    stored: Option<String>,
+    stored_json: Option<String>,
     pub is_saved: bool,
     /// The entries of each removal and their index, for *Undo*.
     removals: Vec<(usize, Vec<Entry>)>,
 }
 
-fn parse(stored: Option<&str>) -> Option<Vec<Received>> {
-    serde_json::from_str(stored.unwrap_or("[]")).ok()
+fn parse_stored(stored_json: Option<&str>) -> Option<Vec<ReceivedResult>> {
+    serde_json::from_str(stored_json.unwrap_or("[]")).ok()
 }
 
 impl Collection {
     pub fn open(assignment: Assignment, environment: &dyn PageEnvironment) -> Self {
         let mut collection =
-            Self { assignment, entries: Vec::new(), stored: None, is_saved: true, removals: Vec::new() };
+            Self { assignment, entries: Vec::new(), stored_json: None, is_saved: true, removals: Vec::new() };
         collection.refresh(environment);
         collection
     }
 
     fn storage_key(&self) -> String {
-        format!("assignment-results.1.{}", self.assignment.digits())
+        format!("assignment-results.1.{}", self.assignment.code_digits())
     }
 
     /// Adopts the changes of other tabs, and keeps the entries that could not be saved. Returns false if the storage is
     /// unchanged.
     pub fn refresh(&mut self, environment: &dyn PageEnvironment) -> bool {
-        let stored = environment.item(&self.storage_key());
-        if stored == self.stored {
+        let stored_json = environment.item(&self.storage_key());
+        if stored_json == self.stored_json {
             return false;
         }
-        let Some(list) = parse(stored.as_deref()) else {
+        let Some(results) = parse_stored(stored_json.as_deref()) else {
             self.is_saved = false;
             return true;
         };
         let mut previous_entries = std::mem::take(&mut self.entries);
-        for received in list {
-            let known = previous_entries.iter().position(|entry| entry.received == received);
-            self.entries.push(known.map_or_else(|| Entry::new(received), |index| previous_entries.remove(index)));
+        for received in results {
+            let previous_index = previous_entries.iter().position(|entry| entry.received == received);
+            self.entries
+                .push(previous_index.map_or_else(|| Entry::new(received), |index| previous_entries.remove(index)));
         }
         if !self.is_saved {
             self.entries.append(&mut previous_entries);
         }
-        self.stored = stored;
+        self.stored_json = stored_json;
         self.classify();
         true
     }
@@ -190,14 +192,14 @@ impl Collection {
     /// Classifies and stores the entries after a change. A stored list that cannot be read is never overwritten.
     fn save(&mut self, environment: &mut dyn PageEnvironment) {
         self.classify();
-        let (key, list) = (self.storage_key(), self.entries.iter().map(|entry| &entry.received).collect::<Vec<_>>());
-        let text = serde_json::to_string(&list).ok().filter(|_| !list.is_empty());
+        let (key, results) = (self.storage_key(), self.entries.iter().map(|entry| &entry.received).collect::<Vec<_>>());
+        let text = serde_json::to_string(&results).ok().filter(|_| !results.is_empty());
         // Write only if no other tab has written meanwhile, and read the text back to confirm it.
-        self.is_saved = environment.item(&key) == self.stored
+        self.is_saved = environment.item(&key) == self.stored_json
             && environment.set_item(&key, text.as_deref())
             && environment.item(&key) == text;
         if self.is_saved {
-            self.stored = text;
+            self.stored_json = text;
         }
     }
 
@@ -209,24 +211,28 @@ impl Collection {
         environment: &mut dyn PageEnvironment,
     ) -> Result<usize, String> {
         self.refresh(environment);
-        let mut received = Vec::new();
-        for (name, content) in sources {
-            received.append(&mut content.find_results(&plain(name, NAME_MAX)));
-            if self.entries.len() + received.len() > ENTRIES_MAX {
+        let mut new_results = Vec::new();
+        for (file_name, content) in sources {
+            new_results.append(&mut content.find_results(&plain(file_name, FILE_NAME_MAX)));
+            if self.entries.len() + new_results.len() > ENTRIES_MAX {
                 return Err(label!("assignment-too-many", max = ENTRIES_MAX));
             }
         }
-        if received.is_empty() {
-            let is_read = sources.iter().all(|(_, content)| !matches!(content, Content::Unreadable));
-            return Err(if is_read { label!("assignment-none-pasted") } else { label!("assignment-unreadable") });
+        if new_results.is_empty() {
+            let are_all_readable = sources.iter().all(|(_, content)| !matches!(content, Content::Unreadable));
+            return Err(if are_all_readable {
+                label!("assignment-none-pasted")
+            } else {
+                label!("assignment-unreadable")
+            });
         }
-        let found = received
+        let result_count = new_results
             .iter()
             .filter(|(_, _, symbols)| ![NO_RESULT, UNREADABLE, UNDECODED].contains(&symbols.as_str()))
             .count();
-        self.entries.extend(received.into_iter().map(Entry::new));
+        self.entries.extend(new_results.into_iter().map(Entry::new));
         self.save(environment);
-        Ok(found)
+        Ok(result_count)
     }
 
     /// Removes the entry at an index, or all entries.
@@ -249,9 +255,9 @@ impl Collection {
     pub fn undo(&mut self, environment: &mut dyn PageEnvironment) {
         self.refresh(environment);
         if let Some((index, entries)) = self.removals.pop() {
-            let later = self.entries.split_off(index.min(self.entries.len()));
+            let later_entries = self.entries.split_off(index.min(self.entries.len()));
             self.entries.extend(entries);
-            self.entries.extend(later);
+            self.entries.extend(later_entries);
             self.save(environment);
         }
     }
@@ -261,29 +267,31 @@ impl Collection {
     fn classify(&mut self) {
         let mut statuses = Vec::new();
         // The different results of each student, with the indexes of their entries.
-        let mut students = BTreeMap::<&str, Vec<(usize, &Submission)>>::new();
+        let mut versions_by_student = BTreeMap::<&str, Vec<(usize, &Submission)>>::new();
         for (index, entry) in self.entries.iter().enumerate() {
             let submission = entry.submission.as_ref().filter(|submission| submission.assignment == self.assignment);
             let Some(submission) = submission else { continue };
-            let versions = students.entry(submission.student_id.key()).or_default();
+            let versions = versions_by_student.entry(submission.student_id.key()).or_default();
             if versions.iter().any(|(_, other)| other.includes(submission) && submission.includes(other)) {
                 statuses.push((index, Status::Identical));
             } else {
                 versions.push((index, submission));
             }
         }
-        for versions in students.values() {
+        for versions in versions_by_student.values() {
             // `max_by_key` returns the last of equal elements, so the list is reversed to prefer the first.
-            let Some(&(counted_index, best)) =
-                versions.iter().rev().max_by_key(|(_, submission)| (submission.answered(), submission.total_help()))
+            let Some(&(counted_index, counted_submission)) = versions
+                .iter()
+                .rev()
+                .max_by_key(|(_, submission)| (submission.answered_count(), submission.total_help()))
             else {
                 continue;
             };
-            let do_all_agree = versions.iter().all(|(_, submission)| best.includes(submission));
+            let do_all_agree = versions.iter().all(|(_, submission)| counted_submission.includes(submission));
             statuses.extend(versions.iter().map(|&(index, submission)| match index == counted_index {
                 true if do_all_agree => (index, Status::Counted),
                 true => (index, Status::CountedDespiteConflict),
-                false if best.includes(submission) => (index, Status::Superseded),
+                false if counted_submission.includes(submission) => (index, Status::Superseded),
                 false => (index, Status::Conflicting),
             }));
         }
@@ -294,26 +302,34 @@ impl Collection {
 
     /// The numbers of graded problems and of all problems to grade.
     pub fn progress(&self) -> (usize, usize) {
-        let scored = || self.entries.iter().filter(|entry| entry.is_scored());
-        (scored().map(Entry::graded_count).sum(), scored().count() * self.assignment.task_count())
+        let scored_entries = || self.entries.iter().filter(|entry| entry.is_scored());
+        (scored_entries().map(Entry::graded_count).sum(), scored_entries().count() * self.assignment.task_count())
     }
 
     /// Grades one problem or challenge. False if none is left.
     pub fn grade_next(&mut self, units: &[Unit]) -> bool {
-        let total = self.assignment.task_count();
-        let next = self.entries.iter_mut().find(|entry| entry.is_scored() && entry.graded_count() < total);
-        let Some(Entry { submission: Some(submission), marks, solved, .. }) = next else { return false };
+        let task_count = self.assignment.task_count();
+        let ungraded_entry =
+            self.entries.iter_mut().find(|entry| entry.is_scored() && entry.graded_count() < task_count);
+        let Some(Entry { submission: Some(submission), marks, challenge_grades, .. }) = ungraded_entry else {
+            return false;
+        };
         // The problems are graded first, and then the challenges. The length of each list is the next index to grade.
         if marks.len() == self.assignment.problem_count() {
-            solved.push(is_solved(&self.assignment, solved.len(), &submission.solution_links[solved.len()], units));
+            challenge_grades.push(is_solved(
+                &self.assignment,
+                challenge_grades.len(),
+                &submission.solution_links[challenge_grades.len()],
+                units,
+            ));
             return true;
         }
         let grade = |given_answer: &Vec<_>| {
             let problem = generate_problem(self.assignment.seeds(&submission.student_id)[marks.len()]);
             if given_answer.len() == problem.answer().len() { problem.marks(given_answer) } else { Vec::new() }
         };
-        let next = submission.answers[marks.len()].as_ref().map(grade).unwrap_or_default();
-        marks.push(next);
+        let problem_marks = submission.answers[marks.len()].as_ref().map(grade).unwrap_or_default();
+        marks.push(problem_marks);
         true
     }
 }

@@ -19,7 +19,7 @@ pub enum CreateMsg {
 pub struct CreateForm {
     pub title: String,
     /// The number of problems of each of the [`KINDS`], as typed.
-    pub counts: [String; 6],
+    pub count_texts: [String; 6],
     pub challenge_keys: Vec<u32>,
     /// Whether an invalid form shows its error, which it does only after the first attempt to submit it.
     pub shows_error: bool,
@@ -29,7 +29,7 @@ impl Default for CreateForm {
     fn default() -> Self {
         Self {
             title: String::new(),
-            counts: KINDS.map(|kind| if kind == Kind::Node { "0" } else { "2" }.to_owned()),
+            count_texts: KINDS.map(|kind| if kind == Kind::Node { "0" } else { "2" }.to_owned()),
             challenge_keys: Vec::new(),
             shows_error: false,
         }
@@ -41,17 +41,19 @@ impl CreateForm {
     pub fn update(&mut self, msg: CreateMsg, environment: &mut dyn PageEnvironment) -> Option<AssignmentPage> {
         match msg {
             CreateMsg::Title(text) => self.title = text,
-            CreateMsg::Count(kind, text) => self.counts[kind as usize] = text,
+            CreateMsg::Count(kind, text) => self.count_texts[kind as usize] = text,
             CreateMsg::ToggleChallenge(key) if self.challenge_keys.contains(&key) => {
                 self.challenge_keys.retain(|&other_key| other_key != key)
             }
             CreateMsg::ToggleChallenge(key) => self.challenge_keys.push(key),
-            CreateMsg::Submit => match Assignment::new(&self.counts, &self.challenge_keys, environment.random_seed()) {
-                Ok(assignment) => {
-                    return Some(AssignmentPage::Collect(assignment, std::mem::take(self).title.trim().to_owned()));
+            CreateMsg::Submit => {
+                match Assignment::new(&self.count_texts, &self.challenge_keys, environment.random_seed()) {
+                    Ok(assignment) => {
+                        return Some(AssignmentPage::Collect(assignment, std::mem::take(self).title.trim().to_owned()));
+                    }
+                    Err(_) => self.shows_error = true,
                 }
-                Err(_) => self.shows_error = true,
-            },
+            }
         }
         None
     }

@@ -21,18 +21,18 @@ pub enum AssignmentPage {
 
 impl AssignmentPage {
     /// The page that a URL's [`Subject`] names; `None` if it is not an assignment. The error is a message for the user.
-    pub fn of(subject: &Subject) -> Option<Result<Self, String>> {
-        let Subject::Assignment { code, title, collects } = subject else { return None };
+    pub fn from_subject(subject: &Subject) -> Option<Result<Self, String>> {
+        let Subject::Assignment { code, title, collects_results: collects } = subject else { return None };
         if code.is_empty() {
             return Some(Ok(Self::Create));
         }
         let title = title.replace(char::is_control, " ").chars().take(TITLE_MAX).collect();
-        let page = if *collects { Self::Collect } else { Self::Solve };
-        Some(Assignment::from_code(code).map(|assignment| page(assignment, title)))
+        let make_page = if *collects { Self::Collect } else { Self::Solve };
+        Some(Assignment::from_code(code).map(|assignment| make_page(assignment, title)))
     }
 
     /// The keys of the assignment's challenges.
-    pub fn challenges(&self) -> &[u32] {
+    pub fn challenge_keys(&self) -> &[u32] {
         match self {
             Self::Create => &[],
             Self::Solve(assignment, _) | Self::Collect(assignment, _) => assignment.challenge_keys(),
@@ -52,34 +52,35 @@ impl From<AssignmentPage> for Subject {
         match page {
             AssignmentPage::Create => Self::NEW_ASSIGNMENT,
             AssignmentPage::Solve(assignment, title) => {
-                Self::Assignment { code: assignment.code(), title, collects: false }
+                Self::Assignment { code: assignment.code(), title, collects_results: false }
             }
             AssignmentPage::Collect(assignment, title) => {
-                Self::Assignment { code: assignment.code(), title, collects: true }
+                Self::Assignment { code: assignment.code(), title, collects_results: true }
             }
         }
     }
 }
 
 pub fn heading(assignment: &Assignment, title: &str) -> String {
-    Some(plain(title, TITLE_MAX)).filter(|title| !title.is_empty()).unwrap_or_else(|| untitled(assignment))
+    Some(plain(title, TITLE_MAX)).filter(|title| !title.is_empty()).unwrap_or_else(|| default_title(assignment))
 }
 
 /// Names an assignment by its serial number.
-pub fn untitled(assignment: &Assignment) -> String {
+pub fn default_title(assignment: &Assignment) -> String {
     label!("assignment-untitled", serial = assignment.serial())
 }
 
 /// Adds an assignment to the lecturer's list. A link without a title does not erase the stored one.
-pub fn remember(assignment: &Assignment, title: &str, environment: &mut dyn PageEnvironment) {
-    let key = format!("{KEY_PREFIX}{}", assignment.digits());
+pub fn remember_assignment(assignment: &Assignment, title: &str, environment: &mut dyn PageEnvironment) {
+    let key = format!("{KEY_PREFIX}{}", assignment.code_digits());
     if !title.is_empty() || environment.item(&key).is_none() {
         environment.set_item(&key, Some(title));
     }
 }
 
 /// The assignments that were created or collected in this browser, with their titles.
-pub fn remembered(environment: &dyn PageEnvironment) -> Vec<(Assignment, String)> {
-    let read = |(key, title): (String, String)| Some((Assignment::from_digits(key.strip_prefix(KEY_PREFIX)?)?, title));
-    environment.items().into_iter().filter_map(read).collect()
+pub fn remembered_assignments(environment: &dyn PageEnvironment) -> Vec<(Assignment, String)> {
+    let parse_item =
+        |(key, title): (String, String)| Some((Assignment::from_digits(key.strip_prefix(KEY_PREFIX)?)?, title));
+    environment.items().into_iter().filter_map(parse_item).collect()
 }

@@ -3,25 +3,25 @@
 
 use super::assignment::KINDS;
 use super::collection::{Collection, Entry, Status};
-use super::pages::untitled;
+use super::pages::default_title;
 use super::student_id::StudentId;
 use super::submission::Submission;
 use super::table::{Cell, Table};
 use crate::app::places::practice::model::review::rule_name;
-use crate::app::places::practice::model::{name, rule_wording};
+use crate::app::places::practice::model::{kind_name, rule_wording};
 use crate::label;
 use crate::practice::{Kind, Mark};
 use crate::raft::checks::ProtocolRule;
 
 pub struct Report {
-    pub students: Table,
+    pub student_table: Table,
     /// The index of the entry in each row of `student_table`.
-    pub student_entries: Vec<usize>,
-    pub rules: Table,
+    pub student_entry_indexes: Vec<usize>,
+    pub rule_table: Table,
     /// Every entry that is not simply one student's complete result.
-    pub notices: Table,
+    pub notice_table: Table,
     /// The index of the entry in each row of `notice_table`.
-    pub notice_entries: Vec<usize>,
+    pub notice_entry_indexes: Vec<usize>,
 }
 
 /// Whether a problem was answered correctly. It has a mark for each rule that it tests, or none if it is unanswered.
@@ -35,11 +35,11 @@ impl Entry {
     }
 
     fn challenges_solved(&self) -> usize {
-        self.solved.iter().filter(|&&is_solved| is_solved).count()
+        self.challenge_grades.iter().filter(|&&is_solved| is_solved).count()
     }
 
-    fn answered(&self) -> usize {
-        self.submission.as_ref().map_or(0, Submission::answered)
+    fn answered_count(&self) -> usize {
+        self.submission.as_ref().map_or(0, Submission::answered_count)
     }
 
     /// The number of problems in which the student applied a rule correctly, or incorrectly.
@@ -60,55 +60,56 @@ impl Entry {
         let (name, line, _) = &self.received;
         // For mail, the name has a second line with the sender and the subject. Pasted text has no name, and line 0
         // means the whole file.
-        let (name, origin) = name.split_once('\n').unwrap_or((name, ""));
+        let (name, mail_summary) = name.split_once('\n').unwrap_or((name, ""));
         let source = match (name, *line) {
             ("", line) => label!("assignment-source-pasted", line = line.max(1)),
             (name, 0) => label!("assignment-source-file", name = name),
             (name, line) => label!("assignment-source-line", name = name, line = line),
         };
-        if origin.is_empty() { source } else { format!("{source} › {origin}") }
+        if mail_summary.is_empty() { source } else { format!("{source} › {mail_summary}") }
     }
 
     /// What the lecturer should know about this entry; empty if nothing.
-    fn notice(&self, total: usize) -> String {
-        let (correct, answered) = (self.correct_count(), self.answered());
+    fn notice(&self, task_count: usize) -> String {
+        let (correct_count, answered_count) = (self.correct_count(), self.answered_count());
         let notice = match self.status {
             Status::Counted => None,
-            Status::CountedDespiteConflict => Some(label!("assignment-conflict-counted", correct = correct)),
-            Status::Conflicting => Some(label!("assignment-conflict", correct = correct)),
+            Status::CountedDespiteConflict => Some(label!("assignment-conflict-counted", correct = correct_count)),
+            Status::Conflicting => Some(label!("assignment-conflict", correct = correct_count)),
             Status::Identical => Some(label!("assignment-identical")),
             Status::Superseded => Some(label!("assignment-superseded")),
             Status::OtherAssignment => self
                 .submission
                 .as_ref()
-                .map(|submission| label!("assignment-foreign", name = untitled(&submission.assignment))),
+                .map(|submission| label!("assignment-foreign", name = default_title(&submission.assignment))),
             Status::Damaged => Some(label!("assignment-damaged")),
             Status::NewerVersion => Some(label!("assignment-newer")),
             Status::NoResult => Some(label!("assignment-no-result")),
             Status::UndecodedMail => Some(label!("assignment-undecoded")),
             Status::UnreadableFile => Some(label!("assignment-unreadable")),
         };
-        let incomplete = (self.is_counted() && answered < total)
-            .then(|| label!("assignment-incomplete", answered = answered, total = total));
-        let sentences = notice.into_iter().chain(incomplete);
+        let incomplete_notice = (self.is_counted() && answered_count < task_count)
+            .then(|| label!("assignment-incomplete", answered = answered_count, total = task_count));
+        let sentences = notice.into_iter().chain(incomplete_notice);
         sentences.reduce(|first, second| label!("name-sentences", first = first, second = second)).unwrap_or_default()
     }
 }
 
-fn by_student(collection: &Collection, students: &[&Entry], rules: &[&'static ProtocolRule]) -> Table {
+fn table_by_student(collection: &Collection, students: &[&Entry], rules: &[&'static ProtocolRule]) -> Table {
     let assignment = &collection.assignment;
-    let (total, kinds) = (assignment.task_count(), assignment.kinds());
+    let (task_count, kinds) = (assignment.task_count(), assignment.kinds());
     let challenge_count = Some(assignment.challenge_keys().len()).filter(|&count| count > 0);
-    let used_kinds: Vec<_> = KINDS.into_iter().zip(assignment.counts).filter(|&(_, count)| count > 0).collect();
-    let column_with_total = |name: String, total: usize| label!("assignment-column-of", name = name, total = total);
+    let used_kinds: Vec<_> = KINDS.into_iter().zip(assignment.problem_counts).filter(|&(_, count)| count > 0).collect();
+    let column_with_total =
+        |name: String, task_count: usize| label!("assignment-column-of", name = name, total = task_count);
     let mut columns = vec![
         label!("assignment-id"),
-        column_with_total(label!("assignment-correct"), total),
+        column_with_total(label!("assignment-correct"), task_count),
         label!("assignment-answered"),
     ];
-    columns.extend(used_kinds.iter().map(|&(kind, count)| column_with_total(name(kind), count)));
-    let node_problems = assignment.counts[Kind::Node as usize];
-    columns.extend((node_problems > 0).then(|| label!("assignment-decisions")));
+    columns.extend(used_kinds.iter().map(|&(kind, count)| column_with_total(kind_name(kind), count)));
+    let node_problem_count = assignment.problem_counts[Kind::Node as usize];
+    columns.extend((node_problem_count > 0).then(|| label!("assignment-decisions")));
     columns.extend(challenge_count.map(|count| column_with_total(label!("assignment-challenges"), count)));
     let help_columns = [label!("assignment-hints"), label!("assignment-solutions"), label!("assignment-failures")];
     columns.extend(help_columns.into_iter().take(assignment.format.recorded_counts()));
@@ -121,27 +122,29 @@ fn by_student(collection: &Collection, students: &[&Entry], rules: &[&'static Pr
                 .filter(|&(&problem_kind, marks)| problem_kind == kind && is_correct(marks))
                 .count()
         };
-        let missed =
+        let missed_rule_names =
             rules.iter().filter(|rule| entry.mark_count(rule, /* is_correct */ false) > 0).map(|rule| rule_name(rule));
-        let missed = missed.reduce(|list, next| label!("name-list", list = list, next = next)).unwrap_or_default();
-        let mut row = vec![entry.id_cell(), Cell::Number(entry.correct_count()), Cell::Number(entry.answered())];
+        let missed_rule_names = missed_rule_names
+            .reduce(|list, next_name| label!("name-list", list = list, next = next_name))
+            .unwrap_or_default();
+        let mut row = vec![entry.id_cell(), Cell::Number(entry.correct_count()), Cell::Number(entry.answered_count())];
         row.extend(used_kinds.iter().map(|&(kind, _)| Cell::Number(count_correct(kind))));
         // A *Play a node* problem consists of many decisions. If there are such problems, one column has the mean
         // percentage of correct decisions.
-        let percent =
+        let percent_correct =
             |marks: &Vec<Mark>| 100 * marks.iter().filter(|mark| mark.is_correct).count() / marks.len().max(1);
         let node_marks = kinds.iter().zip(&entry.marks).filter(|&(&kind, _)| kind == Kind::Node);
-        let percent_sum: usize = node_marks.map(|(_, marks)| percent(marks)).sum();
-        row.extend(percent_sum.checked_div(node_problems).map(Cell::Number));
+        let percent_sum: usize = node_marks.map(|(_, marks)| percent_correct(marks)).sum();
+        row.extend(percent_sum.checked_div(node_problem_count).map(Cell::Number));
         row.extend(challenge_count.map(|_| Cell::Number(entry.challenges_solved())));
         row.extend(entry.submission.iter().flat_map(Submission::total_help).map(Cell::Number));
-        row.extend([Cell::Text(missed), Cell::Text(entry.notice(total))]);
+        row.extend([Cell::Text(missed_rule_names), Cell::Text(entry.notice(task_count))]);
         row
     };
-    Table { columns, rows: students.iter().map(row).collect() }
+    Table { column_names: columns, rows: students.iter().map(row).collect() }
 }
 
-fn by_rule(students: &[&Entry], rules: &[&'static ProtocolRule]) -> Table {
+fn table_by_rule(students: &[&Entry], rules: &[&'static ProtocolRule]) -> Table {
     let columns = vec![
         label!("assignment-column-rule"),
         label!("assignment-correct"),
@@ -152,51 +155,54 @@ fn by_rule(students: &[&Entry], rules: &[&'static ProtocolRule]) -> Table {
     let row = |&rule: &&'static ProtocolRule| {
         let counts = |is_correct| students.iter().map(move |entry| entry.mark_count(rule, is_correct));
         // The correct answers, the wrong answers, and the students with at least one wrong answer.
-        let numbers = [counts(true).sum(), counts(false).sum(), counts(false).filter(|&count| count > 0).count()];
+        let totals = [counts(true).sum(), counts(false).sum(), counts(false).filter(|&count| count > 0).count()];
         let mut row = vec![Cell::Text(rule_name(rule))];
-        row.extend(numbers.map(Cell::Number));
+        row.extend(totals.map(Cell::Number));
         row.push(Cell::Text(format!("{} ({})", rule_wording(rule), rule.source)));
         row
     };
-    Table { columns, rows: rules.iter().map(row).collect() }
+    Table { column_names: columns, rows: rules.iter().map(row).collect() }
 }
 
 impl Report {
     pub fn new(collection: &Collection) -> Self {
-        let mut rules = Vec::new();
+        let mut rule_table = Vec::new();
         for rule in collection.assignment.kinds().into_iter().flat_map(Kind::marked_rules) {
-            if !rules.contains(&rule) {
-                rules.push(rule);
+            if !rule_table.contains(&rule) {
+                rule_table.push(rule);
             }
         }
         let columns = vec![label!("assignment-id"), label!("assignment-notice"), label!("assignment-source")];
-        let (mut students, mut notices, mut notice_entries) =
-            (Vec::<&Entry>::new(), Table { columns, rows: Vec::new() }, Vec::<usize>::new());
-        let mut student_entries = Vec::new();
+        let (mut student_table, mut notice_table, mut notice_entry_indexes) =
+            (Vec::<&Entry>::new(), Table { column_names: columns, rows: Vec::new() }, Vec::<usize>::new());
+        let mut student_entry_indexes = Vec::new();
         for (index, entry) in collection.entries.iter().enumerate() {
             if entry.is_counted() {
-                let row = students.partition_point(|other| other.student_key() < entry.student_key());
-                students.insert(row, entry);
-                student_entries.insert(row, index);
+                let row_index =
+                    student_table.partition_point(|other_entry| other_entry.student_key() < entry.student_key());
+                student_table.insert(row_index, entry);
+                student_entry_indexes.insert(row_index, index);
             }
             let notice = entry.notice(collection.assignment.task_count());
             if !notice.is_empty() {
                 // Harmless duplicates come last, and a student's other entries are adjacent.
                 let is_harmless = |entry: &Entry| matches!(entry.status, Status::Identical | Status::Superseded);
-                let row = notice_entries.partition_point(|&other| {
-                    let other = &collection.entries[other];
-                    (is_harmless(other), other.student_key()) <= (is_harmless(entry), entry.student_key())
+                let row_index = notice_entry_indexes.partition_point(|&other_index| {
+                    let other_entry = &collection.entries[other_index];
+                    (is_harmless(other_entry), other_entry.student_key()) <= (is_harmless(entry), entry.student_key())
                 });
-                notices.rows.insert(row, vec![entry.id_cell(), Cell::Text(notice), Cell::Text(entry.source())]);
-                notice_entries.insert(row, index);
+                notice_table
+                    .rows
+                    .insert(row_index, vec![entry.id_cell(), Cell::Text(notice), Cell::Text(entry.source())]);
+                notice_entry_indexes.insert(row_index, index);
             }
         }
         Self {
-            students: by_student(collection, &students, &rules),
-            student_entries,
-            rules: by_rule(&students, &rules),
-            notices,
-            notice_entries,
+            student_table: table_by_student(collection, &student_table, &rule_table),
+            student_entry_indexes,
+            rule_table: table_by_rule(&student_table, &rule_table),
+            notice_table,
+            notice_entry_indexes,
         }
     }
 }

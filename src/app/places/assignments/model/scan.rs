@@ -32,45 +32,45 @@ fn without_soft_breaks(text: &str) -> (String, Vec<usize>) {
 }
 
 /// The letters and digits of a text in upper case, and for each line of the text, the offset of its first symbol.
-fn symbols(text: &str) -> (String, Vec<usize>) {
+fn extract_symbols(text: &str) -> (String, Vec<usize>) {
     let (text, soft_breaks) = without_soft_breaks(text);
     let (mut symbols, mut line_offsets, mut rest) = (String::new(), vec![0], text.as_str());
     let mut soft_breaks = soft_breaks.into_iter().peekable();
     // The markers are counted only to stop early in a text with too many results.
     let (mut start_count, mut end_count, mut reader) = (0, 0, MarkupReader::new(&text));
-    while let Some(letter) = rest.chars().next().filter(|_| start_count.max(end_count) <= ENTRIES_MAX) {
+    while let Some(character) = rest.chars().next().filter(|_| start_count.max(end_count) <= ENTRIES_MAX) {
         while soft_breaks.next_if(|&offset| offset <= text.len() - rest.len()).is_some() {
             line_offsets.push(symbols.len());
         }
-        let markup_length = reader.length(rest.as_bytes());
-        if to_half_width(letter).is_ascii_alphanumeric() {
+        let markup_length = reader.markup_length(rest.as_bytes());
+        if to_half_width(character).is_ascii_alphanumeric() {
             // A start marker counts only if the digit of a version follows it.
-            start_count += usize::from(to_half_width(letter).is_ascii_digit() && symbols.ends_with(START));
-            symbols.push(to_half_width(letter).to_ascii_uppercase());
+            start_count += usize::from(to_half_width(character).is_ascii_digit() && symbols.ends_with(START));
+            symbols.push(to_half_width(character).to_ascii_uppercase());
             end_count += usize::from(symbols.ends_with(END));
-        } else if letter == '\n' {
+        } else if character == '\n' {
             line_offsets.push(symbols.len());
         }
         line_offsets.extend(rest[..markup_length].matches('\n').map(|_| symbols.len()));
-        rest = &rest[markup_length.max(letter.len_utf8())..];
+        rest = &rest[markup_length.max(character.len_utf8())..];
     }
     (symbols, line_offsets)
 }
 
 fn find_between_markers(text: &str) -> Vec<FoundResult> {
-    let (symbols, line_offsets) = symbols(text);
-    let line = |offset| line_offsets.partition_point(|&start| start <= offset);
+    let (symbols, line_offsets) = extract_symbols(text);
+    let line_number_at = |offset| line_offsets.partition_point(|&start| start <= offset);
     let (mut results, mut offset) = (Vec::new(), 0);
     for section in symbols.split(START) {
         // Without a version, the marker is a word such as "rw_results.csv".
         let follows_start_marker = offset > 0 && section.starts_with(|symbol: char| symbol.is_ascii_digit());
-        let mut ends = section.match_indices(END).map(|(at, _)| at + END.len()).peekable();
+        let mut ends = section.match_indices(END).map(|(marker_offset, _)| marker_offset + END.len()).peekable();
         if follows_start_marker {
             let end = ends.next_if(|&end| end <= SYMBOLS_MAX).unwrap_or(section.len().min(FRAGMENT_MAX));
-            results.push((line(offset - START.len()), section[..end].to_owned()));
+            results.push((line_number_at(offset - START.len()), section[..end].to_owned()));
         }
         // Every further end marker belongs to a result that has lost its start.
-        results.extend(ends.map(|end| (line(offset + end - 1), END.to_owned())));
+        results.extend(ends.map(|end| (line_number_at(offset + end - 1), END.to_owned())));
         offset += section.len() + START.len();
     }
     results
@@ -83,13 +83,13 @@ pub fn scan(text: &str) -> Vec<FoundResult> {
         return Vec::new();
     }
     // UTF-16 without a byte order mark arrives with a null character beside each ASCII character.
-    let characters = [("\0", ""), ("\r\n", "\n"), ("\r", "\n")];
+    let control_characters = [("\0", ""), ("\r\n", "\n"), ("\r", "\n")];
     // JSON writers escape the characters of markup.
-    let escapes = [("\\u003c", "<"), ("\\u003C", "<"), ("\\u003e", ">"), ("\\u003E", ">"), ("\\u0026", "&")];
+    let json_escapes = [("\\u003c", "<"), ("\\u003C", "<"), ("\\u003e", ">"), ("\\u003E", ">"), ("\\u0026", "&")];
     // So do exports that hold HTML as text.
-    let references = [("&amp;", "&"), ("&lt;", "<"), ("&gt;", ">")];
+    let html_entities = [("&amp;", "&"), ("&lt;", "<"), ("&gt;", ">")];
     let mut text = Cow::Borrowed(text);
-    for (old, new) in characters.into_iter().chain(escapes).chain(references) {
+    for (old, new) in control_characters.into_iter().chain(json_escapes).chain(html_entities) {
         if text.contains(old) {
             text = text.replace(old, new).into();
         }

@@ -12,7 +12,7 @@ use crate::label;
 #[derive(Clone, Debug)]
 pub enum SolveMsg {
     /// The id as typed, and in Unicode's NFKC form, which composes the accents that keyboards enter in different ways.
-    Id {
+    EditId {
         typed: String,
         normalised: String,
     },
@@ -23,7 +23,7 @@ pub enum SolveMsg {
     Answer(AnswerMsg),
     /// Records again that challenges solved in this browser count for this student (see [`claim`]), because they may be
     /// about to open one in another tab.
-    Claim,
+    ClaimChallenges,
 }
 
 #[derive(Default)]
@@ -36,20 +36,20 @@ pub struct SolvePage {
     /// The problem on screen; `None` for the result.
     pub problem_index: Option<usize>,
     /// Whether the [`claim`] was stored, without which challenges that are solved in their lessons do not count.
-    pub is_claimed: bool,
+    pub are_challenges_claimed: bool,
     /// The URL to which a solved challenge leads back.
-    url: String,
+    return_url: String,
 }
 
 /// The key in the tab's storage for the index of the problem on screen. The index after the last problem means the
 /// result.
-fn index_key(assignment: &Assignment) -> String {
-    format!("assignment-problem.{}", assignment.digits())
+fn problem_index_key(assignment: &Assignment) -> String {
+    format!("assignment-problem.{}", assignment.code_digits())
 }
 
 impl SolvePage {
-    pub fn open(&mut self, assignment: Assignment, url: String, environment: &mut dyn PageEnvironment) {
-        self.url = url;
+    pub fn open(&mut self, assignment: Assignment, return_url: String, environment: &mut dyn PageEnvironment) {
+        self.return_url = return_url;
         match &mut self.work {
             Some(work) => work.synchronise(environment),
             None => {
@@ -61,7 +61,7 @@ impl SolvePage {
     }
 
     /// What is wrong with the id, once the student has tried to start.
-    pub fn error(&self) -> Option<String> {
+    pub fn id_error(&self) -> Option<String> {
         StudentId::new(&self.normalised_id).err().filter(|_| self.shows_error)
     }
 
@@ -73,19 +73,23 @@ impl SolvePage {
     /// Returns to the problem or the result that this tab showed before a reload.
     fn restore_index(&mut self, environment: &dyn PageEnvironment) {
         let Some(StudentWork { assignment, .. }) = &self.work else { return };
-        if let Some(stored) = environment.tab_item(&index_key(assignment)).and_then(|text| text.parse().ok()) {
-            self.problem_index = Some(stored).filter(|&problem_index| problem_index < assignment.task_count());
+        if let Some(stored_index) =
+            environment.tab_item(&problem_index_key(assignment)).and_then(|text| text.parse().ok())
+        {
+            self.problem_index = Some(stored_index).filter(|&problem_index| problem_index < assignment.task_count());
         }
     }
 
     fn claim(&mut self, environment: &mut dyn PageEnvironment) {
-        self.is_claimed =
-            self.work.as_ref().is_none_or(|work| claim(&work.assignment, &work.student_id, &self.url, environment));
+        self.are_challenges_claimed = self
+            .work
+            .as_ref()
+            .is_none_or(|work| claim(&work.assignment, &work.student_id, &self.return_url, environment));
     }
 
     pub fn update(&mut self, msg: SolveMsg, assignment: Assignment, environment: &mut dyn PageEnvironment) {
         match (msg, self.work.as_mut().zip(self.problem_index)) {
-            (SolveMsg::Id { typed, normalised }, _) => (self.typed_id, self.normalised_id) = (typed, normalised),
+            (SolveMsg::EditId { typed, normalised }, _) => (self.typed_id, self.normalised_id) = (typed, normalised),
             (SolveMsg::Start, _) => {
                 let student_id = StudentId::new(&self.normalised_id).ok();
                 self.show_work(student_id.map(|student_id| StudentWork::open(assignment, student_id, environment)));
@@ -100,7 +104,7 @@ impl SolvePage {
                     (self.typed_id, self.normalised_id) = Default::default();
                 }
             }
-            (SolveMsg::Claim, _) => self.claim(environment),
+            (SolveMsg::ClaimChallenges, _) => self.claim(environment),
             (SolveMsg::Show(problem_index), _) => self.problem_index = problem_index,
             (SolveMsg::Answer(AnswerMsg::Next), Some((work, problem_index))) => {
                 self.problem_index = work.next_unanswered(problem_index + 1)
@@ -110,7 +114,7 @@ impl SolvePage {
         }
         if self.work.is_some() {
             let index = self.problem_index.unwrap_or(assignment.task_count());
-            environment.set_tab_item(&index_key(&assignment), &index.to_string());
+            environment.set_tab_item(&problem_index_key(&assignment), &index.to_string());
         }
     }
 }

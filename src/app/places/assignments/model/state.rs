@@ -3,7 +3,7 @@
 
 use super::collect::{CollectMsg, CollectPage};
 use super::create::{CreateForm, CreateMsg};
-use super::pages::{AssignmentPage, remember};
+use super::pages::{AssignmentPage, remember_assignment};
 use super::solve::{SolveMsg, SolvePage};
 use crate::app::common::model::environment::PageEnvironment;
 use crate::lesson::unit::Unit;
@@ -18,7 +18,7 @@ pub enum AssignmentMsg {
     StorageChanged,
 }
 
-/// The key of both maps is the [string of digits](super::assignment::Assignment::digits) that encodes an assignment.
+/// The key of both maps is the [string of digits](super::assignment::Assignment::code_digits) that encodes an assignment.
 #[derive(Default)]
 pub struct Assignments {
     pub create_form: CreateForm,
@@ -32,13 +32,13 @@ impl Assignments {
         match page {
             AssignmentPage::Create => {}
             AssignmentPage::Solve(assignment, _) => {
-                self.solve_pages.entry(assignment.digits()).or_default().open(*assignment, url, environment);
+                self.solve_pages.entry(assignment.code_digits()).or_default().open(*assignment, url, environment);
             }
             AssignmentPage::Collect(assignment, title) => {
-                remember(assignment, title, environment);
+                remember_assignment(assignment, title, environment);
                 let collect_page = self
                     .collect_pages
-                    .entry(assignment.digits())
+                    .entry(assignment.code_digits())
                     .or_insert_with(|| CollectPage::new(*assignment, environment));
                 collect_page.is_reading = false;
                 collect_page.collection.refresh(environment);
@@ -57,16 +57,16 @@ impl Assignments {
         match (msg, page) {
             (AssignmentMsg::Create(msg), _) => return self.create_form.update(msg, environment),
             (AssignmentMsg::Solve(msg), AssignmentPage::Solve(assignment, _)) => {
-                self.solve_pages.get_mut(&assignment.digits())?.update(msg, *assignment, environment);
+                self.solve_pages.get_mut(&assignment.code_digits())?.update(msg, *assignment, environment);
             }
             (AssignmentMsg::Collect(msg), AssignmentPage::Collect(assignment, _)) => {
-                self.collect_pages.get_mut(&assignment.digits())?.update(msg, units, environment);
+                self.collect_pages.get_mut(&assignment.code_digits())?.update(msg, units, environment);
             }
             (AssignmentMsg::StorageChanged, AssignmentPage::Solve(assignment, _)) => {
-                self.solve_pages.get_mut(&assignment.digits())?.work.as_mut()?.synchronise(environment);
+                self.solve_pages.get_mut(&assignment.code_digits())?.work.as_mut()?.synchronise(environment);
             }
             (AssignmentMsg::StorageChanged, AssignmentPage::Collect(assignment, _)) => {
-                self.collect_pages.get_mut(&assignment.digits())?.collection.refresh(environment);
+                self.collect_pages.get_mut(&assignment.code_digits())?.collection.refresh(environment);
             }
             _ => {}
         }
@@ -76,11 +76,11 @@ impl Assignments {
     /// Whether the page has ungraded results, and any lessons (`units`) that define its challenges have loaded.
     pub fn can_grade(&self, page: &AssignmentPage, units: &[Unit]) -> bool {
         let AssignmentPage::Collect(assignment, _) = page else { return false };
-        let (graded, total) = self
+        let (graded_count, result_count) = self
             .collect_pages
-            .get(&assignment.digits())
+            .get(&assignment.code_digits())
             .map_or((0, 0), |collect_page| collect_page.collection.progress());
-        graded < total && (page.challenges().is_empty() || !units.is_empty())
+        graded_count < result_count && (page.challenge_keys().is_empty() || !units.is_empty())
     }
 
     /// Whether closing the tab would lose answers or results, because the storage rejected them.

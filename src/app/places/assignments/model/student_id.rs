@@ -17,26 +17,27 @@ pub struct StudentId {
 
 /// Whether a character can be pasted unnoticed: control characters, the soft hyphen, zero-width and text direction
 /// marks, variation selectors and the byte order mark.
-fn is_invisible(letter: char) -> bool {
-    letter.is_control() && !letter.is_whitespace()
-        || matches!(letter, '\u{ad}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}')
-        || matches!(letter, '\u{2060}'..='\u{206f}' | '\u{fe00}'..='\u{fe0f}' | '\u{feff}')
+fn is_invisible(character: char) -> bool {
+    character.is_control() && !character.is_whitespace()
+        || matches!(character, '\u{ad}' | '\u{61c}' | '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}')
+        || matches!(character, '\u{2060}'..='\u{206f}' | '\u{fe00}'..='\u{fe0f}' | '\u{feff}')
 }
 
 /// Replaces a full-width form, as Chinese input methods produce, by its ASCII character.
-pub fn to_half_width(letter: char) -> char {
-    match letter {
+pub fn to_half_width(character: char) -> char {
+    match character {
         // The full-width block repeats ASCII at this distance.
-        '！'..='～' => char::from_u32(u32::from(letter) - 0xfee0).unwrap_or(letter),
-        _ => letter,
+        '！'..='～' => char::from_u32(u32::from(character) - 0xfee0).unwrap_or(character),
+        _ => character,
     }
 }
 
 impl StudentId {
     /// The error is a message for the student.
-    pub fn new(typed: &str) -> Result<Self, String> {
-        let visible: String = typed.chars().filter(|&letter| !is_invisible(letter)).map(to_half_width).collect();
-        let text = visible.split_whitespace().collect::<Vec<_>>().join(" ");
+    pub fn new(typed_text: &str) -> Result<Self, String> {
+        let visible_text: String =
+            typed_text.chars().filter(|&character| !is_invisible(character)).map(to_half_width).collect();
+        let text = visible_text.split_whitespace().collect::<Vec<_>>().join(" ");
         if !(1..=LENGTH_MAX).contains(&text.chars().count()) {
             return Err(label!("assignment-bad-id", max = LENGTH_MAX));
         }

@@ -9,7 +9,7 @@
 //! separates the answers, and `A` separates an answer's fields, and the counts.
 
 use super::assignment::{Assignment, VERSIONS};
-use super::checksum::{checksum, verified};
+use super::checksum::{checksum, strip_valid_checksum};
 use super::help::HelpCounts;
 use super::student_id::StudentId;
 use crate::practice::Kind;
@@ -19,18 +19,18 @@ pub const START: &str = "RWRESULT";
 pub const END: &str = "RWCLOSE";
 
 /// The answer to one problem: the numbers that the student entered in each of its input fields.
-pub type Values = Vec<Vec<u64>>;
+pub type AnswerValues = Vec<Vec<u64>>;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Submission {
     pub assignment: Assignment,
     pub student_id: StudentId,
     /// The first answer to each problem.
-    pub answers: Vec<Option<Values>>,
+    pub answers: Vec<Option<AnswerValues>>,
     /// The link to the run that solved each challenge; empty if none did.
     pub solution_links: Vec<String>,
     /// How much help the student had with each challenge; empty before version 4 of the format.
-    pub help: Vec<HelpCounts>,
+    pub help_counts: Vec<HelpCounts>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,15 +56,16 @@ pub fn encode_answer(values: &[Vec<u64>]) -> String {
     values.iter().map(|field| field.iter().map(u64::to_string).collect()).collect::<Vec<String>>().join("A")
 }
 
-pub fn decode_answer(kind: Kind, text: &str) -> Option<Values> {
-    let field = |(digits, &is_list): (&str, &bool)| {
-        let list = || digits.chars().map(|digit| digit.to_digit(10).map(u64::from)).collect();
-        if is_list && !digits.is_empty() { list() } else { Some(vec![digits.parse().ok()?]) }
+pub fn decode_answer(kind: Kind, text: &str) -> Option<AnswerValues> {
+    let decode_field = |(digits, &is_list): (&str, &bool)| {
+        let digit_list = || digits.chars().map(|digit| digit.to_digit(10).map(u64::from)).collect();
+        if is_list && !digits.is_empty() { digit_list() } else { Some(vec![digits.parse().ok()?]) }
     };
-    let count = text.split('A').count();
+    let field_count = text.split('A').count();
     // A *Play a node* problem has a varying number of decisions, so it may use fewer fields.
-    let is_complete = count == list_fields(kind).len() || kind == Kind::Node && count < list_fields(kind).len();
-    text.split('A').zip(list_fields(kind)).map(field).collect::<Option<_>>().filter(|_| is_complete)
+    let is_complete =
+        field_count == list_fields(kind).len() || kind == Kind::Node && field_count < list_fields(kind).len();
+    text.split('A').zip(list_fields(kind)).map(decode_field).collect::<Option<_>>().filter(|_| is_complete)
 }
 
 pub fn hex(text: &str) -> String {
@@ -78,41 +79,41 @@ pub fn student_id_in(symbols: &str) -> Option<StudentId> {
 }
 
 fn from_hex(digits: &str) -> Option<String> {
-    let byte = |at| u8::from_str_radix(digits.get(at..at + 2)?, 16).ok();
-    String::from_utf8((0..digits.len()).step_by(2).map(byte).collect::<Option<_>>()?).ok()
+    let byte_at = |offset| u8::from_str_radix(digits.get(offset..offset + 2)?, 16).ok();
+    String::from_utf8((0..digits.len()).step_by(2).map(byte_at).collect::<Option<_>>()?).ok()
 }
 
 fn encode_counts(counts: &[usize]) -> String {
     counts.iter().map(usize::to_string).collect::<Vec<_>>().join("A")
 }
 
-fn decode_counts(text: &str, length: usize) -> Option<HelpCounts> {
+fn decode_counts(text: &str, expected_length: usize) -> Option<HelpCounts> {
     let counts: HelpCounts =
         text.split('A').map(|count| count.parse::<u8>().ok().map(usize::from)).collect::<Option<_>>()?;
-    (counts.len() == length).then_some(counts)
+    (counts.len() == expected_length).then_some(counts)
 }
 
 impl Submission {
     /// The sum of each count over all challenges.
     pub fn total_help(&self) -> HelpCounts {
         (0..self.assignment.format.recorded_counts())
-            .map(|kind| self.help.iter().map(|counts| counts[kind]).sum())
+            .map(|help_kind_index| self.help_counts.iter().map(|counts| counts[help_kind_index]).sum())
             .collect()
     }
 
     pub fn encode(&self) -> String {
         let answers = self.answers.iter().map(|answer| answer.as_deref().map(encode_answer).unwrap_or_default());
         let answers = answers.collect::<Vec<_>>().join("B");
-        let mut parts = vec![hex(self.student_id.text()), self.assignment.digits(), answers];
-        parts.extend(self.solution_links.iter().map(|link| hex(link)));
-        parts.extend(self.help.iter().map(|counts| encode_counts(counts)));
-        let (version, body) = (self.assignment.version(), parts.join("X"));
+        let mut body_sections = vec![hex(self.student_id.text()), self.assignment.code_digits(), answers];
+        body_sections.extend(self.solution_links.iter().map(|link| hex(link)));
+        body_sections.extend(self.help_counts.iter().map(|counts| encode_counts(counts)));
+        let (version, body) = (self.assignment.version(), body_sections.join("X"));
         format!("{START}{version}-{body}-{}-{END}", checksum(&format!("{version}{body}")))
     }
 
     /// Reads the upper-case letters and digits that follow [`START`], up to and including [`END`].
     pub fn decode(symbols: &str) -> Result<Self, Unreadable> {
-        let body = symbols.strip_suffix(END).and_then(verified).ok_or(Unreadable::Damaged)?;
+        let body = symbols.strip_suffix(END).and_then(strip_valid_checksum).ok_or(Unreadable::Damaged)?;
         if !body.starts_with(VERSIONS) {
             return Err(Unreadable::NewerVersion);
         }
@@ -120,35 +121,43 @@ impl Submission {
     }
 
     fn from_body(body: &str) -> Option<Self> {
-        let mut parts = body.split('X').skip(1);
-        let (assignment, answers) = (Assignment::from_digits(parts.next()?)?, parts.next()?);
+        let mut body_sections = body.split('X').skip(1);
+        let (assignment, answers) = (Assignment::from_digits(body_sections.next()?)?, body_sections.next()?);
         let solution_links =
-            parts.by_ref().take(assignment.challenge_keys().len()).map(from_hex).collect::<Option<Vec<_>>>()?;
-        let help =
-            parts.map(|text| decode_counts(text, assignment.format.recorded_counts())).collect::<Option<Vec<_>>>()?;
+            body_sections.by_ref().take(assignment.challenge_keys().len()).map(from_hex).collect::<Option<Vec<_>>>()?;
+        let help_counts = body_sections
+            .map(|text| decode_counts(text, assignment.format.recorded_counts()))
+            .collect::<Option<Vec<_>>>()?;
         // Without problems, the empty list of answers still splits into one piece.
         if answers.split('B').count() != assignment.problem_count().max(1)
             || solution_links.len() != assignment.challenge_keys().len()
             || !body.starts_with(assignment.version())
-            || help.len() != if assignment.is_varied() { solution_links.len() } else { 0 }
+            || help_counts.len() != if assignment.is_varied() { solution_links.len() } else { 0 }
         {
             return None;
         }
-        let answer =
+        let decode_optional_answer =
             |(kind, text): (Kind, &str)| if text.is_empty() { Some(None) } else { decode_answer(kind, text).map(Some) };
-        let answers = assignment.kinds().into_iter().zip(answers.split('B')).map(answer).collect::<Option<_>>()?;
-        Some(Self { assignment, student_id: student_id_in(body)?, answers, solution_links, help })
+        let answers = assignment
+            .kinds()
+            .into_iter()
+            .zip(answers.split('B'))
+            .map(decode_optional_answer)
+            .collect::<Option<_>>()?;
+        Some(Self { assignment, student_id: student_id_in(body)?, answers, solution_links, help_counts })
     }
 
     /// The number of answered problems and solved challenges.
-    pub fn answered(&self) -> usize {
+    pub fn answered_count(&self) -> usize {
         self.answers.iter().flatten().count() + self.solution_links.iter().filter(|link| !link.is_empty()).count()
     }
 
     /// Whether this has every answer and all the help of another result.
     pub fn includes(&self, other: &Self) -> bool {
-        zip(&self.answers, &other.answers).all(|(own, other)| other.is_none() || own == other)
-            && zip(&self.solution_links, &other.solution_links).all(|(own, other)| other.is_empty() || own == other)
-            && zip(self.help.iter().flatten(), other.help.iter().flatten()).all(|(own, other)| own >= other)
+        zip(&self.answers, &other.answers).all(|(own_value, other)| other.is_none() || own_value == other)
+            && zip(&self.solution_links, &other.solution_links)
+                .all(|(own_value, other)| other.is_empty() || own_value == other)
+            && zip(self.help_counts.iter().flatten(), other.help_counts.iter().flatten())
+                .all(|(own_value, other)| own_value >= other)
     }
 }

@@ -12,7 +12,7 @@ pub enum Cell {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Table {
-    pub columns: Vec<String>,
+    pub column_names: Vec<String>,
     pub rows: Vec<Vec<Cell>>,
 }
 
@@ -48,9 +48,9 @@ impl Table {
     /// RFC 4180, with the byte order mark that Excel needs to recognise UTF-8.
     /// Plain ids suit programs, but a spreadsheet may drop their leading zeros.
     pub fn to_csv(&self, has_plain_ids: bool) -> String {
-        let line =
+        let csv_line =
             |row: &Vec<Cell>| row.iter().map(|cell| cell.csv(has_plain_ids)).collect::<Vec<_>>().join(",") + "\r\n";
-        let head = self.columns.iter().cloned().map(Cell::Text).collect();
-        self.rows.iter().fold(format!("\u{feff}{}", line(&head)), |text, row| text + &line(row))
+        let header_row = self.column_names.iter().cloned().map(Cell::Text).collect();
+        self.rows.iter().fold(format!("\u{feff}{}", csv_line(&header_row)), |text, row| text + &csv_line(row))
     }
 }

@@ -20,14 +20,14 @@ pub struct StudentWork {
     /// The link to the solution of each challenge; empty until there is one.
     pub solution_links: Vec<String>,
     /// How much help the student had with each challenge; empty if the assignment does not record that.
-    pub help: Vec<HelpCounts>,
+    pub help_counts: Vec<HelpCounts>,
     /// Whether storage has every answer.
     pub is_saved: bool,
 }
 
 /// The key in the tab's storage for the id of the student who is working on an assignment.
 fn student_key(assignment: &Assignment) -> String {
-    format!("assignment-student.{}", assignment.digits())
+    format!("assignment-student.{}", assignment.code_digits())
 }
 
 impl StudentWork {
@@ -36,8 +36,14 @@ impl StudentWork {
         environment.set_tab_item(&student_key(&assignment), student_id.text());
         let attempts =
             assignment.seeds(&student_id).into_iter().map(|seed| Attempt::new(generate_problem(seed))).collect();
-        let mut work =
-            Self { assignment, student_id, attempts, solution_links: Vec::new(), help: Vec::new(), is_saved: true };
+        let mut work = Self {
+            assignment,
+            student_id,
+            attempts,
+            solution_links: Vec::new(),
+            help_counts: Vec::new(),
+            is_saved: true,
+        };
         work.synchronise(environment);
         work
     }
@@ -57,19 +63,24 @@ impl StudentWork {
     /// Loads the stored answers, and stores those that only this tab has. A stored answer that cannot be read is left
     /// unchanged.
     pub fn synchronise(&mut self, environment: &mut dyn PageEnvironment) {
-        let prefix = format!("assignment-answer.1.{}.{}", self.assignment.digits(), hex(self.student_id.key()));
-        (self.solution_links, self.is_saved) = challenges::solutions(&self.assignment, &self.student_id, environment);
-        self.help = challenges::help_counts(&self.assignment, &self.student_id, environment);
-        for (number, attempt) in (1..).zip(&mut self.attempts) {
-            let key = format!("{prefix}.{number}");
+        let key_prefix =
+            format!("assignment-answer.1.{}.{}", self.assignment.code_digits(), hex(self.student_id.key()));
+        (self.solution_links, self.is_saved) =
+            challenges::solution_links(&self.assignment, &self.student_id, environment);
+        self.help_counts = challenges::help_counts(&self.assignment, &self.student_id, environment);
+        for (problem_number, attempt) in (1..).zip(&mut self.attempts) {
+            let key = format!("{key_prefix}.{problem_number}");
             match environment.item(&key).map_or(Some(Vec::new()), |text| decode_answer(attempt.problem.kind, &text)) {
                 // The stored text is unreadable, so an answer given in this tab cannot be saved.
-                None => self.is_saved &= attempt.given().is_empty(),
+                None => self.is_saved &= attempt.field_values().is_empty(),
                 // This tab's answer is new, or continues the stored one with further decisions.
-                Some(stored) if attempt.given().len() > stored.len() && attempt.given().starts_with(&stored) => {
-                    self.is_saved &= environment.set_item(&key, Some(&encode_answer(attempt.given())));
+                Some(stored_answer)
+                    if attempt.field_values().len() > stored_answer.len()
+                        && attempt.field_values().starts_with(&stored_answer) =>
+                {
+                    self.is_saved &= environment.set_item(&key, Some(&encode_answer(attempt.field_values())));
                 }
-                Some(stored) => attempt.restore(&stored),
+                Some(stored_answer) => attempt.restore(&stored_answer),
             }
         }
     }
@@ -83,13 +94,17 @@ impl StudentWork {
     }
 
     /// The first problem from an index onward that has no answer. The challenges are the last problems.
-    pub fn next_unanswered(&self, from: usize) -> Option<usize> {
-        let problems = self.attempts.iter().map(|attempt| attempt.complete_answer().is_none());
-        let challenges = self.solution_links.iter().map(String::is_empty);
-        problems.chain(challenges).skip(from).position(|is_unanswered| is_unanswered).map(|index| from + index)
+    pub fn next_unanswered(&self, start_index: usize) -> Option<usize> {
+        let unanswered_problem_flags = self.attempts.iter().map(|attempt| attempt.complete_answer().is_none());
+        let unanswered_challenge_flags = self.solution_links.iter().map(String::is_empty);
+        unanswered_problem_flags
+            .chain(unanswered_challenge_flags)
+            .skip(start_index)
+            .position(|is_unanswered| is_unanswered)
+            .map(|index| start_index + index)
     }
 
-    pub fn answered(&self) -> usize {
+    pub fn answered_count(&self) -> usize {
         self.attempts.iter().filter(|attempt| attempt.complete_answer().is_some()).count()
             + self.solution_links.iter().filter(|link| !link.is_empty()).count()
     }
@@ -97,20 +112,20 @@ impl StudentWork {
     /// The text to hand in. Its introduction is for people and is not read back.
     pub fn result_text(&self) -> String {
         let answers = self.attempts.iter().map(|attempt| attempt.complete_answer().map(<[_]>::to_vec)).collect();
-        let code = Submission {
+        let submission_code = Submission {
             assignment: self.assignment,
             student_id: self.student_id.clone(),
             answers,
             solution_links: self.solution_links.clone(),
-            help: self.help.clone(),
+            help_counts: self.help_counts.clone(),
         }
         .encode();
         label!(
             "assignment-result-text",
             id = self.student_id.display_text(),
-            answered = self.answered(),
+            answered = self.answered_count(),
             total = self.assignment.task_count(),
-            code = code
+            code = submission_code
         )
     }
 }

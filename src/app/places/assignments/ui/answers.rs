@@ -8,12 +8,12 @@ use crate::app::places::assignments::model::challenges::{challenge_unit, is_solv
 use crate::app::places::assignments::model::help::HelpCounts;
 use crate::app::places::assignments::model::submission::Submission;
 use crate::app::places::assignments::model::work::StudentWork;
-use crate::app::places::assignments::ui::challenge::{challenge_link, help_text, task_text};
+use crate::app::places::assignments::ui::challenge::{challenge_link, help_usage_text, task_text};
 use crate::app::places::practice::model::progress::missed_rules;
 use crate::app::places::practice::model::prompt::headline;
 use crate::app::places::practice::model::review::rule_name;
-use crate::app::places::practice::model::{question, review};
-use crate::app::places::practice::ui::exhibit::statement;
+use crate::app::places::practice::model::{kind_question, review};
+use crate::app::places::practice::ui::exhibit::problem_figures;
 use crate::app::places::practice::ui::feedback::solution;
 use crate::label;
 use crate::lesson::LessonStart;
@@ -28,12 +28,12 @@ fn challenge_list(
     units: &[Unit],
     href: &dyn Fn(&Unit, &str) -> Option<String>,
 ) -> Html {
-    let row = |(index, solution_link): (usize, &String)| {
+    let challenge_row = |(index, solution_link): (usize, &String)| {
         let unit = challenge_unit(assignment.challenge_keys()[index], units)?;
-        let status =
+        let status_label_id =
             if is_solved(assignment, index, solution_link, units) { "lessons-solved" } else { "assignment-unsolved" };
-        let help = help.get(index).map(|counts| format!(" · {}", help_text(counts))).unwrap_or_default();
-        let detail = format!("{} · {}{help}", unit.wording.title, label!(status));
+        let help_suffix = help.get(index).map(|counts| format!(" · {}", help_usage_text(counts))).unwrap_or_default();
+        let detail = format!("{} · {}{help_suffix}", unit.wording.title, label!(status_label_id));
         Some(html! {
             <li>
                 <a href={href(unit, solution_link)}>{ task_text(assignment, unit) }</a>
@@ -44,7 +44,7 @@ fn challenge_list(
     html! {
         if !solution_links.is_empty() {
             <h2>{ label!("assignment-challenges") }</h2>
-            <ul>{ for solution_links.iter().enumerate().filter_map(row) }</ul>
+            <ul>{ for solution_links.iter().enumerate().filter_map(challenge_row) }</ul>
         }
     }
 }
@@ -52,58 +52,60 @@ fn challenge_list(
 /// Lists the student's challenges, and the rules that they got wrong, with links to the lessons that cover those rules.
 pub fn for_student(work: &StudentWork, units: &[Unit]) -> Html {
     let href = |unit: &Unit, _: &str| challenge_link(work, unit);
-    let mut mistakes = Vec::new();
+    let mut mistake_rows = Vec::new();
     for (number, attempt) in (1_usize..).zip(&work.attempts) {
         for rule in missed_rules(&attempt.problem, attempt.complete_answer().unwrap_or_default()) {
             let href = review::lesson(rule).map(|name| address::of(Subject::chapter(name, LessonStart::default())));
-            let position = label!("assignment-position", number = number, total = work.assignment.task_count());
-            mistakes.push(html! {
+            let position_text = label!("assignment-position", number = number, total = work.assignment.task_count());
+            mistake_rows.push(html! {
                 <li>
                     <a {href}>{ rule_name(rule) }</a>
-                    <small>{ position }</small>
+                    <small>{ position_text }</small>
                 </li>
             });
         }
     }
     html! {
         <>
-            { challenge_list(&work.assignment, &work.solution_links, &work.help, units, &href) }
-            if !mistakes.is_empty() {
+            { challenge_list(&work.assignment, &work.solution_links, &work.help_counts, units, &href) }
+            if !mistake_rows.is_empty() {
                 <h2>{ label!("assignment-review-lessons") }</h2>
-                <ul>{ mistakes }</ul>
+                <ul>{ mistake_rows }</ul>
             }
         </>
     }
 }
 
 /// Every answer beside the solution, and a link to each run.
-pub fn for_lecturer(
-    Submission { assignment, student_id, answers, solution_links, help }: &Submission,
+pub fn submission_review(
+    Submission { assignment, student_id, answers, solution_links, help_counts: help }: &Submission,
     units: &[Unit],
 ) -> Html {
-    let answer = |(index, (seed, given)): (usize, (_, &Option<Vec<Vec<u64>>>))| {
+    let review_answer = |(index, (seed, student_answer)): (usize, (_, &Option<Vec<Vec<u64>>>))| {
         let (problem, number) = (generate_problem(seed), index + 1);
-        let status = match given {
+        let status_text = match student_answer {
             None => label!("assignment-step-open", number = number),
-            Some(given) if problem.is_solved_by(given) => {
+            Some(student_answer) if problem.is_solved_by(student_answer) => {
                 label!("assignment-step-correct", number = number)
             }
             Some(_) => label!("assignment-step-wrong", number = number),
         };
         // A problem consists of one or more decisions. Each is shown with its part of the student's answer.
-        let mut parts = problem.split_answer(given.as_deref().unwrap_or_default()).map(|(_, given)| given);
+        let mut answer_parts = problem
+            .split_answer(student_answer.as_deref().unwrap_or_default())
+            .map(|(_, student_answer)| student_answer);
         let review_decision = |subproblem| {
             html! {
                 <>
                     <h3>{ headline(subproblem) }</h3>
-                    { statement(subproblem) }
-                    { solution(subproblem, parts.next().unwrap_or_default()) }
+                    { problem_figures(subproblem) }
+                    { solution(subproblem, answer_parts.next().unwrap_or_default()) }
                 </>
             }
         };
         html! {
             <details>
-                <summary>{ status }{ " · " }{ question(problem.kind) }</summary>
+                <summary>{ status_text }{ " · " }{ kind_question(problem.kind) }</summary>
                 { for problem.decisions().iter().map(review_decision) }
             </details>
         }
@@ -114,7 +116,7 @@ pub fn for_lecturer(
     html! {
         <section class="assignment-answers">
             <h2 tabindex="-1">{ label!("assignment-student", id = student_id.display_text()) }</h2>
-            { for assignment.seeds(student_id).into_iter().zip(answers).enumerate().map(answer) }
+            { for assignment.seeds(student_id).into_iter().zip(answers).enumerate().map(review_answer) }
             { challenge_list(assignment, solution_links, help, units, &href) }
         </section>
     }

@@ -28,8 +28,8 @@ pub fn challenge_link(work: &StudentWork, unit: &Unit) -> Option<String> {
 }
 
 /// Says how many hints and solutions the student has used, and how many attempts failed, if that was recorded.
-pub fn help_text(counts: &[usize]) -> String {
-    match *counts {
+pub fn help_usage_text(help_counts: &[usize]) -> String {
+    match *help_counts {
         [hints, solutions] => label!("challenge-help", hints = hints, solutions = solutions),
         [hints, solutions, failures] => {
             label!("assignment-help-and-failures", hints = hints, solutions = solutions, failures = failures)
@@ -39,17 +39,19 @@ pub fn help_text(counts: &[usize]) -> String {
 }
 
 /// Renders the assignment's challenge at `challenge_index`, which counts only the challenges. Any click or focus sends
-/// [`SolveMsg::Claim`], so that a solution counts for this student even if the lesson opens in a new tab.
+/// [`SolveMsg::ClaimChallenges`], so that a solution counts for this student even if the lesson opens in a new tab.
 pub fn challenge_problem(
     work: &StudentWork,
-    index: usize,
+    challenge_index: usize,
     caption: String,
     next_label: String,
     units: &[Unit],
     send: &Callback<SolveMsg>,
 ) -> Html {
-    let Some(unit) = challenge_unit(work.assignment.challenge_keys()[index], units) else { return Html::default() };
-    let is_unsolved = work.solution_links[index].is_empty();
+    let Some(unit) = challenge_unit(work.assignment.challenge_keys()[challenge_index], units) else {
+        return Html::default();
+    };
+    let is_unsolved = work.solution_links[challenge_index].is_empty();
     let recording_note = match work.assignment.format {
         ChallengeFormat::WithFailures => label!("assignment-failures-recorded"),
         _ => label!("assignment-help-recorded"),
@@ -57,8 +59,8 @@ pub fn challenge_problem(
     html! {
         <main
             class="assignment"
-            onpointerdown={send.reform(|_| SolveMsg::Claim)}
-            onfocusin={send.reform(|_| SolveMsg::Claim)}
+            onpointerdown={send.reform(|_| SolveMsg::ClaimChallenges)}
+            onfocusin={send.reform(|_| SolveMsg::ClaimChallenges)}
         >
             <p class="note">
                 { caption }
@@ -67,8 +69,10 @@ pub fn challenge_problem(
             </p>
             <h1 tabindex="-1">{ task_text(&work.assignment, unit) }</h1>
             <p>{ label!("assignment-challenge-about", lesson = unit.wording.title.clone()) }</p>
-            if let Some(help) = work.help.get(index) {
-                <p class="note">{ label!("name-sentences", first = recording_note, second = help_text(help)) }</p>
+            if let Some(help_counts) = work.help_counts.get(challenge_index) {
+                <p class="note">
+                    { label!("name-sentences", first = recording_note, second = help_usage_text(help_counts)) }
+                </p>
             }
             <p
                 class="do"

@@ -1,7 +1,7 @@
 //! Renders the lecturer's page of an [assignment](crate::app::places::assignments): the link for students, the field
 //! for their results, and the grades.
 
-use super::answers::for_lecturer;
+use super::answers::submission_review;
 use super::copyable::Copyable;
 use super::tables::tables;
 use crate::app::common::model::route::Subject;
@@ -12,47 +12,47 @@ use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::share::ui::qr::Qr;
 use crate::app::panels::share::ui::single_file::SingleFile;
 use crate::app::places::assignments::model::collect::{CollectMsg, CollectPage};
-use crate::app::places::assignments::model::pages::{AssignmentPage, heading, untitled};
+use crate::app::places::assignments::model::pages::{AssignmentPage, default_title, heading};
 use crate::app::places::assignments::model::report::Report;
 use crate::label;
 use crate::lesson::unit::Unit;
 use yew::prelude::*;
 
-fn report(collect_page: &CollectPage, send: &Callback<CollectMsg>) -> Html {
-    let (graded, total) = collect_page.collection.progress();
-    if graded < total {
+fn grades_section(collect_page: &CollectPage, send: &Callback<CollectMsg>) -> Html {
+    let (graded_count, total) = collect_page.collection.progress();
+    if graded_count < total {
         return html! {
             <label class="field">
-                { label!("assignment-grading", graded = graded, total = total) }
-                <progress value={graded.to_string()} max={total.to_string()} />
+                { label!("assignment-grading", graded = graded_count, total = total) }
+                <progress value={graded_count.to_string()} max={total.to_string()} />
             </label>
         };
     }
-    let remove = send.reform(|index| CollectMsg::Remove(Some(index)));
-    let open = send.reform(CollectMsg::Open);
-    tables(&Report::new(&collect_page.collection), &collect_page.collection.assignment.serial(), &remove, &open)
+    let on_remove = send.reform(|index| CollectMsg::Remove(Some(index)));
+    let on_open = send.reform(CollectMsg::Open);
+    tables(&Report::new(&collect_page.collection), &collect_page.collection.assignment.serial(), &on_remove, &on_open)
 }
 
 pub fn collect(collect_page: &CollectPage, title: &str, units: &[Unit], send: &Callback<CollectMsg>) -> Html {
     let assignment = &collect_page.collection.assignment;
     let link = address::shared(&Subject::from(AssignmentPage::Solve(*assignment, title.to_owned())).into());
-    let (text, submit) = (collect_page.text.clone(), send.clone());
-    let add = Callback::from(move |_| {
+    let (pasted_text, submit) = (collect_page.text.clone(), send.clone());
+    let on_add = Callback::from(move |_| {
         submit.emit(CollectMsg::Submitted);
         // The page's JavaScript has any mail decoded, and answers with `CollectMsg::Received`.
-        Bridge::CollectResults.send(&text);
+        Bridge::CollectResults.send(&pasted_text);
     });
     html! {
         <main class="assignment collect">
             <h1 tabindex="-1">{ heading(assignment, title) }</h1>
-            <p>{ (!title.is_empty()).then(|| untitled(assignment) + " · ") }{ assignment.summary() }</p>
+            <p>{ (!title.is_empty()).then(|| default_title(assignment) + " · ") }{ assignment.summary() }</p>
             <div class="assignment-halves">
                 <div>
                     <h2>{ label!("assignment-distribute") }</h2>
                     <Copyable
-                        name={label!("assignment-link")}
+                        field_label={label!("assignment-link")}
                         text={link.clone()}
-                        button={label!("assignment-copy-link")}
+                        button_label={label!("assignment-copy-link")}
                     >
                         <Qr link={link.clone()} />
                         <SingleFile {link} />
@@ -76,7 +76,7 @@ pub fn collect(collect_page: &CollectPage, title: &str, units: &[Unit], send: &C
                         />
                     </label>
                     <p class="do">
-                        <Button kind={ButtonKind::Primary} onclick={add}>{ label!("assignment-add") }</Button>
+                        <Button kind={ButtonKind::Primary} onclick={on_add}>{ label!("assignment-add") }</Button>
                         <Button onclick={Callback::from(|_| Bridge::ChooseFile.send(""))}>
                             { label!("assignment-choose") }
                         </Button>
@@ -107,8 +107,8 @@ pub fn collect(collect_page: &CollectPage, title: &str, units: &[Unit], send: &C
                     }
                 </div>
             </div>
-            { report(collect_page, send) }
-            { for collect_page.shown_submission.as_ref().map(|submission| for_lecturer(submission, units)) }
+            { grades_section(collect_page, send) }
+            { for collect_page.shown_submission.as_ref().map(|submission| submission_review(submission, units)) }
         </main>
     }
 }

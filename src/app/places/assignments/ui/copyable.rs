@@ -6,24 +6,29 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct CopyableProps {
-    pub name: String,
+    pub field_label: String,
     pub text: String,
-    pub button: String,
+    pub button_label: String,
     /// Further buttons.
     pub children: Html,
 }
 
 #[component]
-pub fn Copyable(CopyableProps { name, text, button, children }: &CopyableProps) -> Html {
-    let copied = use_state(String::new);
+pub fn Copyable(CopyableProps { field_label, text, button_label, children }: &CopyableProps) -> Html {
+    let last_copied_text = use_state(String::new);
     html! {
         <>
             <label class="field copyable">
-                { name.clone() }
+                { field_label.clone() }
                 <textarea readonly=true value={text.clone()} />
             </label>
             <div class="do">
-                <CopyButton kind={ButtonKind::Primary} label={button.clone()} text={text.clone()} {copied} />
+                <CopyButton
+                    kind={ButtonKind::Primary}
+                    label={button_label.clone()}
+                    text={text.clone()}
+                    {last_copied_text}
+                />
                 { children.clone() }
             </div>
         </>

@@ -6,14 +6,14 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::places::assignments::model::assignment::{Assignment, challenge_key};
 use crate::app::places::assignments::model::create::{CreateForm, CreateMsg};
-use crate::app::places::assignments::model::pages::{AssignmentPage, TITLE_MAX, heading, remembered};
-use crate::app::places::practice::model::{name, question};
+use crate::app::places::assignments::model::pages::{AssignmentPage, TITLE_MAX, heading, remembered_assignments};
+use crate::app::places::practice::model::{kind_name, kind_question};
 use crate::label;
 use crate::lesson::unit::Unit;
 use crate::practice::Kind;
 use yew::prelude::*;
 
-pub fn create(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> Html {
+pub fn creation_page(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> Html {
     let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();
         CreateMsg::Submit
@@ -22,13 +22,13 @@ pub fn create(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> 
         html! {
             <label class="number">
                 <span>
-                    { name(kind) }
-                    <small>{ question(kind) }</small>
+                    { kind_name(kind) }
+                    <small>{ kind_question(kind) }</small>
                 </span>
                 <input
                     type="text"
                     inputmode="numeric"
-                    value={form.counts[kind as usize].clone()}
+                    value={form.count_texts[kind as usize].clone()}
                     oninput={send.reform(move |event| CreateMsg::Count(kind, input_value(&event)))}
                 />
             </label>
@@ -50,8 +50,8 @@ pub fn create(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> 
             </label>
         }
     };
-    let earlier_assignments = remembered(&Browser);
-    let item = |(assignment, title): (Assignment, String)| {
+    let earlier_assignments = remembered_assignments(&Browser);
+    let assignment_item = |(assignment, title): (Assignment, String)| {
         let (name, href) = (heading(&assignment, &title), address::of(AssignmentPage::Collect(assignment, title)));
         html! {
             <li>
@@ -60,7 +60,7 @@ pub fn create(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> 
             </li>
         }
     };
-    let error = Assignment::new(&form.counts, &form.challenge_keys, /* entropy */ 0).err();
+    let error = Assignment::new(&form.count_texts, &form.challenge_keys, /* entropy */ 0).err();
     html! {
         <main class="assignment">
             <h1 tabindex="-1">{ label!("assignment-create") }</h1>
@@ -99,7 +99,7 @@ pub fn create(form: &CreateForm, units: &[Unit], send: &Callback<CreateMsg>) -> 
             </form>
             if !earlier_assignments.is_empty() {
                 <h2>{ label!("assignment-earlier") }</h2>
-                <ul>{ for earlier_assignments.into_iter().map(item) }</ul>
+                <ul>{ for earlier_assignments.into_iter().map(assignment_item) }</ul>
             }
         </main>
     }

@@ -1,7 +1,7 @@
 //! Chooses the page of an assignment.
 
 use super::collect::collect;
-use super::create::create;
+use super::create::creation_page;
 use super::solve::solve;
 use crate::app::places::assignments::model::challenges::challenge_unit;
 use crate::app::places::assignments::model::collect::CollectMsg;
@@ -17,13 +17,13 @@ use yew::prelude::*;
 /// Renders the page for creating, solving or collecting an assignment. `is_loading` says that the lessons, which define
 /// the challenges, are still being downloaded.
 pub fn assignment_page(
-    state: &Assignments,
+    assignments: &Assignments,
     page: &AssignmentPage,
     units: &[Unit],
     is_loading: bool,
     send: &Callback<AssignmentMsg>,
 ) -> Html {
-    if !page.challenges().is_empty() && units.is_empty() {
+    if !page.challenge_keys().is_empty() && units.is_empty() {
         return html! {
             <main>
                 if !is_loading {
@@ -33,18 +33,21 @@ pub fn assignment_page(
         };
     }
     let content = match page {
-        AssignmentPage::Create => create(&state.create_form, units, &send.reform(AssignmentMsg::Create)),
+        AssignmentPage::Create => creation_page(&assignments.create_form, units, &send.reform(AssignmentMsg::Create)),
         AssignmentPage::Solve(assignment, title) => {
-            let solve_page = &state.solve_pages[&assignment.digits()];
+            let solve_page = &assignments.solve_pages[&assignment.code_digits()];
             solve(solve_page, assignment, title, units, &send.reform(AssignmentMsg::Solve))
         }
-        AssignmentPage::Collect(assignment, title) => {
-            collect(&state.collect_pages[&assignment.digits()], title, units, &send.reform(AssignmentMsg::Collect))
-        }
+        AssignmentPage::Collect(assignment, title) => collect(
+            &assignments.collect_pages[&assignment.code_digits()],
+            title,
+            units,
+            &send.reform(AssignmentMsg::Collect),
+        ),
     };
     html! {
         <>
-            if page.challenges().iter().any(|&key| challenge_unit(key, units).is_none()) {
+            if page.challenge_keys().iter().any(|&key| challenge_unit(key, units).is_none()) {
                 <p class="wrong" role="alert">{ label!("assignment-unknown-challenge") }</p>
             }
             { content }

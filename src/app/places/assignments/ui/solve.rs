@@ -22,24 +22,27 @@ use yew::prelude::*;
 /// The score and the text to hand in. The page links to the challenges, so any click or focus sends
 /// [`SolveMsg::ClaimChallenges`], which makes their solutions count for this student.
 fn result_page(work: &StudentWork, units: &[Unit], send: &Callback<SolveMsg>) -> Html {
-    let (total, text) = (work.assignment.task_count(), work.result_text());
-    let solved = work
+    let (task_count, result_text) = (work.assignment.task_count(), work.result_text());
+    let solved_challenges = work
         .solution_links
         .iter()
         .enumerate()
         .filter(|&(index, solution_link)| is_solved(&work.assignment, index, solution_link, units));
-    let correct = work.attempts.iter().filter(|attempt| attempt.is_correct()).count() + solved.count();
+    let correct_count = work.attempts.iter().filter(|attempt| attempt.is_correct()).count() + solved_challenges.count();
     // A file name that no system restricts, and that differs between students.
-    let name = format!("raftwerk-{}.txt", work.student_id.key().replace(|letter: char| !letter.is_alphanumeric(), "_"));
-    let file = format!("{text}\n");
+    let file_name =
+        format!("raftwerk-{}.txt", work.student_id.key().replace(|letter: char| !letter.is_alphanumeric(), "_"));
+    let file_content = format!("{result_text}\n");
     html! {
         <main
             class="assignment"
-            onpointerdown={send.reform(|_| SolveMsg::Claim)}
-            onfocusin={send.reform(|_| SolveMsg::Claim)}
+            onpointerdown={send.reform(|_| SolveMsg::ClaimChallenges)}
+            onfocusin={send.reform(|_| SolveMsg::ClaimChallenges)}
         >
             <h1 tabindex="-1">{ label!("assignment-your-result") }</h1>
-            <p>{ label!("assignment-score", correct = correct, answered = work.answered(), total = total) }</p>
+            <p>
+                { label!("assignment-score", correct = correct_count, answered = work.answered_count(), total = task_count) }
+            </p>
             if let Some(index) = work.next_unanswered(0) {
                 <p class="do">
                     <Button onclick={send.reform(move |_| SolveMsg::Show(Some(index)))}>
@@ -53,8 +56,12 @@ fn result_page(work: &StudentWork, units: &[Unit], send: &Callback<SolveMsg>) ->
             >
                 { label!("assignment-hand-in") }
             </p>
-            <Copyable name={label!("assignment-result-label")} {text} button={label!("assignment-copy-result")}>
-                <Button onclick={move |_| download(&name, "text/plain", &file)}>
+            <Copyable
+                field_label={label!("assignment-result-label")}
+                text={result_text}
+                button_label={label!("assignment-copy-result")}
+            >
+                <Button onclick={move |_| download(&file_name, "text/plain", &file_content)}>
                     { label!("assignment-download") }
                 </Button>
             </Copyable>
@@ -63,10 +70,13 @@ fn result_page(work: &StudentWork, units: &[Unit], send: &Callback<SolveMsg>) ->
 }
 
 fn id_form(solve_page: &SolvePage, assignment: &Assignment, title: &str, send: &Callback<SolveMsg>) -> Html {
-    let error = solve_page.error();
+    let error = solve_page.id_error();
     let oninput = send.reform(|event| {
-        let typed = input_value(&event);
-        SolveMsg::Id { normalised: js_sys::JsString::from(typed.as_str()).normalize("NFKC").into(), typed }
+        let typed_id = input_value(&event);
+        SolveMsg::EditId {
+            normalised: js_sys::JsString::from(typed_id.as_str()).normalize("NFKC").into(),
+            typed: typed_id,
+        }
     });
     let onsubmit = send.reform(|event: SubmitEvent| {
         event.prevent_default();
@@ -128,14 +138,14 @@ fn navigation(solve_page: &SolvePage, work: &StudentWork, title: String, send: &
     let grades = work.attempts.iter().map(|attempt| attempt.complete_answer().map(|_| attempt.is_correct()));
     let grades =
         grades.chain(work.solution_links.iter().map(|solution_link| (!solution_link.is_empty()).then_some(true)));
-    let problem = |(index, is_correct): (usize, Option<bool>)| {
+    let problem_button = |(index, is_correct): (usize, Option<bool>)| {
         let number = index + 1;
-        let (mark, accessible_name) = match is_correct {
+        let (grade_mark, accessible_name) = match is_correct {
             None => ("", label!("assignment-step-open", number = number)),
             Some(true) => (" ✓", label!("assignment-step-correct", number = number)),
             Some(false) => (" ✗", label!("assignment-step-wrong", number = number)),
         };
-        button(Some(index), format!("{number}{mark}"), Some(accessible_name))
+        button(Some(index), format!("{number}{grade_mark}"), Some(accessible_name))
     };
     html! {
         <nav class="assignment-steps" aria-label={label!("assignment-steps")}>
@@ -147,12 +157,12 @@ fn navigation(solve_page: &SolvePage, work: &StudentWork, title: String, send: &
                 </Button>
             </p>
             <div class="buttons">
-                { for grades.enumerate().map(problem) }
+                { for grades.enumerate().map(problem_button) }
                 { button(None, label!("assignment-your-result"), None) }
             </div>
             if !work.is_saved {
                 <p class="wrong" role="alert">{ label!("assignment-answers-not-saved") }</p>
-            } else if !solve_page.is_claimed {
+            } else if !solve_page.are_challenges_claimed {
                 <p class="wrong" role="alert">{ label!("assignment-challenges-need-storage") }</p>
             }
         </nav>
@@ -167,7 +177,7 @@ pub fn solve(
     send: &Callback<SolveMsg>,
 ) -> Html {
     let Some(work) = &solve_page.work else { return id_form(solve_page, assignment, title, send) };
-    let problem = |index: usize| {
+    let problem_page = |index: usize| {
         let caption = label!("assignment-position", number = index + 1, total = work.assignment.task_count());
         let next_label = if work.next_unanswered(index + 1).is_some() {
             label!("practice-next")
@@ -185,7 +195,7 @@ pub fn solve(
     html! {
         <>
             { navigation(solve_page, work, heading(assignment, title), send) }
-            { solve_page.problem_index.map_or_else(|| result_page(work, units, send), problem) }
+            { solve_page.problem_index.map_or_else(|| result_page(work, units, send), problem_page) }
         </>
     }
 }

@@ -25,22 +25,24 @@ fn cell((column, cell): (usize, &Cell)) -> Html {
 }
 
 /// Renders one table, unless it is empty. `action_cell` renders a last cell with buttons, given a row's index.
-fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize) -> Html>) -> Html {
+fn section(title: &str, file_name: &str, table: &Table, action_cell: Option<&dyn Fn(usize) -> Html>) -> Html {
     let Some(first_row) = table.rows.first() else { return Html::default() };
     // Plain ids suit a script. Otherwise they are escaped, so that a spreadsheet keeps their leading zeros.
     let download_button = |text: String, has_plain_ids| {
-        let (file, csv) = (file.to_owned(), table.to_csv(has_plain_ids));
+        let (file_name, csv) = (file_name.to_owned(), table.to_csv(has_plain_ids));
         html! {
-            <Button label={format!("{text}: {title}")} onclick={move |_| download(&file, "text/csv", &csv)}>
+            <Button label={format!("{text}: {title}")} onclick={move |_| download(&file_name, "text/csv", &csv)}>
                 { text.clone() }
             </Button>
         }
     };
-    let column = |(name, cell): (&String, &Cell)| {
+    let header_cell = |(name, cell): (&String, &Cell)| {
         html! { <th scope="col" class={matches!(cell, Cell::Number(_)).then_some("count")}>{ name.clone() }</th> }
     };
     let row = |(index, cells): (usize, &Vec<Cell>)| {
-        html! { <tr>{ for cells.iter().enumerate().map(cell) }{ for action.map(|action| action(index)) }</tr> }
+        html! {
+            <tr>{ for cells.iter().enumerate().map(cell) }{ for action_cell.map(|action_cell| action_cell(index)) }</tr>
+        }
     };
     html! {
         <div class="assignment-table">
@@ -55,8 +57,8 @@ fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize)
                 <table class="data-table">
                     <thead>
                         <tr>
-                            { for table.columns.iter().zip(first_row).map(column) }
-                            { for action.map(|_| html! { <td /> }) }
+                            { for table.column_names.iter().zip(first_row).map(header_cell) }
+                            { for action_cell.map(|_| html! { <td /> }) }
                         </tr>
                     </thead>
                     <tbody>{ for table.rows.iter().enumerate().map(row) }</tbody>
@@ -67,34 +69,34 @@ fn section(title: &str, file: &str, table: &Table, action: Option<&dyn Fn(usize)
 }
 
 /// The callbacks receive the index of a collected result. `serial` identifies the assignment in file names.
-pub fn tables(report: &Report, serial: &str, remove: &Callback<usize>, open: &Callback<usize>) -> Html {
-    let file = |name| format!("raftwerk-{serial}-{name}.csv");
+pub fn tables(report: &Report, serial: &str, on_remove: &Callback<usize>, on_open: &Callback<usize>) -> Html {
+    let file_name = |name| format!("raftwerk-{serial}-{name}.csv");
     let button = |message_id: &str, send: &Callback<usize>, index: usize| {
         let onclick = send.reform(move |_| index);
         html! { <Button size={ButtonSize::Small} {onclick}>{ label!(message_id) }</Button> }
     };
     let notice_actions =
-        |row: usize| html! { <td>{ button("assignment-remove", remove, report.notice_entries[row]) }</td> };
+        |row: usize| html! { <td>{ button("assignment-remove", on_remove, report.notice_entry_indexes[row]) }</td> };
     let student_actions = |row: usize| {
         html! {
             <td class="row-actions">
-                { button("assignment-answers", open, report.student_entries[row]) }
+                { button("assignment-answers", on_open, report.student_entry_indexes[row]) }
                 { " " }
-                { button("assignment-remove", remove, report.student_entries[row]) }
+                { button("assignment-remove", on_remove, report.student_entry_indexes[row]) }
             </td>
         }
     };
     html! {
         <>
-            { section(&label!("assignment-notices"), &file("notices"), &report.notices, Some(&notice_actions)) }
-            if !report.students.rows.is_empty() {
+            { section(&label!("assignment-notices"), &file_name("notices"), &report.notice_table, Some(&notice_actions)) }
+            if !report.student_table.rows.is_empty() {
                 { section(
                     &label!("assignment-by-student"),
-                    &file("students"),
-                    &report.students,
+                    &file_name("students"),
+                    &report.student_table,
                     Some(&student_actions),
                 ) }
-                { section(&label!("assignment-by-rule"), &file("rules"), &report.rules, None) }
+                { section(&label!("assignment-by-rule"), &file_name("rules"), &report.rule_table, None) }
                 <p class="note">{ label!("assignment-rules-note") }</p>
             }
         </>

@@ -34,11 +34,11 @@ impl ImportedLogs {
         let Ok(replay) = &self.read else { return Contents::default() };
         let is_protocol_view = context.view_state.is_close;
         let first_entry = context.protocol_view.first_entry;
-        let table = || log_table(replay, &self.state, is_protocol_view, first_entry, widths.table);
+        let build_table = || log_table(replay, &self.state, is_protocol_view, first_entry, widths.table_space);
         // A log has about two lines for each event of a simulation.
-        let event_count = 2 * context.protocol_view.event_count(widths.diagram);
+        let event_count = 2 * context.protocol_view.event_count(widths.diagram_rem);
         Contents {
-            table: is_visible(Pane::State).then(|| Rc::new(table())),
+            table: is_visible(Pane::State).then(|| Rc::new(build_table())),
             sequence: is_visible(Pane::Sequence).then(|| Rc::new(sequence(replay, event_count))),
             ..Contents::default()
         }

@@ -6,7 +6,7 @@
 use super::simulate::simulate;
 use crate::app::common::model::log_import::{Imported, LogRequest, may_be_log};
 use crate::app::places::check_logs::view::citation::place;
-use crate::app::places::check_logs::view::ending::{NodeEnding, ending};
+use crate::app::places::check_logs::view::ending::{NodeEnding, node_endings};
 use crate::app::places::check_logs::view::findings::Finding;
 use crate::app::places::check_logs::view::hints::HintRow;
 use crate::app::places::check_logs::view::panels::{axis, state_table};
@@ -83,7 +83,7 @@ pub struct ImportedLogs {
     verdicts: Vec<Verdict>,
     is_test_output: bool,
     /// The index of the selected section.
-    section: usize,
+    section_index: usize,
     /// The patterns that parse free-form log lines.
     pub patterns: String,
     /// Whether no line was understood without patterns.
@@ -124,7 +124,7 @@ impl ImportedLogs {
             excerpts: Excerpts::default(),
             verdicts: Vec::new(),
             is_test_output: false,
-            section: 0,
+            section_index: 0,
             patterns: String::new(),
             needs_patterns: imported.import.is_err(),
             wanted: String::new(),
@@ -153,28 +153,30 @@ impl ImportedLogs {
         }
         self.read = Err(import.as_ref().err().cloned().unwrap_or(ReadError::Nothing));
         (self.import, self.verdicts) = (import.unwrap_or_default(), verdicts);
-        self.select(main_section(&self.import.sections, &self.verdicts));
+        self.select_section(main_section(&self.import.sections, &self.verdicts));
     }
 
     /// Builds the replay, the timeline and the findings of a section.
-    pub(crate) fn select(&mut self, section: usize) {
-        if section >= self.import.sections.len() {
+    pub(crate) fn select_section(&mut self, section_index: usize) {
+        if section_index >= self.import.sections.len() {
             return;
         }
         // Give the previous section its events back.
         if let Ok(replay) = std::mem::replace(&mut self.read, Err(ReadError::Nothing)) {
-            self.import.sections[self.section].trace = replay.trace;
+            self.import.sections[self.section_index].trace = replay.trace;
         }
-        let (selected, violations) = (&mut self.import.sections[section], &self.verdicts[section].violations);
-        let trace = Trace { events: std::mem::take(&mut selected.trace.events), ..selected.trace.clone() };
+        let (selected_section, violations) =
+            (&mut self.import.sections[section_index], &self.verdicts[section_index].violations);
+        let trace =
+            Trace { events: std::mem::take(&mut selected_section.trace.events), ..selected_section.trace.clone() };
         let faults = violations.iter().map(|violation| violation.fault).collect();
-        let mut replay = Replay::checked(trace, selected.calls.clone(), faults);
-        (self.section, self.first_row, self.reigns) = (section, 0, Rc::new(leadership_timeline(&replay)));
+        let mut replay = Replay::checked(trace, selected_section.calls.clone(), faults);
+        (self.section_index, self.first_row, self.reigns) = (section_index, 0, Rc::new(leadership_timeline(&replay)));
         self.axis = Rc::new(axis(&replay, self.clock(), &self.reigns));
         let finding = |violation| Finding::from_violation(&self.import, &replay.trace, replay.calls(), violation);
         self.findings = violations.iter().take(FINDINGS_MAX).map(finding).collect();
-        let first = violations.first().zip(self.findings.first());
-        self.proof = first.map(|(violation, finding)| Proof::new(&mut replay, violation, finding));
+        let first_violation = violations.first().zip(self.findings.first());
+        self.proof = first_violation.map(|(violation, finding)| Proof::new(&mut replay, violation, finding));
         self.read = Ok(Box::new(replay));
         self.go_to(0);
     }
@@ -205,25 +207,30 @@ impl ImportedLogs {
     /// The index of the selected section.
     #[must_use]
     pub const fn section(&self) -> usize {
-        self.section
+        self.section_index
     }
 
     /// The selectable sections with their labels, and whether the list is complete.
     #[must_use]
     pub fn sections(&self) -> (Vec<(usize, String)>, bool) {
-        let all = 0..self.verdicts.len();
-        let is_complete = all.len() <= SECTIONS_MAX;
-        let has_failed = |section: usize| self.import.sections[section].test.has_passed == Some(false);
+        let section_indexes = 0..self.verdicts.len();
+        let is_complete = section_indexes.len() <= SECTIONS_MAX;
+        let has_failed = |section_index: usize| self.import.sections[section_index].test.has_passed == Some(false);
         // If the list has to be cut, the selected section and those with a violation or a failed test come first.
-        let (preferred, rest): (Vec<_>, Vec<_>) = all.partition(|&index| {
-            is_complete || index == self.section || self.verdicts[index].total > 0 || has_failed(index)
+        let (preferred_indexes, other_indexes): (Vec<_>, Vec<_>) = section_indexes.partition(|&index| {
+            is_complete || index == self.section_index || self.verdicts[index].total > 0 || has_failed(index)
         });
-        let label = |section: usize| match (report::title(&self.import, section), self.verdicts[section].total) {
-            (title, 0) if has_failed(section) => (section, format!("{title} · {}", label!("trace-test-failed"))),
-            (title, 0) => (section, title),
-            (title, count) => (section, format!("{title} · {}", label!("trace-violation-count", count = count))),
+        let label = |section_index: usize| match (
+            report::title(&self.import, section_index),
+            self.verdicts[section_index].total,
+        ) {
+            (title, 0) if has_failed(section_index) => {
+                (section_index, format!("{title} · {}", label!("trace-test-failed")))
+            }
+            (title, 0) => (section_index, title),
+            (title, count) => (section_index, format!("{title} · {}", label!("trace-violation-count", count = count))),
         };
-        (preferred.into_iter().chain(rest).take(SECTIONS_MAX).map(label).collect(), is_complete)
+        (preferred_indexes.into_iter().chain(other_indexes).take(SECTIONS_MAX).map(label).collect(), is_complete)
     }
 
     /// The verdict on the selected section, in a few words.
@@ -231,11 +238,11 @@ impl ImportedLogs {
         if self.is_test_output && self.read.is_err() {
             return Some(label!("trace-verdict-no-calls"));
         }
-        Some(headline(self.import.sections.get(self.section)?, self.verdicts.get(self.section)?))
+        Some(headline(self.import.sections.get(self.section_index)?, self.verdicts.get(self.section_index)?))
     }
 
     pub(crate) fn violation_count(&self) -> usize {
-        self.verdicts.get(self.section).map_or(0, |verdict| verdict.total)
+        self.verdicts.get(self.section_index).map_or(0, |verdict| verdict.total)
     }
 
     pub(crate) const fn proof(&self) -> Option<&Proof> {
@@ -243,14 +250,17 @@ impl ImportedLogs {
     }
 
     /// The mistakes in print statements that may have caused a violation.
-    pub(crate) fn suspicions(&self) -> Vec<String> {
-        self.verdicts.get(self.section).map(|verdict| describe_print_mistakes(&verdict.suspicions)).unwrap_or_default()
+    pub(crate) fn suspected_print_mistakes(&self) -> Vec<String> {
+        self.verdicts
+            .get(self.section_index)
+            .map(|verdict| describe_print_mistakes(&verdict.suspicions))
+            .unwrap_or_default()
     }
 
     /// The violations in the last event of the replay.
     pub(crate) fn current_violations(&self) -> Vec<String> {
         let Ok(replay) = &self.read else { return Vec::new() };
-        let violations = self.verdicts[self.section].violations.iter();
+        let violations = self.verdicts[self.section_index].violations.iter();
         violations
             .filter(|violation| violation.fault.event + 1 == replay.position())
             .map(|violation| Finding::from_violation(&self.import, &replay.trace, replay.calls(), violation).text)
@@ -259,18 +269,24 @@ impl ImportedLogs {
 
     pub(crate) fn hints(&self) -> Vec<HintRow> {
         let Ok(replay) = &self.read else { return Vec::new() };
-        HintRow::all(&self.import, &self.import.sections[self.section], &replay.trace, &self.verdicts[self.section])
+        HintRow::all(
+            &self.import,
+            &self.import.sections[self.section_index],
+            &replay.trace,
+            &self.verdicts[self.section_index],
+        )
     }
 
-    pub(crate) fn ending(&self) -> Vec<NodeEnding> {
+    pub(crate) fn node_endings(&self) -> Vec<NodeEnding> {
         let Ok(replay) = &self.read else { return Vec::new() };
-        let (section, verdict) = (&self.import.sections[self.section], &self.verdicts[self.section]);
-        ending(&self.import, section, &replay.trace, verdict, replay.elections.last())
+        let (section, verdict) = (&self.import.sections[self.section_index], &self.verdicts[self.section_index]);
+        node_endings(&self.import, section, &replay.trace, verdict, replay.elections.last())
     }
 
     /// The tester's message about a failure, and what the recording can say about it.
     pub(crate) fn test_failure(&self) -> Vec<String> {
-        let Some((section, verdict)) = self.import.sections.get(self.section).zip(self.verdicts.get(self.section))
+        let Some((section, verdict)) =
+            self.import.sections.get(self.section_index).zip(self.verdicts.get(self.section_index))
         else {
             return Vec::new();
         };
@@ -279,7 +295,7 @@ impl ImportedLogs {
     }
 
     fn clock(&self) -> Option<Clock> {
-        self.import.sections.get(self.section)?.clock
+        self.import.sections.get(self.section_index)?.clock
     }
 
     /// The current time of day, or the position if the log has no times.
@@ -302,7 +318,7 @@ impl ImportedLogs {
     #[must_use]
     pub fn summary(&self) -> String {
         let notes = |section| [report::notes(section), recorder_notes(&self.import, section)].concat();
-        let notes = self.import.sections.get(self.section).map(notes).unwrap_or_default();
+        let notes = self.import.sections.get(self.section_index).map(notes).unwrap_or_default();
         [vec![report::summary(&self.import)], notes].concat().join(" ")
     }
 
@@ -310,7 +326,8 @@ impl ImportedLogs {
     #[must_use]
     pub fn unchecked(&self) -> Vec<String> {
         let Ok(replay) = &self.read else { return Vec::new() };
-        let unchecked = report::unchecked(&replay.trace, &self.verdicts[self.section].coverage, &replay.elections);
+        let unchecked =
+            report::unchecked(&replay.trace, &self.verdicts[self.section_index].coverage, &replay.elections);
         unchecked.into_iter().map(|check| check.text).collect()
     }
 
@@ -332,14 +349,14 @@ impl ImportedLogs {
 
     /// The text of a line, counted from 1 across all files.
     #[must_use]
-    pub fn line(&self, number: u32) -> String {
-        self.excerpts.get(number).unwrap_or_default().to_owned()
+    pub fn line(&self, line_number: u32) -> String {
+        self.excerpts.get(line_number).unwrap_or_default().to_owned()
     }
 
     /// The file and number of a line.
     #[must_use]
-    pub fn place(&self, number: u32) -> String {
-        let location = self.import.locate(number);
+    pub fn place(&self, line_number: u32) -> String {
+        let location = self.import.locate(line_number);
         place(location.file, location.line)
     }
 
@@ -354,9 +371,9 @@ impl ImportedLogs {
     #[must_use]
     pub fn matches(&self) -> Vec<(Option<usize>, u32)> {
         let (Ok(replay), false) = (&self.read, self.wanted.is_empty()) else { return Vec::new() };
-        let wanted = self.wanted.to_lowercase();
+        let query = self.wanted.to_lowercase();
         let lines =
-            self.excerpts.iter().filter(|(_, text)| text.to_lowercase().contains(&wanted)).take(SEARCH_RESULTS_MAX);
+            self.excerpts.iter().filter(|(_, text)| text.to_lowercase().contains(&query)).take(SEARCH_RESULTS_MAX);
         lines.map(|(line, _)| (replay.trace.events.iter().position(|event| event.line == line), line)).collect()
     }
 
@@ -375,9 +392,9 @@ impl ImportedLogs {
     fn go_to(&mut self, position: usize) {
         let Ok(replay) = &mut self.read else { return };
         replay.go_to(position.min(replay.trace.events.len()).saturating_sub(1));
-        let before = state_table(replay, &StateTable::default());
+        let previous_table = state_table(replay, &StateTable::default());
         replay.go_to(position);
-        self.state = Rc::new(state_table(replay, &before));
+        self.state = Rc::new(state_table(replay, &previous_table));
     }
 
     /// Applies a playback command to the replay.
@@ -385,7 +402,7 @@ impl ImportedLogs {
         let Ok(replay) = &mut self.read else { return };
         self.shows_report = false;
         let (position, end) = (replay.position(), replay.trace.events.len());
-        let target = match msg {
+        let target_position = match msg {
             TimeMsg::PlayPause => {
                 (self.is_going, self.event_shown_ms) = (!self.is_going && position < end, 0.0);
                 return;
@@ -406,7 +423,7 @@ impl ImportedLogs {
             | TimeMsg::Pace(_) => return,
         };
         self.is_going = false;
-        self.go_to(target);
+        self.go_to(target_position);
     }
 
     /// Advances playback by `elapsed_ms` of real time. Returns true if the replay moved to the next event.

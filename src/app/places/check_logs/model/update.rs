@@ -9,27 +9,29 @@ use crate::trace::{FileProblem, Limit, ReadError};
 
 /// The message for an error that ends the import. `None` if the user can remedy it with patterns for the log's lines.
 pub fn fatal_error_message(error: &ReadError) -> Option<String> {
-    let (name, problem) = match error {
+    let (file_name, problem) = match error {
         ReadError::Nothing | ReadError::Pattern { .. } | ReadError::Rejected { .. } => return None,
         ReadError::TooManyNodes => return Some(label!("trace-error-nodes", max = REPLICAS_MAX)),
-        ReadError::File { name, problem } => (name, problem),
+        ReadError::File { name: file_name, problem } => (file_name, problem),
     };
-    let file = if name.is_empty() { label!("trace-pasted") } else { name.clone() };
+    let file_label = if file_name.is_empty() { label!("trace-pasted") } else { file_name.clone() };
     Some(match problem {
-        FileProblem::Empty => label!("trace-error-empty", file = file),
-        FileProblem::Binary => label!("trace-error-binary", file = file),
-        FileProblem::Archive(kind) => label!("trace-error-archive", file = file, kind = kind.as_str()),
-        FileProblem::Unreadable(reason) => label!("trace-error-unreadable", file = file, reason = reason.as_str()),
+        FileProblem::Empty => label!("trace-error-empty", file = file_label),
+        FileProblem::Binary => label!("trace-error-binary", file = file_label),
+        FileProblem::Archive(kind) => label!("trace-error-archive", file = file_label, kind = kind.as_str()),
+        FileProblem::Unreadable(reason) => {
+            label!("trace-error-unreadable", file = file_label, reason = reason.as_str())
+        }
         FileProblem::TooLarge(limit) => {
             // Sizes are stated in megabytes.
-            let (message_id, unit) = match limit {
+            let (message_id, divisor) = match limit {
                 Limit::Bytes => ("trace-limit-bytes", 1_000_000),
                 Limit::LineLength => ("trace-limit-line-length", 1_000_000),
                 Limit::Lines => ("trace-limit-lines", 1),
                 Limit::Events => ("trace-limit-events", 1),
                 Limit::Sections => ("trace-limit-sections", 1),
             };
-            label!("trace-error-limit", file = file, limit = label!(message_id, max = limit.max() / unit))
+            label!("trace-error-limit", file = file_label, limit = label!(message_id, max = limit.max() / divisor))
         }
     })
 }
@@ -47,7 +49,7 @@ impl ImportedLogs {
             }
             TraceMsg::Go(position) => self.move_time(TimeMsg::GoToStep(position as u64)),
             TraceMsg::Report => self.show_report(),
-            TraceMsg::Section(section) => self.select(section),
+            TraceMsg::Section(section) => self.select_section(section),
             TraceMsg::FirstRow(row) => self.first_row = row,
             TraceMsg::Find(text) => self.wanted = text,
             TraceMsg::Progress(_)

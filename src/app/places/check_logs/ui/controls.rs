@@ -9,17 +9,22 @@ pub type TraceCallback = Callback<TraceMsg>;
 
 /// Quotes a line of the log, preceded by its `place`: the file name and line number. If the line is an event, the place
 /// is a button that opens the replay just after that event.
-pub fn quoted_line(imported_logs: &ImportedLogs, line: u32, event: Option<usize>, send: &TraceCallback) -> Html {
+pub fn quoted_line(
+    imported_logs: &ImportedLogs,
+    line_number: u32,
+    event_index: Option<usize>,
+    send: &TraceCallback,
+) -> Html {
     html! {
         <li>
-            if let Some(event) = event {
-                <Button kind={ButtonKind::Text} onclick={click_handler(TraceMsg::Go(event + 1), send)}>
-                    { imported_logs.place(line) }
+            if let Some(event_index) = event_index {
+                <Button kind={ButtonKind::Text} onclick={click_handler(TraceMsg::Go(event_index + 1), send)}>
+                    { imported_logs.place(line_number) }
                 </Button>
             } else {
-                <span>{ imported_logs.place(line) }</span>
+                <span>{ imported_logs.place(line_number) }</span>
             }
-            <code>{ imported_logs.line(line) }</code>
+            <code>{ imported_logs.line(line_number) }</code>
         </li>
     }
 }

@@ -8,30 +8,32 @@ use crate::label;
 use yew::prelude::*;
 
 /// The site's copy of `cli/recorder/recorder.go`.
-const FILE: &str = "recorder.go";
+const FILE_NAME: &str = "recorder.go";
 /// The text to find in the lab's `labrpc.go`, and its replacement. The top of the file has the same edits.
 const EDITS: [(&str, &str); 2] =
     [("go rn.processReq(xreq)", "go rn.recordCall(xreq)"), ("server.dispatch(", "rn.record(server).dispatch(")];
 
 /// Fetches the file, because a download link would bypass the offline cache in some browsers.
-async fn save() {
-    match fetch_text(FILE).await {
-        Some(text) => download(FILE, "text/x-go", &text),
-        None => Bridge::Failed.send(&serde_json::json!({ "reason": "file-unreadable", "detail": FILE }).to_string()),
+async fn download_recorder() {
+    match fetch_text(FILE_NAME).await {
+        Some(text) => download(FILE_NAME, "text/x-go", &text),
+        None => {
+            Bridge::Failed.send(&serde_json::json!({ "reason": "file-unreadable", "detail": FILE_NAME }).to_string())
+        }
     }
 }
 
-pub(super) fn offer() -> Html {
-    let edit = |(old, new): (&'static str, &'static str)| {
+pub(super) fn instructions() -> Html {
+    let edit_instruction = |(old_code, new_code): (&'static str, &'static str)| {
         html! {
             <dl>
                 <dt>{ label!("trace-recorder-replace") }</dt>
                 <dd>
-                    <code translate="no">{ old }</code>
+                    <code translate="no">{ old_code }</code>
                 </dd>
                 <dt>{ label!("trace-recorder-with") }</dt>
                 <dd>
-                    <code translate="no">{ new }</code>
+                    <code translate="no">{ new_code }</code>
                 </dd>
             </dl>
         }
@@ -43,11 +45,11 @@ pub(super) fn offer() -> Html {
                 <li>
                     { label!("trace-recorder-file") }
                     { " " }
-                    <Button onclick={|_| wasm_bindgen_futures::spawn_local(save())}>
+                    <Button onclick={|_| wasm_bindgen_futures::spawn_local(download_recorder())}>
                         { label!("trace-recorder-download") }
                     </Button>
                 </li>
-                <li>{ label!("trace-recorder-edits") }{ for EDITS.map(edit) }</li>
+                <li>{ label!("trace-recorder-edits") }{ for EDITS.map(edit_instruction) }</li>
                 <li>
                     { label!("trace-recorder-run") }
                     <code translate="no">{ "go test -v > run.log" }</code>

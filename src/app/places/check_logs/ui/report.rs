@@ -15,7 +15,7 @@ use web_sys::{HtmlSelectElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
 /// Shown above the page while the worker reads.
-pub fn progress(percent: u8, send: &TraceCallback) -> Html {
+pub fn progress_bar(percent: u8, send: &TraceCallback) -> Html {
     html! {
         <section class="log-progress" aria-label={label!("trace-reading")}>
             <span role="status">{ label!("trace-reading") }</span>
@@ -26,9 +26,9 @@ pub fn progress(percent: u8, send: &TraceCallback) -> Html {
 }
 
 /// The menu that selects a test run or Raft group, if the logs have several.
-fn sections(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
+fn section_menu(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
     let (sections, is_complete) = imported_logs.sections();
-    let select = send.reform(|event: Event| {
+    let on_select = send.reform(|event: Event| {
         TraceMsg::Section(event.target_unchecked_into::<HtmlSelectElement>().value().parse().unwrap_or(0))
     });
     let option = |(index, title): &(usize, String)| {
@@ -46,7 +46,7 @@ fn sections(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
         if sections.len() > 1 {
             <label class="field">
                 { label!("trace-select-section") }
-                <select onchange={select}>{ for sections.iter().map(option) }</select>
+                <select onchange={on_select}>{ for sections.iter().map(option) }</select>
             </label>
             if !is_complete {
                 <p class="note">{ label!("trace-more-sections", count = sections.len()) }</p>
@@ -56,20 +56,20 @@ fn sections(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
 }
 
 /// One page of the election table. A click on a row opens the replay at that election.
-fn elections(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceCallback) -> Html {
-    let (first, count) = (imported_logs.first_row, replay.elections.len());
-    if count == 0 {
+fn election_table(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceCallback) -> Html {
+    let (first_row, election_count) = (imported_logs.first_row, replay.elections.len());
+    if election_count == 0 {
         return html! { <p class="says">{ label!("trace-no-elections") }</p> };
     }
-    let row = |row: ElectionRow| {
+    let table_row = |row: ElectionRow| {
         // A screen reader hears the first three cells (the term, the leader and the time) and the cited line.
-        let name = label!("trace-show-election", row = format!("{}, {}", row.cells[..3].join(", "), row.at));
+        let button_label = label!("trace-show-election", row = format!("{}, {}", row.cells[..3].join(", "), row.at));
         // The button's click bubbles to the row.
         html! {
             <tr onclick={send.reform(move |_| TraceMsg::Go(row.at.event + 1))}>
                 { for row.cells.iter().map(|cell| html! { <td>{ cell.clone() }</td> }) }
                 <td>
-                    <Button kind={ButtonKind::Text} onclick={Callback::noop()} label={name}>
+                    <Button kind={ButtonKind::Text} onclick={Callback::noop()} label={button_label}>
                         { row.at.to_string() }
                     </Button>
                 </td>
@@ -83,17 +83,19 @@ fn elections(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceCallback
                 <thead>
                     <tr>{ for headings.map(|text| html! { <th scope="col">{ text }</th> }) }</tr>
                 </thead>
-                <tbody>{ for imported_logs.rows().into_iter().map(row) }</tbody>
+                <tbody>{ for imported_logs.rows().into_iter().map(table_row) }</tbody>
             </table>
-            if count > ROWS {
+            if election_count > ROWS {
                 <p class="do">
-                    <Button onclick={click_handler(TraceMsg::FirstRow(first.saturating_sub(ROWS)), send)}>
+                    <Button onclick={click_handler(TraceMsg::FirstRow(first_row.saturating_sub(ROWS)), send)}>
                         { label!("trace-earlier") }
                     </Button>
                     <span role="status">
-                        { label!("trace-rows", first = first + 1, last = count.min(first + ROWS), count = count) }
+                        { label!("trace-rows", first = first_row + 1, last = election_count.min(first_row + ROWS), count = election_count) }
                     </span>
-                    <Button onclick={click_handler(TraceMsg::FirstRow((first + ROWS).min(count - ROWS)), send)}>
+                    <Button
+                        onclick={click_handler(TraceMsg::FirstRow((first_row + ROWS).min(election_count - ROWS)), send)}
+                    >
                         { label!("trace-later") }
                     </Button>
                 </p>
@@ -103,9 +105,9 @@ fn elections(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceCallback
 }
 
 /// What each node did last, after a failed test or in a log that ends without a leader.
-fn ending(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
-    let nodes = imported_logs.ending();
-    let event = |event: &LastEvent| {
+fn node_endings(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
+    let endings = imported_logs.node_endings();
+    let event_item = |event: &LastEvent| {
         html! {
             <dd>
                 { event.text.clone() }
@@ -118,23 +120,23 @@ fn ending(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
             </dd>
         }
     };
-    let node = |ending: &NodeEnding| {
+    let ending_item = |ending: &NodeEnding| {
         html! {
             <div>
                 <dt>{ ending.heading.clone() }</dt>
-                { for ending.events.iter().map(event) }
+                { for ending.events.iter().map(event_item) }
             </div>
         }
     };
     html! {
-        if !nodes.is_empty() {
+        if !endings.is_empty() {
             <h2>{ label!("trace-ending") }</h2>
-            <dl class="log-ending">{ for nodes.iter().map(node) }</dl>
+            <dl class="log-ending">{ for endings.iter().map(ending_item) }</dl>
         }
     }
 }
 
-fn list(heading: String, items: Vec<String>) -> Html {
+fn titled_list(heading: String, items: Vec<String>) -> Html {
     html! {
         if !items.is_empty() {
             <h2>{ heading }</h2>
@@ -144,8 +146,8 @@ fn list(heading: String, items: Vec<String>) -> Html {
 }
 
 /// The search field, whose text is `imported_logs.wanted`, and the lines that match it.
-fn search(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
-    let find = send.reform(|event| TraceMsg::Find(input_value(&event)));
+fn search_section(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
+    let on_search = send.reform(|event| TraceMsg::Find(input_value(&event)));
     let matches = imported_logs.matches();
     let status = match matches.len() {
         0 if !imported_logs.wanted.is_empty() => label!("trace-no-match"),
@@ -154,14 +156,14 @@ fn search(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
     };
     html! {
         <>
-            { search_field(label!("trace-search"), imported_logs.wanted.clone(), find) }
-            if let Some(line) = imported_logs.first_omitted_line() {
-                <p class="note">{ label!("trace-partial-search", line = imported_logs.place(line)) }</p>
+            { search_field(label!("trace-search"), imported_logs.wanted.clone(), on_search) }
+            if let Some(line_number) = imported_logs.first_omitted_line() {
+                <p class="note">{ label!("trace-partial-search", line = imported_logs.place(line_number)) }</p>
             }
             <ul
                 class="log-lines"
             >
-                { for matches.into_iter().map(|(event, line)| quoted_line(imported_logs, line, event, send)) }
+                { for matches.into_iter().map(|(event, line_number)| quoted_line(imported_logs, line_number, event, send)) }
             </ul>
             <p class="note" role="status">{ status }</p>
         </>
@@ -169,8 +171,8 @@ fn search(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
 }
 
 /// The editor in which the user describes an unknown log format, below a sample of the lines that were not understood.
-fn patterns(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
-    let edit = send
+fn pattern_editor(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
+    let on_edit = send
         .reform(|event: InputEvent| TraceMsg::Patterns(event.target_unchecked_into::<HtmlTextAreaElement>().value()));
     let error =
         imported_logs.read.as_ref().err().filter(|error| **error != ReadError::Nothing).map(ToString::to_string);
@@ -179,7 +181,7 @@ fn patterns(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
             <pre>{ imported_logs.sample() }</pre>
             <label>
                 { label!("trace-patterns") }
-                <textarea rows="4" spellcheck="false" value={imported_logs.patterns.clone()} oninput={edit} />
+                <textarea rows="4" spellcheck="false" value={imported_logs.patterns.clone()} oninput={on_edit} />
             </label>
             <p role="status">{ error.unwrap_or_default() }</p>
             <p class="note">{ label!("trace-patterns-help") }</p>
@@ -199,19 +201,19 @@ pub fn report(imported_logs: &ImportedLogs, notice: Html, send: &TraceCallback) 
             </div>
             <div>
                 if imported_logs.needs_patterns {
-                    { patterns(imported_logs, send) }
+                    { pattern_editor(imported_logs, send) }
                 }
             </div>
             <div>
                 if let Some(replay) = replay {
                     <div class="log-source">
-                        { sections(imported_logs, send) }
+                        { section_menu(imported_logs, send) }
                         <p class="note">{ imported_logs.summary() }</p>
                     </div>
                     { verdict(imported_logs, replay, send) }
                     <h2>{ label!("trace-elections") }</h2>
-                    { elections(imported_logs, replay, send) }
-                    { ending(imported_logs, send) }
+                    { election_table(imported_logs, replay, send) }
+                    { node_endings(imported_logs, send) }
                     <p class="do">
                         <Button
                             kind={ButtonKind::primary_if(imported_logs.proof().is_none())}
@@ -220,16 +222,16 @@ pub fn report(imported_logs: &ImportedLogs, notice: Html, send: &TraceCallback) 
                             { label!("trace-replay") }
                         </Button>
                     </p>
-                    { list(label!("trace-rejected-lines"), imported_logs.rejections()) }
-                    { list(label!("trace-unchecked"), imported_logs.unchecked()) }
-                    { search(imported_logs, send) }
+                    { titled_list(label!("trace-rejected-lines"), imported_logs.rejections()) }
+                    { titled_list(label!("trace-unchecked"), imported_logs.unchecked()) }
+                    { search_section(imported_logs, send) }
                 }
             </div>
             <div>
                 if !imported_logs.needs_patterns {
                     <details>
                         <summary>{ label!("trace-patterns") }</summary>
-                        { patterns(imported_logs, send) }
+                        { pattern_editor(imported_logs, send) }
                     </details>
                 }
             </div>

@@ -19,14 +19,15 @@ pub fn replay_sidebar(
 ) -> Html {
     let violations =
         imported_logs.current_violations().into_iter().map(|text| html! { <p class="says violation">{ text }</p> });
-    let [headline, brief] = [&narration.headline, &narration.brief].map(|sentence| plain(&replay.trace, sentence));
+    let [headline, event_description] =
+        [&narration.headline, &narration.brief].map(|sentence| plain(&replay.trace, sentence));
     // The description of the current event is left out if it only repeats the headline.
-    let brief = if brief == headline { String::new() } else { brief };
+    let event_description = if event_description == headline { String::new() } else { event_description };
     html! {
         <section class="words narration" aria-label={label!("trace-title")}>
             <p class="title">{ label!("trace-title") }</p>
             <h1 class="headline" tabindex="-1" aria-live="polite">{ headline }</h1>
-            <p class="says">{ brief }</p>
+            <p class="says">{ event_description }</p>
             <div>{ for violations }</div>
             <p class="do">
                 <Button kind={ButtonKind::Primary} onclick={click_handler(TraceMsg::TakeOver, send)}>

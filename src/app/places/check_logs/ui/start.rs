@@ -12,8 +12,8 @@ use yew::prelude::*;
 
 pub fn screen(on_effect: &Callback<Effect>) -> Html {
     // The example is opened like a text that the user has pasted.
-    let example = on_effect.reform(|_| Effect::Runs(RunsMsg::Given(EXAMPLE.into())));
-    let kinds = [label!("trace-kind-systems"), label!("trace-kind-own"), label!("trace-kind-files")];
+    let open_example = on_effect.reform(|_| Effect::Runs(RunsMsg::Given(EXAMPLE.into())));
+    let format_descriptions = [label!("trace-kind-systems"), label!("trace-kind-own"), label!("trace-kind-files")];
     html! {
         <div class="halves">
             <section>
@@ -23,13 +23,15 @@ pub fn screen(on_effect: &Callback<Effect>) -> Html {
                     <Button kind={ButtonKind::Primary} onclick={|_| Bridge::ChooseFile.send("")}>
                         { label!("trace-choose") }
                     </Button>
-                    <Button onclick={example}>{ label!("trace-example") }</Button>
+                    <Button onclick={open_example}>{ label!("trace-example") }</Button>
                 </p>
             </section>
             <section class="card">
                 <h2>{ label!("trace-supported") }</h2>
-                <ul class="spaced-list">{ for kinds.map(|kind| html! { <li>{ kind }</li> }) }</ul>
-                { recorder::offer() }
+                <ul class="spaced-list">
+                    { for format_descriptions.map(|description| html! { <li>{ description }</li> }) }
+                </ul>
+                { recorder::instructions() }
             </section>
         </div>
     }

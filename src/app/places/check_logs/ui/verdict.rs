@@ -21,25 +21,35 @@ use std::cmp::Ordering;
 use yew::prelude::*;
 
 fn evidence_lines(imported_logs: &ImportedLogs, replay: &Replay, evidence: &[Citation], send: &TraceCallback) -> Html {
-    let line = |citation: &Citation| {
+    let quote_citation = |citation: &Citation| {
         quoted_line(imported_logs, replay.trace.events[citation.event].line, Some(citation.event), send)
     };
-    html! { <ul class="log-lines" aria-label={label!("trace-evidence")}>{ for evidence.iter().map(line) }</ul> }
+    html! {
+        <ul class="log-lines" aria-label={label!("trace-evidence")}>{ for evidence.iter().map(quote_citation) }</ul>
+    }
 }
 
 /// One row of the proof diagram: the vertical lifelines, and an arrow between two of them, or a dot on one.
-fn lane(count: usize, [from, to]: [usize; 2], is_response: bool) -> Html {
+fn arrow_row(lifeline_count: usize, [from, to]: [usize; 2], is_response: bool) -> Html {
     // The centre of a column, (column + ½) / lifeline_count, as a percentage of the width.
-    let x = |column: usize| format!("{}%", (200 * column + 100) / (2 * count));
-    let lifeline = |column| html! { <line class="lifeline" x1={x(column)} x2={x(column)} y1="0" y2="100%" /> };
+    let column_centre = |column: usize| format!("{}%", (200 * column + 100) / (2 * lifeline_count));
+    let lifeline = |column| {
+        html! { <line class="lifeline" x1={column_centre(column)} x2={column_centre(column)} y1="0" y2="100%" /> }
+    };
     // A triangle of 10 by 10 pixels that points right or left.
     let arrowhead = if from < to { "M1 0l-10-5v10z" } else { "M-1 0l10-5v10z" };
     html! {
         <svg aria-hidden="true">
-            { for (0..count).map(lifeline) }
+            { for (0..lifeline_count).map(lifeline) }
             <g class="shaft">
-                <line class={is_response.then_some("response")} x1={x(from)} x2={x(to)} y1="100%" y2="100%" />
-                <svg x={x(to)} y="100%">
+                <line
+                    class={is_response.then_some("response")}
+                    x1={column_centre(from)}
+                    x2={column_centre(to)}
+                    y1="100%"
+                    y2="100%"
+                />
+                <svg x={column_centre(to)} y="100%">
                     if from == to {
                         <circle r="5" />
                     } else {
@@ -53,22 +63,22 @@ fn lane(count: usize, [from, to]: [usize; 2], is_response: bool) -> Html {
 
 /// A sequence diagram with one row for each log line of the proof.
 fn proof_diagram(proof: &Proof, finding: &Finding, send: &TraceCallback) -> Html {
-    let count = proof.lifelines.len();
+    let lifeline_count = proof.lifelines.len();
     let step = |(step, citation): (&ProofStep, &Citation)| {
-        let [from, to] = step.ends.map(|id| proof.lifelines.iter().position(|&(node, _)| node == id).unwrap_or(0));
+        let [from, to] = step.endpoints.map(|id| proof.lifelines.iter().position(|&(node, _)| node == id).unwrap_or(0));
         // The text goes on the side of the diagram in which the middle of the arrow lies.
-        let side = match (from + to + 1).cmp(&count) {
+        let side = match (from + to + 1).cmp(&lifeline_count) {
             Ordering::Less => "left",
             Ordering::Equal => "middle",
             Ordering::Greater => "right",
         };
         html! {
             <li class={classes!(side, (*citation == finding.at).then_some("alarm"))}>
-                <Button kind={ButtonKind::Text} onclick={click_handler(TraceMsg::Go(step.event + 1), send)}>
+                <Button kind={ButtonKind::Text} onclick={click_handler(TraceMsg::Go(step.event_index + 1), send)}>
                     { citation.to_string() }
                 </Button>
                 <div>
-                    { lane(count, [from, to], step.is_response) }
+                    { arrow_row(lifeline_count, [from, to], step.is_response) }
                     <p>
                         <span class="spoken">{ step.sentence.clone() }</span>
                         <b aria-hidden="true">{ step.title.clone() }</b>
@@ -97,14 +107,14 @@ fn first_violation(
     send: &TraceCallback,
 ) -> Html {
     // Highlight the log entry that the violation is about. Its index counts from 1, and the table's offsets from 0.
-    let offsets = proof.index.and_then(|index| index.checked_sub(1)).into_iter().collect();
+    let offsets = proof.log_index.and_then(|index| index.checked_sub(1)).into_iter().collect();
     let highlights = Highlights { cells: Vec::new(), nodes: ReplicaSet::default(), offsets, variables: Vec::new() };
-    let value_row = |compared: &Compared| {
+    let value_row = |compared_value: &Compared| {
         html! {
             <>
-                <dt>{ compared.name.clone() }</dt>
+                <dt>{ compared_value.name.clone() }</dt>
                 <dd>
-                    <b>{ compared.value.clone() }</b>
+                    <b>{ compared_value.value.clone() }</b>
                 </dd>
             </>
         }
@@ -114,7 +124,7 @@ fn first_violation(
         <div class="first-violation">
             <div>
                 <p class="says">{ finding.text.clone() }</p>
-                { for imported_logs.suspicions().into_iter().map(|text| html! { <p class="suspicion">{ text }</p> }) }
+                { for imported_logs.suspected_print_mistakes().into_iter().map(|text| html! { <p class="suspicion">{ text }</p> }) }
                 <dl>
                     { for finding.values.iter().map(value_row) }
                     <dt>{ label!("trace-name-rule") }</dt>
@@ -123,12 +133,12 @@ fn first_violation(
                     <dd>{ finding.handler }</dd>
                 </dl>
                 <p class="do">
-                    if let Some((change, link)) = &proof.counterexample {
+                    if let Some((rule_change, link)) = &proof.counterexample {
                         <Button
                             kind={ButtonKind::Primary}
                             href={address::of_run(link, /* is_protocol_view */ false)}
                             target="_blank"
-                            title={wording::rule_change_name(change)}
+                            title={wording::rule_change_name(rule_change)}
                         >
                             { label!("trace-counterexample") }
                         </Button>
@@ -165,7 +175,7 @@ fn later_violations(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceC
             None => groups.push(vec![finding]),
         }
     }
-    let item = |finding: &&Finding| {
+    let finding_item = |finding: &&Finding| {
         html! {
             <li>
                 <p>{ finding.text.clone() }</p>
@@ -177,7 +187,7 @@ fn later_violations(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceC
         html! {
             <details>
                 <summary>{ label!("trace-violation-group", count = group.len(), rule = group[0].rule) }</summary>
-                <ol class="spaced-list">{ for group.iter().map(item) }</ol>
+                <ol class="spaced-list">{ for group.iter().map(finding_item) }</ol>
             </details>
         }
     };

@@ -18,20 +18,20 @@ pub struct Citation {
 }
 
 impl Citation {
-    pub(super) fn new(import: &Import, trace: &Trace, event: usize) -> Self {
-        Self::of_line(import, trace.events[event].line, event)
+    pub(super) fn new(import: &Import, trace: &Trace, event_index: usize) -> Self {
+        Self::of_line(import, trace.events[event_index].line, event_index)
     }
 
     /// Cites a line by its number across all imported files.
-    pub(super) fn of_line(import: &Import, line: u32, event: usize) -> Self {
+    pub(super) fn of_line(import: &Import, line: u32, event_index: usize) -> Self {
         let location = import.locate(line);
-        Self { file: location.file.to_owned(), line: location.line, event }
+        Self { file: location.file.to_owned(), line: location.line, event: event_index }
     }
 }
 
 impl fmt::Display for Citation {
-    fn fmt(&self, to: &mut fmt::Formatter<'_>) -> fmt::Result {
-        to.write_str(&place(&self.file, self.line))
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(&place(&self.file, self.line))
     }
 }
 

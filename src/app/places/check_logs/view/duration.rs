@@ -21,25 +21,26 @@ pub(super) fn bound_us(trace: &Trace, clock: Clock, interval: Interval, bound: B
     if !clock.is_coarse() {
         return interval.length_us(&trace.events);
     }
-    let second = |event: usize| trace.events[event].at_us / US_PER_SECOND;
-    let seconds = second(interval.to).saturating_sub(second(interval.from));
+    let second_of = |event: usize| trace.events[event].at_us / US_PER_SECOND;
+    let seconds = second_of(interval.to).saturating_sub(second_of(interval.from));
     US_PER_SECOND * if bound == Bound::Lower { seconds.saturating_sub(1) } else { seconds + 1 }
 }
 
 /// Formats a length as `250 ms`, `1.5 s`, `3 min 20 s` or `2 h 5 min`.
-pub(super) fn format_length(us: u64, clock: Clock, bound: Bound) -> String {
+pub(super) fn format_length(length_us: u64, clock: Clock, bound: Bound) -> String {
     // Round to the last unit that is shown. The format changes at one second, two minutes and two hours.
-    let unit_us = match us / US_PER_SECOND {
+    let unit_us = match length_us / US_PER_SECOND {
         0 => US_PER_MS,
         1..120 => 100 * US_PER_MS,
         120..7200 => US_PER_SECOND,
         _ => 60 * US_PER_SECOND,
     };
-    let ms = if bound == Bound::Lower { us / unit_us } else { us.div_ceil(unit_us) } * unit_us / US_PER_MS;
-    match ms / 1000 {
-        0 => format!("{ms} ms"),
+    let rounded_ms =
+        if bound == Bound::Lower { length_us / unit_us } else { length_us.div_ceil(unit_us) } * unit_us / US_PER_MS;
+    match rounded_ms / 1000 {
+        0 => format!("{rounded_ms} ms"),
         seconds @ 1..120 if clock.is_coarse() => format!("{seconds} s"),
-        seconds @ 1..120 => format!("{seconds}.{} s", ms / 100 % 10),
+        seconds @ 1..120 => format!("{seconds}.{} s", rounded_ms / 100 % 10),
         seconds @ 120..7200 => format!("{} min {} s", seconds / 60, seconds % 60),
         seconds => format!("{} h {} min", seconds / 3600, seconds / 60 % 60),
     }
@@ -51,9 +52,9 @@ pub(super) fn format_length(us: u64, clock: Clock, bound: Bound) -> String {
 pub fn duration(trace: &Trace, clock: Option<Clock>, election: &Election) -> Option<String> {
     let clock = clock?;
     let format_bound = |interval: Option<Interval>, bound| {
-        let us = bound_us(trace, clock, interval?, bound);
+        let length_us = bound_us(trace, clock, interval?, bound);
         // A lower bound of less than a millisecond says nothing.
-        (bound == Bound::Upper || us >= US_PER_MS).then(|| format_length(us, clock, bound))
+        (bound == Bound::Upper || length_us >= US_PER_MS).then(|| format_length(length_us, clock, bound))
     };
     let (lower_bound, upper_bound) =
         (format_bound(election.shortest, Bound::Lower), format_bound(election.longest, Bound::Upper));
@@ -73,8 +74,12 @@ pub fn duration(trace: &Trace, clock: Option<Clock>, election: &Election) -> Opt
         (Some(lower_bound), None) => label!("trace-at-least", duration = lower_bound),
         (None, Some(upper_bound)) => label!("trace-at-most", duration = upper_bound),
         (None, None) => {
-            let node = node_name(trace, trace.events[election.on_one_node?.from].node);
-            label!("trace-on-one-node", duration = format_bound(election.on_one_node, Bound::Lower)?, node = node)
+            let name_of_node = node_name(trace, trace.events[election.on_one_node?.from].node);
+            label!(
+                "trace-on-one-node",
+                duration = format_bound(election.on_one_node, Bound::Lower)?,
+                node = name_of_node
+            )
         }
     })
 }

@@ -49,8 +49,14 @@ struct EndingWriter<'a> {
 
 impl EndingWriter<'_> {
     /// Completes the description of an event with its term, its line, and its distance from the end of the log.
-    fn event(&self, code: &'static str, event: usize, description: String, term: Option<u32>) -> LastEvent {
-        let before_end_us = self.section.calls.until_end_us(&self.trace.events, event);
+    fn describe_event(
+        &self,
+        code: &'static str,
+        event_index: usize,
+        description: String,
+        term: Option<u32>,
+    ) -> LastEvent {
+        let before_end_us = self.section.calls.until_end_us(&self.trace.events, event_index);
         let description = match term {
             Some(term) => {
                 let term = format!("{} {term}", trace_terminology(self.trace).epoch);
@@ -71,34 +77,36 @@ impl EndingWriter<'_> {
         };
         #[expect(clippy::cast_precision_loss, reason = "52 bits of microseconds are 142 years")]
         let before_end_ms = self.section.clock.map(|_| before_end_us as f64 / 1e3);
-        let citation = Some(Citation::new(self.import, self.trace, event));
+        let citation = Some(Citation::new(self.import, self.trace, event_index));
         LastEvent { code, text, at: citation, before_end_ms, term, ..LastEvent::default() }
     }
 
     /// Describes the last time that a node led or had a leader.
-    fn contact(&self, id: ReplicaId, Contact { event, leader, term }: Contact) -> LastEvent {
+    fn describe_contact(&self, id: ReplicaId, Contact { event: event_index, leader, term }: Contact) -> LastEvent {
         // Nodes do not log heartbeats, so they may have heard from the leader long after naming it.
-        let is_heard =
-            matches!(&self.trace.events[event].what, EventKind::Receive(message) if Some(message.from) == leader);
+        let is_message_from_leader =
+            matches!(&self.trace.events[event_index].what, EventKind::Receive(message) if Some(message.from) == leader);
         let (code, description) = match leader.map(|leader| node_name(self.trace, leader)) {
             _ if leader == Some(id) => ("led", label!("trace-last-led")),
-            Some(name) if is_heard => ("heard_leader", label!("trace-last-heard", leader = name)),
-            Some(name) => ("logged_leader", label!("trace-last-named", leader = name)),
+            Some(leader_name) if is_message_from_leader => {
+                ("heard_leader", label!("trace-last-heard", leader = leader_name))
+            }
+            Some(leader_name) => ("logged_leader", label!("trace-last-named", leader = leader_name)),
             None => ("logged_leader", label!("trace-last-had-leader")),
         };
         LastEvent {
             leader: leader.map(|id| self.trace.names[id.index()].clone()),
-            ..self.event(code, event, description, term)
+            ..self.describe_event(code, event_index, description, term)
         }
     }
 
-    fn campaign(&self, campaign: &Campaign) -> LastEvent {
+    fn describe_campaign(&self, campaign: &Campaign) -> LastEvent {
         let (code, message_id) = match self.trace.events[campaign.event].what {
             EventKind::Note(Note::Timeout { .. }) => ("timed_out", "trace-last-timeout"),
             _ if campaign.is_pre_vote => ("pre_vote", "trace-last-pre-vote"),
             _ => ("campaigned", "trace-last-campaign"),
         };
-        let mut event = self.event(code, campaign.event, label!(message_id), campaign.term);
+        let mut last_event = self.describe_event(code, campaign.event, label!(message_id), campaign.term);
         for (reply, message_id) in [
             (Reply::Granted, "trace-last-granted"),
             (Reply::Rejected, "trace-last-rejected"),
@@ -106,42 +114,53 @@ impl EndingWriter<'_> {
             (Reply::Undelivered, "trace-last-undelivered"),
             (Reply::None, "trace-last-unanswered"),
         ] {
-            let nodes: Vec<_> = campaign.voters(reply).iter().map(|id| node_name(self.trace, id)).collect();
-            if !nodes.is_empty() {
-                event.text =
-                    label!("answer-join", first = event.text, second = label!(message_id, nodes = nodes.join(", ")));
+            let voter_names: Vec<_> =
+                campaign.voters_with_reply(reply).iter().map(|id| node_name(self.trace, id)).collect();
+            if !voter_names.is_empty() {
+                last_event.text = label!(
+                    "answer-join",
+                    first = last_event.text,
+                    second = label!(message_id, nodes = voter_names.join(", "))
+                );
             }
         }
         if campaign.replies.is_empty() {
-            event.text = label!("answer-join", first = event.text, second = label!("trace-last-no-replies"));
+            last_event.text = label!("answer-join", first = last_event.text, second = label!("trace-last-no-replies"));
         }
-        let names = |nodes: ReplicaSet| nodes.iter().map(|id| self.trace.names[id.index()].clone()).collect();
+        let node_names = |nodes: ReplicaSet| nodes.iter().map(|id| self.trace.names[id.index()].clone()).collect();
         LastEvent {
-            granted: names(campaign.voters(Reply::Granted)),
-            rejected: names(campaign.voters(Reply::Rejected)),
-            unreachable: names(campaign.voters(Reply::Unreachable)),
-            unanswered: names(campaign.voters(Reply::None).union(campaign.voters(Reply::Undelivered))),
-            ..event
+            granted: node_names(campaign.voters_with_reply(Reply::Granted)),
+            rejected: node_names(campaign.voters_with_reply(Reply::Rejected)),
+            unreachable: node_names(campaign.voters_with_reply(Reply::Unreachable)),
+            unanswered: node_names(
+                campaign.voters_with_reply(Reply::None).union(campaign.voters_with_reply(Reply::Undelivered)),
+            ),
+            ..last_event
         }
     }
 
     fn node(&self, id: ReplicaId, activity: &Activity) -> NodeEnding {
         let describe_absence =
             |code, message_id: &str| LastEvent { code, text: label!(message_id), ..LastEvent::default() };
-        let describe_event =
-            |code, message_id: &str, event: Option<usize>| Some(self.event(code, event?, label!(message_id), None));
-        let contact = activity.contact.map(|contact| self.contact(id, contact));
-        let campaign = activity.campaign.as_ref().map(|campaign| self.campaign(campaign));
+        let describe_event = |code, message_id: &str, event_index: Option<usize>| {
+            Some(self.describe_event(code, event_index?, label!(message_id), None))
+        };
+        let contact = activity.contact.map(|contact| self.describe_contact(id, contact));
+        let campaign = activity.campaign.as_ref().map(|campaign| self.describe_campaign(campaign));
         // A node aborts an election if it knows no peers, or if it knows some but is not a voter itself.
-        let has_peers =
-            |event: usize| self.trace.events[event].what == EventKind::Note(Note::ElectionAborted { has_peers: true });
+        let has_peers = |event_index: usize| {
+            self.trace.events[event_index].what == EventKind::Note(Note::ElectionAborted { has_peers: true })
+        };
         let abort_message_id =
             if activity.aborted.is_some_and(has_peers) { "trace-last-not-voter" } else { "trace-last-no-peers" };
         // A start matters only if the node has had no leader since.
-        let recent_start = activity.started.filter(|&start| activity.contact.is_none_or(|last| start > last.event));
+        let recent_start =
+            activity.started.filter(|&start| activity.contact.is_none_or(|contact| start > contact.event));
         // The first line that shows it without a leader, unless that line is already listed as an aborted election.
-        let first_leaderless =
-            activity.leaderless.map(|lines| lines.events[0]).filter(|&first| Some(first) != activity.aborted);
+        let first_leaderless = activity
+            .leaderless
+            .map(|lines| lines.events[0])
+            .filter(|&first_event| Some(first_event) != activity.aborted);
         let events = [
             (!activity.has_lines).then(|| describe_absence("no_lines", "trace-last-no-lines")),
             contact.or_else(|| activity.has_lines.then(|| describe_absence("no_leader", "trace-last-no-leader"))),
@@ -152,7 +171,7 @@ impl EndingWriter<'_> {
             describe_event("stopped", "trace-last-stopped", activity.stopped),
         ];
         let mut events: Vec<_> = events.into_iter().flatten().collect();
-        events.sort_by_key(|event| event.at.as_ref().map_or(usize::MAX, |citation| citation.event));
+        events.sort_by_key(|last_event| last_event.at.as_ref().map_or(usize::MAX, |citation| citation.event));
         let heading = plain(self.trace, &node(id));
         NodeEnding { node: self.trace.names[id.index()].clone(), events, heading }
     }
@@ -160,20 +179,24 @@ impl EndingWriter<'_> {
 
 /// Describes each node if the test failed, an election was aborted, or the last election has no winner.
 /// `trace` is passed separately because the page moves a section's events into its replay.
-pub(crate) fn ending(
+pub(crate) fn node_endings(
     import: &Import,
     section: &Section,
     trace: &Trace,
     verdict: &Verdict,
-    last_row: Option<&Election>,
+    last_election: Option<&Election>,
 ) -> Vec<NodeEnding> {
     // Only an abort after the last election counts. `None` compares below every event.
     let has_aborted =
-        verdict.activities.iter().any(|activity| activity.aborted > last_row.map(|election| election.event));
-    let is_wanted = section.test.has_passed == Some(false)
+        verdict.activities.iter().any(|activity| activity.aborted > last_election.map(|election| election.event));
+    let needs_explanation = section.test.has_passed == Some(false)
         || has_aborted
-        || last_row.is_some_and(|election| election.leader.is_none());
+        || last_election.is_some_and(|election| election.leader.is_none());
     let writer = EndingWriter { import, section, trace };
-    let nodes = (0..).map(ReplicaId).zip(&verdict.activities);
-    if is_wanted { nodes.map(|(id, activity)| writer.node(id, activity)).collect() } else { Vec::new() }
+    let node_activities = (0..).map(ReplicaId).zip(&verdict.activities);
+    if needs_explanation {
+        node_activities.map(|(id, activity)| writer.node(id, activity)).collect()
+    } else {
+        Vec::new()
+    }
 }

@@ -2,7 +2,7 @@
 //! compared values, and where to look in the user's code. The page, `raftwerk trace` and the npm package all show it.
 
 use super::citation::Citation;
-use super::proof::{ProofStep, steps};
+use super::proof::{ProofStep, proof_steps};
 use super::replay::{node_name, plain};
 use crate::app::common::view::wording::language;
 use crate::raft::ReplicaId;
@@ -59,7 +59,7 @@ fn describe_content(content: ActualContent) -> String {
 }
 
 /// Says what the node did wrong. If the details allow nothing more specific, it is the general sentence for the fault.
-fn sentence(trace: &Trace, Violation { fault, detail, term, suspect, .. }: &Violation) -> Sentence {
+fn describe_violation(trace: &Trace, Violation { fault, detail, term, suspect, .. }: &Violation) -> Sentence {
     // Like `tr!`, with the offending node as the argument `node`.
     macro_rules! fault {
         ($id:expr $(, $name:ident = $value:expr)*) => { tr!($id, node = node(fault.node) $(, $name = $value)*) };
@@ -95,14 +95,16 @@ fn sentence(trace: &Trace, Violation { fault, detail, term, suspect, .. }: &Viol
         (FaultKind::TookWithoutMatch { index }, Detail::Mismatch { is_heartbeat: true, .. }) => {
             fault!("trace-fault-heartbeat-no-match", index = index)
         }
-        (FaultKind::CutLog { .. }, Detail::Rejected(lost)) => fault!("trace-fault-rejected-stored", index = lost.index),
-        (FaultKind::ForgotLog { .. }, Detail::Rejected(lost)) => {
-            fault!("trace-fault-rejected-after-restart", index = lost.index)
+        (FaultKind::CutLog { .. }, Detail::Rejected(lost_entry)) => {
+            fault!("trace-fault-rejected-stored", index = lost_entry.index)
+        }
+        (FaultKind::ForgotLog { .. }, Detail::Rejected(lost_entry)) => {
+            fault!("trace-fault-rejected-after-restart", index = lost_entry.index)
         }
         (fault_kind, &Detail::Advertised { sent, known }) => {
             let is_restart = matches!(fault_kind, FaultKind::ForgotLog { .. });
-            let id = if is_restart { "trace-fault-advertised-after-restart" } else { "trace-fault-advertised" };
-            fault!(id, sent = describe_entry(sent), known = describe_entry(known))
+            let message_id = if is_restart { "trace-fault-advertised-after-restart" } else { "trace-fault-advertised" };
+            fault!(message_id, sent = describe_entry(sent), known = describe_entry(known))
         }
         (FaultKind::ForgotTerm { from, to }, Detail::Request(_)) => {
             fault!("trace-fault-repeated-term", from = from, to = to)
@@ -122,20 +124,22 @@ fn compared_values(trace: &Trace, Violation { fault, detail, term, .. }: &Violat
     let name = |id: ReplicaId| node_name(trace, id);
     let describe_term = |term: u32| label!("trace-value-term", term = term);
     let describe_index = |index: u64| label!("trace-value-index", index = index);
-    let pairs: Vec<(String, String)> = match (fault.wrong, detail) {
+    let labelled_values: Vec<(String, String)> = match (fault.wrong, detail) {
         (_, &Detail::LastEntries { candidate, voter }) => vec![
             (label!("trace-name-candidate-entry"), describe_entry(candidate)),
             (label!("trace-name-voter-entry"), describe_entry(voter)),
         ],
-        (FaultKind::TookWithoutMatch { index }, &Detail::Mismatch { previous_term, instead: own, .. }) => vec![
-            (
-                label!("trace-name-previous"),
-                previous_term.map_or_else(|| describe_index(index), |term| describe_entry(Entry { term, index })),
-            ),
-            (label!("trace-name-own-entry", index = index), describe_content(own)),
-        ],
-        (FaultKind::CutLog { from, .. } | FaultKind::ForgotLog { from, .. }, &Detail::Rejected(lost)) => vec![
-            (label!("trace-name-previous"), describe_entry(lost)),
+        (FaultKind::TookWithoutMatch { index }, &Detail::Mismatch { previous_term, instead: actual_content, .. }) => {
+            vec![
+                (
+                    label!("trace-name-previous"),
+                    previous_term.map_or_else(|| describe_index(index), |term| describe_entry(Entry { term, index })),
+                ),
+                (label!("trace-name-own-entry", index = index), describe_content(actual_content)),
+            ]
+        }
+        (FaultKind::CutLog { from, .. } | FaultKind::ForgotLog { from, .. }, &Detail::Rejected(lost_entry)) => vec![
+            (label!("trace-name-previous"), describe_entry(lost_entry)),
             (label!("trace-name-stored-up-to"), describe_index(from)),
         ],
         (_, &Detail::Advertised { sent, known }) => vec![
@@ -153,7 +157,7 @@ fn compared_values(trace: &Trace, Violation { fault, detail, term, .. }: &Violat
             let committed =
                 entry_term.map_or_else(|| describe_index(index), |term| describe_entry(Entry { term, index }));
             let followers = (0..).map(ReplicaId).take(trace.names.len()).filter(|&id| id != fault.node);
-            let acknowledged = followers.map(|id| {
+            let acknowledgements = followers.map(|id| {
                 let index = indexes.iter().find(|&&(follower, _)| follower == id).map(|&(_, index)| index);
                 let value = match index {
                     None | Some(0) => label!("trace-value-nothing"),
@@ -162,8 +166,12 @@ fn compared_values(trace: &Trace, Violation { fault, detail, term, .. }: &Violat
                 };
                 (label!("trace-name-acknowledged", node = name(id)), value)
             });
-            let own_term = term.map(|term| (label!("trace-name-leader-term"), term.to_string()));
-            [(label!("trace-name-committed"), committed)].into_iter().chain(own_term).chain(acknowledged).collect()
+            let leader_term = term.map(|term| (label!("trace-name-leader-term"), term.to_string()));
+            [(label!("trace-name-committed"), committed)]
+                .into_iter()
+                .chain(leader_term)
+                .chain(acknowledgements)
+                .collect()
         }
         (FaultKind::VotedTwice { first, second, .. }, _) => {
             vec![(label!("trace-name-first-vote"), name(first)), (label!("trace-name-second-vote"), name(second))]
@@ -177,7 +185,7 @@ fn compared_values(trace: &Trace, Violation { fault, detail, term, .. }: &Violat
         }
         _ => Vec::new(),
     };
-    pairs.into_iter().map(|(name, value)| Compared { name: capital(&name), value }).collect()
+    labelled_values.into_iter().map(|(name, value)| Compared { name: capital(&name), value }).collect()
 }
 
 /// The Fluent id of the advice on where to look for the bug, such as the vote handler or persistence.
@@ -231,8 +239,9 @@ impl Finding {
 
     pub(crate) fn from_violation(import: &Import, trace: &Trace, calls: &Calls, violation: &Violation) -> Self {
         let Violation { fault, evidence, .. } = violation;
-        let is_restart =
-            |&event: &usize| trace.events[event].node == fault.node && trace.events[event].what == EventKind::Start;
+        let is_restart = |&event_index: &usize| {
+            trace.events[event_index].node == fault.node && trace.events[event_index].what == EventKind::Start
+        };
         // A start on the first line of the proof is not between its lines.
         let after_restart = evidence.iter().skip(1).any(is_restart);
         Self {
@@ -241,15 +250,15 @@ impl Finding {
             node: trace.names[fault.node.index()].clone(),
             term: violation.term,
             after_restart,
-            text: plain(trace, &sentence(trace, violation)),
+            text: plain(trace, &describe_violation(trace, violation)),
             rule: match violation.suspect {
                 Some(Suspect::RequestFields) => fluent::constant(language().code(), "trace-rule-last-entry"),
                 _ => language().rule_broken(fault.wrong),
             },
             handler: fluent::constant(language().code(), handler_message_id(violation, after_restart)),
             values: compared_values(trace, violation),
-            evidence: evidence.iter().map(|&event| Citation::new(import, trace, event)).collect(),
-            evidence_text: steps(trace, calls, violation).iter().map(ProofStep::line).collect(),
+            evidence: evidence.iter().map(|&event_index| Citation::new(import, trace, event_index)).collect(),
+            evidence_text: proof_steps(trace, calls, violation).iter().map(ProofStep::to_text).collect(),
         }
     }
 }

@@ -43,7 +43,7 @@ fn is_pre_vote(event: &Event) -> bool {
 }
 
 /// The stable code, the sentence and the advice for a hint whose pattern lasted `elapsed_ms`.
-fn wording(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, Sentence, String) {
+fn describe_hint(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, Sentence, String) {
     // Like `tr!`, with the hint's node as the argument `node`.
     macro_rules! hint {
         ($id:expr $(, $name:ident = $value:expr)*) => { tr!($id, node = node(hint.node) $(, $name = $value)*) };
@@ -51,16 +51,16 @@ fn wording(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, Senten
     let seconds = elapsed_ms / 1000;
     match hint.stall {
         Stall::Refusals { term, leader, count, previous_index } => {
-            let index = previous_index.map(|index| label!("trace-hint-refusals-index", index = index));
+            let index_sentence = previous_index.map(|index| label!("trace-hint-refusals-index", index = index));
             (
                 "refusals",
                 hint!("trace-hint-refusals", leader = node(leader), term = term, count = count, seconds = seconds),
-                index.into_iter().chain([label!("trace-hint-refusals-advice")]).collect::<Vec<_>>().join(" "),
+                index_sentence.into_iter().chain([label!("trace-hint-refusals-advice")]).collect::<Vec<_>>().join(" "),
             )
         }
-        Stall::NeverCampaigns { terms } => (
+        Stall::NeverCampaigns { terms: term_count } => (
             "never_campaigns",
-            hint!("trace-hint-never-campaigns", terms = terms, seconds = seconds),
+            hint!("trace-hint-never-campaigns", terms = term_count, seconds = seconds),
             label!("trace-hint-never-campaigns-advice"),
         ),
         Stall::SilentLeader { term, follower, count, is_waiting } => (
@@ -73,11 +73,11 @@ fn wording(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, Senten
             hint!("trace-hint-commit-stalls", term = term, index = index, commit = commit, ms = elapsed_ms),
             label!("trace-hint-commit-stalls-advice"),
         ),
-        Stall::NoLeader { terms, has_won: true } => {
-            ("no_leader", hint!("trace-hint-never-leads", terms = terms), label!("trace-hint-never-leads-advice"))
+        Stall::NoLeader { terms: term_count, has_won: true } => {
+            ("no_leader", hint!("trace-hint-never-leads", terms = term_count), label!("trace-hint-never-leads-advice"))
         }
-        Stall::NoLeader { terms, has_won: false } => {
-            ("no_leader", hint!("trace-hint-no-winner", terms = terms), label!("trace-hint-no-winner-advice"))
+        Stall::NoLeader { terms: term_count, has_won: false } => {
+            ("no_leader", hint!("trace-hint-no-winner", terms = term_count), label!("trace-hint-no-winner-advice"))
         }
         Stall::BlockedHandler(kind) => (
             "blocked_handler",
@@ -89,24 +89,30 @@ fn wording(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, Senten
             hint!("trace-hint-no-election", seconds = format!("{}.{}", idle_us / 1_000_000, idle_us / 100_000 % 10)),
             label!("trace-hint-no-election-advice"),
         ),
-        Stall::StrictVoter { term, terms, candidate, offered, own } => {
+        Stall::StrictVoter { term, terms: term_count, candidate, offered: candidate_entry, own: voter_entry } => {
             // The voter rejected a candidate whose last entry was at least as up-to-date as its own. If
             // the candidate's log is shorter, the voter probably compares lengths before terms. Otherwise it may have
             // kept its vote from an earlier term.
-            let advice = label!(if offered.index < own.index {
+            let advice = label!(if candidate_entry.index < voter_entry.index {
                 "trace-hint-strict-voter-advice"
             } else {
                 "trace-hint-kept-vote-advice"
             });
-            let [offered, own] =
-                [offered, own].map(|Entry { term, index }| label!("trace-value-entry", term = term, index = index));
+            let [candidate_entry, voter_entry] = [candidate_entry, voter_entry]
+                .map(|Entry { term, index }| label!("trace-value-entry", term = term, index = index));
             let peer = node(candidate);
-            let text =
-                hint!("trace-hint-strict-voter", peer = peer, term = term, terms = terms, offered = offered, own = own);
+            let text = hint!(
+                "trace-hint-strict-voter",
+                peer = peer,
+                term = term,
+                terms = term_count,
+                offered = candidate_entry,
+                own = voter_entry
+            );
             ("strict_voter", text, advice)
         }
         Stall::RejectedCandidate { candidate, count } => {
-            let are_pre_votes = hint.events.iter().all(|&event| is_pre_vote(&trace.events[event]));
+            let are_pre_votes = hint.events.iter().all(|&event_index| is_pre_vote(&trace.events[event_index]));
             let message_id =
                 if are_pre_votes { "trace-hint-rejected-pre-votes" } else { "trace-hint-rejected-candidate" };
             let text = hint!(message_id, peer = node(candidate), count = count);
@@ -130,8 +136,8 @@ fn wording(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, Senten
 
 impl HintRow {
     fn new(import: &Import, trace: &Trace, calls: &Calls, hint: &Hint) -> Self {
-        let [first_us, last_us] = hint.events.map(|event| trace.events[event].at_us);
-        let (code, text, advice) = wording(trace, hint, last_us.saturating_sub(first_us) / 1000);
+        let [first_us, last_us] = hint.events.map(|event_index| trace.events[event_index].at_us);
+        let (code, text, advice) = describe_hint(trace, hint, last_us.saturating_sub(first_us) / 1000);
         let (term, count, terms, prev_index) = match hint.stall {
             Stall::Refusals { term, count, previous_index, .. } => (Some(term), Some(count), None, previous_index),
             Stall::NeverCampaigns { terms } | Stall::NoLeader { terms, .. } => (None, None, Some(terms), None),
@@ -145,20 +151,37 @@ impl HintRow {
             | Stall::RejectedWithoutTerm
             | Stall::RejectedConflict { .. } => Default::default(),
         };
-        let evidence: Vec<_> = hint.events.map(|event| Citation::new(import, trace, event)).into();
-        let evidence_text =
-            hint.events.map(|event| ProofStep::new(trace, calls, event, /* shows_vote */ false).line()).into();
-        let (node, text) = (trace.names[hint.node.index()].clone(), plain(trace, &text));
-        let (citation, lines) =
-            (evidence[0].clone(), hint.events.map(|event| (trace.events[event].line, Some(event))).into());
-        Self { at: citation, code, node, text, advice, term, count, prev_index, terms, evidence, evidence_text, lines }
+        let evidence: Vec<_> = hint.events.map(|event_index| Citation::new(import, trace, event_index)).into();
+        let evidence_text = hint
+            .events
+            .map(|event_index| ProofStep::new(trace, calls, event_index, /* shows_vote */ false).to_text())
+            .into();
+        let (node_name, text) = (trace.names[hint.node.index()].clone(), plain(trace, &text));
+        let (citation, lines) = (
+            evidence[0].clone(),
+            hint.events.map(|event_index| (trace.events[event_index].line, Some(event_index))).into(),
+        );
+        Self {
+            at: citation,
+            code,
+            node: node_name,
+            text,
+            advice,
+            term,
+            count,
+            prev_index,
+            terms,
+            evidence,
+            evidence_text,
+            lines,
+        }
     }
 
     /// The hint for a problem that a server itself has logged, such as an unreachable peer.
     fn from_problem_report(import: &Import, trace: &Trace, report: &ProblemReport) -> Self {
         let ProblemReport { problem, system, node, subject, detail, count, .. } = report;
         let has_pre_vote = |&line: &u32| trace.events.iter().any(|event| event.line == line && is_pre_vote(event));
-        let (code, message_id, advice) = match problem {
+        let (code, message_id, advice_id) = match problem {
             Problem::UnreachablePeer if detail.is_empty() => {
                 ("unreachable_peer", "trace-trouble-silent-peer", "trace-trouble-peer-advice")
             }
@@ -171,7 +194,7 @@ impl HintRow {
             }
             Problem::WrongVoterKey => ("wrong_voter_key", "trace-trouble-voter-key", "trace-trouble-voter-key-advice"),
         };
-        let [system, name, subject, detail] = [system, node, subject, detail].map(String::as_str);
+        let [system, node_name, subject, detail] = [system, node, subject, detail].map(String::as_str);
         let mut lines: Vec<_> = report.lines.map(|line| (line, None)).into();
         lines.dedup();
         let evidence: Vec<_> = lines.iter().map(|&(line, _)| Citation::of_line(import, line, /* event */ 0)).collect();
@@ -179,8 +202,15 @@ impl HintRow {
             at: evidence[0].clone(),
             code,
             node: node.clone(),
-            text: label!(message_id, system = system, node = name, subject = subject, detail = detail, count = *count),
-            advice: label!(advice),
+            text: label!(
+                message_id,
+                system = system,
+                node = node_name,
+                subject = subject,
+                detail = detail,
+                count = *count
+            ),
+            advice: label!(advice_id),
             term: None,
             count: Some(*count),
             prev_index: None,
@@ -194,7 +224,9 @@ impl HintRow {
     /// All hints of a section. `trace` is passed separately because the page moves a section's events into its replay.
     pub(crate) fn all(import: &Import, section: &Section, trace: &Trace, verdict: &Verdict) -> Vec<Self> {
         let calls = section.calls.matching(&trace.events);
-        let patterns = verdict.hints.iter().map(|hint| Self::new(import, trace, calls, hint));
-        patterns.chain(section.troubles.iter().map(|report| Self::from_problem_report(import, trace, report))).collect()
+        let pattern_rows = verdict.hints.iter().map(|hint| Self::new(import, trace, calls, hint));
+        pattern_rows
+            .chain(section.troubles.iter().map(|report| Self::from_problem_report(import, trace, report)))
+            .collect()
     }
 }

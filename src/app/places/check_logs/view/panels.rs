@@ -14,24 +14,30 @@ use crate::trace::{self, Clock, EventKind, Format, InferredNode, Kind, MessageIn
 
 const UNKNOWN: &str = "?";
 
-fn name(replay: &Replay, id: ReplicaId) -> String {
+fn node_name(replay: &Replay, id: ReplicaId) -> String {
     heading(&replay.trace.names, &replay.trace.names[id.index()])
 }
 
 /// The variables that the log shows at the current moment. Cells that differ from `previous_table` are marked.
 #[must_use]
-pub fn state_table(replay: &Replay, before: &StateTable) -> StateTable {
-    let nodes: Vec<_> = joined_nodes(replay).map(|(id, _)| (id, name(replay, id))).collect();
+pub fn state_table(replay: &Replay, previous_table: &StateTable) -> StateTable {
+    let nodes: Vec<_> = joined_nodes(replay).map(|(id, _)| (id, node_name(replay, id))).collect();
     let mut variables = Vec::new();
-    let mut add_row = |name: &str, read: &dyn Fn(ReplicaId, &InferredNode) -> Option<String>| {
-        let old: Option<&Variable> = before.variables.get(variables.len()).filter(|_| before.nodes == nodes);
+    let mut add_row = |name: &str, read_value: &dyn Fn(ReplicaId, &InferredNode) -> Option<String>| {
+        let old_variable: Option<&Variable> =
+            previous_table.variables.get(variables.len()).filter(|_| previous_table.nodes == nodes);
         let cell = |(column, (id, inferred_node)): (usize, _)| {
-            let value = read(id, inferred_node).unwrap_or_else(|| UNKNOWN.to_owned());
-            StateCell { old: old.map(|old| old.cells[column].value.clone()).filter(|old| *old != value), value }
+            let value = read_value(id, inferred_node).unwrap_or_else(|| UNKNOWN.to_owned());
+            StateCell {
+                old: old_variable
+                    .map(|old_variable| old_variable.cells[column].value.clone())
+                    .filter(|old_value| *old_value != value),
+                value,
+            }
         };
         variables.push(Variable { name: name.to_owned(), cells: joined_nodes(replay).enumerate().map(cell).collect() });
     };
-    let [term, vote, leader, last, commit] = match replay.trace.format {
+    let [term_label, vote_label, leader_label, last_index_label, commit_label] = match replay.trace.format {
         Format::Kafka => ["leaderEpoch", "votedId", "leaderId", "logEndOffset", "highWatermark"],
         _ => ["currentTerm", "votedFor", "leaderId", "lastLogIndex", "commitIndex"],
     };
@@ -39,26 +45,30 @@ pub fn state_table(replay: &Replay, before: &StateTable) -> StateTable {
     let term_of = |id| role_and_term(replay, id).1;
     // A vote or a leader is stored with its term, and is shown only while the node is still in that term.
     let name_if_current = |id, value: Option<(u32, ReplicaId)>| {
-        value.filter(|&(term, _)| Some(term) == term_of(id)).map(|(_, node)| name(replay, node))
+        value.filter(|&(term, _)| Some(term) == term_of(id)).map(|(_, node)| node_name(replay, node))
     };
     add_row(&label!("state-role"), &|id, inferred_node| match role_of(id) {
         None if replay.is_silent(id) => Some(silent_label().to_owned()),
         None if inferred_node.is_down => Some(stopped_label().to_owned()),
         role => Some(language().condition(words(replay), Some(role?), None).to_owned()),
     });
-    add_row(term, &|id, _| Some(term_of(id)?.to_string()));
-    add_row(vote, &|id, inferred_node| name_if_current(id, inferred_node.voted));
-    add_row(leader, &|id, inferred_node| name_if_current(id, inferred_node.leader.filter(|_| role_of(id).is_some())));
-    add_row(last, &|id, inferred_node| {
-        let last = inferred_node.last.filter(|_| replay.knows_log(id))?;
-        Some(if inferred_node.may_have_more { format!("≥{last}") } else { last.to_string() })
+    add_row(term_label, &|id, _| Some(term_of(id)?.to_string()));
+    add_row(vote_label, &|id, inferred_node| name_if_current(id, inferred_node.voted));
+    add_row(leader_label, &|id, inferred_node| {
+        name_if_current(id, inferred_node.leader.filter(|_| role_of(id).is_some()))
     });
-    add_row(commit, &|_, inferred_node| Some(inferred_node.commit.filter(|_| replay.shows_replication())?.to_string()));
+    add_row(last_index_label, &|id, inferred_node| {
+        let last_index = inferred_node.last.filter(|_| replay.knows_log(id))?;
+        Some(if inferred_node.may_have_more { format!("≥{last_index}") } else { last_index.to_string() })
+    });
+    add_row(commit_label, &|_, inferred_node| {
+        Some(inferred_node.commit.filter(|_| replay.shows_replication())?.to_string())
+    });
     StateTable { nodes, variables }
 }
 
 /// The label beside an event on its node's lifeline, for a start, a timeout and the like.
-fn note(replay: &Replay, event: &trace::Event) -> Option<String> {
+fn lifeline_note(replay: &Replay, event: &trace::Event) -> Option<String> {
     Some(match event.what {
         EventKind::Start | EventKind::Note(Note::NewServer) => label!("trace-note-start"),
         EventKind::Stop => label!("trace-note-stop"),
@@ -66,19 +76,19 @@ fn note(replay: &Replay, event: &trace::Event) -> Option<String> {
         EventKind::Note(Note::Timeout { .. }) => label!("trace-note-timeout"),
         EventKind::Note(Note::Transfer) => label!("trace-note-transfer"),
         EventKind::Note(Note::TimeoutNow(_)) => "TimeoutNow".to_owned(),
-        EventKind::Note(Note::Unreachable(peer)) => label!("trace-note-unreachable", peer = name(replay, peer)),
+        EventKind::Note(Note::Unreachable(peer)) => label!("trace-note-unreachable", peer = node_name(replay, peer)),
         _ => return None,
     })
 }
 
 /// The diagram of up to `event_count` events around the current one.
 #[must_use]
-pub fn sequence(replay: &Replay, count: usize) -> Sequence {
+pub fn sequence(replay: &Replay, event_count: usize) -> Sequence {
     let events = &replay.trace.events;
     // A sixth of the diagram shows what comes after the current event.
-    let end = (replay.position() + count / 6).max(count).min(events.len());
+    let end = (replay.position() + event_count / 6).max(event_count).min(events.len());
     // The diagram numbers its steps from 1, so that step 0 is the time before the first event.
-    let (start, step) = (end.saturating_sub(count), |event: usize| event as u64 + 1);
+    let (start, step_of) = (end.saturating_sub(event_count), |event_index: usize| event_index as u64 + 1);
     // The changes of role up to the diagram's end.
     let transitions = &replay.turns[..replay.turns.partition_point(|transition| transition.event < end)];
     let lifeline = |(id, _): (ReplicaId, &InferredNode)| {
@@ -86,19 +96,19 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
         let mut phases = Vec::new();
         for transition in transitions.iter().rev().filter(|transition| transition.node == id) {
             // A crashed leader logs no change of role, so its phase ends at the cause of the next election.
-            let next =
+            let next_election =
                 replay.elections.get(replay.elections.partition_point(|election| election.event <= transition.event));
-            let deposed_step = next
+            let deposed_step = next_election
                 .filter(|_| transition.role == Some(RoleKind::Leader))
                 .and_then(|election| election.cause_event)
-                .map(step);
-            let until = phases.last().map_or(step(end), |&(next, _)| next);
+                .map(step_of);
+            let phase_end_step = phases.last().map_or(step_of(end), |&(next_phase_step, _)| next_phase_step);
             phases.extend(
                 deposed_step
-                    .filter(|&first_step| first_step < until)
+                    .filter(|&first_step| first_step < phase_end_step)
                     .map(|first_step| (first_step, (None, transition.term))),
             );
-            phases.push((step(transition.event), (transition.role, transition.term)));
+            phases.push((step_of(transition.event), (transition.role, transition.term)));
             if transition.event < start {
                 break;
             }
@@ -106,28 +116,29 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
         // Before its first transition, a node's role is unknown. Of the phases that began before the diagram, only the
         // latest is kept.
         phases.push((0, (None, 0)));
-        phases
-            .truncate(phases.iter().position(|&(first_step, _)| first_step < step(start)).map_or(0, |first| first + 1));
+        phases.truncate(
+            phases.iter().position(|&(first_step, _)| first_step < step_of(start)).map_or(0, |first| first + 1),
+        );
         phases.reverse();
-        Lifeline { id, name: name(replay, id), phases }
+        Lifeline { id, name: node_name(replay, id), phases }
     };
     let message = |in_flight: &MessageInFlight| {
         let message = &in_flight.message;
-        let arrival = in_flight.arrives.filter(|&event| event < end && replay.shows_arrival(in_flight));
+        let arrival = in_flight.arrives.filter(|&event_index| event_index < end && replay.shows_arrival(in_flight));
         Message {
             id: (message.from, message.to, u32::try_from(in_flight.sent).unwrap_or(u32::MAX)),
             rpc: rpc(&replay.trace, message),
             description: describe(&replay.trace, message),
             term: message.term.unwrap_or(0),
             is_heartbeat: message.kind == Kind::Heartbeat,
-            sent: Some(step(in_flight.sent)),
+            sent: Some(step_of(in_flight.sent)),
             end: match in_flight.arrives {
-                None => End::Lost(step(in_flight.sent)),
-                Some(_) => arrival.map_or(End::InFlight, |event| End::Delivered(step(event))),
+                None => End::Lost(step_of(in_flight.sent)),
+                Some(_) => arrival.map_or(End::InFlight, |event_index| End::Delivered(step_of(event_index))),
             },
         }
     };
-    let sent = replay.flying[replay.flying.partition_point(|in_flight| in_flight.sent < start)..]
+    let sent_messages = replay.flying[replay.flying.partition_point(|in_flight| in_flight.sent < start)..]
         .iter()
         .take_while(|in_flight| in_flight.sent < end);
     let is_drawn = |in_flight: &&MessageInFlight| {
@@ -137,13 +148,13 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
     };
     let event = |index: usize| {
         let event = &events[index];
-        let note = note(replay, event).filter(|_| replay.has_joined(event.node));
-        Event { step: step(index), at_us: event.at_us, note: note.map(|note| (event.node, note)) }
+        let note = lifeline_note(replay, event).filter(|_| replay.has_joined(event.node));
+        Event { step: step_of(index), at_us: event.at_us, note: note.map(|note| (event.node, note)) }
     };
     Sequence {
         lifelines: joined_nodes(replay).map(lifeline).collect(),
         events: (start..end).map(event).collect(),
-        messages: sent.filter(is_drawn).map(message).collect(),
+        messages: sent_messages.filter(is_drawn).map(message).collect(),
         omitted: 0,
         here: replay.position() as u64,
     }
@@ -154,7 +165,7 @@ pub fn sequence(replay: &Replay, count: usize) -> Sequence {
 pub fn axis(replay: &Replay, clock: Option<Clock>, timeline: &LeaderTimeline) -> Axis {
     const DAY_US: u64 = 86_400_000_000;
     // `23:01:02`, or `03-04 23:01` if the timeline spans more than a day.
-    let tick = |at_us: u64| {
+    let tick_label = |at_us: u64| {
         let time = clock?.time(at_us);
         let time = if time.contains(':') { time[..8].to_owned() } else { time };
         Some(match clock?.date(at_us).filter(|_| timeline.until_us > DAY_US) {
@@ -176,6 +187,7 @@ pub fn axis(replay: &Replay, clock: Option<Clock>, timeline: &LeaderTimeline) ->
         let (end_us, text) = (replay.trace.events[election.event].at_us, duration(&replay.trace, clock, election)?);
         Some(((end_us - length_us, end_us), [label!("trace-outage", duration = text.as_str()), text]))
     });
-    let marks = (0..).map(|mark| mark * timeline.every_us).take_while(|&us| us <= timeline.until_us);
-    Axis { ticks: marks.filter_map(tick).collect(), outages: outages.collect() }
+    let tick_times_us =
+        (0..).map(|tick_index| tick_index * timeline.every_us).take_while(|&us| us <= timeline.until_us);
+    Axis { ticks: tick_times_us.filter_map(tick_label).collect(), outages: outages.collect() }
 }

@@ -14,9 +14,9 @@ const TERMS_MAX: usize = 8;
 /// One line of the evidence.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProofStep {
-    pub event: usize,
+    pub event_index: usize,
     /// The sender and the receiver of a message, or else the event's node twice.
-    pub ends: [ReplicaId; 2],
+    pub endpoints: [ReplicaId; 2],
     pub is_response: bool,
     /// The message's name and outcome, or else `sentence`.
     pub title: String,
@@ -27,12 +27,15 @@ pub struct ProofStep {
 
 /// The terms of some entries as `[1,1,2]`, starting with `…` if earlier ones are left out.
 fn format_terms(terms: &[u32]) -> String {
-    let (omitted, shown) = terms.split_at(terms.len().saturating_sub(TERMS_MAX));
-    let shown = shown.iter().map(u32::to_string);
-    format!("[{}]", omitted.first().map(|_| "…".to_owned()).into_iter().chain(shown).collect::<Vec<_>>().join(","))
+    let (omitted_terms, shown_terms) = terms.split_at(terms.len().saturating_sub(TERMS_MAX));
+    let shown_terms = shown_terms.iter().map(u32::to_string);
+    format!(
+        "[{}]",
+        omitted_terms.first().map(|_| "…".to_owned()).into_iter().chain(shown_terms).collect::<Vec<_>>().join(",")
+    )
 }
 
-fn field(name: &str, value: Option<impl ToString>) -> Option<String> {
+fn format_field(name: &str, value: Option<impl ToString>) -> Option<String> {
     Some(format!("{name}={}", value?.to_string()))
 }
 
@@ -40,8 +43,9 @@ fn field(name: &str, value: Option<impl ToString>) -> Option<String> {
 /// request that it answers.
 fn message_fields(term_name: &str, message: &Message, request: Option<&Message>) -> Vec<Option<String>> {
     // The term in a response may be unset, or the one from before the handler adopted the request's.
-    let term = field(term_name, message.term.filter(|&term| term > 0).max(request.and_then(|request| request.term)));
-    let [index, log_term_name] = match message.kind {
+    let term_field =
+        format_field(term_name, message.term.filter(|&term| term > 0).max(request.and_then(|request| request.term)));
+    let [index_name, log_term_name] = match message.kind {
         Kind::Vote | Kind::PreVote => ["lastLogIndex", "lastLogTerm"],
         Kind::Append | Kind::Heartbeat => ["prevLogIndex", "prevLogTerm"],
         Kind::Snapshot => ["lastIncludedIndex", "lastIncludedTerm"],
@@ -49,25 +53,30 @@ fn message_fields(term_name: &str, message: &Message, request: Option<&Message>)
     if message.is_answer && message.kind == Kind::Append {
         // If a successful response names no index, it acknowledges everything up to the request's last entry.
         let last_sent_index = request.and_then(|request| Some(request.index? + u64::from(request.entries?)));
-        let matched = message.index.or(last_sent_index).filter(|_| message.ok == Some(true));
-        return vec![term, matched.map(|index| label!("trace-field-matched", index = index))];
+        let match_index = message.index.or(last_sent_index).filter(|_| message.ok == Some(true));
+        return vec![term_field, match_index.map(|index| label!("trace-field-matched", index = index))];
     }
-    let entries = message.entries.map(|count| match message.terms.len() {
+    let entries_field = message.entries.map(|count| match message.terms.len() {
         0 if count > 0 => label!("trace-field-entries", count = count),
         _ => format!("entries={}", format_terms(&message.terms)),
     });
     vec![
-        term,
-        field(index, message.index),
-        field(log_term_name, message.log_term),
-        entries,
-        field("leaderCommit", message.commit),
+        term_field,
+        format_field(index_name, message.index),
+        format_field(log_term_name, message.log_term),
+        entries_field,
+        format_field("leaderCommit", message.commit),
     ]
 }
 
 fn state_fields(term_name: &str, state: &ReportedState) -> Vec<Option<String>> {
-    let log = field("log", state.log.as_deref().map(format_terms));
-    vec![field(term_name, state.term), field("lastLogIndex", state.last), log, field("commitIndex", state.commit)]
+    let log_field = format_field("log", state.log.as_deref().map(format_terms));
+    vec![
+        format_field(term_name, state.term),
+        format_field("lastLogIndex", state.last),
+        log_field,
+        format_field("commitIndex", state.commit),
+    ]
 }
 
 fn title(message: &Message) -> String {
@@ -79,36 +88,39 @@ fn title(message: &Message) -> String {
 }
 
 /// One step for each line of the evidence.
-pub fn steps(trace: &Trace, calls: &Calls, violation: &Violation) -> Vec<ProofStep> {
+pub fn proof_steps(trace: &Trace, calls: &Calls, violation: &Violation) -> Vec<ProofStep> {
     let shows_votes = matches!(violation.fault.wrong, FaultKind::VotedTwice { .. } | FaultKind::ForgotVote { .. });
-    violation.evidence.iter().map(|&event| ProofStep::new(trace, calls, event, shows_votes)).collect()
+    violation.evidence.iter().map(|&event_index| ProofStep::new(trace, calls, event_index, shows_votes)).collect()
 }
 
 impl ProofStep {
     /// Describes an event. `shows_vote` adds `votedFor`, which matters only for violations about votes.
-    pub(super) fn new(trace: &Trace, calls: &Calls, event: usize, shows_vote: bool) -> Self {
-        let line @ Event { node, what: event_kind, now: state, .. } = &trace.events[event];
+    pub(super) fn new(trace: &Trace, calls: &Calls, event_index: usize, shows_vote: bool) -> Self {
+        let line @ Event { node, what: event_kind, now: state, .. } = &trace.events[event_index];
         let mut sentence = plain(trace, &log_event::describe(language(), trace_terminology(trace).epoch, line));
         if let EventKind::Receive(response @ Message { is_answer: true, .. }) = event_kind {
             sentence = format!("{sentence} {}", response_outcome(response));
         }
         let term_name = if trace.format == Format::Kafka { "epoch" } else { "term" };
-        let (ends, is_response, title, mut fields) = match event_kind {
+        let (endpoints, is_response, title, mut fields) = match event_kind {
             EventKind::Send(message) | EventKind::Receive(message) if message.from != message.to => {
-                let request = calls.request(&trace.events, event).map(|(_, request)| request);
+                let request = calls.request(&trace.events, event_index).map(|(_, request)| request);
                 let fields = message_fields(term_name, message, request);
                 ([message.from, message.to], message.is_answer, title(message), fields)
             }
             _ => ([*node; 2], false, sentence.clone(), state_fields(term_name, state)),
         };
-        fields.push(field("votedFor", state.vote.flatten().filter(|_| shows_vote).map(|id| &trace.names[id.index()])));
-        fields.push(calls.is_cut(event).then(|| label!("trace-field-disconnected")));
+        fields.push(format_field(
+            "votedFor",
+            state.vote.flatten().filter(|_| shows_vote).map(|id| &trace.names[id.index()]),
+        ));
+        fields.push(calls.is_cut(event_index).then(|| label!("trace-field-disconnected")));
         let fields = fields.into_iter().flatten().collect::<Vec<_>>().join(" ");
-        Self { event, ends, is_response, title, sentence, fields }
+        Self { event_index, endpoints, is_response, title, sentence, fields }
     }
 
     /// The step as text.
-    pub fn line(&self) -> String {
+    pub fn to_text(&self) -> String {
         format!("{} {}", self.sentence, self.fields).trim_end().to_owned()
     }
 }

@@ -72,10 +72,10 @@ pub(crate) fn role_and_term(replay: &Replay, id: ReplicaId) -> (Option<RoleKind>
     match replay.leadership() {
         Some(election) if election.leader == Some(id) => (Some(RoleKind::Leader), election.term),
         // A former leader that restarts or resumes logs a few lines before it logs its new role.
-        current
+        current_leadership
             if replay.trace.format.is_known_system()
                 && inferred_node.role == Some(RoleKind::Leader)
-                && current.is_none_or(|election| election.term != inferred_node.term) =>
+                && current_leadership.is_none_or(|election| election.term != inferred_node.term) =>
         {
             (None, inferred_node.term)
         }
@@ -177,11 +177,15 @@ pub(super) fn response_outcome(response: &Message) -> String {
 pub(crate) fn rpc(trace: &Trace, message: &Message) -> Rpc {
     let is_kafka = trace.format == Format::Kafka;
     let name = if is_kafka && message.kind == Kind::Vote { "Vote" } else { log_event::rpc_name(message.kind) };
-    let prefix = if is_kafka { 'e' } else { 't' };
+    let term_prefix = if is_kafka { 'e' } else { 't' };
     // Systems log the node's own term with a pre-vote, not the term in the message.
     let term = message.term.filter(|_| message.kind != Kind::PreVote || !trace.format.is_known_system());
     let outcome = message.is_answer.then(|| response_outcome(message));
-    Rpc { name: name.into(), title: term.map_or_else(|| name.into(), |term| format!("{name} {prefix}{term}")), outcome }
+    Rpc {
+        name: name.into(),
+        title: term.map_or_else(|| name.into(), |term| format!("{name} {term_prefix}{term}")),
+        outcome,
+    }
 }
 
 /// The accessible name of a message.
@@ -201,12 +205,12 @@ fn flight(replay: &Replay, in_flight: &MessageInFlight) -> Flight {
         (true, true) => MessageStyle::HEARTBEAT_RESPONSE,
         (true, false) => MessageStyle::RESPONSE,
     };
-    let time_us = |event: usize| replay.trace.events.get(event).map_or(0, |event| event.at_us);
+    let time_us = |event_index: usize| replay.trace.events.get(event_index).map_or(0, |event| event.at_us);
     let sent_us = time_us(in_flight.sent);
     let arrives_us = time_us(in_flight.ends()).max(sent_us + 1);
     let term = message.term.unwrap_or(0);
     // If the log gives only the number of entries, draw up to three, in the message's term.
-    let entries = if message.terms.is_empty() {
+    let entry_terms = if message.terms.is_empty() {
         vec![term; message.entries.unwrap_or(0).min(3) as usize]
     } else {
         message.terms.clone()
@@ -220,7 +224,7 @@ fn flight(replay: &Replay, in_flight: &MessageInFlight) -> Flight {
         says: outcome.map_or_else(|| title.clone(), |outcome| format!("{title}\n{outcome}")),
         label: describe(&replay.trace, message),
         is_touched: false,
-        entries,
+        entries: entry_terms,
         term,
         flight_us: (sent_us, arrives_us),
         is_no: message.ok == Some(false),
@@ -244,40 +248,44 @@ pub fn narration(replay: &Replay) -> Narration {
     let sentence = |headline| Phrases::standard(language(), words(replay)).headline(&headline);
     let headline = match replay.leadership().and_then(|election| Some((election.leader?, election.term))) {
         // Two nodes lead the highest term, which violates Election Safety.
-        _ if matches!(leaders[..], [(_, one), (_, other), ..] if one == other) => sentence(Headline::Leaders(leaders)),
+        _ if matches!(leaders[..], [(_, highest_term), (_, second_term), ..] if highest_term == second_term) => {
+            sentence(Headline::Leaders(leaders))
+        }
         Some((leader, Some(epoch))) => sentence(Headline::Leads { leader, epoch, is_alone: false }),
         Some((leader, None)) => tr!("trace-event-is-leader", node = log_event::node(leader)),
         None if replay.outage().is_some() => tr!("trace-no-leader"),
         None => tr!("trace-leader-unknown"),
     };
-    let brief = replay.last().map(|event| match replay.new_voters() {
+    let last_event_sentence = replay.last().map(|event| match replay.new_voters() {
         Some(voters) if !voters.is_empty() => language().new_voters(event.node, voters),
         _ => log_event::describe(language(), words(replay).epoch, event),
     });
-    Narration { headline, brief: brief.unwrap_or_default(), ..Narration::default() }
+    Narration { headline, brief: last_event_sentence.unwrap_or_default(), ..Narration::default() }
 }
 
 /// The timeline. Marks that would be drawn on top of each other are merged.
 #[must_use]
 pub fn leadership_timeline(replay: &Replay) -> LeaderTimeline {
-    let time_us = |event: usize| replay.trace.events[event].at_us;
+    let time_us = |event_index: usize| replay.trace.events[event_index].at_us;
     let log_end_us = replay.trace.events.last().map_or(0, |event| event.at_us);
-    let every_us = log_end_us.div_ceil(SCALE_PARTS).max(1).next_multiple_of(1_000_000);
+    let tick_interval_us = log_end_us.div_ceil(SCALE_PARTS).max(1).next_multiple_of(1_000_000);
     let mut timeline = LeaderTimeline {
         known_us: log_end_us,
-        every_us,
-        until_us: every_us * SCALE_PARTS,
+        every_us: tick_interval_us,
+        until_us: tick_interval_us * SCALE_PARTS,
         ..LeaderTimeline::default()
     };
     let resolution_us = log_end_us / MARKS_MAX + 1;
     for (index, election) in replay.elections.iter().enumerate() {
         let (Some(node), term) = (election.leader, election.term.unwrap_or(0)) else { continue };
         // A leadership ends where the log loses track of it, or else with the cause of the next election.
-        let next = replay.elections.get(index + 1).map(|next| next.cause_event.unwrap_or(next.event));
-        let end_us = election.unknown_from.or(next).map_or(log_end_us, time_us);
+        let next_election_start = replay.elections.get(index + 1).map(|next| next.cause_event.unwrap_or(next.event));
+        let end_us = election.unknown_from.or(next_election_start).map_or(log_end_us, time_us);
         match timeline.reigns.last_mut() {
             // If this leadership and the previous one together are too short to draw apart, extend the previous one.
-            Some(last) if end_us.saturating_sub(last.span_us.0) < 2 * resolution_us => last.span_us.1 = end_us,
+            Some(previous_period) if end_us.saturating_sub(previous_period.span_us.0) < 2 * resolution_us => {
+                previous_period.span_us.1 = end_us
+            }
             _ => {
                 let labels = match election.term {
                     Some(term) => {

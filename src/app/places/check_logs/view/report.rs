@@ -5,7 +5,7 @@
 
 use super::citation::{Citation, place};
 use super::duration::{Bound, bound_us, duration};
-use super::ending::{NodeEnding, ending};
+use super::ending::{NodeEnding, node_endings};
 use super::findings::Finding;
 use super::hints::HintRow;
 use super::replay::{node_name, trace_terminology};
@@ -76,27 +76,29 @@ fn node_names(trace: &Trace, nodes: ReplicaSet) -> String {
 
 /// The stable code and the text of an election's cause.
 #[deny(clippy::wildcard_enum_match_arm)]
-fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
-    let leader = election.previous.map_or_else(|| label!("trace-old-leader"), |id| node_name(trace, id));
+fn cause_code_and_text(trace: &Trace, election: &Election) -> (&'static str, String) {
+    let old_leader_name = election.previous.map_or_else(|| label!("trace-old-leader"), |id| node_name(trace, id));
     let (code, text) = match election.cause {
         Cause::Unknown => ("unknown", label!("trace-cause-unknown")),
         Cause::Startup => ("startup", label!("trace-cause-startup")),
-        Cause::Timeout => ("timeout", label!("trace-cause-timeout", leader = leader)),
-        Cause::Unreachable => ("unreachable", label!("trace-cause-unreachable", leader = leader)),
-        Cause::Transfer => ("transfer", label!("trace-cause-transfer", leader = leader)),
+        Cause::Timeout => ("timeout", label!("trace-cause-timeout", leader = old_leader_name)),
+        Cause::Unreachable => ("unreachable", label!("trace-cause-unreachable", leader = old_leader_name)),
+        Cause::Transfer => ("transfer", label!("trace-cause-transfer", leader = old_leader_name)),
         // In a user's own Raft, unlike in a known system such as etcd, a `stop` line may also mean a crash.
         Cause::Shutdown if !trace.format.is_known_system() => {
-            ("shutdown", label!("trace-cause-stopped", leader = leader))
+            ("shutdown", label!("trace-cause-stopped", leader = old_leader_name))
         }
-        Cause::Shutdown => ("shutdown", label!("trace-cause-shutdown", leader = leader)),
-        Cause::ShutdownWithTransfer => ("shutdown_transfer", label!("trace-cause-shutdown-transfer", leader = leader)),
-        Cause::QuorumLost => ("quorum_lost", label!("trace-cause-quorum-lost", leader = leader)),
-        Cause::SteppedDown => ("stepped_down", label!("trace-cause-stepped-down", leader = leader)),
-        Cause::Restart => ("restart", label!("trace-cause-restart", leader = leader)),
+        Cause::Shutdown => ("shutdown", label!("trace-cause-shutdown", leader = old_leader_name)),
+        Cause::ShutdownWithTransfer => {
+            ("shutdown_transfer", label!("trace-cause-shutdown-transfer", leader = old_leader_name))
+        }
+        Cause::QuorumLost => ("quorum_lost", label!("trace-cause-quorum-lost", leader = old_leader_name)),
+        Cause::SteppedDown => ("stepped_down", label!("trace-cause-stepped-down", leader = old_leader_name)),
+        Cause::Restart => ("restart", label!("trace-cause-restart", leader = old_leader_name)),
         Cause::HigherTerm(peer) => {
-            let peer =
+            let peer_name =
                 if election.previous == Some(peer) { label!("trace-other-node") } else { node_name(trace, peer) };
-            ("higher_term", label!("trace-cause-higher-term", leader = leader, peer = peer))
+            ("higher_term", label!("trace-cause-higher-term", leader = old_leader_name, peer = peer_name))
         }
         Cause::ClusterRestart(nodes) if nodes.len() as usize == trace.names.len() && nodes.len() > 2 => {
             ("cluster_restart", label!("trace-cause-all-restarted"))
@@ -105,8 +107,8 @@ fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
             ("cluster_restart", label!("trace-cause-nodes-restarted", nodes = node_names(trace, nodes)))
         }
         Cause::ElectionAborted { node, has_peers } => {
-            let id = if has_peers { "trace-cause-not-voter" } else { "trace-cause-no-peers" };
-            ("election_aborted", label!(id, node = node_name(trace, node)))
+            let label_id = if has_peers { "trace-cause-not-voter" } else { "trace-cause-no-peers" };
+            ("election_aborted", label!(label_id, node = node_name(trace, node)))
         }
         Cause::RejectedCandidate(node) => {
             ("rejected_candidate", label!("trace-cause-rejected", node = node_name(trace, node)))
@@ -127,9 +129,9 @@ fn cause(trace: &Trace, election: &Election) -> (&'static str, String) {
 /// the cause must have printed a term by then.
 fn is_ordered_without_times(import: &Import, trace: &Trace, election: &Election) -> bool {
     let Some(cause_event) = election.cause_event.filter(|_| trace.format.is_known_system()) else { return true };
-    let file = |event: &Event| import.locate(event.line).file;
+    let file_of = |event: &Event| import.locate(event.line).file;
     let has_term = |event: &Event| event.node == trace.events[cause_event].node && event.now.term.is_some();
-    file(&trace.events[cause_event]) == file(&trace.events[election.event])
+    file_of(&trace.events[cause_event]) == file_of(&trace.events[election.event])
         || trace.events[..=cause_event].iter().any(has_term)
 }
 
@@ -142,7 +144,7 @@ impl ElectionRow {
         let spans_days = date_at(0) != trace.events.last().and_then(|last| date_at(last.at_us));
         let is_ordered = clock.is_some() || is_ordered_without_times(import, trace, election);
         let (cause, cause_text) =
-            if is_ordered { cause(trace, election) } else { ("unknown", label!("trace-cause-unknown")) };
+            if is_ordered { cause_code_and_text(trace, election) } else { ("unknown", label!("trace-cause-unknown")) };
         let leader = election.leader.map(|id| trace.names[id.index()].clone());
         // A dash marks a cell that does not apply, such as the time without a leader before the first election.
         let placeholder =
@@ -171,7 +173,7 @@ impl ElectionRow {
         // A log without timestamps has no clock, and therefore no durations.
         #[expect(clippy::cast_precision_loss, reason = "52 bits of microseconds are 142 years")]
         let to_ms = |us: Option<u64>| clock.and(us).map(|us| us as f64 / 1e3);
-        let bound_ms = |interval: Option<Interval>, side| to_ms(Some(bound_us(trace, clock?, interval?, side)));
+        let bound_ms = |interval: Option<Interval>, bound| to_ms(Some(bound_us(trace, clock?, interval?, bound)));
         let cite = |event| Citation::new(import, trace, event);
         let cite_interval = |interval: Option<Interval>| {
             clock.and(interval).map(|Interval { from, to, .. }| CitedInterval { from: cite(from), to: cite(to) })
@@ -208,19 +210,22 @@ pub struct Unchecked {
 /// Lists what could not be checked: elections or nodes that are missing from the log, and rules whose values it lacks.
 #[must_use]
 pub fn unchecked(trace: &Trace, coverage: &Coverage, elections: &[Election]) -> Vec<Unchecked> {
-    let total = elections.iter().filter(|election| election.leader.is_some()).count();
-    let (count, absent_nodes) = (total.saturating_sub(coverage.counted_elections), coverage.nodes_without_lines);
-    let ends_unknown = elections.last().is_some_and(|last| last.unknown_from.is_some());
-    let is_incomplete = ends_unknown || elections.iter().any(|election| election.may_follow_unlisted);
-    let partial = [
+    let won_count = elections.iter().filter(|election| election.leader.is_some()).count();
+    let (unchecked_majority_count, absent_nodes) =
+        (won_count.saturating_sub(coverage.counted_elections), coverage.nodes_without_lines);
+    let ends_with_unknown_leader = elections.last().is_some_and(|last| last.unknown_from.is_some());
+    let is_incomplete = ends_with_unknown_leader || elections.iter().any(|election| election.may_follow_unlisted);
+    let partial_checks = [
         is_incomplete.then(|| ("elections", label!("trace-unchecked-elections"))),
         (!absent_nodes.is_empty())
             .then(|| ("nodes", label!("trace-unchecked-nodes", nodes = node_names(trace, absent_nodes)))),
-        (count > 0).then(|| ("majority", label!("trace-unchecked-majority", count = count, total = total))),
+        (unchecked_majority_count > 0).then(|| {
+            ("majority", label!("trace-unchecked-majority", count = unchecked_majority_count, total = won_count))
+        }),
     ];
     let explain = |code: &'static str| (code, label!(&format!("trace-unchecked-{}", code.replace('_', "-"))));
-    let impossible = coverage.impossible.iter().map(|check| explain(check.code()));
-    partial.into_iter().flatten().chain(impossible).map(|(code, text)| Unchecked { code, text }).collect()
+    let impossible_checks = coverage.impossible.iter().map(|check| explain(check.code()));
+    partial_checks.into_iter().flatten().chain(impossible_checks).map(|(code, text)| Unchecked { code, text }).collect()
 }
 
 /// Why a new section begins here: for example, because the cluster was restored from a snapshot.
@@ -238,16 +243,16 @@ fn restart_reason(restart: Restart) -> String {
 /// Caveats about the times and nodes of a section.
 #[must_use]
 pub fn notes(section: &Section) -> Vec<String> {
-    let (clock, moved, omitted) = (section.clock, section.trace.moved, section.omitted_observers);
-    let reformatted = Some(section.reformatted).filter(|nodes| !nodes.is_empty());
+    let (clock, reordered_count, omitted_observers) = (section.clock, section.trace.moved, section.omitted_observers);
+    let reformatted_nodes = Some(section.reformatted).filter(|nodes| !nodes.is_empty());
     let notes = [
         section.restart.map(|restart| label!("trace-restart-note", reason = restart_reason(restart))),
-        reformatted.map(|nodes| label!("trace-reformatted", nodes = node_names(&section.trace, nodes))),
+        reformatted_nodes.map(|nodes| label!("trace-reformatted", nodes = node_names(&section.trace, nodes))),
         clock.is_none().then(|| label!("trace-no-times")),
         clock.and_then(|clock| clock.zone()).map(|zone| label!("trace-zone", zone = zone)),
         clock.filter(|clock| clock.is_coarse()).map(|_| label!("trace-coarse")),
-        (moved > 0).then(|| label!("trace-moved", count = moved)),
-        (omitted > 0).then(|| label!("trace-omitted-observers", count = omitted)),
+        (reordered_count > 0).then(|| label!("trace-moved", count = reordered_count)),
+        (omitted_observers > 0).then(|| label!("trace-omitted-observers", count = omitted_observers)),
     ];
     notes.into_iter().flatten().chain(describe_print_mistakes(&section.misprints)).collect()
 }
@@ -260,8 +265,8 @@ pub fn summary(import: &Import) -> String {
         (import.rejected > 0).then(|| label!("trace-rejected", count = import.rejected)),
         (import.between_tests > 0).then(|| label!("trace-between-tests", count = import.between_tests)),
         import.unattributed.map(|(count, line)| {
-            let first = import.locate(line);
-            label!("trace-unattributed", count = count, place = place(first.file, first.line))
+            let first_location = import.locate(line);
+            label!("trace-unattributed", count = count, place = place(first_location.file, first_location.line))
         }),
         import.has_mixed_servers.then(|| label!("trace-mixed-servers")),
     ];
@@ -276,12 +281,12 @@ pub fn summary(import: &Import) -> String {
 
 /// The name of a section in a list.
 #[must_use]
-pub fn title(import: &Import, section: usize) -> String {
-    let title = match import.sections[section].title.as_str() {
-        "" => label!("trace-section", number = section + 1),
+pub fn title(import: &Import, section_index: usize) -> String {
+    let title = match import.sections[section_index].title.as_str() {
+        "" => label!("trace-section", number = section_index + 1),
         title => title.to_owned(),
     };
-    match import.sections[section].restart {
+    match import.sections[section_index].restart {
         Some(restart) => label!("trace-restart-title", title = title, reason = restart_reason(restart)),
         None => title,
     }
@@ -337,7 +342,7 @@ pub fn report(import: &Import) -> Vec<SectionReport> {
                 .collect(),
             violations: verdict.total,
             hints: HintRow::all(import, section, trace, &verdict),
-            ending: ending(import, section, trace, &verdict, elections.last()),
+            ending: node_endings(import, section, trace, &verdict, elections.last()),
             unchecked: unchecked(trace, &verdict.coverage, &elections),
             notes: [notes(section), describe_print_mistakes(&verdict.suspicions), recorder_notes(import, section)]
                 .concat(),
@@ -359,11 +364,11 @@ impl SectionReport {
         let widths: [usize; 5] = std::array::from_fn(|column| {
             rows.iter().map(|(cells, _)| cells[column].chars().count()).max().unwrap_or(0)
         });
-        let line = |(cells, citation): &(&[String; 5], String)| {
+        let format_row = |(cells, citation): &(&[String; 5], String)| {
             cells.iter().zip(widths).map(|(cell, width)| format!("{cell:width$}  ")).collect::<String>()
                 + citation
                 + "\n"
         };
-        rows.iter().map(line).collect()
+        rows.iter().map(format_row).collect()
     }
 }

@@ -5,7 +5,7 @@ use super::citation::place;
 use super::findings::Finding;
 use super::names::heading;
 use super::panels::state_table;
-use super::proof::{ProofStep, steps};
+use super::proof::{ProofStep, proof_steps};
 use super::table::proof_table;
 use crate::app::common::view::counterexample::stored_counterexample;
 use crate::app::stage::node_table::view::table::NodeTable;
@@ -28,13 +28,13 @@ pub fn headline(section: &Section, verdict: &Verdict) -> String {
 
 /// A sentence for each mistake that the checked program has, or may have, in its print statements.
 pub fn describe_print_mistakes<'a>(print_mistakes: impl IntoIterator<Item = &'a PrintMistake>) -> Vec<String> {
-    let text = |mistake: &PrintMistake| match mistake {
+    let describe = |mistake: &PrintMistake| match mistake {
         PrintMistake::Placeholder => label!("trace-misprint-placeholder"),
         PrintMistake::RoleBeforeTerm => label!("trace-misprint-role"),
         PrintMistake::MaybeRoleBeforeTerm => label!("trace-misprint-maybe-role"),
         PrintMistake::KilledInstance => label!("trace-misprint-killed"),
     };
-    print_mistakes.into_iter().map(text).collect()
+    print_mistakes.into_iter().map(describe).collect()
 }
 
 /// The message with which the test failed.
@@ -57,15 +57,16 @@ pub fn test_advice(section: &Section, verdict: &Verdict) -> Option<String> {
 
 /// Warnings that a section's recording stopped early or has gaps, followed by the recorder's own notes.
 pub fn recorder_notes(import: &Import, section: &Section) -> Vec<String> {
-    let halt = section.test.halt.as_ref().map(|reason| label!("trace-recorder-halt", reason = reason.as_str()));
+    let halt_note = section.test.halt.as_ref().map(|reason| label!("trace-recorder-halt", reason = reason.as_str()));
     // If the recorder stopped early, that already explains the missing lines. Line 0 means that lines may be missing
     // anywhere.
-    let missing = section.calls.missing_from().filter(|_| halt.is_none()).map(|line| match import.locate(line) {
-        _ if line == 0 => label!("trace-missing-lines"),
-        at => label!("trace-missing-lines-from", place = place(at.file, at.line)),
-    });
+    let missing_lines_note =
+        section.calls.missing_from().filter(|_| halt_note.is_none()).map(|line| match import.locate(line) {
+            _ if line == 0 => label!("trace-missing-lines"),
+            location => label!("trace-missing-lines-from", place = place(location.file, location.line)),
+        });
     let notes = import.recorder_notes.iter().map(|note| label!("trace-recorder-note", note = note.as_str()));
-    halt.into_iter().chain(missing).chain(notes).collect()
+    halt_note.into_iter().chain(missing_lines_note).chain(notes).collect()
 }
 
 /// Maps a violation's code to the simulator's rule change that makes the same mistake. The stored counterexample for
@@ -100,7 +101,7 @@ pub struct Proof {
     /// evidence, as a second vote overwrites the first.
     pub is_before_violation: bool,
     /// The log index that the violation concerns, which the table highlights.
-    pub index: Option<u64>,
+    pub log_index: Option<u64>,
     /// The changed rule and the link of a simulated run in which it breaks safety.
     pub counterexample: Option<(&'static str, String)>,
 }
@@ -119,19 +120,19 @@ impl Proof {
                 | FaultKind::CommittedOther { .. }
         );
         replay.go_to(if is_before_violation { violation.fault.event } else { violation.fault.event + 1 });
-        let (trace, index) = (&replay.trace, violation.index());
-        let steps = steps(trace, replay.calls(), violation);
-        let involved: ReplicaSet = steps.iter().flat_map(|step| step.ends).collect();
-        let lifelines = involved.iter().map(|id| (id, heading(&trace.names, &trace.names[id.index()]))).collect();
-        let table = proof_table(replay, &state_table(replay, &StateTable::default()), index);
+        let (trace, log_index) = (&replay.trace, violation.index());
+        let steps = proof_steps(trace, replay.calls(), violation);
+        let involved_nodes: ReplicaSet = steps.iter().flat_map(|step| step.endpoints).collect();
+        let lifelines = involved_nodes.iter().map(|id| (id, heading(&trace.names, &trace.names[id.index()]))).collect();
+        let table = proof_table(replay, &state_table(replay, &StateTable::default()), log_index);
         // The checker may suspect a particular bug behind the violation. The stored counterexamples show only these
         // two, so they would mislead if another is suspected.
         let has_other_cause =
             violation.suspect.is_some_and(|suspect| !matches!(suspect, Suspect::EarlierGrants | Suspect::Truncation));
         let counterexample = changed_rule(finding.code, finding.after_restart).filter(|_| !has_other_cause);
-        let counterexample =
-            counterexample.and_then(|name| Some((name, stored_counterexample(Family::PAPER, name)?.run.to_link())));
-        Self { lifelines, steps, table: Rc::new(table), is_before_violation, index, counterexample }
+        let counterexample = counterexample
+            .and_then(|rule_name| Some((rule_name, stored_counterexample(Family::PAPER, rule_name)?.run.to_link())));
+        Self { lifelines, steps, table: Rc::new(table), is_before_violation, log_index, counterexample }
     }
 }
 
@@ -143,9 +144,9 @@ mod tests {
     #[test]
     fn every_counterexample_opens_at_a_violation_under_its_changed_rule() {
         let manual = include_str!("../../../../../docs/reference/traces.md");
-        let codes =
+        let rule_per_code =
             manual.split('`').flat_map(|code| [false, true].map(|after_restart| changed_rule(code, after_restart)));
-        let changes: std::collections::BTreeSet<_> = codes.flatten().collect();
+        let changes: std::collections::BTreeSet<_> = rule_per_code.flatten().collect();
         assert_eq!(changes.len(), 12);
         for change in changes {
             let link = stored_counterexample(Family::PAPER, change).expect(change).run.to_link();

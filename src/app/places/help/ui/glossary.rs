@@ -5,12 +5,12 @@ use crate::app::places::help::view::{self, Term};
 use crate::label;
 use yew::prelude::*;
 
-/// `found_term` is the number of the term that a search has led to.
-pub fn glossary(found_term: Option<usize>) -> Html {
-    let item = |Term { number, name, meaning }| {
-        let is_found = found_term == Some(number);
+/// `searched_term_number` is the number of the term that a search has led to.
+pub fn glossary(searched_term_number: Option<usize>) -> Html {
+    let render_term = |Term { number, name, definition: meaning }| {
+        let is_search_target = searched_term_number == Some(number);
         html! {
-            <div class={is_found.then_some("search-target")} tabindex={is_found.then_some("-1")}>
+            <div class={is_search_target.then_some("search-target")} tabindex={is_search_target.then_some("-1")}>
                 <dt>{ name }</dt>
                 <dd>{ meaning }</dd>
             </div>
@@ -19,7 +19,7 @@ pub fn glossary(found_term: Option<usize>) -> Html {
     html! {
         <section>
             <h2>{ label!("glossary-heading") }</h2>
-            <dl class="glossary">{ for view::glossary(language()).into_iter().map(item) }</dl>
+            <dl class="glossary">{ for view::glossary(language()).into_iter().map(render_term) }</dl>
         </section>
     }
 }

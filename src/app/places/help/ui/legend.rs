@@ -17,7 +17,7 @@ use yew::prelude::*;
 const RADIUS: f64 = 30.0;
 
 /// A sample node: number 2, in term 1. Without a role it is drawn as crashed. `decoration` is drawn on top of it.
-fn node(role: Option<RoleKind>, decoration: Html) -> Html {
+fn sample_node(role: Option<RoleKind>, decoration: Html) -> Html {
     html! {
         <g class={classes!("node", role_class(role), term_class(1))}>
             <path class="body" d={shape(role, RADIUS)} />
@@ -28,7 +28,7 @@ fn node(role: Option<RoleKind>, decoration: Html) -> Html {
 }
 
 /// Log entries as the node table draws them, each with its state and term.
-fn entries(slots: &[(SlotState, u32)]) -> Html {
+fn sample_entries(slots: &[(SlotState, u32)]) -> Html {
     let entry = |&(state, term): &(SlotState, u32)| {
         let (state_class, _) = appearance(state);
         html! {
@@ -44,13 +44,13 @@ fn entries(slots: &[(SlotState, u32)]) -> Html {
 
 /// A message that has travelled 70% of its way, as a labelled arrow. With `has_entry`, it carries a log entry. The CSS
 /// classes select its style: `ask` for a request, and `answer` for a response.
-fn message(classes: &'static str, text: &str, has_entry: bool) -> Html {
+fn sample_message(classes: &'static str, text: &str, has_entry: bool) -> Html {
     let route = Route::straight((-55.0, 8.0), (55.0, 8.0));
     html! {
         <g class={classes!("message-label", classes, term_class(1))} font-size="12">
             <path class="route" d={route.path(1.0)} />
             <path class="trail" d={route.path(0.7)} />
-            <path class="arrowhead" d={route.head(0.7, 11.0)} />
+            <path class="arrowhead" d={route.arrowhead_path(0.7, 11.0)} />
             if has_entry {
                 <g class="cargo">
                     <rect x="-26" y="0" width="32" height="17" rx="3" />
@@ -68,20 +68,20 @@ fn message(classes: &'static str, text: &str, has_entry: bool) -> Html {
 
 /// Draws a symbol of the legend, centred in a picture of 120 by 80 units. The CSS classes are those of the cluster view
 /// and the timeline, so that each symbol looks as it does there.
-fn draw(symbol: LegendSymbol) -> Html {
+fn draw_symbol(symbol: LegendSymbol) -> Html {
     use SlotState::{Committed, Conflicting, Missing, Unannounced, Uncommitted};
     let timeline_bar = |class: Classes| html! { <rect {class} x="-50" y="-8" width="100" height="16" rx="4" /> };
     let drawing = match symbol {
-        LegendSymbol::Follower => node(Some(RoleKind::Follower), html! {}),
-        LegendSymbol::Candidate => node(Some(RoleKind::Candidate), html! {}),
-        LegendSymbol::Leader => node(Some(RoleKind::Leader), html! {}),
-        LegendSymbol::Down => node(None, html! {}),
-        LegendSymbol::Paused => node(
+        LegendSymbol::Follower => sample_node(Some(RoleKind::Follower), html! {}),
+        LegendSymbol::Candidate => sample_node(Some(RoleKind::Candidate), html! {}),
+        LegendSymbol::Leader => sample_node(Some(RoleKind::Leader), html! {}),
+        LegendSymbol::Down => sample_node(None, html! {}),
+        LegendSymbol::Paused => sample_node(
             Some(RoleKind::Follower),
             html! { <path class="pause-bars" transform="translate(0 12)" d={pause_bars(9.0)} /> },
         ),
         // A timer ring (CSS class `fuse`) of radius 38, with 30% of its time left.
-        LegendSymbol::ELECTION_TIMEOUT => node(
+        LegendSymbol::ELECTION_TIMEOUT => sample_node(
             Some(RoleKind::Follower),
             html! {
                 <>
@@ -90,13 +90,13 @@ fn draw(symbol: LegendSymbol) -> Html {
                 </>
             },
         ),
-        LegendSymbol::Unattached => node(Some(RoleKind::Unattached), html! {}),
-        LegendSymbol::Prospective => node(Some(RoleKind::Prospective), html! {}),
-        LegendSymbol::Resigned => node(Some(RoleKind::Resigned), html! {}),
-        LegendSymbol::REQUEST => message("ask", "RequestVote t1", false),
-        LegendSymbol::RESPONSE => message("answer", &label!("rpc-granted"), false),
-        LegendSymbol::Entries => message("ask", "AppendEntries", true),
-        LegendSymbol::Heartbeat => message("heartbeat", &label!("arrow-heartbeat"), false),
+        LegendSymbol::Unattached => sample_node(Some(RoleKind::Unattached), html! {}),
+        LegendSymbol::Prospective => sample_node(Some(RoleKind::Prospective), html! {}),
+        LegendSymbol::Resigned => sample_node(Some(RoleKind::Resigned), html! {}),
+        LegendSymbol::REQUEST => sample_message("ask", "RequestVote t1", false),
+        LegendSymbol::RESPONSE => sample_message("answer", &label!("rpc-granted"), false),
+        LegendSymbol::Entries => sample_message("ask", "AppendEntries", true),
+        LegendSymbol::Heartbeat => sample_message("heartbeat", &label!("arrow-heartbeat"), false),
         LegendSymbol::Lost => {
             html! {
                 <>
@@ -105,17 +105,17 @@ fn draw(symbol: LegendSymbol) -> Html {
                 </>
             }
         }
-        LegendSymbol::Held => message("ask yours", &format!("Fetch · {}", label!("arrow-held")), false),
-        LegendSymbol::COMMITTED => return entries(&[(Committed, 1), (Committed, 1), (Unannounced, 2)]),
-        LegendSymbol::UNCOMMITTED => return entries(&[(Committed, 1), (Uncommitted, 1), (Uncommitted, 2)]),
-        LegendSymbol::Missing => return entries(&[(Committed, 1), (Missing, 0), (Missing, 0)]),
-        LegendSymbol::CONFLICTING => return entries(&[(Committed, 1), (Conflicting, 1), (Conflicting, 1)]),
+        LegendSymbol::Held => sample_message("ask yours", &format!("Fetch · {}", label!("arrow-held")), false),
+        LegendSymbol::COMMITTED => return sample_entries(&[(Committed, 1), (Committed, 1), (Unannounced, 2)]),
+        LegendSymbol::UNCOMMITTED => return sample_entries(&[(Committed, 1), (Uncommitted, 1), (Uncommitted, 2)]),
+        LegendSymbol::Missing => return sample_entries(&[(Committed, 1), (Missing, 0), (Missing, 0)]),
+        LegendSymbol::CONFLICTING => return sample_entries(&[(Committed, 1), (Conflicting, 1), (Conflicting, 1)]),
         LegendSymbol::PARTITION => {
-            let line = "M-50 -30Q-20 20 50 30";
+            let line_path = "M-50 -30Q-20 20 50 30";
             html! {
                 <>
-                    <path class="partition-band" d={line} />
-                    <path class="partition-line" d={line} />
+                    <path class="partition-band" d={line_path} />
+                    <path class="partition-line" d={line_path} />
                 </>
             }
         }
@@ -150,7 +150,7 @@ fn draw(symbol: LegendSymbol) -> Html {
         LegendSymbol::ACTION => html! { <path class="action-flag" d="M0 8v-16h10l-3 4l3 4h-10" /> },
         LegendSymbol::Ahead => timeline_bar(classes!("leadership", "ahead", term_class(2))),
         LegendSymbol::VIOLATION => html! { <path class="alarm" d="M0 -14V14" /> },
-        LegendSymbol::Terms => return entries(&[1, 2, 3, 4, 5].map(|term| (Committed, term))),
+        LegendSymbol::Terms => return sample_entries(&[1, 2, 3, 4, 5].map(|term| (Committed, term))),
     };
     html! { <svg class="stage" viewBox="-60 -40 120 80" aria-hidden="true">{ drawing }</svg> }
 }
@@ -160,7 +160,7 @@ pub fn help_page(found_term: Option<usize>) -> Html {
     let symbol = |(symbol, name, description): &(LegendSymbol, &'static str, &'static str)| {
         html! {
             <li>
-                { draw(*symbol) }
+                { draw_symbol(*symbol) }
                 <b>{ *name }</b>
                 <span>{ *description }</span>
             </li>
@@ -184,7 +184,7 @@ pub fn help_page(found_term: Option<usize>) -> Html {
             </>
         }
     };
-    let (keys_heading, keys) = language().keys();
+    let (keys_heading, shortcuts) = language().keys();
     html! {
         <>
             <h1 class="headline" tabindex="-1">{ label!("navigation-help") }</h1>
@@ -193,7 +193,7 @@ pub fn help_page(found_term: Option<usize>) -> Html {
             { for language().signs().iter().map(symbol_group) }
             <section>
                 <h2>{ keys_heading }</h2>
-                <dl class="keys">{ for keys.iter().map(key) }</dl>
+                <dl class="keys">{ for shortcuts.iter().map(key) }</dl>
             </section>
             { super::glossary::glossary(found_term) }
         </>

@@ -6,12 +6,12 @@
 use crate::app::common::model::checksum::checksum;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::panels::documents::model::storage::set_tab_item;
-use crate::app::stage::saved_runs::model::opening::open_now;
+use crate::app::stage::saved_runs::model::opening::replay_stored_run;
 use crate::app::stage::saved_runs::model::store::{self, EncodedRun};
 use crate::lesson::Course;
 use crate::session::Session;
 
-const PREFIX: &str = "attempt.1.";
+const KEY_PREFIX: &str = "attempt.1.";
 
 /// Identifies the task and the owner of an attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,39 +28,44 @@ impl AttemptKey {
     pub fn of_chapter(course: &Course, owner: Option<&str>) -> Self {
         // Only the graded challenge at the end of a lesson is stored separately for each owner.
         let owner_suffix = course.graded_attempt().and(owner).map(|owner| format!(".{owner}")).unwrap_or_default();
-        let chapter = course.chapter_index();
-        Self::Chapter(format!("{PREFIX}{}.{}.{}{owner_suffix}", course.name(), course.variant() + 1, chapter + 1))
+        let chapter_index = course.chapter_index();
+        Self::Chapter(format!(
+            "{KEY_PREFIX}{}.{}.{}{owner_suffix}",
+            course.name(),
+            course.variant() + 1,
+            chapter_index + 1
+        ))
     }
 
     /// The key for a goal. The checksum of the run tells apart links that set the same goal.
-    pub fn of_goal(name: &str, course: &Course) -> Self {
-        Self::Goal(format!("{PREFIX}{name}.{:08x}", checksum(course.run())))
+    pub fn of_goal(goal_name: &str, course: &Course) -> Self {
+        Self::Goal(format!("{KEY_PREFIX}{goal_name}.{:08x}", checksum(course.run())))
     }
 
     pub fn name(&self) -> &str {
-        let (Self::Chapter(name) | Self::Goal(name)) = self;
-        name
+        let (Self::Chapter(storage_key) | Self::Goal(storage_key)) = self;
+        storage_key
     }
 
     fn read(&self, environment: &dyn PageEnvironment) -> Option<String> {
         match self {
-            Self::Chapter(name) => environment.item(name),
-            Self::Goal(name) => environment.tab_item(name),
+            Self::Chapter(storage_key) => environment.item(storage_key),
+            Self::Goal(storage_key) => environment.tab_item(storage_key),
         }
     }
 
     pub fn load(&self, environment: &dyn PageEnvironment) -> Option<Session> {
-        open_now(&serde_json::from_str(&self.read(environment)?).ok()?)
+        replay_stored_run(&serde_json::from_str(&self.read(environment)?).ok()?)
     }
 
     /// Stores or removes the attempt. Returns false if the storage refuses.
     pub fn save(&self, encoded_run: Option<&EncodedRun>, environment: &mut dyn PageEnvironment) -> bool {
-        let text = encoded_run.and_then(|encoded_run| serde_json::to_string(encoded_run).ok());
+        let json = encoded_run.and_then(|encoded_run| serde_json::to_string(encoded_run).ok());
         match self {
-            Self::Chapter(name) => environment.set_item(name, text.as_deref()),
-            Self::Goal(name) => {
+            Self::Chapter(storage_key) => environment.set_item(storage_key, json.as_deref()),
+            Self::Goal(storage_key) => {
                 // An embedded page stores nothing, which is not a failure.
-                set_tab_item(name, &text.unwrap_or_default(), environment) || environment.has_parameter("embed")
+                set_tab_item(storage_key, &json.unwrap_or_default(), environment) || environment.has_parameter("embed")
             }
         }
     }
@@ -69,5 +74,5 @@ impl AttemptKey {
 /// An attempt that version 1.3 or earlier stored as a saved run.
 pub fn load_saved_run(id: &str, environment: &dyn PageEnvironment) -> Option<Session> {
     let (encoded_run, ..) = store::load(id, environment)?;
-    open_now(&encoded_run)
+    replay_stored_run(&encoded_run)
 }

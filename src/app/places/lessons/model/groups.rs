@@ -21,8 +21,8 @@ fn storage_key(course: &Course) -> String {
     format!("groups.1.{}.{}", course.name(), course.variant() + 1)
 }
 
-fn parse_group(numbers: &[u8]) -> Option<ReplicaSet> {
-    let nodes = numbers.iter().map(|&number| (1..=NODES).contains(&number).then(|| ReplicaId(number - 1)));
+fn parse_group(node_numbers: &[u8]) -> Option<ReplicaSet> {
+    let nodes = node_numbers.iter().map(|&number| (1..=NODES).contains(&number).then(|| ReplicaId(number - 1)));
     nodes.collect::<Option<ReplicaSet>>().filter(|nodes| nodes.len() <= MAJORITY)
 }
 
@@ -35,11 +35,12 @@ pub fn load(course: &Course, environment: &dyn PageEnvironment) -> Option<Majori
 /// Stores the chosen nodes, if the current step asks for them and they have changed. Returns false if the storage
 /// refuses.
 pub fn save(course: &Course, environment: &mut dyn PageEnvironment) -> bool {
-    let chosen = course.chosen_majorities();
-    if course.majorities().is_none() || load(course, environment).unwrap_or_default() == chosen {
+    let majorities = course.chosen_majorities();
+    if course.majorities().is_none() || load(course, environment).unwrap_or_default() == majorities {
         return true;
     }
-    let numbers = |nodes: ReplicaSet| nodes.iter().map(|id| id.0 + 1).collect();
-    let stored = StoredGroups { holders: numbers(chosen.holders), voters: numbers(chosen.voters) };
-    serde_json::to_string(&stored).is_ok_and(|text| environment.set_item(&storage_key(course), Some(&text)))
+    let node_numbers = |nodes: ReplicaSet| nodes.iter().map(|id| id.0 + 1).collect();
+    let stored_groups =
+        StoredGroups { holders: node_numbers(majorities.holders), voters: node_numbers(majorities.voters) };
+    serde_json::to_string(&stored_groups).is_ok_and(|json| environment.set_item(&storage_key(course), Some(&json)))
 }

@@ -41,7 +41,7 @@ fn storage_key(lesson: &str, variant: usize) -> String {
 }
 
 impl LessonProgress {
-    pub(crate) fn of(course: &Course, attempt: Option<String>) -> Self {
+    pub(crate) fn of(course: &Course, attempt_key: Option<String>) -> Self {
         let to_stored = |response| match response {
             StudentResponse::Node(id) => StoredResponse::Node(id.0),
             StudentResponse::Choice(index) => StoredResponse::Choice(index),
@@ -54,7 +54,7 @@ impl LessonProgress {
             // `Told` is the stage in which the question is still open.
             is_answered: course.stage() != Stage::Told,
             is_finished: course.is_over(),
-            attempt,
+            attempt: attempt_key,
             answers: course
                 .questions()
                 .filter_map(|(chapter, _, response)| Some((chapter, to_stored(response?))))
@@ -87,15 +87,23 @@ impl LessonProgress {
 
     /// Saves the position and the answers given since `previous_progress`, so that answers from other tabs survive.
     /// Returns false if the stored progress is unreadable, or the storage refuses.
-    pub(crate) fn save(&self, before: &Self, course: &Course, environment: &mut dyn PageEnvironment) -> bool {
+    pub(crate) fn save(
+        &self,
+        previous_progress: &Self,
+        course: &Course,
+        environment: &mut dyn PageEnvironment,
+    ) -> bool {
         let Some(Self { mut answers, mut follow_ups, .. }) = Self::load(course.name(), course.variant(), environment)
         else {
             return false;
         };
-        answers
-            .extend(self.answers.iter().filter(|&(chapter, response)| before.answers.get(chapter) != Some(response)));
+        answers.extend(
+            self.answers.iter().filter(|&(chapter, response)| previous_progress.answers.get(chapter) != Some(response)),
+        );
         follow_ups.extend(
-            self.follow_ups.iter().filter(|&(chapter, response)| before.follow_ups.get(chapter) != Some(response)),
+            self.follow_ups
+                .iter()
+                .filter(|&(chapter, response)| previous_progress.follow_ups.get(chapter) != Some(response)),
         );
         serde_json::to_string(&Self { answers, follow_ups, ..self.clone() })
             .is_ok_and(|text| environment.set_item(&storage_key(course.name(), course.variant()), Some(&text)))

@@ -9,17 +9,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// A document has three fields: its titles, its keywords and its text. This is each field's weight, and its typical
 /// number of terms.
-const FIELDS: [(f64, f64); 3] = [(2.0, 16.0), (1.5, 20.0), (1.0, 40.0)];
+const FIELD_WEIGHTS_AND_LENGTHS: [(f64, f64); 3] = [(2.0, 16.0), (1.5, 20.0), (1.0, 40.0)];
 /// How much a field's length lowers the weight of its terms.
-const B: f64 = 0.5;
+const BM25_B: f64 = 0.5;
 /// BM25's saturation of the term frequency.
-const K1: f64 = 1.6;
+const BM25_K1: f64 = 1.6;
 /// The weights of two adjacent terms, of an unfinished or misspelled word, and of a single Chinese character.
 const PHRASE_WEIGHT: f64 = 0.2;
 const INEXACT_WEIGHT: f64 = 0.7;
-const CHARACTER_WEIGHT: f64 = 0.2;
+const CHINESE_CHARACTER_WEIGHT: f64 = 0.2;
 /// The weight of two adjacent Chinese characters, which need not be a word.
-const PAIR_WEIGHT: f64 = 0.5;
+const CHINESE_PAIR_WEIGHT: f64 = 0.5;
 /// Keeps one rare but incidental word from outweighing several common ones, such as "leader" and "commit".
 const RARITY_MIN: f64 = 1.5;
 /// The weight of the [resemblance](Index::resemblance) between the query and a document's closest title.
@@ -30,7 +30,7 @@ const SUBJECT_BONUS: f64 = 0.2;
 /// otherwise about the paper's Raft.
 const OTHER_PROTOCOL_FACTOR: f64 = 0.6;
 /// Results below this share of the best score are noise.
-const CUTOFF: f64 = 0.15;
+const SCORE_SHARE_MIN: f64 = 0.15;
 /// The number of documents whose titles and sentences are compared with the query.
 const CANDIDATES_MAX: usize = 100;
 const RESULTS_MAX: usize = 30;
@@ -76,7 +76,7 @@ struct Pattern {
 
 pub struct Match<'a> {
     /// The document's index, in the order in which the documents were added.
-    pub document: usize,
+    pub document_index: usize,
     /// The best chapter and its best statement, unless only the title or the keywords match.
     pub passage: Option<(usize, &'a str)>,
     score: f64,
@@ -95,7 +95,7 @@ const fn float(count: usize) -> f64 {
 }
 
 /// The weight of the patterns that occur among some terms.
-fn coverage(patterns: &[Pattern], terms: &str) -> f64 {
+fn covered_weight(patterns: &[Pattern], terms: &str) -> f64 {
     patterns.iter().filter(|pattern| terms.contains(&pattern.text)).map(|pattern| pattern.weight).sum()
 }
 
@@ -106,24 +106,24 @@ impl Document {
 
     /// The sentence that covers most of the query, and the index of its chapter. Questions are skipped.
     fn best_passage(&self, patterns: &[Pattern]) -> Option<(usize, &str)> {
-        let (mut best_score, mut best) = (f64::MIN_POSITIVE, None);
-        for (number, chapter) in self.chapters.iter().enumerate() {
+        let (mut best_score, mut best_passage) = (f64::MIN_POSITIVE, None);
+        for (chapter_index, chapter) in self.chapters.iter().enumerate() {
             for sentence in chapter.iter().filter(|sentence| !sentence.text.ends_with(['?', '？'])) {
-                let score = coverage(patterns, &sentence.terms);
+                let score = covered_weight(patterns, &sentence.terms);
                 // A lesson sets the scene before it concludes, so the later of equal sentences wins.
                 if score >= best_score {
-                    (best_score, best) = (score, Some((number, sentence.text.as_str())));
+                    (best_score, best_passage) = (score, Some((chapter_index, sentence.text.as_str())));
                 }
             }
         }
-        best
+        best_passage
     }
 }
 
 /// Inserts a match into a list that is ordered by score and has at most `limit` items.
-fn insert<'a>(best: &mut Vec<Match<'a>>, found: Match<'a>, limit: usize) {
-    best.insert(best.partition_point(|other| other.score >= found.score), found);
-    best.truncate(limit);
+fn insert_by_score<'a>(matches: &mut Vec<Match<'a>>, new_match: Match<'a>, limit: usize) {
+    matches.insert(matches.partition_point(|other| other.score >= new_match.score), new_match);
+    matches.truncate(limit);
 }
 
 impl Index {
@@ -134,8 +134,9 @@ impl Index {
         let text = chapters.iter().flatten().map(|sentence| sentence.terms.as_str()).collect();
         let titles: Vec<_> = title.lines().map(terms).collect();
         let mut fields = [titles.concat(), terms(keywords), text].map(|terms| (terms, 0.0));
-        for ((field_terms, term_weight), (weight, typical_length)) in fields.iter_mut().zip(FIELDS) {
-            *term_weight = weight / (1.0 - B + B * float(field_terms.split_whitespace().count()) / typical_length);
+        for ((field_terms, term_weight), (weight, typical_length)) in fields.iter_mut().zip(FIELD_WEIGHTS_AND_LENGTHS) {
+            *term_weight =
+                weight / (1.0 - BM25_B + BM25_B * float(field_terms.split_whitespace().count()) / typical_length);
         }
         for term in fields.iter().flat_map(|(terms, _)| terms.split_whitespace()).collect::<BTreeSet<_>>() {
             *self.document_counts.entry(term.into()).or_default() += 1;
@@ -148,48 +149,50 @@ impl Index {
         let (terms, is_kafka) = (terms(query), mentions_kafka(query));
         let patterns = self.patterns(&terms);
 
-        let weight = |document: &Document| {
+        let weight_of = |document: &Document| {
             document.weight * if document.is_kafka == is_kafka { 1.0 } else { OTHER_PROTOCOL_FACTOR }
         };
 
         // The first pass scores every document by BM25F.
         let mut candidates = Vec::new();
-        for (number, document) in self.documents.iter().enumerate() {
-            let scores = patterns
-                .iter()
-                .map(|pattern| pattern.weight * pattern.frequencies[number] / (pattern.frequencies[number] + K1));
-            let score = weight(document) * scores.sum::<f64>();
-            insert(&mut candidates, Match { document: number, passage: None, score }, CANDIDATES_MAX);
+        for (document_index, document) in self.documents.iter().enumerate() {
+            let scores = patterns.iter().map(|pattern| {
+                pattern.weight * pattern.frequencies[document_index] / (pattern.frequencies[document_index] + BM25_K1)
+            });
+            let score = weight_of(document) * scores.sum::<f64>();
+            insert_by_score(&mut candidates, Match { document_index, passage: None, score }, CANDIDATES_MAX);
         }
         // The second pass adds the bonuses for the titles of the best ones.
-        let mut found = Vec::new();
+        let mut results = Vec::new();
         for mut candidate in candidates {
-            let document = &self.documents[candidate.document];
-            let mut titles = document.titles.iter().map(|text| self.resemblance(&patterns, text));
-            let subject_resemblance = titles.next().unwrap_or(0.0);
-            candidate.score += weight(document)
-                * (SUBJECT_BONUS * subject_resemblance + TITLE_BONUS * titles.fold(subject_resemblance, f64::max));
-            insert(&mut found, candidate, RESULTS_MAX);
+            let document = &self.documents[candidate.document_index];
+            let mut title_resemblances =
+                document.titles.iter().map(|title_terms| self.resemblance(&patterns, title_terms));
+            let subject_resemblance = title_resemblances.next().unwrap_or(0.0);
+            candidate.score += weight_of(document)
+                * (SUBJECT_BONUS * subject_resemblance
+                    + TITLE_BONUS * title_resemblances.fold(subject_resemblance, f64::max));
+            insert_by_score(&mut results, candidate, RESULTS_MAX);
         }
-        let score_min = found.first().map_or(0.0, |best| CUTOFF * best.score);
-        found.retain(|result| result.score > score_min);
-        for result in &mut found {
-            result.passage = self.documents[result.document].best_passage(&patterns);
+        let score_min = results.first().map_or(0.0, |best_match| SCORE_SHARE_MIN * best_match.score);
+        results.retain(|result| result.score > score_min);
+        for result in &mut results {
+            result.passage = self.documents[result.document_index].best_passage(&patterns);
         }
-        found
+        results
     }
 
     /// How closely a title resembles the query. It is the weight of the patterns that the title contains, times the
     /// geometric mean of two shares: how much of the title they cover, and how much of the query.
-    fn resemblance(&self, patterns: &[Pattern], title: &str) -> f64 {
-        let common_weight = coverage(patterns, title);
+    fn resemblance(&self, patterns: &[Pattern], title_terms: &str) -> f64 {
+        let common_weight = covered_weight(patterns, title_terms);
         if common_weight <= 0.0 {
             return 0.0;
         }
         let (mut matched_weight, mut title_weight) = (0.0, 0.0);
-        for term in title.split_whitespace() {
-            let weight =
-                self.rarity(self.document_counts[term]) * if term.starts_with(is_chinese) { PAIR_WEIGHT } else { 1.0 };
+        for term in title_terms.split_whitespace() {
+            let weight = self.rarity(self.document_counts[term])
+                * if term.starts_with(is_chinese) { CHINESE_PAIR_WEIGHT } else { 1.0 };
             let term = format!(" {term} ");
             title_weight += weight;
             matched_weight += if patterns.iter().any(|pattern| term.starts_with(&pattern.text)) { weight } else { 0.0 };
@@ -199,8 +202,8 @@ impl Index {
     }
 
     /// BM25's inverse document frequency.
-    fn rarity(&self, count: usize) -> f64 {
-        ((float(self.documents.len() - count) + 0.5) / (float(count) + 0.5)).ln_1p() + RARITY_MIN
+    fn rarity(&self, document_count: usize) -> f64 {
+        ((float(self.documents.len() - document_count) + 0.5) / (float(document_count) + 0.5)).ln_1p() + RARITY_MIN
     }
 
     /// What to look for, given a query's terms: each word (or else a completion or a correction of it), and each pair
@@ -209,27 +212,27 @@ impl Index {
         let words: Vec<&str> = terms.split_whitespace().take(WORDS_MAX).collect();
         let mut patterns: Vec<Pattern> = Vec::new();
         // Adds a pattern, unless it is already listed or no document has it. Returns whether any document has it.
-        let mut add = |text: String, weight| {
+        let mut add_pattern = |text: String, weight| {
             patterns.iter().any(|pattern| pattern.text == text)
                 || self.pattern(text, weight).map(|pattern| patterns.push(pattern)).is_some()
         };
         for (index, word) in words.iter().enumerate() {
             if word.starts_with(is_chinese) {
                 // Words with a similar meaning often share a character.
-                word.chars().for_each(|letter| _ = add(letter.into(), CHARACTER_WEIGHT));
+                word.chars().for_each(|letter| _ = add_pattern(letter.into(), CHINESE_CHARACTER_WEIGHT));
                 if word.chars().count() > 1 {
-                    add(format!(" {word} "), PAIR_WEIGHT);
+                    add_pattern(format!(" {word} "), CHINESE_PAIR_WEIGHT);
                 }
-            } else if !add(format!(" {word} "), 1.0)
-                && !add(format!(" {word}"), INEXACT_WEIGHT)
-                && let Some(corrected) = self.correction(word)
+            } else if !add_pattern(format!(" {word} "), 1.0)
+                && !add_pattern(format!(" {word}"), INEXACT_WEIGHT)
+                && let Some(corrected_word) = self.correction(word)
             {
-                add(format!(" {corrected} "), INEXACT_WEIGHT);
+                add_pattern(format!(" {corrected_word} "), INEXACT_WEIGHT);
             }
-            if let Some(next) = words.get(index + 1) {
-                add(format!(" {word} {next} "), PHRASE_WEIGHT);
+            if let Some(next_word) = words.get(index + 1) {
+                add_pattern(format!(" {word} {next_word} "), PHRASE_WEIGHT);
                 // "next index" means nextIndex.
-                add(format!(" {word}{next} "), 1.0);
+                add_pattern(format!(" {word}{next_word} "), 1.0);
             }
         }
         patterns
@@ -237,14 +240,14 @@ impl Index {
 
     fn pattern(&self, text: String, weight: f64) -> Option<Pattern> {
         let frequencies: Vec<f64> = self.documents.iter().map(|document| document.frequency(&text)).collect();
-        let count = frequencies.iter().filter(|&&frequency| frequency > 0.0).count();
-        (count > 0).then(|| Pattern { text, weight: weight * self.rarity(count), frequencies })
+        let document_count = frequencies.iter().filter(|&&frequency| frequency > 0.0).count();
+        (document_count > 0).then(|| Pattern { text, weight: weight * self.rarity(document_count), frequencies })
     }
 
     /// The indexed term that `word` probably misspells. Short words are not corrected, because they resemble too many
     /// terms.
     fn correction(&self, word: &str) -> Option<&str> {
-        let mut known = self.document_counts.keys().map(String::as_str);
-        if word.len() < 6 { None } else { known.find(|term| is_typo(word, term)) }
+        let mut known_terms = self.document_counts.keys().map(String::as_str);
+        if word.len() < 6 { None } else { known_terms.find(|term| is_typo(word, term)) }
     }
 }

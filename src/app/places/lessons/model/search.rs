@@ -6,7 +6,7 @@ use super::terms::mentions_kafka;
 use crate::app::common::view::wording::{language, rule_change_name};
 use crate::app::panels::rules::view::{message_id, wording};
 use crate::app::places::help::view::{all_terms, glossary};
-use crate::app::places::practice::model::{name, question};
+use crate::app::places::practice::model::{kind_name, kind_question};
 use crate::app::places::what_if::model::state::Tab;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::Overlay;
@@ -155,18 +155,18 @@ impl Search {
         search.add_glossary();
         search.add_rules();
         search.add_rule_changes();
-        for (name, about, target) in TOOLS {
-            let hit = hit(Destination::Page(target), label!(name), "lessons-tool", &label!(about));
-            search.add(hit, [&translations(name), &translations(about), ""], OTHER_WEIGHT);
+        for (name_id, description_id, target) in TOOLS {
+            let hit = hit(Destination::Page(target), label!(name_id), "lessons-tool", &label!(description_id));
+            search.add(hit, [&translations(name_id), &translations(description_id), ""], OTHER_WEIGHT);
         }
-        for (name, about, questions) in NOT_MODELLED {
-            let hit = hit(Destination::None, label!(name), "lessons-not-modelled", &label!(about));
-            let titles = translations(name) + &translations(questions).replace([';', '；'], "\n");
-            search.add(hit, [&titles, "", &translations(about)], ANSWER_WEIGHT);
+        for (name_id, description_id, questions_id) in NOT_MODELLED {
+            let hit = hit(Destination::None, label!(name_id), "lessons-not-modelled", &label!(description_id));
+            let titles = translations(name_id) + &translations(questions_id).replace([';', '；'], "\n");
+            search.add(hit, [&titles, "", &translations(description_id)], ANSWER_WEIGHT);
         }
         for kind in Kind::OFFERED {
-            let hit = hit(Destination::Practice(kind), question(kind), "practice-title", &name(kind));
-            let titles = format!("{}\n{}", question(kind), name(kind));
+            let hit = hit(Destination::Practice(kind), kind_question(kind), "practice-title", &kind_name(kind));
+            let titles = format!("{}\n{}", kind_question(kind), kind_name(kind));
             search.add(hit, [&titles, &translations("practice-keywords"), ""], OTHER_WEIGHT);
         }
         search
@@ -176,10 +176,11 @@ impl Search {
     /// sentence, whichever ranks higher.
     pub fn find(&self, query: &str) -> Vec<Hit> {
         let mut hits: Vec<(Hit, bool)> = Vec::new();
-        for found in self.index.rank(query) {
-            let (hit, is_answer) = (self.hit_with_quote(&found), self.hits[found.document].sentence.is_some());
-            let mut same_destination = hits.iter().filter(|(other, _)| other.destination == hit.destination);
-            if same_destination.all(|&(_, is_other_answer)| is_other_answer == is_answer) {
+        for document_match in self.index.rank(query) {
+            let (hit, is_answer) =
+                (self.hit_with_quote(&document_match), self.hits[document_match.document_index].sentence.is_some());
+            let mut same_destination_hits = hits.iter().filter(|(other, _)| other.destination == hit.destination);
+            if same_destination_hits.all(|&(_, is_other_answer)| is_other_answer == is_answer) {
                 hits.push((hit, is_answer));
             }
         }
@@ -187,14 +188,14 @@ impl Search {
     }
 
     /// The result for a match. A lesson without a prepared answer quotes its best sentence, and opens at that chapter.
-    fn hit_with_quote(&self, found: &Match<'_>) -> Hit {
-        let mut hit = self.hits[found.document].clone();
-        if let Hit { destination: Destination::Lesson(lesson, chapter), sentence: quote @ None, .. } = &mut hit
-            && let Some((chapter_offset, sentence)) = found.passage
+    fn hit_with_quote(&self, document_match: &Match<'_>) -> Hit {
+        let mut hit = self.hits[document_match.document_index].clone();
+        if let Hit { destination: Destination::Lesson(lesson_index, chapter), sentence: quote @ None, .. } = &mut hit
+            && let Some((chapter_offset, sentence)) = document_match.passage
         {
             // A part of the story counts its chapters from its own first one.
             *chapter += chapter_offset;
-            *quote = Some(self.scopes[*lesson].get(*chapter).unwrap_or(&Scope::Example).quote(sentence));
+            *quote = Some(self.scopes[*lesson_index].get(*chapter).unwrap_or(&Scope::Example).quote(sentence));
         }
         hit
     }
@@ -211,23 +212,23 @@ impl Search {
 
     /// Indexes the listed lessons. Their questions and tasks are left out, because they answer nothing.
     fn add_lessons(&mut self, units: &[Unit]) {
-        for (index, unit) in units.iter().enumerate() {
+        for (lesson_index, unit) in units.iter().enumerate() {
             if !unit.is_listed() {
                 self.scopes.push(Vec::new());
                 continue;
             }
             let Unit { lesson, wording, story, follow_ups, answers, .. } = unit;
-            let text = |(chapter, chapter_wording): (usize, &ChapterWording)| {
+            let chapter_text = |(chapter, chapter_wording): (usize, &ChapterWording)| {
                 let follow_up = follow_ups.get(chapter).into_iter().flatten().map(|follow_up| &follow_up.words);
                 // `says` is the text before the question, and `then` is the text after the answer.
                 let paragraphs =
                     [chapter_wording].into_iter().chain(follow_up).flat_map(|part| [part.says.as_str(), &part.then]);
                 paragraphs.collect::<Vec<_>>().join("\n")
             };
-            let texts: Vec<_> = wording.chapters.iter().enumerate().map(text).collect();
-            let chapters: Vec<_> = texts.iter().map(String::as_str).collect();
+            let chapter_texts: Vec<_> = wording.chapters.iter().enumerate().map(chapter_text).collect();
+            let chapters: Vec<_> = chapter_texts.iter().map(String::as_str).collect();
             if let Some(story) = story.as_ref().filter(|story| !story.is_tour()) {
-                self.add_story(index, story, &chapters);
+                self.add_story(lesson_index, story, &chapters);
                 continue;
             }
             // The run in the lesson's thumbnail (`still`) tells its protocol.
@@ -241,53 +242,57 @@ impl Search {
                 is_kafka,
             });
             // A scenario has no duration.
-            let (kind, detail) = match lesson.minutes {
+            let (category_id, detail) = match lesson.minutes {
                 0 => ("lessons-scenarios", String::new()),
                 minutes => ("lessons-title", language().minutes(minutes)),
             };
-            self.hits.push(hit(Destination::Lesson(index, 0), wording.title.clone(), kind, &detail));
+            self.hits.push(hit(Destination::Lesson(lesson_index, 0), wording.title.clone(), category_id, &detail));
             self.scopes.push(Scope::of_chapters(lesson));
-            self.add_answers(index, &wording.title, answers);
+            self.add_answers(lesson_index, &wording.title, answers);
         }
     }
 
-    fn add_answers(&mut self, index: usize, lesson_title: &str, answers: &[Answer]) {
+    fn add_answers(&mut self, lesson_index: usize, lesson_title: &str, answers: &[Answer]) {
         for Answer { chapter, questions, answer } in answers {
             let (Some(question), Some(chapter)) = (questions.first(), chapter.checked_sub(1)) else { continue };
-            let hit = hit(Destination::Lesson(index, chapter), question.clone(), "lessons-title", lesson_title);
+            let hit = hit(Destination::Lesson(lesson_index, chapter), question.clone(), "lessons-title", lesson_title);
             self.add(Hit { sentence: Some(answer.clone()), ..hit }, [&questions.join("\n"), "", answer], ANSWER_WEIGHT);
         }
     }
 
     /// Indexes each part of the story as a result of its own, because the whole story would match every query.
-    fn add_story(&mut self, index: usize, story: &Story, texts: &[&str]) {
+    fn add_story(&mut self, lesson_index: usize, story: &Story, chapter_texts: &[&str]) {
         // Only the last part of the story describes the finished protocol.
         let scope = |part| if part + 1 < story.text.parts.len() { Scope::UnfinishedDesign } else { Scope::Example };
         self.scopes.push(story.chapters.iter().map(|chapter| scope(chapter.part)).collect());
         for (part, name) in story.text.parts.iter().enumerate() {
-            let (start, title) = (story.start_of(part), format!("{} · {name}", story.text.title));
+            let (first_chapter, title) = (story.start_of(part), format!("{} · {name}", story.text.title));
             let keywords = if part == 0 { &story.text.found_by } else { "" };
             self.index.add(DocumentText {
                 title: &title,
                 keywords,
-                chapters: &texts[start..story.start_of(part + 1)],
+                chapters: &chapter_texts[first_chapter..story.start_of(part + 1)],
                 weight: OTHER_WEIGHT,
                 is_kafka: false,
             });
-            self.hits.push(hit(Destination::Lesson(index, start), title, "lessons-title", ""));
+            self.hits.push(hit(Destination::Lesson(lesson_index, first_chapter), title, "lessons-title", ""));
         }
     }
 
     fn add_glossary(&mut self) {
-        let languages: Vec<_> = loaded_languages().map(|language| all_terms(language.catalogue)).collect();
+        let glossaries: Vec<_> = loaded_languages().map(|language| all_terms(language.catalogue)).collect();
         for term in glossary(language()) {
             let (mut names, mut meanings) = (String::new(), String::new());
-            for translation in languages.iter().map(|terms| &terms[term.number]) {
+            for translation in glossaries.iter().map(|terms| &terms[term.number]) {
                 (names, meanings) =
-                    (format!("{names}{}\n", translation.name), format!("{meanings} {}", translation.meaning));
+                    (format!("{names}{}\n", translation.name), format!("{meanings} {}", translation.definition));
             }
-            let hit =
-                hit(Destination::Page(Target::Term(term.number)), term.name.into(), "glossary-heading", &term.meaning);
+            let hit = hit(
+                Destination::Page(Target::Term(term.number)),
+                term.name.into(),
+                "glossary-heading",
+                &term.definition,
+            );
             self.add(hit, [&names, "", &meanings], DEFINITION_WEIGHT);
         }
     }
@@ -318,9 +323,9 @@ impl Search {
             let title = label!("lessons-variant", change = change);
             hit(Destination::Page(Target::Variant(name)), title, "lessons-rule-variants", detail)
         };
-        let sizes = ["what-if-election-quorum", "what-if-commit-quorum"].map(translations).concat();
+        let quorum_labels = ["what-if-election-quorum", "what-if-commit-quorum"].map(translations).concat();
         let quorum_hit = change_hit(QUORUM, label!("what-if-quorum"), "");
-        self.add(quorum_hit, [&translations("what-if-quorum"), "", &sizes], OTHER_WEIGHT);
+        self.add(quorum_hit, [&translations("what-if-quorum"), "", &quorum_labels], OTHER_WEIGHT);
         for rule_variant in Variant::ALL {
             let (name, rule) = (rule_variant.name(), rule_variant.rule());
             let title = translations(&format!("variant-{}", name.replace('_', "-")));
@@ -332,9 +337,9 @@ impl Search {
 }
 
 /// A result without a quoted sentence. `category_id` is a Fluent id.
-fn hit(destination: Destination, title: String, kind: &str, detail: &str) -> Hit {
+fn hit(destination: Destination, title: String, category_id: &str, detail: &str) -> Hit {
     let separator = if detail.is_empty() { "" } else { " · " };
-    Hit { destination, title, detail: format!("{}{separator}{detail}", label!(kind)), sentence: None }
+    Hit { destination, title, detail: format!("{}{separator}{detail}", label!(category_id)), sentence: None }
 }
 
 #[cfg(test)]

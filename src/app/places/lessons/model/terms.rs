@@ -54,18 +54,20 @@ fn stem(word: &str) -> &str {
     let stem = if word.ends_with("ply") { strip(&"y") } else { suffixes.iter().find_map(strip) }.unwrap_or(word);
     // A doubled last letter is dropped, so that "committed" and "commit" agree.
     match stem.as_bytes() {
-        [.., before, last] if before == last && last.is_ascii_lowercase() => &stem[..stem.len() - 1],
+        [.., previous_letter, last_letter] if previous_letter == last_letter && last_letter.is_ascii_lowercase() => {
+            &stem[..stem.len() - 1]
+        }
         _ => stem,
     }
 }
 
-static REPLACEMENTS: LazyLock<BTreeMap<&str, &str>> = LazyLock::new(|| {
+static TERM_BY_SYNONYM: LazyLock<BTreeMap<&str, &str>> = LazyLock::new(|| {
     let lines = SYNONYMS.lines().filter_map(|line| line.split_once(' '));
-    lines.flat_map(|(word, others)| others.split(' ').map(move |other| (stem(other), stem(word)))).collect()
+    lines.flat_map(|(word, synonyms)| synonyms.split(' ').map(move |other| (stem(other), stem(word)))).collect()
 });
-static IGNORED: LazyLock<BTreeSet<&str>> = LazyLock::new(|| STOP_WORDS.split(' ').collect());
+static STOP_WORD_SET: LazyLock<BTreeSet<&str>> = LazyLock::new(|| STOP_WORDS.split(' ').collect());
 /// The length of the longest synonym or stop word.
-const WORD_MAX: usize = 5;
+const CHINESE_WORD_CHARS_MAX: usize = 5;
 
 pub const fn is_chinese(letter: char) -> bool {
     matches!(letter, '\u{3400}'..='\u{9fff}')
@@ -73,23 +75,25 @@ pub const fn is_chinese(letter: char) -> bool {
 
 /// Appends the terms of Chinese characters: the longest known words, and the pairs of characters between them.
 fn push_chinese(terms: &mut String, chunk: &[char]) {
-    let push_pairs = |terms: &mut String, unknown: &[char]| {
-        unknown.windows(unknown.len().clamp(1, 2)).for_each(|pair| terms.extend(pair.iter().chain(&[' '])));
+    let push_pairs = |terms: &mut String, unknown_characters: &[char]| {
+        unknown_characters
+            .windows(unknown_characters.len().clamp(1, 2))
+            .for_each(|pair| terms.extend(pair.iter().chain(&[' '])));
     };
-    let (mut unknown_start, mut at) = (0, 0);
-    while at < chunk.len() {
-        let mut word: String = chunk[at..].iter().take(WORD_MAX).collect();
-        while !word.is_empty() && !REPLACEMENTS.contains_key(&*word) && !IGNORED.contains(&*word) {
+    let (mut unknown_start, mut index) = (0, 0);
+    while index < chunk.len() {
+        let mut word: String = chunk[index..].iter().take(CHINESE_WORD_CHARS_MAX).collect();
+        while !word.is_empty() && !TERM_BY_SYNONYM.contains_key(&*word) && !STOP_WORD_SET.contains(&*word) {
             word.pop();
         }
         if word.is_empty() {
-            at += 1;
+            index += 1;
             continue;
         }
-        push_pairs(terms, &chunk[unknown_start..at]);
-        terms.extend(REPLACEMENTS.get(&*word).into_iter().flat_map(|&term| [term, " "]));
-        at += word.chars().count();
-        unknown_start = at;
+        push_pairs(terms, &chunk[unknown_start..index]);
+        terms.extend(TERM_BY_SYNONYM.get(&*word).into_iter().flat_map(|&term| [term, " "]));
+        index += word.chars().count();
+        unknown_start = index;
     }
     push_pairs(terms, &chunk[unknown_start..]);
 }
@@ -105,15 +109,15 @@ pub fn terms(text: &str) -> String {
     let mut terms = String::from(" ");
     let letters: Vec<char> = text.chars().collect();
     // A word ends where the kind of character changes, so "figure8" is two terms.
-    let class = |letter: char| (is_chinese(letter), letter.is_alphabetic(), letter.is_numeric());
-    for chunk in letters.chunk_by(|&one, &next| class(one) == class(next)) {
+    let character_class = |letter: char| (is_chinese(letter), letter.is_alphabetic(), letter.is_numeric());
+    for chunk in letters.chunk_by(|&previous, &next| character_class(previous) == character_class(next)) {
         if is_chinese(chunk[0]) {
             push_chinese(&mut terms, chunk);
         } else if chunk[0].is_alphanumeric() {
             let word: String = chunk.iter().collect();
-            if !IGNORED.contains(&*word) {
+            if !STOP_WORD_SET.contains(&*word) {
                 let word = stem(&word);
-                terms.extend([REPLACEMENTS.get(word).unwrap_or(&word), " "]);
+                terms.extend([TERM_BY_SYNONYM.get(word).unwrap_or(&word), " "]);
             }
         }
     }
@@ -124,30 +128,32 @@ pub fn terms(text: &str) -> String {
 /// Whether a text has a word that belongs to Kafka, and not to the paper.
 pub fn mentions_kafka(text: &str) -> bool {
     let text = text.to_lowercase();
-    let mut found = KAFKA_WORDS.split(' ').flat_map(|word| text.match_indices(word));
+    let mut matches = KAFKA_WORDS.split(' ').flat_map(|word| text.match_indices(word));
     // The match must begin a word, so that "kip" is not found in "skip".
-    found.any(|(at, _)| !text[..at].ends_with(|character: char| character.is_ascii_alphabetic()))
+    matches.any(|(offset, _)| !text[..offset].ends_with(|character: char| character.is_ascii_alphabetic()))
 }
 
 /// Whether two words differ by one missing, extra or wrong letter, or by two swapped ones. Their first letters
 /// must agree.
-pub fn is_typo(one: &str, other: &str) -> bool {
-    let prefix_length = one.bytes().zip(other.bytes()).take_while(|(a, b)| a == b).count();
-    match (&one.as_bytes()[prefix_length..], &other.as_bytes()[prefix_length..]) {
+pub fn is_typo(left: &str, right: &str) -> bool {
+    let prefix_length = left.bytes().zip(right.bytes()).take_while(|(a, b)| a == b).count();
+    match (&left.as_bytes()[prefix_length..], &right.as_bytes()[prefix_length..]) {
         _ if prefix_length == 0 => false,
         // The two letters after the common prefix are swapped.
-        ([a, b, one @ ..], [c, d, other @ ..]) if (a, b, one) == (d, c, other) => true,
+        ([a, b, left @ ..], [c, d, right @ ..]) if (a, b, left) == (d, c, right) => true,
         // The rest agrees after skipping a letter in one word, in the other, or in both.
-        (one, other) => one.get(1..) == Some(other) || other.get(1..) == Some(one) || one.get(1..) == other.get(1..),
+        (left, right) => {
+            left.get(1..) == Some(right) || right.get(1..) == Some(left) || left.get(1..) == right.get(1..)
+        }
     }
 }
 
 /// The sentences of a text. A full stop within "§5.2" ends none.
 pub fn sentences(text: &str) -> Vec<&str> {
     let (mut sentences, mut start) = (Vec::new(), 0);
-    for (at, mark) in text.match_indices(['.', '?', '!', '。', '？', '！', '\n']) {
-        let rest = text[at + mark.len()..].trim_start_matches(['”', ')', '）']);
-        if !matches!(mark, "." | "?" | "!") || rest.starts_with(' ') {
+    for (offset, punctuation) in text.match_indices(['.', '?', '!', '。', '？', '！', '\n']) {
+        let rest = text[offset + punctuation.len()..].trim_start_matches(['”', ')', '）']);
+        if !matches!(punctuation, "." | "?" | "!") || rest.starts_with(' ') {
             let end = text.len() - rest.len();
             sentences.push(text[start..end].trim());
             start = end;

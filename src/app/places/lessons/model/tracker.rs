@@ -49,7 +49,7 @@ pub struct LessonTracker {
 /// if that is the stored one. In front of a class it never does, so that the questions are open even if the lecturer
 /// has rehearsed them.
 pub fn should_resume(
-    stored: &LessonProgress,
+    stored_progress: &LessonProgress,
     unit: &Unit,
     start: LessonStart,
     environment: &dyn PageEnvironment,
@@ -57,8 +57,8 @@ pub fn should_resume(
     let names_chapter = start.chapter > 0 || environment.has_parameter("chapter");
     // A challenge counts as one more chapter at the end of its lesson.
     !start.has_class
-        && stored.chapter < unit.lesson.chapters.len() + usize::from(unit.challenge.is_some())
-        && if names_chapter { stored.chapter == start.chapter } else { !stored.is_finished }
+        && stored_progress.chapter < unit.lesson.chapters.len() + usize::from(unit.challenge.is_some())
+        && if names_chapter { stored_progress.chapter == start.chapter } else { !stored_progress.is_finished }
 }
 
 impl LessonTracker {
@@ -96,7 +96,7 @@ impl LessonTracker {
         if let Some(attempt) = course.graded_attempt()
             && !self.owner().is_some_and(|owner| challenges::has_solution(owner, course.name(), environment))
         {
-            help::add(challenge_key(course.name()), self.owner(), &attempt.help, environment);
+            help::add(challenge_key(course.name()), self.owner(), &attempt.help_received, environment);
         }
     }
 
@@ -108,16 +108,17 @@ impl LessonTracker {
     pub fn resume(
         &mut self,
         course: &Course,
-        stored: Option<&LessonProgress>,
+        stored_progress: Option<&LessonProgress>,
         environment: &dyn PageEnvironment,
     ) -> Resumption {
         self.update_owner(course, environment);
         self.saved_attempt = None;
-        let response = course.response().filter(|_| stored.is_some_and(|progress| progress.is_answered));
+        let response = course.response().filter(|_| stored_progress.is_some_and(|progress| progress.is_answered));
         if !course.has_task() || course.start().has_class {
             return Resumption { attempt: None, response };
         }
-        let (key, stored_key) = (self.attempt_key(course), stored.and_then(|progress| progress.attempt.as_deref()));
+        let (key, stored_key) =
+            (self.attempt_key(course), stored_progress.and_then(|progress| progress.attempt.as_deref()));
         // Up to version 1.3, an attempt was stored as a saved run, and the progress had that run's id.
         let load_old_attempt = || load_saved_run(stored_key?, environment);
         // The owner matters only for the graded challenge.
@@ -127,10 +128,10 @@ impl LessonTracker {
             Some(owner) => {
                 // Such an old attempt has no owner. It can be this one's only if the assignment has the old format, and
                 // the attempt is either unanswered or was credited to them.
-                let may_be_own = challenges::has_fixed_challenges(owner)
+                let may_belong_to_owner = challenges::has_fixed_challenges(owner)
                     && (response.is_none() || challenges::has_solution(owner, course.name(), environment));
                 Resumption {
-                    attempt: key.load(environment).or_else(|| load_old_attempt().filter(|_| may_be_own)),
+                    attempt: key.load(environment).or_else(|| load_old_attempt().filter(|_| may_belong_to_owner)),
                     response: None,
                 }
             }
@@ -144,9 +145,9 @@ impl LessonTracker {
 
     /// Treats the progress with which a lesson has opened as already saved. An open attempt is remembered under the key
     /// in `stored_progress`, so that the next save notices if the attempt's key has changed.
-    pub fn start_tracking(&mut self, stored: LessonProgress, lesson_player: &LessonPlayer, runs: &Runs) {
+    pub fn start_tracking(&mut self, stored_progress: LessonProgress, lesson_player: &LessonPlayer, runs: &Runs) {
         self.last_progress = self.current_progress(lesson_player, runs).map(|mut last_progress| {
-            last_progress.attempt = last_progress.attempt.and(stored.attempt);
+            last_progress.attempt = last_progress.attempt.and(stored_progress.attempt);
             last_progress
         });
         self.saved_progress = self.last_progress.clone().unwrap_or_default();

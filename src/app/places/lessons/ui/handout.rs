@@ -7,9 +7,9 @@ use yew::prelude::*;
 
 /// Prints each chapter's introduction (`says`) with its question (`asks`), and later its explanation (`then`).
 pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
-    let question = |(chapter, wording, _): (usize, &ChapterWording, Option<StudentResponse>)| {
+    let question_item = |(chapter_index, wording, _): (usize, &ChapterWording, Option<StudentResponse>)| {
         html! {
-            <li value={(chapter + 1).to_string()}>
+            <li value={(chapter_index + 1).to_string()}>
                 { wording.says.clone() }
                 { " " }
                 <b>{ wording.asks.clone() }</b>
@@ -19,15 +19,15 @@ pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
             </li>
         }
     };
-    let answer = |(chapter, wording, _): (usize, &ChapterWording, Option<StudentResponse>)| {
+    let answer_item = |(chapter_index, wording, _): (usize, &ChapterWording, Option<StudentResponse>)| {
         // The text already names the correct choice, so only an answer that is a node is added.
-        let node = course
-            .answer(chapter)
+        let node_answer = course
+            .answer(chapter_index)
             .filter(|response| wording.choices.is_empty() && matches!(response, StudentResponse::Node(_)));
-        let node = node.map(|response| wording::plain(session, &language().guess(response, &[]).capital()));
+        let node_name = node_answer.map(|response| wording::plain(session, &language().guess(response, &[]).capital()));
         html! {
-            <li value={(chapter + 1).to_string()}>
-                <b>{ node.map(|node| format!("{node} ")) }</b>
+            <li value={(chapter_index + 1).to_string()}>
+                <b>{ node_name.map(|node_name| format!("{node_name} ")) }</b>
                 { wording.then.clone() }
             </li>
         }
@@ -35,9 +35,9 @@ pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
     html! {
         <section class="sheet">
             <h1>{ course.title().to_owned() }</h1>
-            <ol>{ for course.all_questions().map(question) }</ol>
+            <ol>{ for course.all_questions().map(question_item) }</ol>
             <h2>{ language().answers(course.variant() + 1) }</h2>
-            <ol>{ for course.all_questions().map(answer) }</ol>
+            <ol>{ for course.all_questions().map(answer_item) }</ol>
         </section>
     }
 }

@@ -7,7 +7,7 @@ use crate::app::places::lessons::model::search::Target;
 use crate::label;
 use yew::prelude::*;
 
-fn content(title: String, detail: String) -> Html {
+fn title_and_detail(title: String, detail: String) -> Html {
     html! {
         <>
             <b>{ title }</b>
@@ -18,11 +18,11 @@ fn content(title: String, detail: String) -> Html {
 }
 
 pub fn link(href: String, title: String, detail: String) -> Html {
-    passage(href, title, None, detail)
+    link_with_quote(href, title, None, detail)
 }
 
 /// A link, with the sentence that the search has found at its destination.
-pub fn passage(href: String, title: String, sentence: Option<String>, detail: String) -> Html {
+pub fn link_with_quote(href: String, title: String, sentence: Option<String>, detail: String) -> Html {
     let sentence = sentence.map(|text| {
         html! {
             <>
@@ -47,7 +47,9 @@ pub fn button(target: Target, title: String, detail: String, send: &Callback<Lis
     let onclick = send.reform(move |_| ListMsg::Show(target));
     html! {
         <li>
-            <Button kind={ButtonKind::Row} size={ButtonSize::Large} {onclick}>{ content(title, detail) }</Button>
+            <Button kind={ButtonKind::Row} size={ButtonSize::Large} {onclick}>
+                { title_and_detail(title, detail) }
+            </Button>
         </li>
     }
 }
@@ -55,7 +57,7 @@ pub fn button(target: Target, title: String, detail: String, send: &Callback<Lis
 pub fn text(title: String, detail: String) -> Html {
     html! {
         <li>
-            <p>{ content(title, detail) }</p>
+            <p>{ title_and_detail(title, detail) }</p>
         </li>
     }
 }

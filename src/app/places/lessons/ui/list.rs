@@ -2,7 +2,7 @@
 //! comes first. The other lessons, the *electives*, are in folded sections. A [`Unit`] is a lesson with its text, and
 //! one without chapters is a *scenario*.
 
-use super::path::{self, chapter_link};
+use super::path::{self, lesson_chapter_url};
 use super::{hits, teachers};
 use crate::app::common::model::environment::Units;
 use crate::app::common::ui::button::{Button, ButtonKind};
@@ -16,7 +16,7 @@ use crate::app::places::lessons::model::search::{Destination, Hit, Search};
 use crate::app::places::practice::model::Request;
 use crate::app::places::practice::ui::cards;
 use crate::app::stage::saved_runs::model::store::SavedRun;
-use crate::app::stage::saved_runs::ui::list::saved_runs;
+use crate::app::stage::saved_runs::ui::list::saved_run_list;
 use crate::app::stage::still::ui::StillPicture;
 use crate::label;
 use crate::lesson::LessonStart;
@@ -47,17 +47,24 @@ const VISIBLE_RESULTS: usize = 8;
 /// Loads all lessons. Returns `None` if that fails.
 pub async fn load() -> Option<Units> {
     loop {
-        let code = selected_language().code;
+        let language_code = selected_language().code;
         // The lessons, the story *Invent Raft* and the tour each have two files: their structure, and their text in
         // this language.
-        let names = ["all", code, "story", &format!("{code}-story"), "tour", &format!("{code}-tour")];
-        let [lessons, lesson_text, story, story_text, tour, tour_text] =
-            names.map(|name| browser::fetch_text(&format!("lessons/{name}.json")));
-        let mut units = unit::all(&lessons.await?, &lesson_text.await?)?;
-        units.push(Story::read(story::NAME, &story.await?, &story_text.await?)?.into());
-        units.push(Story::read(story::TOUR, &tour.await?, &tour_text.await?)?.into());
+        let file_stems = [
+            "all",
+            language_code,
+            "story",
+            &format!("{language_code}-story"),
+            "tour",
+            &format!("{language_code}-tour"),
+        ];
+        let [lessons_json, lesson_text, story_json, story_text, tour_json, tour_text] =
+            file_stems.map(|name| browser::fetch_text(&format!("lessons/{name}.json")));
+        let mut units = unit::all(&lessons_json.await?, &lesson_text.await?)?;
+        units.push(Story::read(story::NAME, &story_json.await?, &story_text.await?)?.into());
+        units.push(Story::read(story::TOUR, &tour_json.await?, &tour_text.await?)?.into());
         // The user may have changed the language during the download.
-        if code == selected_language().code {
+        if language_code == selected_language().code {
             return Some(units.into_iter().collect());
         }
     }
@@ -69,13 +76,14 @@ const THUMBNAIL_SIZE: (f64, f64) = (640.0, 450.0);
 #[derive(Clone, PartialEq, Properties)]
 struct ThumbnailProps {
     /// The moment of a run that the thumbnail shows (the lesson's `still`), as the fragment of a link.
-    moment: String,
+    run_fragment: String,
 }
 
 #[component]
 fn Thumbnail(props: &ThumbnailProps) -> Html {
-    let session =
-        use_memo(props.moment.clone(), |moment| Session::from_run(Run::from_link(moment).ok()??).ok().map(Rc::new));
+    let session = use_memo(props.run_fragment.clone(), |run_fragment| {
+        Session::from_run(Run::from_link(run_fragment).ok()??).ok().map(Rc::new)
+    });
     html! {
         if let Some(session) = &*session {
             <span class="thumbnail" aria-hidden="true">
@@ -86,7 +94,7 @@ fn Thumbnail(props: &ThumbnailProps) -> Html {
 }
 
 /// The URL of a lesson or a scenario.
-fn link(Unit { lesson, wording, .. }: &Unit, is_protocol_view: bool) -> String {
+fn unit_url(Unit { lesson, wording, .. }: &Unit, is_protocol_view: bool) -> String {
     if lesson.chapters.is_empty() {
         address::of_run(&lesson.fragment(wording), is_protocol_view)
     } else {
@@ -116,15 +124,15 @@ pub fn Lessons(props: &LessonsProps) -> Html {
     let card = |unit @ Unit { lesson, wording, notes, .. }: &Unit| {
         html! {
             <li key={lesson.name.clone()}>
-                <Button kind={ButtonKind::Card} href={link(unit, *is_protocol_view)}>
+                <Button kind={ButtonKind::Card} href={unit_url(unit, *is_protocol_view)}>
                     if lesson.path == PAPER_GROUP {
                         <span class="lesson-number">{ format!("§{}", notes.section) }</span>
                     } else {
-                        <Thumbnail moment={lesson.still.clone()} />
+                        <Thumbnail run_fragment={lesson.still.clone()} />
                     }
                     <b>{ wording.title.clone() }</b>
                     if !lesson.chapters.is_empty() {
-                        { path::details(unit, student_record.status(unit)) }
+                        { path::lesson_details(unit, student_record.status(unit)) }
                     }
                 </Button>
             </li>
@@ -132,40 +140,40 @@ pub fn Lessons(props: &LessonsProps) -> Html {
     };
     // A lesson that a newer one has replaced is no longer listed, except for a student who has a result in it.
     let is_shown = |unit: &Unit| unit.is_listed() || student_record.status(unit) != LessonStatus::New;
-    let lessons = |group: usize| units.iter().filter(move |unit| unit.lesson.path == group && is_shown(unit));
-    let elective = |(group, heading, note): (usize, &'static str, &'static str)| {
+    let lessons_in_group = |group: usize| units.iter().filter(move |unit| unit.lesson.path == group && is_shown(unit));
+    let elective_section = |(group, heading_id, description_id): (usize, &'static str, &'static str)| {
         html! {
             <details class="elective">
                 <summary>
-                    <b>{ label!(heading) }{ format!(" ({}) ", lessons(group).count()) }</b>
-                    <small>{ label!(note) }</small>
+                    <b>{ label!(heading_id) }{ format!(" ({}) ", lessons_in_group(group).count()) }</b>
+                    <small>{ label!(description_id) }</small>
                 </summary>
                 <ul class={classes!("cards", (group == PAPER_GROUP).then_some("course by-section"))}>
-                    { for lessons(group).map(card) }
+                    { for lessons_in_group(group).map(card) }
                 </ul>
             </details>
         }
     };
     let is_searching = !search.trim().is_empty();
     // The index is built at the first keystroke, and again when the lessons have loaded.
-    let index =
+    let search_index =
         use_memo((is_searching, units.as_ptr()), |_| if is_searching { Search::new(units) } else { Search::default() });
-    let result = |Hit { destination, title, detail, sentence }: Hit| match destination {
+    let render_hit = |Hit { destination, title, detail, sentence }: Hit| match destination {
         Destination::Lesson(index, chapter) => {
             let unit = &units[index];
             // A scenario is a link to a run, which opens at its start.
             let href = if chapter == 0 || unit.lesson.chapters.is_empty() {
-                link(unit, *is_protocol_view)
+                unit_url(unit, *is_protocol_view)
             } else {
-                chapter_link(unit, LessonStart { chapter, ..LessonStart::default() })
+                lesson_chapter_url(unit, LessonStart { chapter, ..LessonStart::default() })
             };
-            hits::passage(href, title, sentence, detail)
+            hits::link_with_quote(href, title, sentence, detail)
         }
         Destination::Practice(kind) => hits::link(address::of(Request::of(kind)), title, detail),
         Destination::Page(target) => hits::button(target, title, detail, send),
         Destination::None => hits::text(title, detail),
     };
-    let results: Vec<Html> = index.find(search).into_iter().map(result).collect();
+    let results: Vec<Html> = search_index.find(search).into_iter().map(render_hit).collect();
 
     html! {
         <>
@@ -186,27 +194,27 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                 </p>
                 { hits::section(label!("lessons-results"), results, VISIBLE_RESULTS) }
             } else {
-                if let Some((title, (index, count))) = open_lesson {
+                if let Some((title, (index, chapter_count))) = open_lesson {
                     <div class="card open-lesson">
                         <p>
                             <b>{ title.clone() }</b>
-                            <small>{ label!("lessons-position", number = index + 1, count = *count) }</small>
+                            <small>{ label!("lessons-position", number = index + 1, count = *chapter_count) }</small>
                         </p>
                         <Button kind={ButtonKind::Primary} onclick={send.reform(|_| ListMsg::Continue)}>
                             { label!("lessons-continue") }
                         </Button>
                     </div>
                 } else if *student_record != StudentRecord::default() {
-                    { path::next_step(units, student_record) }
+                    { path::next_step_card(units, student_record) }
                 }
-                { path::section(units, student_record) }
+                { path::path_section(units, student_record) }
                 { path::missed_questions(units, student_record) }
                 if !earlier_runs.is_empty() {
                     <section>
                         <div>
                             <h2>{ label!("panel-your-earlier-runs") }</h2>
                         </div>
-                        { saved_runs(earlier_runs, &on_saved_runs) }
+                        { saved_run_list(earlier_runs, &on_saved_runs) }
                     </section>
                 }
                 if !units.is_empty() {
@@ -216,7 +224,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                             <h2>{ label!("lessons-electives") }</h2>
                             <p class="note">{ label!("lessons-electives-about") }</p>
                         </div>
-                        <div>{ for ELECTIVES.map(elective) }</div>
+                        <div>{ for ELECTIVES.map(elective_section) }</div>
                     </section>
                     { cards::section() }
                     { teachers::section(send) }

@@ -10,7 +10,7 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::view::wording::language;
 use crate::app::places::lessons::model::record::{LessonStatus, StudentRecord};
 use crate::app::places::practice::model::run_score::RunScore;
-use crate::app::places::practice::model::{Request, name};
+use crate::app::places::practice::model::{Request, kind_name};
 use crate::app::stage::story::ui::chapter_url;
 use crate::label;
 use crate::lesson::unit::Unit;
@@ -20,35 +20,35 @@ use yew::prelude::*;
 
 const PRACTICE_MINUTES: u8 = 8;
 /// How many missed questions or unsolved challenges are listed before the rest are collapsed.
-const VISIBLE_ITEMS: usize = 3;
+const VISIBLE_ITEMS_MAX: usize = 3;
 
-fn find_unit<'a>(units: &'a [Unit], step: &str) -> Option<&'a Unit> {
-    units.iter().find(|unit| unit.lesson.name == step)
+fn find_unit<'a>(units: &'a [Unit], step_name: &str) -> Option<&'a Unit> {
+    units.iter().find(|unit| unit.lesson.name == step_name)
 }
 
 /// The title of a step. The one step that is not a lesson is *Play a node*.
-fn title(units: &[Unit], step: &str) -> String {
-    find_unit(units, step).map_or_else(|| name(Kind::Node), |unit| unit.wording.title.clone())
+fn step_title(units: &[Unit], step_name: &str) -> String {
+    find_unit(units, step_name).map_or_else(|| kind_name(Kind::Node), |unit| unit.wording.title.clone())
 }
 
 fn lessons_with_challenges(units: &[Unit]) -> impl Iterator<Item = &Unit> {
-    path::STEPS.into_iter().filter_map(|step| find_unit(units, step)).filter(|unit| unit.challenge.is_some())
+    path::STEPS.into_iter().filter_map(|step_name| find_unit(units, step_name)).filter(|unit| unit.challenge.is_some())
 }
 
 fn solved_count_text(units: &[Unit], student_record: &StudentRecord) -> String {
-    let solved =
+    let solved_count =
         lessons_with_challenges(units).filter(|unit| student_record.status(unit) == LessonStatus::Solved).count();
-    label!("lessons-solved-count", solved = solved, count = lessons_with_challenges(units).count())
+    label!("lessons-solved-count", solved = solved_count, count = lessons_with_challenges(units).count())
 }
 
 /// The URL of a chapter. If the current URL hides the answers for use in class, so does this one.
-pub(super) fn chapter_link(unit: &Unit, start: LessonStart) -> String {
+pub(super) fn lesson_chapter_url(unit: &Unit, start: LessonStart) -> String {
     let has_class = matches!(address::current().subject, Subject::Lesson(link) if link.hides_answers);
     address::of(Subject::chapter(&unit.lesson.name, LessonStart { has_class, ..start }))
 }
 
 /// The duration of a lesson, and how far the student has come.
-pub(super) fn details(unit: &Unit, status: LessonStatus) -> Html {
+pub(super) fn lesson_details(unit: &Unit, status: LessonStatus) -> Html {
     html! {
         <small>
             { language().minutes(unit.lesson.minutes) }
@@ -76,15 +76,15 @@ fn practice_details(score: Option<RunScore>) -> Html {
     }
 }
 
-fn step_cards(names: &[&str], units: &[Unit], student_record: &StudentRecord) -> Html {
-    let card = |(step, number): (&str, usize)| {
+fn step_cards(step_names: &[&str], units: &[Unit], student_record: &StudentRecord) -> Html {
+    let card = |(step_name, number): (&str, usize)| {
         html! {
             <li>
-                <Button kind={ButtonKind::Card} href={address::of_step(&NextStep::of_path(Some(step)))}>
+                <Button kind={ButtonKind::Card} href={address::of_step(&NextStep::of_path(Some(step_name)))}>
                     <span class="lesson-number">{ number }</span>
-                    <b>{ title(units, step) }</b>
-                    if let Some(unit) = find_unit(units, step) {
-                        { details(unit, student_record.status(unit)) }
+                    <b>{ step_title(units, step_name) }</b>
+                    if let Some(unit) = find_unit(units, step_name) {
+                        { lesson_details(unit, student_record.status(unit)) }
                     } else {
                         { practice_details(student_record.run_score) }
                     }
@@ -93,16 +93,16 @@ fn step_cards(names: &[&str], units: &[Unit], student_record: &StudentRecord) ->
         }
     };
     html! {
-        <ol class={classes!("cards", "course", (names == path::STEPS).then_some("path"))}>
-            { for names.iter().copied().zip(1..).map(card) }
+        <ol class={classes!("cards", "course", (step_names == path::STEPS).then_some("path"))}>
+            { for step_names.iter().copied().zip(1..).map(card) }
         </ol>
     }
 }
 
 /// The steps of the path, and links to the parts of the introductory story. `None` until the lessons have loaded.
-pub(super) fn section(units: &[Unit], student_record: &StudentRecord) -> Option<Html> {
+pub(super) fn path_section(units: &[Unit], student_record: &StudentRecord) -> Option<Html> {
     let story = find_unit(units, story::NAME)?.story.as_ref()?;
-    let part = |(index, title): (usize, &String)| {
+    let story_part_item = |(index, title): (usize, &String)| {
         html! {
             <li>
                 <a href={chapter_url(story.start_of(index))}>{ title.clone() }</a>
@@ -123,7 +123,7 @@ pub(super) fn section(units: &[Unit], student_record: &StudentRecord) -> Option<
                 { step_cards(&path::STEPS, units, student_record) }
                 <details class="elective story-parts">
                     <summary>{ label!("lessons-story-parts") }</summary>
-                    <ol>{ for story.text.parts.iter().enumerate().map(part) }</ol>
+                    <ol>{ for story.text.parts.iter().enumerate().map(story_part_item) }</ol>
                 </details>
             </div>
         </section>
@@ -137,15 +137,15 @@ pub(super) fn kraft_section(units: &[Unit], student_record: &StudentRecord) -> H
                 <h2>{ label!("lessons-kraft-course") }</h2>
                 <p class="note">{ label!("lessons-offer-kraft") }</p>
             </div>
-            { step_cards(&path::KRAFT, units, student_record) }
+            { step_cards(&path::KRAFT_LESSONS, units, student_record) }
         </section>
     }
 }
 
-pub(super) fn next_step(units: &[Unit], student_record: &StudentRecord) -> Html {
-    let step = student_record.next_step();
-    let (heading, action) = match step {
-        Some(step) => (title(units, step), label!("lessons-next-lesson")),
+pub(super) fn next_step_card(units: &[Unit], student_record: &StudentRecord) -> Html {
+    let step_name = student_record.next_step();
+    let (heading, button_text) = match step_name {
+        Some(step_name) => (step_title(units, step_name), label!("lessons-next-lesson")),
         None => (label!("lessons-path-end"), label!("lessons-see-summary")),
     };
     html! {
@@ -155,7 +155,9 @@ pub(super) fn next_step(units: &[Unit], student_record: &StudentRecord) -> Html 
                     <b>{ heading }</b>
                     <small>{ solved_count_text(units, student_record) }</small>
                 </p>
-                <Button kind={ButtonKind::Primary} href={address::of_step(&NextStep::of_path(step))}>{ action }</Button>
+                <Button kind={ButtonKind::Primary} href={address::of_step(&NextStep::of_path(step_name))}>
+                    { button_text }
+                </Button>
             </div>
         }
     }
@@ -163,31 +165,32 @@ pub(super) fn next_step(units: &[Unit], student_record: &StudentRecord) -> Html 
 
 pub(super) fn missed_questions(units: &[Unit], student_record: &StudentRecord) -> Html {
     let link = |(unit, start, question): (&Unit, LessonStart, &str)| {
-        hits::link(chapter_link(unit, start), question.to_owned(), unit.wording.title.clone())
+        hits::link(lesson_chapter_url(unit, start), question.to_owned(), unit.wording.title.clone())
     };
     let links = student_record.missed_questions(units).into_iter().map(link).collect();
-    hits::section(label!("lessons-missed"), links, VISIBLE_ITEMS)
+    hits::section(label!("lessons-missed"), links, VISIBLE_ITEMS_MAX)
 }
 
 fn unsolved_challenges(units: &[Unit], student_record: &StudentRecord) -> Html {
     let link = |unit: &Unit| {
         // The challenge comes after the last chapter.
         let start = LessonStart { chapter: unit.lesson.chapters.len(), ..LessonStart::default() };
-        hits::link(chapter_link(unit, start), unit.notes.template.general_task(), unit.wording.title.clone())
+        hits::link(lesson_chapter_url(unit, start), unit.notes.template.general_task(), unit.wording.title.clone())
     };
-    let unsolved = lessons_with_challenges(units).filter(|unit| student_record.status(unit) == LessonStatus::Seen);
-    hits::section(label!("lessons-open-challenges"), unsolved.map(link).collect(), VISIBLE_ITEMS)
+    let unsolved_lessons =
+        lessons_with_challenges(units).filter(|unit| student_record.status(unit) == LessonStatus::Seen);
+    hits::section(label!("lessons-open-challenges"), unsolved_lessons.map(link).collect(), VISIBLE_ITEMS_MAX)
 }
 
 /// What a student can do after the path: practise, check the logs of their own Raft, or study KRaft.
 fn suggestions() -> Html {
-    let check_logs_route = Route { screen: Some(Screen::CheckLogs), ..address::current().to(Subject::Sandbox) };
-    let offer = |(href, heading, about): (String, String, String)| {
+    let check_logs_route = Route { screen: Some(Screen::CheckLogs), ..address::current().to_subject(Subject::Sandbox) };
+    let suggestion_card = |(href, heading, description): (String, String, String)| {
         html! {
             <li>
                 <Button kind={ButtonKind::Card} {href}>
                     <b>{ heading }</b>
-                    <small>{ about }</small>
+                    <small>{ description }</small>
                 </Button>
             </li>
         }
@@ -195,12 +198,12 @@ fn suggestions() -> Html {
     let cards = [
         (address::of(Request::of(Kind::OFFERED[0])), label!("practice-title"), label!("lessons-offer-practice")),
         (address::url(&check_logs_route), label!("lessons-offer-lab"), label!("lessons-offer-lab-about")),
-        (address::of_lesson(path::KRAFT[0]), label!("lessons-kraft-course"), label!("lessons-offer-kraft")),
+        (address::of_lesson(path::KRAFT_LESSONS[0]), label!("lessons-kraft-course"), label!("lessons-offer-kraft")),
     ];
-    html! { <ul class="cards offers">{ for cards.map(offer) }</ul> }
+    html! { <ul class="cards offers">{ for cards.map(suggestion_card) }</ul> }
 }
 
-pub fn path_end(units: &[Unit], student_record: &StudentRecord) -> Html {
+pub fn path_summary(units: &[Unit], student_record: &StudentRecord) -> Html {
     html! {
         <>
             <div class="lessons-heading">

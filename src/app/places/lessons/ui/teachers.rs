@@ -10,15 +10,15 @@ use crate::label;
 use yew::prelude::*;
 
 pub(super) fn section(send: &Callback<ListMsg>) -> Html {
-    let text = |name: &str, about: &str| {
+    let card_text = |title_id: &str, description_id: &str| {
         html! {
             <>
-                <b>{ label!(name) }</b>
-                <small>{ label!(about) }</small>
+                <b>{ label!(title_id) }</b>
+                <small>{ label!(description_id) }</small>
             </>
         }
     };
-    let (tutorial, tutorial_name) = manual::CLASS;
+    let (tutorial_path, tutorial_title_id) = manual::CLASS;
     html! {
         <section>
             <div>
@@ -28,11 +28,11 @@ pub(super) fn section(send: &Callback<ListMsg>) -> Html {
                 <li>
                     <Button
                         kind={ButtonKind::Card}
-                        href={address::of_page(tutorial)}
+                        href={address::of_page(tutorial_path)}
                         attribute={("hreflang", "en".to_owned())}
                         target="_blank"
                     >
-                        { text(tutorial_name, "lessons-teachers-ready") }
+                        { card_text(tutorial_title_id, "lessons-teachers-ready") }
                     </Button>
                 </li>
                 <li>
@@ -40,12 +40,12 @@ pub(super) fn section(send: &Callback<ListMsg>) -> Html {
                         kind={ButtonKind::Card}
                         onclick={click_handler(ListMsg::Show(Target::WalkthroughEditor), send)}
                     >
-                        { text("author-create", "author-about") }
+                        { card_text("author-create", "author-about") }
                     </Button>
                 </li>
                 <li>
                     <Button kind={ButtonKind::Card} href={address::of(Subject::NEW_ASSIGNMENT)}>
-                        { text("assignment-create", "lessons-teachers-assignment") }
+                        { card_text("assignment-create", "lessons-teachers-assignment") }
                     </Button>
                 </li>
             </ul>

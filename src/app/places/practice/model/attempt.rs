@@ -34,7 +34,7 @@ pub struct Attempt {
     pub problem: Rc<Problem>,
     /// The student's answers so far: one value for each field of each answered decision, in order. A value is a list of
     /// numbers, such as `[3]` for a term, or `[1, 1, 2]` for a log.
-    given: Vec<Vec<u64>>,
+    field_values: Vec<Vec<u64>>,
     /// The index of the decision on screen.
     pub decision_index: usize,
     pub draft: Draft,
@@ -52,7 +52,7 @@ impl Attempt {
     pub fn new(problem: Problem) -> Self {
         Self {
             problem: Rc::new(problem),
-            given: Vec::new(),
+            field_values: Vec::new(),
             decision_index: 0,
             draft: Draft::default(),
             shows_errors: false,
@@ -69,20 +69,20 @@ impl Attempt {
 
     /// Whether that step's introduction is still on screen.
     pub fn is_at_introduction(&self) -> bool {
-        self.is_path_step() && !self.has_started && self.given.is_empty()
+        self.is_path_step() && !self.has_started && self.field_values.is_empty()
     }
 
     pub fn decision(&self) -> &Problem {
         &self.problem.decisions()[self.decision_index]
     }
 
-    pub fn given(&self) -> &[Vec<u64>] {
-        &self.given
+    pub fn field_values(&self) -> &[Vec<u64>] {
+        &self.field_values
     }
 
     /// The answer to the decision on screen.
     pub fn answer(&self) -> Option<&[Vec<u64>]> {
-        self.problem.split_answer(&self.given).nth(self.decision_index).map(|(_, given)| given)
+        self.problem.split_answer(&self.field_values).nth(self.decision_index).map(|(_, field_values)| field_values)
     }
 
     /// The field that the student is being asked for; `None` once the decision on screen is answered.
@@ -92,24 +92,27 @@ impl Attempt {
 
     /// Whether each answered decision was correct.
     pub fn verdicts(&self) -> Vec<bool> {
-        self.problem.split_answer(&self.given).map(|(problem, given)| problem.is_solved_by(given)).collect()
+        self.problem
+            .split_answer(&self.field_values)
+            .map(|(problem, field_values)| problem.is_solved_by(field_values))
+            .collect()
     }
 
     /// The whole answer, once every decision has one.
     pub fn complete_answer(&self) -> Option<&[Vec<u64>]> {
-        (self.given.len() == self.problem.answer().len()).then_some(self.given())
+        (self.field_values.len() == self.problem.answer().len()).then_some(self.field_values())
     }
 
     pub fn is_correct(&self) -> bool {
-        self.problem.is_solved_by(&self.given)
+        self.problem.is_solved_by(&self.field_values)
     }
 
     /// Replaces the answers with stored ones, and shows the first decision that they leave unanswered.
-    pub fn restore(&mut self, stored: &[Vec<u64>]) {
+    pub fn restore(&mut self, stored_values: &[Vec<u64>]) {
         let complete_answers: Vec<_> =
-            self.problem.split_answer(stored).flat_map(|(_, given)| given.to_vec()).collect();
-        if complete_answers != self.given {
-            (self.given, self.draft) = (complete_answers, Draft::default());
+            self.problem.split_answer(stored_values).flat_map(|(_, field_values)| field_values.to_vec()).collect();
+        if complete_answers != self.field_values {
+            (self.field_values, self.draft) = (complete_answers, Draft::default());
             self.show_decision(self.verdicts().len());
         }
     }
@@ -117,10 +120,12 @@ impl Attempt {
     /// Shows a decision, but never skips an unanswered one. In *Play a node* ([`Kind::Node`]), the index after the last
     /// decision starts the replay.
     fn show_decision(&mut self, decision_index: usize) {
-        let (decision_index, count) = (decision_index.min(self.verdicts().len()), self.problem.decisions().len());
-        (self.decision_index, self.is_revealed, self.shows_errors) = (decision_index.min(count - 1), false, false);
+        let (decision_index, decision_count) =
+            (decision_index.min(self.verdicts().len()), self.problem.decisions().len());
+        (self.decision_index, self.is_revealed, self.shows_errors) =
+            (decision_index.min(decision_count - 1), false, false);
         let has_replay = match self.problem.kind {
-            Kind::Node => decision_index == count,
+            Kind::Node => decision_index == decision_count,
             Kind::Election => self.answer().is_some(),
             _ => false,
         };
@@ -137,8 +142,8 @@ impl Attempt {
             self.draft.field_index += 1;
             return false;
         }
-        let Some(values) = self.draft.values(decision) else { return false };
-        self.given.extend(values);
+        let Some(values) = self.draft.complete_answer(decision) else { return false };
+        self.field_values.extend(values);
         self.draft = Draft::default();
         self.show_decision(self.decision_index);
         true
@@ -159,7 +164,9 @@ impl Attempt {
             AnswerMsg::Continue => self.show_decision(self.decision_index + 1),
             AnswerMsg::Show(decision_index) => self.show_decision(decision_index),
             AnswerMsg::Reveal(is_revealed) if !is_unanswered => self.is_revealed = is_revealed,
-            AnswerMsg::Demonstrate(candidate) if !is_unanswered => self.replay = Some(Replay::new(&problem, candidate)),
+            AnswerMsg::Demonstrate(candidate_index) if !is_unanswered => {
+                self.replay = Some(Replay::new(&problem, candidate_index))
+            }
             AnswerMsg::Replay(msg) => self.replay.iter_mut().for_each(|replay| replay.update(msg, &problem)),
             _ => {}
         }

@@ -2,9 +2,9 @@
 //! message and the logs. Until the student has answered, they show only what the deciding node knows.
 
 use super::attempt::Attempt;
-use super::card::card;
+use super::card::delivery_card;
 use super::draft::Edit;
-use super::logs::{LogTable, append_logs, election_logs, own_log};
+use super::logs::{LogTable, append_logs, deciding_node_logs, election_logs};
 use super::replay::session_at;
 use super::statement::exhibits;
 use crate::app::common::view::flights::message_of;
@@ -28,10 +28,10 @@ pub struct Board {
     pub picture: Picture,
     pub at_us: u64,
     /// The inspector's card for the message.
-    pub event: Option<EventView>,
+    pub message_card: Option<EventView>,
     pub logs: LogTable,
     /// The nodes that the student has selected as winners.
-    pub selected: ReplicaSet,
+    pub selected_winners: ReplicaSet,
     /// What the node did in an event of *Find the bug*, or the last change of a replay.
     pub caption: String,
     /// The link to the run, once that gives nothing away.
@@ -44,9 +44,14 @@ const TABLE_REM: f64 = 23.0;
 /// What the node did in one event of *Find the bug*: its reply and its resulting variables. They are the last group of
 /// values in the figure that a worksheet prints for the event.
 fn outcome_text(problem: &Problem, event_index: usize) -> String {
-    let values = exhibits(problem).swap_remove(event_index).groups.pop().map(|(_, values)| values).unwrap_or_default();
-    let values: Vec<_> = values.iter().map(|(name, value)| format!("{name} = {value}")).collect();
-    label!("practice-outcome", values = values.join(", "))
+    let variables = exhibits(problem)
+        .swap_remove(event_index)
+        .variable_groups
+        .pop()
+        .map(|(_, variables)| variables)
+        .unwrap_or_default();
+    let variables: Vec<_> = variables.iter().map(|(name, value)| format!("{name} = {value}")).collect();
+    label!("practice-outcome", values = variables.join(", "))
 }
 
 impl Board {
@@ -70,9 +75,9 @@ impl Board {
         Self {
             picture: Picture { scene: Scene { client: None, ..scene(session) }, badges: badges(session, keeps_tally) },
             at_us: session.playhead_us(),
-            event: None,
+            message_card: None,
             logs: LogTable { table: Rc::new(table), actions: Vec::new() },
-            selected: ReplicaSet::default(),
+            selected_winners: ReplicaSet::default(),
             caption: wording::plain(session, &narration(session, is_single_step).brief),
             link: Some(session.run().to_link()),
         }
@@ -84,9 +89,10 @@ impl Board {
         // Each candidate has a demonstration run. The start of the first shows the cluster before any election.
         let session = session_at(&attempt.problem, 0, None);
         let winners = attempt.draft.value(Field::Winners, &attempt.problem);
-        let selected: ReplicaSet = session.sim().ids().filter(|id| winners.contains(&(u64::from(id.0) + 1))).collect();
-        let node = |id: ReplicaId| {
-            let node_with_label = |name| blank_node(&session, id, label!(name, node = id.0 + 1));
+        let selected_winners: ReplicaSet =
+            session.sim().ids().filter(|id| winners.contains(&(u64::from(id.0) + 1))).collect();
+        let to_scene_node = |id: ReplicaId| {
+            let node_with_label = |label_id| blank_node(&session, id, label!(label_id, node = id.0 + 1));
             // A node's `word` is the label of its state, such as "crashed".
             match session.sim().replica(id) {
                 None => Node {
@@ -94,17 +100,19 @@ impl Board {
                     word: local_node(&session, id, true).word,
                     ..node_with_label("practice-node-down")
                 },
-                Some(_) if selected.contains(id) => Node { word: "✓", ..node_with_label("practice-node-selected") },
+                Some(_) if selected_winners.contains(id) => {
+                    Node { word: "✓", ..node_with_label("practice-node-selected") }
+                }
                 Some(_) => node_with_label("practice-node"),
             }
         };
-        let scene = Scene::of_nodes(session.sim().ids().map(node).map(Rc::new).collect());
+        let scene = Scene::of_nodes(session.sim().ids().map(to_scene_node).map(Rc::new).collect());
         Self {
             picture: Picture { scene, badges: Vec::new() },
             at_us: 0,
-            event: None,
+            message_card: None,
             logs: election_logs(election),
-            selected,
+            selected_winners,
             caption: String::new(),
             link: None,
         }
@@ -124,13 +132,13 @@ impl Board {
         let mut session = session_at(problem, event_index, None);
         session.set_playhead(session.next_due_us());
         let (event_name, link) = (session.sim().next_event()?.name, Some(session.run().to_link()));
-        let event = Some(card(&session, event_name, problem, is_unanswered)?);
+        let message_card = Some(delivery_card(&session, event_name, problem, is_unanswered)?);
         if !is_unanswered {
             session.step();
         }
         let caption = if problem.kind == Kind::Bug { outcome_text(problem, event_index) } else { String::new() };
         if attempt.is_revealed {
-            return Some(Self { event, caption, link, ..Self::of_cluster(&session) });
+            return Some(Self { message_card, caption, link, ..Self::of_cluster(&session) });
         }
         let observations = Observations::new(&session, event_name.place());
         let picture = if is_unanswered {
@@ -140,7 +148,7 @@ impl Board {
         };
         let logs = log_table(attempt, event_index, session.sim())?;
         let at_us = session.playhead_us();
-        Some(Self { picture, at_us, event, logs, selected: ReplicaSet::default(), caption, link })
+        Some(Self { picture, at_us, message_card, logs, selected_winners: ReplicaSet::default(), caption, link })
     }
 }
 
@@ -150,21 +158,27 @@ impl Board {
 fn log_table(attempt: &Attempt, event_index: usize, sim: &Sim) -> Option<LogTable> {
     let (problem, draft) = (attempt.decision(), attempt.answer().is_none().then_some(&attempt.draft));
     Some(match (&problem.question, draft) {
-        (Question::Response(response), _) => own_log(sim, &response.before, None),
+        (Question::Response(response), _) => deciding_node_logs(sim, &response.before, None),
         (Question::Bug { events, .. }, _) => {
             let delivery = events.get(event_index)?;
             append_logs(delivery, Some(&delivery.actual.state), None)
-                .unwrap_or_else(|| own_log(sim, &delivery.before, None))
+                .unwrap_or_else(|| deciding_node_logs(sim, &delivery.before, None))
         }
         (Question::Delivery(delivery), None) => append_logs(delivery, Some(&delivery.correct.state), None)
-            .unwrap_or_else(|| own_log(sim, &delivery.correct.state, None)),
+            .unwrap_or_else(|| deciding_node_logs(sim, &delivery.correct.state, None)),
         (Question::Delivery(delivery), Some(draft)) => {
             let field = draft.current_field(problem);
             let commit_index = draft.value(Field::CommitIndex, problem).pop().unwrap_or(delivery.before.commit_index);
-            let edited = NodeState { log: draft.log(problem), commit_index, ..delivery.before.clone() };
+            let edited_state = NodeState { log: draft.edited_log(problem), commit_index, ..delivery.before.clone() };
             let is_editing_result = matches!(field, Field::Log | Field::CommitIndex);
-            append_logs(delivery, is_editing_result.then_some(&edited), is_editing_result.then_some((draft, field)))
-                .unwrap_or_else(|| own_log(sim, &edited, (problem.kind == Kind::Commit).then_some(Edit::Commit)))
+            append_logs(
+                delivery,
+                is_editing_result.then_some(&edited_state),
+                is_editing_result.then_some((draft, field)),
+            )
+            .unwrap_or_else(|| {
+                deciding_node_logs(sim, &edited_state, (problem.kind == Kind::Commit).then_some(Edit::Commit))
+            })
         }
         (Question::Election(_) | Question::Run { .. }, _) => return None,
     })

@@ -11,20 +11,27 @@ use crate::sim::EventName;
 
 /// The card of the next delivery. Once the student has answered, it marks the row of the rule that the problem is
 /// about.
-pub fn card(session: &Session, event_name: EventName, problem: &Problem, is_unanswered: bool) -> Option<EventView> {
-    let (mut event, receiver) =
+pub fn delivery_card(
+    session: &Session,
+    event_name: EventName,
+    problem: &Problem,
+    is_unanswered: bool,
+) -> Option<EventView> {
+    let (mut card, receiver_status) =
         (event_view(session, event_name, is_unanswered)?, session.sim().status(event_name.place())?);
     // The second column is that of the receiver.
-    event.headings[1] = label!("viewpoint-you");
+    card.headings[1] = label!("viewpoint-you");
     let is_deciding = |row: &Comparison| row.topic.rules().contains(&problem.case.rule().name);
-    let has_deciding_row = !is_unanswered && event.rows.iter().any(is_deciding);
-    for row in &mut event.rows {
+    let has_deciding_row = !is_unanswered && card.rows.iter().any(is_deciding);
+    for row in &mut card.rows {
         if has_deciding_row {
             row.is_deciding = is_deciding(row);
         }
-        match (row.topic, receiver.voted) {
+        match (row.topic, receiver_status.voted) {
             // The inspector's own text would give away that an earlier vote no longer counts.
-            (Topic::Vote, Some(id)) => row.receiver_value = label!("node-voted-for", node = id.to_string()),
+            (Topic::Vote, Some(candidate)) => {
+                row.receiver_value = label!("node-voted-for", node = candidate.to_string())
+            }
             // A leader has this value for every follower, so the text says which one is meant.
             (Topic::Progress, _) => {
                 let (sender, ..) = message_of(event_name)?;
@@ -34,5 +41,5 @@ pub fn card(session: &Session, event_name: EventName, problem: &Problem, is_unan
             _ => {}
         }
     }
-    Some(event)
+    Some(card)
 }

@@ -26,11 +26,11 @@ pub struct Draft {
     /// The offset of the first deleted entry.
     pub truncated_from: Option<u64>,
     /// The offsets of the request's entries that are appended.
-    pub appended: BTreeSet<u64>,
+    pub appended_offsets: BTreeSet<u64>,
 }
 
 /// The state of the node that decides, before it does.
-pub fn receiver(problem: &Problem) -> Option<&NodeState> {
+pub fn receiver_state(problem: &Problem) -> Option<&NodeState> {
     match &problem.question {
         Question::Delivery(delivery) => Some(&delivery.before),
         Question::Response(response) => Some(&response.before),
@@ -49,17 +49,17 @@ impl Draft {
                 self.choices.retain(|&choice| choice != (field, node));
             }
             Edit::Choose(field, value) => {
-                self.choices.retain(|&(other, _)| other != field || field == Field::Winners);
+                self.choices.retain(|&(chosen_field, _)| chosen_field != field || field == Field::Winners);
                 self.choices.push((field, value));
             }
             Edit::Truncate(offset) => {
                 // The first entry stays: no problem replaces it, and a handed-in result cannot encode an empty log.
-                let selected = Some(offset.max(1));
-                self.truncated_from = if self.truncated_from == selected { None } else { selected };
+                let selected_offset = Some(offset.max(1));
+                self.truncated_from = if self.truncated_from == selected_offset { None } else { selected_offset };
             }
             Edit::Append(offset) => {
-                if !self.appended.remove(&offset) {
-                    self.appended.insert(offset);
+                if !self.appended_offsets.remove(&offset) {
+                    self.appended_offsets.insert(offset);
                 }
             }
             Edit::Commit(offset) if self.choices.contains(&(Field::CommitIndex, offset + 1)) => {
@@ -70,7 +70,7 @@ impl Draft {
     }
 
     fn clear_field(&mut self, field: Field) {
-        self.choices.retain(|&(other, _)| other != field);
+        self.choices.retain(|&(chosen_field, _)| chosen_field != field);
     }
 
     /// The fields that the student is asked for, in order. A rejection leaves the log and commitIndex as they are.
@@ -90,34 +90,35 @@ impl Draft {
     }
 
     /// The terms of the log that the edits produce.
-    pub fn log(&self, problem: &Problem) -> Vec<u32> {
+    pub fn edited_log(&self, problem: &Problem) -> Vec<u32> {
         let Some(Delivery { before, message, .. }) = problem.delivery() else { return Vec::new() };
-        let kept = (0..self.truncated_from.unwrap_or(u64::MAX)).zip(&before.log);
+        let kept_entries = (0..self.truncated_from.unwrap_or(u64::MAX)).zip(&before.log);
         let Message::AppendEntries { prev_index, entries, .. } = message else { return before.log.clone() };
-        let appended = (*prev_index..).zip(entries).filter(|(offset, _)| self.appended.contains(offset));
-        kept.chain(appended).map(|(_, &term)| term).collect()
+        let appended_offsets =
+            (*prev_index..).zip(entries).filter(|(offset, _)| self.appended_offsets.contains(offset));
+        kept_entries.chain(appended_offsets).map(|(_, &term)| term).collect()
     }
 
     /// The current value of a field; empty while the student has yet to choose.
     pub fn value(&self, field: Field, problem: &Problem) -> Vec<u64> {
-        let chosen: BTreeSet<u64> =
-            self.choices.iter().filter(|&&(other, _)| other == field).map(|&(_, value)| value).collect();
+        let chosen_values: BTreeSet<u64> =
+            self.choices.iter().filter(|&&(chosen_field, _)| chosen_field == field).map(|&(_, value)| value).collect();
         match field {
-            Field::Log => self.log(problem).into_iter().map(u64::from).collect(),
+            Field::Log => self.edited_log(problem).into_iter().map(u64::from).collect(),
             // *Find the bug* starts with its first event selected.
-            Field::Event if chosen.is_empty() => vec![1],
-            _ => chosen.into_iter().collect(),
+            Field::Event if chosen_values.is_empty() => vec![1],
+            _ => chosen_values.into_iter().collect(),
         }
     }
 
     /// The whole answer; `None` if a field has no value yet.
-    pub fn values(&self, problem: &Problem) -> Option<Vec<Vec<u64>>> {
-        let asked = self.asked_fields(problem);
+    pub fn complete_answer(&self, problem: &Problem) -> Option<Vec<Vec<u64>>> {
+        let asked_fields = self.asked_fields(problem);
         let value = |(field, _)| match field {
-            _ if asked.contains(&field) => Some(self.value(field, problem)).filter(|value| !value.is_empty()),
+            _ if asked_fields.contains(&field) => Some(self.value(field, problem)).filter(|value| !value.is_empty()),
             // After a rejection, the log and commitIndex are not asked for, and keep their old values.
-            Field::Log => Some(receiver(problem)?.log.iter().copied().map(u64::from).collect()),
-            _ => Some(vec![receiver(problem)?.commit_index]),
+            Field::Log => Some(receiver_state(problem)?.log.iter().copied().map(u64::from).collect()),
+            _ => Some(vec![receiver_state(problem)?.commit_index]),
         };
         problem.answer().into_iter().map(value).collect()
     }

@@ -32,7 +32,7 @@ pub(super) fn node_or_event_options(problem: &Problem) -> Vec<(u64, String)> {
         Question::Delivery(_) | Question::Response(_) | Question::Run { .. } => Vec::new(),
         Question::Election(election) => {
             let numbers = election.candidacies.iter().map(|candidacy| u64::from(candidacy.id.0) + 1);
-            numbers.map(|node| (node, label!("practice-node", node = node))).collect()
+            numbers.map(|node_number| (node_number, label!("practice-node", node = node_number))).collect()
         }
         Question::Bug { events, .. } => {
             (1..=events.len() as u64).map(|number| (number, label!("practice-event", number = number))).collect()
@@ -63,13 +63,13 @@ pub fn role_name(role: RoleKind) -> String {
 #[must_use]
 pub fn inputs(problem: &Problem) -> Vec<Input> {
     // A reply is encoded as 1 for yes, and 0 for no.
-    let reply = |yes_label| {
+    let reply_input = |yes_label| {
         (label!("practice-field-reply"), Control::OneOf(vec![(1, yes_label), (0, label!("practice-reject"))]))
     };
-    let input = |(field, _)| {
+    let input_for = |(field, _)| {
         let (label, control) = match field {
-            Field::VoteGranted => reply(label!("practice-grant")),
-            Field::Success => reply(label!("practice-accept")),
+            Field::VoteGranted => reply_input(label!("practice-grant")),
+            Field::Success => reply_input(label!("practice-accept")),
             Field::Term => (label!("practice-field-term"), Control::Number),
             Field::Role => {
                 (label!("practice-field-role"), Control::OneOf((0..).zip(Field::ROLES.map(role_name)).collect()))
@@ -86,7 +86,7 @@ pub fn inputs(problem: &Problem) -> Vec<Input> {
         };
         Input { label, control }
     };
-    problem.answer().into_iter().map(input).collect()
+    problem.answer().into_iter().map(input_for).collect()
 }
 
 impl Input {
@@ -96,7 +96,8 @@ impl Input {
         let (Control::OneOf(options) | Control::SomeOf(options)) = &self.control else {
             return join_with_spaces(values);
         };
-        let selected = options.iter().filter(|(value, _)| values.contains(value)).map(|(_, label)| label.clone());
-        selected.reduce(|list, next| label!("name-list", list = list, next = next)).unwrap_or_default()
+        let selected_labels =
+            options.iter().filter(|(value, _)| values.contains(value)).map(|(_, label)| label.clone());
+        selected_labels.reduce(|list, next| label!("name-list", list = list, next = next)).unwrap_or_default()
     }
 }

@@ -31,14 +31,14 @@ const fn entry_state(offset: u64, commit_index: u64) -> SlotState {
 
 impl LogRow {
     /// A row whose entries have these terms, and begin at `first_offset`.
-    fn new(name: String, first_offset: u64, terms: &[u32], state: impl Fn(u64) -> SlotState) -> Self {
+    fn new(name: String, first_offset: u64, terms: &[u32], state_at: impl Fn(u64) -> SlotState) -> Self {
         let entries =
-            (first_offset..).zip(terms).map(|(offset, &term)| Slot { state: state(offset), term: Some(term) });
+            (first_offset..).zip(terms).map(|(offset, &term)| Slot { state: state_at(offset), term: Some(term) });
         Self { name, slots: (0..first_offset).map(|_| EMPTY).chain(entries).collect(), action: None }
     }
 
     /// A whole log, whose entries up to `commit_index` are drawn as committed.
-    fn of(name: String, terms: &[u32], commit_index: u64) -> Self {
+    fn whole_log(name: String, terms: &[u32], commit_index: u64) -> Self {
         Self::new(name, 0, terms, |offset| entry_state(offset, commit_index))
     }
 }
@@ -49,7 +49,7 @@ struct Rows {
 }
 
 impl Logs for Rows {
-    fn rows(&self) -> usize {
+    fn row_count(&self) -> usize {
         self.rows.len()
     }
 
@@ -70,7 +70,7 @@ pub struct LogTable {
 }
 
 /// Builds a table with room for at least `columns_min` entries. `trailing` has the columns to the right of the logs.
-fn table(rows: Vec<LogRow>, columns_min: u64, trailing: Vec<(&'static str, Variable)>) -> LogTable {
+fn log_table(rows: Vec<LogRow>, columns_min: u64, trailing: Vec<(&'static str, Variable)>) -> LogTable {
     // The table identifies its rows by node ids, so each row gets its index as an id.
     let nodes = (0..).map(ReplicaId).zip(rows.iter().map(|row| row.name.clone())).collect();
     let actions = rows.iter().map(|row| row.action).collect();
@@ -81,12 +81,12 @@ fn table(rows: Vec<LogRow>, columns_min: u64, trailing: Vec<(&'static str, Varia
 
 pub fn election_logs(election: &Election) -> LogTable {
     let row = |node: &NodeState| LogRow::new(node.id.to_string(), 0, &node.log, |_| SlotState::Stored);
-    table(election.nodes.iter().map(row).collect(), 0, Vec::new())
+    log_table(election.nodes.iter().map(row).collect(), 0, Vec::new())
 }
 
 /// The deciding node's log. A leader also gets a row for each follower, with the entries that it has acknowledged.
-pub fn own_log(sim: &Sim, node: &NodeState, action: Option<EntryAction>) -> LogTable {
-    let own_row = LogRow { action, ..LogRow::of(label!("practice-your-log"), &node.log, node.commit_index) };
+pub fn deciding_node_logs(sim: &Sim, node: &NodeState, action: Option<EntryAction>) -> LogTable {
+    let own_row = LogRow { action, ..LogRow::whole_log(label!("practice-your-log"), &node.log, node.commit_index) };
     let mut peers = sim.replica(node.id).and_then(Replica::peers).unwrap_or_default();
     peers.retain(|peer| peer.id != node.id);
     let follower_row = |peer: &PeerView| {
@@ -99,16 +99,16 @@ pub fn own_log(sim: &Sim, node: &NodeState, action: Option<EntryAction>) -> LogT
         };
         LogRow { name: peer.id.to_string(), slots: (0..).zip(&node.log).map(slot).collect(), action: None }
     };
-    let column = |name: &'static str, read: fn(&PeerView) -> Option<u64>| {
+    let column = |name: &'static str, read_index: fn(&PeerView) -> Option<u64>| {
         // The first row is the leader's own, which has no such value.
-        let values = [None].into_iter().chain(peers.iter().map(read));
+        let values = [None].into_iter().chain(peers.iter().map(read_index));
         let texts = values.map(|index| index.map_or_else(|| ABSENT.to_owned(), |index| index.to_string()));
         let cells = texts.map(|value| StateCell { value, old: None });
         (!peers.is_empty()).then(|| (name, Variable { name: name.to_owned(), cells: cells.collect() }))
     };
     // `next` is an offset from 0, whereas nextIndex counts from 1.
     let variables = [column("matchIndex", |peer| peer.matched), column("nextIndex", |peer| Some(peer.next? + 1))];
-    table(
+    log_table(
         [own_row].into_iter().chain(peers.iter().map(follower_row)).collect(),
         0,
         variables.into_iter().flatten().collect(),
@@ -119,23 +119,25 @@ pub fn own_log(sim: &Sim, node: &NodeState, action: Option<EntryAction>) -> LogT
 /// answer its current field can be selected.
 pub fn append_logs(
     Delivery { before, message, .. }: &Delivery,
-    after: Option<&NodeState>,
+    state_after: Option<&NodeState>,
     editing: Option<(&Draft, Field)>,
 ) -> Option<LogTable> {
     let Message::AppendEntries { prev_index, entries, .. } = message else { return None };
-    let mut own_row = LogRow::of(label!("practice-your-log"), &before.log, before.commit_index);
+    let mut own_row = LogRow::whole_log(label!("practice-your-log"), &before.log, before.commit_index);
     let truncated_from = editing.and_then(|(draft, _)| draft.truncated_from).unwrap_or(u64::MAX);
     for (_, slot) in (0..).zip(&mut own_row.slots).filter(|&(offset, _)| offset >= truncated_from) {
         slot.state = SlotState::Omitted;
     }
-    let request = LogRow::new(label!("practice-entries"), *prev_index, entries, |_| SlotState::Stored);
-    let result = after.map(|state| LogRow::of(label!("practice-result"), &state.log, state.commit_index));
+    let request_row = LogRow::new(label!("practice-entries"), *prev_index, entries, |_| SlotState::Stored);
+    let result_row =
+        state_after.map(|state| LogRow::whole_log(label!("practice-result"), &state.log, state.commit_index));
     let actions: [Option<EntryAction>; 3] = match editing {
         Some((_, Field::Log)) => [Some(Edit::Truncate), Some(Edit::Append), None],
         Some((_, Field::CommitIndex)) => [None, None, Some(Edit::Commit)],
         _ => [None; 3],
     };
-    let rows = [own_row, request].into_iter().chain(result).zip(actions).map(|(row, action)| LogRow { action, ..row });
+    let rows =
+        [own_row, request_row].into_iter().chain(result_row).zip(actions).map(|(row, action)| LogRow { action, ..row });
     // There is room for any answer, so that no entry moves while the student edits.
-    Some(table(rows.collect(), (before.log.len() + entries.len()) as u64, Vec::new()))
+    Some(log_table(rows.collect(), (before.log.len() + entries.len()) as u64, Vec::new()))
 }

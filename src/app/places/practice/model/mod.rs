@@ -22,7 +22,7 @@ pub use fields::{Control, Input, inputs, rule_wording};
 
 pub use progress::{Progress, Score};
 pub use request::{PARAMETERS, Request, WORKSHEET_MAX};
-pub use statement::{Exhibit, LogRow, exhibits, instructions, name, question};
+pub use statement::{Exhibit, LogRow, exhibits, instructions, kind_name, kind_question};
 
 #[cfg(test)]
 pub mod tests;

@@ -38,7 +38,7 @@ struct GradedAnswer {
 impl Score {
     /// `None` if there is an entry that cannot be read.
     fn load(key: &str, environment: &dyn PageEnvironment) -> Option<Self> {
-        environment.item(key).map_or(Some(Self::default()), |text| serde_json::from_str(&text).ok())
+        environment.item(key).map_or(Some(Self::default()), |json| serde_json::from_str(&json).ok())
     }
 
     fn with_answer(self, answer: &GradedAnswer) -> Self {
@@ -60,8 +60,8 @@ impl Score {
 }
 
 /// The rules behind the wrong fields of an answer.
-pub fn missed_rules(problem: &Problem, given: &[Vec<u64>]) -> Vec<&'static ProtocolRule> {
-    problem.marks(given).into_iter().filter(|mark| !mark.is_correct).map(|mark| mark.rule).collect()
+pub fn missed_rules(problem: &Problem, field_answers: &[Vec<u64>]) -> Vec<&'static ProtocolRule> {
+    problem.marks(field_answers).into_iter().filter(|mark| !mark.is_correct).map(|mark| mark.rule).collect()
 }
 
 fn storage_key(kind: Kind, rule: &ProtocolRule) -> String {
@@ -71,7 +71,7 @@ fn storage_key(kind: Kind, rule: &ProtocolRule) -> String {
 /// Scores are read again for every use, so that answers from other tabs count. Only unsaved answers are held here.
 #[derive(Clone, Debug, Default)]
 pub struct Progress {
-    unsaved: Vec<GradedAnswer>,
+    unsaved_answers: Vec<GradedAnswer>,
 }
 
 impl Progress {
@@ -82,12 +82,17 @@ impl Progress {
 
     /// Records a wrong answer under the rules behind its wrong fields, and a correct one under the problem's deciding
     /// rule. Correctly adopting a higher term also counts as a review of that rule.
-    pub fn record_answer(&mut self, problem: &Problem, given: &[Vec<u64>], environment: &mut dyn PageEnvironment) {
+    pub fn record_answer(
+        &mut self,
+        problem: &Problem,
+        field_answers: &[Vec<u64>],
+        environment: &mut dyn PageEnvironment,
+    ) {
         let (kind, seed) = (problem.kind, problem.seed);
-        let missed = missed_rules(problem, given);
+        let failed_rules = missed_rules(problem, field_answers);
         let is_term_rule_due = |(rule, score): &(&ProtocolRule, Score)| *rule == term_rule() && score.reviews > 0;
-        if !missed.is_empty() {
-            self.record_under_rules(kind, seed, false, &missed, environment);
+        if !failed_rules.is_empty() {
+            self.record_under_rules(kind, seed, false, &failed_rules, environment);
         } else if problem.adopts_term() && self.scores(kind, environment).iter().any(is_term_rule_due) {
             self.record_under_rules(kind, seed, true, &[term_rule(), problem.case.rule()], environment);
         } else {
@@ -109,27 +114,27 @@ impl Progress {
         if self.scores(kind, environment).iter().all(|(_, score)| score.seed != seed) {
             for (index, rule) in rules.iter().enumerate() {
                 let key = storage_key(kind, rule);
-                self.unsaved.push(GradedAnswer { key, seed: seed.clone(), is_correct, is_counted: index == 0 });
+                self.unsaved_answers.push(GradedAnswer { key, seed: seed.clone(), is_correct, is_counted: index == 0 });
             }
         }
         // Writes each answer, and keeps only those that could not be written.
-        self.unsaved.retain(|answer| {
-            let text = Score::load(&answer.key, environment)
+        self.unsaved_answers.retain(|answer| {
+            let json = Score::load(&answer.key, environment)
                 .and_then(|score| serde_json::to_string(&score.with_answer(answer)).ok());
-            !text.is_some_and(|text| environment.set_item(&answer.key, Some(&text)))
+            !json.is_some_and(|json| environment.set_item(&answer.key, Some(&json)))
         });
     }
 
     #[must_use]
     pub const fn is_saved(&self) -> bool {
-        self.unsaved.is_empty()
+        self.unsaved_answers.is_empty()
     }
 
     #[must_use]
     pub fn scores(&self, kind: Kind, environment: &dyn PageEnvironment) -> Vec<(&'static ProtocolRule, Score)> {
         let score = |key: String| {
-            let stored = Score::load(&key, environment).unwrap_or_default();
-            self.unsaved.iter().filter(|answer| answer.key == key).fold(stored, Score::with_answer)
+            let stored_score = Score::load(&key, environment).unwrap_or_default();
+            self.unsaved_answers.iter().filter(|answer| answer.key == key).fold(stored_score, Score::with_answer)
         };
         kind.marked_rules().into_iter().map(|rule| (rule, score(storage_key(kind, rule)))).collect()
     }
@@ -137,8 +142,8 @@ impl Progress {
     /// The number of correct answers and of all answers.
     #[must_use]
     pub fn totals(&self, kind: Kind, environment: &dyn PageEnvironment) -> (u64, u64) {
-        self.scores(kind, environment).iter().fold((0, 0), |(correct, all), (_, score)| {
-            (correct + u64::from(score.correct), all + u64::from(score.correct) + u64::from(score.missed))
+        self.scores(kind, environment).iter().fold((0, 0), |(correct, total), (_, score)| {
+            (correct + u64::from(score.correct), total + u64::from(score.correct) + u64::from(score.missed))
         })
     }
 
@@ -155,7 +160,8 @@ impl Progress {
         // This is rejection sampling: a seed is accepted if its rule's reviews reach a random threshold.
         loop {
             let (seed, threshold) = (u64::from(random.below(SEED_COUNT)), random.below(REVIEWS_MAX + 1));
-            let is_due = |wanted| scores.iter().any(|(rule, score)| *rule == wanted && score.reviews >= threshold);
+            let is_due =
+                |problem_rule| scores.iter().any(|(rule, score)| *rule == problem_rule && score.reviews >= threshold);
             let adopts_term = || Problem::generate(kind, seed).is_some_and(|problem| problem.adopts_term());
             let is_repeat = scores.iter().any(|(_, score)| score.seed == seed.to_string());
             if !is_repeat && (is_due(kind.case(seed).rule()) || (is_due(term_rule()) && adopts_term())) {

@@ -4,8 +4,8 @@
 //! A *decision* is one question, and is itself a [`Problem`]. Its *fields* are the values that the student must give,
 //! such as the new term.
 
-use super::draft::{Draft, receiver};
-use super::statement::{instructions, name, question};
+use super::draft::{Draft, receiver_state};
+use super::statement::{instructions, kind_name, kind_question};
 use crate::label;
 use crate::practice::{Field, Kind, Message, Problem, Question, Reply};
 use crate::raft::RoleKind;
@@ -14,16 +14,16 @@ use std::ops::RangeInclusive;
 /// The main question of a decision. If a response has a `next_index`, it rejects an AppendEntries, so the student is
 /// asked how far the leader lowers nextIndex.
 pub fn headline(problem: &Problem) -> String {
-    let (id, from) = match &problem.question {
+    let (label_id, sender) = match &problem.question {
         Question::Delivery(delivery) if problem.kind == Kind::Vote => ("practice-ask-vote", delivery.from),
         Question::Delivery(delivery) if problem.kind == Kind::Append => ("practice-ask-append", delivery.from),
         Question::Delivery(delivery) => ("practice-ask-commit", delivery.from),
         Question::Response(response) if response.next_index.is_some() => ("practice-ask-next", response.from),
         Question::Response(response) if response.reply == Reply::RequestVote => ("practice-ask-tally", response.from),
         Question::Response(response) => ("practice-ask-role", response.from),
-        _ => return question(problem.kind),
+        _ => return kind_question(problem.kind),
     };
-    label!(id, node = from.0 + 1)
+    label!(label_id, node = sender.0 + 1)
 }
 
 /// The question for one field of a decision. That of the first field is the headline.
@@ -49,7 +49,7 @@ pub fn hint(problem: &Problem) -> String {
         // In *Find the bug*, any of these rules may be the broken one.
         _ =>
             return ["practice-hint-vote", "practice-hint-append", "practice-hint-commit"]
-                .map(|id| label!(id))
+                .map(|label_id| label!(label_id))
                 .join("\n"),
     })
 }
@@ -69,16 +69,16 @@ pub fn situation(problem: &Problem, decision_index: usize) -> Option<String> {
     if matches!(problem.kind, Kind::Election | Kind::Bug | Kind::Node) && decision_index == 0 {
         return Some(instructions(problem.kind));
     }
-    let (earlier, now) = (
-        receiver(&problem.decisions()[decision_index.checked_sub(1)?])?,
-        receiver(&problem.decisions()[decision_index])?,
+    let (previous_state, current_state) = (
+        receiver_state(&problem.decisions()[decision_index.checked_sub(1)?])?,
+        receiver_state(&problem.decisions()[decision_index])?,
     );
-    match now.role {
-        RoleKind::Candidate if earlier.role == RoleKind::Follower => {
-            Some(label!("practice-timed-out", term = now.term))
+    match current_state.role {
+        RoleKind::Candidate if previous_state.role == RoleKind::Follower => {
+            Some(label!("practice-timed-out", term = current_state.term))
         }
-        RoleKind::Leader if now.log.len() > earlier.log.len() => {
-            Some(label!("practice-written", index = now.log.len()))
+        RoleKind::Leader if current_state.log.len() > previous_state.log.len() => {
+            Some(label!("practice-written", index = current_state.log.len()))
         }
         _ => None,
     }
@@ -89,20 +89,20 @@ pub fn short_name(decision: &Problem) -> String {
     match &decision.question {
         Question::Response(response) if response.next_index.is_some() => "nextIndex".to_owned(),
         Question::Response(_) => label!("practice-role"),
-        _ => name(decision.kind),
+        _ => kind_name(decision.kind),
     }
 }
 
 /// The options of a numeric field; `None` for any other field.
 pub fn number_options(problem: &Problem, field: Field, draft: &Draft) -> Option<RangeInclusive<u64>> {
-    let node = receiver(problem)?;
+    let node = receiver_state(problem)?;
     let (_, last_index) = node.last_entry();
     let message_term = match (&problem.question, field) {
         (_, Field::NextIndex) => return Some(1..=last_index + 1),
         (_, Field::CommitIndex) => {
             // The options start at the current commitIndex, unless the student has clicked an earlier entry.
-            let first = draft.value(field, problem).into_iter().fold(node.commit_index, u64::min);
-            return Some(first..=node.commit_index.max(draft.log(problem).len() as u64));
+            let lowest_option = draft.value(field, problem).into_iter().fold(node.commit_index, u64::min);
+            return Some(lowest_option..=node.commit_index.max(draft.edited_log(problem).len() as u64));
         }
         (Question::Response(response), Field::Term) => response.after.term,
         (Question::Delivery(delivery), Field::Term) => match delivery.message {
@@ -115,8 +115,8 @@ pub fn number_options(problem: &Problem, field: Field, draft: &Draft) -> Option<
     // The options span the node's term and the message's, and are padded to at least four. The run's position serves as
     // a random number that splits the padding between both ends, without going below term 1. So neither the number of
     // options nor their order gives the answer away.
-    let (low, high) = (u64::from(message_term.min(node.term)), u64::from(message_term.max(node.term)));
-    let extra_options = 3_u64.saturating_sub(high - low);
-    let extra_below = (problem.run.position % (extra_options + 1)).min(low - 1);
-    Some(low - extra_below..=high + extra_options - extra_below)
+    let (lower_term, higher_term) = (u64::from(message_term.min(node.term)), u64::from(message_term.max(node.term)));
+    let extra_options = 3_u64.saturating_sub(higher_term - lower_term);
+    let extra_below = (problem.run.position % (extra_options + 1)).min(lower_term - 1);
+    Some(lower_term - extra_below..=higher_term + extra_options - extra_below)
 }

@@ -10,7 +10,7 @@ use std::ops::Range;
 #[derive(Clone, Copy, Debug)]
 pub enum ReplayMsg {
     /// The student has pressed a playback button, such as play or step.
-    Transport(TimeMsg),
+    Playback(TimeMsg),
     /// It is time for the next change.
     Tick,
 }
@@ -18,7 +18,7 @@ pub enum ReplayMsg {
 #[derive(Clone, Debug)]
 pub struct Replay {
     /// An index into [`Problem::demonstrations`].
-    pub demonstration: usize,
+    pub demonstration_index: usize,
     /// The part of the run that is replayed, counted in steps of the simulation.
     pub positions: Range<u64>,
     pub position: u64,
@@ -26,8 +26,8 @@ pub struct Replay {
 }
 
 /// The run of a demonstration at a position, or else at the demonstration's start.
-pub fn session_at(problem: &Problem, demonstration: usize, position: Option<u64>) -> Session {
-    let (run, positions) = problem.demonstrations().swap_remove(demonstration);
+pub fn session_at(problem: &Problem, demonstration_index: usize, position: Option<u64>) -> Session {
+    let (run, positions) = problem.demonstrations().swap_remove(demonstration_index);
     let mut run = run.clone();
     run.position = position.unwrap_or(positions.start);
     // Commands that come after the demonstration are dropped.
@@ -36,24 +36,24 @@ pub fn session_at(problem: &Problem, demonstration: usize, position: Option<u64>
 }
 
 impl Replay {
-    pub fn new(problem: &Problem, demonstration: usize) -> Self {
-        let (_, positions) = problem.demonstrations().swap_remove(demonstration);
-        Self { demonstration, position: positions.start, positions, is_playing: true }
+    pub fn new(problem: &Problem, demonstration_index: usize) -> Self {
+        let (_, positions) = problem.demonstrations().swap_remove(demonstration_index);
+        Self { demonstration_index, position: positions.start, positions, is_playing: true }
     }
 
     pub fn session(&self, problem: &Problem) -> Session {
-        session_at(problem, self.demonstration, Some(self.position))
+        session_at(problem, self.demonstration_index, Some(self.position))
     }
 
     pub fn update(&mut self, msg: ReplayMsg, problem: &Problem) {
         let Range { start, end } = self.positions;
         let (time_msg, keeps_playing) = match msg {
-            ReplayMsg::Transport(TimeMsg::PlayPause) => {
+            ReplayMsg::Playback(TimeMsg::PlayPause) => {
                 self.position = if self.position == end { start } else { self.position };
                 self.is_playing = !self.is_playing;
                 return;
             }
-            ReplayMsg::Transport(time_msg) => (time_msg, false),
+            ReplayMsg::Playback(time_msg) => (time_msg, false),
             // A tick advances to the next visible change, rather than by a single event.
             ReplayMsg::Tick => (TimeMsg::Step { is_event: false }, self.is_playing),
         };

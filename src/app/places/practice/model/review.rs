@@ -26,8 +26,8 @@ pub fn lesson(rule: &ProtocolRule) -> Option<&'static str> {
 pub fn counterexample(rule: &ProtocolRule) -> Option<&'static str> {
     // A counterexample is stored under the name of the setting that disables its rule (`rule.switch`). For the
     // follower's commit rule, it is stored under the name of a faulty variant of that rule.
-    let change = if rule.id == "raft-follower-commit" { "commit_to_log_end" } else { rule.switch? };
-    Some(counterexample_link(Family::PAPER, change)).filter(|link| !link.is_empty())
+    let rule_change = if rule.id == "raft-follower-commit" { "commit_to_log_end" } else { rule.switch? };
+    Some(counterexample_link(Family::PAPER, rule_change)).filter(|link| !link.is_empty())
 }
 
 /// The short name of a rule.

@@ -5,7 +5,7 @@ use super::attempt::Attempt;
 use crate::app::common::model::environment::PageEnvironment;
 use serde::{Deserialize, Serialize};
 
-const KEY: &str = "played-node.1";
+const STORAGE_KEY: &str = "played-node.1";
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RunScore {
@@ -16,7 +16,7 @@ pub struct RunScore {
 impl RunScore {
     /// The best result of a finished run.
     pub fn load(environment: &dyn PageEnvironment) -> Option<Self> {
-        serde_json::from_str(&environment.item(KEY)?).ok()
+        serde_json::from_str(&environment.item(STORAGE_KEY)?).ok()
     }
 
     /// Compares the shares of correct answers, by cross-multiplying the two fractions.
@@ -29,9 +29,9 @@ impl RunScore {
         let verdicts = attempt.verdicts();
         let score = Self { correct: verdicts.iter().filter(|&&is_correct| is_correct).count(), total: verdicts.len() };
         if attempt.complete_answer().is_some()
-            && Self::load(environment).is_none_or(|stored| score.is_better_than(stored))
+            && Self::load(environment).is_none_or(|stored_score| score.is_better_than(stored_score))
         {
-            environment.set_item(KEY, serde_json::to_string(&score).ok().as_deref());
+            environment.set_item(STORAGE_KEY, serde_json::to_string(&score).ok().as_deref());
         }
     }
 }

@@ -27,8 +27,8 @@ pub struct Worksheet {
     pub request: Request,
     pub problems: Vec<Problem>,
     /// The fields of the form, as typed.
-    pub seed: String,
-    pub count: String,
+    pub seed_text: String,
+    pub count_text: String,
     pub error: Option<String>,
 }
 
@@ -50,7 +50,7 @@ impl Practice {
     fn choose_seed(&self, kind: Kind, entropy: u64, environment: &dyn PageEnvironment) -> u64 {
         // An embedded page stores no progress, so the open attempts count too.
         let has_answered = || {
-            self.attempts.iter().any(|attempt| !attempt.given().is_empty())
+            self.attempts.iter().any(|attempt| !attempt.field_values().is_empty())
                 || Kind::SINGLE_QUESTION.into_iter().any(|kind| self.progress.totals(kind, environment) != (0, 0))
         };
         if kind == Kind::Node && !has_answered() {
@@ -63,18 +63,24 @@ impl Practice {
     pub fn open(&mut self, mut request: Request, environment: &mut dyn PageEnvironment) -> Result<Request, String> {
         let entropy = environment.random_seed();
         let seed = *request.seed.get_or_insert_with(|| self.choose_seed(request.kind, entropy, environment));
-        match request.worksheet {
+        match request.worksheet_size {
             Some(_) if self.worksheet.as_ref().is_some_and(|worksheet| worksheet.request == request) => {}
             Some(count) => {
                 let (seed, count) = (seed.to_string(), count.to_string());
-                self.worksheet = Some(Worksheet { request, problems: request.problems()?, seed, count, error: None });
+                self.worksheet = Some(Worksheet {
+                    request,
+                    problems: request.problems()?,
+                    seed_text: seed,
+                    count_text: count,
+                    error: None,
+                });
             }
             None => {
-                let existing = self
+                let open_attempt = self
                     .attempts
                     .extract_if(.., |attempt| (attempt.problem.kind, attempt.problem.seed) == (request.kind, seed))
                     .next();
-                let attempt = match existing {
+                let attempt = match open_attempt {
                     Some(attempt) => attempt,
                     None => resume_attempt(request.problems()?.remove(0), environment),
                 };
@@ -97,13 +103,14 @@ impl Practice {
                     self.progress.record_answer(attempt.decision(), attempt.answer()?, environment);
                     if attempt.problem.kind == Kind::Node {
                         RunScore::record(attempt, environment);
-                        let answers = serde_json::to_string(&(attempt.problem.seed, attempt.given())).ok()?;
-                        environment.set_tab_item(NODE_ANSWERS_KEY, &answers);
+                        let answers_json =
+                            serde_json::to_string(&(attempt.problem.seed, attempt.field_values())).ok()?;
+                        environment.set_tab_item(NODE_ANSWERS_KEY, &answers_json);
                     }
                 }
             }
-            PracticeMsg::Seed(text) => worksheet?.seed = text,
-            PracticeMsg::Count(text) => worksheet?.count = text,
+            PracticeMsg::Seed(text) => worksheet?.seed_text = text,
+            PracticeMsg::Count(text) => worksheet?.count_text = text,
             PracticeMsg::UpdateWorksheet => return worksheet?.submit_form(),
         }
         None
@@ -112,12 +119,13 @@ impl Practice {
 
 /// Starts an attempt. *Play a node* continues with the answers from before a reload, so that none counts twice.
 fn resume_attempt(problem: Problem, environment: &dyn PageEnvironment) -> Attempt {
-    let stored = environment
+    let stored_answers = environment
         .tab_item(NODE_ANSWERS_KEY)
         .and_then(|text| serde_json::from_str::<(u64, Vec<Vec<u64>>)>(&text).ok());
-    let (_, given) = stored.filter(|&(seed, _)| (Kind::Node, seed) == (problem.kind, problem.seed)).unwrap_or_default();
+    let (_, field_values) =
+        stored_answers.filter(|&(seed, _)| (Kind::Node, seed) == (problem.kind, problem.seed)).unwrap_or_default();
     let mut attempt = Attempt::new(problem);
-    attempt.restore(&given);
+    attempt.restore(&field_values);
     attempt
 }
 
@@ -125,8 +133,8 @@ impl Worksheet {
     /// Returns the worksheet that the form describes, or else sets the error.
     fn submit_form(&mut self) -> Option<Request> {
         let mut query: Parameters = self.request.parameters().into_iter().collect();
-        query.set("seed", Some(&self.seed));
-        query.set("worksheet", Some(&self.count));
+        query.set("seed", Some(&self.seed_text));
+        query.set("worksheet", Some(&self.count_text));
         let request = Request::parse(|name| query.get(name));
         self.error = request.clone().err();
         request.ok()

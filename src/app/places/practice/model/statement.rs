@@ -20,12 +20,12 @@ pub struct LogRow {
 pub struct Exhibit {
     pub title: Option<String>,
     /// Headings, each with variables and their values.
-    pub groups: Vec<(String, Vec<(String, String)>)>,
+    pub variable_groups: Vec<(String, Vec<(String, String)>)>,
     pub logs: Vec<LogRow>,
 }
 
 #[must_use]
-pub fn name(kind: Kind) -> String {
+pub fn kind_name(kind: Kind) -> String {
     match kind {
         Kind::Vote => "RequestVote".to_owned(),
         Kind::Append => "AppendEntries".to_owned(),
@@ -37,7 +37,7 @@ pub fn name(kind: Kind) -> String {
 }
 
 #[must_use]
-pub fn question(kind: Kind) -> String {
+pub fn kind_question(kind: Kind) -> String {
     match kind {
         Kind::Vote => label!("practice-vote-question"),
         Kind::Append => label!("practice-append-question"),
@@ -65,7 +65,7 @@ fn variable(name: &str, value: impl ToString) -> (String, String) {
 }
 
 /// The variables of a node that matter for a message.
-fn variables(node: &NodeState, message: &Message) -> Vec<(String, String)> {
+fn relevant_variables(node: &NodeState, message: &Message) -> Vec<(String, String)> {
     let voted_for = node.voted_for.map_or_else(|| label!("value-none"), |id| id.to_string());
     let vote_or_commit = match message {
         Message::RequestVote { .. } => variable("votedFor", voted_for),
@@ -85,14 +85,14 @@ fn log_row(label: String, node: &NodeState) -> LogRow {
 
 /// The receiver's state and the message.
 fn delivery_exhibit(Delivery { from, message, before, .. }: &Delivery) -> Exhibit {
-    let (node, sender) = (before.id.0 + 1, from.0 + 1);
-    let mut logs = vec![log_row(label!("practice-node", node = node), before)];
+    let (receiver_number, sender_number) = (before.id.0 + 1, from.0 + 1);
+    let mut logs = vec![log_row(label!("practice-node", node = receiver_number), before)];
     let message_group = match *message {
         Message::RequestVote { term, last_term, last_index } => (
-            label!("practice-request", name = "RequestVote", node = sender),
+            label!("practice-request", name = "RequestVote", node = sender_number),
             vec![
                 variable("term", term),
-                variable("candidateId", sender),
+                variable("candidateId", sender_number),
                 variable("lastLogIndex", last_index),
                 variable("lastLogTerm", last_term),
             ],
@@ -100,7 +100,7 @@ fn delivery_exhibit(Delivery { from, message, before, .. }: &Delivery) -> Exhibi
         Message::AppendEntries { term, prev_term, prev_index, ref entries, commit } => {
             logs.push(LogRow { label: label!("practice-entries"), offset: prev_index, terms: entries.clone() });
             (
-                label!("practice-request", name = "AppendEntries", node = sender),
+                label!("practice-request", name = "AppendEntries", node = sender_number),
                 vec![
                     variable("term", term),
                     variable("prevLogIndex", prev_index),
@@ -111,24 +111,27 @@ fn delivery_exhibit(Delivery { from, message, before, .. }: &Delivery) -> Exhibi
             )
         }
         Message::Acknowledgement { term, index } => (
-            label!("practice-response", node = sender, index = index),
+            label!("practice-response", node = sender_number, index = index),
             vec![variable("term", term), variable("success", true)],
         ),
     };
     let role = role_name(before.role);
-    let receiver_group = (label!("practice-receiver", node = node, role = role), variables(before, message));
-    Exhibit { title: None, groups: vec![receiver_group, message_group], logs }
+    let receiver_group =
+        (label!("practice-receiver", node = receiver_number, role = role), relevant_variables(before, message));
+    Exhibit { title: None, variable_groups: vec![receiver_group, message_group], logs }
 }
 
 /// A delivery together with what the receiver did, for *Find the bug*.
-fn outcome_exhibit(number: usize, delivery: &Delivery) -> Exhibit {
+fn outcome_exhibit(event_number: usize, delivery: &Delivery) -> Exhibit {
     let Delivery { message, actual, .. } = delivery;
-    let mut exhibit = Exhibit { title: Some(label!("practice-event", number = number)), ..delivery_exhibit(delivery) };
+    let mut exhibit =
+        Exhibit { title: Some(label!("practice-event", number = event_number)), ..delivery_exhibit(delivery) };
     let reply_name = if let Message::RequestVote { .. } = message { "voteGranted" } else { "success" };
     let reply = actual.reply.map(|reply| variable(reply_name, reply));
-    exhibit
-        .groups
-        .push((label!("practice-result"), reply.into_iter().chain(variables(&actual.state, message)).collect()));
+    exhibit.variable_groups.push((
+        label!("practice-result"),
+        reply.into_iter().chain(relevant_variables(&actual.state, message)).collect(),
+    ));
     if let Message::AppendEntries { .. } = message {
         exhibit.logs.push(log_row(label!("practice-result"), &actual.state));
     }
@@ -141,14 +144,15 @@ pub fn exhibits(problem: &Problem) -> Vec<Exhibit> {
         Question::Delivery(delivery) => vec![delivery_exhibit(delivery)],
         Question::Response(_) | Question::Run { .. } => Vec::new(),
         Question::Bug { events, .. } => {
-            (1..).zip(events).map(|(number, delivery)| outcome_exhibit(number, delivery)).collect()
+            (1..).zip(events).map(|(event_number, delivery)| outcome_exhibit(event_number, delivery)).collect()
         }
         Question::Election(election) => {
-            let row = |node: &NodeState| {
-                let id = if election.crashed.contains(node.id) { "practice-node-crashed" } else { "practice-node" };
-                log_row(label!(id, node = node.id.0 + 1), node)
+            let row_of_node = |node: &NodeState| {
+                let label_id =
+                    if election.crashed_nodes.contains(node.id) { "practice-node-crashed" } else { "practice-node" };
+                log_row(label!(label_id, node = node.id.0 + 1), node)
             };
-            vec![Exhibit { logs: election.nodes.iter().map(row).collect(), ..Exhibit::default() }]
+            vec![Exhibit { logs: election.nodes.iter().map(row_of_node).collect(), ..Exhibit::default() }]
         }
     }
 }

@@ -3,7 +3,7 @@
 use crate::app::common::ui::address;
 use crate::app::common::ui::browser::Browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::places::practice::model::{Progress, Request, name, question};
+use crate::app::places::practice::model::{Progress, Request, kind_name, kind_question};
 use crate::label;
 use crate::practice::Kind;
 use yew::prelude::*;
@@ -11,12 +11,12 @@ use yew::prelude::*;
 fn card(kind: Kind) -> Html {
     let href = address::of(Request::of(kind));
     let (correct, total) = Progress::default().totals(kind, &Browser);
-    let score = (total > 0).then(|| format!(" · {}", label!("practice-score", correct = correct, total = total)));
+    let score_text = (total > 0).then(|| format!(" · {}", label!("practice-score", correct = correct, total = total)));
     html! {
         <li>
             <Button kind={ButtonKind::Card} {href}>
-                <b>{ question(kind) }</b>
-                <small>{ name(kind) }{ score }</small>
+                <b>{ kind_question(kind) }</b>
+                <small>{ kind_name(kind) }{ score_text }</small>
             </Button>
         </li>
     }

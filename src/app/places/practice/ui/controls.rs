@@ -13,23 +13,24 @@ use yew::prelude::*;
 
 /// The buttons from which the student chooses the value of one field.
 fn field_control(attempt: &Attempt, field: Field, input: &Input, send: &Callback<AnswerMsg>) -> Html {
-    let (problem, name) = (attempt.decision(), input.label.clone());
+    let (problem, field_label) = (attempt.decision(), input.label.clone());
     let value = attempt.draft.value(field, problem);
-    let numbered = |number: u64| (number, number.to_string());
+    let number_option = |number: u64| (number, number.to_string());
     let options: Option<Vec<_>> = match &input.control {
         // Events and rules get shorter labels than on a worksheet, so that they fit on buttons.
         Control::OneOf(events) if field == Field::Event => {
-            Some(events.iter().map(|&(number, _)| numbered(number)).collect())
+            Some(events.iter().map(|&(number, _)| number_option(number)).collect())
         }
         Control::OneOf(_) if field == Field::Rule => {
             Some((1..).zip(Kind::Bug.rules().into_iter().map(rule_name)).collect())
         }
         Control::OneOf(options) => Some(options.clone()),
-        _ => number_options(problem, field, &attempt.draft).map(|range| range.map(numbered).collect()),
+        _ => number_options(problem, field, &attempt.draft).map(|range| range.map(number_option).collect()),
     };
-    let option = |(option, text): (u64, String)| {
-        let onclick = (value != [option]).then(|| click_handler(AnswerMsg::Edit(Edit::Choose(field, option)), send));
-        html! { <Button kind={ButtonKind::Choice} pressed={value == [option]} {onclick}>{ text }</Button> }
+    let option = |(option_value, text): (u64, String)| {
+        let onclick =
+            (value != [option_value]).then(|| click_handler(AnswerMsg::Edit(Edit::Choose(field, option_value)), send));
+        html! { <Button kind={ButtonKind::Choice} pressed={value == [option_value]} {onclick}>{ text }</Button> }
     };
     let is_missing = attempt.shows_errors && value.is_empty();
     let class = classes!(
@@ -41,12 +42,12 @@ fn field_control(attempt: &Attempt, field: Field, input: &Input, send: &Callback
     );
     html! {
         <div {class}>
-            <span>{ name.clone() }</span>
+            <span>{ field_label.clone() }</span>
             if let Some(options) = options {
-                <div class="choices" role="group" aria-label={name}>{ for options.into_iter().map(option) }</div>
+                <div class="choices" role="group" aria-label={field_label}>{ for options.into_iter().map(option) }</div>
             } else {
                 // This field is answered by clicking nodes or log entries.
-                <output aria-label={name}>{ input.describe(&value) }</output>
+                <output aria-label={field_label}>{ input.describe(&value) }</output>
             }
             if is_missing {
                 <p class="wrong" role="alert">
@@ -63,18 +64,18 @@ fn path_step_help(attempt: &Attempt, field: Field) -> Option<String> {
     (attempt.is_path_step() && field == Field::CommitIndex).then(|| label!("practice-help-follower-commit"))
 }
 
-pub fn controls(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
+pub fn answer_form(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
     let (problem, draft) = (attempt.decision(), &attempt.draft);
     let current_field = draft.current_field(problem);
-    let fields: Vec<_> = problem.answer().into_iter().map(|(field, _)| field).zip(inputs(problem)).collect();
-    let confirmed: Vec<_> = (fields.iter().take(draft.field_index))
+    let fields_and_inputs: Vec<_> = problem.answer().into_iter().map(|(field, _)| field).zip(inputs(problem)).collect();
+    let confirmed_answers: Vec<_> = (fields_and_inputs.iter().take(draft.field_index))
         .filter(|(field, _)| *field != Field::Log)
         .map(|(field, input)| {
             let value = input.describe(&draft.value(*field, problem));
             label!("practice-confirmed", field = input.label.clone(), value = value)
         })
         .collect();
-    let current_input = fields.iter().filter(|(field, _)| *field == current_field);
+    let current_input = fields_and_inputs.iter().filter(|(field, _)| *field == current_field);
     let submit_label =
         if draft.is_at_last_field(problem) { label!("practice-check") } else { label!("navigation-next") };
     html! {
@@ -84,8 +85,8 @@ pub fn controls(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
             role="group"
             aria-label={label!("practice-your-answer")}
         >
-            if !confirmed.is_empty() {
-                <p class="note confirmed">{ confirmed.join(" · ") }</p>
+            if !confirmed_answers.is_empty() {
+                <p class="note confirmed">{ confirmed_answers.join(" · ") }</p>
             }
             if let Some(help) = field_help(problem, current_field).or_else(|| path_step_help(attempt, current_field)) {
                 <p class="field-help">{ help }</p>

@@ -1,10 +1,10 @@
 //! Renders one practice problem: the question with the incoming message, the cluster, the logs, and either the form for
 //! the answer or the feedback on it.
 
-use super::controls::controls;
+use super::controls::answer_form;
 use super::feedback::feedback;
 use super::motion::prefers_reduced_motion;
-use super::steps::steps;
+use super::steps::replay_controls;
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::view::wording::{self, language, selected_language};
@@ -31,19 +31,19 @@ use yew::prelude::*;
 /// The accessible name of a picture whose nodes cannot be selected.
 fn describe(picture: &Picture) -> String {
     let names = picture.scene.nodes.iter().map(|node| node.name.clone());
-    let tallies = picture.badges.iter().map(|badges| badges.tally.clone()).filter(|tally| !tally.is_empty());
-    wording::list(names.chain(tallies))
+    let tallies = picture.badges.iter().map(|badges| badges.tally_text.clone()).filter(|tally| !tally.is_empty());
+    wording::join_list(names.chain(tallies))
 }
 
 /// Renders the table of logs, and turns a click on an entry into an edit of the answer.
-fn logs(LogTable { table, actions }: LogTable, caption: Option<String>, send: &Callback<AnswerMsg>) -> Html {
+fn log_table(LogTable { table, actions }: LogTable, caption: Option<String>, send: &Callback<AnswerMsg>) -> Html {
     // The table identifies its rows by node ids. A row is selectable if it has an action.
-    let selectable: ReplicaSet =
-        (0..).map(ReplicaId).zip(&actions).filter_map(|(row, action)| action.and(Some(row))).collect();
+    let selectable_rows: ReplicaSet =
+        (0..).map(ReplicaId).zip(&actions).filter_map(|(row_id, action)| action.and(Some(row_id))).collect();
     let send = send.clone();
     let on_effect = Callback::from(move |effect| {
-        if let Effect::View(ViewMsg::Choose(Some(Selected::EntryOn(row, offset)))) = effect
-            && let Some(Some(action)) = actions.get(row.index())
+        if let Effect::View(ViewMsg::Choose(Some(Selected::EntryOn(row_id, offset)))) = effect
+            && let Some(Some(action)) = actions.get(row_id.index())
         {
             send.emit(AnswerMsg::Edit(action(offset)));
         }
@@ -51,7 +51,11 @@ fn logs(LogTable { table, actions }: LogTable, caption: Option<String>, send: &C
     html! {
         <div class="logs">
             <div class="panel">
-                <Table table={table.clone()} {selectable} send={(!selectable.is_empty()).then_some(on_effect)} />
+                <Table
+                    table={table.clone()}
+                    {selectable_rows}
+                    send={(!selectable_rows.is_empty()).then_some(on_effect)}
+                />
                 { legend(&table) }
             </div>
             if let Some(caption) = caption {
@@ -69,11 +73,14 @@ fn logs(LogTable { table, actions }: LogTable, caption: Option<String>, send: &C
 /// Renders the question and the incoming message. After the last decision of *Play a node*, it shows the score.
 fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
     let (problem, verdicts) = (&attempt.problem, attempt.verdicts());
-    let (count, is_over) = (problem.decisions().len(), problem.kind == Kind::Node && attempt.replay.is_some());
-    let number = attempt.decision_index + 1;
-    let (title, text) = if is_over {
-        let correct = verdicts.iter().filter(|&&is_correct| is_correct).count();
-        (label!("practice-run-score", correct = correct, total = count), Some(label!("practice-run-over")))
+    let (decision_count, is_over) = (problem.decisions().len(), problem.kind == Kind::Node && attempt.replay.is_some());
+    let decision_number = attempt.decision_index + 1;
+    let (title, subtitle) = if is_over {
+        let correct_count = verdicts.iter().filter(|&&is_correct| is_correct).count();
+        (
+            label!("practice-run-score", correct = correct_count, total = decision_count),
+            Some(label!("practice-run-over")),
+        )
     } else if let Some(field) = attempt.current_field() {
         (field_question(attempt.decision(), field), situation(problem, attempt.decision_index))
     } else {
@@ -85,14 +92,14 @@ fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
                 <span>{ caption }</span>
                 if let Question::Run { node, .. } = problem.question {
                     { " · " }
-                    { label!("practice-run-position", node = node.0 + 1, number = number, count = count) }
+                    { label!("practice-run-position", node = node.0 + 1, number = decision_number, count = decision_count) }
                 }
             </p>
             <h1 tabindex="-1">{ title }</h1>
-            if let Some(text) = text {
-                <p>{ text }</p>
+            if let Some(subtitle) = subtitle {
+                <p>{ subtitle }</p>
             }
-            if let Some(event) = &board.event {
+            if let Some(event) = &board.message_card {
                 <section
                     class="inspector"
                     aria-label={event.title.clone()}
@@ -117,11 +124,17 @@ fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
 ///
 /// `caption` names the problem, `next_control` is the control that leaves it, and `footer` follows the controls or the
 /// feedback.
-pub fn exercise(attempt: &Attempt, caption: String, next: Html, footer: Html, send: &Callback<AnswerMsg>) -> Html {
+pub fn exercise(
+    attempt: &Attempt,
+    caption: String,
+    next_control: Html,
+    footer: Html,
+    send: &Callback<AnswerMsg>,
+) -> Html {
     let (board, is_unanswered) = (Board::of(attempt), attempt.answer().is_none());
-    let response = html! {
+    let form_or_feedback = html! {
         <>
-            <>{ if is_unanswered { controls(attempt, send) } else { feedback(attempt, next, send) } }</>
+            <>{ if is_unanswered { answer_form(attempt, send) } else { feedback(attempt, next_control, send) } }</>
             if let Some(link) = &board.link {
                 <p class="do note">
                     <Button kind={ButtonKind::Text} href={address::of_run(link, false)} target="_blank">
@@ -133,7 +146,7 @@ pub fn exercise(attempt: &Attempt, caption: String, next: Html, footer: Html, se
         </>
     };
     let statement = statement(attempt, &board, caption);
-    exercise_layout(attempt, board, statement, response, send)
+    exercise_layout(attempt, board, statement, form_or_feedback, send)
 }
 
 /// Arranges the statement, the cluster, the logs and the answer form or the feedback.
@@ -141,15 +154,15 @@ pub(super) fn exercise_layout(
     attempt: &Attempt,
     board: Board,
     statement: Html,
-    response: Html,
+    form_or_feedback: Html,
     send: &Callback<AnswerMsg>,
 ) -> Html {
     let (problem, is_unanswered) = (&attempt.problem, attempt.answer().is_none());
     let on_select = match &problem.question {
         Question::Election(election) if is_unanswered => {
-            let (crashed, send) = (election.crashed, send.clone());
+            let (crashed_nodes, send) = (election.crashed_nodes, send.clone());
             Some(Callback::from(move |id: ReplicaId| {
-                if !crashed.contains(id) {
+                if !crashed_nodes.contains(id) {
                     send.emit(AnswerMsg::Edit(Edit::Choose(Field::Winners, u64::from(id.0) + 1)));
                 }
             }))
@@ -157,18 +170,21 @@ pub(super) fn exercise_layout(
         _ => None,
     };
     // Assign colours to the terms on screen.
-    set_visible_terms(board.logs.table.terms().chain(board.picture.scene.nodes.iter().map(|node| node.term)));
-    let last_change = attempt.replay.as_ref().map(|_| board.caption.clone());
+    set_visible_terms(board.logs.table.terms().chain(board.picture.scene.nodes.iter().map(|node_name| node_name.term)));
+    let replay_caption = attempt.replay.as_ref().map(|_| board.caption.clone());
     let is_about_logs = matches!(attempt.decision().kind, Kind::Append | Kind::Commit);
-    let is_still = prefers_reduced_motion();
+    let has_reduced_motion = prefers_reduced_motion();
     let description = on_select.is_none().then(|| describe(&board.picture));
     // Once the student has answered, they can switch between the receiver's view and the whole cluster.
-    let receiver_name =
-        board.event.as_ref().filter(|_| !is_unanswered).map(|view| language().who(view.name.place()).plain(&[]));
+    let receiver_name = board
+        .message_card
+        .as_ref()
+        .filter(|_| !is_unanswered)
+        .map(|event_view| language().who(event_view.name.place()).plain(&[]));
     let class = classes!(
         "exercise",
         attempt.replay.is_some().then_some("replaying"),
-        is_still.then_some("still"),
+        has_reduced_motion.then_some("still"),
         is_about_logs.then_some("about-logs")
     );
     html! {
@@ -178,20 +194,20 @@ pub(super) fn exercise_layout(
                 <StandaloneCluster
                     picture={board.picture}
                     at_us={board.at_us}
-                    {is_still}
-                    selected={board.selected}
+                    is_still={has_reduced_motion}
+                    selected_nodes={board.selected_winners}
                     is_asking={on_select.is_some()}
                     on_select={on_select.clone()}
                 />
             </div>
-            { logs(board.logs, last_change, send) }
-            <div class="response">{ response }</div>
+            { log_table(board.logs, replay_caption, send) }
+            <div class="response">{ form_or_feedback }</div>
             <div class="reveal">
-                if let Some(node) = receiver_name {
-                    { reveal_switch(node, attempt.is_revealed, &send.reform(AnswerMsg::Reveal)) }
+                if let Some(node_name) = receiver_name {
+                    { reveal_switch(node_name, attempt.is_revealed, &send.reform(AnswerMsg::Reveal)) }
                 }
             </div>
-            { steps(attempt, send) }
+            { replay_controls(attempt, send) }
         </main>
     }
 }

@@ -9,13 +9,13 @@ use crate::raft::Family;
 use std::rc::Rc;
 use yew::prelude::*;
 
-fn logs(rows: &[LogRow]) -> Html {
+fn log_table(rows: &[LogRow]) -> Html {
     let logs: Vec<_> = rows.iter().map(|row| (row.label.clone(), row.offset, row.terms.as_slice())).collect();
     html! { <Table table={Rc::new(NodeTable::of_terms(language().words(Family::PAPER), &logs))} /> }
 }
 
-fn exhibit(exhibit: Exhibit) -> Html {
-    let variable = |(name, value): (String, String)| {
+fn exhibit_figure(exhibit: Exhibit) -> Html {
+    let variable_item = |(name, value): (String, String)| {
         html! {
             <dd>
                 { name }
@@ -24,11 +24,11 @@ fn exhibit(exhibit: Exhibit) -> Html {
             </dd>
         }
     };
-    let group = |(heading, variables): (String, Vec<_>)| {
+    let variable_group = |(heading, variables): (String, Vec<_>)| {
         html! {
             <div>
                 <dt>{ heading }</dt>
-                { for variables.into_iter().map(variable) }
+                { for variables.into_iter().map(variable_item) }
             </div>
         }
     };
@@ -37,14 +37,14 @@ fn exhibit(exhibit: Exhibit) -> Html {
             if let Some(title) = exhibit.title {
                 <figcaption>{ title }</figcaption>
             }
-            if !exhibit.groups.is_empty() {
-                <dl>{ for exhibit.groups.into_iter().map(group) }</dl>
+            if !exhibit.variable_groups.is_empty() {
+                <dl>{ for exhibit.variable_groups.into_iter().map(variable_group) }</dl>
             }
-            { logs(&exhibit.logs) }
+            { log_table(&exhibit.logs) }
         </figure>
     }
 }
 
-pub fn statement(problem: &Problem) -> Html {
-    exhibits(problem).into_iter().map(exhibit).collect()
+pub fn problem_figures(problem: &Problem) -> Html {
+    exhibits(problem).into_iter().map(exhibit_figure).collect()
 }

@@ -14,9 +14,9 @@ use crate::raft::checks::ProtocolRule;
 use yew::prelude::*;
 
 /// Renders the correct answer and the rule behind it. Wherever the student's answer differs, it is shown too.
-pub fn solution(problem: &Problem, given: &[Vec<u64>]) -> Html {
-    let (rule, missed) = (problem.case.rule(), missed_rules(problem, given));
-    let cite = |rule: &ProtocolRule| {
+pub fn solution(problem: &Problem, student_answer: &[Vec<u64>]) -> Html {
+    let (rule, missed_rules) = (problem.case.rule(), missed_rules(problem, student_answer));
+    let cite_rule = |rule: &ProtocolRule| {
         html! {
             <p>
                 <b>{ rule_wording(rule) }</b>
@@ -25,33 +25,33 @@ pub fn solution(problem: &Problem, given: &[Vec<u64>]) -> Html {
             </p>
         }
     };
-    let parts = inputs(problem).into_iter().zip(problem.answer()).enumerate().map(|(index, (input, (_, correct)))| {
+    let answer_rows = inputs(problem).into_iter().zip(problem.answer()).enumerate().map(|(index, (input, (_, correct_answer)))| {
         html! {
             <div>
                 <dt>{ input.label.clone() }</dt>
                 <dd class={(input.control == Control::Log).then_some("terms")}>
-                    <b>{ input.describe(&correct) }</b>
+                    <b>{ input.describe(&correct_answer) }</b>
                 </dd>
-                if let Some(given) = given.get(index).filter(|&given| *given != correct) {
-                    <dd class="wrong">{ label!("practice-given", answer = input.describe(given)) }</dd>
+                if let Some(student_answer) = student_answer.get(index).filter(|&student_answer| *student_answer != correct_answer) {
+                    <dd class="wrong">{ label!("practice-given", answer = input.describe(student_answer)) }</dd>
                 }
             </div>
         }
     });
     html! {
         <>
-            <dl class="solution">{ for parts }</dl>
-            if missed.iter().any(|&other| other != rule) {
+            <dl class="solution">{ for answer_rows }</dl>
+            if missed_rules.iter().any(|&missed_rule| missed_rule != rule) {
                 <div class="reason missed">
-                    <h3>{ label!("practice-missed", count = missed.len()) }</h3>
-                    { for missed.into_iter().map(cite) }
+                    <h3>{ label!("practice-missed", count = missed_rules.len()) }</h3>
+                    { for missed_rules.into_iter().map(cite_rule) }
                 </div>
             }
             <div
                 class="reason"
             >
                 <h3>{ label!("practice-rule") }</h3>
-                { cite(rule) }
+                { cite_rule(rule) }
                 { for explanation(problem).into_iter().map(|text| html! { <p>{ text }</p> }) }
             </div>
         </>
@@ -60,11 +60,13 @@ pub fn solution(problem: &Problem, given: &[Vec<u64>]) -> Html {
 
 /// The student's score for each rule in one kind of problem.
 pub fn scores(kind: Kind, progress: &Progress) -> Html {
-    let (correct, total) = progress.totals(kind, &Browser);
-    let item = |(rule, score): (_, Score)| {
-        let total = score.correct.saturating_add(score.missed);
-        let tally = (total > 0).then(|| label!("practice-score", correct = score.correct, total = total));
-        let notes: Vec<_> = tally.into_iter().chain((score.reviews > 0).then(|| label!("practice-review"))).collect();
+    let (correct_count, answer_count) = progress.totals(kind, &Browser);
+    let score_item = |(rule, score): (_, Score)| {
+        let answer_count = score.correct.saturating_add(score.missed);
+        let score_text =
+            (answer_count > 0).then(|| label!("practice-score", correct = score.correct, total = answer_count));
+        let notes: Vec<_> =
+            score_text.into_iter().chain((score.reviews > 0).then(|| label!("practice-review"))).collect();
         html! {
             if !notes.is_empty() {
                 <li>
@@ -81,8 +83,8 @@ pub fn scores(kind: Kind, progress: &Progress) -> Html {
             }
             if !browser::is_embedded() && kind != Kind::Node {
                 <details>
-                    <summary>{ label!("practice-progress", correct = correct, total = total) }</summary>
-                    <ul>{ for progress.scores(kind, &Browser).into_iter().map(item) }</ul>
+                    <summary>{ label!("practice-progress", correct = correct_count, total = answer_count) }</summary>
+                    <ul>{ for progress.scores(kind, &Browser).into_iter().map(score_item) }</ul>
                 </details>
             }
         </>
@@ -97,8 +99,10 @@ fn study_link(rule: &ProtocolRule) -> Html {
                 <Button href={address::of_run(link, false)} target="_blank">
                     { label!("practice-counterexample") }
                 </Button>
-            } else if let Some(name) = review::lesson(rule) {
-                <Button href={address::of_lesson(name)} target="_blank">{ label!("lessons-related-lesson") }</Button>
+            } else if let Some(lesson_name) = review::lesson(rule) {
+                <Button href={address::of_lesson(lesson_name)} target="_blank">
+                    { label!("lessons-related-lesson") }
+                </Button>
             }
         </p>
     }
@@ -113,17 +117,17 @@ pub fn next_button(text: String, send: &Callback<AnswerMsg>) -> Html {
 ///
 /// A *Play a node* problem is a series of questions, so its feedback ends with *Continue* instead. After the last
 /// question it replays the run, and then shows only `next_control`.
-pub fn feedback(attempt: &Attempt, next: Html, send: &Callback<AnswerMsg>) -> Html {
-    let (decision, given, is_play_a_node) =
+pub fn feedback(attempt: &Attempt, next_control: Html, send: &Callback<AnswerMsg>) -> Html {
+    let (current_problem, student_answer, is_play_a_node) =
         (attempt.decision(), attempt.answer().unwrap_or_default(), attempt.problem.kind == Kind::Node);
     html! {
         <div class="feedback">
             if !is_play_a_node || attempt.replay.is_none() {
                 <h2 tabindex="-1">
-                    { label!(if decision.is_solved_by(given) { "practice-correct" } else { "practice-incorrect" }) }
+                    { label!(if current_problem.is_solved_by(student_answer) { "practice-correct" } else { "practice-incorrect" }) }
                 </h2>
-                { solution(decision, given) }
-                { for missed_rules(decision, given).first().copied().map(study_link) }
+                { solution(current_problem, student_answer) }
+                { for missed_rules(current_problem, student_answer).first().copied().map(study_link) }
             }
             <p
                 class="do"
@@ -133,7 +137,7 @@ pub fn feedback(attempt: &Attempt, next: Html, send: &Callback<AnswerMsg>) -> Ht
                         { label!("practice-continue") }
                     </Button>
                 } else {
-                    { next }
+                    { next_control }
                 }
             </p>
         </div>

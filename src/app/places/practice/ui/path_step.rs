@@ -7,7 +7,7 @@ use crate::app::common::model::next_step::NextStep;
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::places::practice::model::board::Board;
-use crate::app::places::practice::model::{AnswerMsg, Attempt, name};
+use crate::app::places::practice::model::{AnswerMsg, Attempt, kind_name};
 use crate::label;
 use crate::lesson::path;
 use crate::practice::Kind;
@@ -22,29 +22,31 @@ fn introduction(attempt: &Attempt, caption: String, footer: Html, send: &Callbac
             <p>{ label!("practice-opening-help") }</p>
         </div>
     };
-    let start = html! {
+    let start_button = html! {
         <Button kind={ButtonKind::Primary} onclick={single_click_handler(AnswerMsg::Start, send)}>
             { label!("practice-start") }
         </Button>
     };
-    let response = html! {
+    let response_area = html! {
         <>
-            <p class="do">{ start }</p>
+            <p class="do">{ start_button }</p>
             { footer }
         </>
     };
-    exercise_layout(attempt, Board::of(attempt), statement, response, send)
+    exercise_layout(attempt, Board::of(attempt), statement, response_area, send)
 }
 
 pub(super) fn path_step(attempt: &Attempt, scores: Html, send: &Callback<AnswerMsg>) -> Html {
-    let caption = format!("{}. {}", path::number(path::PLAY_A_NODE).unwrap_or_default(), name(Kind::Node));
-    let href = NextStep::after_step(path::PLAY_A_NODE).map(|step| address::of_step(&step));
+    let caption = format!("{}. {}", path::step_number(path::PLAY_A_NODE).unwrap_or_default(), kind_name(Kind::Node));
+    let next_step_href = NextStep::after_step(path::PLAY_A_NODE).map(|step| address::of_step(&step));
     let footer = html! {
         <>
             { scores }
             if attempt.replay.is_none() {
                 <p class="do note">
-                    <Button kind={ButtonKind::Text} href={href.clone()}>{ label!("practice-skip-step") }</Button>
+                    <Button kind={ButtonKind::Text} href={next_step_href.clone()}>
+                        { label!("practice-skip-step") }
+                    </Button>
                 </p>
             }
         </>
@@ -52,11 +54,11 @@ pub(super) fn path_step(attempt: &Attempt, scores: Html, send: &Callback<AnswerM
     if attempt.is_at_introduction() {
         return introduction(attempt, caption, footer, send);
     }
-    let next = html! {
+    let next_buttons = html! {
         <>
-            <Button kind={ButtonKind::Primary} {href}>{ label!("lessons-next-lesson") }</Button>
+            <Button kind={ButtonKind::Primary} href={next_step_href}>{ label!("lessons-next-lesson") }</Button>
             <Button onclick={single_click_handler(AnswerMsg::Next, send)}>{ label!("practice-another-run") }</Button>
         </>
     };
-    exercise(attempt, caption, next, footer, send)
+    exercise(attempt, caption, next_buttons, footer, send)
 }

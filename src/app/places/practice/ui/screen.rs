@@ -7,7 +7,7 @@ use super::worksheet::worksheet;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::{address, browser};
 use crate::app::places::practice::model::state::{Practice, PracticeMsg};
-use crate::app::places::practice::model::{Request, name};
+use crate::app::places::practice::model::{Request, kind_name};
 use crate::label;
 use crate::practice::{Kind, Problem};
 use yew::prelude::*;
@@ -19,15 +19,15 @@ const WORKSHEET_PROBLEMS: u64 = 6;
 /// lacks a value, or the next question.
 pub const FEEDBACK_SELECTOR: &str = ".feedback h2, .invalid button, .exercise:has(.answer-field:not(.invalid)) h1";
 
-pub fn kind_switch(current: Option<Kind>) -> Html {
+pub fn kind_switch(current_kind: Option<Kind>) -> Html {
     let kind = |kind| {
         html! {
             <Button
                 kind={ButtonKind::Segment}
                 href={address::of(Request::of(kind))}
-                current={(current == Some(kind)).then_some("true")}
+                current={(current_kind == Some(kind)).then_some("true")}
             >
-                { name(kind) }
+                { kind_name(kind) }
             </Button>
         }
     };
@@ -38,14 +38,15 @@ pub fn kind_switch(current: Option<Kind>) -> Html {
     }
 }
 
-pub fn problem_or_worksheet(state: &Practice, request: Request, send: &Callback<PracticeMsg>) -> Html {
-    if let Some(sheet) = request.worksheet.and(state.worksheet.as_ref()) {
+pub fn problem_or_worksheet(practice: &Practice, request: Request, send: &Callback<PracticeMsg>) -> Html {
+    if let Some(sheet) = request.worksheet_size.and(practice.worksheet.as_ref()) {
         return worksheet(sheet, send);
     }
-    let Some(attempt) = state.attempt() else { return Html::default() };
+    let Some(attempt) = practice.attempt() else { return Html::default() };
     let Problem { kind, seed, .. } = *attempt.problem;
-    let sheet = Request { worksheet: Some(WORKSHEET_PROBLEMS), ..Request::of(kind) };
-    let (scores, send) = (attempt.answer().map(|_| scores(kind, &state.progress)), &send.reform(PracticeMsg::Answer));
+    let worksheet_request = Request { worksheet_size: Some(WORKSHEET_PROBLEMS), ..Request::of(kind) };
+    let (scores, send) =
+        (attempt.answer().map(|_| scores(kind, &practice.progress)), &send.reform(PracticeMsg::Answer));
     if attempt.is_path_step() && !browser::is_embedded() {
         return path_step(attempt, scores.unwrap_or_default(), send);
     }
@@ -54,7 +55,7 @@ pub fn problem_or_worksheet(state: &Practice, request: Request, send: &Callback<
             { scores }
             if kind != Kind::Node {
                 <p class="do note">
-                    <Button kind={ButtonKind::Text} href={address::of(sheet)}>
+                    <Button kind={ButtonKind::Text} href={address::of(worksheet_request)}>
                         { label!("practice-make-worksheet") }
                     </Button>
                 </p>

@@ -37,10 +37,10 @@ fn Player(PlayerProps { is_playing, frames, send }: &PlayerProps) -> Html {
     let starts_playing = *is_playing;
     use_effect_with((), move |()| {
         if starts_playing && prefers_reduced_motion() {
-            on_pause.emit(ReplayMsg::Transport(TimeMsg::PlayPause));
+            on_pause.emit(ReplayMsg::Playback(TimeMsg::PlayPause));
         }
     });
-    html! { <Transport is_playing={*is_playing} frames={*frames} send={send.reform(ReplayMsg::Transport)} /> }
+    html! { <Transport is_playing={*is_playing} frame_progress={*frames} send={send.reform(ReplayMsg::Playback)} /> }
 }
 
 fn player(Replay { positions, position, is_playing, .. }: &Replay, send: &Callback<AnswerMsg>) -> Html {
@@ -49,17 +49,21 @@ fn player(Replay { positions, position, is_playing, .. }: &Replay, send: &Callba
 }
 
 /// The text of each button, whether it is the current one, and its message.
-fn buttons(attempt: &Attempt) -> Vec<(String, bool, AnswerMsg)> {
+fn button_specs(attempt: &Attempt) -> Vec<(String, bool, AnswerMsg)> {
     let (verdicts, replay) = (attempt.verdicts(), attempt.replay.as_ref());
     match (&attempt.problem.question, replay) {
         (Question::Run { decisions, .. }, _) => {
             // During the replay, the current decision is the last one that it has passed.
-            let current = replay.map_or(Some(attempt.decision_index), |replay| {
+            let current_index = replay.map_or(Some(attempt.decision_index), |replay| {
                 decisions.iter().rposition(|problem| problem.run.position < replay.position)
             });
             let button = |(index, decision)| {
-                let mark = verdicts.get(index).map_or("", |&is_correct| if is_correct { "✓ " } else { "✗ " });
-                (format!("{mark}{}", short_name(decision)), current == Some(index), AnswerMsg::Show(index))
+                let verdict_mark = verdicts.get(index).map_or("", |&is_correct| if is_correct { "✓ " } else { "✗ " });
+                (
+                    format!("{verdict_mark}{}", short_name(decision)),
+                    current_index == Some(index),
+                    AnswerMsg::Show(index),
+                )
             };
             // Only the answered decisions and the next one get a button.
             decisions.iter().enumerate().take(verdicts.len() + 1).map(button).collect()
@@ -67,7 +71,7 @@ fn buttons(attempt: &Attempt) -> Vec<(String, bool, AnswerMsg)> {
         (Question::Election(election), Some(replay)) => {
             let button = |(index, candidacy): (usize, &Candidacy)| {
                 let text = label!("practice-node", node = candidacy.id.0 + 1);
-                (text, index == replay.demonstration, AnswerMsg::Demonstrate(index))
+                (text, index == replay.demonstration_index, AnswerMsg::Demonstrate(index))
             };
             election.candidacies.iter().enumerate().map(button).collect()
         }
@@ -75,7 +79,7 @@ fn buttons(attempt: &Attempt) -> Vec<(String, bool, AnswerMsg)> {
     }
 }
 
-pub fn steps(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
+pub fn replay_controls(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
     let button = |(text, is_current, msg): (String, bool, _)| {
         html! {
             <Button size={ButtonSize::Small} current={is_current.then_some("step")} onclick={click_handler(msg, send)}>
@@ -87,7 +91,7 @@ pub fn steps(attempt: &Attempt, send: &Callback<AnswerMsg>) -> Html {
         <div class="decisions">
             <>{ for attempt.replay.iter().map(|replay| player(replay, send)) }</>
             <div class="event-strip" role="group" aria-label={label!("page-timeline")}>
-                { for buttons(attempt).into_iter().map(button) }
+                { for button_specs(attempt).into_iter().map(button) }
             </div>
         </div>
     }

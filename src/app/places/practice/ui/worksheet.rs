@@ -1,20 +1,20 @@
 //! A printable worksheet, or its answer key. They are separate documents, so a worksheet contains no answers.
 
-use super::exhibit::statement;
+use super::exhibit::problem_figures;
 use super::feedback::solution;
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::places::practice::model::state::{PracticeMsg, Worksheet};
-use crate::app::places::practice::model::{Control, Input, Request, inputs, instructions, name, question};
+use crate::app::places::practice::model::{Control, Input, Request, inputs, instructions, kind_name, kind_question};
 use crate::label;
 use crate::practice::Problem;
 use gloo_utils::window;
 use yew::prelude::*;
 
 /// The space for one answer on paper: boxes to tick, or a line to write on.
-fn blank(Input { label, control }: Input) -> Html {
-    let space = match control {
+fn answer_blank(Input { label, control }: Input) -> Html {
+    let answer_space = match control {
         Control::OneOf(options) | Control::SomeOf(options) => {
             options.into_iter().map(|(_, text)| html! { <span class="box">{ text }</span> }).collect()
         }
@@ -23,13 +23,13 @@ fn blank(Input { label, control }: Input) -> Html {
     html! {
         <p class="blank">
             <b>{ label }</b>
-            { space }
+            { answer_space }
         </p>
     }
 }
 
-fn field(label: String, text: &str, send: &Callback<String>) -> Html {
-    let oninput = send.reform(|event| input_value(&event));
+fn number_field(label: String, text: &str, on_input: &Callback<String>) -> Html {
+    let oninput = on_input.reform(|event| input_value(&event));
     html! {
         <label class="field">
             { label }
@@ -39,7 +39,7 @@ fn field(label: String, text: &str, send: &Callback<String>) -> Html {
 }
 
 pub fn worksheet(
-    Worksheet { request, problems, seed, count, error }: &Worksheet,
+    Worksheet { request, problems, seed_text: seed, count_text: count, error }: &Worksheet,
     send: &Callback<PracticeMsg>,
 ) -> Html {
     let Request { kind, shows_answer_key: is_answer_key, .. } = *request;
@@ -55,18 +55,18 @@ pub fn worksheet(
                 if is_answer_key {
                     { solution(problem, &[]) }
                 } else {
-                    { statement(problem) }
-                    <div>{ for inputs(problem).into_iter().map(blank) }</div>
+                    { problem_figures(problem) }
+                    <div>{ for inputs(problem).into_iter().map(answer_blank) }</div>
                 }
             </article>
         }
     };
     html! {
         <main class="worksheet">
-            <h1 tabindex="-1">{ title(is_answer_key) }{ " · " }{ name(kind) }</h1>
+            <h1 tabindex="-1">{ title(is_answer_key) }{ " · " }{ kind_name(kind) }</h1>
             <form {onsubmit}>
-                { field(label!("practice-first"), seed, &send.reform(PracticeMsg::Seed)) }
-                { field(label!("practice-count"), count, &send.reform(PracticeMsg::Count)) }
+                { number_field(label!("practice-first"), seed, &send.reform(PracticeMsg::Seed)) }
+                { number_field(label!("practice-count"), count, &send.reform(PracticeMsg::Count)) }
                 <Button submit=true>{ label!("practice-update") }</Button>
                 <Button href={address::of(Request { shows_answer_key: !is_answer_key, ..*request })}>
                     { title(!is_answer_key) }
@@ -84,7 +84,7 @@ pub fn worksheet(
                     <span class="line" />
                 </p>
                 <p>
-                    <b>{ question(kind) }</b>
+                    <b>{ kind_question(kind) }</b>
                     { " " }
                     { instructions(kind) }
                 </p>

@@ -10,7 +10,7 @@ use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::story::view::scene::SceneSimplifier;
 use crate::label;
-use crate::lesson::story::{Vocabulary, leaders, values};
+use crate::lesson::story::{Vocabulary, leaders, values_in_log};
 use crate::raft::{ReplicaId, ReplicaSet, Traffic};
 use crate::scenario::Run;
 use crate::session::Session;
@@ -129,7 +129,7 @@ impl Demo {
     pub fn badges(&self) -> Vec<Badges> {
         let (session, sim) = (&self.session, self.session.sim());
         let badges = |id| Badges {
-            value: values(sim, id).last().map(|value| language().write(0, value)),
+            value: values_in_log(sim, id).last().map(|value| language().write(0, value)),
             ..Badges::of_ballot(session, Ballot::of(session, id, self.has_lost_leader))
         };
         sim.ids().map(badges).collect()
@@ -155,17 +155,21 @@ impl Demo {
 
     /// What is happening, and what the visitor can do.
     pub fn caption(&self) -> (String, String) {
-        let (running, all, need) = (self.running_count(), self.session.sim().replicas(), self.majority());
-        if running < need {
-            return (label!("welcome-waiting", running = running, all = all, need = need), label!("welcome-restart"));
+        let (running_count, node_count, majority) =
+            (self.running_count(), self.session.sim().replicas(), self.majority());
+        if running_count < majority {
+            return (
+                label!("welcome-waiting", running = running_count, all = node_count, need = majority),
+                label!("welcome-restart"),
+            );
         }
-        let state = match self.session.leader() {
+        let status_text = match self.session.leader() {
             _ if !self.is_write_acknowledged() => label!("welcome-replicating"),
             None => label!("welcome-electing"),
             Some((id, _)) if self.has_lost_leader => label!("welcome-survived", node = id.to_string()),
             Some(_) => label!("welcome-saved"),
         };
-        (state, if self.has_lost_leader { label!("welcome-toggle") } else { label!("welcome-crash") })
+        (status_text, if self.has_lost_leader { label!("welcome-toggle") } else { label!("welcome-crash") })
     }
 }
 

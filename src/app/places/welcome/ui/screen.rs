@@ -24,7 +24,7 @@ pub struct WelcomeProps {
 #[component]
 pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election }: &WelcomeProps) -> Html {
     let demo = use_mut_ref(Demo::default);
-    let render = use_force_update();
+    let rerender = use_force_update();
     let is_paused = use_state(|| false);
     let is_playing = !*is_paused && !has_reduced_motion;
     let toggle_pause = {
@@ -32,22 +32,22 @@ pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election }: &We
         move |_| is_paused.set(!*is_paused)
     };
     let on_select = {
-        let (demo, render, is_paused, has_reduced_motion) =
-            (demo.clone(), render.clone(), is_paused.clone(), *has_reduced_motion);
+        let (demo, rerender, is_paused, has_reduced_motion) =
+            (demo.clone(), rerender.clone(), is_paused.clone(), *has_reduced_motion);
         Callback::from(move |node| {
             demo.borrow_mut().toggle_node(node);
             if has_reduced_motion {
                 demo.borrow_mut().settle();
             }
             is_paused.set(false);
-            render.force_update();
+            rerender.force_update();
         })
     };
-    let settle = {
-        let (demo, render) = (demo.clone(), render.clone());
+    let skip_animation = {
+        let (demo, rerender) = (demo.clone(), rerender.clone());
         move |_| {
             demo.borrow_mut().settle();
-            render.force_update();
+            rerender.force_update();
         }
     };
     let open_sandbox = {
@@ -59,7 +59,7 @@ pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election }: &We
         Callback::from(move |elapsed_ms| {
             let has_changed = demo.borrow_mut().tick(elapsed_ms);
             if has_changed {
-                render.force_update();
+                rerender.force_update();
             }
             // The cluster view moves its messages to the returned time, unless a new scene is about to be rendered.
             (!has_changed).then(|| demo.borrow().session.playhead_us())
@@ -67,7 +67,7 @@ pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election }: &We
     });
     let demo = demo.borrow();
     let picture = Picture { scene: demo.scene.clone(), badges: demo.badges() };
-    let (state, invitation) = demo.caption();
+    let (status_text, invitation) = demo.caption();
     html! {
         <>
             <section class="welcome-text">
@@ -84,7 +84,7 @@ pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election }: &We
                     { label!("welcome-election") }
                 </Button>
                 <Button size={ButtonSize::Large} onclick={open_sandbox}>{ label!("welcome-sandbox") }</Button>
-                <Button kind={ButtonKind::Text} href={address::of_lesson(path::KRAFT[0])}>
+                <Button kind={ButtonKind::Text} href={address::of_lesson(path::KRAFT_LESSONS[0])}>
                     { label!("lessons-kraft-course") }
                 </Button>
             </section>
@@ -92,7 +92,7 @@ pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election }: &We
                 <StandaloneCluster
                     {picture}
                     clients={Rc::from([demo.client()])}
-                    referenced={demo.leader_to_crash()}
+                    referenced_nodes={demo.leader_to_crash()}
                     entries_by_message={entries_by_message(&demo.session)}
                     at_us={demo.session.playhead_us()}
                     is_still={!is_playing}
@@ -102,7 +102,7 @@ pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election }: &We
             </div>
             <div class="demo-caption">
                 <p role="status">
-                    { state }
+                    { status_text }
                     { " " }
                     <b>{ invitation }</b>
                 </p>
@@ -111,7 +111,7 @@ pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election }: &We
                         { label!(if *is_paused { "welcome-play" } else { "welcome-pause" }) }
                     </Button>
                 } else if !demo.is_settled() {
-                    <Button size={ButtonSize::Small} onclick={settle}>{ label!("page-continue") }</Button>
+                    <Button size={ButtonSize::Small} onclick={skip_animation}>{ label!("page-continue") }</Button>
                 }
             </div>
         </>

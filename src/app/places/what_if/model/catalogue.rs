@@ -3,7 +3,7 @@
 use crate::raft::{Family, ProtocolSettings, QUORUM, Variant};
 
 /// The topics of the changes that the rulebooks attach to no single rule.
-const TOPICS: [(&str, &[&str]); 2] = [
+const EXPLICIT_TOPICS: [(&str, &[&str]); 2] = [
     ("quorums", &[QUORUM, "both_majorities", "removed_does_not_count", "only_voters"]),
     ("reads", &["lease_and_restart", "lease_and_terms", "lease_and_transfer", "run_once"]),
 ];
@@ -17,32 +17,34 @@ const FIGURE_2_RULES: [&str; 6] =
 
 /// The topic of the rule that a change replaces or disables. A [`Variant`] always replaces a rule of the paper's Raft.
 /// A rule's `switch` is the name of the change that disables it.
-fn topic(name: &str, family: Family) -> &'static str {
-    if let Some((topic, _)) = TOPICS.iter().find(|(_, names)| names.contains(&name)) {
+fn topic_of(name: &str, family: Family) -> &'static str {
+    if let Some((topic, _)) = EXPLICIT_TOPICS.iter().find(|(_, names)| names.contains(&name)) {
         return topic;
     }
     let replaced_rule = Variant::named(name).map(Variant::standard_rule);
     let rulebook = if replaced_rule.is_some() { Family::PAPER } else { family }.rulebook();
-    let found = rulebook
+    let rulebook_section = rulebook
         .iter()
         .find(|(_, rules)| rules.iter().any(|&rule| Some(rule) == replaced_rule || rule.switch == Some(name)));
-    found.map_or("other", |(topic, _)| topic)
+    rulebook_section.map_or("other", |(topic, _)| topic)
 }
 
 /// Each topic with the names of its changes. `family` is the protocol whose rules can be disabled.
 pub fn changes_by_topic(family: Family) -> Vec<(&'static str, Vec<&'static str>)> {
     let variants = Variant::ALL.iter().map(|variant| variant.name());
     let mut groups: Vec<(&str, Vec<&str>)> = Vec::new();
-    let (basic, others): (Vec<_>, Vec<_>) =
+    let (figure_2_rules, other_rules): (Vec<_>, Vec<_>) =
         ProtocolSettings::rules(family).into_iter().partition(|name| FIGURE_2_RULES.contains(name));
-    for name in basic.into_iter().chain([QUORUM]).chain(variants).chain(others) {
-        let topic = topic(name, family);
-        match groups.iter_mut().find(|(other, _)| *other == topic) {
+    for name in figure_2_rules.into_iter().chain([QUORUM]).chain(variants).chain(other_rules) {
+        let topic = topic_of(name, family);
+        match groups.iter_mut().find(|(other_topic, _)| *other_topic == topic) {
             Some((_, names)) => names.push(name),
             None => groups.push((topic, vec![name])),
         }
     }
-    groups.sort_by_key(|(topic, _)| TOPIC_ORDER.iter().position(|other| other == topic).unwrap_or(TOPIC_ORDER.len()));
+    groups.sort_by_key(|(topic, _)| {
+        TOPIC_ORDER.iter().position(|other_topic| other_topic == topic).unwrap_or(TOPIC_ORDER.len())
+    });
     groups
 }
 
@@ -71,8 +73,11 @@ mod tests {
             let groups = changes_by_topic(family);
             let count: usize = groups.iter().map(|(_, names)| names.len()).sum();
             assert_eq!(count, 1 + Variant::ALL.len() + ProtocolSettings::rules(family).len());
-            let (_, election) = groups.iter().find(|(topic, _)| *topic == "election").unwrap();
-            assert!(election.contains(&"longest_log_wins") && election.contains(&"one_vote"), "{election:?}");
+            let (_, election_changes) = groups.iter().find(|(topic, _)| *topic == "election").unwrap();
+            assert!(
+                election_changes.contains(&"longest_log_wins") && election_changes.contains(&"one_vote"),
+                "{election_changes:?}"
+            );
         }
     }
 }

@@ -93,8 +93,8 @@ impl ViolationSearch {
                 Job::Shrink
             }
             HuntMsg::Stop => return self.stop().then(String::new),
-            HuntMsg::News(report, now_ms) => {
-                self.receive(Report::parse(&report), now_ms);
+            HuntMsg::News(report_json, now_ms) => {
+                self.receive(Report::parse(&report_json), now_ms);
                 return None;
             }
         };

@@ -45,8 +45,8 @@ pub struct ExperimentForm {
 
 /// Parses a whole number, also in full-width digits. It may end with the unit that its `field_name` implies,
 /// such as "ms", and a number of trials may have thousands separators.
-fn parse_number<T: std::str::FromStr>(text: &str, field: &str) -> Option<T> {
-    let units: &[&str] = match field.rsplit('_').next() {
+fn parse_number<T: std::str::FromStr>(text: &str, field_name: &str) -> Option<T> {
+    let units: &[&str] = match field_name.rsplit('_').next() {
         Some("ms") => &["ms", "ｍｓ", "毫秒"],
         Some("percent") => &["%", "％"],
         _ => &[],
@@ -54,49 +54,53 @@ fn parse_number<T: std::str::FromStr>(text: &str, field: &str) -> Option<T> {
     let text = text.trim().to_ascii_lowercase();
     let text = units.iter().find_map(|unit| text.strip_suffix(unit)).unwrap_or(&text).trim();
     // In any other field, “50 100” and “50,100” may be ranges.
-    let is_separator = |letter: char| field == "trials" && (letter.is_whitespace() || ",，".contains(letter));
-    let groups: Vec<_> = text.split(is_separator).map(ascii_number).collect();
-    let (first, others) = groups.split_first()?;
+    let is_separator =
+        |character: char| field_name == "trials" && (character.is_whitespace() || ",，".contains(character));
+    let digit_groups: Vec<_> = text.split(is_separator).map(ascii_number).collect();
+    let (first_group, later_groups) = digit_groups.split_first()?;
     // Thousands are grouped as in “12,500”. A leading zero, as in “0,500”, would mean a fraction.
-    let is_grouped =
-        (1..=3).contains(&first.len()) && !first.starts_with('0') && others.iter().all(|group| group.len() == 3);
-    groups.concat().parse().ok().filter(|_| others.is_empty() || is_grouped)
+    let is_grouped = (1..=3).contains(&first_group.len())
+        && !first_group.starts_with('0')
+        && later_groups.iter().all(|group| group.len() == 3);
+    digit_groups.concat().parse().ok().filter(|_| later_groups.is_empty() || is_grouped)
 }
 
-fn not_a_number(text: &str, path: &str, count_max: usize) -> InputError {
+fn not_a_number(text: &str, field_path: &str, count_max: usize) -> InputError {
     let message = if count_max == 2 {
         label!("experiment-not-a-range", text = text)
     } else {
         label!("experiment-not-a-number", text = text)
     };
-    InputError::new(Code::Shape, path, message)
+    InputError::new(Code::Shape, field_path, message)
 }
 
 /// Parses a number, or a pair such as "150–300" if `count_max` is 2. A single number is returned twice, and an empty
 /// field gives `None`.
 fn parse_numbers<T: Copy + std::str::FromStr>(
     text: &str,
-    path: &str,
+    field_path: &str,
     count_max: usize,
 ) -> Result<Option<[T; 2]>, InputError> {
     let text = text.trim();
-    let parts: Option<Vec<T>> =
-        text.split(['-', '–', '—', '－', '~', '～', '/', '／']).map(|part| parse_number(part, path)).collect();
-    match parts.as_deref() {
+    let numbers: Option<Vec<T>> = text
+        .split(['-', '–', '—', '－', '~', '～', '/', '／'])
+        .map(|number_text| parse_number(number_text, field_path))
+        .collect();
+    match numbers.as_deref() {
         _ if text.is_empty() => Ok(None),
-        Some(&[only]) => Ok(Some([only, only])),
+        Some(&[number]) => Ok(Some([number, number])),
         Some(&[first, second]) if count_max == 2 => Ok(Some([first, second])),
-        _ => Err(not_a_number(text, path, count_max)),
+        _ => Err(not_a_number(text, field_path, count_max)),
     }
 }
 
 impl SettingRow {
     pub fn of(setting: &Setting) -> Self {
-        let range = |[min, max]: [u32; 2]| if min == max { min.to_string() } else { format!("{min}–{max}") };
+        let format_range = |[min, max]: [u32; 2]| if min == max { min.to_string() } else { format!("{min}–{max}") };
         let texts = [
             setting.nodes.map(|nodes| nodes.to_string()),
-            setting.election_timeout_ms.map(range),
-            setting.latency_ms.map(range),
+            setting.election_timeout_ms.map(format_range),
+            setting.latency_ms.map(format_range),
             setting.loss_percent.map(|percent| percent.to_string()),
             setting.quorum.map(|sizes| format!("{}/{}", sizes.election, sizes.commit)),
             setting.sync_ms.map(|ms| ms.to_string()),
@@ -146,9 +150,9 @@ impl ExperimentForm {
 
     /// The same form for another preset. Settings that the user has not changed become those of that preset.
     pub fn with_preset(&self, preset: Preset) -> Self {
-        let rows = |preset: Preset| preset.settings().iter().map(SettingRow::of).collect::<Vec<_>>();
-        let is_unedited = self.rows == rows(self.preset);
-        Self { preset, rows: if is_unedited { rows(preset) } else { self.rows.clone() }, ..self.clone() }
+        let preset_rows = |preset: Preset| preset.settings().iter().map(SettingRow::of).collect::<Vec<_>>();
+        let is_unedited = self.rows == preset_rows(self.preset);
+        Self { preset, rows: if is_unedited { preset_rows(preset) } else { self.rows.clone() }, ..self.clone() }
     }
 
     /// The rows that the experiment uses: only the first during a sweep, and otherwise all.
@@ -157,8 +161,8 @@ impl ExperimentForm {
     }
 
     /// The size of the cluster during a sweep: the number in the first row, or else `default_size`.
-    pub fn sweep_cluster_size(&self, default: u8) -> u8 {
-        self.rows.first().and_then(|row| parse_number(&row.texts[0], FIELDS[0])).unwrap_or(default)
+    pub fn sweep_cluster_size(&self, default_size: u8) -> u8 {
+        self.rows.first().and_then(|row| parse_number(&row.texts[0], FIELDS[0])).unwrap_or(default_size)
     }
 
     /// The node whose timeout is swept, from 1. A form that version 1.3 stored can have any text there.

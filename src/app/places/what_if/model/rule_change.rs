@@ -38,7 +38,10 @@ impl RuleChange {
     /// The change in a URL, if it is offered for a run of this protocol.
     pub fn from_parameters(parameters: &Parameters, family: Family) -> Option<Self> {
         let name = parameters.get("change")?;
-        let name = changes_by_topic(family).into_iter().flat_map(|(_, names)| names).find(|known| *known == name)?;
+        let name = changes_by_topic(family)
+            .into_iter()
+            .flat_map(|(_, names)| names)
+            .find(|offered_name| *offered_name == name)?;
         // `quorum=5-4-2` means five nodes, of which four elect a leader and two commit an entry.
         let Some(sizes) = parameters.get("quorum") else { return Some(Self { name, ..Self::default() }) };
         let sizes: Vec<u8> = sizes.split('-').map(|size| size.parse().ok()).collect::<Option<_>>()?;
@@ -59,8 +62,8 @@ impl RuleChange {
 
     /// The protocol to which the change applies. Variants and quorum sizes exist only for the paper's Raft, whereas a
     /// rule is disabled in the current run's protocol.
-    pub fn family(self, current: Family) -> Family {
-        if self.name == QUORUM || self.variant().is_some() { Family::PAPER } else { current }
+    pub fn family(self, current_family: Family) -> Family {
+        if self.name == QUORUM || self.variant().is_some() { Family::PAPER } else { current_family }
     }
 
     /// Its impact, which an argument or a stored counterexample establishes.
@@ -75,7 +78,7 @@ impl RuleChange {
 
     /// Whether an experiment can show what the change costs. No [`Preset`] restarts a node, which `PersistentCommit`
     /// would need, or exercises the rules that can be disabled safely.
-    pub fn has_comparison(self) -> bool {
+    pub fn has_cost_experiment(self) -> bool {
         let is_exercised =
             self.name == QUORUM || self.variant().is_some_and(|variant| variant != Variant::PersistentCommit);
         self.impact() != Impact::Unsafe && is_exercised
@@ -97,21 +100,21 @@ impl RuleChange {
 
     /// The search for a counterexample, and its limit in events. Its seed is always 0, so that everyone gets the
     /// same result.
-    pub fn search(self, current: Family) -> Result<(RandomSearch, u64), InputError> {
-        let family = self.family(current);
+    pub fn search(self, current_family: Family) -> Result<(RandomSearch, u64), InputError> {
+        let family = self.family(current_family);
         let search = if self.name == QUORUM {
             RandomSearch::new(SearchCriteria::default(), 0).in_cluster(Some(self.apply(&Run::of(family))?))
         } else {
-            let off = Some(self.name.to_owned());
-            RandomSearch::new(SearchCriteria { family: Some(family), off, ..SearchCriteria::default() }, 0)
+            let change_name = Some(self.name.to_owned());
+            RandomSearch::new(SearchCriteria { family: Some(family), off: change_name, ..SearchCriteria::default() }, 0)
         };
         let needs_long_search = self.name == QUORUM && self.impact() == Impact::Unsafe;
         Ok((search, if needs_long_search { LONG_SEARCH_EVENTS } else { SHORT_SEARCH_EVENTS }))
     }
 
     /// An experiment that compares the change with the standard rules where it matters, and the quantity to look at.
-    pub fn comparison(self) -> (Design, Measure) {
-        let (mut design, mut standard) = (Design::default(), Setting::default());
+    pub fn cost_experiment(self) -> (Design, Measure) {
+        let (mut design, mut standard_setting) = (Design::default(), Setting::default());
         let measure;
         (design.preset, measure) = match self.variant() {
             Some(Variant::ResetOnAnyVoteRequest | Variant::ResetOnHigherTerm) => {
@@ -126,14 +129,14 @@ impl RuleChange {
             _ if self.name == QUORUM => (Preset::SteadyWrites, Measure::CommitLatency),
             _ => (Preset::LeaderCrash, Measure::Leaderless),
         };
-        standard.nodes = (self.name == QUORUM).then_some(self.nodes);
-        let mut changed = standard.clone();
+        standard_setting.nodes = (self.name == QUORUM).then_some(self.nodes);
+        let mut changed_setting = standard_setting.clone();
         if self.name == QUORUM {
-            changed.quorum = Some(QuorumSizes::new(self.quorum.election, self.quorum.commit));
+            changed_setting.quorum = Some(QuorumSizes::new(self.quorum.election, self.quorum.commit));
         } else {
-            changed.change = Some(self.name.to_owned());
+            changed_setting.change = Some(self.name.to_owned());
         }
-        design.settings = vec![standard, changed];
+        design.settings = vec![standard_setting, changed_setting];
         (design, measure)
     }
 }

@@ -25,7 +25,7 @@ pub enum WhatIfMsg {
     /// Selects a change, and opens the screen if necessary.
     Choose(RuleChange),
     Guess(Impact),
-    FindOut,
+    FindCounterexample,
     /// Starts the current cluster with the change. The flag keeps the changes that it already has.
     Start {
         keeps_changes: bool,
@@ -39,17 +39,17 @@ pub enum WhatIfMsg {
     Measure(Measure),
     /// Opens one trial of a setting as a run.
     OpenTrial {
-        setting: usize,
-        number: u32,
+        setting_index: usize,
+        trial_number: u32,
     },
     /// Opens and runs the design in a link, given as JSON.
-    Link(String),
+    OpenDesign(String),
 }
 
 /// What the search for a counterexample has found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Finding {
-    Nothing { events: u64, runs: u64 },
+    Nothing { event_count: u64, run_count: u64 },
     Counterexample(Counterexample),
 }
 
@@ -57,7 +57,7 @@ pub enum Finding {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Experiment {
     pub study: Study,
-    pub base: Run,
+    pub base_run: Run,
     /// The tab that started it, and shows its results.
     pub tab: Tab,
 }
@@ -71,7 +71,7 @@ pub enum WorkerActivity {
     Searching(Family),
     RunningTrials {
         experiment: Box<Experiment>,
-        trials: usize,
+        finished_trials: usize,
     },
 }
 
@@ -100,8 +100,13 @@ pub struct WhatIf {
 impl Experiment {
     /// The link that repeats the experiment.
     pub fn route(&self) -> Route {
-        let experiment = serde_json::to_string(self.study.design()).ok();
-        Route { screen: Some(Screen::WhatIf), experiment, fragment: self.base.to_link(), ..Route::default() }
+        let design_json = serde_json::to_string(self.study.design()).ok();
+        Route {
+            screen: Some(Screen::WhatIf),
+            experiment: design_json,
+            fragment: self.base_run.to_link(),
+            ..Route::default()
+        }
     }
 }
 

@@ -7,16 +7,17 @@ use crate::app::common::model::environment::PageEnvironment;
 use crate::experiment::{Design, SETTINGS_MAX};
 
 /// The key in the browser tab's storage.
-const KEY: &str = "experiment.1";
+const STORAGE_KEY: &str = "experiment.1";
 
 /// The form, [`WhatIf::last_experiment`], and whether *Experiment* is the selected tab.
-type Stored = (ExperimentForm, Option<(Design, String)>, bool);
+type StoredState = (ExperimentForm, Option<(Design, String)>, bool);
 
 impl WhatIf {
     pub fn restore(environment: &dyn PageEnvironment) -> Self {
-        let stored = environment.tab_item(KEY).and_then(|text| serde_json::from_str::<Stored>(&text).ok());
+        let stored_state =
+            environment.tab_item(STORAGE_KEY).and_then(|json| serde_json::from_str::<StoredState>(&json).ok());
         let Some((form, last_experiment, is_tab_selected)) =
-            stored.filter(|(form, ..)| (1..=SETTINGS_MAX).contains(&form.rows.len()))
+            stored_state.filter(|(form, ..)| (1..=SETTINGS_MAX).contains(&form.rows.len()))
         else {
             return Self::default();
         };
@@ -25,7 +26,7 @@ impl WhatIf {
     }
 
     pub fn save(&self, environment: &mut dyn PageEnvironment) {
-        let stored = (&self.form, &self.last_experiment, self.tab == Tab::Experiment);
-        environment.set_tab_item(KEY, &serde_json::to_string(&stored).unwrap_or_default());
+        let stored_state = (&self.form, &self.last_experiment, self.tab == Tab::Experiment);
+        environment.set_tab_item(STORAGE_KEY, &serde_json::to_string(&stored_state).unwrap_or_default());
     }
 }

@@ -51,7 +51,7 @@ fn the_verdict_on_every_pair_of_quorum_sizes_agrees_with_theory() {
 fn each_slower_variant_shows_its_harm_in_its_experiment() {
     for variant in Variant::ALL.iter().filter(|variant| matches!(variant.impact(), Impact::Slower | Impact::NoProgress))
     {
-        let (mut design, measure) = RuleChange { name: variant.name(), ..RuleChange::default() }.comparison();
+        let (mut design, measure) = RuleChange { name: variant.name(), ..RuleChange::default() }.cost_experiment();
         design.trials = if matches!(measure, Measure::Terms) { 1_000 } else { 200 };
         let mut report = Report::new(Study::of(&Run::of(Family::PAPER).into_new_run(), design).unwrap());
         assert_eq!(report.advance(u64::MAX), Ok(true));

@@ -21,13 +21,17 @@ use crate::scenario::{Code, InputError, Run};
 use crate::session::Session;
 
 /// The longest description of an experiment that a link may hold, in bytes of JSON.
-const DESIGN_MAX: usize = 10_000;
+const DESIGN_BYTES_MAX: usize = 10_000;
 
-fn read_design(text: &str) -> Result<Design, InputError> {
-    if text.len() > DESIGN_MAX {
-        return Err(InputError::new(Code::TooMuch, "experiment", format!("it is longer than {DESIGN_MAX} bytes")));
+fn read_design(design_json: &str) -> Result<Design, InputError> {
+    if design_json.len() > DESIGN_BYTES_MAX {
+        return Err(InputError::new(
+            Code::TooMuch,
+            "experiment",
+            format!("it is longer than {DESIGN_BYTES_MAX} bytes"),
+        ));
     }
-    serde_json::from_str(text).map_err(|error| InputError::new(Code::Shape, "experiment", error.to_string()))
+    serde_json::from_str(design_json).map_err(|error| InputError::new(Code::Shape, "experiment", error.to_string()))
 }
 
 impl WhatIf {
@@ -46,18 +50,19 @@ impl WhatIf {
 
     fn run_experiment(
         &mut self,
-        base: &Run,
+        base_run: &Run,
         design: Design,
         environment: &mut dyn PageEnvironment,
     ) -> Result<(), InputError> {
-        let base = if design.preset == Preset::CurrentMoment { base.clone() } else { base.at_start(base.seed) };
-        let task = Task::new(&base, Job::Experiment(design.clone()));
-        let experiment = Experiment { study: Study::of(&base, design.clone())?, base, tab: self.tab };
+        let base_run =
+            if design.preset == Preset::CurrentMoment { base_run.clone() } else { base_run.at_start(base_run.seed) };
+        let task = Task::new(&base_run, Job::Experiment(design.clone()));
+        let experiment = Experiment { study: Study::of(&base_run, design.clone())?, base_run, tab: self.tab };
         if experiment.tab == Tab::Experiment {
-            self.last_experiment = Some((design, experiment.base.to_link()));
+            self.last_experiment = Some((design, experiment.base_run.to_link()));
         }
         self.results = None;
-        let activity = WorkerActivity::RunningTrials { experiment: Box::new(experiment), trials: 0 };
+        let activity = WorkerActivity::RunningTrials { experiment: Box::new(experiment), finished_trials: 0 };
         self.send_task(&task, activity, environment);
         Ok(())
     }
@@ -86,10 +91,11 @@ impl WhatIf {
             WhatIfMsg::Show(tab) => self.tab = tab,
             WhatIfMsg::Choose(rule_change) => self.choose_change(rule_change, environment),
             WhatIfMsg::Guess(impact) => self.guess = Some(impact),
-            WhatIfMsg::FindOut => {
+            WhatIfMsg::FindCounterexample => {
                 // This only checks that the search is valid. The worker builds its own.
                 rule_change.search(run.protocol.family())?;
-                (self.finding, self.is_search_complete) = (Some(Finding::Nothing { events: 0, runs: 0 }), false);
+                (self.finding, self.is_search_complete) =
+                    (Some(Finding::Nothing { event_count: 0, run_count: 0 }), false);
                 self.clear_comparison();
                 let (name, quorum) =
                     (rule_change.name.to_owned(), [rule_change.quorum.election, rule_change.quorum.commit]);
@@ -113,8 +119,8 @@ impl WhatIf {
                 // because the form has its own field for rule changes.
                 cluster.protocol.clear_changes();
                 let design = self.form.to_design()?;
-                let base = if design.preset == Preset::CurrentMoment { run } else { &cluster };
-                self.run_experiment(base, design, environment)?;
+                let base_run = if design.preset == Preset::CurrentMoment { run } else { &cluster };
+                self.run_experiment(base_run, design, environment)?;
             }
             WhatIfMsg::Cancel => {
                 // A cancelled experiment must not start again after a reload.
@@ -122,17 +128,17 @@ impl WhatIf {
                 self.cancel_task(environment);
             }
             WhatIfMsg::Measure(measure) => self.measure = measure,
-            WhatIfMsg::OpenTrial { setting, number } => {
+            WhatIfMsg::OpenTrial { setting_index: setting, trial_number } => {
                 if let Some((experiment, _)) = self.results.as_deref() {
-                    let trial = experiment.study.trial_run(setting, number)?.to_link();
-                    return Ok(Some(Effect::Runs(RunsMsg::Given(trial))));
+                    let trial_link = experiment.study.trial_run(setting, trial_number)?.to_link();
+                    return Ok(Some(Effect::Runs(RunsMsg::Given(trial_link))));
                 }
             }
-            WhatIfMsg::Link(text) => {
-                self.opened_link = Some((text.clone(), environment.fragment()));
+            WhatIfMsg::OpenDesign(design_json) => {
+                self.opened_link = Some((design_json.clone(), environment.fragment()));
                 self.awaits_rerun = false;
                 self.tab = Tab::Experiment;
-                let design = read_design(&text)?;
+                let design = read_design(&design_json)?;
                 self.run_experiment(run, design.clone(), environment)?;
                 self.form = ExperimentForm::of(&design);
             }
@@ -146,7 +152,7 @@ impl WhatIf {
         session: &Session,
         environment: &mut dyn PageEnvironment,
     ) -> Option<Effect> {
-        let opens_screen = matches!(msg, WhatIfMsg::Show(_) | WhatIfMsg::Choose(_) | WhatIfMsg::Link(_));
+        let opens_screen = matches!(msg, WhatIfMsg::Show(_) | WhatIfMsg::Choose(_) | WhatIfMsg::OpenDesign(_));
         let result = self.handle(msg, &session.run(), environment);
         self.error = result.as_ref().err().map(error);
         self.save(environment);
@@ -158,22 +164,22 @@ impl WhatIf {
         if self.tab == Tab::Experiment
             && std::mem::take(&mut self.awaits_rerun)
             && let Some((design, link)) = self.last_experiment.clone()
-            && let Ok(Some(base)) = Run::from_link(&link)
+            && let Ok(Some(base_run)) = Run::from_link(&link)
         {
-            self.error = self.run_experiment(&base, design, environment).err().as_ref().map(error);
+            self.error = self.run_experiment(&base_run, design, environment).err().as_ref().map(error);
         }
     }
 
     /// Starts the experiment that shows what the selected change costs, after the search has found no counterexample.
     fn compare_with_standard(&mut self, current_family: Family, environment: &mut dyn PageEnvironment) {
-        if !self.rule_change.has_comparison() {
+        if !self.rule_change.has_cost_experiment() {
             return;
         }
-        let (design, measure) = self.rule_change.comparison();
-        let base = Run::of(self.rule_change.family(current_family)).into_new_run();
+        let (design, measure) = self.rule_change.cost_experiment();
+        let base_run = Run::of(self.rule_change.family(current_family)).into_new_run();
         // An experiment belongs to the tab that is selected when it starts, and the user may have moved to another.
         let selected_tab = std::mem::replace(&mut self.tab, Tab::Rule);
-        self.error = self.run_experiment(&base, design, environment).err().as_ref().map(error);
+        self.error = self.run_experiment(&base_run, design, environment).err().as_ref().map(error);
         (self.tab, self.measure) = (selected_tab, measure);
     }
 
@@ -182,11 +188,14 @@ impl WhatIf {
         use worker::Report::{NotFound, Playing, Rejected, Results, Searching, Shrinking, Shrunk};
 
         match (report, &mut self.activity) {
-            (Some(Searching { events, runs }), WorkerActivity::Searching(_)) => {
-                self.finding = Some(Finding::Nothing { events, runs });
+            (Some(Searching { events: event_count, runs: run_count }), WorkerActivity::Searching(_)) => {
+                self.finding = Some(Finding::Nothing { event_count, run_count });
             }
-            (Some(NotFound { events, runs }), &mut WorkerActivity::Searching(current_family)) => {
-                (self.finding, self.is_search_complete) = (Some(Finding::Nothing { events, runs }), true);
+            (
+                Some(NotFound { events: event_count, runs: run_count }),
+                &mut WorkerActivity::Searching(current_family),
+            ) => {
+                (self.finding, self.is_search_complete) = (Some(Finding::Nothing { event_count, run_count }), true);
                 self.stop();
                 self.compare_with_standard(current_family, environment);
             }
@@ -197,7 +206,10 @@ impl WhatIf {
                 (self.finding, self.is_search_complete) = (Some(Finding::Counterexample(counterexample)), true);
                 self.stop();
             }
-            (Some(Playing { trials: played }), WorkerActivity::RunningTrials { trials, .. }) => *trials = played,
+            (
+                Some(Playing { trials: completed_trials }),
+                WorkerActivity::RunningTrials { finished_trials: trials, .. },
+            ) => *trials = completed_trials,
             (Some(Results(trials)), WorkerActivity::RunningTrials { experiment, .. }) => {
                 self.results =
                     Some(((**experiment).clone(), Report::with_trials(experiment.study.clone(), trials)).into());

@@ -11,33 +11,37 @@ use yew::prelude::*;
 /// The number of cards that a group shows until it is unfolded.
 const UNFOLDED_CARDS: usize = 3;
 
-pub fn title(name: &str) -> String {
-    if name == QUORUM { label!("what-if-quorum") } else { wording::rule_change_name(name) }
+pub fn title(change_name: &str) -> String {
+    if change_name == QUORUM { label!("what-if-quorum") } else { wording::rule_change_name(change_name) }
 }
 
-pub fn cards(family: Family, chosen: &str, on_choose: &Callback<&'static str>) -> Html {
-    let card = |&name: &&'static str| {
+pub fn cards(family: Family, chosen_name: &str, on_choose: &Callback<&'static str>) -> Html {
+    let card = |&change_name: &&'static str| {
         html! {
-            <Button kind={ButtonKind::Card} pressed={name == chosen} onclick={on_choose.reform(move |_| name)}>
-                { title(name) }
+            <Button
+                kind={ButtonKind::Card}
+                pressed={change_name == chosen_name}
+                onclick={on_choose.reform(move |_| change_name)}
+            >
+                { title(change_name) }
             </Button>
         }
     };
-    let group = |(topic, names): (&str, Vec<&'static str>)| {
-        let (first, more) = names.split_at(names.len().min(UNFOLDED_CARDS));
+    let topic_section = |(topic, change_names): (&str, Vec<&'static str>)| {
+        let (visible_names, folded_names) = change_names.split_at(change_names.len().min(UNFOLDED_CARDS));
         html! {
             <section>
                 <h2>{ label!(&format!("topic-{topic}")) }</h2>
-                { for first.iter().map(card) }
-                if !more.is_empty() {
-                    <Folded count={more.len()} has_chosen={more.contains(&chosen)}>
-                        { for more.iter().map(card) }
+                { for visible_names.iter().map(card) }
+                if !folded_names.is_empty() {
+                    <Folded count={folded_names.len()} has_chosen={folded_names.contains(&chosen_name)}>
+                        { for folded_names.iter().map(card) }
                     </Folded>
                 }
             </section>
         }
     };
-    html! { <div class="changes">{ for changes_by_topic(family).into_iter().map(group) }</div> }
+    html! { <div class="changes">{ for changes_by_topic(family).into_iter().map(topic_section) }</div> }
 }
 
 #[derive(PartialEq, Properties)]

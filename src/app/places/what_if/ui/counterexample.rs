@@ -23,14 +23,18 @@ const MARGINS_REM: f64 = 4.0;
 #[derive(PartialEq, Properties)]
 pub struct EvidenceProps {
     /// The link to the run that violates safety.
-    pub link: String,
+    pub run_link: String,
     /// The buttons below the cluster view.
     pub children: Html,
 }
 
-fn logs(session: &Session, width_rem: f64) -> Html {
-    let offsets: Vec<u64> = session.sim().violations().iter().filter_map(|violation| violation.offset).collect();
-    let mut table = node_table(session, &TableOptions { width_rem, offsets: &offsets, ..TableOptions::default() });
+fn log_table(session: &Session, width_rem: f64) -> Html {
+    let violation_offsets: Vec<u64> =
+        session.sim().violations().iter().filter_map(|violation| violation.offset).collect();
+    let mut table = node_table(
+        session,
+        &TableOptions { width_rem, unfolded_offsets: &violation_offsets, ..TableOptions::default() },
+    );
     // The notes describe messages in flight, which the table does not show.
     table.notes.clear();
     let table = Rc::new(table);
@@ -43,22 +47,23 @@ fn logs(session: &Session, width_rem: f64) -> Html {
 }
 
 #[component]
-pub fn Evidence(EvidenceProps { link, children }: &EvidenceProps) -> Html {
-    let picture = use_memo(link.clone(), |link| {
-        let session = Rc::new(Session::from_run(Run::from_link(link).ok()??).ok()?);
+pub fn Evidence(EvidenceProps { run_link, children }: &EvidenceProps) -> Html {
+    let figures = use_memo(run_link.clone(), |run_link| {
+        let session = Rc::new(Session::from_run(Run::from_link(run_link).ok()??).ok()?);
         let available_width_rem = browser::width_rem() - MARGINS_REM;
-        let (callout, logs) = (Callout::last(&session), logs(&session, TABLE_WIDTH_REM.min(available_width_rem)));
+        let (callout, logs) =
+            (Callout::for_last_event(&session), log_table(&session, TABLE_WIDTH_REM.min(available_width_rem)));
         // One rem is 16 pixels.
         let size = (CLUSTER_SIZE.0.min(16.0 * available_width_rem), CLUSTER_SIZE.1);
         Some((html! { <StillPicture {session} {size} {callout} /> }, logs))
     });
-    let (cluster, logs) = (*picture).clone().unwrap_or_default();
+    let (cluster_picture, logs) = (*figures).clone().unwrap_or_default();
     html! {
         <div class="evidence">
-            <div>{ cluster }{ children.clone() }</div>
+            <div>{ cluster_picture }{ children.clone() }</div>
             <div>
                 { logs }
-                <Causes link={link.clone()} />
+                <Causes link={run_link.clone()} />
             </div>
         </div>
     }

@@ -2,7 +2,7 @@
 //! [settings](crate::experiment::Setting) to compare or one parameter to [sweep](crate::experiment::Sweep). Each edit
 //! sends a changed copy of the whole form.
 
-use super::results::outcome;
+use super::results::experiment_outcome;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
@@ -35,19 +35,19 @@ fn edit_callback<T: Clone + 'static, Input: 'static>(
 
 /// A drop-down list of values with their labels. An extra first option sends `None`, which keeps the cluster's value.
 fn optional_select<T: Clone + PartialEq + 'static>(
-    name: String,
+    field_label: String,
     choices: Vec<(T, String)>,
     value: Option<&T>,
     send: &Callback<Option<T>>,
 ) -> Html {
     let options: Rc<[String]> =
         [label!("experiment-same")].into_iter().chain(choices.iter().map(|(_, text)| text.clone())).collect();
-    let selected = choices.iter().position(|(choice, _)| Some(choice) == value).map_or(0, |index| index + 1);
+    let selected_index = choices.iter().position(|(choice, _)| Some(choice) == value).map_or(0, |index| index + 1);
     let on_change = send.reform(move |index: usize| index.checked_sub(1).map(|index| choices[index].0.clone()));
     html! {
         <label>
-            { name }
-            <Select {options} {selected} {on_change} />
+            { field_label }
+            <Select {options} selected={selected_index} {on_change} />
         </label>
     }
 }
@@ -59,7 +59,7 @@ fn setting_fields(
     current_family: Family,
     send: &Callback<SettingRow>,
 ) -> Html {
-    let text = |(index, name): (usize, &str)| {
+    let text_field = |(index, name): (usize, &str)| {
         let oninput = edit_callback(row, send, move |row, event: InputEvent| row.texts[index] = input_value(&event));
         html! {
             <label>
@@ -76,11 +76,11 @@ fn setting_fields(
     };
     let protocols = ProtocolName::ALL.map(|name| (name, language().words(name.into()).protocol.to_owned())).into();
     let family = row.protocol.or(placeholders.protocol).map_or(current_family, Family::from);
-    let changes = ProtocolSettings::possible_changes(family)
+    let rule_changes = ProtocolSettings::possible_changes(family)
         .into_iter()
         .map(|name| (name.to_owned(), rule_change_name(name)))
         .collect();
-    let on_or_off = vec![(true, label!("page-on")), (false, label!("page-off"))];
+    let pre_vote_choices = vec![(true, label!("page-on")), (false, label!("page-off"))];
     // Each protocol has its own rule changes, so selecting a protocol clears the change.
     let on_protocol = edit_callback(row, send, |row, name| (row.protocol, row.change) = (name, None));
     let on_pre_vote = edit_callback(row, send, |row, pre_vote| row.pre_vote = pre_vote);
@@ -88,16 +88,16 @@ fn setting_fields(
     html! {
         <>
             { optional_select(label!("panel-protocol"), protocols, row.protocol.as_ref(), &on_protocol) }
-            { for FIELDS.into_iter().enumerate().map(text) }
-            { optional_select("PreVote".to_owned(), on_or_off, row.pre_vote.as_ref(), &on_pre_vote) }
-            { optional_select(label!("what-if-change"), changes, row.change.as_ref(), &on_rule_change) }
+            { for FIELDS.into_iter().enumerate().map(text_field) }
+            { optional_select("PreVote".to_owned(), pre_vote_choices, row.pre_vote.as_ref(), &on_pre_vote) }
+            { optional_select(label!("what-if-change"), rule_changes, row.change.as_ref(), &on_rule_change) }
         </>
     }
 }
 
 /// The fields of the sweep, and, for the preset *The current moment*, whether its trials keep the run's messages and
 /// timers.
-fn options(form: &ExperimentForm, session: &Session, send: &Callback<ExperimentForm>) -> Html {
+fn sweep_and_preset_fields(form: &ExperimentForm, session: &Session, send: &Callback<ExperimentForm>) -> Html {
     let checkbox = |label_id: &str, checked: bool, toggle: fn(&mut ExperimentForm, Event)| {
         html! {
             <label class="experiment-option">
@@ -111,13 +111,13 @@ fn options(form: &ExperimentForm, session: &Session, send: &Callback<ExperimentF
     let on_node = edit_callback(form, send, |form, index: usize| form.sweep_texts[1] = (index + 1).to_string());
     let node_count = form.sweep_cluster_size(form.preset.defaults_for(session.base()).nodes.unwrap_or(1));
     // If the user shrinks the cluster, the selected node stays in the list. Running the experiment then reports it.
-    let nodes: Rc<[String]> =
+    let node_names: Rc<[String]> =
         (0..node_count.max(form.swept_node()).min(REPLICAS_MAX)).map(|id| node(session, ReplicaId(id))).collect();
     let options: Rc<[String]> = [label!("search-none")]
         .into_iter()
-        .chain(SweptParameter::ALL.iter().map(|&parameter| wording::swept(parameter)))
+        .chain(SweptParameter::ALL.iter().map(|&parameter| wording::swept_parameter(parameter)))
         .collect();
-    let selected = form.swept.map_or(0, |parameter| parameter as usize + 1);
+    let selected_index = form.swept.map_or(0, |parameter| parameter as usize + 1);
     let on_change = edit_callback(form, send, |form, index: usize| {
         form.swept = index.checked_sub(1).map(|index| SweptParameter::ALL[index])
     });
@@ -132,12 +132,12 @@ fn options(form: &ExperimentForm, session: &Session, send: &Callback<ExperimentF
             >
                 <label class="field">
                     { label!("experiment-sweep") }
-                    <Select {options} {selected} {on_change} />
+                    <Select {options} selected={selected_index} {on_change} />
                 </label>
                 if form.swept == Some(SweptParameter::NodeTimeoutMs) {
                     <label class="field">
                         { label!("experiment-sweep-node") }
-                        <Select options={nodes} selected={usize::from(form.swept_node() - 1)} on_change={on_node} />
+                        <Select options={node_names} selected={usize::from(form.swept_node() - 1)} on_change={on_node} />
                     </label>
                 }
                 if form.swept.is_some() {
@@ -161,7 +161,7 @@ pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfM
     let cluster = context.session.base();
     let (form, placeholders) = (&what_if.form, SettingRow::of(&what_if.form.preset.defaults_for(cluster)));
     let on_form = &send.reform(WhatIfMsg::Edit);
-    let setting = |(index, row): (usize, &SettingRow)| {
+    let setting_fieldset = |(index, row): (usize, &SettingRow)| {
         let name = label!("experiment-setting", number = index + 1);
         let on_row = edit_callback(form, on_form, move |form, row| form.rows[index] = row);
         html! {
@@ -178,8 +178,8 @@ pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfM
             </fieldset>
         }
     };
-    let presets: Rc<[String]> = Preset::ALL.iter().map(|&preset| wording::preset(preset)).collect();
-    let selected = Preset::ALL.iter().position(|&preset| preset == form.preset).unwrap_or(0);
+    let preset_names: Rc<[String]> = Preset::ALL.iter().map(|&preset| wording::preset(preset)).collect();
+    let selected_index = Preset::ALL.iter().position(|&preset| preset == form.preset).unwrap_or(0);
     let on_change = edit_callback(form, on_form, |form, index: usize| *form = form.with_preset(Preset::ALL[index]));
     let oninput = edit_callback(form, on_form, |form, event: InputEvent| form.trials = input_value(&event));
     let add_row = edit_callback(form, on_form, |form, _: MouseEvent| {
@@ -196,7 +196,7 @@ pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfM
                 <div class="fields">
                     <label class="field">
                         { label!("experiment-preset") }
-                        <Select options={presets} {selected} {on_change} />
+                        <Select options={preset_names} selected={selected_index} {on_change} />
                     </label>
                     <label class="field">
                         { label!("experiment-trials", limit = TRIALS_MAX) }
@@ -209,9 +209,9 @@ pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfM
                         />
                     </label>
                 </div>
-                <p class="note">{ wording::method(form.preset) }</p>
-                { options(form, context.session, on_form) }
-                { for form.used_rows().iter().enumerate().map(setting) }
+                <p class="note">{ wording::preset_description(form.preset) }</p>
+                { sweep_and_preset_fields(form, context.session, on_form) }
+                { for form.used_rows().iter().enumerate().map(setting_fieldset) }
                 <p class="do">
                     <Button kind={ButtonKind::Primary} submit=true>
                         { if is_busy { label!("search-stop") } else { label!("experiment-run") } }
@@ -221,7 +221,7 @@ pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfM
                     </Button>
                 </p>
             </form>
-            { outcome(what_if, Tab::Experiment, send) }
+            { experiment_outcome(what_if, Tab::Experiment, send) }
         </>
     }
 }

@@ -18,8 +18,8 @@ use yew::prelude::*;
 /// A drop-down list whose options are identified by index.
 fn select_field(label: String, options: &[String], selected: usize, is_disabled: bool, send: &Callback<usize>) -> Html {
     let onchange = send.reform(|event: Event| {
-        let chosen = event.target_unchecked_into::<web_sys::HtmlSelectElement>().selected_index();
-        usize::try_from(chosen).unwrap_or(0)
+        let chosen_index = event.target_unchecked_into::<web_sys::HtmlSelectElement>().selected_index();
+        usize::try_from(chosen_index).unwrap_or(0)
     });
     let option =
         |(index, text): (usize, &String)| html! { <option selected={index == selected}>{ text.clone() }</option> };
@@ -36,14 +36,14 @@ fn select_field(label: String, options: &[String], selected: usize, is_disabled:
 pub fn found_run(counterexample: &Counterexample, is_done: bool, on_open: &Callback<String>) -> Html {
     let Counterexample { run: link, says: description, acts: action_count, events, .. } = counterexample;
     let size_after_shrinking = language().made_small(*action_count, *events, is_done);
-    let open = click_handler(link.clone(), on_open);
+    let onclick = click_handler(link.clone(), on_open);
     html! {
         <>
             <h2>{ description.clone() }</h2>
             <p class="says">{ size_after_shrinking }</p>
             if is_done {
                 <p class="do">
-                    <Button kind={ButtonKind::Primary} onclick={open}>{ label!("search-show-me") }</Button>
+                    <Button kind={ButtonKind::Primary} onclick={onclick}>{ label!("search-show-me") }</Button>
                 </p>
                 <Causes link={link.clone()} />
             }
@@ -54,14 +54,14 @@ pub fn found_run(counterexample: &Counterexample, is_done: bool, on_open: &Callb
 /// The form and the result. `search.wish` holds the options that the user has chosen, and `search.catch` the
 /// counterexample, once one is found.
 pub fn panel(
-    state: &ViolationSearch,
+    search: &ViolationSearch,
     &PanelContext { session, on_effect, .. }: &PanelContext<'_>,
     on_search: Callback<HuntMsg>,
 ) -> Html {
     let family = session.base().protocol.family();
     let on_open = &on_effect.reform(|link| Effect::Runs(RunsMsg::Given(link)));
     // These are in the order of `SEARCH_CONDITIONS`.
-    let conditions = [
+    let condition_labels = [
         "search-safety-is-violated",
         "search-there-are-two-leaders",
         "search-leaderless",
@@ -69,18 +69,20 @@ pub fn panel(
         "search-no-node-can-be-elected",
     ]
     .map(|id| label!(id));
-    let scopes = [label!("search-random-clusters"), label!("search-this-cluster")];
-    let (options, is_running) = (state.wish, state.is_going());
+    let scope_labels = [label!("search-random-clusters"), label!("search-this-cluster")];
+    let (options, is_running) = (search.wish, search.is_going());
     let SearchOptions { aim: selected_condition, off: rule_change, is_here: is_this_cluster } = options;
-    let rules = ProtocolSettings::possible_changes(family);
-    let change_names: Vec<String> =
-        std::iter::once(label!("search-none")).chain(rules.iter().map(|rule| rule_change_name(rule))).collect();
-    let selected_change =
-        rule_change.and_then(|name| rules.iter().position(|rule| *rule == name)).map_or(0, |index| index + 1);
+    let possible_changes = ProtocolSettings::possible_changes(family);
+    let change_names: Vec<String> = std::iter::once(label!("search-none"))
+        .chain(possible_changes.iter().map(|rule| rule_change_name(rule)))
+        .collect();
+    let selected_change = rule_change
+        .and_then(|name| possible_changes.iter().position(|rule| *rule == name))
+        .map_or(0, |index| index + 1);
     let on_options = on_search.reform(HuntMsg::Wish);
-    let on_condition = on_options.reform(move |aim| SearchOptions { aim, ..options });
+    let on_condition = on_options.reform(move |condition_index| SearchOptions { aim: condition_index, ..options });
     let on_change = on_options.reform(move |index: usize| SearchOptions {
-        off: index.checked_sub(1).and_then(|index| rules.get(index).copied()),
+        off: index.checked_sub(1).and_then(|index| possible_changes.get(index).copied()),
         ..options
     });
     let on_scope = on_options.reform(move |index| SearchOptions { is_here: index == 1, ..options });
@@ -89,8 +91,10 @@ pub fn panel(
     });
     // There is a status while the worker searches (`Looks`) and after it has crashed (`Broke`), but none while it is
     // idle (`Rests`) or shrinks a run.
-    let status_text = match state.progress {
-        Progress::Looks { events, runs, a_second: speed } => language().hunted(events, runs, speed),
+    let status_text = match search.progress {
+        Progress::Looks { events, runs, a_second: events_per_second } => {
+            language().hunted(events, runs, events_per_second)
+        }
         Progress::Broke => label!("search-failed"),
         Progress::Rests | Progress::Shrinks => String::new(),
     };
@@ -98,15 +102,15 @@ pub fn panel(
         <section aria-label={label!("search-find-a-violation")}>
             // The result comes first, so that it is visible without scrolling.
             <div role="status">
-                if let Some(counterexample) = &state.catch {
+                if let Some(counterexample) = &search.catch {
                     { found_run(counterexample, !is_running, on_open) }
                 }
             </div>
-            { select_field(label!("search-until"), &conditions, selected_condition, is_running, &on_condition) }
+            { select_field(label!("search-until"), &condition_labels, selected_condition, is_running, &on_condition) }
             { select_field(label!("what-if-change"), &change_names, selected_change, is_running, &on_change) }
-            { select_field(label!("search-scope"), &scopes, usize::from(is_this_cluster), is_running, &on_scope) }
+            { select_field(label!("search-scope"), &scope_labels, usize::from(is_this_cluster), is_running, &on_scope) }
             <p class="do">
-                <Button kind={ButtonKind::primary_if(state.catch.is_none())} onclick={start_or_stop}>
+                <Button kind={ButtonKind::primary_if(search.catch.is_none())} onclick={start_or_stop}>
                     { if is_running { label!("search-stop") } else { label!("search-start") } }
                 </Button>
             </p>

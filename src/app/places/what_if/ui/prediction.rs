@@ -4,9 +4,9 @@
 
 use super::cards::{cards, title};
 use super::counterexample::Evidence;
-use super::results::outcome;
+use super::results::experiment_outcome;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
-use crate::app::common::ui::controls::{self, switch};
+use crate::app::common::ui::controls::{self, segmented_control};
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::counterexample::counterexample_link;
 use crate::app::common::view::wording::language;
@@ -33,41 +33,46 @@ fn impact_name(impact: Impact) -> String {
 
 /// Three drop-down lists: the size of the cluster (index 0), and the two quorum sizes, which cannot exceed it.
 fn quorum_fields(rule_change: RuleChange, send: &Callback<WhatIfMsg>) -> Html {
-    let values = [rule_change.nodes, rule_change.quorum.election, rule_change.quorum.commit];
-    let field = |(index, name): (usize, String)| {
+    let sizes = [rule_change.nodes, rule_change.quorum.election, rule_change.quorum.commit];
+    let size_field = |(index, caption): (usize, String)| {
         let size_max = if index == 0 { NODES_MAX } else { rule_change.nodes };
         let options: Rc<[String]> = (1..=size_max).map(|size| size.to_string()).collect();
         let on_change = send.reform(move |selected: usize| {
-            let mut values = values;
-            values[index] = u8::try_from(selected + 1).unwrap_or(1);
-            let [nodes, election, commit] = values;
+            let mut sizes = sizes;
+            sizes[index] = u8::try_from(selected + 1).unwrap_or(1);
+            let [nodes, election, commit] = sizes;
             let quorum = Quorum::new(election.min(nodes), commit.min(nodes));
             WhatIfMsg::Choose(RuleChange { nodes, quorum, ..rule_change })
         });
         html! {
             <label class="field">
-                { name }
-                <Select {options} selected={usize::from(values[index] - 1)} {on_change} />
+                { caption }
+                <Select {options} selected={usize::from(sizes[index] - 1)} {on_change} />
             </label>
         }
     };
     let names = [label!("setting-nodes"), label!("what-if-election-quorum"), label!("what-if-commit-quorum")];
-    html! { <div class="fields">{ for names.into_iter().enumerate().map(field) }</div> }
+    html! { <div class="fields">{ for names.into_iter().enumerate().map(size_field) }</div> }
 }
 
 fn safety_argument(rule_change: RuleChange) -> String {
     let RuleChange { nodes, quorum, name } = rule_change;
     if name == QUORUM {
-        let message = if quorum.intersects(nodes) { "what-if-quorums-intersect" } else { "what-if-quorums-disjoint" };
-        label!(message, nodes = nodes, election = quorum.election, commit = quorum.commit)
+        let message_id =
+            if quorum.intersects(nodes) { "what-if-quorums-intersect" } else { "what-if-quorums-disjoint" };
+        label!(message_id, nodes = nodes, election = quorum.election, commit = quorum.commit)
     } else {
         rule_change_argument(name)
     }
 }
 
 fn search_progress(events: u64, runs: u64) -> String {
-    let millions = format!("{:.1}", events as f64 / 1e6);
-    if runs == 0 { label!("what-if-searching") } else { label!("what-if-searched", millions = millions, runs = runs) }
+    let million_events = format!("{:.1}", events as f64 / 1e6);
+    if runs == 0 {
+        label!("what-if-searching")
+    } else {
+        label!("what-if-searched", millions = million_events, runs = runs)
+    }
 }
 
 /// The change's impact beside the user's guess. While the worker is busy, it reports how many runs have been searched,
@@ -96,7 +101,7 @@ fn verdict(what_if: &WhatIf) -> Html {
                 }
             </>
         },
-        Some(Finding::Nothing { events, runs }) => html! {
+        Some(Finding::Nothing { event_count: events, run_count: runs }) => html! {
             <>
                 if what_if.is_search_complete {
                     { heading(what_if.rule_change.impact()) }
@@ -125,14 +130,16 @@ fn evidence(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIf
         }
         Finding::Nothing { .. } => "",
     };
-    let open = controls::click_handler(Effect::Runs(RunsMsg::Given(link.to_owned())), context.on_effect);
-    let start_button = |name: String, keeps_changes| {
-        html! { <Button onclick={controls::click_handler(WhatIfMsg::Start { keeps_changes }, send)}>{ name }</Button> }
+    let on_open = controls::click_handler(Effect::Runs(RunsMsg::Given(link.to_owned())), context.on_effect);
+    let start_button = |caption: String, keeps_changes| {
+        html! {
+            <Button onclick={controls::click_handler(WhatIfMsg::Start { keeps_changes }, send)}>{ caption }</Button>
+        }
     };
     let buttons = html! {
         <p class="do">
             if !link.is_empty() {
-                <Button kind={ButtonKind::Primary} onclick={open}>{ label!("what-if-step-through") }</Button>
+                <Button kind={ButtonKind::Primary} onclick={on_open}>{ label!("what-if-step-through") }</Button>
             }
             { start_button(label!("what-if-start"), false) }
             if !protocol.changes().is_empty() {
@@ -141,20 +148,20 @@ fn evidence(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIf
         </p>
     };
     Some(match finding {
-        Finding::Counterexample(_) => html! { <Evidence link={link.to_owned()}>{ buttons }</Evidence> },
+        Finding::Counterexample(_) => html! { <Evidence run_link={link.to_owned()}>{ buttons }</Evidence> },
         Finding::Nothing { .. } => buttons,
     })
 }
 
 pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfMsg>) -> Html {
     let (rule_change, protocol) = (what_if.rule_change, &context.session.base().protocol);
-    let guesses = [Impact::Safe, Impact::Slower, Impact::NoProgress, Impact::Unsafe]
+    let guess_options = [Impact::Safe, Impact::Slower, Impact::NoProgress, Impact::Unsafe]
         .map(|impact| (impact_name(impact), what_if.guess == Some(impact), WhatIfMsg::Guess(impact)));
     let on_choose = send.reform(move |name| WhatIfMsg::Choose(RuleChange { name, ..rule_change }));
     let has_verdict =
         what_if.finding.is_some() && what_if.is_search_complete && what_if.activity == WorkerActivity::Idle;
-    let (name, msg) = match what_if.activity {
-        WorkerActivity::Idle => (label!("what-if-find-out"), WhatIfMsg::FindOut),
+    let (caption, msg) = match what_if.activity {
+        WorkerActivity::Idle => (label!("what-if-find-out"), WhatIfMsg::FindCounterexample),
         _ => (label!("search-stop"), WhatIfMsg::Cancel),
     };
     html! {
@@ -181,10 +188,12 @@ pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfM
                 if !has_verdict {
                     <div class="field">
                         <p>{ label!("what-if-guess") }</p>
-                        { switch(label!("what-if-guess"), guesses, send) }
+                        { segmented_control(label!("what-if-guess"), guess_options, send) }
                     </div>
                     <p class="do">
-                        <Button kind={ButtonKind::Primary} onclick={send.reform(move |_| msg.clone())}>{ name }</Button>
+                        <Button kind={ButtonKind::Primary} onclick={send.reform(move |_| msg.clone())}>
+                            { caption }
+                        </Button>
                     </p>
                 }
                 <div
@@ -193,7 +202,7 @@ pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfM
                 >
                     { verdict(what_if) }
                 </div>
-                { outcome(what_if, Tab::Rule, send) }
+                { experiment_outcome(what_if, Tab::Rule, send) }
                 { evidence(what_if, context, send) }
                 if !protocol.changes().is_empty() {
                     <p class="note start">

@@ -36,13 +36,13 @@ impl PartialEq for ResultsProps {
 
 /// The first cell of a setting's row: its line style in the chart and its name. If the experiment sweeps a parameter
 /// over a range, it is that parameter's value.
-fn row_heading(report: &Report, index: usize, setting: &Setting) -> Html {
+fn row_heading(report: &Report, setting_index: usize, setting: &Setting) -> Html {
     match report.study().design().sweep {
-        Some(sweep) => html! { <th scope="row">{ sweep.values()[index].to_string() }</th> },
+        Some(sweep) => html! { <th scope="row">{ sweep.values()[setting_index].to_string() }</th> },
         None => {
             html! {
                 <th scope="row">
-                    { Html::from_html_unchecked(chart::swatch(index).into()) }
+                    { Html::from_html_unchecked(chart::swatch(setting_index).into()) }
                     { " " }
                     { wording::setting(setting) }
                 </th>
@@ -59,7 +59,7 @@ fn table(caption: String, headings: Vec<String>, rows: Html) -> Html {
                 <thead>
                     <tr>
                         <td />
-                        { for headings.into_iter().map(|head| html! { <th scope="col">{ head }</th> }) }
+                        { for headings.into_iter().map(|heading| html! { <th scope="col">{ heading }</th> }) }
                     </tr>
                 </thead>
                 <tbody>{ rows }</tbody>
@@ -75,14 +75,14 @@ fn percentile_table(report: &Report, measure: Measure, send: &Callback<WhatIfMsg
         published(report.study().design().preset, setting).filter(|_| measure == Measure::Leaderless)
     };
     let has_published_results = report.settings().any(|(setting, _)| published_result(setting).is_some());
-    let row = |(index, (setting, trials)): (usize, (&Setting, &[Trial]))| {
+    let row = |(setting_index, (setting, trials)): (usize, (&Setting, &[Trial]))| {
         let ranked_trials = ranked(trials, measure);
-        let cell = |percent| {
-            let Some((number, value)) = Distribution::at(&ranked_trials, percent) else {
+        let cell = |percentile| {
+            let Some((trial_number, value)) = Distribution::at(&ranked_trials, percentile) else {
                 return html! { <td>{ "–" }</td> };
             };
             let text = value.map_or_else(|| label!("experiment-limit"), wording::number);
-            let onclick = send.reform(move |_| WhatIfMsg::OpenTrial { setting: index, number });
+            let onclick = send.reform(move |_| WhatIfMsg::OpenTrial { setting_index, trial_number });
             html! {
                 <td>
                     <Button kind={ButtonKind::Text} title={label!("experiment-open")} {onclick}>{ text }</Button>
@@ -92,11 +92,13 @@ fn percentile_table(report: &Report, measure: Measure, send: &Callback<WhatIfMsg
         let mean = Distribution::of(trials, measure).and_then(|distribution| distribution.mean);
         html! {
             <tr>
-                { row_heading(report, index, setting) }
+                { row_heading(report, setting_index, setting) }
                 <td>{ mean.map_or_else(|| "–".to_owned(), wording::number) }</td>
                 { for [50, 90, 99, 100].map(cell) }
                 if has_published_results {
-                    <td>{ published_result(setting).map(|result| format!("▲ {}", wording::published(result))) }</td>
+                    <td>
+                        { published_result(setting).map(|result| format!("▲ {}", wording::published_result(result))) }
+                    </td>
                 }
             </tr>
         }
@@ -122,17 +124,22 @@ fn outcome_table(report: &Report, names: &[String]) -> Html {
     winners.dedup();
     let has_elections = !winners.is_empty() || summaries.iter().any(|(_, summary)| summary.split_vote.count > 0);
     let has_violations = summaries.iter().any(|(_, summary)| summary.violated.count > 0);
-    let row = |(index, (setting, summary)): (usize, &(&Setting, Summary))| {
-        let wins = |&node: &u8| {
+    let row = |(setting_index, (setting, summary)): (usize, &(&Setting, Summary))| {
+        let win_share_text = |&node: &u8| {
             let winner = summary.winners.iter().find(|winner| winner.node == node);
             winner.map_or_else(|| "0".to_owned(), |winner| wording::share(winner.share))
         };
-        let seconds = report.study().time_limit_us(index) / 1_000_000;
-        let limit = label!("experiment-limited", count = summary.limited.count, seconds = seconds);
-        let cells = [limit].into_iter().chain(has_violations.then(|| wording::share(summary.violated)));
+        let limit_seconds = report.study().time_limit_us(setting_index) / 1_000_000;
+        let limit_text = label!("experiment-limited", count = summary.limited.count, seconds = limit_seconds);
+        let cells = [limit_text].into_iter().chain(has_violations.then(|| wording::share(summary.violated)));
         let election_shares = [summary.split_vote, summary.one_candidate].into_iter().filter(|_| has_elections);
-        let cells = cells.chain(election_shares.map(wording::share)).chain(winners.iter().map(wins));
-        html! { <tr>{ row_heading(report, index, setting) }{ for cells.map(|cell| html! { <td>{ cell }</td> }) }</tr> }
+        let cells = cells.chain(election_shares.map(wording::share)).chain(winners.iter().map(win_share_text));
+        html! {
+            <tr>
+                { row_heading(report, setting_index, setting) }
+                { for cells.map(|cell| html! { <td>{ cell }</td> }) }
+            </tr>
+        }
     };
     let headings =
         [label!("experiment-reached-limit")].into_iter().chain(has_violations.then(|| label!("experiment-violated")));
@@ -144,16 +151,16 @@ fn outcome_table(report: &Report, names: &[String]) -> Html {
 }
 
 /// The message that opens the clicked point of the chart. `data-trial="1 42"` means trial 42 of setting 1.
-fn selected_trial(event: &MouseEvent) -> Option<WhatIfMsg> {
-    let trial = event.target_dyn_into::<web_sys::Element>()?.get_attribute("data-trial")?;
-    let (setting, number) = trial.split_once(' ')?;
-    Some(WhatIfMsg::OpenTrial { setting: setting.parse().ok()?, number: number.parse().ok()? })
+fn open_trial_msg(event: &MouseEvent) -> Option<WhatIfMsg> {
+    let trial_attribute = event.target_dyn_into::<web_sys::Element>()?.get_attribute("data-trial")?;
+    let (setting, trial_number) = trial_attribute.split_once(' ')?;
+    Some(WhatIfMsg::OpenTrial { setting_index: setting.parse().ok()?, trial_number: trial_number.parse().ok()? })
 }
 
 /// The custom names of the nodes, which only the trials of the preset *The current moment* keep.
 fn node_names(experiment: &Experiment) -> Vec<String> {
     if experiment.study.design().preset == Preset::CurrentMoment {
-        plain_names(&experiment.base.names)
+        plain_names(&experiment.base_run.names)
     } else {
         Vec::new()
     }
@@ -171,7 +178,7 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
     let (experiment, report) = &**results;
     let measures = Measure::of_preset(experiment.study.design().preset);
     let measure = if measures.contains(measure) { *measure } else { Measure::default() };
-    let (design, copied, section) = (experiment.study.design(), use_state_eq(String::new), use_node_ref());
+    let (design, copied_text, section) = (experiment.study.design(), use_state_eq(String::new), use_node_ref());
     use_effect_with(experiment.tab, {
         let section = section.clone();
         move |&tab| {
@@ -181,10 +188,10 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
         }
     });
     let options: Rc<[String]> = measures.iter().map(|&measure| wording::measure(measure)).collect();
-    let selected = measures.iter().position(|&other| other == measure).unwrap_or(0);
+    let selected_index = measures.iter().position(|&other| other == measure).unwrap_or(0);
     let on_change = send.reform(move |index: usize| WhatIfMsg::Measure(measures[index]));
     let on_trial = send.clone();
-    let onclick = move |event: MouseEvent| selected_trial(&event).into_iter().for_each(|msg| on_trial.emit(msg));
+    let onclick = move |event: MouseEvent| open_trial_msg(&event).into_iter().for_each(|msg| on_trial.emit(msg));
     let width = match experiment.tab {
         _ if browser::matches_media("(max-width: 40rem)") => NARROW_WIDTH,
         Tab::Rule => BESIDE_FORM_WIDTH,
@@ -204,16 +211,16 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
             <p class="finding">{ finding::finding(report, measure, &node_names(experiment)) }</p>
             <p class="note">
                 if experiment.tab == Tab::Rule {
-                    { wording::method(design.preset) }
+                    { wording::preset_description(design.preset) }
                     { " " }
                 }
-                { wording::defaults(design.preset, &experiment.base) }
+                { wording::defaults(design.preset, &experiment.base_run) }
             </p>
             <div class="figure">
                 <div>
                     <label class="field">
                         { label!("experiment-measure") }
-                        <Select {options} {selected} {on_change} />
+                        <Select {options} selected={selected_index} {on_change} />
                     </label>
                     <div class="chart" {onclick}>{ Html::from_html_unchecked(svg.into()) }</div>
                     if design.sweep.is_none() {
@@ -224,7 +231,7 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
             </div>
             { outcome_table(report, &node_names(experiment)) }
             <p class="do">
-                <CopyButton label={label!("experiment-copy")} text={link} {copied} />
+                <CopyButton label={label!("experiment-copy")} text={link} last_copied_text={copied_text} />
                 <Button onclick={save_svg}>{ label!("experiment-svg") }</Button>
                 <Button onclick={save_csv}>{ label!("experiment-csv") }</Button>
             </p>
@@ -234,13 +241,13 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
 
 #[derive(Properties, PartialEq)]
 struct ProgressProps {
-    played: usize,
-    total: usize,
+    played_trials: usize,
+    total_trials: usize,
 }
 
 /// The progress bar. It scrolls into view when it appears, because a long form can hide it.
 #[component]
-fn Progress(&ProgressProps { played, total }: &ProgressProps) -> Html {
+fn Progress(&ProgressProps { played_trials, total_trials }: &ProgressProps) -> Html {
     let field = use_node_ref();
     use_effect_with(field.clone(), |field| {
         if let Some(field) = field.cast::<web_sys::Element>() {
@@ -250,30 +257,30 @@ fn Progress(&ProgressProps { played, total }: &ProgressProps) -> Html {
     });
     html! {
         <label class="field" ref={field}>
-            { label!("experiment-progress", played = played, total = total) }
-            <progress value={played.to_string()} max={total.to_string()} />
+            { label!("experiment-progress", played = played_trials, total = total_trials) }
+            <progress value={played_trials.to_string()} max={total_trials.to_string()} />
         </label>
     }
 }
 
 /// The error, the progress or the results of the experiment that a tab has started.
-pub fn outcome(what_if: &WhatIf, tab: Tab, send: &Callback<WhatIfMsg>) -> Html {
+pub fn experiment_outcome(what_if: &WhatIf, tab: Tab, send: &Callback<WhatIfMsg>) -> Html {
     let progress = match &what_if.activity {
-        WorkerActivity::RunningTrials { experiment, trials } if experiment.tab == tab => {
+        WorkerActivity::RunningTrials { experiment, finished_trials: trials } if experiment.tab == tab => {
             Some((*trials, experiment.study.total_trials()))
         }
         _ => None,
     };
-    let is_own_result = what_if.results.as_deref().is_some_and(|(experiment, _)| experiment.tab == tab);
+    let has_results_for_tab = what_if.results.as_deref().is_some_and(|(experiment, _)| experiment.tab == tab);
     html! {
         <>
             if let Some(error) = &what_if.error {
                 <p class="wrong" role="alert">{ error.clone() }</p>
             }
-            if let Some((played, total)) = progress {
-                <Progress {played} {total} />
+            if let Some((played_trials, total_trials)) = progress {
+                <Progress played_trials={played_trials} {total_trials} />
             }
-            if let Some(results) = what_if.results.as_ref().filter(|_| is_own_result) {
+            if let Some(results) = what_if.results.as_ref().filter(|_| has_results_for_tab) {
                 <Results results={results.clone()} measure={what_if.measure} send={send.clone()} />
             }
         </>

@@ -1,7 +1,7 @@
 //! The *What if?* screen and its tabs.
 
 use super::{experiment, find_violation, prediction};
-use crate::app::common::ui::controls::switch;
+use crate::app::common::ui::controls::segmented_control;
 use crate::app::places::what_if::model::find_violation::{HuntMsg, ViolationSearch};
 use crate::app::places::what_if::model::state::{Tab, WhatIf, WhatIfMsg};
 use crate::app::stage::run::ui::PanelContext;
@@ -23,7 +23,7 @@ pub fn screen(
     html! {
         <>
             <h1 class="spoken" tabindex="-1">{ label!("what-if") }</h1>
-            { switch(
+            { segmented_control(
                 label!("what-if"),
                 tabs.map(|(tab, name)| (name, what_if.tab == tab, WhatIfMsg::Show(tab))),
                 send,

@@ -17,13 +17,16 @@ pub fn action_explanations(session: &Session) -> Vec<RequiredAction> {
     let performed_actions = run.commands.iter().take_while(|action| action.step < run.position).enumerate();
     performed_actions
         .map(|(index, action)| {
-            let session_without =
+            let session_without_action =
                 Session::from_run(without_action(&run, index)).expect("a run without one of its acts");
             let is_single_step = false;
             RequiredAction {
                 at_us: action.at_us,
                 act: wording::action(session, &action.command),
-                without: wording::plain(&session_without, &narration(&session_without, is_single_step).headline),
+                without: wording::plain(
+                    &session_without_action,
+                    &narration(&session_without_action, is_single_step).headline,
+                ),
             }
         })
         .collect()

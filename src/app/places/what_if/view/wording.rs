@@ -17,7 +17,7 @@ pub fn preset(preset: Preset) -> String {
 }
 
 /// What a preset does and assumes.
-pub fn method(preset: Preset) -> String {
+pub fn preset_description(preset: Preset) -> String {
     label_for("method-", preset.name())
 }
 
@@ -31,7 +31,7 @@ pub fn field(name: &str) -> String {
 }
 
 /// The name of the parameter that a sweep varies.
-pub fn swept(parameter: SweptParameter) -> String {
+pub fn swept_parameter(parameter: SweptParameter) -> String {
     label_for("swept-", parameter.name())
 }
 
@@ -54,22 +54,23 @@ pub fn share(share: Share) -> String {
 
 /// Describes a value that the Raft paper reports.
 #[deny(clippy::wildcard_enum_match_arm)]
-pub fn published(value: PublishedResult) -> String {
-    let message = match value {
+pub fn published_result(value: PublishedResult) -> String {
+    let message_id = match value {
         PublishedResult::Over(_) => "published-over",
         PublishedResult::Median(_) => "published-median",
         PublishedResult::Mean(_) => "published-mean",
         PublishedResult::Worst(_) => "published-worst",
         _ => unreachable!("the published value has no sentence"),
     };
-    label!(message, ms = value.ms())
+    label!(message_id, ms = value.ms())
 }
 
 /// Describes the cluster that the settings of an experiment start from.
 pub fn defaults(preset: Preset, base: &Run) -> String {
-    let mut values = preset.defaults_for(base);
-    values.protocol =
-        values.protocol.or_else(|| ProtocolName::ALL.into_iter().find(|&name| base.protocol.family() == name.into()));
+    let mut default_setting = preset.defaults_for(base);
+    default_setting.protocol = default_setting
+        .protocol
+        .or_else(|| ProtocolName::ALL.into_iter().find(|&name| base.protocol.family() == name.into()));
     if preset == Preset::CurrentMoment
         && let Ok(session) = Session::from_run(base.clone())
     {
@@ -78,24 +79,26 @@ pub fn defaults(preset: Preset, base: &Run) -> String {
         let sim = session.sim();
         let pairs = sim.ids().flat_map(|from| sim.ids().filter(move |&to| to != from).map(move |to| (from, to)));
         let links: Vec<_> = pairs.map(|(from, to)| sim.link(from, to)).collect();
-        let min = links.iter().map(|conditions| conditions.latency_min_us).min();
-        let max = links.iter().map(|conditions| conditions.latency_max_us).max();
-        values.latency_ms = min.zip(max).map(|(min, max)| [min / 1_000, max.div_ceil(1_000)]);
-        values.loss_percent = links.iter().map(|conditions| conditions.loss_ppm / (PPM / 100)).max();
+        let min_latency_us = links.iter().map(|conditions| conditions.latency_min_us).min();
+        let max_latency_us = links.iter().map(|conditions| conditions.latency_max_us).max();
+        default_setting.latency_ms = min_latency_us
+            .zip(max_latency_us)
+            .map(|(min_latency_us, max_latency_us)| [min_latency_us / 1_000, max_latency_us.div_ceil(1_000)]);
+        default_setting.loss_percent = links.iter().map(|conditions| conditions.loss_ppm / (PPM / 100)).max();
     }
     // Figure 16 reproduces the paper's cluster, so the rule changes of the current run do not apply.
     let changes = wording::change_names(&base.protocol).filter(|_| preset != Preset::Figure16);
-    label!("experiment-defaults", values = wording::list([setting(&values)].into_iter().chain(changes)))
+    label!("experiment-defaults", values = wording::join_list([setting(&default_setting)].into_iter().chain(changes)))
 }
 
 /// Names a setting by listing the values that it changes.
 pub fn setting(setting: &Setting) -> String {
-    let range = |[min, max]: [u32; 2]| if min == max { min.to_string() } else { format!("{min}–{max}") };
-    let parts = [
+    let format_range = |[min, max]: [u32; 2]| if min == max { min.to_string() } else { format!("{min}–{max}") };
+    let value_labels = [
         setting.protocol.map(|name| language().words(name.into()).protocol.to_owned()),
         setting.nodes.map(|count| label!("experiment-nodes", count = count)),
-        setting.election_timeout_ms.map(|bounds_ms| label!("experiment-timeout", range = range(bounds_ms))),
-        setting.latency_ms.map(|bounds_ms| label!("experiment-latency", range = range(bounds_ms))),
+        setting.election_timeout_ms.map(|bounds_ms| label!("experiment-timeout", range = format_range(bounds_ms))),
+        setting.latency_ms.map(|bounds_ms| label!("experiment-latency", range = format_range(bounds_ms))),
         setting.loss_percent.map(|percent| label!("experiment-loss", percent = percent)),
         setting.node_timeout.map(|timeout| label!("experiment-node-timeout", node = timeout.node, ms = timeout.ms)),
         setting.sync_ms.map(|ms| label!("experiment-sync", ms = ms)),
@@ -105,15 +108,15 @@ pub fn setting(setting: &Setting) -> String {
         setting.change.as_deref().map(wording::rule_change_name),
         setting.quorum.map(|sizes| wording::quorum_change_name(sizes.election, sizes.commit)),
     ];
-    let list = parts.into_iter().flatten().reduce(|list, next| label!("change-list", list = list, next = next));
+    let list = value_labels.into_iter().flatten().reduce(|list, next| label!("change-list", list = list, next = next));
     list.unwrap_or_else(|| label!("experiment-unchanged"))
 }
 
 /// The text of an error. A path such as `settings[0].latency_ms` is replaced by the number of the setting and the label
 /// of its field.
 pub fn error(error: &InputError) -> String {
-    let setting = error.path.strip_prefix("settings[").and_then(|rest| rest.split_once("]."));
-    match setting.and_then(|(index, path)| Some((index.parse::<usize>().ok()?, path))) {
+    let index_and_path = error.path.strip_prefix("settings[").and_then(|rest| rest.split_once("]."));
+    match index_and_path.and_then(|(index, path)| Some((index.parse::<usize>().ok()?, path))) {
         Some((index, path)) => {
             label!("experiment-error", setting = index + 1, error = format!("{}: {}", field_at(path), error.says))
         }
@@ -124,7 +127,7 @@ pub fn error(error: &InputError) -> String {
 /// The label of the form's field that an error's path refers to. The first listed substring that the path contains
 /// decides, so `_ms` catches only the durations that are left, which are timeouts.
 fn field_at(path: &str) -> String {
-    let fields = [
+    let field_by_substring = [
         ("latency", "latency_ms"),
         ("loss", "loss_percent"),
         ("sync", "sync_ms"),
@@ -133,5 +136,8 @@ fn field_at(path: &str) -> String {
         ("_ms", "election_timeout_ms"),
         ("quorum", "quorum"),
     ];
-    fields.into_iter().find(|(part, _)| path.contains(part)).map_or_else(|| path.to_owned(), |(_, name)| field(name))
+    field_by_substring
+        .into_iter()
+        .find(|(substring, _)| path.contains(substring))
+        .map_or_else(|| path.to_owned(), |(_, name)| field(name))
 }

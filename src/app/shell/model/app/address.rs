@@ -26,9 +26,9 @@ pub struct HistoryWork {
 /// Whether a session is still at the moment at which it was opened: at the same step, after as many of that
 /// step's tasks, and with the playhead no further on.
 pub(super) fn is_at_opened_moment(session: &Session) -> bool {
-    let opened = session.base();
-    (session.position(), session.sim().tasks_into()) == (opened.position, opened.tasks)
-        && session.playhead_us() <= opened.playhead_us.max(session.sim().now_us())
+    let opened_run = session.base();
+    (session.position(), session.sim().tasks_into()) == (opened_run.position, opened_run.tasks)
+        && session.playhead_us() <= opened_run.playhead_us.max(session.sim().now_us())
 }
 
 impl App {
@@ -49,7 +49,7 @@ impl App {
         }
         let changes = self.history.take_changes();
         if is_outdated || !changes.is_empty() {
-            self.record_unwritten();
+            self.store_unwritten_entry();
         }
         HistoryWork { changes, retry_ms }
     }
@@ -59,17 +59,17 @@ impl App {
         if self.should_update_address() {
             self.page.save_run(&mut self.environment);
             self.propose_entry();
-            self.record_unwritten();
+            self.store_unwritten_entry();
         }
     }
 
     /// Proposes the entry for what is on screen, and gives it a serial number if it needs a history state.
     fn propose_entry(&mut self) {
-        let mut entry = Entry { serial: self.history.latest().serial, ..self.current_entry() };
+        let mut entry = Entry { serial: self.history.latest_entry().serial, ..self.current_entry() };
         if entry.serial.is_none() {
             // A URL that needs no history state beside it stays exactly as the user entered it.
             let is_address_sufficient = entry.route == entry.address && entry.own_run.is_none();
-            if is_address_sufficient && entry.address == self.history.written().address {
+            if is_address_sufficient && entry.address == self.history.written_entry().address {
                 return self.history.propose(entry.route.into());
             }
             entry.serial = Some(unwritten::next_serial(&mut self.environment));
@@ -79,9 +79,9 @@ impl App {
 
     /// Stores the entry that has not been written to the address bar yet, so that a reload finds it. An iframe shares
     /// the storage of its tab, so it stores nothing.
-    fn record_unwritten(&mut self) {
+    fn store_unwritten_entry(&mut self) {
         if self.history.has_address_bar() {
-            unwritten::record(self.history.written(), self.history.latest(), &mut self.environment);
+            unwritten::record(self.history.written_entry(), self.history.latest_entry(), &mut self.environment);
         }
     }
 
@@ -89,7 +89,7 @@ impl App {
     /// welcome screen, which keeps the site's bare address.
     fn should_update_address(&self) -> bool {
         self.history.has_address_bar()
-            && self.environment.route.other.get("embed").is_none()
+            && self.environment.route.other_parameters.get("embed").is_none()
             && self.pending_route.is_none()
             && !self.awaits_lesson()
             && !self.page.runs.is_replaying()
@@ -110,9 +110,9 @@ impl App {
         let Some(mut address) = self.portable_route(&route) else { return Entry { own_run, ..route.into() } };
         let fits_address_bar = address.fragment == route.fragment || address.to_url("").len() <= ADDRESS_MAX;
         if !fits_address_bar {
-            return Entry { address: route.to(Subject::Sandbox), route, own_run, ..Entry::default() };
+            return Entry { address: route.to_subject(Subject::Sandbox), route, own_run, ..Entry::default() };
         }
-        address.other = route.other.clone();
+        address.other_parameters = route.other_parameters.clone();
         let lesson_player = &self.page.school;
         // Whether a reload would lose this moment if it relied on the storage alone.
         let is_unstored = match lesson_player.course() {
@@ -170,7 +170,7 @@ impl App {
         // The beat says how far a lesson's chapter has played.
         address.view.set(BEAT, lesson_player.beat_parameter());
         match lesson_player.course() {
-            Some(course) if route.fragment.is_empty() && course.is_goal() => {
+            Some(course) if route.fragment.is_empty() && course.is_standalone_goal() => {
                 (address.subject, address.fragment) =
                     (Subject::Goal(page.lesson_tracker.goal_name.clone()), course.run().to_owned());
             }

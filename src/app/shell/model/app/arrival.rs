@@ -54,7 +54,7 @@ impl App {
         // A lesson that was downloaded with the page is dropped unless the route names it.
         self.linked_lesson
             .take_if(|unit| !matches!(&route.subject, Subject::Lesson(link) if link.name == unit.lesson.name));
-        self.page.choices.is_projector = route.other.get("projector").is_some();
+        self.page.choices.is_projector = route.other_parameters.get("projector").is_some();
         if route.subject.is_practice() {
             self.open_practice(route.subject);
             // A reload must show the same problem, so the URL gets the seed.
@@ -67,9 +67,9 @@ impl App {
             self.start_simulator_once();
             self.restore_view(&route);
             let query = route.query();
-            let ignored = ignored_parameters(|name| query.get(name));
-            if !ignored.is_empty() {
-                self.page.notice.get_or_insert(Notice::Failed(Failure::IgnoredParameters(ignored.join(", "))));
+            let ignored_names = ignored_parameters(|name| query.get(name));
+            if !ignored_names.is_empty() {
+                self.page.notice.get_or_insert(Notice::Failed(Failure::IgnoredParameters(ignored_names.join(", "))));
             }
             self.pending_route = Some((route, RouteCause::Load));
             self.finish_arrival();
@@ -86,9 +86,9 @@ impl App {
     /// Applies the route's view parameters, such as the selection and the open pane.
     pub(super) fn restore_view(&mut self, route: &Route) {
         // These four parameters refer to a run. For a lesson they must wait, because its run has not loaded yet.
-        let applies =
+        let applies_now =
             |name: &str| ![WHY, NODE, BEAT, "select"].contains(&name) || !matches!(route.subject, Subject::Lesson(_));
-        self.page.restore_view(!route.fragment.is_empty(), |name| route.view.get(name).filter(|_| applies(name)));
+        self.page.restore_view(!route.fragment.is_empty(), |name| route.view.get(name).filter(|_| applies_now(name)));
         self.page.synchronise(&mut self.environment);
     }
 
@@ -114,8 +114,8 @@ impl App {
         self.pending_route = None;
         self.send_to_page(PageMsg::Navigate(NavigationMsg::Go(Place::Practice)));
         let (route, place_states, environment) =
-            (self.environment.route.to(subject), &mut self.place_states, &mut self.environment);
-        let opened = match AssignmentPage::of(&route.subject) {
+            (self.environment.route.to_subject(subject), &mut self.place_states, &mut self.environment);
+        let page_or_error = match AssignmentPage::from_subject(&route.subject) {
             Some(page) => page
                 .inspect(|page| place_states.assignments.open(page, route.to_url(""), environment))
                 .map(PracticePage::Assignment),
@@ -123,8 +123,9 @@ impl App {
                 .and_then(|request| place_states.practice.open(request, environment))
                 .map(PracticePage::Problems),
         };
-        let is_valid = opened.is_ok();
-        place_states.practice_page = Some(opened.unwrap_or_else(|error| PracticePage::Invalid(route.subject, error)));
+        let is_valid = page_or_error.is_ok();
+        place_states.practice_page =
+            Some(page_or_error.unwrap_or_else(|error| PracticePage::Invalid(route.subject, error)));
         if is_valid {
             self.environment.set_tab_item(LAST_PRACTICE_KEY, &self.route().to_url(""));
         }
@@ -135,7 +136,7 @@ impl App {
         if route.subject.is_practice() {
             return self.open_practice(route.subject);
         }
-        route.other = self.environment.route.other.clone();
+        route.other_parameters = self.environment.route.other_parameters.clone();
         if matches!(route.subject, Subject::Lesson(_)) && !route.fragment.is_empty() {
             // The user has appended a fragment to a lesson's URL.
             route.subject = Subject::Sandbox;
@@ -179,7 +180,7 @@ impl App {
     fn is_lesson_open(&self, link: &LessonLink) -> bool {
         let Some((course, start)) = self.page.school.open_course().zip(link.start()) else { return false };
         // The story *Invent Raft* links to its own chapters, so there the chapter must match too.
-        course.story().is_none_or(|story_place| story_place.index == start.chapter)
+        course.story().is_none_or(|story_place| story_place.chapter_index == start.chapter)
             && (course.name(), course.variant()) == (&link.name, start.variant)
     }
 
@@ -236,30 +237,31 @@ impl App {
     }
 
     fn begin_lesson(&mut self, link: &LessonLink) {
-        let linked = self.linked_lesson.take();
+        let linked_unit = self.linked_lesson.take();
         let unit =
-            linked.or_else(|| self.place_states.units.iter().find(|unit| unit.lesson.name == link.name).cloned());
-        self.environment.route = self.environment.route.to(Subject::Lesson(link.clone()));
+            linked_unit.or_else(|| self.place_states.units.iter().find(|unit| unit.lesson.name == link.name).cloned());
+        self.environment.route = self.environment.route.to_subject(Subject::Lesson(link.clone()));
         self.send_to_page(match unit.zip(link.start()) {
             Some((unit, start)) => PageMsg::BeginLesson(Box::new(unit), start),
             None => Effect::Lesson(LessonMsg::Missing).into(),
         });
-        match self.environment.route.other.take("play") {
-            Some(choice) => self.play_linked_answer(&choice),
+        match self.environment.route.other_parameters.take("play") {
+            Some(play_parameter) => self.play_linked_answer(&play_parameter),
             // An iframe may be out of view, and its host expects it to start paused.
-            None if self.environment.route.other.get("embed").is_some() => self.page.time.stop(),
+            None if self.environment.route.other_parameters.get("embed").is_some() => self.page.time.stop(),
             None => {}
         }
     }
 
     /// Applies the URL parameter `play`, with which an article's figure links to a lesson. `answer` plays the correct
     /// answer, and a number picks that choice. Any other value only plays the chapter's introduction.
-    fn play_linked_answer(&mut self, choice: &str) {
+    fn play_linked_answer(&mut self, play_parameter: &str) {
         let choice_count = self.page.school.course().map_or(0, |course| course.words().choices.len());
-        let number = choice.parse::<usize>().ok().filter(|number| (1..=choice_count).contains(number));
-        let response = number
-            .map(|number| StudentResponse::Choice(number - 1))
-            .or((choice == "answer").then_some(StudentResponse::ShowMe));
+        let choice_number =
+            play_parameter.parse::<usize>().ok().filter(|choice_number| (1..=choice_count).contains(choice_number));
+        let response = choice_number
+            .map(|choice_number| StudentResponse::Choice(choice_number - 1))
+            .or((play_parameter == "answer").then_some(StudentResponse::ShowMe));
         if let Some(response) = response {
             self.send_to_page(Effect::Lesson(LessonMsg::Guess(response)));
         }
@@ -268,41 +270,48 @@ impl App {
     }
 
     /// Shows the route's screen, and the experiment or the rule change that it names for *What if?*.
-    fn show_screen(&mut self, Route { screen, experiment, change, .. }: Route) {
+    fn show_screen(&mut self, Route { screen, experiment, rule_change: change_parameters, .. }: Route) {
         let is_link_invalid = !self.environment.route.fragment.is_empty() && self.page.session().is_none();
         if let Some(design) = experiment.filter(|design| Some(design) != self.linked_experiment()) {
-            self.send_to_page(PageMsg::WhatIf(WhatIfMsg::Link(design)));
+            self.send_to_page(PageMsg::WhatIf(WhatIfMsg::OpenDesign(design)));
         } else if screen.is_some() && screen != self.page.screen() && !is_link_invalid {
             // Navigating clears the notice, but a notice about the link must stay.
             let notice = self.page.notice.take();
             self.navigate(NavigationMsg::Show(screen));
             self.page.notice = notice;
         }
-        if change != Parameters::default() && change != self.page.what_if.change_parameters() && !is_link_invalid {
-            self.show_rule_change(&change);
+        if change_parameters != Parameters::default()
+            && change_parameters != self.page.what_if.change_parameters()
+            && !is_link_invalid
+        {
+            self.show_rule_change(&change_parameters);
         }
     }
 
     /// Selects the [`RuleChange`] in a URL, or reports that its parameters are invalid.
-    fn show_rule_change(&mut self, change: &Parameters) {
+    fn show_rule_change(&mut self, change_parameters: &Parameters) {
         let Some(rule_change) =
-            RuleChange::from_parameters(change, self.page.context().run_at_start().protocol.family())
+            RuleChange::from_parameters(change_parameters, self.page.context().run_at_start().protocol.family())
         else {
-            let given = ["change", "quorum"].map(|name| Some(format!("{name}={}", change.get(name)?)));
-            let list = given.into_iter().flatten().collect::<Vec<_>>().join(", ");
-            self.page.notice = (!list.is_empty()).then_some(Notice::Failed(Failure::IgnoredParameters(list)));
+            let parameter_texts =
+                ["change", "quorum"].map(|name| Some(format!("{name}={}", change_parameters.get(name)?)));
+            let parameter_list = parameter_texts.into_iter().flatten().collect::<Vec<_>>().join(", ");
+            self.page.notice =
+                (!parameter_list.is_empty()).then_some(Notice::Failed(Failure::IgnoredParameters(parameter_list)));
             return;
         };
         self.send_to_page(PageMsg::WhatIf(WhatIfMsg::Choose(rule_change)));
-        if change.get("verdict").is_some() {
-            self.send_to_page(PageMsg::WhatIf(WhatIfMsg::FindOut));
+        if change_parameters.get("verdict").is_some() {
+            self.send_to_page(PageMsg::WhatIf(WhatIfMsg::FindCounterexample));
         }
     }
 
     /// Asks for the lessons if the page on screen needs them.
     pub(super) fn request_lessons(&mut self) {
         let is_needed = match &self.place_states.practice_page {
-            Some(PracticePage::Assignment(page)) => *page == AssignmentPage::Create || !page.challenges().is_empty(),
+            Some(PracticePage::Assignment(page)) => {
+                *page == AssignmentPage::Create || !page.challenge_keys().is_empty()
+            }
             _ => {
                 self.awaits_lesson()
                     || matches!(self.page.screen(), Some(Screen::Lessons | Screen::PathEnd))

@@ -48,27 +48,27 @@ impl From<Route> for Entry {
 
 impl Entry {
     /// Reads an entry. Version 1.3 kept the name of the screen in the state.
-    pub fn parse(url: &str, state: Option<&str>) -> Self {
+    pub fn parse(url: &str, state_json: Option<&str>) -> Self {
         let mut address = Route::parse(url);
         if let Some(StoredState { route, needs_address, own_run, serial }) =
-            state.and_then(|text| serde_json::from_str(text).ok())
+            state_json.and_then(|text| serde_json::from_str(text).ok())
         {
             return Self { address, route: Route::parse(&route), needs_address, own_run, serial };
         }
-        address.screen = address.screen.or_else(|| Screen::named(state?));
+        address.screen = address.screen.or_else(|| Screen::from_name(state_json?));
         address.into()
     }
 
     /// The JSON for `history.state`; `None` if the URL alone describes the entry.
-    pub fn state(&self) -> Option<String> {
-        let state = StoredState {
+    pub fn state_json(&self) -> Option<String> {
+        let stored_state = StoredState {
             route: self.route.to_url(""),
             needs_address: self.needs_address,
             own_run: self.own_run.clone(),
             serial: self.serial,
         };
         let is_url_sufficient = self.route == self.address && self.serial.is_none();
-        if is_url_sufficient { None } else { serde_json::to_string(&state).ok() }
+        if is_url_sufficient { None } else { serde_json::to_string(&stored_state).ok() }
     }
 
     /// The route that returns to this entry while the tab has its run. For the user's own run it has no fragment,

@@ -39,26 +39,26 @@ pub struct BrowserHistory {
     written_entry: Entry,
     changes: Vec<HistoryChange>,
     /// Whether the page is in an iframe. That shares the history of its host, so only links add entries.
-    is_framed: bool,
+    is_in_iframe: bool,
     /// Whether the current entry is a screen, such as *Help*, that was opened directly over the run. Going back one
     /// entry then closes it.
     covers_run: bool,
     /// Going back is asynchronous, and other changes wait for it.
     is_going_back: bool,
     /// What the current entry becomes once the user pauses.
-    pending: Option<Entry>,
+    pending_entry: Option<Entry>,
     /// The real time at which that pause ends; `None` until it has begun.
     due_ms: Option<f64>,
 }
 
 impl BrowserHistory {
-    pub fn new(written_entry: Entry, is_framed: bool) -> Self {
-        Self { written_entry, is_framed, ..Self::default() }
+    pub fn new(written_entry: Entry, is_in_iframe: bool) -> Self {
+        Self { written_entry, is_in_iframe, ..Self::default() }
     }
 
     /// Whether the user can see the address.
     pub const fn has_address_bar(&self) -> bool {
-        !self.is_framed
+        !self.is_in_iframe
     }
 
     /// The changes that the browser has yet to perform.
@@ -67,19 +67,19 @@ impl BrowserHistory {
     }
 
     /// The current entry as the browser has it.
-    pub const fn written(&self) -> &Entry {
+    pub const fn written_entry(&self) -> &Entry {
         &self.written_entry
     }
 
     /// The current entry as it is going to be.
-    pub fn latest(&self) -> &Entry {
-        self.pending.as_ref().unwrap_or(&self.written_entry)
+    pub fn latest_entry(&self) -> &Entry {
+        self.pending_entry.as_ref().unwrap_or(&self.written_entry)
     }
 
     /// Sets what the current entry should become once the user pauses. A different proposal restarts the wait.
     pub fn propose(&mut self, entry: Entry) {
-        if *self.latest() != entry && !self.is_going_back {
-            self.pending = (entry != self.written_entry).then_some(entry);
+        if *self.latest_entry() != entry && !self.is_going_back {
+            self.pending_entry = (entry != self.written_entry).then_some(entry);
             self.due_ms = None;
         }
     }
@@ -87,8 +87,8 @@ impl BrowserHistory {
     /// Writes the pending entry if it is due, or else returns the milliseconds until then. It waits only if the user
     /// has merely moved within the same run; any other change is written at once.
     pub fn write_when_idle(&mut self, now_ms: f64) -> Option<f64> {
-        let pending = self.pending.as_ref()?;
-        let is_same_place = (&pending.route, &pending.own_run, pending.serial)
+        let pending_entry = self.pending_entry.as_ref()?;
+        let is_same_place = (&pending_entry.route, &pending_entry.own_run, pending_entry.serial)
             == (&self.written_entry.route, &self.written_entry.own_run, self.written_entry.serial);
         let delay_ms = *self.due_ms.get_or_insert(now_ms + IDLE_MS) - now_ms;
         if is_same_place && self.changes.is_empty() && delay_ms > 0.0 {
@@ -99,21 +99,21 @@ impl BrowserHistory {
     }
 
     pub fn write_pending(&mut self) {
-        if let Some(entry) = self.pending.take() {
+        if let Some(entry) = self.pending_entry.take() {
             self.set_entry(entry);
         }
     }
 
     /// Rewrites the current entry.
     fn set_entry(&mut self, entry: Entry) {
-        self.pending = None;
+        self.pending_entry = None;
         if self.written_entry == entry {
             return;
         }
         self.written_entry = entry.clone();
         // If a write of this entry is still queued, it is updated instead of adding another.
         match self.changes.last_mut() {
-            Some(HistoryChange::Push(last) | HistoryChange::Replace(last)) => *last = entry,
+            Some(HistoryChange::Push(queued_entry) | HistoryChange::Replace(queued_entry)) => *queued_entry = entry,
             Some(HistoryChange::Back) | None => self.changes.push(HistoryChange::Replace(entry)),
         }
     }
@@ -126,39 +126,41 @@ impl BrowserHistory {
     }
 
     /// Adds an entry for a new screen or place, removes that of a closed screen, or else rewrites the current entry.
-    pub fn record_route_change(&mut self, from: &Route, to: &Route, cause: RouteCause) {
+    pub fn record_route_change(&mut self, old_route: &Route, new_route: &Route, cause: RouteCause) {
         // After the browser has moved, its entry may need correcting even if the route on screen is unchanged.
-        if (from == to && cause != RouteCause::History) || cause == RouteCause::Load || self.is_going_back {
+        if (old_route == new_route && cause != RouteCause::History) || cause == RouteCause::Load || self.is_going_back {
             return;
         }
-        let is_other_content =
-            cause == RouteCause::Navigation && (&from.subject, &from.fragment) != (&to.subject, &to.fragment);
-        let needs_new_entry =
-            cause == RouteCause::Link || ((from.screen != to.screen || is_other_content) && !self.is_framed);
+        let is_other_content = cause == RouteCause::Navigation
+            && (&old_route.subject, &old_route.fragment) != (&new_route.subject, &new_route.fragment);
+        let needs_new_entry = cause == RouteCause::Link
+            || ((old_route.screen != new_route.screen || is_other_content) && !self.is_in_iframe);
         if !needs_new_entry || cause == RouteCause::History {
-            return self.replace(to);
+            return self.replace(new_route);
         }
         self.write_pending();
         // These screens close by themselves when the user opens a run from them, which counts as closing them.
         let has_led_to_run = cause == RouteCause::Other
-            && matches!(from.screen, Some(Screen::Lessons | Screen::Help | Screen::StateEditor));
-        if self.covers_run && to.screen.is_none() && (has_led_to_run || cause == RouteCause::Closing) {
+            && matches!(old_route.screen, Some(Screen::Lessons | Screen::Help | Screen::StateEditor));
+        if self.covers_run && new_route.screen.is_none() && (has_led_to_run || cause == RouteCause::Closing) {
             self.is_going_back = true;
             return self.changes.push(HistoryChange::Back);
         }
-        self.replace(from);
-        self.covers_run = from.screen.is_none() && (&from.subject, &from.fragment) == (&to.subject, &to.fragment);
-        self.written_entry = to.clone().into();
+        self.replace(old_route);
+        self.covers_run = old_route.screen.is_none()
+            && (&old_route.subject, &old_route.fragment) == (&new_route.subject, &new_route.fragment);
+        self.written_entry = new_route.clone().into();
         self.changes.push(HistoryChange::Push(self.written_entry.clone()));
     }
 
     /// Notes that the browser is at `entry` while the page shows `shown_route`. Returns true if the page has to follow.
-    pub fn handle_move(&mut self, entry: &Entry, shown_route: &Route) -> bool {
-        let previous = std::mem::replace(&mut self.written_entry, entry.clone());
+    pub fn handle_browser_move(&mut self, entry: &Entry, shown_route: &Route) -> bool {
+        let previous_entry = std::mem::replace(&mut self.written_entry, entry.clone());
         // Entering the same URL again only clears the entry's state.
-        let is_same = previous == *entry || (previous.address == entry.address && entry.state().is_none());
-        self.pending = None;
-        if is_same && !self.is_going_back {
+        let is_same_entry =
+            previous_entry == *entry || (previous_entry.address == entry.address && entry.state_json().is_none());
+        self.pending_entry = None;
+        if is_same_entry && !self.is_going_back {
             return false;
         }
         self.covers_run = false;
@@ -168,7 +170,7 @@ impl BrowserHistory {
         // The move is our own `Back`, which closed a screen. If the user has opened another screen in the meantime,
         // that one gets its entry now.
         let route_without_screen =
-            Route { screen: None, experiment: None, change: Parameters::default(), ..shown_route.clone() };
+            Route { screen: None, experiment: None, rule_change: Parameters::default(), ..shown_route.clone() };
         self.replace(&route_without_screen);
         self.record_route_change(&route_without_screen, shown_route, RouteCause::Navigation);
         false

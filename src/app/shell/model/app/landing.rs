@@ -22,20 +22,20 @@ impl App {
     /// other route is returned unchanged.
     pub(super) fn landing_route(&self, route: Route) -> Route {
         let environment = &self.environment;
-        let is_bare = route.subject == Subject::Sandbox
+        let is_bare_url = route.subject == Subject::Sandbox
             && route.fragment.is_empty()
             && route.screen.is_none()
             && route.experiment.is_none()
             && route.view == Parameters::default()
-            && route.other.get("embed").is_none();
-        if !is_bare || has_shown_document(environment) || environment.tab_item(SANDBOX_SHOWN_KEY).is_some() {
+            && route.other_parameters.get("embed").is_none();
+        if !is_bare_url || has_shown_document(environment) || environment.tab_item(SANDBOX_SHOWN_KEY).is_some() {
             return route;
         }
         // A new user has neither a saved run nor a finished lesson.
         let is_new_user = [Slot::Run, Slot::Lessons].into_iter().all(|slot| environment.read(slot).is_none());
-        let old_first_lesson =
+        let old_lesson_query =
             environment.item(OLD_FIRST_LESSON_KEY).filter(|_| is_new_user).map(|_| "?lesson=who-leads".to_owned());
-        match environment.item(LAST_LESSON_KEY).or(old_first_lesson).map(|query| Route::parse(&query).subject) {
+        match environment.item(LAST_LESSON_KEY).or(old_lesson_query).map(|query| Route::parse(&query).subject) {
             Some(subject @ Subject::Lesson(_)) => Route { subject, ..route },
             _ => Route { screen: is_new_user.then_some(Screen::Welcome), ..route },
         }
@@ -43,7 +43,7 @@ impl App {
 
     /// Stores the lesson that the next visit should resume, once the user is past its first chapter. Finishing it or
     /// going to the sandbox clears that.
-    pub(super) fn remember_place(&mut self) {
+    pub(super) fn remember_lesson_to_resume(&mut self) {
         if self.pending_route.is_some() || self.environment.has_parameter("embed") {
             return;
         }

@@ -17,20 +17,20 @@ impl App {
         let (page, route) = (&self.page, &self.environment.route);
         match (&self.pending_route, self.place_states.practice_page.clone()) {
             (Some((route, _)), _) => route.clone(),
-            (_, Some(PracticePage::Problems(request))) => route.to(request.into()),
-            (_, Some(PracticePage::Assignment(assignment))) => route.to(assignment.into()),
-            (_, Some(PracticePage::Invalid(subject, _))) => route.to(subject),
+            (_, Some(PracticePage::Problems(request))) => route.to_subject(request.into()),
+            (_, Some(PracticePage::Assignment(assignment))) => route.to_subject(assignment.into()),
+            (_, Some(PracticePage::Invalid(subject, _))) => route.to_subject(subject),
             (None, None) => Route {
                 fragment: route.fragment.clone(),
                 screen: page.screen(),
                 experiment: self.linked_experiment().filter(|_| page.screen() == Some(Screen::WhatIf)).cloned(),
-                change: if page.screen() == Some(Screen::WhatIf) {
+                rule_change: if page.screen() == Some(Screen::WhatIf) {
                     page.what_if.change_parameters()
                 } else {
                     Parameters::default()
                 },
                 view: self.view_parameters(),
-                ..route.to(self.subject_on_stage())
+                ..route.to_subject(self.subject_on_stage())
             },
         }
     }
@@ -41,7 +41,7 @@ impl App {
         let route = &self.environment.route;
         match (self.page.school.course(), &route.subject) {
             (Some(course), _) if course.is_lesson() => Subject::chapter(course.name(), course.start()),
-            (Some(course), _) if course.is_goal() && !route.fragment.is_empty() => {
+            (Some(course), _) if course.is_standalone_goal() && !route.fragment.is_empty() => {
                 Subject::Goal(self.page.lesson_tracker.goal_name.clone())
             }
             (None, _) if self.page.runs.election().is_some() => Subject::Election,
@@ -55,31 +55,31 @@ impl App {
     /// The JSON [design](crate::experiment::Design) of the experiment that a link has opened, as long as that link's
     /// run is still in the URL.
     pub(super) fn linked_experiment(&self) -> Option<&String> {
-        let (design, fragment) = self.page.what_if.opened_link.as_ref()?;
-        (*fragment == self.environment.fragment()).then_some(design)
+        let (design_json, fragment) = self.page.what_if.opened_link.as_ref()?;
+        (*fragment == self.environment.fragment()).then_some(design_json)
     }
 
     /// The URL parameters that say how the run is displayed.
     fn view_parameters(&self) -> Parameters {
         let page = &self.page;
-        let mut view: Parameters = page.view_parameters().into_iter().collect();
+        let mut parameters: Parameters = page.view_parameters().into_iter().collect();
         let (prefers_protocol_view, shows_protocol_view) = (page.choices.is_close, page.look.is_close);
         // Without this parameter, a reload would switch to the preferred view.
         if prefers_protocol_view && !shows_protocol_view && page.runs.election().is_none() {
-            view.set("view", Some("simple"));
+            parameters.set("view", Some("simple"));
         }
         // A walkthrough names its step, from 1. While its lessons load, that is the step that it is waiting to show.
         let lesson_player = &page.school;
         let walkthrough_position = page.walkthrough().and(lesson_player.course()).map(Course::place);
-        let step = walkthrough_position.map(|(index, _)| lesson_player.awaited_step().unwrap_or(index) + 1);
-        view.set("step", step.filter(|&step| step > 1));
-        view.set(WHY, page.panels.why.url_parameter());
+        let step_number = walkthrough_position.map(|(index, _)| lesson_player.awaited_step().unwrap_or(index) + 1);
+        parameters.set("step", step_number.filter(|&step_number| step_number > 1));
+        parameters.set(WHY, page.panels.why.url_parameter());
         // The position at which the answer to a shared question stops playing.
-        view.set(UNTIL, page.look.question_ending.and_then(Ending::parameter));
+        parameters.set(UNTIL, page.look.question_ending.and_then(Ending::until_parameter));
         // The URL names the node whose view is shown, unless the chapter selects that node anyway.
-        let chapter_viewer = || page.context().references().and_then(|references| references.viewer);
-        view.set(NODE, page.context().viewer().filter(|&node| chapter_viewer() != Some(node)));
-        view
+        let chapter_viewpoint = || page.context().references().and_then(|references| references.viewer);
+        parameters.set(NODE, page.context().viewpoint_node().filter(|&node| chapter_viewpoint() != Some(node)));
+        parameters
     }
 
     /// Whether the lesson of the route, or those of the walkthrough on screen, are still loading.
@@ -90,23 +90,27 @@ impl App {
 
     /// The link that *Share* offers for a screen. `None` if a run or a document is shown, for which it opens a panel.
     pub fn shared_route(&self) -> Option<Route> {
-        let Route { subject, screen, change, .. } = self.route();
-        let of_screen = |screen| Route { screen: Some(screen), ..Route::default() };
+        let Route { subject, screen, rule_change, .. } = self.route();
+        let screen_route = |screen| Route { screen: Some(screen), ..Route::default() };
         Some(match (subject, screen) {
             // The shared link is the students' page, even if the teacher is on the page that collects the results.
-            (Subject::Assignment { code, title, .. }, _) => Subject::Assignment { code, title, collects: false }.into(),
-            (subject @ Subject::Practice(_), _) => subject.into(),
-            (_, Some(Screen::LogReport | Screen::LogReplay)) => of_screen(Screen::CheckLogs),
-            // The cluster determines the protocol whose rule is changed.
-            (_, Some(Screen::WhatIf)) if change != Parameters::default() => {
-                Route { change, fragment: self.page.context().run_at_start().to_link(), ..of_screen(Screen::WhatIf) }
+            (Subject::Assignment { code, title, .. }, _) => {
+                Subject::Assignment { code, title, collects_results: false }.into()
             }
+            (subject @ Subject::Practice(_), _) => subject.into(),
+            (_, Some(Screen::LogReport | Screen::LogReplay)) => screen_route(Screen::CheckLogs),
+            // The cluster determines the protocol whose rule is changed.
+            (_, Some(Screen::WhatIf)) if rule_change != Parameters::default() => Route {
+                rule_change,
+                fragment: self.page.context().run_at_start().to_link(),
+                ..screen_route(Screen::WhatIf)
+            },
             (_, Some(Screen::WhatIf)) => self
                 .page
                 .what_if
                 .experiment()
-                .map_or_else(|| of_screen(Screen::WhatIf), |experiment| experiment.route()),
-            (_, Some(screen)) if screen != Screen::StateEditor => of_screen(screen),
+                .map_or_else(|| screen_route(Screen::WhatIf), |experiment| experiment.route()),
+            (_, Some(screen)) if screen != Screen::StateEditor => screen_route(screen),
             _ if self.page.session().is_none() => Route::default(),
             _ => return None,
         })
@@ -115,8 +119,8 @@ impl App {
     /// The route that opens the content of an embed in the full page. A lesson keeps its route, whereas a run or a
     /// walkthrough goes into the fragment.
     pub fn full_page_route(&self) -> Route {
-        let mut route = Route { screen: None, change: Parameters::default(), ..self.route() };
-        route.other.take("embed");
+        let mut route = Route { screen: None, rule_change: Parameters::default(), ..self.route() };
+        route.other_parameters.take("embed");
         if let Some(session) = self.page.runs.election() {
             return Route { fragment: election_fragment(session), ..route };
         }

@@ -161,7 +161,7 @@ impl App {
         let route = Self::first_route(&latest_entry, &mut *browser);
         // The simulator sees only this route, and *Practice* is not part of the simulator.
         let environment = RoutedEnvironment {
-            route: if route.subject.is_practice() { route.to(Subject::Sandbox) } else { route.clone() },
+            route: if route.subject.is_practice() { route.to_subject(Subject::Sandbox) } else { route.clone() },
             browser,
         };
         let place_states = PlaceStates {
@@ -190,7 +190,7 @@ impl App {
         // The user's stored preference for reduced motion (`is_still`) overrides the system's setting.
         app.set_reduced_motion(app.page.choices.is_still.or(conditions.prefers_reduced_motion));
         app.load(app.landing_route(route));
-        app.remember_place();
+        app.remember_lesson_to_resume();
         app
     }
 

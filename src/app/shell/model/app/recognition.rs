@@ -38,62 +38,68 @@ impl StoredRun {
         Some(Self { id, route })
     }
 
-    fn of_entry(entry: &Entry, environment: &dyn PageEnvironment) -> Option<Self> {
-        match &entry.own_run {
+    fn of_entry(history_entry: &Entry, environment: &dyn PageEnvironment) -> Option<Self> {
+        match &history_entry.own_run {
             Some(OwnRun::Saved(id)) if store::load(id, environment).is_some() => {
-                Some(Self { id: id.clone(), route: entry.route_to_open_run() })
+                Some(Self { id: id.clone(), route: history_entry.route_to_open_run() })
             }
-            _ => Self::matching_link(unstored_route(entry), environment),
+            _ => Self::matching_link(fallback_route(history_entry), environment),
         }
     }
 }
 
 /// The route to open if an entry's run is not in the storage. If it was saved and has since been deleted, the copy in
 /// the address is used.
-const fn unstored_route(entry: &Entry) -> &Route {
-    if matches!(entry.own_run, Some(OwnRun::Saved(_))) { &entry.address } else { entry.route_after_reload() }
+const fn fallback_route(history_entry: &Entry) -> &Route {
+    if matches!(history_entry.own_run, Some(OwnRun::Saved(_))) {
+        &history_entry.address
+    } else {
+        history_entry.route_after_reload()
+    }
 }
 
 impl App {
     /// The route with which the page loads. A stored run becomes the one that this tab opens.
-    pub(super) fn first_route(entry: &Entry, environment: &mut dyn PageEnvironment) -> Route {
-        match StoredRun::of_entry(entry, environment) {
-            Some(stored) if store::select(&stored.id, environment) => stored.route,
-            _ => unstored_route(entry).clone(),
+    pub(super) fn first_route(history_entry: &Entry, environment: &mut dyn PageEnvironment) -> Route {
+        match StoredRun::of_entry(history_entry, environment) {
+            Some(stored_run) if store::select(&stored_run.id, environment) => stored_run.route,
+            _ => fallback_route(history_entry).clone(),
         }
     }
 
     /// Shows the entry to which the browser has moved.
-    pub(super) fn return_to(&mut self, entry: &Entry) {
-        if self.has_run_of(entry) {
-            self.arrive(entry.route_to_open_run(), RouteCause::History);
+    pub(super) fn return_to(&mut self, history_entry: &Entry) {
+        if self.has_run_of(history_entry) {
+            self.arrive(history_entry.route_to_open_run(), RouteCause::History);
             // An entry without a history state is a link that the user has entered again. If they have moved within its
             // run since, it reopens at the moment that it names.
-            let is_link =
-                self.history.has_address_bar() && entry.state().is_none() && linked_run(&entry.address).is_some();
+            let is_link = self.history.has_address_bar()
+                && history_entry.state_json().is_none()
+                && linked_run(&history_entry.address).is_some();
             if is_link && self.page.session().is_some_and(|session| !is_at_opened_moment(session)) {
-                self.arrive(entry.address.clone(), RouteCause::Link);
+                self.arrive(history_entry.address.clone(), RouteCause::Link);
             }
-        } else if let Some(stored) = StoredRun::of_entry(entry, &self.environment) {
-            self.open_stored(stored);
+        } else if let Some(stored_run) = StoredRun::of_entry(history_entry, &self.environment) {
+            self.open_stored(stored_run);
         } else {
-            self.arrive(unstored_route(entry).clone(), RouteCause::History);
+            self.arrive(fallback_route(history_entry).clone(), RouteCause::History);
         }
     }
 
     /// Whether an entry's run is still open, either on screen or set aside during a lesson. It need not be opened
     /// again.
-    fn has_run_of(&self, entry: &Entry) -> bool {
+    fn has_run_of(&self, history_entry: &Entry) -> bool {
         let runs = &self.page.runs;
-        match &entry.own_run {
+        match &history_entry.own_run {
             Some(OwnRun::Saved(id)) => runs.own_id() == Some(id),
-            Some(OwnRun::Unsaved) => linked_run(&entry.address)
-                .is_none_or(|run| runs.own_session().is_some_and(|own| EncodedRun::of(own).continues(&run))),
+            Some(OwnRun::Unsaved) => linked_run(&history_entry.address).is_none_or(|run| {
+                runs.own_session().is_some_and(|own_session| EncodedRun::of(own_session).continues(&run))
+            }),
             // An election that the user runs by hand is always rebuilt from its URL.
-            None if entry.route.subject == Subject::Election => false,
+            None if history_entry.route.subject == Subject::Election => false,
             None => {
                 let open_fragments = [&self.environment.route.fragment, &self.page.navigation.sandbox.fragment];
-                open_fragments.iter().any(|fragment| fragment.trim_start_matches('#') == entry.route.fragment)
+                open_fragments.iter().any(|fragment| fragment.trim_start_matches('#') == history_entry.route.fragment)
             }
         }
     }
@@ -106,8 +112,10 @@ impl App {
         // the protocol view instead of the simple one.
         self.page.look.is_close = self.page.choices.is_close;
         self.restore_view(&route);
-        self.pending_route =
-            Some((Route { other: self.environment.route.other.clone(), ..route }, RouteCause::History));
+        self.pending_route = Some((
+            Route { other_parameters: self.environment.route.other_parameters.clone(), ..route },
+            RouteCause::History,
+        ));
     }
 
     /// Compares a run that has opened from the URL with the storage. If it is the user's unsaved work, the save is

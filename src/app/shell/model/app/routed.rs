@@ -18,7 +18,7 @@ pub struct RoutedEnvironment {
 #[warn(clippy::missing_trait_methods, reason = "a default would bypass the browser")]
 impl PageEnvironment for RoutedEnvironment {
     fn clear_address(&mut self) {
-        self.route = self.route.to(Subject::Sandbox);
+        self.route = self.route.to_subject(Subject::Sandbox);
     }
 
     fn has_parameter(&self, name: &str) -> bool {
@@ -35,7 +35,7 @@ impl PageEnvironment for RoutedEnvironment {
 
     fn set_lesson_address(&mut self, lesson: Option<(&str, LessonStart)>) {
         match lesson {
-            Some((name, start)) => self.route = self.route.to(Subject::chapter(name, start)),
+            Some((name, start)) => self.route = self.route.to_subject(Subject::chapter(name, start)),
             None => self.route.subject = Subject::Sandbox,
         }
     }

@@ -3,7 +3,7 @@
 use super::{App, PracticePage};
 use crate::app::common::model::route::Screen;
 use crate::app::common::view::wording::{self, PRODUCT};
-use crate::app::places::practice::model::name;
+use crate::app::places::practice::model::kind_name;
 use crate::label;
 use crate::scenario::plain;
 use crate::session::Session;
@@ -14,12 +14,12 @@ const CHARACTERS_MAX: usize = 80;
 fn practice_title(page: &PracticePage) -> String {
     match page {
         PracticePage::Problems(request) => {
-            let part = match request.worksheet {
+            let subtitle = match request.worksheet_size {
                 None => label!("practice-number", seed = request.seed.unwrap_or(0)),
                 Some(_) if request.shows_answer_key => label!("practice-key"),
                 Some(_) => label!("practice-worksheet"),
             };
-            format!("{} · {part}", name(request.kind))
+            format!("{} · {subtitle}", kind_name(request.kind))
         }
         PracticePage::Assignment(page) => page.heading(),
         PracticePage::Invalid(..) => label!("practice-title"),
@@ -42,8 +42,8 @@ fn run_title(session: &Session) -> String {
     let run = session.base();
     // A link with a question for its recipient stores it as the only chapter.
     let question = if let [question] = run.chapters.as_slice() { question.text.as_str() } else { "" };
-    let candidates = [&run.title, question].map(|text| plain(text, CHARACTERS_MAX));
-    candidates.into_iter().find(|text| !text.is_empty()).unwrap_or_else(|| {
+    let possible_titles = [&run.title, question].map(|text| plain(text, CHARACTERS_MAX));
+    possible_titles.into_iter().find(|text| !text.is_empty()).unwrap_or_else(|| {
         label!("title-cluster", protocol = wording::words(session).protocol, count = session.sim().ids().count())
     })
 }
@@ -52,8 +52,8 @@ impl App {
     /// The name of what is on screen, followed by that of the product: "Lessons · Raftwerk".
     pub fn title(&self) -> String {
         let page = &self.page;
-        let subject = match (&self.place_states.practice_page, page.screen()) {
-            (Some(practice), _) => Some(practice_title(practice)),
+        let content_title = match (&self.place_states.practice_page, page.screen()) {
+            (Some(practice_page), _) => Some(practice_title(practice_page)),
             (None, Some(screen)) => screen_title(screen),
             _ if self.awaits_lesson() => Some(label!("lessons-title")),
             _ if page.runs.election().is_some() => Some(label!("welcome-election")),
@@ -63,6 +63,6 @@ impl App {
                 lesson_title.filter(|title| !title.is_empty()).or_else(|| page.session().map(run_title))
             }
         };
-        subject.map_or_else(|| PRODUCT.to_owned(), |subject| format!("{subject} · {PRODUCT}"))
+        content_title.map_or_else(|| PRODUCT.to_owned(), |content_title| format!("{content_title} · {PRODUCT}"))
     }
 }

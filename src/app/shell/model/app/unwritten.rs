@@ -41,7 +41,7 @@ struct Unwritten {
 }
 
 fn fingerprint(entry: &Entry) -> u32 {
-    checksum(&(entry.address.to_url("") + &entry.state().unwrap_or_default()))
+    checksum(&(entry.address.to_url("") + &entry.state_json().unwrap_or_default()))
 }
 
 impl Unwritten {
@@ -65,12 +65,16 @@ pub fn next_serial(environment: &mut dyn PageEnvironment) -> u32 {
 }
 
 /// Notes how the browser has stored the current entry, and what it should be by now.
-pub fn record(written: &Entry, latest: &Entry, environment: &mut dyn PageEnvironment) {
+pub fn record(browser_entry: &Entry, latest_entry: &Entry, environment: &mut dyn PageEnvironment) {
     let mut unwritten = Unwritten::load(environment);
-    let update = Update { written: fingerprint(written), url: latest.address.to_url(""), state: latest.state() };
-    unwritten.left.retain(|left| left.written != update.written);
+    let update = Update {
+        written: fingerprint(browser_entry),
+        url: latest_entry.address.to_url(""),
+        state: latest_entry.state_json(),
+    };
+    unwritten.left.retain(|older_update| older_update.written != update.written);
     unwritten.current = Some(update);
-    unwritten.addresses.insert(0, fingerprint(&written.address.clone().into()));
+    unwritten.addresses.insert(0, fingerprint(&browser_entry.address.clone().into()));
     unwritten.addresses.dedup();
     unwritten.save(environment);
 }
@@ -87,9 +91,9 @@ pub fn leave_current_entry(environment: &mut dyn PageEnvironment) {
 /// The latest form of an entry to which the browser has returned. An entry without `history.state` is returned
 /// unchanged, because it is a freshly opened link, even if the tab has had that URL before.
 pub fn catch_up(entry: &Entry, environment: &dyn PageEnvironment) -> Entry {
-    let (Unwritten { current, left, .. }, written) = (Unwritten::load(environment), fingerprint(entry));
-    let update = current.iter().chain(&left).find(|update| update.written == written);
-    update.filter(|_| entry.state().is_some()).map_or_else(|| entry.clone(), Update::entry)
+    let (Unwritten { current, left, .. }, entry_fingerprint) = (Unwritten::load(environment), fingerprint(entry));
+    let update = current.iter().chain(&left).find(|update| update.written == entry_fingerprint);
+    update.filter(|_| entry.state_json().is_some()).map_or_else(|| entry.clone(), Update::entry)
 }
 
 /// Like [`catch_up`], but also recognises the tab's recent addresses without their states. Chromium loads such an

@@ -50,29 +50,29 @@ impl App {
             return self.page.handle(PageMsg::Tick(elapsed_ms), narration_words, &mut self.environment);
         }
         // `old_route` describes the whole page. The environment's route is the part that the simulator edits itself.
-        let (from, route_before) = (self.route(), self.environment.route.clone());
+        let (old_route, old_simulator_route) = (self.route(), self.environment.route.clone());
         let selection_before = self.page.protocol_view.selected();
-        let (was_arriving, overlay_before) = (self.pending_route.is_some(), self.page.look.overlay());
-        let Some(mut cause) = self.dispatch(msg, &from, narration_words) else { return Redraw::Nothing };
+        let (was_loading_link, overlay_before) = (self.pending_route.is_some(), self.page.look.overlay());
+        let Some(mut cause) = self.dispatch(msg, &old_route, narration_words) else { return Redraw::Nothing };
         if self.place_states.download == LessonDownload::Complete {
             self.continue_walkthrough();
         }
-        if let Some(arrival) = self.finish_arrival().filter(|_| was_arriving && cause == RouteCause::Other) {
+        if let Some(arrival_cause) = self.finish_arrival().filter(|_| was_loading_link && cause == RouteCause::Other) {
             // The history entry was pushed when the link was selected, so finishing must not push another.
-            cause = if arrival == RouteCause::Load { RouteCause::Load } else { RouteCause::History };
+            cause = if arrival_cause == RouteCause::Load { RouteCause::Load } else { RouteCause::History };
         }
-        let to = self.route();
-        self.history.record_route_change(&from, &to, cause);
+        let new_route = self.route();
+        self.history.record_route_change(&old_route, &new_route, cause);
         // A new chapter or selection rewrites the current entry. Loading also sets both, but keeps the URL as given.
         if cause != RouteCause::Load
-            && (route_before != self.environment.route || selection_before != self.page.protocol_view.selected())
+            && (old_simulator_route != self.environment.route || selection_before != self.page.protocol_view.selected())
         {
-            self.history.replace(&to);
+            self.history.replace(&new_route);
         }
-        if from != to || was_arriving {
-            self.remember_place();
+        if old_route != new_route || was_loading_link {
+            self.remember_lesson_to_resume();
         }
-        if from != to || overlay_before != self.page.look.overlay() || self.awaits_lesson() {
+        if old_route != new_route || overlay_before != self.page.look.overlay() || self.awaits_lesson() {
             self.request_lessons();
         }
         Redraw::All
@@ -80,7 +80,7 @@ impl App {
 
     /// Passes a message to its handler. Returns how the history should treat any change of the route, or `None` if
     /// nothing on screen has changed.
-    fn dispatch(&mut self, msg: AppMsg, from: &Route, narration_words: usize) -> Option<RouteCause> {
+    fn dispatch(&mut self, msg: AppMsg, old_route: &Route, narration_words: usize) -> Option<RouteCause> {
         let cause = match &msg {
             AppMsg::HistoryMoved(_) => RouteCause::History,
             AppMsg::FollowLink(_) | AppMsg::LinkPasted(_) | AppMsg::Practice(_) | AppMsg::Assignment(_) => {
@@ -105,35 +105,35 @@ impl App {
                 let Some(lesson) = adjacent_lesson(&self.page, key) else {
                     return self.update_page(key_message(&self.page, key)?, cause, narration_words);
                 };
-                self.arrive(Route { view: from.view.clone(), ..lesson.into() }, RouteCause::Link);
+                self.arrive(Route { view: old_route.view.clone(), ..lesson.into() }, RouteCause::Link);
                 return Some(RouteCause::Link);
             }
             AppMsg::Go(Place::Practice) => self.go_to_practice(),
             AppMsg::Go(place) => self.navigate(NavigationMsg::Go(place)),
             AppMsg::Blurred => return None,
             AppMsg::LinkPasted(link)
-                if let Some(stored) = StoredRun::matching_link(&Route::parse(&link), &self.environment) =>
+                if let Some(stored_run) = StoredRun::matching_link(&Route::parse(&link), &self.environment) =>
             {
-                self.open_stored(stored);
+                self.open_stored(stored_run);
             }
             // A link without parameters opens in place, and a damaged one is rejected without a change.
             AppMsg::LinkPasted(link)
-                if !from.subject.is_practice()
+                if !old_route.subject.is_practice()
                     && (link.starts_with('#') || link.contains('#') && content::read(&link).is_err()) =>
             {
                 return self.update_page(Effect::Runs(RunsMsg::Given(link)).into(), RouteCause::Other, narration_words);
             }
             AppMsg::FollowLink(url) | AppMsg::LinkPasted(url) => self.arrive(Route::parse(&url), cause),
             AppMsg::HistoryMoved(entry) => {
-                if !self.history.handle_move(&entry, from) {
+                if !self.history.handle_browser_move(&entry, old_route) {
                     return None;
                 }
                 // The address bar is updated lazily, so the tab's storage may have a later form of this entry.
-                let latest = unwritten::catch_up(&entry, &self.environment);
+                let latest_entry = unwritten::catch_up(&entry, &self.environment);
                 unwritten::leave_current_entry(&mut self.environment);
                 // The browser still has the outdated form of this entry, so the latest form is pending again.
-                self.history.propose(latest.clone());
-                self.return_to(&latest);
+                self.history.propose(latest_entry.clone());
+                self.return_to(&latest_entry);
             }
             AppMsg::Lessons(ListMsg::Search(text)) => self.place_states.search_text = text,
             AppMsg::Lessons(ListMsg::Show(target)) => self.send_to_page(PageMsg::ShowSearchTarget(target)),
@@ -152,13 +152,13 @@ impl App {
                     return None;
                 };
                 // A claim only stores which student is working on the assignment, so it needs no redraw.
-                let is_visible = !matches!(msg, AssignmentMsg::Solve(SolveMsg::Claim));
-                if let Some(next) = assignments.update(msg, page, units, &mut self.environment) {
-                    self.open_practice(next.into());
+                let needs_redraw = !matches!(msg, AssignmentMsg::Solve(SolveMsg::ClaimChallenges));
+                if let Some(next_page) = assignments.update(msg, page, units, &mut self.environment) {
+                    self.open_practice(next_page.into());
                 }
-                return is_visible.then_some(cause);
+                return needs_redraw.then_some(cause);
             }
-            AppMsg::Language(code) => self.change_language(code),
+            AppMsg::Language(language_code) => self.change_language(language_code),
         }
         Some(cause)
     }
@@ -181,8 +181,8 @@ impl App {
     }
 
     /// Discards the downloaded lessons, which are in the old language, and rebuilds the text on screen.
-    fn change_language(&mut self, code: &str) {
-        self.environment.route.other.set("lang", Some(code));
+    fn change_language(&mut self, language_code: &str) {
+        self.environment.route.other_parameters.set("lang", Some(language_code));
         self.page.lesson_tracker.units = Units::default();
         self.place_states.download = if self.page.school.open_course().is_some() {
             LessonDownload::Requested

@@ -18,18 +18,27 @@ pub fn current_source(page: &Page) -> Box<dyn Source + '_> {
     }
     // While the user fills in *New cluster*, the stage shows the cluster that the form describes.
     let preview = page.panels.new_cluster.preview.as_deref().filter(|_| context.view_state.is_setting_up());
-    let run_source =
-        RunSource { context, preview, mode_comparison: &page.mode_comparison, sampling: &page.outcome_sampling };
+    let run_source = RunSource {
+        context,
+        preview,
+        mode_comparison: &page.mode_comparison,
+        outcome_sampling: &page.outcome_sampling,
+    };
     let Some(session) = context.session else { return Box::new(run_source) };
     if page.runs.election().is_some() {
         return Box::new(ElectionSource { run_source, session });
     }
-    let base: Box<dyn Source> = match &page.viewpoint.main {
-        Some(view) => Box::new(NodeSource { run_source, session, view, compared: page.viewpoint.compared.as_ref() }),
+    let inner_source: Box<dyn Source> = match &page.viewpoint.main {
+        Some(node_view) => Box::new(NodeSource {
+            run_source,
+            session,
+            view: node_view,
+            compared_view: page.viewpoint.compared.as_ref(),
+        }),
         None => Box::new(run_source),
     };
     match context.story() {
-        Some(story_place) => Box::new(StorySource { base, context, session, story_place }),
-        None => base,
+        Some(story_place) => Box::new(StorySource { base: inner_source, context, session, story_place }),
+        None => inner_source,
     }
 }

@@ -54,7 +54,7 @@ impl Source for ElectionSource<'_> {
         Arrangement::Simple(None)
     }
 
-    fn contents(&self, _is_pane_shown: &dyn Fn(Pane) -> bool, _widths: Widths) -> Contents {
+    fn panel_contents(&self, _is_pane_shown: &dyn Fn(Pane) -> bool, _widths: Widths) -> Contents {
         Contents::default()
     }
 
@@ -74,7 +74,7 @@ impl Source for ElectionSource<'_> {
         Controls { is_by_hand: true, hides_footer: true, ..Controls::default() }
     }
 
-    fn playback(&self) -> PlaybackControls {
-        self.run_source.playback()
+    fn playback_controls(&self) -> PlaybackControls {
+        self.run_source.playback_controls()
     }
 }

@@ -97,7 +97,7 @@ pub trait Source {
     fn arrangement(&self, screen_rem: (f64, f64)) -> Arrangement;
 
     /// The node table, the inspector and the other visible panels.
-    fn contents(&self, is_pane_shown: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents;
+    fn panel_contents(&self, is_pane_shown: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents;
 
     /// The node table of the compared run.
     fn compared_table(&self, _width_rem: f64) -> Option<NodeTable> {
@@ -107,7 +107,7 @@ pub trait Source {
     fn narration(&self) -> Option<Narration>;
 
     /// The card with a lesson's current chapter. It is shown instead of the narration, and may quote it.
-    fn card(&self, _narration: &Narration) -> Option<Card> {
+    fn chapter_card(&self, _narration: &Narration) -> Option<Card> {
         None
     }
 
@@ -119,7 +119,7 @@ pub trait Source {
     }
 
     /// The actions of the toolbar.
-    fn tools(&self) -> ToolbarContent {
+    fn toolbar_content(&self) -> ToolbarContent {
         ToolbarContent::default()
     }
 
@@ -127,5 +127,5 @@ pub trait Source {
     fn controls(&self) -> Controls;
 
     /// The state of the playback buttons.
-    fn playback(&self) -> PlaybackControls;
+    fn playback_controls(&self) -> PlaybackControls;
 }

@@ -29,7 +29,7 @@ impl Source for LogSource<'_> {
         self.log.arrangement(self.context, screen_rem)
     }
 
-    fn contents(&self, is_pane_shown: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
+    fn panel_contents(&self, is_pane_shown: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
         self.log.contents(self.context, is_pane_shown, widths)
     }
 
@@ -50,7 +50,7 @@ impl Source for LogSource<'_> {
         Controls { has_view_switches: true, has_timeline_bar: true, ..Controls::default() }
     }
 
-    fn playback(&self) -> PlaybackControls {
+    fn playback_controls(&self) -> PlaybackControls {
         PlaybackControls { is_playing: self.log.is_going(), is_primary: false, is_adaptive: false }
     }
 }

@@ -31,14 +31,14 @@ pub struct NodeSource<'a> {
     pub session: &'a Session,
     pub view: &'a NodeView,
     /// The same node's view of the run that is shown side by side.
-    pub compared: Option<&'a NodeView>,
+    pub compared_view: Option<&'a NodeView>,
 }
 
 impl NodeSource<'_> {
     const fn view_of(&self, side: Side) -> Option<&NodeView> {
         match side {
             Side::Main => Some(self.view),
-            Side::Compared => self.compared,
+            Side::Compared => self.compared_view,
         }
     }
 }
@@ -60,10 +60,10 @@ impl Source for NodeSource<'_> {
         self.run_source.arrangement(screen_rem)
     }
 
-    fn contents(&self, _is_pane_shown: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
+    fn panel_contents(&self, _is_pane_shown: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
         let context = self.run_source.context;
-        let has_votes = context.lesson_player.course().is_none();
-        let table = known_table(self.session, self.view.observations.node, widths.table, has_votes);
+        let shows_votes = context.lesson_player.course().is_none();
+        let table = known_table(self.session, self.view.observations.node, widths.table_space, shows_votes);
         Contents {
             inspection: node_view_card(context, self.view).map(Rc::new),
             table: Some(Rc::new(table)),
@@ -72,18 +72,18 @@ impl Source for NodeSource<'_> {
     }
 
     fn compared_table(&self, width_rem: f64) -> Option<NodeTable> {
-        let Some(view) = self.compared else { return self.run_source.compared_table(width_rem) };
+        let Some(view) = self.compared_view else { return self.run_source.compared_table(width_rem) };
         let session = self.run_source.context.compared_run?.session();
-        let (space, has_votes) = (LogSpace { width_rem, is_large: false }, false);
-        Some(known_table(session, view.observations.node, space, has_votes))
+        let (space, shows_votes) = (LogSpace { width_rem, is_large: false }, false);
+        Some(known_table(session, view.observations.node, space, shows_votes))
     }
 
     fn narration(&self) -> Option<Narration> {
         Some(own_narration(self.session, &self.view.observations))
     }
 
-    fn card(&self, narration: &Narration) -> Option<Card> {
-        self.run_source.card(narration)
+    fn chapter_card(&self, narration: &Narration) -> Option<Card> {
+        self.run_source.chapter_card(narration)
     }
 
     fn timeline(&self) -> Option<Timeline> {
@@ -102,7 +102,7 @@ impl Source for NodeSource<'_> {
             // The toolbar is replaced by a switch that reveals the whole cluster.
             reveal_switch: self.run_source.context.view_state.viewpoint,
             // The button that jumps to where two runs first differ needs the whole of the compared run.
-            has_first_difference: self.compared.is_none(),
+            has_first_difference_button: self.compared_view.is_none(),
             has_timeline_bar: true,
             // The table keeps its width when the user switches between this node's view and the whole cluster.
             has_fitted_table: self.run_source.controls().has_fitted_table,
@@ -110,7 +110,7 @@ impl Source for NodeSource<'_> {
         }
     }
 
-    fn playback(&self) -> PlaybackControls {
-        self.run_source.playback()
+    fn playback_controls(&self) -> PlaybackControls {
+        self.run_source.playback_controls()
     }
 }

@@ -39,7 +39,7 @@ pub struct RunSource<'a> {
     /// The data of the pane that compares executor modes.
     pub mode_comparison: &'a ModeComparison,
     /// The estimated share of each outcome of an election.
-    pub sampling: &'a OutcomeSampling,
+    pub outcome_sampling: &'a OutcomeSampling,
 }
 
 impl RunSource<'_> {
@@ -80,12 +80,12 @@ impl Source for RunSource<'_> {
 
     /// The coloured bands through the nodes of each majority, in a chapter about majorities.
     fn bands(&self) -> Vec<Band> {
-        let lesson = self.context.lesson_player.course().zip(self.context.session);
-        lesson.map(|(course, session)| bands(course, session)).unwrap_or_default()
+        let course_and_session = self.context.lesson_player.course().zip(self.context.session);
+        course_and_session.map(|(course, session)| bands(course, session)).unwrap_or_default()
     }
 
     fn callout(&self) -> Option<Callout> {
-        Callout::last(self.context.session.filter(|session| self.context.shows_callout(session))?)
+        Callout::for_last_event(self.context.session.filter(|session| self.context.shows_callout(session))?)
     }
 
     /// Only while the user drives the run, rather than a chapter, and no second run is beside it.
@@ -99,12 +99,12 @@ impl Source for RunSource<'_> {
 
     fn delivered_since(&self, position: u64) -> Vec<MessageId> {
         let Some(session) = self.context.session else { return Vec::new() };
-        let steps = session.recent().filter(|&(step, _)| step > position && step <= session.begun());
-        let delivered = steps.flat_map(|(_, trace)| trace).filter_map(|event| match event.what {
+        let new_steps = session.recent().filter(|&(step, _)| step > position && step <= session.begun());
+        let delivered_messages = new_steps.flat_map(|(_, trace)| trace).filter_map(|event| match event.what {
             TraceEventKind::Delivered { from, number, .. } => Some((from, event.replica, number)),
             _ => None,
         });
-        delivered.collect()
+        delivered_messages.collect()
     }
 
     fn hidden_message_count(&self) -> usize {
@@ -118,8 +118,8 @@ impl Source for RunSource<'_> {
         arrange_run(self.context, screen_rem)
     }
 
-    fn contents(&self, is_pane_shown: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
-        Contents::of(self.context, self.mode_comparison, self.sampling, is_pane_shown, widths)
+    fn panel_contents(&self, is_pane_shown: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
+        Contents::of(self.context, self.mode_comparison, self.outcome_sampling, is_pane_shown, widths)
     }
 
     fn compared_table(&self, width_rem: f64) -> Option<NodeTable> {
@@ -130,7 +130,7 @@ impl Source for RunSource<'_> {
         narrate(self.context)
     }
 
-    fn card(&self, narration: &Narration) -> Option<Card> {
+    fn chapter_card(&self, narration: &Narration) -> Option<Card> {
         card(self.context, narration)
     }
 
@@ -152,7 +152,7 @@ impl Source for RunSource<'_> {
         Some(listed_steps(session, filter))
     }
 
-    fn tools(&self) -> ToolbarContent {
+    fn toolbar_content(&self) -> ToolbarContent {
         let Some(session) = self.context.session.filter(|_| self.context.offers_actions()) else {
             return ToolbarContent::default();
         };
@@ -166,7 +166,7 @@ impl Source for RunSource<'_> {
             reveal_switch: self.context.view_state.viewpoint,
             has_narration_buttons: true,
             has_selectable_entries: true,
-            has_first_difference: true,
+            has_first_difference_button: true,
             has_timeline_bar: true,
             // A lesson does not merge similar events, because its text may be about any one of them.
             groups_repeats: self.context.is_sandbox() && self.context.is_free_run() && is_simple_view,
@@ -176,7 +176,7 @@ impl Source for RunSource<'_> {
         }
     }
 
-    fn playback(&self) -> PlaybackControls {
+    fn playback_controls(&self) -> PlaybackControls {
         let (is_suspended, is_going) = (self.context.suspends_playback(), self.context.playback.is_going());
         PlaybackControls {
             is_playing: is_going && !is_suspended,

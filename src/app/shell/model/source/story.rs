@@ -28,7 +28,7 @@ use crate::app::stage::story::model::menu::menu;
 use crate::app::stage::story::view::badges::{add_remaining_times, story_badges};
 use crate::app::stage::story::view::bidders::{bid_flights, mark_endless_wait, named_bidder, next_change_us};
 use crate::app::stage::story::view::callout::story_callout;
-use crate::app::stage::story::view::scene::{SceneSimplifier, TAKEOVER_MAX_US, with_prices};
+use crate::app::stage::story::view::scene::{DRAWN_TIMEOUT_MAX_US, SceneSimplifier, with_prices};
 use crate::app::stage::story::view::table::only_logs;
 use crate::app::stage::timeline::view::content::Timeline;
 use crate::lesson::StoryPlace;
@@ -55,8 +55,8 @@ impl StorySource<'_> {
     /// The node table, reduced to the logs. While the run is paused, it marks what the last event changed.
     fn table(&self, space: LogSpace) -> NodeTable {
         let transition = if self.context.is_moving { None } else { Transition::last(self.session) };
-        let (before, has_votes) = (transition.as_ref().map(|transition| &transition.before), false);
-        only_logs(run_table(self.context, self.session, before, space, has_votes), self.session.sim())
+        let (previous_state, has_votes) = (transition.as_ref().map(|transition| &transition.before), false);
+        only_logs(run_table(self.context, self.session, previous_state, space, has_votes), self.session.sim())
     }
 
     /// Whether the bidders are drawn. Two runs side by side leave no room for them.
@@ -78,7 +78,7 @@ impl StorySource<'_> {
     /// Whether each timer is labelled with its remaining time. That is for the chapters on heartbeats and terms, whose
     /// failures depend on timing, and only while playback rests.
     fn shows_time_left(&self) -> bool {
-        let has_short_timeouts = self.session.base().protocol.longest_timeout_us() <= TAKEOVER_MAX_US;
+        let has_short_timeouts = self.session.base().protocol.longest_timeout_us() <= DRAWN_TIMEOUT_MAX_US;
         let is_paused = self.context.reached_beat().is_some() || !self.context.is_moving;
         has_short_timeouts
             && is_paused
@@ -89,7 +89,7 @@ impl StorySource<'_> {
 
 impl Source for StorySource<'_> {
     fn scene(&self, side: Side) -> Option<Scene> {
-        let mut scene = SceneSimplifier::new(self.session, self.vocabulary(), self.context.viewer())
+        let mut scene = SceneSimplifier::new(self.session, self.vocabulary(), self.context.viewpoint_node())
             .simplify(self.base.scene(side)?);
         if self.shows_bidders() {
             scene.flights.extend(bid_flights(self.session, self.vocabulary()).into_iter().map(Rc::new));
@@ -101,7 +101,7 @@ impl Source for StorySource<'_> {
     fn badges(&self, side: Side) -> Vec<Badges> {
         let session = side
             .session(self.context)
-            .filter(|_| self.context.viewer().is_none() && !self.context.view_state.is_setting_up());
+            .filter(|_| self.context.viewpoint_node().is_none() && !self.context.view_state.is_setting_up());
         let Some(session) = session else { return self.base.badges(side) };
         let mut badges = story_badges(session, self.vocabulary(), side == Side::Main && self.context.refers_to_votes());
         if let Some(scene) = self.shows_time_left().then(|| self.base.scene(side)).flatten() {
@@ -113,12 +113,12 @@ impl Source for StorySource<'_> {
     fn clients(&self) -> Vec<NamedClient> {
         let is_selectable =
             self.context.challenge_attempt().is_some_and(|attempt| attempt.challenge.tools.contains(&Tool::Write));
-        let client = |bidder: Bidder| NamedClient {
+        let to_client = |bidder: Bidder| NamedClient {
             is_referenced: self.context.reached_beat().is_some_and(|beat| beat.client == Some(bidder as u8)),
             is_selectable,
             ..named_bidder(self.session, bidder, self.vocabulary())
         };
-        let mut clients: Vec<_> = Bidder::ALL.into_iter().filter(|_| self.shows_bidders()).map(client).collect();
+        let mut clients: Vec<_> = Bidder::ALL.into_iter().filter(|_| self.shows_bidders()).map(to_client).collect();
         if self.is_paused_at_stall() {
             clients.iter_mut().for_each(mark_endless_wait);
         }
@@ -159,10 +159,10 @@ impl Source for StorySource<'_> {
         self.base.arrangement(screen_rem)
     }
 
-    fn contents(&self, is_pane_shown: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
-        let table = match self.context.viewer() {
-            Some(_) => self.base.contents(is_pane_shown, widths).table,
-            None => is_pane_shown(Pane::State).then(|| Rc::new(self.table(widths.table))),
+    fn panel_contents(&self, is_pane_shown: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
+        let table = match self.context.viewpoint_node() {
+            Some(_) => self.base.panel_contents(is_pane_shown, widths).table,
+            None => is_pane_shown(Pane::State).then(|| Rc::new(self.table(widths.table_space))),
         };
         Contents { table, ..Contents::default() }
     }
@@ -172,7 +172,7 @@ impl Source for StorySource<'_> {
         self.base.narration()
     }
 
-    fn card(&self, _narration: &Narration) -> Option<Card> {
+    fn chapter_card(&self, _narration: &Narration) -> Option<Card> {
         story_card(self.context)
     }
 
@@ -186,7 +186,7 @@ impl Source for StorySource<'_> {
         Controls { hides_footer: true, ..Controls::default() }
     }
 
-    fn playback(&self) -> PlaybackControls {
-        self.base.playback()
+    fn playback_controls(&self) -> PlaybackControls {
+        self.base.playback_controls()
     }
 }

@@ -129,7 +129,7 @@ fn share_offers_the_users_run_after_an_action_in_a_task() {
     assert_eq!(tab.page().sharing().unwrap().targets, [Target::Goal]);
     tab.crash(1);
     assert_eq!(tab.page().sharing().unwrap().targets, [Target::Goal, Target::Attempt]);
-    tab.send(PageMsg::Field(TARGET_FIELD.into(), "1".into()));
+    tab.send(PageMsg::SetField(TARGET_FIELD.into(), "1".into()));
     assert_eq!(tab.shared(), format!("#{}", tab.moment()));
 }
 

@@ -26,7 +26,8 @@ impl BrowserTab {
 
     fn sign_in(&mut self, serial: u64, id: &str) {
         self.open_assignment(serial);
-        for msg in [SolveMsg::ChangeStudent, SolveMsg::Id { typed: id.into(), normalised: id.into() }, SolveMsg::Start]
+        for msg in
+            [SolveMsg::ChangeStudent, SolveMsg::EditId { typed: id.into(), normalised: id.into() }, SolveMsg::Start]
         {
             self.send(AppMsg::Assignment(AssignmentMsg::Solve(msg)));
         }
@@ -205,10 +206,11 @@ fn a_reload_stays_at_the_problem_or_the_result_of_a_homework() {
     let send = |tab: &mut BrowserTab, msg| tab.send(AppMsg::Assignment(AssignmentMsg::Solve(msg)));
     let index_after_reload = |tab: &mut BrowserTab| {
         tab.reload();
-        tab.app.place_states().assignments.solve_pages[&assignment.digits()].problem_index
+        tab.app.place_states().assignments.solve_pages[&assignment.code_digits()].problem_index
     };
     for (id, index) in [("ada", Some(4)), ("bo", None)] {
-        for msg in [SolveMsg::ChangeStudent, SolveMsg::Id { typed: id.into(), normalised: id.into() }, SolveMsg::Start]
+        for msg in
+            [SolveMsg::ChangeStudent, SolveMsg::EditId { typed: id.into(), normalised: id.into() }, SolveMsg::Start]
         {
             send(&mut tab, msg);
         }

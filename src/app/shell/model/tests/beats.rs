@@ -54,7 +54,7 @@ impl Visit {
         let cells = table.rows.iter().flat_map(|row| row.cells.iter().map(|cell| (row.id, cell)));
         cells
             .filter(|(_, cell)| cell.marks.contains(&CellMark::Framed))
-            .map(|(id, cell)| (id.0 + 1, cell.column.first + 1))
+            .map(|(id, cell)| (id.0 + 1, cell.column.first_offset + 1))
             .collect()
     }
 }
@@ -73,7 +73,7 @@ fn beats_follow_at_reading_speed_and_the_question_comes_last() {
     // The first beat has 19 words. The second first plays to its event, and has 13 words and a callout with 19.
     assert!((4_700..5_200).contains(&shown_ms[0]) && (9_500..10_500).contains(&shown_ms[1]), "{shown_ms:?}");
     assert_eq!(visit.card().question.unwrap(), "Will node 5 win now?");
-    assert_eq!(visit.card().beat.unwrap().earlier.len(), 2);
+    assert_eq!(visit.card().beat.unwrap().earlier_sentences.len(), 2);
 }
 
 #[test]
@@ -86,7 +86,7 @@ fn the_run_stops_at_the_decision_and_frames_what_was_compared() {
         "Node 2: “No vote for node 5. Its log is behind: it ends in term 3, and mine in term 4.”"
     );
     assert_eq!((visit.framed(), visit.card().verdict), (vec![(2, 3), (5, 2)], None));
-    assert_eq!(visit.card().beat.unwrap().marked, "the last entries");
+    assert_eq!(visit.card().beat.unwrap().highlighted_phrase, "the last entries");
     visit.send(Effect::SkipBeats);
     assert_eq!(visit.stage(), Stage::Shown(StudentResponse::Choice(1)));
 
@@ -187,7 +187,7 @@ fn a_question_about_the_current_commits_hides_them_until_it_is_answered() {
     let mut visit = Visit::at_question("write-done", 2);
     let table = visit.table();
     assert!(table.cells().all(|cell| matches!(cell.slot.state, SlotState::Withheld | SlotState::Empty)));
-    assert!(table.rows.iter().all(|row| row.trailing == table.rows[0].trailing));
+    assert!(table.rows.iter().all(|row| row.trailing_values == table.rows[0].trailing_values));
     visit.play(Effect::Lesson(LessonMsg::Guess(StudentResponse::ShowMe)));
     assert!(visit.table().cells().any(|cell| cell.slot.state == SlotState::Committed));
 
@@ -243,7 +243,8 @@ fn check_order_of_events_and_sentences(mut tab: BrowserTab, card: impl Fn(&Brows
             tab.send(Effect::Lesson(msg));
             continue;
         };
-        let BeatText { before, marked, after, .. } = card(&tab).beat.unwrap();
+        let BeatText { text_before: before, highlighted_phrase: marked, text_after: after, .. } =
+            card(&tab).beat.unwrap();
         let shown = [before.plain(&[]), marked.clone(), after.plain(&[])].concat();
         let own = passage.sentences().pop().unwrap().replace('*', "");
         assert!(shown != own && marked.is_empty(), "{}: {shown}", course.name());

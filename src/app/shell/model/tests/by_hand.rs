@@ -91,7 +91,7 @@ fn the_start_has_a_short_url_and_starting_again_can_be_undone() {
     tab.send(UNDO);
     assert_eq!(tab.moment(), moment);
     tab.send(Effect::Show(Overlay::Share));
-    tab.send(PageMsg::Field(TARGET_FIELD.into(), "1".into()));
+    tab.send(PageMsg::SetField(TARGET_FIELD.into(), "1".into()));
     assert_eq!(tab.shared(), "?election");
 }
 

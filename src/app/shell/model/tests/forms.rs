@@ -43,7 +43,7 @@ fn forms() -> Vec<Case> {
     fn solve(msg: SolveMsg) -> AppMsg {
         AppMsg::Assignment(AssignmentMsg::Solve(msg))
     }
-    let id = |text: String| solve(SolveMsg::Id { typed: text.clone(), normalised: text });
+    let id = |text: String| solve(SolveMsg::EditId { typed: text.clone(), normalised: text });
     let mut all: Vec<Case> = vec![
         (
             vec![show(Overlay::NewCluster)],
@@ -53,7 +53,7 @@ fn forms() -> Vec<Case> {
                 ))))
                 .into()
             },
-            |app| format!("{:?}", app.page().panels.new_cluster.settings),
+            |app| format!("{:?}", app.page().panels.new_cluster.settings_draft),
         ),
         (
             vec![show(Overlay::NewCluster)],
@@ -62,7 +62,7 @@ fn forms() -> Vec<Case> {
                 run.title = title;
                 PageMsg::NewCluster(NewClusterMsg::Choose(Some(Box::new(run)))).into()
             },
-            |app| format!("{:?}", app.page().panels.new_cluster.chosen),
+            |app| format!("{:?}", app.page().panels.new_cluster.chosen_run),
         ),
         (
             vec![show(Overlay::STATE_EDITOR)],
@@ -120,7 +120,7 @@ fn forms() -> Vec<Case> {
         (
             vec![link("?practice=vote&worksheet=2")],
             |text| AppMsg::Practice(PracticeMsg::Seed(text)),
-            |app| app.place_states().practice.worksheet.as_ref().unwrap().seed.clone(),
+            |app| app.place_states().practice.worksheet.as_ref().unwrap().seed_text.clone(),
         ),
         (
             vec![link("?assignment")],
@@ -152,7 +152,7 @@ fn forms() -> Vec<Case> {
     {
         all.push((
             open,
-            |text| PageMsg::Field("field".into(), text).into(),
+            |text| PageMsg::SetField("field".into(), text).into(),
             |app| format!("{:?}", app.page().panels.fields),
         ));
     }
@@ -205,7 +205,7 @@ fn every_form_keeps_its_content_when_the_user_returns_by_the_header_or_by_back()
 fn closing_a_panel_resets_its_fields() {
     let mut tab = BrowserTab::sandbox();
     tab.send(Effect::Show(Overlay::Network));
-    tab.send(PageMsg::Field("field".into(), "1".into()));
+    tab.send(PageMsg::SetField("field".into(), "1".into()));
     tab.send(Effect::Show(Overlay::None));
     assert_eq!(tab.page().panels.fields.get("field"), None);
 }

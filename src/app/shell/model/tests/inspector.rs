@@ -1,7 +1,7 @@
 //! Steps through elections with the inspector, the toolbar and the timeline.
 
 use super::Visit;
-use crate::app::common::view::flights::subject_of;
+use crate::app::common::view::flights::triggering_event;
 use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::inspector::view::event::EventStatus;
 use crate::app::panels::share::model::links::links;
@@ -34,7 +34,7 @@ impl Visit {
     }
 
     fn enter(&mut self) {
-        self.send(self.inspection().primary.unwrap().effect);
+        self.send(self.inspection().primary_offer.unwrap().effect);
     }
 
     fn deliver(&mut self, links: &[(u8, u8)]) {
@@ -63,7 +63,7 @@ impl Visit {
     }
 
     fn shown_votes(&self) -> Vec<Option<u8>> {
-        badges(self.page.session().unwrap(), false).iter().map(|badges| badges.vote.map(|id| id.0 + 1)).collect()
+        badges(self.page.session().unwrap(), false).iter().map(|badges| badges.voted_for.map(|id| id.0 + 1)).collect()
     }
 }
 
@@ -126,7 +126,7 @@ fn the_deciding_vote_can_be_changed_after_going_back_to_its_step() {
     let vote = visit.page.source().steps().unwrap().remove(5);
     visit.send(Effect::Playback(TimeMsg::GoToStep(vote.position)));
     assert_eq!(visit.event_names(), names, "the later steps stay");
-    visit.send(Effect::Inspect(subject_of(visit.page.session().unwrap().last_step()).unwrap()));
+    visit.send(Effect::Inspect(triggering_event(visit.page.session().unwrap().last_step()).unwrap()));
     for action in ["Rewind", "Drop"] {
         visit.send(visit.inspection().actions.into_iter().find(|offer| offer.text == action).unwrap().effect);
     }
@@ -163,8 +163,8 @@ fn the_primary_action_alone_completes_an_election_in_both_protocols() {
 fn a_timer_has_the_same_card() {
     let mut visit = Visit::new("");
     visit.send(Effect::View(ViewMsg::Choose(Some(Selected::Node(ReplicaId(2))))));
-    visit.send(visit.inspection().timer.unwrap().effect);
-    assert_eq!(visit.inspection().primary.unwrap().text, "Force timeout");
+    visit.send(visit.inspection().timer_offer.unwrap().effect);
+    assert_eq!(visit.inspection().primary_offer.unwrap().text, "Force timeout");
     visit.enter();
     let event = visit.inspection().event.unwrap();
     assert_eq!(

@@ -4,7 +4,7 @@ use super::lessons::UNITS;
 use super::tab::{BrowserTab, run_link};
 use crate::app::panels::walkthrough::model::chapters::{ChapterMsg, played_step_count};
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
-use crate::app::panels::walkthrough::model::lessons::includable;
+use crate::app::panels::walkthrough::model::lessons::includable_units;
 use crate::app::shell::model::message::PageMsg;
 use crate::lesson::Course;
 use crate::lesson::walkthrough::{STEPS_MAX, Step, Walkthrough};
@@ -31,7 +31,7 @@ fn ranges(tab: &BrowserTab) -> Vec<Option<[u16; 2]>> {
 
 #[test]
 fn the_editor_counts_the_steps_of_each_part_as_the_agenda_does() {
-    let lessons = includable(&UNITS).map(|unit| Step::of_lesson(&unit.lesson.name));
+    let lessons = includable_units(&UNITS).map(|unit| Step::of_lesson(&unit.lesson.name));
     let others = [moment(), chapters(2, 3), chapters(4, 90), chapters(80, 90), Step::of_lesson("unknown")];
     let steps: Vec<_> = lessons.chain(others).collect();
     let course = Course::of_walkthrough(Walkthrough::new(String::new(), steps.clone()), &UNITS).unwrap();
@@ -45,7 +45,7 @@ fn one_chapter_of_an_included_lesson_is_deleted_and_restored() {
     tab.reload();
     tab.send(PageMsg::IncludedChapter(ChapterMsg::Delete));
     assert_eq!(ranges(&tab), [None, Some([2, 2]), Some([4, 5])]);
-    assert_eq!((tab.page().author.selected, tab.page().author.chapter), (2, Some(4)));
+    assert_eq!((tab.page().author.selected, tab.page().author.selected_chapter), (2, Some(4)));
     tab.send(PageMsg::Walkthrough(AuthorMsg::Undo));
     assert_eq!(ranges(&tab), [None, Some([2, 5])]);
 }

@@ -4,7 +4,7 @@ use super::lessons::{UNITS, restart, time_out, unit};
 use super::tab::{BrowserTab, Storage, run_link};
 use crate::app::common::model::route::Route;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
-use crate::app::panels::walkthrough::model::lessons::{estimated_minutes, includable, suggested_lesson};
+use crate::app::panels::walkthrough::model::lessons::{estimated_minutes, includable_units, suggested_lesson};
 use crate::app::shell::model::app::{App, AppMsg, LoadConditions};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
@@ -52,7 +52,16 @@ impl BrowserTab {
     }
 
     fn screenful(&self) -> String {
-        let Card { title, headline, text, question, answered_question: asked, limits, source, .. } = self.slide();
+        let Card {
+            title,
+            headline,
+            text,
+            question,
+            answered_question: asked,
+            limits_text: limits,
+            source_link: source,
+            ..
+        } = self.slide();
         let (text, references) = (text.plain(&[]), self.page().context().references());
         format!("{:?}", (title, headline, text, question, asked, limits, source, references, self.moment()))
     }
@@ -261,7 +270,7 @@ fn each_added_lesson_follows_the_previous_one_and_the_draft_keeps_them() {
     tab.send(PageMsg::Walkthrough(AuthorMsg::Open));
     assert_eq!(tab.page().author.selected, 1);
 
-    let all = includable(&UNITS).map(|unit| Step::of_lesson(&unit.lesson.name)).collect();
+    let all = includable_units(&UNITS).map(|unit| Step::of_lesson(&unit.lesson.name)).collect();
     assert_eq!(
         Course::of_walkthrough(Walkthrough::new(String::new(), all), &UNITS).unwrap().missing_references().count(),
         0

@@ -116,7 +116,7 @@ fn every_challenge_is_solved_in_turns_and_not_by_play_alone() {
         assert!(visit.failure().is_some() && !visit.card().text.is_empty(), "{name}");
 
         visit.play(Effect::Challenge(ChallengeMsg::Retry));
-        let (challenge, _) = challenge.rounds(false)[1];
+        let (challenge, _) = challenge.cases_and_seeds(false)[1];
         if challenge.setting > 0 {
             visit.play(Effect::Challenge(ChallengeMsg::ChooseSetting(challenge.setting)));
         }
@@ -230,7 +230,7 @@ fn only_the_allowed_actions_are_offered_and_accepted() {
     visit.play(Effect::Playback(TimeMsg::GoToStep(4)));
     assert_eq!(visit.page.session().unwrap().digests(), before);
     visit.play(restart(4));
-    assert_eq!(visit.card().limits.unwrap(), "2 actions and 50 s left");
+    assert_eq!(visit.card().limits_text.unwrap(), "2 actions and 50 s left");
 }
 
 #[test]
@@ -325,7 +325,7 @@ fn a_wrong_answer_is_explained_and_offered_again_in_another_variant() {
     let missed = |visit: &Visit| visit.record().missed_questions(&UNITS).iter().map(|it| it.1).collect::<Vec<_>>();
     visit.open_question("write-done", 1, 0);
     answer(&mut visit, 0);
-    let (question, reason) = visit.card().answered_question.zip(visit.card().mistake).unwrap();
+    let (question, reason) = visit.card().answered_question.zip(visit.card().correction).unwrap();
     assert!(question.starts_with("How many nodes") && reason.starts_with("One node is not enough"));
     let [.., result] = crate::app::panels::share::model::links::lesson(
         visit.page.school.course().unwrap(),
@@ -336,7 +336,7 @@ fn a_wrong_answer_is_explained_and_offered_again_in_another_variant() {
 
     visit.play(Effect::Lesson(LessonMsg::Back));
     answer(&mut visit, 2);
-    assert_eq!(visit.card().mistake, None);
+    assert_eq!(visit.card().correction, None);
     assert_eq!(missed(&visit), [LessonStart { chapter: 1, variant: 1, has_class: false }]);
     visit.open_question("write-done", 1, 1);
     answer(&mut visit, 2);
@@ -395,7 +395,7 @@ fn a_question_asks_for_a_node_only_if_its_choices_are_nodes_on_screen() {
         let mut visit = Visit::new("");
         visit.begin(name, chapter, 0);
         visit.send(Effect::SkipBeats);
-        let card = visit.page.source().card(&Default::default()).unwrap();
+        let card = visit.page.source().chapter_card(&Default::default()).unwrap();
         assert_eq!((card.question.is_some(), card.instruction.is_some()), (true, asks_for_node), "{name}");
     }
 }

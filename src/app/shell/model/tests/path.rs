@@ -79,7 +79,7 @@ fn each_lesson_of_the_path_leads_to_the_next_step_and_the_last_to_the_summary() 
         let mut visit = Visit::new("");
         visit.page.look.has_reduced_motion = true;
         visit.begin(name, 0, 0);
-        assert_eq!(visit.card().number, Some(index + 1));
+        assert_eq!(visit.card().lesson_number, Some(index + 1));
         visit.advance_until(|visit| visit.card().next_lesson.is_some());
         assert_eq!(visit.card().next_lesson, Some(NextStep::of_path(path::STEPS.get(index + 1).copied())), "{name}");
         assert_eq!(visit.record().next_step(), path::STEPS.get(index + 1).copied());
@@ -120,7 +120,7 @@ fn each_attack_ends_at_the_decision_of_the_shared_node_and_offers_a_counterexamp
         visit.solve(&unit("safety-argument").exercises[chapter].as_ref().unwrap().challenge);
         let card = visit.card();
         assert_eq!((visit.quotation().as_str(), card.headline.as_str()), (quotation, "The attack fails."));
-        assert!(card.rule.is_some() && card.counterexample.is_some_and(|link| !link.is_empty()));
+        assert!(card.rule.is_some() && card.counterexample_link.is_some_and(|link| !link.is_empty()));
     }
 }
 
@@ -153,7 +153,7 @@ fn a_task_that_needs_a_second_partition_keeps_the_tool_and_names_the_majority() 
     [1, 2].into_iter().for_each(|number| groups.put(node(number), 1));
     visit.send(Effect::perform([Command::Partition { groups }]));
     assert!(visit.card().text.plain(&[]).ends_with("a majority: nodes 3, 4, 5."));
-    let tools: Vec<_> = visit.page.source().tools().buttons.into_iter().map(|button| button.text).collect();
+    let tools: Vec<_> = visit.page.source().toolbar_content().buttons.into_iter().map(|button| button.text).collect();
     assert!(tools.ends_with(&["Partition".into(), "Heal".into()]), "{tools:?}");
 }
 
@@ -233,10 +233,10 @@ fn the_steps_of_the_argument_are_accepted_only_in_their_order() {
         assert_eq!((wrong.len(), outline(visit.page.context()).unwrap().len()), (4 - placed, placed));
         for rule_change in wrong {
             visit.play(rule_change.effect);
-            assert!(visit.card().mistake.is_some_and(|text| !text.is_empty()) && !visit.is_solved());
+            assert!(visit.card().correction.is_some_and(|text| !text.is_empty()) && !visit.is_solved());
         }
         visit.play(right[0].effect.clone());
-        assert_eq!(visit.card().mistake, None);
+        assert_eq!(visit.card().correction, None);
     }
     assert!(visit.is_solved());
 }

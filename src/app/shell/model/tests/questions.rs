@@ -53,7 +53,7 @@ fn a_released_question_stops_at_the_win_and_can_be_asked_again_or_continued() {
         assert_eq!(tab.page().session().unwrap().digests(), plain.digests());
         assert_eq!(headline(&tab), format!("Node {} won term 1.", plain.leader().unwrap().0));
         for link in [tab.address(), &tab.shared()] {
-            assert!(BrowserTab::open(link).page().context().is_at_ending(), "{link}");
+            assert!(BrowserTab::open(link).page().context().is_at_question_ending(), "{link}");
         }
         tab.send(Effect::BackToQuestion);
         assert!(tab.page().context().question().is_some());
@@ -62,7 +62,7 @@ fn a_released_question_stops_at_the_win_and_can_be_asked_again_or_continued() {
     tab.send(SEE_WHAT_HAPPENS);
     tab.send(Effect::Playback(TimeMsg::PlayPause));
     tab.play(Effect::Playback(TimeMsg::PlayPause));
-    assert!(tab.page().context().is_at_ending());
+    assert!(tab.page().context().is_at_question_ending());
     tab.send(Effect::Playback(TimeMsg::PlayPause));
     assert!(tab.page().time.is_playing());
 }
@@ -84,10 +84,10 @@ fn the_answer_stops_at_the_win_or_where_the_sender_chose() {
     ask(&mut sender);
     let offered = sender.page().sharing().unwrap();
     assert!(offered.endings.len() > 1);
-    assert!(offered.endings[offered.ending].text.ends_with("won term 1."));
+    assert!(offered.endings[offered.ending_index].text.ends_with("won term 1."));
     assert!(offered.endings.iter().any(|ending| ending.position == 30));
     for ending in offered.endings {
-        sender.send(PageMsg::Field(ENDING_FIELD.into(), ending.position.to_string()));
+        sender.send(PageMsg::SetField(ENDING_FIELD.into(), ending.position.to_string()));
         let mut recipient = BrowserTab::open(&sender.shared());
         recipient.follow("?lesson=timing");
         recipient.go(Place::Sandbox);
@@ -109,7 +109,7 @@ fn a_question_about_an_idle_cluster_or_between_two_tasks_also_ends() {
         let mut recipient = BrowserTab::open(&sender.shared());
         assert!(recipient.page().context().question().is_some());
         recipient.play(SEE_WHAT_HAPPENS);
-        assert!(recipient.page().context().is_at_ending() && position(&recipient) > seek);
+        assert!(recipient.page().context().is_at_question_ending() && position(&recipient) > seek);
     }
 }
 
@@ -186,7 +186,7 @@ fn a_question_about_a_lost_write_ends_when_its_last_copy_is_deleted() {
         assert!(explanation(&tab).contains("never committed") && !is_line_replaced_by_callout(tab.page().context()));
         let session = tab.page().session().unwrap();
         assert!(is_stored(session.before().unwrap(), 1) && !is_stored(session.sim(), 1));
-        assert_eq!(offered.endings[offered.ending].position, position(&tab));
+        assert_eq!(offered.endings[offered.ending_index].position, position(&tab));
     }
 }
 
@@ -209,7 +209,7 @@ fn answered(session: &Session) -> BrowserTab {
     let mut recipient = BrowserTab::open(&sender.shared());
     recipient.send(Effect::Playback(TimeMsg::Pace(Pace::Fast)));
     recipient.play(SEE_WHAT_HAPPENS);
-    assert!(offered.endings[offered.ending].text.ends_with(&headline(&recipient)));
+    assert!(offered.endings[offered.ending_index].text.ends_with(&headline(&recipient)));
     recipient
 }
 

@@ -66,7 +66,7 @@ fn code(result: &str) -> &str {
 fn grades(mut collection: Collection) -> Value {
     while collection.grade_next(&UNITS) {}
     let grade = |row: &Vec<Cell>| (row[0].text(), row[1].text().parse::<u64>().unwrap());
-    Report::new(&collection).students.rows.iter().map(grade).collect()
+    Report::new(&collection).student_table.rows.iter().map(grade).collect()
 }
 
 fn collected_grades(lecturer: &Value) -> Value {
@@ -125,7 +125,7 @@ fn an_assigned_attempt_continues_and_counts_for_its_student() {
         let mut tab = reloaded(student);
         finish_attempt(&mut tab, student);
         tab.follow(text(&student["link"]));
-        assert_eq!(work(&tab).answered(), 2);
+        assert_eq!(work(&tab).answered_count(), 2);
         assert_eq!(collected_grades(&visits["lecturer"]), json!({ "Ada 007": 1 }));
     }
 }
@@ -176,7 +176,7 @@ fn assignments_with_play_a_node_keep_their_answers_help_and_grades() {
             let student = &lecturer["student"];
             let tab = reloaded(student);
             let work = work(&tab);
-            assert_eq!((work.assignment.version(), &work.help), (version, &help));
+            assert_eq!((work.assignment.version(), &work.help_counts), (version, &help));
             assert_eq!(json!(work.attempts[0].verdicts()), student["verdicts"]);
             assert_eq!(code(&work.result_text()), code(text(&student["result"])));
             assert_eq!(collected_grades(lecturer), lecturer["grades"]);
@@ -220,6 +220,9 @@ fn a_link_keeps_the_view_of_its_node() {
         let visits = recorded("visits", release);
         let link = text(&visits["files"]["run"]["link"]);
         let tab = BrowserTab::open(link);
-        assert_eq!((tab.moment(), tab.page().context().viewer()), (Route::parse(link).fragment, Some(ReplicaId(1))));
+        assert_eq!(
+            (tab.moment(), tab.page().context().viewpoint_node()),
+            (Route::parse(link).fragment, Some(ReplicaId(1)))
+        );
     }
 }

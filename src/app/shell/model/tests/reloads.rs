@@ -25,7 +25,7 @@ fn state(tab: &BrowserTab) -> String {
     format!(
         "{place:?} {:?} {:?} {}",
         course.majorities(),
-        course.attempt().map(|attempt| attempt.setting),
+        course.attempt().map(|attempt| attempt.setting_index),
         tab.moment()
     )
 }

@@ -43,7 +43,7 @@ fn every_route_survives_printing_and_parsing() {
             (Subject::Goal(name.clone()), &link),
             (Subject::Lesson(LessonLink { name: name.clone(), chapter, variant, hides_answers: flag }), ""),
             (Subject::Practice([("practice", &*name), ("seed", &title), ("key", "")].into_iter().collect()), ""),
-            (Subject::Assignment { code: name.clone(), title, collects: flag }, ""),
+            (Subject::Assignment { code: name.clone(), title, collects_results: flag }, ""),
             (Subject::NEW_ASSIGNMENT, ""),
         ]);
         let screen = Some(random.pick(&Screen::ALL).0).filter(|_| random.pick(&[true, false]));
@@ -52,9 +52,9 @@ fn every_route_survives_printing_and_parsing() {
             fragment: fragment.into(),
             screen,
             experiment: experiment.filter(|_| screen == Some(Screen::WhatIf)),
-            change: [("change", &name)].into_iter().filter(|_| screen == Some(Screen::WhatIf)).collect(),
+            rule_change: [("change", &name)].into_iter().filter(|_| screen == Some(Screen::WhatIf)).collect(),
             view: select.map(|text| ("select", text)).into_iter().collect(),
-            other: [("embed", ""), (&foreign, &name), (&foreign, "again")]
+            other_parameters: [("embed", ""), (&foreign, &name), (&foreign, "again")]
                 .into_iter()
                 .take(random.pick(&[0, 1, 3]))
                 .collect(),
@@ -262,7 +262,7 @@ fn share_and_a_reload_keep_the_changed_rule_and_ask_for_its_verdict_again() {
                 (rule_change, String::new())
             );
 
-            tab.send(PageMsg::WhatIf(WhatIfMsg::FindOut));
+            tab.send(PageMsg::WhatIf(WhatIfMsg::FindCounterexample));
             let task = tab.storage.worker_task.take();
             assert!(task.contains(rule_change.name));
             let mut other = BrowserTab::sandbox();

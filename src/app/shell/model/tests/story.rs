@@ -233,7 +233,7 @@ fn a_prepared_attack_is_called_an_example() {
 #[test]
 fn the_progress_bar_opens_each_part() {
     let mut tab = BrowserTab::open(&url("copy"));
-    for (part, (_, effect)) in card(&tab).parts.into_iter().enumerate().rev() {
+    for (part, (_, effect)) in card(&tab).progress_segments.into_iter().enumerate().rev() {
         tab.send(effect);
         assert_eq!(chapter(&tab), chapters().iter().find(|chapter| chapter.part == part).unwrap().id);
     }
@@ -286,7 +286,7 @@ pub fn assert_shows_nothing_early(tab: &BrowserTab) {
         .chain(arrows)
         .chain(receipts(tab))
         .chain(page.callout.iter().map(Callout::quotation))
-        .chain(page.source().badges(Side::Main).into_iter().map(|badges| badges.tally))
+        .chain(page.source().badges(Side::Main).into_iter().map(|badges| badges.tally_text))
         .collect::<String>()
         .to_lowercase();
     for (_, words) in FIRST_USES
@@ -301,11 +301,11 @@ pub fn assert_shows_nothing_early(tab: &BrowserTab) {
 fn texts(tab: &BrowserTab) -> Vec<String> {
     let (card, context) = (card(tab), tab.page().context());
     let beat = card.beat.iter().flat_map(|text| {
-        text.earlier.iter().cloned().chain([format!(
+        text.earlier_sentences.iter().cloned().chain([format!(
             "{}{}{}",
-            text.before.plain(&[]),
-            text.marked,
-            text.after.plain(&[])
+            text.text_before.plain(&[]),
+            text.highlighted_phrase,
+            text.text_after.plain(&[])
         )])
     });
     let rules = invented_rules(context, context.story().unwrap()).into_iter().filter(|rule| rule.is_new);

@@ -46,7 +46,7 @@ struct HistoryEntry {
 
 impl From<Entry> for HistoryEntry {
     fn from(entry: Entry) -> Self {
-        Self { address: entry.address.to_url(""), url: entry.route.to_url(""), state: entry.state() }
+        Self { address: entry.address.to_url(""), url: entry.route.to_url(""), state: entry.state_json() }
     }
 }
 

@@ -7,13 +7,13 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
-use crate::lesson::story::{Status, leaders, receipts, values};
+use crate::lesson::story::{Status, leaders, receipts, values_in_log};
 
 const FRAME_MS: f64 = 20.0;
 
 fn sentence(tab: &BrowserTab) -> String {
     let beat = card(tab).beat.unwrap();
-    [beat.before.plain(&[]), beat.marked, beat.after.plain(&[])].concat()
+    [beat.text_before.plain(&[]), beat.highlighted_phrase, beat.text_after.plain(&[])].concat()
 }
 
 fn all_sentences() -> Vec<String> {
@@ -42,7 +42,7 @@ fn it_plays_every_sentence_without_a_click_within_200_seconds_and_450_words() {
     let session = tab.page().session().unwrap();
     let (sim, statuses) = (session.sim(), receipts(session).into_iter().map(|receipt| receipt.status));
     assert!(statuses.eq([Status::Saved, Status::Unanswered, Status::Saved]));
-    assert!(most_leaders == 2 && sim.ids().all(|id| values(sim, id).eq([1, 3])));
+    assert!(most_leaders == 2 && sim.ids().all(|id| values_in_log(sim, id).eq([1, 3])));
 }
 
 #[test]

@@ -21,9 +21,11 @@ use crate::sim::{Command, Groups, TraceEventKind};
 fn screen(session: &Session, node: ReplicaId) -> Vec<String> {
     let tab = BrowserTab::open(&format!("?node={node}#{}", session.run().to_link()));
     let page = tab.page();
-    assert_eq!((page.context().viewer(), page.playhead_us()), (Some(node), Some(session.playhead_us())));
-    let contents =
-        page.source().contents(&|_| true, Widths { table: LogSpace { width_rem: 30.0, is_large: true }, diagram: 0.0 });
+    assert_eq!((page.context().viewpoint_node(), page.playhead_us()), (Some(node), Some(session.playhead_us())));
+    let contents = page.source().panel_contents(
+        &|_| true,
+        Widths { table_space: LogSpace { width_rem: 30.0, is_large: true }, diagram_rem: 0.0 },
+    );
     let events: Vec<_> = page.source().steps().unwrap().into_iter().map(|step| step.name).collect();
     let card = contents.inspection.as_ref().map(|inspection| {
         (&inspection.title, &inspection.text, inspection.event.as_ref().map(|view| (&view.rows, &view.reaction)))
@@ -126,11 +128,11 @@ fn each_pair_of_the_lesson_looks_the_same_and_differs_in_the_stated_fact() {
             let mut tab = BrowserTab::open(&url);
             let runs = [tab.page().session().unwrap(), tab.page().beside.as_ref().unwrap().session()];
             assert_eq!(runs.map(fact), [true, false], "{url}");
-            assert_same_view(runs, tab.page().context().viewer().unwrap(), &url);
+            assert_same_view(runs, tab.page().context().viewpoint_node().unwrap(), &url);
             assert_eq!(tab.page().scene.as_ref(), tab.page().compared_scene(), "{url}");
             tab.send(Effect::SkipBeats);
             tab.play(Effect::Lesson(LessonMsg::Next));
-            assert_eq!((tab.page().context().viewer(), tab.page().beside.is_some()), (None, true), "{url}");
+            assert_eq!((tab.page().context().viewpoint_node(), tab.page().beside.is_some()), (None, true), "{url}");
         }
     }
 }
@@ -173,7 +175,7 @@ fn the_view_is_shared_and_restored_and_an_invalid_node_is_named() {
     tab.send(Effect::SetViewpoint(Some(Viewpoint::of(ReplicaId(2)))));
     tab.reload();
     tab.follow("?lesson=timing&node=1");
-    assert_eq!(tab.page().context().viewer(), Some(ReplicaId(0)));
+    assert_eq!(tab.page().context().viewpoint_node(), Some(ReplicaId(0)));
     tab.go(Place::Sandbox);
     assert_eq!(tab.page().address_of_view(""), "?node=3");
     for value in ["0", "6", "x"] {
@@ -198,6 +200,6 @@ fn a_crash_erases_what_a_node_has_heard_and_leaves_the_other_logs_unknown() {
         let mut others = table.rows.iter().filter(|row| row.id != replica).flat_map(|row| &row.cells);
         assert!(others.all(|cell| cell.slot.state == SlotState::Unknown), "seed {seed}");
         let own_end = session.sim().status(replica).unwrap().end_offset;
-        assert_eq!((table.spare_columns, table.columns.last().unwrap().last), (0, own_end), "seed {seed}");
+        assert_eq!((table.spare_columns, table.columns.last().unwrap().last_offset), (0, own_end), "seed {seed}");
     }
 }

@@ -36,7 +36,7 @@ pub fn update_violation_search(page: &mut Page, msg: HuntMsg, environment: &mut 
 }
 
 /// Starts and stops jobs to suit the screen. An experiment ends by itself, so it continues while the user is elsewhere.
-pub fn schedule(page: &mut Page, environment: &mut dyn PageEnvironment) {
+pub fn schedule_jobs(page: &mut Page, environment: &mut dyn PageEnvironment) {
     let screen = page.screen();
     if screen == Some(Screen::WhatIf) {
         page.what_if.resume_experiment(environment);
@@ -63,7 +63,7 @@ pub fn schedule(page: &mut Page, environment: &mut dyn PageEnvironment) {
 
 /// Passes a report to the feature that started the job. A report that cannot be parsed means that the worker has
 /// crashed. Returns whether the page must be redrawn.
-pub fn receive(page: &mut Page, json: &str, now_ms: f64, environment: &mut dyn PageEnvironment) -> bool {
+pub fn receive_report(page: &mut Page, json: &str, now_ms: f64, environment: &mut dyn PageEnvironment) -> bool {
     let is_searching_history = matches!(page.state_editor.history_search, HistorySearch::Running(_));
     match Report::parse(json) {
         Some(Report::Shares(shares)) => page.outcome_sampling.receive(shares),
@@ -92,5 +92,5 @@ pub fn abandon_all(page: &mut Page) {
     page.hunting.stop();
     page.what_if.stop();
     page.state_editor.history_search = HistorySearch::Idle;
-    page.outcome_sampling.is_blocked = true;
+    page.outcome_sampling.is_worker_blocked = true;
 }

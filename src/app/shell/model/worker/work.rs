@@ -15,37 +15,41 @@ use crate::scenario::{Code, InputError, Run};
 use crate::session::Session;
 use crate::setup::history;
 
-const REPORT_EVENTS: u64 = 50_000;
+const EVENTS_PER_REPORT: u64 = 50_000;
 
 /// Performs a task. Fails if it is invalid, which the page has ruled out before sending it.
-pub(crate) fn run_task(task: &Task, report: &mut dyn FnMut(Report)) -> Result<(), LinkError> {
+pub(crate) fn run_task(task: &Task, send_report: &mut dyn FnMut(Report)) -> Result<(), LinkError> {
     let run = Run::from_link(&task.run)?.ok_or(LinkError::Damaged)?;
     let family = run.protocol.family();
     match task.job.clone() {
-        Job::Search { condition, off, is_here: uses_current_cluster, seed } => {
-            let criteria = SearchCriteria { family: Some(family), off, condition, ..SearchCriteria::default() };
+        Job::Search { condition, off: disabled_rule, is_here: uses_current_cluster, seed } => {
+            let criteria =
+                SearchCriteria { family: Some(family), off: disabled_rule, condition, ..SearchCriteria::default() };
             let mut random_search = RandomSearch::new(criteria, seed).in_cluster(uses_current_cluster.then_some(run));
-            if let Some(found) = search(&mut random_search, u64::MAX, report) {
-                shrink(found, report);
+            if let Some(found_run) = search(&mut random_search, u64::MAX, send_report) {
+                shrink(found_run, send_report);
             }
         }
         Job::Shrink => match FoundRun::here(&Session::from_run(run)?) {
-            Some(found) => shrink(found, report),
-            None => report(Report::NothingToShrink),
+            Some(found_run) => shrink(found_run, send_report),
+            None => send_report(Report::NothingToShrink),
         },
         // Tests whether a changed rule is still safe.
-        Job::Predict { name, nodes, quorum: [election, commit] } => {
-            let rule_change =
-                RuleChange { name: known_change_name(&name, family)?, nodes, quorum: Quorum::new(election, commit) };
-            find_counterexample(rule_change, family, report)?;
+        Job::Predict { name, nodes: node_count, quorum: [election_quorum, commit_quorum] } => {
+            let rule_change = RuleChange {
+                name: known_change_name(&name, family)?,
+                nodes: node_count,
+                quorum: Quorum::new(election_quorum, commit_quorum),
+            };
+            find_counterexample(rule_change, family, send_report)?;
         }
-        Job::Experiment(design) => run_experiment(&run, design, report)?,
+        Job::Experiment(design) => run_experiment(&run, design, send_report)?,
         // Estimates how often the current election ends in each outcome.
-        Job::Shares => report(Report::Shares(outcome::shares(&Session::from_run(run)?, outcome::RUNS))),
+        Job::Shares => send_report(Report::Shares(outcome::shares(&Session::from_run(run)?, outcome::RUNS))),
         // Searches for a run that leads to the node states in the table.
         Job::History(table) => {
-            let answer = history::find(&table, &mut |attempts| report(Report::Planning { attempts }));
-            report(Report::History(captioned_run(&table, answer).map(|run| run.to_link())));
+            let answer = history::find(&table, &mut |attempts| send_report(Report::Planning { attempts }));
+            send_report(Report::History(captioned_run(&table, answer).map(|run| run.to_link())));
         }
     }
     Ok(())
@@ -54,55 +58,57 @@ pub(crate) fn run_task(task: &Task, report: &mut dyn FnMut(Report)) -> Result<()
 /// Looks up the name of a rule change among those of both protocols.
 fn known_change_name(name: &str, family: Family) -> Result<&'static str, InputError> {
     let mut names = [family, family.other()].into_iter().flat_map(ProtocolSettings::possible_changes).chain([QUORUM]);
-    names.find(|text| *text == name).ok_or_else(|| InputError::new(Code::NoSuch, "name", "there is no such change"))
+    names
+        .find(|known_name| *known_name == name)
+        .ok_or_else(|| InputError::new(Code::NoSuch, "name", "there is no such change"))
 }
 
 /// Plays random runs until one meets the search's criteria, or `events_max` events have been simulated.
-fn search(random_search: &mut RandomSearch, events_max: u64, report: &mut dyn FnMut(Report)) -> Option<FoundRun> {
-    let mut found = None;
-    while found.is_none() && random_search.events() < events_max {
-        report(Report::Searching { events: random_search.events(), runs: random_search.runs() });
-        found = random_search.search(REPORT_EVENTS.min(events_max - random_search.events()));
+fn search(random_search: &mut RandomSearch, events_max: u64, send_report: &mut dyn FnMut(Report)) -> Option<FoundRun> {
+    let mut found_run = None;
+    while found_run.is_none() && random_search.events() < events_max {
+        send_report(Report::Searching { events: random_search.events(), runs: random_search.runs() });
+        found_run = random_search.search(EVENTS_PER_REPORT.min(events_max - random_search.events()));
     }
-    found
+    found_run
 }
 
 /// Reports a run in which the chosen rule change violates safety, or that none was found.
 fn find_counterexample(
     rule_change: RuleChange,
     family: Family,
-    report: &mut dyn FnMut(Report),
+    send_report: &mut dyn FnMut(Report),
 ) -> Result<(), InputError> {
     // Prefer a stored counterexample: it is already minimal, and random faults almost never trigger some bugs.
-    if let Some(found) = counterexample::stored_counterexample(rule_change.family(family), rule_change.name) {
-        report(Report::Shrunk(to_counterexample(&found)));
+    if let Some(found_run) = counterexample::stored_counterexample(rule_change.family(family), rule_change.name) {
+        send_report(Report::Shrunk(to_counterexample(&found_run)));
         return Ok(());
     }
     let (mut random_search, events_max) = rule_change.search(family)?;
-    match search(&mut random_search, events_max, report) {
-        Some(found) => shrink(found, report),
-        None => report(Report::NotFound { events: random_search.events(), runs: random_search.runs() }),
+    match search(&mut random_search, events_max, send_report) {
+        Some(found_run) => shrink(found_run, send_report),
+        None => send_report(Report::NotFound { events: random_search.events(), runs: random_search.runs() }),
     }
     Ok(())
 }
 
 /// Simplifies a found run as far as possible. Reports each change in its number of actions, and the result.
-fn shrink(found: FoundRun, report: &mut dyn FnMut(Report)) {
-    report(Report::Shrinking(to_counterexample(&found)));
-    let mut shrinker = RunShrinker::of(found);
+fn shrink(found_run: FoundRun, send_report: &mut dyn FnMut(Report)) {
+    send_report(Report::Shrinking(to_counterexample(&found_run)));
+    let mut shrinker = RunShrinker::of(found_run);
     let mut action_count = shrinker.smallest().run.commands.len();
     while shrinker.step() {
         let new_action_count = shrinker.smallest().run.commands.len();
         if std::mem::replace(&mut action_count, new_action_count) != new_action_count {
-            report(Report::Shrinking(to_counterexample(shrinker.smallest())));
+            send_report(Report::Shrinking(to_counterexample(shrinker.smallest())));
         }
     }
-    report(Report::Shrunk(to_counterexample(shrinker.smallest())));
+    send_report(Report::Shrunk(to_counterexample(shrinker.smallest())));
 }
 
 /// A found run as the page shows it: its link, a sentence about how it ends, and its numbers of actions and events.
-fn to_counterexample(found: &FoundRun) -> Counterexample {
-    let run = &found.run;
+fn to_counterexample(found_run: &FoundRun) -> Counterexample {
+    let run = &found_run.run;
     let summary = Session::from_run(run.clone()).map(|session| {
         let is_single_event = false;
         let headline = wording::plain(&session, &narration(&session, is_single_event).headline);
@@ -110,26 +116,26 @@ fn to_counterexample(found: &FoundRun) -> Counterexample {
         let (property, _) = wording::language().property(wording::words(&session), violation.property);
         crate::label!("search-violated", property = property, headline = headline)
     });
-    let (action_count, events) = (run.commands.len(), run.position);
+    let (action_count, event_count) = (run.commands.len(), run.position);
     Counterexample {
         run: run.to_link(),
         says: summary.unwrap_or_default(),
         acts: action_count,
-        events,
+        events: event_count,
         needs: Vec::new(),
     }
 }
 
 /// Runs the trials in slices, and reports the progress after each, until `advance` says that all are complete.
-fn run_experiment(base: &Run, design: Design, report: &mut dyn FnMut(Report)) -> Result<(), InputError> {
-    let mut results = experiment::Report::new(Study::of(base, design)?);
+fn run_experiment(base_run: &Run, design: Design, send_report: &mut dyn FnMut(Report)) -> Result<(), InputError> {
+    let mut results = experiment::Report::new(Study::of(base_run, design)?);
     let final_report = loop {
-        match results.advance(REPORT_EVENTS) {
-            Ok(false) => report(Report::Playing { trials: results.trials().len() }),
+        match results.advance(EVENTS_PER_REPORT) {
+            Ok(false) => send_report(Report::Playing { trials: results.trials().len() }),
             Ok(true) => break Report::Results(results.trials().to_vec()),
             Err(error) => break Report::Rejected(error.to_string()),
         }
     };
-    report(final_report);
+    send_report(final_report);
     Ok(())
 }

@@ -31,12 +31,12 @@ impl Root {
         let (msg, page) = (msg.into(), self.app.page());
         let (overlay_before, screen_before) = (page.look.overlay(), page.screen());
         let practice_before = self.app.place_states().practice_page.clone();
-        let target = self.focus_after(&msg);
+        let target_selector = self.focus_after(&msg);
         let (is_closing, is_link) = (msg.is_closing(), matches!(msg, AppMsg::FollowLink(_)));
-        let selection @ (subject, _) = (page.look.subject(), page.look.event());
+        let selection_before @ (subject, _) = (page.look.subject(), page.look.inspected_event());
         // When the inspector closes, only a keyboard user gets the focus back on its node. For a mouse user nothing is
         // focused, so that Space starts playback.
-        let is_keyboard = subject.is_some()
+        let had_keyboard_focus = subject.is_some()
             && browser::has_element(".inspector:focus-visible, :is(.inspector, .action-menu) :focus-visible");
         let was_in_tabs = matches!(msg, AppMsg::Page(PageMsg::Effect(Effect::Protocol(_))))
             && browser::has_element(".panel-tabs :focus");
@@ -47,13 +47,13 @@ impl Root {
         let page = self.app.page();
         // The rules go from general to specific, and each overrides those before it. A new screen starts at its top.
         let is_new_screen = page.screen() != screen_before || self.app.place_states().practice_page != practice_before;
-        if is_new_screen || is_link || target == Some("h1") {
+        if is_new_screen || is_link || target_selector == Some("h1") {
             (self.popup, self.pending_focus) = (None, Some(".screen h1, .by-hand h1, .log-replay .headline[tabindex]"));
             window().scroll_to_with_x_and_y(0.0, 0.0);
         }
         if page.look.has_selection() {
             // A list keeps the focus while the user goes through it.
-            let is_new_selection = selection != (page.look.subject(), page.look.event())
+            let is_new_selection = selection_before != (page.look.subject(), page.look.inspected_event())
                 || is_action && browser::has_element(".inspector .actions :focus");
             if is_new_selection && !browser::has_element(".next-events :focus, .pager :focus") {
                 self.pending_focus = Some(".inspector, .action-menu > *");
@@ -66,14 +66,16 @@ impl Root {
             self.pending_focus = Some(".panel-tabs [aria-pressed=true]");
         }
         // Only a glossary term or a rule is marked as `SEARCH_TARGET`. Other search results open a whole panel.
-        let has_search_mark =
-            page.look.found_term.is_some() || page.protocol_view.found_rule.is_some() && page.screen().is_none();
-        self.pending_focus = target.filter(|&target| target != SEARCH_TARGET || has_search_mark).or(self.pending_focus);
+        let has_search_mark = page.look.searched_term_index.is_some()
+            || page.protocol_view.found_rule.is_some() && page.screen().is_none();
+        self.pending_focus = target_selector
+            .filter(|&target_selector| target_selector != SEARCH_TARGET || has_search_mark)
+            .or(self.pending_focus);
         if is_closing && overlay_before != page.look.overlay() {
             self.closed_panel = Some(overlay_before);
         }
-        if is_keyboard && !page.look.has_selection() {
-            self.deselected = subject;
+        if had_keyboard_focus && !page.look.has_selection() {
+            self.closed_selection = subject;
         }
         redraw
     }
@@ -90,7 +92,7 @@ impl Root {
             {
                 Some("#change")
             }
-            AppMsg::Page(PageMsg::WhatIf(WhatIfMsg::FindOut)) => Some("#change"),
+            AppMsg::Page(PageMsg::WhatIf(WhatIfMsg::FindCounterexample)) => Some("#change"),
             AppMsg::Page(PageMsg::Walkthrough(AuthorMsg::Add)) => Some(".step-form textarea"),
             AppMsg::Page(PageMsg::Walkthrough(AuthorMsg::Include(_))) => Some(".step-form select"),
             // Moving a step up or down moves its form too, so focus the same button in its new place.
@@ -121,8 +123,8 @@ impl Root {
         if browser::has_focus() && !browser::has_element(".inspector:focus") {
             return;
         }
-        if let Selected::Client(number) = selected {
-            browser::focus_first(&format!(".named-client[data-client='{number}']"));
+        if let Selected::Client(client_number) = selected {
+            browser::focus_first(&format!(".named-client[data-client='{client_number}']"));
         }
         if let (Selected::Node(id) | Selected::Message((_, id, ..)) | Selected::EntryOn(id, _), Some(scene)) =
             (selected, &self.app.page().scene)

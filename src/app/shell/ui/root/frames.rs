@@ -49,7 +49,7 @@ impl Root {
         }
         let source = self.app.page().source();
         self.arrangement = source.arrangement(self.sizes.screen_rem());
-        self.contents = source.contents(&|pane| self.arrangement.shows(pane), self.sizes.widths());
+        self.contents = source.panel_contents(&|pane| self.arrangement.shows(pane), self.sizes.widths());
         let narration = source.narration().unwrap_or_default();
         if *self.narration != narration {
             // The text has changed, so the pointer may no longer be over the same node names.
@@ -96,24 +96,25 @@ impl Root {
         let source = self.app.page().source();
         // A manual step jumps in time, so the messages that it has delivered are animated to their receivers.
         let is_animated = !self.is_in_frame && !self.prefers_reduced_motion();
-        let delivered = if is_animated { source.delivered_since(self.position) } else { Vec::new() };
-        self.position = self.app.page().session().map_or(0, |session| session.begun());
-        let at_us = self.app.page().playhead_us().unwrap_or(0);
-        let is_fast = self.app.page().time.pace() == Pace::Fast && self.app.page().is_moving();
-        let carried_entries = if is_fast { CarriedEntriesByMessage::new() } else { source.carried_entries() };
+        let delivered_messages = if is_animated { source.delivered_since(self.refreshed_position) } else { Vec::new() };
+        self.refreshed_position = self.app.page().session().map_or(0, |session| session.begun());
+        let playhead_us = self.app.page().playhead_us().unwrap_or(0);
+        let is_fast_forwarding = self.app.page().time.pace() == Pace::Fast && self.app.page().is_moving();
+        let carried_entries =
+            if is_fast_forwarding { CarriedEntriesByMessage::new() } else { source.carried_entries() };
         self.main_viewport.motion.set_carried_entries(carried_entries);
         self.main_viewport.badges = source.badges(Side::Main).into();
         self.compared_viewport.badges = source.badges(Side::Compared).into();
-        let work_periods = self.main_viewport.badges.iter().map(|badges| badges.work_us).collect();
+        let work_periods = self.main_viewport.badges.iter().map(|badges| badges.work_span_us).collect();
         self.main_viewport.motion.set_work_periods(work_periods);
         self.main_viewport.clients = source.clients().into();
-        self.main_viewport.lay_out(scene, at_us, &delivered);
+        self.main_viewport.lay_out(scene, playhead_us, &delivered_messages);
         let callout = self.app.page().callout.as_ref().zip(self.main_viewport.layout.as_ref());
         self.bubble = callout.and_then(|(callout, layout)| {
             place_bubble(callout, scene, layout, &self.main_viewport.badges, &self.main_viewport.motion.arrows())
         });
         if let Some(scene) = self.app.page().compared_scene() {
-            self.compared_viewport.lay_out(scene, at_us, &[]);
+            self.compared_viewport.lay_out(scene, playhead_us, &[]);
         }
         set_visible_terms(self.terms_on_screen());
     }
@@ -121,11 +122,11 @@ impl Root {
     /// The terms of the nodes, the logs, the messages and the timeline, in that order.
     fn terms_on_screen(&self) -> impl Iterator<Item = u32> {
         let scenes = self.app.page().scene.iter().chain(self.app.page().compared_scene());
-        let nodes = scenes.clone().flat_map(|scene| &scene.nodes).map(|node| node.term);
-        let entries = self.contents.table.iter().flat_map(|table| table.terms());
-        let messages = scenes.flat_map(|scene| &scene.flights).map(|flight| flight.term);
-        let leaders = self.timeline.leaders.reigns.iter().rev().map(|reign| reign.term);
-        nodes.chain(entries).chain(messages).chain(leaders)
+        let node_terms = scenes.clone().flat_map(|scene| &scene.nodes).map(|node| node.term);
+        let entry_terms = self.contents.table.iter().flat_map(|table| table.terms());
+        let message_terms = scenes.flat_map(|scene| &scene.flights).map(|flight| flight.term);
+        let leader_terms = self.timeline.leaders.reigns.iter().rev().map(|reign| reign.term);
+        node_terms.chain(entry_terms).chain(message_terms).chain(leader_terms)
     }
 
     pub(super) fn prefers_reduced_motion(&self) -> bool {
@@ -148,12 +149,12 @@ impl Root {
         // No time elapses in the first frame after an idle period.
         let elapsed_ms = self.last_frame_ms.map_or(0.0, |last_ms| now_ms - last_ms);
         self.last_frame_ms = Some(now_ms);
-        let is_measure_due = !self.app.page().is_moving() || now_ms - self.measured_ms >= MEASURE_INTERVAL_MS;
-        self.measured_ms = if is_measure_due { now_ms } else { self.measured_ms };
-        let has_other_size = is_measure_due && self.measure();
+        let is_measure_due = !self.app.page().is_moving() || now_ms - self.sizes_measured_ms >= MEASURE_INTERVAL_MS;
+        self.sizes_measured_ms = if is_measure_due { now_ms } else { self.sizes_measured_ms };
+        let has_resized = is_measure_due && self.measure();
         let mut redraw =
             if self.app.page().is_moving() { self.dispatch(PageMsg::Tick(elapsed_ms)) } else { Redraw::Motion };
-        if has_other_size {
+        if has_resized {
             redraw = self.redraw();
         }
         if self.refresh_panels() {
@@ -173,24 +174,24 @@ impl Root {
     pub(super) fn animate(&mut self, ctx: &Context<Self>, now_ms: f64) {
         let mut needs_frame = self.app.page().is_moving();
         let has_reduced_motion = self.prefers_reduced_motion();
-        if let (Some(at_us), Some(scene), Some(layout)) =
+        if let (Some(playhead_us), Some(scene), Some(layout)) =
             (self.app.page().playhead_us(), &self.app.page().scene, &self.main_viewport.layout)
         {
             self.main_viewport.motion.set_playing(needs_frame);
             self.compared_viewport.motion.set_playing(needs_frame);
             let is_smooth = !has_reduced_motion && !needs_frame;
-            let shown_us = self.main_viewport.motion.smoothed_time_us(at_us, now_ms, is_smooth);
+            let shown_us = self.main_viewport.motion.smoothed_time_us(playhead_us, now_ms, is_smooth);
             needs_frame |= self.main_viewport.motion.draw(scene, layout, shown_us, now_ms, has_reduced_motion)
-                || shown_us != at_us;
-            let clock_text = self.timeline.clock.clone().unwrap_or_else(|| language().time(at_us));
+                || shown_us != playhead_us;
+            let clock_text = self.timeline.clock.clone().unwrap_or_else(|| language().time(playhead_us));
             let playhead_x = x_at_time(&self.timeline.leaders, self.sizes.timeline_width, self.sizes.rem, shown_us);
             self.main_viewport.motion.draw_time(&clock_text, playhead_x);
         }
         if let (Some(compared_run), Some(scene), Some(layout)) =
             (&self.app.page().beside, self.app.page().compared_scene(), &self.compared_viewport.layout)
         {
-            let at_us = compared_run.session().playhead_us();
-            needs_frame |= self.compared_viewport.motion.draw(scene, layout, at_us, now_ms, has_reduced_motion);
+            let playhead_us = compared_run.session().playhead_us();
+            needs_frame |= self.compared_viewport.motion.draw(scene, layout, playhead_us, now_ms, has_reduced_motion);
         }
         if !needs_frame {
             self.last_frame_ms = None;

@@ -22,7 +22,7 @@ impl Root {
                 </main>
             };
         };
-        let stage = match (&self.app.page().scene, &self.main_viewport.layout) {
+        let cluster_view = match (&self.app.page().scene, &self.main_viewport.layout) {
             (Some(scene), Some(layout)) => html! {
                 <ClusterView
                     names={Rc::from(replay.trace.names.as_slice())}
@@ -47,7 +47,7 @@ impl Root {
                 { self.header() }
                 { sidebar::replay_sidebar(imported_logs, replay, &self.narration, notice, &on_log_msg) }
                 { self.toolbar() }
-                { stage }
+                { cluster_view }
                 { self.footer() }
                 { self.panels() }
             </main>

@@ -47,7 +47,7 @@ impl Root {
             ClusterInput::Select(Selected::Node(id)) if self.app.page().toolbar.tool().is_some() => {
                 Effect::Toolbar(ToolbarMsg::Pick(id))
             }
-            ClusterInput::Select(selected) => Effect::View(ViewMsg::Choose(Some(selected))),
+            ClusterInput::Select(selection) => Effect::View(ViewMsg::Choose(Some(selection))),
             ClusterInput::Act(action) => Effect::Act(action),
             ClusterInput::Background => Effect::View(ViewMsg::Choose(None)),
         };
@@ -71,8 +71,8 @@ impl Root {
                 }
             }
             Key::Shortcut(Shortcut::Digit(index)) => {
-                if let Some(node) = self.main_viewport.motion.node_refs(index).node.cast::<web_sys::Element>() {
-                    browser::focus(&node);
+                if let Some(node_element) = self.main_viewport.motion.node_refs(index).node.cast::<web_sys::Element>() {
+                    browser::focus(&node_element);
                 }
             }
             _ => {}
@@ -94,13 +94,13 @@ impl Root {
                 self.send(Effect::Toggle(Overlay::Share));
             }
             HeaderMsg::Prefer(preference) => {
-                self.send(PageMsg::Prefer(preference));
+                self.send(PageMsg::SetPreference(preference));
                 // In presentation mode, *Settings* closes after a change.
                 self.popup.take_if(|_| self.app.page().choices.is_projector);
             }
-            HeaderMsg::Language(code) => {
-                settings::set_language(code);
-                self.send(AppMsg::Language(code));
+            HeaderMsg::Language(language_code) => {
+                settings::set_language(language_code);
+                self.send(AppMsg::Language(language_code));
             }
         }
         Redraw::All
@@ -110,14 +110,14 @@ impl Root {
     /// that could not be saved. By default, it returns to the previous run.
     pub(super) fn handle_notice_button(&mut self) -> Redraw {
         let effect = match &self.app.page().notice {
-            Some(Notice::OtherFuture(branch)) => Effect::Branches(BranchMsg::Switch(*branch)),
+            Some(Notice::OtherFuture(branch_id)) => Effect::Branches(BranchMsg::Switch(*branch_id)),
             Some(Notice::Failed(Failure::EarlierState(id))) => Effect::Runs(RunsMsg::OpenSaved(id.clone())),
             Some(Notice::NotKept) => {
-                downloads::unsaved_runs(&self.app.page().runs);
+                downloads::download_unsaved_runs(&self.app.page().runs);
                 return Redraw::Nothing;
             }
             Some(Notice::Failed(Failure::AnswersNotSaved)) => {
-                downloads::answers(self.app.page().context());
+                downloads::download_answers(self.app.page().context());
                 return Redraw::Nothing;
             }
             // Skipping ahead has not reached its condition in time, so skip further.

@@ -91,10 +91,10 @@ pub struct Root {
     /// Whether the next render leaves out the text and the panels, because a large cluster is playing.
     is_cluster_only: bool,
     /// The number of the run's steps that had begun at the last refresh.
-    position: u64,
+    refreshed_position: u64,
     sizes: Sizes,
     /// When a frame last read the sizes.
-    measured_ms: f64,
+    sizes_measured_ms: f64,
     /// The nodes whose names are under the pointer.
     pointed_nodes: ReplicaSet,
     /// The message whose arrow or row is under the pointer.
@@ -108,7 +108,7 @@ pub struct Root {
     /// The selector of the element to focus after the next render.
     pending_focus: Option<&'static str>,
     /// What was selected in the inspector that has just closed. The focus returns to it.
-    deselected: Option<Selected>,
+    closed_selection: Option<Selected>,
     /// The panel that the user has just closed.
     closed_panel: Option<Overlay>,
     /// Whether an arrow had the focus, and may be gone after the next render.
@@ -149,9 +149,9 @@ impl Component for Root {
             panels_refreshed_ms: 0.0,
             has_stale_panels: false,
             is_cluster_only: false,
-            position: 0,
+            refreshed_position: 0,
             sizes: Sizes::measure(),
-            measured_ms: 0.0,
+            sizes_measured_ms: 0.0,
             pointed_nodes: ReplicaSet::default(),
             pointed_message: None,
             is_printing: false,
@@ -159,7 +159,7 @@ impl Component for Root {
             last_frame_ms: None,
             is_in_frame: false,
             pending_focus: None,
-            deselected: None,
+            closed_selection: None,
             closed_panel: None,
             had_arrow_focus: false,
             popup: None,
@@ -186,17 +186,26 @@ impl Component for Root {
                 Redraw::Nothing
             }
             RootMsg::Cluster(cluster_input) => self.handle_cluster_input(cluster_input),
-            RootMsg::Sentence(SentenceMsg::Define(term)) => self.send(Effect::View(ViewMsg::Explain(term))),
+            RootMsg::Sentence(SentenceMsg::Define(glossary_term)) => {
+                self.send(Effect::View(ViewMsg::Explain(glossary_term)))
+            }
             RootMsg::Sentence(SentenceMsg::Highlight(nodes)) => {
                 self.pointed_nodes = nodes;
                 Redraw::All
             }
             RootMsg::Header(msg) => self.handle_header(msg),
             RootMsg::FollowNotice => self.handle_notice_button(),
-            RootMsg::Export(format, from, to) => {
-                match self.app.page().session().map(|session| downloads::start_export(session, format, &from, &to)) {
+            RootMsg::Export(format, first_event, last_event) => {
+                match self
+                    .app
+                    .page()
+                    .session()
+                    .map(|session| downloads::start_export(session, format, &first_event, &last_event))
+                {
                     // A video has to be recorded while these events play. Other formats are already saved.
-                    Some(Ok(Some((from, to)))) => self.send(PageMsg::StartRecording(from, to)),
+                    Some(Ok(Some((first_event, last_event)))) => {
+                        self.send(PageMsg::StartRecording(first_event, last_event))
+                    }
                     Some(Err(error)) => self.send(Effect::Notify(Notice::Failed(error))),
                     Some(Ok(None)) | None => self.send(PageMsg::Exported),
                 }
@@ -217,7 +226,7 @@ impl Component for Root {
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
-        let show_progress = |percent| report::progress(percent, &self.callbacks.page.reform(PageMsg::CheckLogs));
+        let show_progress = |percent| report::progress_bar(percent, &self.callbacks.page.reform(PageMsg::CheckLogs));
         html! { <>{ self.app.page().import_percent.map(show_progress).unwrap_or_default() }{ self.content() }</> }
     }
 
@@ -225,8 +234,8 @@ impl Component for Root {
         if let Some(selector) = self.pending_focus.take() {
             browser::focus_first(selector);
         }
-        if let Some(deselected) = self.deselected.take() {
-            self.focus_deselected(deselected);
+        if let Some(closed_selection) = self.closed_selection.take() {
+            self.focus_deselected(closed_selection);
         }
         if std::mem::take(&mut self.had_arrow_focus) {
             Self::focus_next_arrow();
@@ -248,12 +257,12 @@ impl Root {
         let msg = msg.into();
         self.is_loading_lessons &= !matches!(msg, AppMsg::LessonsLoaded(_));
         // Playback leaves time to read the narration, so the model needs its length.
-        let narration_words =
+        let narration_word_count =
             word_count(&self.narration.headline.plain(&[])) + word_count(&self.narration.full.plain(&[]));
         if !self.is_in_frame {
             self.app.set_reduced_motion(self.prefers_reduced_motion());
         }
-        let redraw = self.app.update(msg, narration_words);
+        let redraw = self.app.update(msg, narration_word_count);
         self.start_browser_work();
         if redraw == Redraw::All {
             self.refresh();

@@ -6,7 +6,7 @@
 
 use super::Root;
 use crate::app::common::ui::browser;
-use crate::app::common::ui::local_link::local_note;
+use crate::app::common::ui::local_link::local_link_warning;
 use crate::app::common::view::wording::language;
 use crate::app::panels::branches::ui::comparison;
 use crate::app::panels::protocol_view::model::workspace::{Arrangement, fits_workspace};
@@ -54,7 +54,7 @@ impl Root {
             return bar;
         }
         let on_protocol = self.callbacks.page.reform(PageMsg::SwitchProtocol);
-        toolbar(run, source.tools(), controls, &self.callbacks.effect, &on_protocol)
+        toolbar(run, source.toolbar_content(), controls, &self.callbacks.effect, &on_protocol)
     }
 
     pub(super) fn cluster_view(&self) -> Html {
@@ -64,26 +64,26 @@ impl Root {
         let (run, on_effect) = (self.app.page().context(), &self.callbacks.effect);
         let source = self.app.page().source();
         let session = self.app.page().session();
-        let names: Rc<[String]> = session.map_or_else(Rc::default, |session| session.names().into());
-        let table_rem = self.arrangement.shows(Pane::State).then(|| self.sizes.widths().table.width_rem);
+        let node_names: Rc<[String]> = session.map_or_else(Rc::default, |session| session.names().into());
+        let table_width_rem = self.arrangement.shows(Pane::State).then(|| self.sizes.widths().table_space.width_rem);
         let callout = run.callout.map(|callout| callout_annotation(callout, self.bubble.as_ref(), scene, layout));
         let menu = source
             .menu()
             .map(|menu| Annotation { foreground: action_menu(&menu, layout, on_effect), ..Annotation::default() });
         let client_descriptions =
             self.main_viewport.clients.iter().map(|client| html! { <p>{ client.description() }</p> });
-        let compared_table = table_rem.and_then(|width_rem| source.compared_table(width_rem));
+        let compared_table = table_width_rem.and_then(|width_rem| source.compared_table(width_rem));
 
         html! {
             <>
                 <ClusterView
-                    names={names.clone()}
+                    names={node_names.clone()}
                     scene={Rc::new(scene.clone())}
                     layout={layout.clone()}
                     motion={self.main_viewport.motion.clone()}
                     selected={self.app.page().protocol_view.selected()}
                     filtered_count={source.hidden_message_count()}
-                    pointed={self.pointed_nodes.union(self.app.page().toolbar.picked())}
+                    pointed={self.pointed_nodes.union(self.app.page().toolbar.picked_nodes())}
                     answered_node={self.app.page().school.course().and_then(|course| course.flag())}
                     annotation={menu.or(callout).unwrap_or_default()}
                     clients={self.main_viewport.clients.clone()}
@@ -108,7 +108,7 @@ impl Root {
 
     pub(super) fn step_list(&self) -> Html {
         let Some(steps) = self.steps.clone() else { return Html::default() };
-        let current = steps.iter().map(|step| step.position).rfind(|&position| position <= self.position);
+        let current = steps.iter().map(|step| step.position).rfind(|&position| position <= self.refreshed_position);
         html! { <StepList {steps} {current} on_time={self.callbacks.playback.clone()} /> }
     }
 
@@ -124,11 +124,11 @@ impl Root {
                 timeline={self.timeline.leaders.clone()}
                 axis={self.timeline.axis.clone()}
                 {now_us}
-                branches={self.timeline.branches.clone()}
+                branch_spans_us={self.timeline.branches.clone()}
                 width={self.sizes.timeline_width}
                 rem={self.sizes.rem}
-                playhead={motion.playhead()}
-                past_clip={motion.past_clip()}
+                playhead_ref={motion.playhead()}
+                past_clip_ref={motion.past_clip()}
                 on_seek={self.callbacks.playback.reform(TimeMsg::GoTo)}
             />
         };
@@ -151,7 +151,7 @@ impl Root {
             arrangement: *arrangement,
             contents,
             hovered_message: self.pointed_message,
-            diagram: sizes.diagram,
+            diagram_size: sizes.diagram_size,
             rem: sizes.rem,
             is_slide: page.choices.is_projector,
             has_table_room: fits_workspace(sizes.screen_rem()) && page.session().is_some() && page.beside.is_none(),
@@ -164,7 +164,7 @@ impl Root {
     /// The classes that select the page's grid.
     pub(super) fn layout_classes(&self) -> Classes {
         let run = self.app.page().context();
-        let arrangement = match self.arrangement {
+        let arrangement_classes = match self.arrangement {
             Arrangement::Simple(None) => "",
             Arrangement::Simple(Some(Pane::State)) => "docked",
             // In a lesson, the executor's pane replaces the cluster view, unless a challenge needs that for actions.
@@ -183,7 +183,7 @@ impl Root {
             Arrangement::Workspace(_) => "protocol docked workspace",
         };
         classes!(
-            arrangement,
+            arrangement_classes,
             (self.row_count() <= FEW_ROWS).then_some("few-rows"),
             (self.row_count() > DETAILED_NODES_MAX).then_some("dense")
         )
@@ -211,7 +211,7 @@ impl Root {
                 </p>
                 <Table table={table.clone()} />
                 { legend(&table) }
-                <p class="note">{ &link }{ local_note(&link) }</p>
+                <p class="note">{ &link }{ local_link_warning(&link) }</p>
             </section>
         }
     }

@@ -13,7 +13,7 @@ use crate::app::panels::why;
 use crate::app::places::help::ui::legend::help_page;
 use crate::app::places::lessons::model::record::StudentRecord;
 use crate::app::places::lessons::ui::list::Lessons;
-use crate::app::places::lessons::ui::path::path_end;
+use crate::app::places::lessons::ui::path::path_summary;
 use crate::app::places::welcome::ui::screen::Welcome;
 use crate::app::places::{check_logs, what_if};
 use crate::app::shell::model::app::{AppMsg, PracticePage};
@@ -100,7 +100,7 @@ impl Root {
                 { self.cluster_view() }
                 if let Some((explanation, context)) = page.explanation().zip(callbacks.panel_context(page)) {
                     { why::ui::diagram_view(
-                        explanation, &context, self.sizes.diagram, self.sizes.rem, &callbacks.page.reform(PageMsg::Why),
+                        explanation, &context, self.sizes.diagram_size, self.sizes.rem, &callbacks.page.reform(PageMsg::Why),
                     ) }
                 }
                 if page.session().is_some() && !page.look.is_setting_up() {
@@ -117,14 +117,14 @@ impl Root {
     }
 
     /// A region that stays as it is while only the cluster view is refreshed.
-    fn retained_region(&self, view: impl FnOnce() -> Html) -> Html {
-        html! { <Retained content={(!self.is_cluster_only).then(view)} /> }
+    fn retained_region(&self, render: impl FnOnce() -> Html) -> Html {
+        html! { <Retained content={(!self.is_cluster_only).then(render)} /> }
     }
 
     /// The screen that covers the run, if there is one.
     fn covering_screen(&self) -> Option<Html> {
         let (page, place_states, callbacks) = (self.app.page(), self.app.place_states(), &self.callbacks);
-        if let Some(practice) = &place_states.practice_page {
+        if let Some(practice_page) = &place_states.practice_page {
             return Some(html! {
                 <div class="screen">
                     if !browser::is_embedded() {
@@ -133,10 +133,10 @@ impl Root {
                     <div
                         class="screen-body practice"
                     >
-                        if matches!(practice, PracticePage::Assignment(_)) && is_framed() {
+                        if matches!(practice_page, PracticePage::Assignment(_)) && is_framed() {
                             { frame_warning() }
                         }
-                        { super::practice::content(practice, place_states, &callbacks.app) }
+                        { super::practice::content(practice_page, place_states, &callbacks.app) }
                         if !browser::is_embedded() {
                             { manual::links(&[manual::PRACTICE, manual::ASSIGNMENTS]) }
                         }
@@ -157,18 +157,18 @@ impl Root {
                 let has_reduced_motion = self.prefers_reduced_motion();
                 ("welcome", html! { <Welcome {has_reduced_motion} {on_sandbox} {on_election} /> })
             }
-            Screen::Help => ("sectioned", help_page(page.look.found_term)),
+            Screen::Help => ("sectioned", help_page(page.look.searched_term_index)),
             Screen::CheckLogs => ("log-start", check_logs::ui::start::screen(&callbacks.effect)),
             Screen::WhatIf => {
                 let (context, send) = (callbacks.panel_context(page)?, callbacks.page.reform(PageMsg::WhatIf));
                 let on_search = callbacks.page.reform(PageMsg::FindViolation);
                 ("what-if", what_if::ui::screen::screen(&page.what_if, &page.hunting, &context, &send, on_search))
             }
-            Screen::PathEnd => ("sectioned lessons", path_end(&place_states.units, &StudentRecord::load(&Browser))),
+            Screen::PathEnd => ("sectioned lessons", path_summary(&place_states.units, &StudentRecord::load(&Browser))),
             Screen::Lessons => {
-                let unfinished = page.school.open_course().filter(|course| !course.is_over());
-                let open_lesson = unfinished.map(|course| (course.title().to_owned(), course.section()));
-                let list = html! {
+                let unfinished_course = page.school.open_course().filter(|course| !course.is_over());
+                let open_lesson = unfinished_course.map(|course| (course.title().to_owned(), course.section()));
+                let lesson_list = html! {
                     <Lessons
                         units={place_states.units.clone()}
                         search={place_states.search_text.clone()}
@@ -179,7 +179,7 @@ impl Root {
                         send={callbacks.app.reform(AppMsg::Lessons)}
                     />
                 };
-                ("sectioned lessons", list)
+                ("sectioned lessons", lesson_list)
             }
         };
         Some(html! {
@@ -202,19 +202,21 @@ impl Root {
             Some(route) => ShareTarget::Link(address::shared(&route)),
             None => ShareTarget::Run { is_open: self.app.page().look.overlay() == Overlay::Share },
         };
-        let place = if self.app.awaits_lesson() { Place::Lessons } else { self.app.page().current_place() };
-        Header { current_place: place, popup: self.popup, choices: self.app.page().choices, share_target }
+        let current_place = if self.app.awaits_lesson() { Place::Lessons } else { self.app.page().current_place() };
+        Header { current_place, popup: self.popup, preferences: self.app.page().choices, share_target }
             .view(&self.callbacks.root.reform(RootMsg::Header))
     }
 
     /// The header of a simulator that is embedded in another page. Instead of tabs, it has a button back to the run and
     /// a link to the full page.
     fn embed_header(&self) -> Html {
-        let close = self.callbacks.page.reform(|_| PageMsg::Navigate(NavigationMsg::Show(None)));
+        let close_screen = self.callbacks.page.reform(|_| PageMsg::Navigate(NavigationMsg::Show(None)));
         html! {
             <header class="embed-header">
                 if self.app.page().screen().is_some() {
-                    <Button kind={ButtonKind::Text} onclick={close}>{ crate::label!("page-back-to-the-run") }</Button>
+                    <Button kind={ButtonKind::Text} onclick={close_screen}>
+                        { crate::label!("page-back-to-the-run") }
+                    </Button>
                 }
                 <nav>
                     <OpenInFull href={address::url(&self.app.full_page_route())} />

@@ -3,7 +3,7 @@
 //! The values come from the checks that the node recorded for its [`Decision`]. Where a lookup lists two names, they
 //! are Raft's and KRaft's.
 
-use super::speaker::{Reason, Speaker, Statement, joint_count};
+use super::speaker::{Reason, Speaker, Statement, joint_count_text};
 use crate::decision::{Decision, Outcome};
 use crate::explain::entry_on;
 use crate::label;
@@ -12,7 +12,7 @@ use crate::raft::{Replica, ReplicaId, ReplicaSet, Voters};
 use crate::sim::Sim;
 
 /// The offset after the last entry that the leader has tried to commit.
-fn decided_end(Decision { outcome, checks, .. }: &Decision) -> Option<u64> {
+fn attempted_commit_end(Decision { outcome, checks, .. }: &Decision) -> Option<u64> {
     match outcome {
         Outcome::Commit => {
             checks.last(&[RuleName::Commit, RuleName::HighWatermark])?.number(&["commitIndex", "highWatermark"])
@@ -27,91 +27,94 @@ fn decided_end(Decision { outcome, checks, .. }: &Decision) -> Option<u64> {
 /// The nodes that the leader counts as replicas of an entry.
 fn counted_replicas(speaker: Speaker<'_>, voters: Voters, offset: u64) -> Option<ReplicaSet> {
     let (Decision { node, checks, .. }, sim) = (speaker.decision, speaker.session.sim());
-    let [earlier, current] = [speaker.before, sim].map(|sim| sim.replica(*node).and_then(Replica::peers));
-    let (earlier, current) = (earlier.unwrap_or_default(), current?);
+    let [peers_before, peers_now] = [speaker.sim_before, sim].map(|sim| sim.replica(*node).and_then(Replica::peers));
+    let (peers_before, peers_now) = (peers_before.unwrap_or_default(), peers_now?);
     // A run can disable the rule that only voters count, and the rule that a removed leader does not count itself.
     let counts_non_voters = speaker.has_rule_change("only_voters");
     let counts_removed_leader = speaker.has_rule_change("removed_does_not_count");
     let is_kraft = speaker.terminology().pulls;
     // The offset up to which the leader knows that a node's log matches its own.
-    let matched_end = |id| match current.iter().find(|peer| peer.id == id) {
+    let matched_end = |id| match peers_now.iter().find(|peer| peer.id == id) {
         // In KRaft, a node with another disk than the listed one is an observer.
         Some(peer) => peer.matched.filter(|_| peer.is_voter || !is_kraft || counts_non_voters),
         // The commit has removed this node from the configuration.
         None => match checks.last(&[RuleName::MatchIndex]).filter(|check| check.node(&["follower"]) == Some(id)) {
             Some(check) => check.number(&["matchIndex"]),
-            None => earlier.iter().find(|peer| peer.id == id)?.matched,
+            None => peers_before.iter().find(|peer| peer.id == id)?.matched,
         },
     };
-    let is_unsynced = sim.first_unsynced(*node, sim.now_us()).is_some_and(|first| first <= offset);
-    let counts = |id| voters.contains(id) || counts_non_voters || id == *node && counts_removed_leader;
-    let counted: ReplicaSet = sim.ids().filter(|&id| counts(id) && matched_end(id) > Some(offset)).collect();
+    let is_unsynced = sim.first_unsynced(*node, sim.now_us()).is_some_and(|first_unsynced| first_unsynced <= offset);
+    let may_count = |id| voters.contains(id) || counts_non_voters || id == *node && counts_removed_leader;
+    let counted_nodes: ReplicaSet = sim.ids().filter(|&id| may_count(id) && matched_end(id) > Some(offset)).collect();
     // A leader that waits for its own sync does not count itself yet.
     let awaits_sync = is_unsynced
         && speaker.decision.outcome == Outcome::AwaitReplicas
         && sim.node_work(*node, sim.now_us()).background_sync.is_some();
-    Some(if awaits_sync { counted.without(ReplicaSet::only(*node)) } else { counted })
+    Some(if awaits_sync { counted_nodes.without(ReplicaSet::only(*node)) } else { counted_nodes })
 }
 
 /// Whether any leader has ever committed the entry that this node has at an offset.
 fn is_committed(sim: &Sim, node: ReplicaId, offset: u64) -> bool {
-    let own = entry_on(sim, node, offset).map(|entry| entry.epoch);
-    sim.ever_committed(offset).is_some_and(|committed| Some(committed.epoch) == own)
+    let stored_term = entry_on(sim, node, offset).map(|entry| entry.epoch);
+    sim.ever_committed(offset).is_some_and(|committed_entry| Some(committed_entry.epoch) == stored_term)
 }
 
 /// A leader has counted the replicas of an entry. Says whether that commits it, and why.
 pub(super) fn leader_commit(speaker: Speaker<'_>) -> Option<Statement> {
     let (decision, sim) = (speaker.decision, speaker.session.sim());
-    let offset = decided_end(decision)?.checked_sub(1)?;
+    let offset = attempted_commit_end(decision)?.checked_sub(1)?;
     let count_among =
         |voters| Some((counted_replicas(speaker, voters, offset)?, sim.settings().protocol.committers(voters)));
-    let (mut counted, mut voters) = count_among(speaker.voters()?)?;
+    let (mut counted_nodes, mut voters) = count_among(speaker.voters()?)?;
     // A leader can append a configuration and then count under it, in one event. So if the count among the old voters
     // contradicts the outcome (a majority, yet it waits, or the reverse), count among the new ones.
     if decision.checks.last(&[RuleName::AppendConfiguration, RuleName::LatestVoters]).is_some()
-        && voters.is_majority(counted) == (decision.outcome == Outcome::AwaitReplicas)
+        && voters.is_majority(counted_nodes) == (decision.outcome == Outcome::AwaitReplicas)
     {
-        (counted, voters) = count_among(sim.votes(decision.node)?.voters)?;
+        (counted_nodes, voters) = count_among(sim.votes(decision.node)?.voters)?;
     }
-    let (have, all, need) = (counted.len(), voters.all().len(), voters.majority());
-    let (own_term, index) = (speaker.current_term()?, speaker.index(offset));
+    let (replica_count, voter_count, majority) = (counted_nodes.len(), voters.all().len(), voters.majority());
+    let (own_term, index_text) = (speaker.current_term_text()?, speaker.index_text(offset));
     let is_from_older_term = decision.outcome != Outcome::AwaitReplicas && decision.check.has_failed();
     // Another leader has already committed the entry. The user can see that, but this leader cannot know it.
     let is_unaware = decision.outcome != Outcome::Commit && is_committed(sim, decision.node, offset);
-    let term = || Some(speaker.term(entry_on(sim, decision.node, offset)?.epoch.into()));
-    let text = if is_unaware && is_from_older_term {
-        label!("callout-unaware-term", term = term()?, own = own_term)
+    let entry_term = || Some(speaker.term_text(entry_on(sim, decision.node, offset)?.epoch.into()));
+    let reason_text = if is_unaware && is_from_older_term {
+        label!("callout-unaware-term", term = entry_term()?, own = own_term)
     } else if is_unaware {
-        label!("callout-unaware-count", have = have)
+        label!("callout-unaware-count", have = replica_count)
     } else if is_from_older_term {
-        let all = voters.all().union(counted).len();
-        label!("callout-earlier-term", have = have, all = all, term = term()?, own = own_term)
-    } else if !counted.without(voters.all()).is_empty() {
-        label!("callout-counts-non-voters", have = have, need = need)
-    } else if let Some(text) = joint_count(counted, voters) {
-        text
+        let voter_count = voters.all().union(counted_nodes).len();
+        label!("callout-earlier-term", have = replica_count, all = voter_count, term = entry_term()?, own = own_term)
+    } else if !counted_nodes.without(voters.all()).is_empty() {
+        label!("callout-counts-non-voters", have = replica_count, need = majority)
+    } else if let Some(reason_text) = joint_count_text(counted_nodes, voters) {
+        reason_text
     } else if decision.outcome == Outcome::Commit {
-        label!(for speaker.phrases(), "callout-replicated", have = have, all = all, own = own_term)
+        label!(for speaker.phrases(), "callout-replicated", have = replica_count, all = voter_count, own = own_term)
     } else {
-        label!(for speaker.phrases(), "callout-too-few-replicas", have = have, all = all, need = need)
+        label!(for speaker.phrases(), "callout-too-few-replicas", have = replica_count, all = voter_count, need = majority)
     };
-    let result = match decision.outcome {
-        _ if decision.ignores_rule() => label!("callout-commit-anyway", index = index),
-        Outcome::Commit => label!("callout-commit", index = index),
-        _ if is_unaware => label!("callout-commit-unknown", index = index),
-        _ => label!("callout-no-commit", index = index),
+    let conclusion = match decision.outcome {
+        _ if decision.ignores_rule() => label!("callout-commit-anyway", index = index_text),
+        Outcome::Commit => label!("callout-commit", index = index_text),
+        _ if is_unaware => label!("callout-commit-unknown", index = index_text),
+        _ => label!("callout-no-commit", index = index_text),
     };
-    Some((result, Reason { counted, entries: counted.iter().map(|id| (id, offset)).collect(), ..text.into() }))
+    Some((
+        conclusion,
+        Reason { counted_nodes, entries: counted_nodes.iter().map(|id| (id, offset)).collect(), ..reason_text.into() },
+    ))
 }
 
 /// A follower has learned from the leader that an entry is committed.
 pub(super) fn follower_commit(speaker: Speaker<'_>) -> Option<Statement> {
     let Decision { node, check, .. } = speaker.decision;
     let offset = speaker.session.sim().status(*node)?.committed?.checked_sub(1)?;
-    let reported = check.number(&["leaderCommit", "highWatermark"])?.checked_sub(1)?;
-    let text = label!("callout-leader-commit", index = speaker.index(reported));
+    let leader_commit_offset = check.number(&["leaderCommit", "highWatermark"])?.checked_sub(1)?;
+    let reason_text = label!("callout-leader-commit", index = speaker.index_text(leader_commit_offset));
     Some((
-        label!("callout-learn-commit", index = speaker.index(offset)),
-        Reason { entries: vec![(*node, offset)], ..text.into() },
+        label!("callout-learn-commit", index = speaker.index_text(offset)),
+        Reason { entries: vec![(*node, offset)], ..reason_text.into() },
     ))
 }

@@ -6,7 +6,7 @@ use super::speaker::{Reason, Speaker};
 use super::{commits, elections, logs};
 use crate::app::common::view::replay::Replay;
 use crate::app::common::view::wording::{self, language};
-use crate::decision::{Decision, Outcome, rejected_change};
+use crate::decision::{Decision, Outcome, leader_rejecting_change};
 use crate::label;
 use crate::raft::ReplicaId;
 use crate::session::Session;
@@ -33,24 +33,25 @@ pub struct Callout {
 impl Callout {
     /// The callout for the last event. If the node changed its role and then decided something else, it states both.
     /// `None` if the last event decided nothing.
-    pub fn last(session: &Session) -> Option<Self> {
-        if let Some(leader) = rejected_change(session.sim()) {
+    pub fn for_last_event(session: &Session) -> Option<Self> {
+        if let Some(leader) = leader_rejecting_change(session.sim()) {
             return Some(Self::membership_change_rejection(session, leader));
         }
         let replay = Replay::past(session, session.begun())?;
         let decision = replay.decision()?;
-        let second = decision.follow_up(session.sim()).and_then(|second| Self::of(session, &replay, &second));
-        let mut callout = match second {
-            Some(second) => {
-                let speaker = Speaker { session, before: &replay.before, decision: &decision };
-                Self { role_change: elections::role_change(speaker), ..second }
+        let follow_up =
+            decision.follow_up(session.sim()).and_then(|follow_up| Self::for_decision(session, &replay, &follow_up));
+        let mut callout = match follow_up {
+            Some(follow_up) => {
+                let speaker = Speaker { session, sim_before: &replay.before, decision: &decision };
+                Self { role_change: elections::role_change(speaker), ..follow_up }
             }
-            None => Self::of(session, &replay, &decision)?,
+            None => Self::for_decision(session, &replay, &decision)?,
         };
         // Unless the text already begins with "Changed rule:", add what the standard rules would have done instead.
-        let marker = label!("callout-changed-rule");
-        if !callout.result.starts_with(&marker) && !callout.reason.text.starts_with(&marker) {
-            callout.standard_outcome = replay.departure(session, callout.node);
+        let changed_rule_prefix = label!("callout-changed-rule");
+        if !callout.result.starts_with(&changed_rule_prefix) && !callout.reason.text.starts_with(&changed_rule_prefix) {
+            callout.standard_outcome = replay.standard_behaviour(session, callout.node);
         }
         Some(callout)
     }
@@ -73,11 +74,11 @@ impl Callout {
     pub(crate) fn with_decision(session: &Session) -> Option<(Self, Decision)> {
         let replay = Replay::past(session, session.begun())?;
         let decision = replay.decision()?;
-        Some((Self::of(session, &replay, &decision)?, decision))
+        Some((Self::for_decision(session, &replay, &decision)?, decision))
     }
 
-    fn of(session: &Session, replay: &Replay, decision: &Decision) -> Option<Self> {
-        let speaker = Speaker { session, before: &replay.before, decision };
+    fn for_decision(session: &Session, replay: &Replay, decision: &Decision) -> Option<Self> {
+        let speaker = Speaker { session, sim_before: &replay.before, decision };
         let (result, reason) = match decision.outcome {
             Outcome::GrantVote | Outcome::RejectVote => elections::vote(speaker),
             Outcome::AwaitVotes | Outcome::WinPreVote | Outcome::Win => elections::tally(speaker),
@@ -97,7 +98,7 @@ impl Callout {
 
     /// Puts the change of role, if there is one, before `result`.
     fn with_role_change(&self, result: String) -> String {
-        self.role_change.as_ref().map_or_else(|| result.clone(), |first| language().both(first, &result))
+        self.role_change.as_ref().map_or_else(|| result.clone(), |role_change| language().both(role_change, &result))
     }
 
     /// The results, with a check mark or a cross before a plain yes or no.

@@ -68,7 +68,7 @@ struct Surroundings<'a> {
     layout: &'a SceneLayout,
     speaker: NodePosition,
     /// The areas that must stay visible, besides the nodes.
-    reserved: Vec<Rect>,
+    reserved_areas: Vec<Rect>,
     /// Points that the arrows have yet to reach. They may be covered, at a cost.
     routes_ahead: Vec<Rect>,
 }
@@ -80,21 +80,23 @@ impl Surroundings<'_> {
         // A `Rect` is a centre and half its width and height. A line of text is 0.9 rem high.
         let text_line = |centre, half_width_rem: f64| Rect { centre, half_size: (half_width_rem * rem, 0.45 * rem) };
         for (node_index, node) in scene.nodes.iter().enumerate() {
-            self.reserved
+            self.reserved_areas
                 .extend(badges.get(node.id.index()).cloned().unwrap_or_default().text_areas(layout, node_index));
         }
-        self.reserved.extend(layout.ballot_areas().chain(layout.client_areas()));
+        self.reserved_areas.extend(layout.ballot_areas().chain(layout.client_areas()));
         // The client gets a margin of 0.3 rem at its sides, and 0.6 rem above and below.
-        let half = (layout.client_radius() + 0.3 * rem, layout.client_radius() + 0.6 * rem);
-        let client = layout.client.filter(|_| scene.client.is_some()).map(|centre| Rect { centre, half_size: half });
-        let partition = layout.partition_lines.caption.map(|centre| text_line(centre, CAPTION_HALF_REM.0));
+        let half_size = (layout.client_radius() + 0.3 * rem, layout.client_radius() + 0.6 * rem);
+        let client_area = layout.client.filter(|_| scene.client.is_some()).map(|centre| Rect { centre, half_size });
+        let partition_caption_area = layout.partition_lines.caption.map(|centre| text_line(centre, CAPTION_HALF_REM.0));
         // The warning that a rule is disabled is in the top left corner.
-        let warning = (!scene.altered.is_empty()).then(|| text_line((0.0, rem), text_width(&scene.altered) + 1.0));
-        self.reserved.extend([client, partition, warning].into_iter().flatten());
+        let warning_area = (!scene.altered.is_empty()).then(|| text_line((0.0, rem), text_width(&scene.altered) + 1.0));
+        self.reserved_areas.extend([client_area, partition_caption_area, warning_area].into_iter().flatten());
         // A slow link is labelled with its latency (`takes`), for which 2.6 rem are kept free.
         let slow_links = scene.links.iter().filter(|link| link.takes.is_some());
-        self.reserved.extend(
-            slow_links.filter_map(|link| layout.latency_label_position(scene, link)).map(|at| text_line(at, 1.3)),
+        self.reserved_areas.extend(
+            slow_links
+                .filter_map(|link| layout.latency_label_position(scene, link))
+                .map(|centre| text_line(centre, 1.3)),
         );
     }
 
@@ -102,74 +104,87 @@ impl Surroundings<'_> {
     fn reserve_arrows(&mut self, arrows: &Arrows) {
         let rem = self.layout.ground().rem;
         for arrow in &arrows.arrows {
-            let (drawn, step) = (arrow.progress(arrows.at_us), ARROW_STEP_REM * rem / arrow.route.length().max(rem));
+            let (drawn_fraction, fraction_step) =
+                (arrow.progress(arrows.at_us), ARROW_STEP_REM * rem / arrow.route.length().max(rem));
             // The entries that travel with an arrow are wider than its line.
             let (x_scale, y_scale) = if arrow.flight.entries.is_empty() { (1.0, 1.0) } else { (3.5, 1.6) };
-            let half = (x_scale * ARROW_MARGIN_REM * rem, y_scale * ARROW_MARGIN_REM * rem);
-            let around = |fraction| Rect { centre: arrow.route.at(fraction), half_size: half };
-            let fractions = std::iter::successors(Some(0.0), |fraction| Some(fraction + step))
+            let half_size = (x_scale * ARROW_MARGIN_REM * rem, y_scale * ARROW_MARGIN_REM * rem);
+            let area_around = |fraction| Rect { centre: arrow.route.point_at(fraction), half_size };
+            let fractions = std::iter::successors(Some(0.0), |fraction| Some(fraction + fraction_step))
                 .take_while(|&fraction| fraction < 1.0);
-            let (behind, ahead): (Vec<f64>, Vec<f64>) = fractions.partition(|&fraction| fraction < drawn);
-            self.reserved.extend(behind.into_iter().chain([drawn]).map(around));
-            self.reserved.extend(arrow.label.as_ref().map(|label| label.rect));
+            let (drawn_fractions, undrawn_fractions): (Vec<f64>, Vec<f64>) =
+                fractions.partition(|&fraction| fraction < drawn_fraction);
+            self.reserved_areas.extend(drawn_fractions.into_iter().chain([drawn_fraction]).map(area_around));
+            self.reserved_areas.extend(arrow.label.as_ref().map(|label| label.rect));
             self.routes_ahead.extend(
-                ahead.into_iter().map(|fraction| Rect { centre: arrow.route.at(fraction), half_size: (0.0, 0.0) }),
+                undrawn_fractions
+                    .into_iter()
+                    .map(|fraction| Rect { centre: arrow.route.point_at(fraction), half_size: (0.0, 0.0) }),
             );
         }
     }
 
     /// The ends of the pointer from a bubble to its node. It starts 0.7 rem inside the bubble, as near to the node as
     /// possible, and ends on the node's edge.
-    fn tail(&self, Rect { centre, half_size: half }: Rect) -> [Point; 2] {
-        let (node, inset) = (self.speaker.at, 0.7 * self.layout.ground().rem);
-        let clamp_inside = |at: f64, centre: f64, half: f64| at.max(centre - half + inset).min(centre + half - inset);
-        let root = (clamp_inside(node.0, centre.0, half.0), clamp_inside(node.1, centre.1, half.1));
-        [root, interpolate(node, root, self.speaker.radius / distance(node, root))]
+    fn tail(&self, Rect { centre, half_size }: Rect) -> [Point; 2] {
+        let (node_centre, inset) = (self.speaker.at, 0.7 * self.layout.ground().rem);
+        let clamp_inside = |coordinate: f64, centre: f64, half_length: f64| {
+            coordinate.max(centre - half_length + inset).min(centre + half_length - inset)
+        };
+        let root =
+            (clamp_inside(node_centre.0, centre.0, half_size.0), clamp_inside(node_centre.1, centre.1, half_size.1));
+        [root, interpolate(node_centre, root, self.speaker.radius / distance(node_centre, root))]
     }
 
     /// The sum of the penalties for a bubble in `rect`. `None` if the place is taken, or costs at least `cost_limit`.
-    fn cost(&self, rect: Rect, limit: f64) -> Option<f64> {
-        let (positions, rem, gap) = (&self.layout.spots, self.layout.ground().rem, rect.distance(self.speaker.at));
-        let excess_rem = (gap - self.speaker.measures.ring) / rem - SHORTEST_TAIL_REM;
+    fn cost(&self, rect: Rect, cost_limit: f64) -> Option<f64> {
+        let (node_positions, rem, speaker_distance) =
+            (&self.layout.spots, self.layout.ground().rem, rect.distance(self.speaker.at));
+        let excess_rem = (speaker_distance - self.speaker.measures.ring) / rem - SHORTEST_TAIL_REM;
         // A long tail costs its excess length. A short one has a negative excess, and costs `SHORT_TAIL` times as much.
-        let tail_cost = Some(excess_rem.max(-excess_rem * cost::SHORT_TAIL)).filter(|&cost| cost < limit)?;
+        let tail_cost = Some(excess_rem.max(-excess_rem * cost::SHORT_TAIL)).filter(|&cost| cost < cost_limit)?;
         let covers_node =
-            positions.iter().any(|position| rect.distance(position.at) < OUTLINE_SCALE * position.measures.ring);
-        if covers_node || self.reserved.iter().any(|other| other.overlaps(&rect)) {
+            node_positions.iter().any(|position| rect.distance(position.at) < OUTLINE_SCALE * position.measures.ring);
+        if covers_node || self.reserved_areas.iter().any(|area| area.overlaps(&rect)) {
             return None;
         }
         let [root, tip] = self.tail(rect);
-        let others = || positions.iter().filter(|position| position.at != self.speaker.at);
-        let crossed =
-            others().filter(|position| distance_to_segment(position.at, root, tip) < position.measures.outer).count();
-        let nearer = others().filter(|position| rect.distance(position.at) < gap).count();
+        let other_nodes = || node_positions.iter().filter(|position| position.at != self.speaker.at);
+        let crossed_node_count = other_nodes()
+            .filter(|position| distance_to_segment(position.at, root, tip) < position.measures.outer)
+            .count();
+        let nearer_node_count = other_nodes().filter(|position| rect.distance(position.at) < speaker_distance).count();
         // The tail counts as crossing an area if one of three points along it comes within 2 px.
-        let is_passed = |other: &&Rect| {
-            [0.25, 0.5, 0.75].iter().any(|&fraction| other.distance(interpolate(root, tip, fraction)) < 2.0)
+        let is_crossed_by_tail = |area: &&Rect| {
+            [0.25, 0.5, 0.75].iter().any(|&fraction| area.distance(interpolate(root, tip, fraction)) < 2.0)
         };
         let cost = tail_cost
-            + float(crossed) * cost::TAIL_BEHIND_NODE
-            + float(nearer) * cost::NEARER_NODE
-            + float(self.reserved.iter().filter(is_passed).count()) * cost::TAIL_CROSSING
+            + float(crossed_node_count) * cost::TAIL_BEHIND_NODE
+            + float(nearer_node_count) * cost::NEARER_NODE
+            + float(self.reserved_areas.iter().filter(is_crossed_by_tail).count()) * cost::TAIL_CROSSING
             + float(self.routes_ahead.iter().filter(|point| point.overlaps(&rect)).count()) * cost::ROUTE_AHEAD;
-        (cost < limit).then_some(cost)
+        (cost < cost_limit).then_some(cost)
     }
 
     /// The best place for a bubble, with its cost, if that is less than `cost_limit`.
-    fn best_place(&self, half: Point, mut limit: f64) -> Option<(Rect, f64)> {
+    fn cheapest_rect(&self, half_size: Point, mut cost_limit: f64) -> Option<(Rect, f64)> {
         let area = self.layout.ground();
-        let centres = |half: f64, size: f64| {
-            let all = std::iter::successors(Some(half + 1.0), move |at| Some(at + GRID_REM * area.rem));
-            all.take_while(move |at| at + half < size)
+        let centres = |half_length: f64, size: f64| {
+            let coordinates = std::iter::successors(Some(half_length + 1.0), move |coordinate| {
+                Some(coordinate + GRID_REM * area.rem)
+            });
+            coordinates.take_while(move |coordinate| coordinate + half_length < size)
         };
-        let mut best = None;
-        for centre in centres(half.1, area.height).flat_map(|y| centres(half.0, area.width).map(move |x| (x, y))) {
-            let rect = Rect { centre, half_size: half };
-            if let Some(cost) = self.cost(rect, limit) {
-                (best, limit) = (Some((rect, cost)), cost);
+        let mut best_rect_and_cost = None;
+        for centre in
+            centres(half_size.1, area.height).flat_map(|y| centres(half_size.0, area.width).map(move |x| (x, y)))
+        {
+            let rect = Rect { centre, half_size };
+            if let Some(cost) = self.cost(rect, cost_limit) {
+                (best_rect_and_cost, cost_limit) = (Some((rect, cost)), cost);
             }
         }
-        best
+        best_rect_and_cost
     }
 }
 
@@ -192,21 +207,24 @@ pub fn place_bubble(
     arrows: &Arrows,
 ) -> Option<Bubble> {
     let speaker = *layout.spots.get(scene.nodes.iter().position(|node| node.id == callout.node)?)?;
-    let mut surroundings = Surroundings { layout, speaker, reserved: Vec::new(), routes_ahead: Vec::new() };
+    let mut surroundings = Surroundings { layout, speaker, reserved_areas: Vec::new(), routes_ahead: Vec::new() };
     surroundings.reserve_text(scene, badges);
     surroundings.reserve_arrows(arrows);
-    let (mut best, mut lowest_cost) = (None, cost::MAX);
+    let (mut best_bubble, mut lowest_cost) = (None, cost::MAX);
     let rem = layout.ground().rem;
     let font_size = if layout.ring_width < NARROW_REM * rem { NARROW_FONT_REM } else { FONT_REM } * rem;
     for (heading, reason) in wrappings(callout) {
-        let widest = heading.iter().chain(&reason).map(|line| line_width(line)).fold(0.0, f64::max);
-        let height = float(heading.len() + reason.len()) * LINE_HEIGHT;
-        let half = (widest * font_size / 2.0 + PADDING_REM.0 * rem, height * font_size / 2.0 + PADDING_REM.1 * rem);
-        if let Some((rect, cost)) = surroundings.best_place(half, lowest_cost) {
+        let max_line_width = heading.iter().chain(&reason).map(|line| line_width(line)).fold(0.0, f64::max);
+        let text_height = float(heading.len() + reason.len()) * LINE_HEIGHT;
+        let half_size = (
+            max_line_width * font_size / 2.0 + PADDING_REM.0 * rem,
+            text_height * font_size / 2.0 + PADDING_REM.1 * rem,
+        );
+        if let Some((rect, cost)) = surroundings.cheapest_rect(half_size, lowest_cost) {
             // A wider shape has to be clearly better.
             lowest_cost = cost - 1.0;
-            best = Some(Bubble { rect, font_size, heading, reason, tail: surroundings.tail(rect) });
+            best_bubble = Some(Bubble { rect, font_size, heading, reason, tail: surroundings.tail(rect) });
         }
     }
-    best
+    best_bubble
 }

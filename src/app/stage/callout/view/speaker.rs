@@ -21,7 +21,7 @@ pub struct Reason {
     /// The variables to highlight in the table: a node, and the variable's column key in each protocol.
     pub variables: Vec<(ReplicaId, &'static [&'static str])>,
     /// The nodes that it counted towards a majority.
-    pub counted: ReplicaSet,
+    pub counted_nodes: ReplicaSet,
 }
 
 impl From<String> for Reason {
@@ -38,7 +38,7 @@ pub(super) type Statement = (String, Reason);
 pub(super) struct Speaker<'a> {
     pub session: &'a Session,
     /// The cluster before the event.
-    pub before: &'a Sim,
+    pub sim_before: &'a Sim,
     pub decision: &'a Decision,
 }
 
@@ -57,31 +57,31 @@ impl Speaker<'_> {
     }
 
     /// The label that is drawn inside a node's circle. It is short even if the node has a long name.
-    pub fn name(self, id: ReplicaId) -> String {
+    pub fn node_name(self, id: ReplicaId) -> String {
         node_label(self.session, id)
     }
 
     pub fn peer_name(self) -> Option<String> {
-        self.decision.peer.map(|id| self.name(id))
+        self.decision.peer.map(|id| self.node_name(id))
     }
 
     /// A term as the protocol calls it: "term 3" or "epoch 3".
-    pub fn term(self, term: u64) -> String {
+    pub fn term_text(self, term: u64) -> String {
         format!("{} {term}", self.terminology().epoch)
     }
 
-    pub fn current_term(self) -> Option<String> {
-        Some(self.term(self.session.sim().status(self.decision.node)?.epoch.into()))
+    pub fn current_term_text(self) -> Option<String> {
+        Some(self.term_text(self.session.sim().status(self.decision.node)?.epoch.into()))
     }
 
     /// The position of an entry as the protocol counts it, such as "index 3".
-    pub fn index(self, offset: u64) -> String {
+    pub fn index_text(self, offset: u64) -> String {
         format!("{} {}", self.terminology().place, self.terminology().number(offset))
     }
 
     /// The voters with which it decided. The decision itself can change them.
     pub fn voters(self) -> Option<Voters> {
-        Some(self.before.votes(self.decision.node).or_else(|| self.session.sim().votes(self.decision.node))?.voters)
+        Some(self.sim_before.votes(self.decision.node).or_else(|| self.session.sim().votes(self.decision.node))?.voters)
     }
 
     /// The sender's entry that the message names, unless the sender has replaced it since.
@@ -100,9 +100,9 @@ impl Speaker<'_> {
     pub fn term_mismatch(self) -> Option<Reason> {
         let Compared { theirs, own } = self.decision.check.compared(&["term", "epoch"])?;
         let text = if theirs < own {
-            label!("callout-older-term", theirs = self.term(theirs), own = self.term(own))
+            label!("callout-older-term", theirs = self.term_text(theirs), own = self.term_text(own))
         } else {
-            label!("callout-higher-term", theirs = self.term(theirs), own = self.term(own))
+            label!("callout-higher-term", theirs = self.term_text(theirs), own = self.term_text(own))
         };
         // The sender's term is highlighted too, unless it has changed since the message was sent.
         let still_has_term =
@@ -113,8 +113,8 @@ impl Speaker<'_> {
 }
 
 /// The count in each voter set, during joint consensus.
-pub(super) fn joint_count(counted: ReplicaSet, voters: Voters) -> Option<String> {
+pub(super) fn joint_count_text(counted_nodes: ReplicaSet, voters: Voters) -> Option<String> {
     let [old, new] = voters.both()?;
-    let [in_old, in_new] = [old, new].map(|set| set.intersection(counted).len());
+    let [in_old, in_new] = [old, new].map(|set| set.intersection(counted_nodes).len());
     Some(label!("callout-joint", in_old = in_old, old = old.len(), in_new = in_new, new = new.len()))
 }

@@ -40,7 +40,8 @@ fn a_callout_covers_no_node_arrow_label_or_ballot_and_fits_beside_empty_logs() {
     let mut faults = Vec::new();
     for (nodes, voter, candidate) in sample([3, 5, 9].into_iter().flat_map(pairs)) {
         let session = vote(nodes, ReplicaId(candidate), ReplicaId(voter));
-        let (scene, badges, usual) = (scene(&session), badges(&session, false), Callout::last(&session).unwrap());
+        let (scene, badges, usual) =
+            (scene(&session), badges(&session, false), Callout::for_last_event(&session).unwrap());
         let long = TEXTS.map(|[result, reason]| Callout {
             result: result.to_owned(),
             reason: reason.to_owned().into(),
@@ -55,8 +56,8 @@ fn a_callout_covers_no_node_arrow_label_or_ballot_and_fits_beside_empty_logs() {
             let layout = Arrows::new(&scene, &scene_layout, session.playhead_us(), &Arrows::default());
             let is_clear = |Bubble { rect, heading, reason, .. }: Bubble| {
                 let is_visible = |arrow: &Arrow| {
-                    let mut drawn =
-                        (0..=100).map(|step| arrow.route.at(arrow.progress(layout.at_us) * f64::from(step) / 100.0));
+                    let mut drawn = (0..=100)
+                        .map(|step| arrow.route.point_at(arrow.progress(layout.at_us) * f64::from(step) / 100.0));
                     drawn.all(|at| rect.distance(at) > 2.0)
                         && arrow.label.as_ref().is_none_or(|label| !label.rect.overlaps(&rect))
                 };

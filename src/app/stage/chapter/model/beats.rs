@@ -16,21 +16,27 @@ use crate::text::Sentence;
 /// The sentences that the run has reached. In the latest one, a phrase is highlighted and new glossary terms are
 /// linked.
 fn beat_text(passage: Passage<'_>, course: &Course, session: &Session) -> Option<BeatText> {
-    let Some(reached) = passage.reached_at(session.position()) else { return Some(BeatText::placeholder()) };
+    let Some(reached_passage) = passage.reached_at(session.position()) else { return Some(BeatText::placeholder()) };
     // On the way to the next beat, the picture no longer matches the last sentence, so no phrase is highlighted.
-    let (is_marked, passage) = (reached.index == passage.index, reached);
-    let mut earlier = passage.sentences();
-    let current = earlier.pop()?;
+    let (is_at_beat, passage) = (reached_passage.index == passage.index, reached_passage);
+    let mut earlier_sentences = passage.sentences();
+    let current_sentence = earlier_sentences.pop()?;
     // The phrases to highlight are in one list, in which those of the answer follow those of the opening.
     let beat_index = passage.index + if passage.is_answer { course.beats().opening.len() } else { 0 };
-    let marked = course.beat_wording().marked.get(beat_index).filter(|&phrase| is_marked && current.contains(phrase));
-    let marked = marked.cloned().unwrap_or_default();
-    let (before, after) = current.split_once(&marked)?;
+    let marked_phrase =
+        course.beat_wording().marked.get(beat_index).filter(|&phrase| is_at_beat && current_sentence.contains(phrase));
+    let marked_phrase = marked_phrase.cloned().unwrap_or_default();
+    let (before_phrase, after_phrase) = current_sentence.split_once(&marked_phrase)?;
     // `with_arts` links each glossary term that the earlier text has not used yet.
-    let earlier_text = [course.said_before(), earlier.clone()].concat();
-    let [before, after] =
-        [before, after].map(|text| language().with_arts(wording::words(session), &earlier_text, text));
-    Some(BeatText { earlier: earlier.into_iter().map(str::to_owned).collect(), before, marked, after })
+    let earlier_text = [course.said_before(), earlier_sentences.clone()].concat();
+    let [before_phrase, after_phrase] =
+        [before_phrase, after_phrase].map(|text| language().with_arts(wording::words(session), &earlier_text, text));
+    Some(BeatText {
+        earlier_sentences: earlier_sentences.into_iter().map(str::to_owned).collect(),
+        text_before: before_phrase,
+        highlighted_phrase: marked_phrase,
+        text_after: after_phrase,
+    })
 }
 
 /// Replaces the text of `card` with the sentences of the beats so far. Until the passage has finished, the card also
@@ -48,15 +54,15 @@ pub fn with_beats(mut card: Card, passage: Passage<'_>, course: &Course, session
         ];
         card = Card {
             title: card.title,
-            number: card.number,
+            lesson_number: card.lesson_number,
             progress: card.progress,
             is_walkthrough: card.is_walkthrough,
             successor: card.successor,
-            lesson: card.lesson,
+            lesson_id: card.lesson_id,
             skipped_note: card.skipped_note,
             answered_question: passage.is_answer.then(|| course.words().asks.clone()),
             buttons,
-            button_set: "beats",
+            button_group_key: "beats",
             ..Card::default()
         };
     }

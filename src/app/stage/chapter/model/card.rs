@@ -31,9 +31,9 @@ use crate::session::{Condition, Session};
 use crate::text::Sentence;
 
 /// The most characters shown of a title or a choice that a user wrote.
-const LINE_MAX: usize = 80;
+const LINE_CHARS_MAX: usize = 80;
 /// The most characters shown of a longer text that a user wrote.
-const TEXT_MAX: usize = 2_000;
+const TEXT_CHARS_MAX: usize = 2_000;
 
 const fn button(style: ButtonStyle, text: String, msg: LessonMsg) -> Button {
     Button { style, text, effect: Effect::Lesson(msg) }
@@ -46,11 +46,11 @@ pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
     if let Some(course) = run.lesson_player.course() {
         let is_playing = run.playback.is_going() && !course.has_task();
         let is_resumed = course.has_task() && run.is_resumed_attempt;
-        let has_changed_setting = run.challenge_attempt().is_some_and(|attempt| attempt.setting > 0);
+        let has_changed_setting = run.challenge_attempt().is_some_and(|attempt| attempt.setting_index > 0);
         let has_tried = is_resumed || course.has_task() && (run.to_undo().is_some() || has_changed_setting);
         let mut card = LessonChapter { session, course, narration, is_playing, has_tried, is_resumed }.card();
         let rule = run.references().and_then(|references| references.rule);
-        card.counterexample = rule.map(|rule| counterexample_link(Family::PAPER, rule));
+        card.counterexample_link = rule.map(|rule| counterexample_link(Family::PAPER, rule));
         // The executor's lanes replace the cluster, so there is no node to select.
         if matches!(run.references().and_then(|references| references.pane), Some(Pane::Executor | Pane::Modes)) {
             card.instruction = None;
@@ -68,26 +68,26 @@ pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
 
 /// The line above the narration: the run's title, or the feedback on the question in its link.
 pub fn title(run: RunContext<'_>, session: &Session) -> String {
-    let [question] = session.base().chapters.as_slice() else { return plain(&session.base().title, LINE_MAX) };
-    let choice = |index: usize| question.choices.get(index).map(|text| plain(text, LINE_MAX));
-    let given = run.lesson_player.answer().and_then(choice);
-    let is_over = given.is_some() || session.begun() > question.position;
-    match (given, question.right.filter(|_| is_over).and_then(|index| choice(index.into()))) {
-        (given, Some(correct)) => language().right_is(given.as_deref(), &correct),
-        (Some(given), None) => language().you_said(&given),
-        (None, None) => plain(&question.text, TEXT_MAX),
+    let [question] = session.base().chapters.as_slice() else { return plain(&session.base().title, LINE_CHARS_MAX) };
+    let choice_text = |index: usize| question.choices.get(index).map(|text| plain(text, LINE_CHARS_MAX));
+    let chosen_text = run.lesson_player.answer().and_then(choice_text);
+    let is_answer_revealed = chosen_text.is_some() || session.begun() > question.position;
+    match (chosen_text, question.right.filter(|_| is_answer_revealed).and_then(|index| choice_text(index.into()))) {
+        (chosen_text, Some(correct_text)) => language().right_is(chosen_text.as_deref(), &correct_text),
+        (Some(chosen_text), None) => language().you_said(&chosen_text),
+        (None, None) => plain(&question.text, TEXT_CHARS_MAX),
     }
 }
 
 /// The card for the unanswered question in a shared link.
 fn link_question_card(question: &Chapter) -> Card {
     let choice = |(index, text): (usize, &String)| Choice {
-        text: plain(text, LINE_MAX),
+        text: plain(text, LINE_CHARS_MAX),
         is_selected: false,
         is_correct: false,
         effect: Effect::Lesson(LessonMsg::Answer(Some(index))),
     };
-    let skip = if question.choices.is_empty() {
+    let skip_button = if question.choices.is_empty() {
         button(ButtonStyle::Primary, label!("lessons-see-what-happens"), LessonMsg::Answer(None))
     } else {
         button(ButtonStyle::Secondary, label!("lessons-just-show-me"), LessonMsg::Answer(None))
@@ -95,16 +95,16 @@ fn link_question_card(question: &Chapter) -> Card {
     Card {
         title: label!("lessons-shared"),
         text: label!("lessons-shared").into(),
-        question: Some(plain(&question.text, TEXT_MAX)),
+        question: Some(plain(&question.text, TEXT_CHARS_MAX)),
         choices: question.choices.iter().enumerate().map(choice).collect(),
-        buttons: vec![skip],
+        buttons: vec![skip_button],
         ..Card::default()
     }
 }
 
 /// The card for the current caption of a scenario that has several chapters.
 fn scenario_chapter_card(run: RunContext<'_>, session: &Session, narration: &Narration) -> Option<Card> {
-    let (index, chapters) = (run.scenario_chapter()?, &session.base().chapters);
+    let (index, chapters) = (run.scenario_chapter_index()?, &session.base().chapters);
     let chapter_button = |is_next, style, text| {
         Some(Button { style, text, effect: Effect::Playback(run.adjacent_chapter_msg(is_next)?) })
     };
@@ -116,7 +116,7 @@ fn scenario_chapter_card(run: RunContext<'_>, session: &Session, narration: &Nar
         title: title(run, session),
         progress: Some((index, chapters.len())),
         headline: narration.headline.plain(session.names()),
-        text: plain(&chapters[index].text, TEXT_MAX).into(),
+        text: plain(&chapters[index].text, TEXT_CHARS_MAX).into(),
         buttons: buttons.into_iter().flatten().collect(),
         ..Card::default()
     })
@@ -138,7 +138,7 @@ struct LessonChapter<'a> {
 impl LessonChapter<'_> {
     fn card(&self) -> Card {
         let (course, (index, count)) = (self.course, self.course.place());
-        let is_open = (course.is_open() || course.waits_for_class()) && !self.is_playing;
+        let awaits_answer = (course.is_open() || course.waits_for_class()) && !self.is_playing;
         let next_lesson = NextStep::after(course).filter(|_| course.is_over() && !self.is_playing);
         let (verdict, headline) = self.verdict().unzip();
         let (text, rule) = self.text_and_rule();
@@ -146,11 +146,11 @@ impl LessonChapter<'_> {
             course.goal().map_or_else(|| course.words().asks.clone(), |goal| goal_text(goal, self.session));
         let mut card = Card {
             title: course.part_title().to_owned(),
-            number: path::number(course.name()),
+            lesson_number: path::step_number(course.name()),
             progress: Some((index, count)),
             is_walkthrough: course.walkthrough().is_some(),
             note: match self.session.base().chapters.as_slice() {
-                [note] if course.is_goal() => Some(plain(&note.text, TEXT_MAX)),
+                [note] if course.is_standalone_goal() => Some(plain(&note.text, TEXT_CHARS_MAX)),
                 _ if course.goal().is_some() => Some(course.words().says.clone()).filter(|text| !text.is_empty()),
                 _ => missing_lesson_text(course.origin()),
             },
@@ -164,29 +164,29 @@ impl LessonChapter<'_> {
             text,
             verdict,
             rule,
-            question: is_open.then(|| question_text.clone()),
+            question: awaits_answer.then(|| question_text.clone()),
             answered_question: Some(question_text)
-                .filter(|text| !text.is_empty() && !is_open && course.stage() != Stage::Told),
+                .filter(|text| !text.is_empty() && !awaits_answer && course.stage() != Stage::Told),
             short_answer: self.missed_choice().map(|answer| language().right_is(None, answer)),
             instruction: match course.selectable_choices() {
                 Some([Condition::Committed { .. }, ..]) => Some(label!("lessons-select-entry")),
                 Some(_) => Some(label!("lessons-select-node-or-choice")),
                 None => course.is_about_nodes().then(|| label!("lessons-select-that-node")),
             },
-            choices: if is_open || course.stage() != Stage::Told { self.choices() } else { Vec::new() },
+            choices: if awaits_answer || course.stage() != Stage::Told { self.choices() } else { Vec::new() },
             has_long_choices: course.is_at_follow_up(),
             buttons: self.buttons(next_lesson.is_some()),
             next_lesson,
-            mistake: course.correction().filter(|_| !self.is_playing).map(|text| {
+            correction: course.correction().filter(|_| !self.is_playing).map(|text| {
                 let guessed_node = course.flag().map(|id| language().who(id)).unwrap_or_default();
                 text.replace("{node}", &wording::plain(self.session, &guessed_node))
             }),
             skipped_note: Some(course.skipped_chapters())
                 .filter(|&count| count > 0)
                 .map(|count| label!("lessons-skipped", count = count)),
-            lesson: course.is_lesson().then(|| course.name().to_owned()),
+            lesson_id: course.is_lesson().then(|| course.name().to_owned()),
             successor: course.notes().successor.clone().filter(|_| course.is_lesson() && index == 0),
-            source: match course.notes().source.as_slice() {
+            source_link: match course.notes().source.as_slice() {
                 [name, url] if course.words().asks.is_empty() => Some((name.clone(), url.clone())),
                 _ => None,
             },
@@ -218,8 +218,8 @@ impl LessonChapter<'_> {
 
     /// Whether the explanation opens with the answer, as that of every lesson does.
     fn text_starts_with_answer(&self, answer: &str) -> bool {
-        let opening = self.course.words().then.split(['.', ',', '!', ':', '。', '，', '！', '：']).next();
-        self.course.chapter().is_some() || opening.is_some_and(|text| text.to_lowercase() == answer.to_lowercase())
+        let first_clause = self.course.words().then.split(['.', ',', '!', ':', '。', '，', '！', '：']).next();
+        self.course.chapter().is_some() || first_clause.is_some_and(|text| text.to_lowercase() == answer.to_lowercase())
     }
 
     /// The narration's headline. If it reports a [stall](crate::explain::stall::Stall), its advice is omitted, which
@@ -231,24 +231,24 @@ impl LessonChapter<'_> {
     /// Adds the state of a [challenge](crate::lesson::challenge::Challenge): its settings, its limits, and a hint or
     /// the reason why the attempt has failed.
     fn add_challenge(&self, card: &mut Card, attempt: &Attempt) {
-        let wording = &self.course.notes().challenge;
+        let challenge_text = &self.course.notes().challenge;
         let button = |style, text, msg| Button { style, text, effect: Effect::Challenge(msg) };
-        let retry = |style| button(style, label!("challenge-retry"), ChallengeMsg::Retry);
+        let retry_button = |style| button(style, label!("challenge-retry"), ChallengeMsg::Retry);
         let is_graded = self.course.is_lesson() && self.course.graded_attempt().is_some();
         if !self.course.is_open() {
             card.has_ended_challenge = is_graded;
-            return card.buttons.push(retry(ButtonStyle::Secondary));
+            return card.buttons.push(retry_button(ButtonStyle::Secondary));
         }
-        let setting = |(index, text): (usize, &String)| {
-            (text.clone(), index == attempt.setting, Effect::Challenge(ChallengeMsg::ChooseSetting(index)))
+        let setting_option = |(index, text): (usize, &String)| {
+            (text.clone(), index == attempt.setting_index, Effect::Challenge(ChallengeMsg::ChooseSetting(index)))
         };
-        card.settings = wording.settings.iter().enumerate().map(setting).collect();
-        let unmet_goal = challenge::unmet_goal(attempt, wording, self.session);
-        if self.has_tried || attempt.hint > 0 || attempt.failure().is_some() {
-            card.premise = Some(wording.says.clone()).filter(|text| !text.is_empty());
+        card.setting_choices = challenge_text.settings.iter().enumerate().map(setting_option).collect();
+        let unmet_goal = challenge::unmet_goal_text(attempt, challenge_text, self.session);
+        if self.has_tried || attempt.hint_number > 0 || attempt.failure().is_some() {
+            card.premise = Some(challenge_text.says.clone()).filter(|text| !text.is_empty());
         }
         if let Some(outcome) = attempt.failure() {
-            let mut reason = challenge::failure(outcome, wording, self.session);
+            let mut reason = challenge::failure_text(outcome, challenge_text, self.session);
             if matches!(outcome, Outcome::OutOfTime | Outcome::OutOfActions) {
                 // Where the student only chooses a setting, the state of the cluster is the explanation.
                 let unmet_goal = unmet_goal.filter(|_| !attempt.challenge.tools.is_empty());
@@ -261,23 +261,23 @@ impl LessonChapter<'_> {
                 reason = language().both(&reason, &label!("challenge-obstacle"));
             }
             (card.verdict, card.text) = (Some(Verdict::Incorrect), reason.into());
-            return card.buttons.insert(0, retry(ButtonStyle::Primary));
+            return card.buttons.insert(0, retry_button(ButtonStyle::Primary));
         }
-        card.limits = self.course.graded_attempt().map(|attempt| challenge::limits(attempt, self.session));
+        card.limits_text = self.course.graded_attempt().map(|attempt| challenge::limits_text(attempt, self.session));
         let unmet_goal = unmet_goal.filter(|_| self.has_tried);
         // Hints are numbered from 1, and 0 means that none is shown.
-        if let Some(hint) = attempt.hint.checked_sub(1).and_then(|index| wording.hints.get(index)) {
+        if let Some(hint) = attempt.hint_number.checked_sub(1).and_then(|index| challenge_text.hints.get(index)) {
             let text = unmet_goal.map_or_else(|| hint.clone(), |unmet_goal| language().both(&unmet_goal, hint));
             (card.verdict, card.text) = (Some(Verdict::Neutral), text.into());
         } else if let Some(unmet_goal) = unmet_goal {
             card.text = language().both(&label!("lessons-not-solved-yet"), &unmet_goal).into();
         }
-        let label = match attempt.hint {
+        let hint_label_id = match attempt.hint_number {
             0 => "challenge-hint",
-            shown if shown < wording.hints.len() => "challenge-next-hint",
+            hint_number if hint_number < challenge_text.hints.len() => "challenge-next-hint",
             _ => "challenge-hide-hint",
         };
-        card.buttons.insert(0, button(ButtonStyle::Secondary, label!(label), ChallengeMsg::Hint));
+        card.buttons.insert(0, button(ButtonStyle::Secondary, label!(hint_label_id), ChallengeMsg::Hint));
     }
 
     /// The response to the user's answer or attempt, and its headline.
@@ -291,45 +291,52 @@ impl LessonChapter<'_> {
             Stage::Told if course.correction().is_some() => return Some((Verdict::Incorrect, String::new())),
             Stage::Told | Stage::Guessed(_) => return None,
         };
-        let ((correct, is_correct), verdict) = (course.outcome(), &course.notes().challenge.verdict);
-        let graded = if is_correct { Verdict::Correct } else { Verdict::Incorrect };
-        Some(match (response, correct) {
-            _ if course.attempt().is_some() && !verdict.is_empty() => (Verdict::Neutral, verdict.clone()),
+        let ((correct_response, is_correct), challenge_verdict) = (course.outcome(), &course.notes().challenge.verdict);
+        let graded_verdict = if is_correct { Verdict::Correct } else { Verdict::Incorrect };
+        Some(match (response, correct_response) {
+            _ if course.attempt().is_some() && !challenge_verdict.is_empty() => {
+                (Verdict::Neutral, challenge_verdict.clone())
+            }
             (StudentResponse::Did, _) => (Verdict::Correct, label!("lessons-you-did-it")),
             // Several nodes would have been right, so the text names one as an example.
             (_, Some(answer)) if course.has_other_answers() && !is_correct => {
-                let [given, answer] =
+                let [guess, answer] =
                     [response, answer].map(|node| wording::plain(self.session, &language().guess(node, &[])));
                 match response {
-                    StudentResponse::Node(_) => (graded, label!("quiz-nodes-wrong", guess = given, answer = answer)),
+                    StudentResponse::Node(_) => {
+                        (graded_verdict, label!("quiz-nodes-wrong", guess = guess, answer = answer))
+                    }
                     StudentResponse::ShowMe => (Verdict::Neutral, label!("quiz-nodes-answer", answer = answer)),
                     StudentResponse::Choice(_) | StudentResponse::Did => {
-                        (graded, label!("quiz-nodes-answer", answer = answer))
+                        (graded_verdict, label!("quiz-nodes-answer", answer = answer))
                     }
                 }
             }
             _ if course.is_about_nodes() => {
                 let node = |response| if let StudentResponse::Node(id) = response { Some(id) } else { None };
                 // `None` if the student skipped the question, and `Some(None)` if their answer was not a node.
-                let given = (response != StudentResponse::ShowMe).then(|| node(response));
-                let sentence = language().guessed(given, correct.and_then(node), is_correct);
-                (if given.is_some() { graded } else { Verdict::Neutral }, wording::plain(self.session, &sentence))
+                let guess = (response != StudentResponse::ShowMe).then(|| node(response));
+                let sentence = language().guessed(guess, correct_response.and_then(node), is_correct);
+                (
+                    if guess.is_some() { graded_verdict } else { Verdict::Neutral },
+                    wording::plain(self.session, &sentence),
+                )
             }
-            (StudentResponse::Choice(_), Some(_)) if is_correct => (graded, label!("lessons-correct")),
+            (StudentResponse::Choice(_), Some(_)) if is_correct => (graded_verdict, label!("lessons-correct")),
             // A wrong or skipped choice. The headline gives the answer only if the explanation does not begin with it.
             (_, Some(_)) => {
                 let answer = self.missed_choice()?;
-                let given = if let StudentResponse::Choice(index) = response {
+                let guess = if let StudentResponse::Choice(index) = response {
                     course.words().choices.get(index)
                 } else {
                     None
                 };
                 let headline = if self.text_starts_with_answer(answer) {
-                    given.map(|given| language().you_said(given)).unwrap_or_default()
+                    guess.map(|guess| language().you_said(guess)).unwrap_or_default()
                 } else {
                     language().right_is(None, answer)
                 };
-                (if given.is_some() { graded } else { Verdict::Neutral }, headline)
+                (if guess.is_some() { graded_verdict } else { Verdict::Neutral }, headline)
             }
             // There is no single correct answer. Only a lesson's task on the run gets a headline, which presents what
             // is shown as one solution.
@@ -353,8 +360,8 @@ impl LessonChapter<'_> {
                 let situation = || {
                     if session.leader().is_none() { narration.brief.clone() } else { self.headline_without_advice() }
                 };
-                let result = remaining_majority(course, session).unwrap_or_else(situation);
-                language().both(&label!("lessons-not-solved-yet"), &result.plain(session.names()))
+                let feedback = remaining_majority(course, session).unwrap_or_else(situation);
+                language().both(&label!("lessons-not-solved-yet"), &feedback.plain(session.names()))
             }
             Stage::Shown(_) => course.words().then.clone(),
             _ if course.goal().is_some() || course.correction().is_some() => String::new(),
@@ -368,65 +375,71 @@ impl LessonChapter<'_> {
             .map_or((&*full_text, None), |(text, rule)| (text, Some(rule)));
         // `with_arts` links each glossary term that the earlier text has not used yet.
         let mut earlier_text = course.said_before();
-        let linked = language().with_arts(wording::words(session), &earlier_text, text.trim_end());
+        let linked_text = language().with_arts(wording::words(session), &earlier_text, text.trim_end());
         earlier_text.push(text);
-        (linked, rule.map(|rule| language().with_arts(wording::words(session), &earlier_text, rule)))
+        (linked_text, rule.map(|rule| language().with_arts(wording::words(session), &earlier_text, rule)))
     }
 
     /// The choices of a multiple-choice question. If they are to be put in order, those already placed are omitted.
     fn choices(&self) -> Vec<Choice> {
         let (answer, _) = self.course.outcome();
-        let (given, correct) = match self.course.stage() {
+        let (student_response, revealed_answer) = match self.course.stage() {
             Stage::Told => (None, None),
             Stage::Guessed(response) => (Some(response), None),
             Stage::Shown(response) => (Some(response), answer),
         };
         let choice = |(response, text): (StudentResponse, &String)| Choice {
             text: text.clone(),
-            is_selected: given == Some(response),
-            is_correct: correct == Some(response),
+            is_selected: student_response == Some(response),
+            is_correct: revealed_answer == Some(response),
             effect: Effect::Lesson(LessonMsg::Guess(response)),
         };
-        let placed = self.course.ordering().unwrap_or_default().placed;
-        let unplaced = self.course.words().choices.iter().enumerate().filter(|(index, _)| !placed.contains(index));
-        unplaced.map(|(index, text)| choice((StudentResponse::Choice(index), text))).collect()
+        let placed_indexes = self.course.ordering().unwrap_or_default().placed;
+        let unplaced_choices =
+            self.course.words().choices.iter().enumerate().filter(|(index, _)| !placed_indexes.contains(index));
+        unplaced_choices.map(|(index, text)| choice((StudentResponse::Choice(index), text))).collect()
     }
 
     /// The button that continues the lesson, followed by those that undo, retry and go back, where they apply.
     fn buttons(&self, has_next_lesson: bool) -> Vec<Button> {
-        let (course, (index, count)) = (self.course, self.course.place());
-        let next = |style, text| Some(button(style, text, LessonMsg::Next));
-        let forward = if self.is_playing {
-            course.walkthrough().and(next(ButtonStyle::Secondary, label!("walkthrough-skip")))
-        } else if course.is_goal() {
-            next(ButtonStyle::Secondary, label!("lessons-explore"))
+        let (course, (chapter_index, chapter_count)) = (self.course, self.course.place());
+        let next_button = |style, text| Some(button(style, text, LessonMsg::Next));
+        let forward_button = if self.is_playing {
+            course.walkthrough().and(next_button(ButtonStyle::Secondary, label!("walkthrough-skip")))
+        } else if course.is_standalone_goal() {
+            next_button(ButtonStyle::Secondary, label!("lessons-explore"))
         } else if course.waits_for_class() {
-            next(ButtonStyle::Primary, label!("lessons-show-the-answer"))
+            next_button(ButtonStyle::Primary, label!("lessons-show-the-answer"))
         } else if course.can_reveal() {
-            let reveal = LessonMsg::Guess(StudentResponse::ShowMe);
-            Some(button(ButtonStyle::Secondary, label!("lessons-just-show-me"), reveal))
-        } else if course.is_open() && index + 1 < count {
-            next(ButtonStyle::Secondary, label!("navigation-next-chapter"))
+            let reveal_msg = LessonMsg::Guess(StudentResponse::ShowMe);
+            Some(button(ButtonStyle::Secondary, label!("lessons-just-show-me"), reveal_msg))
+        } else if course.is_open() && chapter_index + 1 < chapter_count {
+            next_button(ButtonStyle::Secondary, label!("navigation-next-chapter"))
         } else if has_next_lesson || course.is_open() {
-            next(ButtonStyle::Secondary, label!("lessons-explore"))
+            next_button(ButtonStyle::Secondary, label!("lessons-explore"))
         } else if course.precedes_challenge() {
-            next(ButtonStyle::Primary, label!("challenge-start"))
+            next_button(ButtonStyle::Primary, label!("challenge-start"))
         } else if !course.words().button.is_empty() {
-            next(ButtonStyle::Primary, course.words().button.clone())
-        } else if index + 1 == count && !course.precedes_follow_up() {
-            next(ButtonStyle::Primary, label!("lessons-explore"))
+            next_button(ButtonStyle::Primary, course.words().button.clone())
+        } else if chapter_index + 1 == chapter_count && !course.precedes_follow_up() {
+            next_button(ButtonStyle::Primary, label!("lessons-explore"))
         } else {
-            next(ButtonStyle::Primary, label!("navigation-next-chapter"))
+            next_button(ButtonStyle::Primary, label!("navigation-next-chapter"))
         };
-        let undo = Button::new(ButtonStyle::Secondary, label!("page-undo"), Effect::Branches(BranchMsg::Undo));
+        let undo_button = Button::new(ButtonStyle::Secondary, label!("page-undo"), Effect::Branches(BranchMsg::Undo));
         // Actions from before a reload cannot be undone, so offer to start again. A failed challenge already does.
         let can_retry = self.is_resumed && course.attempt().is_none_or(|attempt| attempt.failure().is_none());
-        let retry =
+        let retry_button =
             Button::new(ButtonStyle::Secondary, label!("challenge-retry"), Effect::Challenge(ChallengeMsg::Retry));
-        let back = button(ButtonStyle::Back, label!("navigation-previous"), LessonMsg::Back);
+        let back_button = button(ButtonStyle::Back, label!("navigation-previous"), LessonMsg::Back);
         let can_undo = self.has_tried && self.session.to_undo().is_some();
-        let can_go_back = index > 0 || course.is_at_follow_up();
-        let buttons = [forward, can_undo.then_some(undo), can_retry.then_some(retry), can_go_back.then_some(back)];
+        let can_go_back = chapter_index > 0 || course.is_at_follow_up();
+        let buttons = [
+            forward_button,
+            can_undo.then_some(undo_button),
+            can_retry.then_some(retry_button),
+            can_go_back.then_some(back_button),
+        ];
         buttons.into_iter().flatten().collect()
     }
 }

@@ -9,18 +9,18 @@ use crate::lesson::unit::ChallengeWording;
 use crate::session::Session;
 
 /// The remaining actions and time.
-pub fn limits(attempt: &Attempt, session: &Session) -> String {
+pub fn limits_text(attempt: &Attempt, session: &Session) -> String {
     let challenge = &attempt.challenge;
     let remaining_us = challenge.deadline_us().saturating_sub(session.playhead_us().max(challenge.start_us()));
-    let seconds = remaining_us.div_ceil(1_000_000).to_string();
+    let seconds_left = remaining_us.div_ceil(1_000_000).to_string();
     match challenge.actions_left(session) {
-        Some(count) => label!("challenge-actions-left", count = count, seconds = seconds),
-        None => label!("challenge-time-left", seconds = seconds),
+        Some(actions_left) => label!("challenge-actions-left", count = actions_left, seconds = seconds_left),
+        None => label!("challenge-time-left", seconds = seconds_left),
     }
 }
 
 /// Why the goal can no longer be reached.
-pub fn failure(outcome: Outcome, wording: &ChallengeWording, session: &Session) -> String {
+pub fn failure_text(outcome: Outcome, wording: &ChallengeWording, session: &Session) -> String {
     match outcome {
         Outcome::Solved => String::new(),
         Outcome::OutOfTime => label!("challenge-out-of-time"),
@@ -29,13 +29,13 @@ pub fn failure(outcome: Outcome, wording: &ChallengeWording, session: &Session) 
         Outcome::Violation => (session.sim().violations().first())
             .map(|violation| wording::plain(session, &wording::violation(session, violation)))
             .unwrap_or_default(),
-        Outcome::Failed(index) => wording.failures.get(index).cloned().unwrap_or_default(),
+        Outcome::Failed(failure_index) => wording.failures.get(failure_index).cloned().unwrap_or_default(),
     }
 }
 
 /// Says which part of the goal is not met yet, if the challenge has a text for it. If the run only seems to meet it, a
 /// second sentence explains why it does not.
-pub fn unmet_goal(attempt: &Attempt, wording: &ChallengeWording, session: &Session) -> Option<String> {
+pub fn unmet_goal_text(attempt: &Attempt, wording: &ChallengeWording, session: &Session) -> Option<String> {
     let unmet_text = wording.lacks.get(attempt.unmet_check(session)?)?;
     let Some(reason) = near_miss(&attempt.challenge, session) else { return Some(unmet_text.clone()) };
     Some(language().both(unmet_text, &reason))

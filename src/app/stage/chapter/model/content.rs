@@ -10,11 +10,11 @@ use crate::text::Sentence;
 pub struct Card {
     pub title: String,
     /// The lesson's number in the recommended order of lessons.
-    pub number: Option<usize>,
+    pub lesson_number: Option<usize>,
     /// The current chapter, from 0, and the number of chapters.
     pub progress: Option<(usize, usize)>,
     /// The name of each part of the progress bar, and how to open it. Empty if the bar cannot be selected.
-    pub parts: Vec<(String, Effect)>,
+    pub progress_segments: Vec<(String, Effect)>,
     pub is_walkthrough: bool,
     /// Text that always stays visible, such as the instructions that the sender of a link has added to its task.
     pub note: Option<String>,
@@ -29,7 +29,7 @@ pub struct Card {
     /// The question, once it has been answered or skipped.
     pub answered_question: Option<String>,
     /// Why the given answer is wrong.
-    pub mistake: Option<String>,
+    pub correction: Option<String>,
     /// A headline that states the correct answer. It is used when presentation mode hides `text`.
     pub short_answer: Option<String>,
     /// Whether the text is a hint or the result of an attempt, and so cannot be hidden.
@@ -47,43 +47,48 @@ pub struct Card {
     pub has_long_choices: bool,
     /// The settings among which a [challenge](crate::lesson::challenge::Challenge) lets the student choose: the label,
     /// whether it is selected, and how to select it.
-    pub settings: Vec<(String, bool, Effect)>,
+    pub setting_choices: Vec<(String, bool, Effect)>,
     /// The time and the actions that remain in an open challenge.
-    pub limits: Option<String>,
+    pub limits_text: Option<String>,
     /// The name and the URL of the real bug report or incident that the lesson retells.
-    pub source: Option<(String, String)>,
+    pub source_link: Option<(String, String)>,
     /// The lesson that has replaced this one in the list.
     pub successor: Option<Successor>,
     /// The link to a run in which the rule is disabled.
-    pub counterexample: Option<&'static str>,
+    pub counterexample_link: Option<&'static str>,
     /// The next step after a finished lesson.
     pub next_lesson: Option<NextStep>,
     /// The id of the lesson, whose challenge may belong to an assignment.
-    pub lesson: Option<String>,
+    pub lesson_id: Option<String>,
     /// Whether the lesson's graded challenge is over, so that the primary button can return to the assignment.
     pub has_ended_challenge: bool,
     /// Says that the chapters before this one were skipped.
     pub skipped_note: Option<String>,
     pub buttons: Vec<Button>,
     /// The focus never passes between buttons with different keys, so a repeated Enter cannot reveal an answer.
-    pub button_set: &'static str,
+    pub button_group_key: &'static str,
 }
 
 /// The current sentence, split around the phrase that is highlighted together with a part of the picture.
 #[derive(Debug)]
 pub struct BeatText {
     /// The sentences of the earlier beats.
-    pub earlier: Vec<String>,
-    pub before: Sentence,
-    pub marked: String,
-    pub after: Sentence,
+    pub earlier_sentences: Vec<String>,
+    pub text_before: Sentence,
+    pub highlighted_phrase: String,
+    pub text_after: Sentence,
 }
 
 impl BeatText {
     /// The placeholder for the first sentence, until the run has reached its event.
     pub fn placeholder() -> Self {
-        let after = crate::label!("lessons-watch").into();
-        Self { earlier: Vec::new(), before: Sentence::default(), marked: String::new(), after }
+        let text_after = crate::label!("lessons-watch").into();
+        Self {
+            earlier_sentences: Vec::new(),
+            text_before: Sentence::default(),
+            highlighted_phrase: String::new(),
+            text_after,
+        }
     }
 }
 
@@ -93,7 +98,7 @@ impl Card {
     pub fn for_presentation(mut self, hides_prose: bool) -> Self {
         self.is_prose_hidden = Some(hides_prose);
         if hides_prose {
-            (self.rule, self.mistake, self.premise, self.beat) = (None, None, None, None);
+            (self.rule, self.correction, self.premise, self.beat) = (None, None, None, None);
             self.headline = self.short_answer.take().unwrap_or(self.headline);
             if !self.needs_text {
                 self.text = Sentence::default();

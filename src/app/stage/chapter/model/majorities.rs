@@ -20,33 +20,35 @@ fn node_names(nodes: ReplicaSet, session: &Session) -> String {
 /// In a task that forbids every majority, names the running nodes on one side of a partition that still form one.
 pub fn remaining_majority(course: &Course, session: &Session) -> Option<Sentence> {
     let sim = session.sim();
-    let running = || sim.ids().filter(|&id| sim.replica(id).is_some());
-    let mut sides = running().map(|id| running().filter(|&other| !sim.groups().are_apart(id, other)).collect());
-    let side =
-        sides.find(|&side| sim.voters().is_majority(side)).filter(|_| course.task() == [Condition::NoMajority])?;
+    let running_nodes = || sim.ids().filter(|&id| sim.replica(id).is_some());
+    let mut partition_sides =
+        running_nodes().map(|id| running_nodes().filter(|&other| !sim.groups().are_apart(id, other)).collect());
+    let side = partition_sides
+        .find(|&side| sim.voters().is_majority(side))
+        .filter(|_| course.task() == [Condition::NoMajority])?;
     Some(label!("lessons-still-a-majority", nodes = node_names(side, session)).into())
 }
 
 /// Says how many nodes are left to select, or gives the result of the student's choice.
 pub fn add_majority_feedback(card: &mut Card, course: &Course, session: &Session) {
     let Some((group, majorities)) = course.majorities().filter(|_| course.is_open()) else { return };
-    let (selected, overlap) = (majorities.nodes(group), majorities.overlap());
+    let (selected_nodes, overlap) = (majorities.nodes(group), majorities.overlap());
     if !majorities.is_complete(group) {
-        let count = MAJORITY - selected.len();
-        card.instruction = Some(if selected.is_empty() {
+        let missing_count = MAJORITY - selected_nodes.len();
+        card.instruction = Some(if selected_nodes.is_empty() {
             label!("lessons-select-three")
         } else {
-            label!("lessons-select-more", nodes = node_names(selected, session), count = count)
+            label!("lessons-select-more", nodes = node_names(selected_nodes, session), count = missing_count)
         });
         return;
     }
     card.instruction = Some(label!("lessons-select-other-nodes"));
     let Some(candidate) = majorities.candidate().filter(|_| group == Group::Voters) else { return };
-    let candidate = node_names(ReplicaSet::only(candidate), session);
-    card.text = if overlap == selected {
-        label!("lessons-all-voters-store", candidate = candidate)
+    let candidate_name = node_names(ReplicaSet::only(candidate), session);
+    card.text = if overlap == selected_nodes {
+        label!("lessons-all-voters-store", candidate = candidate_name)
     } else {
-        label!("lessons-groups-share", nodes = node_names(overlap, session), candidate = candidate)
+        label!("lessons-groups-share", nodes = node_names(overlap, session), candidate = candidate_name)
     }
     .into();
     // The student has now seen the overlap, so the button that reveals the answer concedes that it is unavoidable.
@@ -60,7 +62,7 @@ pub fn bands(course: &Course, session: &Session) -> Vec<Band> {
     let Some((group, majorities)) = course.majorities() else { return Vec::new() };
     let band =
         |nodes, name: String| Band { nodes, description: format!("{name}: {}", node_names(nodes, session)), name };
-    let voters = (group == Group::Voters).then(|| band(majorities.voters, label!("lessons-band-voters")));
-    let bands = [band(majorities.holders, label!("lessons-band-holders"))].into_iter().chain(voters);
+    let voters_band = (group == Group::Voters).then(|| band(majorities.voters, label!("lessons-band-voters")));
+    let bands = [band(majorities.holders, label!("lessons-band-holders"))].into_iter().chain(voters_band);
     bands.filter(|band| !band.nodes.is_empty()).collect()
 }

@@ -42,14 +42,15 @@ pub fn outline(run: RunContext<'_>) -> Option<Vec<Line<'_>>> {
     // The outline numbers chapters from 1.
     let current_chapter = course.chapter().map(|(_lesson, index)| index + 1)?;
     let finished_chapters = if is_chapter_finished(run, course) { current_chapter } else { current_chapter - 1 };
-    let lines =
-        course.notes().outline.iter().map(|OutlineLine { chapters: [first, last], question, result, is_case }| {
-            let (text, state) = if *last <= finished_chapters {
+    let lines = course.notes().outline.iter().map(
+        |OutlineLine { chapters: [first_chapter, last_chapter], question, result, is_case }| {
+            let (text, state) = if *last_chapter <= finished_chapters {
                 (result, LineState::Established)
             } else {
-                (question, if *first <= current_chapter { LineState::Current } else { LineState::Ahead })
+                (question, if *first_chapter <= current_chapter { LineState::Current } else { LineState::Ahead })
             };
             Line { text, state, is_case: *is_case }
-        });
+        },
+    );
     Some(lines.collect())
 }

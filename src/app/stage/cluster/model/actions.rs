@@ -85,10 +85,10 @@ pub enum ClusterAction {
 /// an id and its current group to its new group. The groups are then renumbered without gaps, largest first, so a
 /// client that joins later is on the largest side.
 fn regroup(session: &Session, client_count: usize, new_group: impl Fn(ReplicaId, u8) -> u8) -> Command {
-    let (sim, old) = (session.sim(), session.sim().groups());
+    let (sim, old_groups) = (session.sim(), session.sim().groups());
     let clients = (0..client_count).filter_map(|client| u8::try_from(client).ok()).map(client_id);
     let assignments: Vec<(ReplicaId, u8)> =
-        sim.ids().chain(clients).map(|id| (id, new_group(id, old.of(id)))).collect();
+        sim.ids().chain(clients).map(|id| (id, new_group(id, old_groups.of(id)))).collect();
     let mut sides: Vec<u8> = Vec::new();
     for &(_, group) in &assignments {
         if !sides.contains(&group) {
@@ -96,12 +96,13 @@ fn regroup(session: &Session, client_count: usize, new_group: impl Fn(ReplicaId,
         }
     }
     // Only nodes count towards the size of a side, not clients.
-    let size = |group| assignments.iter().filter(|&&(id, side)| side == group && client_number(id).is_none()).count();
-    sides.sort_by_key(|&group| std::cmp::Reverse(size(group)));
+    let node_count_of =
+        |group| assignments.iter().filter(|&&(id, side)| side == group && client_number(id).is_none()).count();
+    sides.sort_by_key(|&group| std::cmp::Reverse(node_count_of(group)));
     let mut groups = Groups::default();
     for (id, group) in assignments {
-        let number = sides.iter().position(|&known| known == group).unwrap_or(0);
-        groups.put(id, u8::try_from(number).unwrap_or(0));
+        let side_index = sides.iter().position(|&side| side == group).unwrap_or(0);
+        groups.put(id, u8::try_from(side_index).unwrap_or(0));
     }
     // If everyone is in group 0, no partition is left.
     if groups.last() == 0 { Command::Heal } else { Command::Partition { groups } }
@@ -127,14 +128,17 @@ pub(crate) fn commands_for_client(session: &Session, action: ClusterAction, clie
             sim.campaign(replica).map(|event| Command::RunNow { event }).into_iter().collect()
         }
         ClusterAction::SetVoter { node: voter, votes } => {
-            let how = if votes { MemberChange::Add } else { MemberChange::Remove };
+            let change = if votes { MemberChange::Add } else { MemberChange::Remove };
             let Some((replica, _term)) = sim.leader() else { return Vec::new() };
-            vec![Command::ChangeMembers { replica, how, who: ReplicaSet::only(voter) }]
+            vec![Command::ChangeMembers { replica, how: change, who: ReplicaSet::only(voter) }]
         }
         ClusterAction::Replace { node, by } => {
-            let who = sim.voters().all().without(ReplicaSet::only(node)).union(ReplicaSet::only(by));
+            let new_voters = sim.voters().all().without(ReplicaSet::only(node)).union(ReplicaSet::only(by));
             let change = MemberChange::Replace;
-            sim.leader().map(|(replica, _)| Command::ChangeMembers { replica, how: change, who }).into_iter().collect()
+            sim.leader()
+                .map(|(replica, _)| Command::ChangeMembers { replica, how: change, who: new_voters })
+                .into_iter()
+                .collect()
         }
         ClusterAction::HandOver(to) => {
             sim.leader().map(|(replica, _)| Command::Transfer { replica, to: Some(to) }).into_iter().collect()
@@ -142,19 +146,24 @@ pub(crate) fn commands_for_client(session: &Session, action: ClusterAction, clie
         ClusterAction::Read => add_first_client().into_iter().chain([Command::ClientRead { client, key: 0 }]).collect(),
         ClusterAction::CutOff { nodes, with_client } => {
             let new_side = sim.groups().last() + 1;
-            let moves = |id: ReplicaId| if client_number(id).is_some() { with_client } else { nodes.contains(id) };
+            let should_move =
+                |id: ReplicaId| if client_number(id).is_some() { with_client } else { nodes.contains(id) };
             // If there is no client yet, one is added now so that it can be put on this side.
             let client_count = if with_client { sim.clients().len().max(1) } else { sim.clients().len() };
-            let partition = regroup(session, client_count, |id, group| if moves(id) { new_side } else { group });
+            let partition = regroup(session, client_count, |id, group| if should_move(id) { new_side } else { group });
             add_first_client().filter(|_| with_client).into_iter().chain([partition]).collect()
         }
         ClusterAction::Join { node, with } => {
             let groups = sim.groups();
             let (old_side, new_side) = (groups.of(node), groups.of(with));
             // The clients move with the last node of their side, because they could otherwise reach no node.
-            let is_last = sim.ids().all(|id| id == node || groups.of(id) != old_side);
-            let moves = |id: ReplicaId, group: u8| id == node || is_last && group == old_side;
-            vec![regroup(session, sim.clients().len(), |id, group| if moves(id, group) { new_side } else { group })]
+            let is_last_on_side = sim.ids().all(|id| id == node || groups.of(id) != old_side);
+            let should_move = |id: ReplicaId, group: u8| id == node || is_last_on_side && group == old_side;
+            vec![regroup(
+                session,
+                sim.clients().len(),
+                |id, group| if should_move(id, group) { new_side } else { group },
+            )]
         }
         ClusterAction::WriteHere(replica) => vec![Command::Append { replica, key: 0, value, count: 1 }],
         ClusterAction::Write => {
@@ -162,16 +171,18 @@ pub(crate) fn commands_for_client(session: &Session, action: ClusterAction, clie
             add_first_client().into_iter().chain([write]).collect()
         }
         ClusterAction::WriteSteadily(is_on) => {
-            let rate = Command::SetRate { client, every_us: if is_on { WRITE_INTERVAL_US } else { 0 } };
-            add_first_client().into_iter().chain([rate]).collect()
+            let set_rate = Command::SetRate { client, every_us: if is_on { WRITE_INTERVAL_US } else { 0 } };
+            add_first_client().into_iter().chain([set_rate]).collect()
         }
-        ClusterAction::Deliver((from, to, number, is_copy)) => {
-            vec![Command::RunNow { event: EventName::Delivery { from, to, number, is_copy } }]
+        ClusterAction::Deliver((from, to, side_index, is_copy)) => {
+            vec![Command::RunNow { event: EventName::Delivery { from, to, number: side_index, is_copy } }]
         }
-        ClusterAction::Hold { message: (from, to, number, is_copy), is_held } => {
-            vec![Command::SetHeld { from, to, number, is_copy, is_held }]
+        ClusterAction::Hold { message: (from, to, side_index, is_copy), is_held } => {
+            vec![Command::SetHeld { from, to, number: side_index, is_copy, is_held }]
         }
-        ClusterAction::Drop((from, to, number, is_copy)) => vec![Command::Drop { from, to, number, is_copy }],
+        ClusterAction::Drop((from, to, side_index, is_copy)) => {
+            vec![Command::Drop { from, to, number: side_index, is_copy }]
+        }
         ClusterAction::Duplicate(name) => duplicate(sim, name).into_iter().collect(),
         ClusterAction::HEAL => vec![Command::Heal],
     }

@@ -26,13 +26,13 @@ pub fn partition_sides(sim: &Sim) -> Vec<ReplicaSet> {
 
 /// Describes the step that sent a message, if its trace is still kept.
 fn describe_sending(session: &Session, (from, to, number, _): FlightName) -> Option<Sentence> {
-    let sends = |event: &TraceEvent| match event.what {
-        TraceEventKind::Sent { to: receiver, number: sent, .. } => {
-            (event.replica, receiver, sent) == (from, to, number)
+    let sends_message = |event: &TraceEvent| match event.what {
+        TraceEventKind::Sent { to: receiver, number: sent_number, .. } => {
+            (event.replica, receiver, sent_number) == (from, to, number)
         }
         _ => false,
     };
-    let (_, trace) = session.traces().rev().find(|(_, trace)| trace.events.iter().any(sends))?;
+    let (_, trace) = session.traces().rev().find(|(_, trace)| trace.events.iter().any(sends_message))?;
     let is_unfinished = false;
     Some(wording::describe(session, trace, is_unfinished))
 }
@@ -40,7 +40,7 @@ fn describe_sending(session: &Session, (from, to, number, _): FlightName) -> Opt
 /// Describes the selection. `None` if the subject no longer exists.
 pub fn describe(session: &Session, subject: Selected) -> Option<Description> {
     let (sim, terminology) = (session.sim(), wording::words(session));
-    let entry = |offset| format!("{} {}", capital(terminology.entry), terminology.number(offset));
+    let entry_name = |offset| format!("{} {}", capital(terminology.entry), terminology.number(offset));
     let (name, reason) = match subject {
         Selected::Node(id) => (wording::node(session, id), wording::node_reason(session, id)),
         Selected::Message(message @ (from, to, ..)) => {
@@ -48,11 +48,11 @@ pub fn describe(session: &Session, subject: Selected) -> Option<Description> {
             let name = wording::plain(session, &language().pending(&message.into(), Some(&summary)));
             (name, describe_sending(session, message).unwrap_or_else(|| language().sender_and_receiver(from, to)))
         }
-        Selected::Entry(offset) => (entry(offset), wording::answer(session, Question::WhyNotCommitted { offset })),
-        Selected::EntryOn(id, offset) => (entry(offset), wording::entry(session, id, offset)?),
+        Selected::Entry(offset) => (entry_name(offset), wording::answer(session, Question::WhyNotCommitted { offset })),
+        Selected::EntryOn(id, offset) => (entry_name(offset), wording::entry(session, id, offset)?),
         Selected::Link(from, to) => {
-            let state = language().link_state(sim.is_cut(from, to), sim.is_blocked(from, to));
-            (wording::plain(session, &language().link(from, to)), state.into())
+            let state_text = language().link_state(sim.is_cut(from, to), sim.is_blocked(from, to));
+            (wording::plain(session, &language().link(from, to)), state_text.into())
         }
         Selected::Client(number) => {
             let name = client(session, number)?.name;

@@ -9,7 +9,7 @@ use super::bundles::Bundles;
 use super::entry_animation::EntryAnimations;
 use super::frames::{STEP_MS, ease_out, set_attribute, toggle_attribute};
 use crate::app::common::ui::browser;
-use crate::app::common::view::disk_work::percent;
+use crate::app::common::view::disk_work::percent_elapsed;
 use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::view::arrows::{Arrow, ArrowKey, Arrows, DETAILED_NODES_MAX};
 use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
@@ -26,7 +26,7 @@ use yew::{Html, NodeRef};
 /// How long the arc of a restarted timer takes to grow to its length, in milliseconds.
 const TIMER_GROW_MS: f64 = 450.0;
 /// How long a new arrow grows, in milliseconds.
-const GROW_MS: f64 = 220.0;
+const ARROW_GROW_MS: f64 = 220.0;
 /// How long the nodes may take to make room for another one, in milliseconds.
 const REARRANGE_MS: f64 = 700.0;
 /// Below this remaining fraction, a timer changes colour to show that it is about to expire.
@@ -42,7 +42,7 @@ pub struct NodeRefs {
     /// The marker at the end of the arc.
     pub timer_tip: NodeRef,
     /// The bar that shows the progress of its slow work, such as a disk sync.
-    pub work: NodeRef,
+    pub work_bar: NodeRef,
 }
 
 /// The animated elements of a message.
@@ -60,7 +60,7 @@ struct TimerAnimation {
     due_us: u64,
     since_ms: f64,
     /// The remaining fraction when it was last drawn.
-    drawn: f64,
+    drawn_fraction: f64,
 }
 
 /// An arrow's elements, when it appeared, and how much of its route it covers on screen.
@@ -77,13 +77,13 @@ struct AnimationState {
     nodes: Vec<NodeRefs>,
     timers: Vec<TimerAnimation>,
     /// The start and the end of each node's work, by id.
-    work_us: Vec<Option<(u64, u64)>>,
-    flights: BTreeMap<ArrowKey, ArrowAnimation>,
+    work_periods_us: Vec<Option<(u64, u64)>>,
+    arrow_animations: BTreeMap<ArrowKey, ArrowAnimation>,
     /// The scene and the layout for which `arrows` was computed.
-    prepared: Option<(Scene, Rc<SceneLayout>)>,
+    prepared_for: Option<(Scene, Rc<SceneLayout>)>,
     arrows: Rc<Arrows>,
     /// Messages that a step has delivered. Their arrows still travel to the receiver.
-    arriving: Vec<(Rc<Arrow>, ArrowAnimation)>,
+    arriving_arrows: Vec<(Rc<Arrow>, ArrowAnimation)>,
     /// When a node was last added.
     rearranged_ms: Option<f64>,
     /// The log entries that move with the arrows.
@@ -107,8 +107,8 @@ pub struct Motion {
 }
 
 impl PartialEq for Motion {
-    fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.state, &other.state)
+    fn eq(&self, other_rank: &Self) -> bool {
+        Rc::ptr_eq(&self.state, &other_rank.state)
     }
 }
 
@@ -141,19 +141,24 @@ impl Motion {
         self.state.borrow().arrows.clone()
     }
 
-    pub fn arriving(&self) -> Vec<(Rc<Arrow>, FlightRefs)> {
-        self.state.borrow().arriving.iter().map(|(arrow, animation)| (arrow.clone(), animation.refs.clone())).collect()
+    pub fn arriving_arrows(&self) -> Vec<(Rc<Arrow>, FlightRefs)> {
+        self.state
+            .borrow()
+            .arriving_arrows
+            .iter()
+            .map(|(arrow, animation)| (arrow.clone(), animation.refs.clone()))
+            .collect()
     }
 
     /// The messages within `reach` of a point, nearest first, each with its [rank](Arrow::hit_rank).
-    pub fn messages_at(&self, at: Point, reach: f64) -> Vec<(f64, FlightName)> {
+    pub fn messages_at(&self, point: Point, reach: f64) -> Vec<(f64, FlightName)> {
         let state = self.state.borrow();
         let hit_test = |arrow: &Rc<Arrow>| {
-            let progress = state.flights.get(&arrow.key())?.progress;
-            Some((arrow.hit_rank(at, progress, reach)?, arrow.flight.name?))
+            let progress = state.arrow_animations.get(&arrow.key())?.progress;
+            Some((arrow.hit_rank(point, progress, reach)?, arrow.flight.name?))
         };
         let mut hits: Vec<_> = state.arrows.arrows.iter().filter_map(hit_test).collect();
-        hits.sort_by(|(one, _), (other, _)| one.total_cmp(other));
+        hits.sort_by(|(rank, _), (other_rank, _)| rank.total_cmp(other_rank));
         hits
     }
 
@@ -164,7 +169,12 @@ impl Motion {
 
     /// The elements of an arrow.
     pub fn flight_refs(&self, arrow: &Arrow) -> FlightRefs {
-        self.state.borrow().flights.get(&arrow.key()).map(|animation| animation.refs.clone()).unwrap_or_default()
+        self.state
+            .borrow()
+            .arrow_animations
+            .get(&arrow.key())
+            .map(|animation| animation.refs.clone())
+            .unwrap_or_default()
     }
 
     /// Whether the nodes are moving to new positions because a node has been added.
@@ -188,56 +198,56 @@ impl Motion {
     }
 
     /// Sets the start and the end of each node's work.
-    pub fn set_work_periods(&self, work_us: Vec<Option<(u64, u64)>>) {
-        self.state.borrow_mut().work_us = work_us;
+    pub fn set_work_periods(&self, work_periods_us: Vec<Option<(u64, u64)>>) {
+        self.state.borrow_mut().work_periods_us = work_periods_us;
     }
 
     /// Lays out the arrows of a scene, before it is drawn. The arrival of `delivered_messages` is animated.
-    pub fn prepare(&self, scene: &Scene, layout: &Rc<SceneLayout>, at_us: u64, delivered: &[MessageId]) {
+    pub fn prepare(&self, scene: &Scene, layout: &Rc<SceneLayout>, at_us: u64, delivered_messages: &[MessageId]) {
         let state = &mut *self.state.borrow_mut();
-        let same_layout = state.prepared.as_ref().filter(|(_, known)| known.spots == layout.spots);
-        if same_layout.is_some_and(|(known, _)| known == scene) {
+        let same_layout = state.prepared_for.as_ref().filter(|(_, old_layout)| old_layout.spots == layout.spots);
+        if same_layout.is_some_and(|(old_scene, _)| old_scene == scene) {
             return;
         }
-        let previous = same_layout.map(|_| state.arrows.clone()).unwrap_or_default();
+        let previous_arrows = same_layout.map(|_| state.arrows.clone()).unwrap_or_default();
         // The arrows of a new layout appear without animation, as if they had begun to grow long ago.
         let since_ms = same_layout.is_none().then_some(f64::MIN);
-        if state.prepared.as_ref().is_some_and(|(_, known)| known.spots.len() + 1 == layout.spots.len()) {
+        if state.prepared_for.as_ref().is_some_and(|(_, old_layout)| old_layout.spots.len() + 1 == layout.spots.len()) {
             state.rearranged_ms = Some(browser::now_ms());
         }
-        state.prepared = Some((scene.clone(), layout.clone()));
-        state.arrows = Rc::new(Arrows::new(scene, layout, at_us, &previous));
+        state.prepared_for = Some((scene.clone(), layout.clone()));
+        state.arrows = Rc::new(Arrows::new(scene, layout, at_us, &previous_arrows));
         state.nodes.resize_with(scene.nodes.len(), NodeRefs::default);
         state.timers.resize(scene.nodes.len(), TimerAnimation::default());
-        let mut old_animations = std::mem::take(&mut state.flights);
+        let mut old_animations = std::mem::take(&mut state.arrow_animations);
         for key in state.arrows.arrows.iter().map(|arrow| arrow.key()) {
             let new_animation = || ArrowAnimation { since_ms, ..ArrowAnimation::default() };
-            state.flights.insert(key, old_animations.remove(&key).unwrap_or_else(new_animation));
+            state.arrow_animations.insert(key, old_animations.remove(&key).unwrap_or_else(new_animation));
         }
         // A delivered message has left the scene, but its arrow travels on from where it was last drawn.
-        state.arriving.clear();
-        for arrow in &previous.arrows {
-            if delivered.contains(&(arrow.flight.from, arrow.flight.to, arrow.flight.number))
+        state.arriving_arrows.clear();
+        for arrow in &previous_arrows.arrows {
+            if delivered_messages.contains(&(arrow.flight.from, arrow.flight.to, arrow.flight.number))
                 && let Some(&ArrowAnimation { progress, .. }) = old_animations.get(&arrow.key())
             {
-                state.arriving.push((arrow.clone(), ArrowAnimation { progress, ..ArrowAnimation::default() }));
+                state.arriving_arrows.push((arrow.clone(), ArrowAnimation { progress, ..ArrowAnimation::default() }));
             }
         }
         let is_crowded = scene.nodes.len() > DETAILED_NODES_MAX;
         state.bundles.prepare(if is_crowded { &state.arrows.arrows } else { &[] });
-        let is_forward = since_ms.is_none() && at_us >= previous.at_us;
+        let is_forward = since_ms.is_none() && at_us >= previous_arrows.at_us;
         state.entry_animations.prepare(
             if is_crowded { &[] } else { &state.arrows.arrows },
             &state.entries_by_message,
-            delivered,
+            delivered_messages,
             is_forward,
         );
     }
 
     /// Shows a time: on the clock, and at `x` on the timeline.
-    pub fn draw_time(&self, time: &str, x: f64) {
+    pub fn draw_time(&self, time_text: &str, x: f64) {
         if let Some(clock) = self.clock.cast::<web_sys::Element>() {
-            clock.set_text_content(Some(time));
+            clock.set_text_content(Some(time_text));
         }
         set_attribute(&self.playhead, "transform", &translation((x, 0.0)));
         set_attribute(&self.past_clip, "width", &x.max(0.0).to_string());
@@ -253,7 +263,7 @@ impl Motion {
     pub fn smoothed_time_us(&self, at_us: u64, now_ms: f64, is_smooth: bool) -> u64 {
         let transition = &mut self.state.borrow_mut().time_transition;
         let (from_us, _, since_ms) = *transition.insert(match *transition {
-            Some(known @ (_, to_us, _)) if is_smooth && to_us == at_us => known,
+            Some(ongoing_transition @ (_, to_us, _)) if is_smooth && to_us == at_us => ongoing_transition,
             Some((_, before_us, _)) if is_smooth && before_us < at_us => (before_us, at_us, now_ms),
             _ => (at_us, at_us, now_ms),
         });
@@ -262,19 +272,23 @@ impl Motion {
 
     /// Positions all animated elements for the virtual time `at_us`. `now_ms` is real time. Returns true if an
     /// animation is still running, so that another frame is needed even while the run is paused.
-    pub fn draw(&self, scene: &Scene, layout: &SceneLayout, at_us: u64, now_ms: f64, is_still: bool) -> bool {
+    pub fn draw(&self, scene: &Scene, layout: &SceneLayout, at_us: u64, now_ms: f64, has_reduced_motion: bool) -> bool {
         let mut state = self.state.borrow_mut();
         let mut is_animating = false;
-        let is_coarse = is_still && state.is_playing;
+        let is_coarse = has_reduced_motion && state.is_playing;
         let skips_small_changes = state.is_playing && scene.nodes.len() > DETAILED_NODES_MAX;
         for (node, refs) in scene.nodes.iter().zip(&state.nodes) {
-            if let Some(&Some((start_us, end_us))) = state.work_us.get(node.id.index()) {
-                set_attribute(&refs.work, "stroke-dasharray", &format!("{} 100", percent(start_us, end_us, at_us)));
+            if let Some(&Some((start_us, end_us))) = state.work_periods_us.get(node.id.index()) {
+                set_attribute(
+                    &refs.work_bar,
+                    "stroke-dasharray",
+                    &format!("{} 100", percent_elapsed(start_us, end_us, at_us)),
+                );
             }
         }
         for (node_index, node) in scene.nodes.iter().enumerate() {
             // A node's `fuse` is its running timer, drawn as a ring that burns down.
-            let (Some(timer_ring), Some(refs), Some(position)) =
+            let (Some(timer_ring), Some(refs), Some(spot)) =
                 (node.fuse, state.nodes.get(node_index).cloned(), layout.spots.get(node_index))
             else {
                 continue;
@@ -283,57 +297,66 @@ impl Motion {
             if timer_ring.due_us != timer_animation.due_us {
                 // A node's first timer appears without animation.
                 let since_ms = if timer_animation.due_us == 0 { f64::MIN } else { now_ms };
-                *timer_animation = TimerAnimation { due_us: timer_ring.due_us, since_ms, drawn: 0.0 };
+                *timer_animation = TimerAnimation { due_us: timer_ring.due_us, since_ms, drawn_fraction: 0.0 };
             }
-            let growth = if is_still { 1.0 } else { ease_out((now_ms - timer_animation.since_ms) / TIMER_GROW_MS) };
+            let growth =
+                if has_reduced_motion { 1.0 } else { ease_out((now_ms - timer_animation.since_ms) / TIMER_GROW_MS) };
             is_animating |= growth < 1.0;
             // With reduced motion, the arc shrinks in quarters. A sliver always remains, so that it can be drawn.
-            let remaining =
+            let remaining_fraction =
                 if is_coarse { (timer_ring.left(at_us) * 4.0).ceil() / 4.0 } else { timer_ring.left(at_us) * growth }
                     .max(0.004);
-            let (ring, radius) = (position.measures.ring, position.radius);
+            let (timer_radius, node_radius) = (spot.measures.ring, spot.radius);
             // Among many small timers, a change of less than a pixel is not worth a repaint.
-            if skips_small_changes && (remaining - timer_animation.drawn).abs() * std::f64::consts::TAU * ring < 1.0 {
+            if skips_small_changes
+                && (remaining_fraction - timer_animation.drawn_fraction).abs() * std::f64::consts::TAU * timer_radius
+                    < 1.0
+            {
                 continue;
             }
-            timer_animation.drawn = remaining;
-            set_attribute(&refs.timer_arc, "d", &timer_arc(ring, radius, remaining));
-            set_attribute(&refs.timer_tip, "transform", &translation(polar_point(ring, 1.0 - remaining)));
+            timer_animation.drawn_fraction = remaining_fraction;
+            set_attribute(&refs.timer_arc, "d", &timer_arc(timer_radius, node_radius, remaining_fraction));
+            set_attribute(
+                &refs.timer_tip,
+                "transform",
+                &translation(polar_point(timer_radius, 1.0 - remaining_fraction)),
+            );
             for element in [&refs.timer_arc, &refs.timer_tip] {
                 toggle_attribute(element, "data-soon", timer_ring.left(at_us) < EXPIRING_FRACTION);
             }
         }
         // An arrowhead is a third of a node's radius, but between 9 px and 1.1 rem.
         let head_size = (layout.radius * 0.33).clamp(9.0, 1.1 * layout.ground().rem.max(9.0));
-        is_animating |= state.draw_arrows(head_size, at_us, now_ms, is_still);
-        let AnimationState { flights, entry_animations, .. } = &mut *state;
+        is_animating |= state.draw_arrows(head_size, at_us, now_ms, has_reduced_motion);
+        let AnimationState { arrow_animations, entry_animations, .. } = &mut *state;
         let progress = |key: &ArrowKey| {
-            flights.get(key).map(|animation| (animation.progress, animation.since_ms.unwrap_or(now_ms)))
+            arrow_animations.get(key).map(|animation| (animation.progress, animation.since_ms.unwrap_or(now_ms)))
         };
-        entry_animations.draw(&self.svg, &progress, head_size, now_ms, is_still) || is_animating
+        entry_animations.draw(&self.svg, &progress, head_size, now_ms, has_reduced_motion) || is_animating
     }
 }
 
 impl AnimationState {
     /// Extends each arrow to its message's progress. Returns true while an arrow is still growing or arriving.
-    fn draw_arrows(&mut self, head_size: f64, at_us: u64, now_ms: f64, is_still: bool) -> bool {
+    fn draw_arrows(&mut self, head_size: f64, at_us: u64, now_ms: f64, has_reduced_motion: bool) -> bool {
         let draw = |arrow: &Arrow, refs: &FlightRefs, progress: f64| {
             set_attribute(&refs.trail, "d", &arrow.route.path(progress));
-            set_attribute(&refs.head, "d", &arrow.route.head(progress, head_size));
+            set_attribute(&refs.head, "d", &arrow.route.arrowhead_path(progress, head_size));
         };
         let mut is_animating = false;
         // A reply leaves after its request has arrived.
-        let delay_ms = if self.arriving.is_empty() { 0.0 } else { STEP_MS };
+        let delay_ms = if self.arriving_arrows.is_empty() { 0.0 } else { STEP_MS };
         for arrow in &self.arrows.arrows {
-            let Some(animation) = self.flights.get_mut(&arrow.key()) else { continue };
+            let Some(animation) = self.arrow_animations.get_mut(&arrow.key()) else { continue };
             let since_ms = *animation.since_ms.get_or_insert(now_ms + delay_ms);
             let is_dropped = arrow.flight.lost.flatten().is_some();
-            let grown = if is_still || is_dropped { 1.0 } else { ease_out((now_ms - since_ms) / GROW_MS) };
-            is_animating |= grown < 1.0;
+            let growth =
+                if has_reduced_motion || is_dropped { 1.0 } else { ease_out((now_ms - since_ms) / ARROW_GROW_MS) };
+            is_animating |= growth < 1.0;
             // With reduced motion, playback moves an arrow only when the scene changes.
-            let shown_us = if is_still && self.is_playing { self.arrows.at_us } else { at_us };
+            let shown_us = if has_reduced_motion && self.is_playing { self.arrows.at_us } else { at_us };
             // A new arrow starts at a quarter of its length.
-            animation.progress = arrow.progress(shown_us) * (0.25 + 0.75 * grown);
+            animation.progress = arrow.progress(shown_us) * (0.25 + 0.75 * growth);
             if animation.refs.trail.get().is_some() {
                 draw(arrow, &animation.refs, animation.progress);
             } else {
@@ -341,12 +364,12 @@ impl AnimationState {
             }
         }
         self.bundles.flush();
-        self.arriving.retain_mut(|(arrow, animation)| {
+        self.arriving_arrows.retain_mut(|(arrow, animation)| {
             let fraction = ((now_ms - *animation.since_ms.get_or_insert(now_ms)) / STEP_MS).clamp(0.0, 1.0);
             draw(arrow, &animation.refs, animation.progress + (1.0 - animation.progress) * fraction);
             toggle_attribute(&animation.refs.head, "data-arrived", fraction >= 1.0);
             fraction < 1.0
         });
-        is_animating || !self.arriving.is_empty()
+        is_animating || !self.arriving_arrows.is_empty()
     }
 }

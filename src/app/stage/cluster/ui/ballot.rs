@@ -13,8 +13,10 @@ use yew::prelude::*;
 
 /// Draws one mark with round ends, or a rejection as a box that is struck through. The font is two thirds of the mark's
 /// height, and its baseline is lowered to centre the text.
-fn mark(BallotMark { kind, text, rect: Rect { centre, half_size: (half_width, half_height) } }: &BallotMark) -> Html {
-    let state = match kind {
+fn mark_html(
+    BallotMark { kind, text, rect: Rect { centre, half_size: (half_width, half_height) } }: &BallotMark,
+) -> Html {
+    let state_class = match kind {
         BallotMarkKind::Voter(response) | BallotMarkKind::Count(response) => match response {
             Response::Granted => "granted",
             Response::Rejected => "rejected",
@@ -25,7 +27,7 @@ fn mark(BallotMark { kind, text, rect: Rect { centre, half_size: (half_width, ha
     let is_rejection = matches!(kind, BallotMarkKind::Voter(Response::Rejected));
     let corner_radius = if is_rejection { 0.2 * half_height } else { *half_height };
     html! {
-        <g class={classes!("vote", state)} transform={translation(*centre)}>
+        <g class={classes!("vote", state_class)} transform={translation(*centre)}>
             if *kind != BallotMarkKind::SetName {
                 <rect
                     x={px(-half_width)}
@@ -45,13 +47,13 @@ fn mark(BallotMark { kind, text, rect: Rect { centre, half_size: (half_width, ha
 
 /// Draws all ballots. A screen reader gets each ballot from the description of its node.
 pub fn ballots(scene: &Scene, layout: &SceneLayout) -> Html {
-    let drawn = scene.nodes.iter().zip(&layout.ballots).filter_map(|(node, ballot)| {
+    let ballots_html = scene.nodes.iter().zip(&layout.ballots).filter_map(|(node, ballot)| {
         let PlacedBallot { rect, marks } = ballot.as_ref()?;
         Some(html! {
             <g key={node.id.0} class={classes!("tally", term_class(node.term))} transform={translation(rect.centre)}>
-                { for marks.iter().map(mark) }
+                { for marks.iter().map(mark_html) }
             </g>
         })
     });
-    html! { <g class="ballots" aria-hidden="true">{ for drawn }</g> }
+    html! { <g class="ballots" aria-hidden="true">{ for ballots_html }</g> }
 }

@@ -40,7 +40,7 @@ impl Bundles {
             self.by_key.entry(bundle_key(arrow)).or_default();
         }
         let lost_arrows = arrows.iter().filter(|arrow| arrow.flight.lost.is_some());
-        self.lost_path = lost_arrows.map(|arrow| cross_at(arrow.route.at(arrow.end), 5.0)).collect();
+        self.lost_path = lost_arrows.map(|arrow| cross_at(arrow.route.point_at(arrow.max_progress), 5.0)).collect();
     }
 
     /// Appends an arrow to its bundle's paths for this frame. `progress` is the fraction of its route that it covers,
@@ -50,10 +50,11 @@ impl Bundles {
             return;
         };
         trails.push_str(&arrow.route.path(progress));
-        heads.push_str(&arrow.route.head(progress, head_size));
+        heads.push_str(&arrow.route.arrowhead_path(progress, head_size));
         if !arrow.flight.entries.is_empty() {
             // A small square, a little behind the arrowhead, stands for the log entries in the message.
-            let (x, y) = arrow.route.at((progress - 1.6 * ENTRY_DISTANCE * head_size / arrow.route.length()).max(0.0));
+            let (x, y) =
+                arrow.route.point_at((progress - 1.6 * ENTRY_DISTANCE * head_size / arrow.route.length()).max(0.0));
             let half_side = 0.3 * head_size;
             let (left, right, top, bottom) = (x - half_side, x + half_side, y - half_side, y + half_side);
             heads.push_str(&polygon_path(&[(left, top), (right, top), (right, bottom), (left, bottom)]));

@@ -35,9 +35,9 @@ fn figure(radius: f64) -> Html {
 }
 
 /// The receipts as a stack whose lower edge is at the origin.
-fn receipts(receipts: &[Receipt], font_size: f64) -> Html {
+fn receipt_stack(receipts: &[Receipt], font_size: f64) -> Html {
     let mut bottom = 0.0;
-    let receipt = |Receipt { lines, state }: &Receipt| {
+    let draw_receipt = |Receipt { lines, state }: &Receipt| {
         let width = (lines.iter().map(|line| text_width(line)).fold(0.0, f64::max) + 1.0) * font_size;
         let height = (float(lines.len()) * RECEIPT_LINE_HEIGHT + RECEIPT_PADDING) * font_size;
         let top = bottom - height;
@@ -48,7 +48,7 @@ fn receipts(receipts: &[Receipt], font_size: f64) -> Html {
             ReceiptState::Broken => "receipt broken",
         };
         // The first baseline is 1.08 font sizes below the top of the frame.
-        let line = |(index, text): (usize, &String)| {
+        let draw_line = |(index, text): (usize, &String)| {
             html! {
                 <text y={px(top + (float(index) * RECEIPT_LINE_HEIGHT + 1.08) * font_size)} font-size={px(font_size)}>
                     { text.clone() }
@@ -59,18 +59,18 @@ fn receipts(receipts: &[Receipt], font_size: f64) -> Html {
         html! {
             <g {class} key={lines.concat()}>
                 <rect x={px(-width / 2.0)} y={px(top)} width={px(width)} height={px(height)} rx={px(0.6 * font_size)} />
-                { for lines.iter().enumerate().map(line) }
+                { for lines.iter().enumerate().map(draw_line) }
             </g>
         }
     };
-    receipts.iter().rev().map(receipt).collect()
+    receipts.iter().rev().map(draw_receipt).collect()
 }
 
 /// Draws a named client. Of two clients, number 0 is in the left corner of the picture and number 1 in the right, each
 /// with its receipts above it and its name on its outer side. A single client is inside the ring, with both below it.
 pub fn named_client(
     client: &NamedClient,
-    number: u8,
+    client_number: u8,
     layout: &SceneLayout,
     is_selected: bool,
     on_press: &Callback<ClusterInput>,
@@ -78,31 +78,33 @@ pub fn named_client(
     let (radius, is_in_corner) = (layout.client_radius(), layout.client_placement.is_some());
     let font_size =
         layout.client_placement.map_or(0.8125 * layout.ground().rem, |client_placement| client_placement.font_size);
-    let outward_sign = if number == 0 { -1.0 } else { 1.0 };
+    let outward_sign = if client_number == 0 { -1.0 } else { 1.0 };
     let name_x = (0.8 * radius + (text_width(&client.name) / 2.0 + 0.5) * font_size) * outward_sign;
-    let name_at = if is_in_corner { (name_x, 0.55 * radius) } else { (0.0, 0.7 * radius + font_size) };
+    let name_position = if is_in_corner { (name_x, 0.55 * radius) } else { (0.0, 0.7 * radius + font_size) };
     let receipts_y = if is_in_corner { -1.1 * radius } else { 0.7 * radius + 3.0 * font_size };
     let onclick = client.is_selectable.then(|| {
         on_press.reform(move |event: MouseEvent| {
             event.stop_propagation();
-            ClusterInput::Select(Selected::Client(number))
+            ClusterInput::Select(Selected::Client(client_number))
         })
     });
     let class = classes!("named-client", is_selected.then_some("chosen"), client.is_referenced.then_some("referenced"));
     html! {
         <g
             {class}
-            transform={layout.client_position(number).map(translation)}
+            transform={layout.client_position(client_number).map(translation)}
             role={if client.is_selectable { "button" } else { "img" }}
             tabindex={client.is_selectable.then_some("0")}
             aria-label={client.description()}
-            data-client={number.to_string()}
+            data-client={client_number.to_string()}
             {onclick}
         >
             <circle class="target" cy={px(-0.1 * radius)} r={px((1.1 * radius).max(22.0))} />
             { figure(radius) }
-            <text class="name" transform={translation(name_at)} font-size={px(font_size)}>{ client.name.clone() }</text>
-            <g transform={translation((0.0, receipts_y))}>{ receipts(&client.receipts, font_size) }</g>
+            <text class="name" transform={translation(name_position)} font-size={px(font_size)}>
+                { client.name.clone() }
+            </text>
+            <g transform={translation((0.0, receipts_y))}>{ receipt_stack(&client.receipts, font_size) }</g>
         </g>
     }
 }

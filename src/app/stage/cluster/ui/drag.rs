@@ -57,7 +57,7 @@ pub struct MessageDrag {
     /// The place of the last selection.
     last_tap: Option<Point>,
     /// The message that a click would select.
-    hovered: Option<FlightName>,
+    hovered_message: Option<FlightName>,
     _listeners: [EventListener; 6],
 }
 
@@ -68,10 +68,10 @@ pub(super) fn ancestor(event: &Event, selector: &str) -> Option<Element> {
 
 impl DragProps {
     /// The pointer's position within the cluster view.
-    fn position(&self, event: &Event) -> Option<Point> {
-        let (event, origin) =
+    fn pointer_position(&self, event: &Event) -> Option<Point> {
+        let (event, svg_bounds) =
             (event.dyn_ref::<MouseEvent>()?, self.motion.svg().cast::<Element>()?.get_bounding_client_rect());
-        Some((f64::from(event.client_x()) - origin.left(), f64::from(event.client_y()) - origin.top()))
+        Some((f64::from(event.client_x()) - svg_bounds.left(), f64::from(event.client_y()) - svg_bounds.top()))
     }
 
     fn tolerance(&self, pointer: &PointerEvent) -> f64 {
@@ -81,13 +81,16 @@ impl DragProps {
     /// The messages at the pointer, nearest first. `None` on a node, and outside this cluster view.
     fn messages_at(&self, pointer: &PointerEvent) -> Option<Vec<FlightName>> {
         ancestor(pointer, ".stage").filter(|stage| Some(stage) == self.motion.svg().cast().as_ref())?;
-        let at = self.position(pointer)?;
-        let nearby_messages = self.motion.messages_at(at, self.tolerance(pointer));
+        let pointer_position = self.pointer_position(pointer)?;
+        let nearby_messages = self.motion.messages_at(pointer_position, self.tolerance(pointer));
         // A node's target is larger than its body, and browsers also give it the taps that are merely close. In an
         // election by hand, an arrow therefore wins if it is nearer than every node's body. The distance to an arrow is
         // negative on its head or label.
-        let is_nearer_than_nodes = |&(gap, _): &(f64, FlightName)| {
-            self.layout.spots.iter().all(|position| gap.max(0.0) < distance(at, position.at) - position.radius)
+        let is_nearer_than_nodes = |&(arrow_distance, _): &(f64, FlightName)| {
+            self.layout
+                .spots
+                .iter()
+                .all(|node_spot| arrow_distance.max(0.0) < distance(pointer_position, node_spot.at) - node_spot.radius)
         };
         let is_for_arrow = ancestor(pointer, ".node").is_none()
             || self.is_by_hand && nearby_messages.first().is_some_and(is_nearer_than_nodes);
@@ -109,7 +112,7 @@ impl DragProps {
             })
         });
         Some(Gesture {
-            start: self.position(event)?,
+            start: self.pointer_position(event)?,
             tolerance: self.tolerance(pointer),
             messages,
             can_drag: self.is_by_hand || ancestor(event, ".message, .message-label, .client").is_some(),
@@ -123,13 +126,13 @@ impl DragProps {
     /// The centre and the radius of the circle in which a message can be dropped. It is somewhat larger than the
     /// receiver.
     fn drop_area(&self, (_, to, ..): FlightName) -> Option<(Point, f64)> {
-        self.layout.endpoint(&self.scene, to).map(|(at, _)| (at, 1.45 * self.layout.radius))
+        self.layout.endpoint(&self.scene, to).map(|(receiver_centre, _)| (receiver_centre, 1.45 * self.layout.radius))
     }
 
     /// The dragged message whose receiver is under the pointer.
     fn message_at_receiver(&self, gesture: &Gesture) -> Option<FlightName> {
-        let at = gesture.dragged_to.filter(|_| gesture.can_drag)?;
-        let contains_pointer = |(centre, radius)| distance(at, centre) <= radius;
+        let pointer_position = gesture.dragged_to.filter(|_| gesture.can_drag)?;
+        let contains_pointer = |(centre, radius)| distance(pointer_position, centre) <= radius;
         gesture.messages.iter().copied().find(|&message| self.drop_area(message).is_some_and(contains_pointer))
     }
 }
@@ -138,21 +141,22 @@ impl MessageDrag {
     /// Highlights the arrow that a click would select.
     fn hover(&mut self, event: &Event, props: &DragProps) {
         let pointer = event.dyn_ref::<PointerEvent>().filter(|pointer| pointer.pointer_type() != "touch");
-        let hovered = pointer.and_then(|pointer| props.messages_at(pointer)?.first().copied());
-        if std::mem::replace(&mut self.hovered, hovered) != hovered {
-            props.on_press.emit(ClusterInput::Hover(hovered));
+        let hovered_message = pointer.and_then(|pointer| props.messages_at(pointer)?.first().copied());
+        if std::mem::replace(&mut self.hovered_message, hovered_message) != hovered_message {
+            props.on_press.emit(ClusterInput::Hover(hovered_message));
         }
     }
 
     /// Selects the nearest message, or the next one if the same place is clicked again.
     fn tap(&mut self, Gesture { start, tolerance, messages, .. }: &Gesture, props: &DragProps) {
-        let is_repeated = self.last_tap.replace(*start).is_some_and(|last| distance(last, *start) <= *tolerance);
-        let current =
+        let is_repeated =
+            self.last_tap.replace(*start).is_some_and(|last_tap| distance(last_tap, *start) <= *tolerance);
+        let selected_index =
             messages.iter().position(|&message| is_repeated && props.selected == Some(Selected::Message(message)));
-        let next = messages.get(current.map_or(0, |index| (index + 1) % messages.len()));
-        props
-            .on_press
-            .emit(next.map_or(ClusterInput::Background, |&message| ClusterInput::Select(Selected::Message(message))));
+        let next_message = messages.get(selected_index.map_or(0, |index| (index + 1) % messages.len()));
+        props.on_press.emit(
+            next_message.map_or(ClusterInput::Background, |&message| ClusterInput::Select(Selected::Message(message))),
+        );
     }
 }
 
@@ -161,12 +165,12 @@ impl Component for MessageDrag {
     type Properties = DragProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let listen = |name: &'static str| {
+        let listen = |event_type: &'static str| {
             let link = ctx.link().clone();
-            EventListener::new(&gloo_utils::document(), name, move |event| link.send_message(event.clone()))
+            EventListener::new(&gloo_utils::document(), event_type, move |event| link.send_message(event.clone()))
         };
-        let names = ["pointerdown", "pointermove", "pointerup", "click", "pointercancel", "keydown"];
-        Self { gesture: None, last_tap: None, hovered: None, _listeners: names.map(listen) }
+        let event_types = ["pointerdown", "pointermove", "pointerup", "click", "pointercancel", "keydown"];
+        Self { gesture: None, last_tap: None, hovered_message: None, _listeners: event_types.map(listen) }
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
@@ -180,8 +184,10 @@ impl Component for MessageDrag {
             (_, None) => return false,
             ("pointermove", Some(gesture)) => {
                 let was_dragging = gesture.dragged_to.is_some();
-                let is_dragging = |&at: &Point| was_dragging || distance(at, gesture.start) > gesture.tolerance;
-                gesture.dragged_to = props.position(&event).filter(is_dragging);
+                let is_dragging = |&pointer_position: &Point| {
+                    was_dragging || distance(pointer_position, gesture.start) > gesture.tolerance
+                };
+                gesture.dragged_to = props.pointer_position(&event).filter(is_dragging);
                 let starts_drag = gesture.can_drag && !was_dragging && gesture.dragged_to.is_some();
                 if starts_drag && let Some(&message) = gesture.messages.first() {
                     props.on_press.emit(ClusterInput::Grab(message));
@@ -195,9 +201,9 @@ impl Component for MessageDrag {
                 }
             }
             // A click, a cancelled pointer or any key ends the gesture.
-            (name, gesture) => {
+            (event_type, gesture) => {
                 let Some(gesture) = gesture.take() else { return true };
-                if name == "click" && gesture.can_select && gesture.dragged_to.is_none() {
+                if event_type == "click" && gesture.can_select && gesture.dragged_to.is_none() {
                     self.tap(&gesture, props);
                 }
             }
@@ -208,13 +214,13 @@ impl Component for MessageDrag {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let props = ctx.props();
         let draw = |gesture: &Gesture| {
-            let (route, arrived) =
+            let (route, droppable_message) =
                 (Route::straight(gesture.start, gesture.dragged_to?), props.message_at_receiver(gesture));
-            let (centre, radius) = props.drop_area(arrived.or(gesture.messages.first().copied())?)?;
+            let (centre, radius) = props.drop_area(droppable_message.or(gesture.messages.first().copied())?)?;
             Some(html! {
-                <g class={classes!("dragged", arrived.map(|_| "arrived"))}>
+                <g class={classes!("dragged", droppable_message.map(|_| "arrived"))}>
                     <circle cx={px(centre.0)} cy={px(centre.1)} r={px(radius)} />
-                    <path d={route.path(1.0) + &route.head(1.0, 12.0)} />
+                    <path d={route.path(1.0) + &route.arrowhead_path(1.0, 12.0)} />
                 </g>
             })
         };

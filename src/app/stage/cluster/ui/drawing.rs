@@ -93,8 +93,8 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         let badges = props.badges.get(node.id.index()).cloned().unwrap_or_default();
         // The flag on the student's answer is about 3 rem wide. At the right edge, it has to point to the left.
         let is_at_right_edge = layout.spots[node_index].at.0 + layout.radius + 3.2 * area.rem > area.width;
-        let label = |id: &ReplicaId| Some(scene.nodes.iter().find(|other| other.id == *id)?.label.clone());
-        let vote = badges.vote.as_ref().and_then(label);
+        let node_label = |id: &ReplicaId| Some(scene.nodes.iter().find(|other| other.id == *id)?.label.clone());
+        let voted_for_label = badges.voted_for.as_ref().and_then(node_label);
         html! {
             <Node
                 key={node.id.0}
@@ -103,12 +103,12 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
                 position={layout.spots[node_index]}
                 rem={area.rem}
                 refs={motion.node_refs(node_index)}
-                is_upper={layout.is_upper(node_index)}
+                is_in_upper_half={layout.has_caption_room_above(node_index)}
                 has_room_below={scene.nodes.len() <= 2}
-                has_margin={layout.has_room_for_caption(node_index)}
-                side={layout.side_letter(node_index)}
+                has_room_for_caption={layout.has_room_for_caption(node_index)}
+                partition_letter={layout.side_letter(node_index)}
                 {badges}
-                {vote}
+                vote={voted_for_label}
                 is_referenced={props.referenced.contains(node.id)}
                 is_selected={is_subject_selected(Selected::Node(node.id)) || props.pointed.contains(node.id)}
                 answer_flag={(props.answered_node == Some(node.id)).then_some(is_at_right_edge)}
@@ -118,7 +118,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     };
     let arrows = motion.arrows();
     // Packs an arrow's identity into one number, as its key for Yew.
-    let key = |arrow: &Arrow| {
+    let arrow_key = |arrow: &Arrow| {
         let (from, to, number, is_copy, is_lost) = arrow.key();
         u64::from(number) << 32 | u64::from(u32::from_be_bytes([from.0, to.0, is_copy.into(), is_lost.into()]))
     };
@@ -128,7 +128,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     let draw_line = |arrow: &Rc<Arrow>| {
         html! {
             <MessageArrow
-                key={key(arrow)}
+                key={arrow_key(arrow)}
                 is_pointed={is_pointed(arrow)}
                 arrow={arrow.clone()}
                 refs={motion.flight_refs(arrow)}
@@ -140,7 +140,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     let draw_head = |arrow: &Rc<Arrow>| {
         html! {
             <MessageHead
-                key={key(arrow)}
+                key={arrow_key(arrow)}
                 arrow={arrow.clone()}
                 refs={motion.flight_refs(arrow)}
                 is_selected={is_selected(arrow)}
@@ -150,15 +150,23 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     };
     let draw_label = |arrow: &Rc<Arrow>| {
         let on_press = on_press.clone();
-        html! { <MessageLabel key={key(arrow)} arrow={arrow.clone()} is_selected={is_selected(arrow)} {on_press} /> }
+        html! {
+            <MessageLabel key={arrow_key(arrow)} arrow={arrow.clone()} is_selected={is_selected(arrow)} {on_press} />
+        }
     };
     // These messages have been delivered, and only finish their animation.
-    let arriving = motion.arriving().into_iter().map(|(arrow, refs)| {
+    let arriving_arrows = motion.arriving_arrows().into_iter().map(|(arrow, refs)| {
         html! {
-            <MessageArrow key={key(&arrow)} arrow={arrow.clone()} {refs} is_arriving=true on_press={on_press.clone()} />
+            <MessageArrow
+                key={arrow_key(&arrow)}
+                arrow={arrow.clone()}
+                {refs}
+                is_arriving=true
+                on_press={on_press.clone()}
+            />
         }
     });
-    let hidden_count = arrows.unplaced + props.filtered_count;
+    let hidden_count = arrows.unplaced_count + props.filtered_count;
     let is_electing = scene.nodes.iter().any(|node| node.votes.is_some())
         && scene.nodes.iter().all(|node| node.role != Some(RoleKind::Leader));
     let is_crowded = scene.nodes.len() > DETAILED_NODES_MAX;
@@ -189,16 +197,16 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             { annotation.background.clone() }
             { motion.bundles() }
             <g class="arrows">{ for arrows.arrows.iter().filter(has_own_elements).map(draw_line) }</g>
-            <g>{ for arriving }</g>
+            <g>{ for arriving_arrows }</g>
             <>
                 { for clients.iter().zip(0..).map(|(client, number)| {
                     named_client(client, number, layout, is_subject_selected(Selected::Client(number)), on_press)
                 }) }
             </>
-            if let (Some(client), Some(at), true) = (&scene.client, layout.client, clients.is_empty()) {
+            if let (Some(client), Some(position), true) = (&scene.client, layout.client, clients.is_empty()) {
                 <Client
                     client={client.clone()}
-                    at={at}
+                    at={position}
                     rem={area.rem}
                     radius={layout.client_radius()}
                     is_selected={is_subject_selected(Selected::Client(0))}
@@ -211,10 +219,10 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
                 { for scene.nodes.iter().enumerate().map(draw_node) }
             </g>
             { ballots(scene, layout) }
-            <g aria-hidden="true">{ for arrows.labelled(scene, layout, &is_selected).iter().map(draw_label) }</g>
+            <g aria-hidden="true">{ for arrows.labelled_arrows(scene, layout, &is_selected).iter().map(draw_label) }</g>
             <g class="heads">{ for arrows.arrows.iter().filter(has_own_elements).map(draw_head) }</g>
-            { for arrows.overflow.iter().map(|&(at, count)| html! {
-                <text class="overflow" transform={translation(at)} y="4">{ format!("+{count}") }</text>
+            { for arrows.overflow_counts.iter().map(|&(position, count)| html! {
+                <text class="overflow" transform={translation(position)} y="4">{ format!("+{count}") }</text>
             }) }
             if hidden_count > 0 {
                 <text class="overflow total" x="12" y={px(area.height - 6.0)}>
@@ -257,8 +265,8 @@ fn partition_lines(layout: &SceneLayout, on_press: Option<&Callback<ClusterInput
             <g class="partition" role="button" tabindex="0" aria-label={label!("legend-partition")} {onclick}>
                 <path class="partition-band" d={layout.partition_lines.path()} />
                 <path class="partition-line" d={layout.partition_lines.path()} />
-                if let Some(at) = layout.partition_lines.caption {
-                    <text class="caption" transform={translation(at)} y="4">{ label!("legend-partition") }</text>
+                if let Some(position) = layout.partition_lines.caption {
+                    <text class="caption" transform={translation(position)} y="4">{ label!("legend-partition") }</text>
                 }
             </g>
         }

@@ -26,7 +26,7 @@ const AWAITED_ATTRIBUTE: &str = "data-awaited";
 #[derive(Debug)]
 enum Phase {
     /// The message is in flight. If `is_new`, the next frame looks up `sender_cell_centre`.
-    InFlight { start: Option<Point>, is_new: bool },
+    InFlight { sender_cell_centre: Option<Point>, is_new: bool },
     /// The message is no longer in flight. The entry takes `delay_ms` to reach the end of the arrow, and then moves to
     /// the receiver's `cell`, if it was accepted. The first frame of this phase looks up the cell, and stores its own
     /// time in `since_ms`.
@@ -62,12 +62,12 @@ fn table_cell(svg: &NodeRef, node: ReplicaId, offset: u64) -> Option<(Element, P
     // The table is in the `.dock` beside the SVG. It is ignored while a drawer is open.
     let selector = format!(":scope:not(.with-drawer) > .dock [data-row='{node}'] > [data-offset='{offset}']");
     let cell = svg.parent_element()?.query_selector(&selector).ok()??;
-    let [cell_rect, origin, table_rect] =
+    let [cell_rect, svg_rect, table_rect] =
         [&cell, &svg, &cell.closest(".node-table").ok()??].map(Element::get_bounding_client_rect);
     let (x, y) = (cell_rect.left() + cell_rect.width() / 2.0, cell_rect.top() + cell_rect.height() / 2.0);
     let is_visible =
         (table_rect.left()..table_rect.right()).contains(&x) && (table_rect.top()..table_rect.bottom()).contains(&y);
-    is_visible.then(|| (cell, (x - origin.left(), y - origin.top())))
+    is_visible.then(|| (cell, (x - svg_rect.left(), y - svg_rect.top())))
 }
 
 /// Starts and ends slowly.
@@ -99,7 +99,7 @@ impl EntryAnimation {
         // On a short arrow, the box may stick out behind the start by a tenth of the route, but no more.
         let route_fraction =
             (self.progress - (ENTRY_DISTANCE * head_size + half_extent) / length).max(half_extent / length - 0.1);
-        let (at, fraction) = (route.at(route_fraction), cell.map_or(0.0, |_| ease_in_out(fraction)));
+        let (at, fraction) = (route.point_at(route_fraction), cell.map_or(0.0, |_| ease_in_out(fraction)));
         let scale = 1.0 + (SCALE_AT_TABLE - 1.0) * fraction;
         let at = translation(interpolate(at, cell.unwrap_or(at), fraction));
         set_attribute(&self.element, "transform", &format!("{at} scale({scale:.2})"));
@@ -123,22 +123,23 @@ impl EntryAnimations {
         &mut self,
         arrows: &[Rc<Arrow>],
         entries_by_message: &CarriedEntriesByMessage,
-        delivered: &[MessageId],
+        delivered_messages: &[MessageId],
         is_forward: bool,
     ) {
-        let id = |arrow: &Arrow| (arrow.flight.from, arrow.flight.to, arrow.flight.number);
-        let mut previous = std::mem::take(&mut self.animations);
+        let message_id_of = |arrow: &Arrow| (arrow.flight.from, arrow.flight.to, arrow.flight.number);
+        let mut previous_animations = std::mem::take(&mut self.animations);
         for arrow in arrows {
             let Some(entries) = CarriedEntries::of(&arrow.flight) else { continue };
-            let (arrow, entries) = (arrow.clone(), entries_by_message.get(&id(arrow)).cloned().unwrap_or(entries));
-            let previous_index = previous.iter().position(|animation| animation.arrow.key() == arrow.key());
-            let animation = match previous_index.map(|index| previous.remove(index)) {
+            let (arrow, entries) =
+                (arrow.clone(), entries_by_message.get(&message_id_of(arrow)).cloned().unwrap_or(entries));
+            let previous_index = previous_animations.iter().position(|animation| animation.arrow.key() == arrow.key());
+            let animation = match previous_index.map(|index| previous_animations.remove(index)) {
                 Some(mut animation) if matches!(animation.phase, Phase::InFlight { .. }) => {
                     (animation.arrow, animation.entries) = (arrow, entries);
                     animation
                 }
                 _ => {
-                    let phase = Phase::InFlight { start: None, is_new: is_forward };
+                    let phase = Phase::InFlight { sender_cell_centre: None, is_new: is_forward };
                     let serial = self.next_serial;
                     self.next_serial += 1;
                     EntryAnimation { serial, arrow, entries, element: NodeRef::default(), progress: 0.0, phase }
@@ -147,15 +148,16 @@ impl EntryAnimations {
             self.animations.push(animation);
         }
         // The remaining animations have lost their arrows. Their entries land, or vanish if the user has gone back.
-        for mut animation in previous.into_iter().filter(|_| is_forward) {
+        for mut animation in previous_animations.into_iter().filter(|_| is_forward) {
             if matches!(animation.phase, Phase::InFlight { .. }) {
-                let delay_ms = if delivered.contains(&id(&animation.arrow)) { STEP_MS } else { 0.0 };
+                let delay_ms =
+                    if delivered_messages.contains(&message_id_of(&animation.arrow)) { STEP_MS } else { 0.0 };
                 animation.phase = Phase::Landing { delay_ms, since_ms: None, cell: None };
             }
             self.animations.push(animation);
         }
         if !self.animations.is_empty() {
-            self.rem = browser::rem();
+            self.rem = browser::rem_px();
         }
     }
 
@@ -175,7 +177,7 @@ impl EntryAnimations {
             let flight = &animation.arrow.flight;
             // `fraction` is 1 at the sender's cell, and falls to 0 as the entry reaches the arrow.
             let (cell, fraction) = match &mut animation.phase {
-                Phase::InFlight { start, is_new } => {
+                Phase::InFlight { sender_cell_centre: start, is_new } => {
                     if std::mem::take(is_new) && !is_still {
                         let cell = animation.entries.offset.and_then(|offset| table_cell(svg, flight.from, offset));
                         *start = cell.map(|(_, centre)| centre);
@@ -186,26 +188,26 @@ impl EntryAnimations {
                     (*start, 1.0 - (now_ms - since_ms) / TRANSFER_MS)
                 }
                 Phase::Landing { .. } if is_still => return false,
-                Phase::Landing { delay_ms, since_ms, cell: target } => {
+                Phase::Landing { delay_ms, since_ms, cell: target_cell } => {
                     if since_ms.is_none() {
                         // The receiver has accepted the entry if its cell now has it.
-                        *target = animation.entries.first_new.and_then(|(offset, term)| {
+                        *target_cell = animation.entries.first_new_entry.and_then(|(offset, term)| {
                             let (element, centre) = table_cell(svg, flight.to, offset)?;
                             (element.get_attribute("data-term")? == term.to_string()).then_some((element, centre))
                         });
-                        let _ = target.as_ref().map(|(cell, _)| cell.set_attribute(AWAITED_ATTRIBUTE, ""));
+                        let _ = target_cell.as_ref().map(|(cell, _)| cell.set_attribute(AWAITED_ATTRIBUTE, ""));
                     }
                     let elapsed_ms = now_ms - *since_ms.get_or_insert(now_ms);
-                    if elapsed_ms >= *delay_ms + if target.is_some() { TRANSFER_MS } else { 0.0 } {
+                    if elapsed_ms >= *delay_ms + if target_cell.is_some() { TRANSFER_MS } else { 0.0 } {
                         return false;
                     }
-                    let (start, fraction) = (animation.progress, (elapsed_ms / delay_ms.max(1.0)).min(1.0));
-                    let (target, transfer_fraction) =
-                        (target.as_ref().map(|&(_, at)| at), (elapsed_ms - *delay_ms) / TRANSFER_MS);
+                    let (start_progress, fraction) = (animation.progress, (elapsed_ms / delay_ms.max(1.0)).min(1.0));
+                    let (target_cell, transfer_fraction) =
+                        (target_cell.as_ref().map(|&(_, at)| at), (elapsed_ms - *delay_ms) / TRANSFER_MS);
                     // The progress is advanced only for drawing, because each frame interpolates from the same start.
-                    animation.progress = start + (1.0 - start) * fraction;
-                    animation.draw(target, transfer_fraction, head_size, rem);
-                    (animation.progress, is_moving) = (start, true);
+                    animation.progress = start_progress + (1.0 - start_progress) * fraction;
+                    animation.draw(target_cell, transfer_fraction, head_size, rem);
+                    (animation.progress, is_moving) = (start_progress, true);
                     return true;
                 }
             };

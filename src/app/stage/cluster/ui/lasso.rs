@@ -35,7 +35,7 @@ pub enum LassoMsg {
 /// The line that the user is drawing.
 pub struct Lasso {
     line: Vec<Point>,
-    element: NodeRef,
+    path_ref: NodeRef,
     _listeners: [EventListener; 5],
 }
 
@@ -44,11 +44,11 @@ impl Component for Lasso {
     type Properties = LassoProps;
 
     fn create(ctx: &Context<Self>) -> Self {
-        let listen = |name: &'static str, message: fn(&Event) -> Option<LassoMsg>| {
+        let listen = |event_type: &'static str, to_msg: fn(&Event) -> Option<LassoMsg>| {
             let link = ctx.link().clone();
             let options = EventListenerOptions::enable_prevent_default();
-            EventListener::new_with_options(&gloo_utils::document(), name, options, move |event| {
-                message(event).into_iter().for_each(|msg| link.send_message(msg));
+            EventListener::new_with_options(&gloo_utils::document(), event_type, options, move |event| {
+                to_msg(event).into_iter().for_each(|msg| link.send_message(msg));
             })
         };
         let _listeners = [
@@ -70,13 +70,13 @@ impl Component for Lasso {
                     .then_some(LassoMsg::Cancel)
             }),
         ];
-        Self { line: Vec::new(), element: NodeRef::default(), _listeners }
+        Self { line: Vec::new(), path_ref: NodeRef::default(), _listeners }
     }
 
     fn update(&mut self, ctx: &Context<Self>, message: LassoMsg) -> bool {
         match message {
             // The listeners are on the document, so they also receive the presses in other cluster views.
-            LassoMsg::Down(event) if self.stage() != stage_of(&event) => return false,
+            LassoMsg::Down(event) if self.cluster_view() != cluster_view_of(&event) => return false,
             LassoMsg::Down(event) => self.line = self.pointer_position(&event).into_iter().collect(),
             LassoMsg::Move(_) if self.line.is_empty() => return false,
             LassoMsg::Move(event) => self.line.extend(self.pointer_position(&event)),
@@ -86,8 +86,8 @@ impl Component for Lasso {
                     |&(x, y): &Point| line.first().map_or(0.0, |first| (first.0 - x).hypot(first.1 - y));
                 if line.iter().any(|point| distance_from_start(point) > LINE_LENGTH_MIN) {
                     let LassoProps { layout, scene, on_partition } = ctx.props();
-                    if let Some(separated) = separated_nodes(scene, layout, &line) {
-                        on_partition.emit(separated);
+                    if let Some(partition_side) = separated_nodes(scene, layout, &line) {
+                        on_partition.emit(partition_side);
                     }
                 }
             }
@@ -97,34 +97,34 @@ impl Component for Lasso {
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
-        let points: Vec<String> = self.line.iter().map(|&at| point(at)).collect();
+        let points: Vec<String> = self.line.iter().map(|&position| point(position)).collect();
         let d = if points.is_empty() { String::new() } else { format!("M{}", points.join("L")) };
-        html! { <path class="lasso" ref={self.element.clone()} {d} /> }
+        html! { <path class="lasso" ref={self.path_ref.clone()} {d} /> }
     }
 }
 
 impl Lasso {
     /// The cluster view that contains this line. A run shown side by side has its own.
-    fn stage(&self) -> Option<Element> {
-        self.element.cast::<Element>()?.closest(".stage").ok()?
+    fn cluster_view(&self) -> Option<Element> {
+        self.path_ref.cast::<Element>()?.closest(".stage").ok()?
     }
 
     /// The pointer's position within the cluster view.
     fn pointer_position(&self, event: &PointerEvent) -> Option<Point> {
-        let bounds = self.stage()?.get_bounding_client_rect();
+        let bounds = self.cluster_view()?.get_bounding_client_rect();
         Some((f64::from(event.client_x()) - bounds.left(), f64::from(event.client_y()) - bounds.top()))
     }
 }
 
 /// The cluster view in which an event happened.
-fn stage_of(event: &Event) -> Option<Element> {
+fn cluster_view_of(event: &Event) -> Option<Element> {
     ancestor(event, ".stage")
 }
 
 /// Whether a line can start here: in a cluster view, and not on a button or a message label.
 fn is_on_background(event: &PointerEvent) -> bool {
     let is_on_control = ancestor(event, "[role=button], .message-label").is_some();
-    event.is_primary() && event.button() == 0 && !is_on_control && stage_of(event).is_some()
+    event.is_primary() && event.button() == 0 && !is_on_control && cluster_view_of(event).is_some()
 }
 
 /// The nodes that a line separates from the rest, and whether the client is on their side. `None` if that would be no

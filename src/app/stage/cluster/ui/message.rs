@@ -50,10 +50,10 @@ impl MessageProps {
     /// Selects the message on a click from the keyboard or assistive technology, whose `detail` is 0.
     /// [`drag`](super::drag) handles the pointer.
     fn onclick(&self) -> Option<Callback<MouseEvent>> {
-        let (name, on_press) = (self.arrow.flight.name.filter(|_| !self.is_arriving)?, self.on_press.clone());
+        let (flight_name, on_press) = (self.arrow.flight.name.filter(|_| !self.is_arriving)?, self.on_press.clone());
         Some(Callback::from(move |event: MouseEvent| {
             if event.detail() == 0 {
-                on_press.emit(ClusterInput::Select(Selected::Message(name)));
+                on_press.emit(ClusterInput::Select(Selected::Message(flight_name)));
             }
         }))
     }
@@ -62,7 +62,7 @@ impl MessageProps {
 /// The line of an arrow: a wide target for the pointer, the whole route, and the part travelled so far (`trail`).
 #[component]
 pub fn MessageArrow(props: &MessageProps) -> Html {
-    let (Arrow { flight, route, end, .. }, refs) = (&*props.arrow, &props.refs);
+    let (Arrow { flight, route, max_progress: end_fraction, .. }, refs) = (&*props.arrow, &props.refs);
     let onclick = props.onclick();
     let role = match &onclick {
         Some(_) => Some("button"),
@@ -85,7 +85,7 @@ pub fn MessageArrow(props: &MessageProps) -> Html {
                 <path class="arrowhead" ref={refs.head.clone()} />
             }
             if flight.lost.is_some() {
-                <path class="lost" transform={translation(route.at(*end))} d={cross(6.0)} />
+                <path class="lost" transform={translation(route.point_at(*end_fraction))} d={cross(6.0)} />
             }
         </g>
     }

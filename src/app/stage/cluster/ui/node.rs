@@ -33,15 +33,15 @@ pub struct NodeProps {
     /// The label of the node for which it has voted.
     pub vote: Option<String>,
     /// Whether there is room for a caption outside the node.
-    pub has_margin: bool,
+    pub has_room_for_caption: bool,
     pub position: NodePosition,
     pub rem: f64,
     /// Whether it is in the upper half of the ring, and has room for a caption above it.
-    pub is_upper: bool,
+    pub is_in_upper_half: bool,
     /// Whether no link passes below it.
     pub has_room_below: bool,
     /// The letter of its side of a partition.
-    pub side: Option<char>,
+    pub partition_letter: Option<char>,
     pub refs: NodeRefs,
     pub is_selected: bool,
     /// Whether the text of a lesson is about it.
@@ -53,22 +53,22 @@ pub struct NodeProps {
 
 #[component]
 pub fn Node(props: &NodeProps) -> Html {
-    let NodeProps { node, name, badges, vote, position, is_upper, refs, on_press, .. } = props;
+    let NodeProps { node, name, badges, vote, position, is_in_upper_half, refs, on_press, .. } = props;
     let (radius, rem, measures) = (position.radius, props.rem, &position.measures);
     let (role_word, has_timer, timer_radius) = (node.word, node.fuse.is_some(), measures.ring);
     // A large node spells out its role and its term, as in "leader" and "term 2". A small one shows only "t2".
     let has_room_for_words = radius >= WORDS_RADIUS_MIN_REM * rem;
-    let word_y = radius * 0.04 + (rem * 0.78).max(radius * 0.38);
-    let tag_y = if has_room_for_words { radius.max(word_y + rem * 0.8) } else { radius.max(rem * 1.15) };
+    let role_word_y = radius * 0.04 + (rem * 0.78).max(radius * 0.38);
+    let term_tag_y = if has_room_for_words { radius.max(role_word_y + rem * 0.8) } else { radius.max(rem * 1.15) };
     let term_tag = if has_room_for_words {
         format!("{} {}", node.term_word, node.term)
     } else {
         format!("{}{}", term_letter(node.term_word), node.term)
     };
-    let selected = Selected::Node(node.id);
+    let selection = Selected::Node(node.id);
     let onclick = on_press.reform(move |event: MouseEvent| {
         event.stop_propagation();
-        ClusterInput::Select(selected)
+        ClusterInput::Select(selection)
     });
     let outline = shape(node.role, if has_timer { timer_radius + radius * 0.14 } else { radius * 1.13 });
     let class = classes!(
@@ -81,29 +81,31 @@ pub fn Node(props: &NodeProps) -> Html {
         node.is_broken.then_some("broken"),
         badges.last_heard.as_ref().map(|_| "remote"),
     );
-    let voted_for = vote.clone().map(|name| label!("node-voted-for", node = name));
+    let vote_text = vote.clone().map(|name| label!("node-voted-for", node = name));
     let caption_text = badges.caption.map(Caption::text);
-    let reserve = badges.reserve.as_ref().map(|(name, value)| format!("{name} {value}"));
+    let reserve_text = badges.reserve.as_ref().map(|(name, value)| format!("{name} {value}"));
     let description_parts = [
-        voted_for.as_ref(),
+        vote_text.as_ref(),
         Some(&node.hint),
-        Some(&badges.tally),
-        Some(&badges.rejections),
+        Some(&badges.tally_text),
+        Some(&badges.rejections_text),
         caption_text.as_ref(),
-        badges.clock.as_ref(),
-        badges.work.as_ref(),
+        badges.clock_rate_text.as_ref(),
+        badges.work_text.as_ref(),
         badges.value.as_ref(),
         badges.note.as_ref(),
-        reserve.as_ref(),
+        reserve_text.as_ref(),
     ];
     let description =
         description_parts.into_iter().flatten().filter(|text| !text.is_empty()).cloned().collect::<Vec<_>>().join(", ");
     // The badges are stacked upwards from the node's upper edge.
     let nameplate = Some(name).filter(|name| !name.is_empty() && **name != node.label);
-    let plates =
-        [nameplate.map(|name| ("nameplate", name)), badges.clock.as_ref().map(|rate| ("nameplate clock-rate", rate))];
+    let plates = [
+        nameplate.map(|name| ("nameplate", name)),
+        badges.clock_rate_text.as_ref().map(|rate| ("nameplate clock-rate", rate)),
+    ];
     let plates: Vec<_> = plates.into_iter().flatten().collect();
-    let stack_plate = |level: usize| translation((0.0, -radius - 0.25 * rem - PLATE_REM * rem * float(level)));
+    let plate_transform = |level: usize| translation((0.0, -radius - 0.25 * rem - PLATE_REM * rem * float(level)));
     let has_tally = node.votes.is_some() || badges.ballot.is_some();
     let word_width = text_width(role_word) * TEXT_REM * rem;
     let word_fits = has_room_for_words && word_width <= 2.3 * radius;
@@ -118,14 +120,15 @@ pub fn Node(props: &NodeProps) -> Html {
     let last_heard = badges.last_heard.filter(|&heard| has_room_for_words || heard != LastHeard::Never);
     let caption = caption_text.as_deref().filter(|_| badges.caption.is_some_and(is_shown)).or(role_caption);
     // A vote that cannot be the caption becomes a plate above the node.
-    let vote_caption = voted_for.as_deref().filter(|_| props.has_margin && caption.is_none());
+    let vote_caption = vote_text.as_deref().filter(|_| props.has_room_for_caption && caption.is_none());
     let vote_plate = vote.as_ref().filter(|_| vote_caption.is_none());
     let vote_plate = vote_plate.map(|name| {
         if has_room_for_words { label!("inspector-vote-for", node = name.as_str()) } else { format!("→{name}") }
     });
     let caption = caption.or(vote_caption);
-    let has_plate = !plates.is_empty() || vote_plate.is_some() || badges.work.is_some() || badges.note.is_some();
-    let caption_y = if *is_upper && !has_plate && !has_tally { -timer_radius - 0.3 * rem } else { tag_y + 1.4 * rem };
+    let has_plate = !plates.is_empty() || vote_plate.is_some() || badges.work_text.is_some() || badges.note.is_some();
+    let caption_y =
+        if *is_in_upper_half && !has_plate && !has_tally { -timer_radius - 0.3 * rem } else { term_tag_y + 1.4 * rem };
     let pause_bars_at = if has_room_for_words { (0.0, radius * 0.25) } else { (radius * 0.6, -radius * 0.2) };
     // The font shrinks for each character of the label after the second.
     let label_font_size = (radius * (0.76 - 0.13 * (text_columns(&node.label) - 2.0).max(0.0))).max(TEXT_REM * rem);
@@ -165,7 +168,7 @@ pub fn Node(props: &NodeProps) -> Html {
                 <text
                     class="role-caption"
                     font-size={px((radius * 0.3).clamp(TEXT_REM * rem, (0.8125 * rem).max(0.22 * radius)))}
-                    y={px(word_y)}
+                    y={px(role_word_y)}
                     textLength={condensed_width}
                     lengthAdjust="spacingAndGlyphs"
                 >
@@ -173,7 +176,10 @@ pub fn Node(props: &NodeProps) -> Html {
                 </text>
             }
             if let Some(when) = last_heard {
-                <text class="caption" y={px(if *is_upper { -radius - 0.4 * rem } else { radius + 0.85 * rem })}>
+                <text
+                    class="caption"
+                    y={px(if *is_in_upper_half { -radius - 0.4 * rem } else { radius + 0.85 * rem })}
+                >
                     { when.text() }
                 </text>
             }
@@ -192,10 +198,12 @@ pub fn Node(props: &NodeProps) -> Html {
                 </g>
             }
             if node.term != NO_TERM {
-                <g class="term-tag" transform={translation((0.0, tag_y))}>{ plate(&term_tag, rem, Corners::Round) }</g>
+                <g class="term-tag" transform={translation((0.0, term_tag_y))}>
+                    { plate(&term_tag, rem, Corners::Round) }
+                </g>
             }
             { for plates.iter().enumerate().map(|(index, &(class, text))| html! {
-                <g {class} transform={stack_plate(index)}>
+                <g {class} transform={plate_transform(index)}>
                     { plate(&shortened(text, &node.label, (3.2 * radius / rem).max(4.5)), rem, Corners::Square) }
                 </g>
             }) }
@@ -207,24 +215,24 @@ pub fn Node(props: &NodeProps) -> Html {
                     { caption.to_owned() }
                 </text>
             }
-            if let Some(letter) = props.side {
+            if let Some(letter) = props.partition_letter {
                 <g class="partition-side" transform={translation((-0.95 * radius, -0.7 * radius))}>
                     { plate(&letter.to_string(), rem, Corners::Square) }
                 </g>
             }
-            if let Some(work) = &badges.work {
-                <g class="nameplate busy" transform={stack_plate(plates.len())}>
-                    { work_plate(work, badges.work_us.is_some(), &refs.work, rem) }
+            if let Some(work) = &badges.work_text {
+                <g class="nameplate busy" transform={plate_transform(plates.len())}>
+                    { work_plate(work, badges.work_span_us.is_some(), &refs.work_bar, rem) }
                 </g>
             }
             if let Some((granted, needed)) = node.votes.filter(|_| badges.ballot.is_none()) {
                 // A plain count such as "2/3", for an imported log, which does not say how each voter responded.
-                <g class="tally vote" transform={stack_plate(plates.len())}>
+                <g class="tally vote" transform={plate_transform(plates.len())}>
                     { plate(&format!("{granted}/{needed}"), rem, Corners::Round) }
                 </g>
             }
             if let Some(text) = &vote_plate {
-                <g class="vote" transform={stack_plate(plates.len() + usize::from(badges.work.is_some()))}>
+                <g class="vote" transform={plate_transform(plates.len() + usize::from(badges.work_text.is_some()))}>
                     { plate(text, rem, Corners::Round) }
                 </g>
             }
@@ -247,7 +255,7 @@ fn shortened(name: &str, label: &str, width_rem: f64) -> String {
     let end = name.char_indices().map(|(end, _)| end).take_while(|&end| fits(&name[..end])).last().unwrap_or(0);
     let start = name.char_indices().map(|(start, _)| start).find(|&start| fits(&name[start..])).unwrap_or(name.len());
     match name.rfind(label) {
-        Some(at) if at >= start && at + label.len() > end => format!("…{}", &name[start..]),
+        Some(label_start) if label_start >= start && label_start + label.len() > end => format!("…{}", &name[start..]),
         _ => format!("{}…", &name[..end]),
     }
 }
@@ -327,7 +335,7 @@ fn reserve_box(name: &str, value: &str, radius: f64, rem: f64) -> Html {
 }
 
 /// A plate whose lower edge is a progress bar. The frame loop fills the bar.
-fn work_plate(text: &str, has_progress: bool, bar: &NodeRef, rem: f64) -> Html {
+fn work_plate(text: &str, has_progress: bool, progress_bar_ref: &NodeRef, rem: f64) -> Html {
     let font_size = TEXT_REM * rem;
     let half_width = (text_width(text) + 1.0) * font_size / 2.0;
     let lower_edge = format!("M{} {}H{}", px(-half_width), px(0.7 * font_size), px(half_width));
@@ -335,7 +343,7 @@ fn work_plate(text: &str, has_progress: bool, bar: &NodeRef, rem: f64) -> Html {
         <>
             { plate(text, rem, Corners::Square) }
             if has_progress {
-                <path ref={bar.clone()} pathLength="100" d={lower_edge} />
+                <path ref={progress_bar_ref.clone()} pathLength="100" d={lower_edge} />
             }
         </>
     }
@@ -344,15 +352,19 @@ fn work_plate(text: &str, has_progress: bool, bar: &NodeRef, rem: f64) -> Html {
 /// The flag on the node that the student chose. Near the top edge it is drawn lower, so that it is not clipped.
 fn answer_flag(position: &NodePosition, rem: f64, points_left: bool) -> Html {
     // The path is a pole 54 units high with a swallow-tailed flag. A unit is a pixel at a root font size of 16.
-    let (side, d, x) = if points_left {
+    let (x_direction, d, x) = if points_left {
         (-1.0, "M0 0V-54H-46L-39 -44L-46 -34H0", "-20")
     } else {
         (1.0, "M0 0V-54H46L39 -44L46 -34H0", "20")
     };
     let (radius, scale) = (position.radius, rem / 16.0);
     let pole_base_y = (-radius * 0.39).max(56.0 * scale - position.at.1);
-    let transform =
-        format!("translate({} {}) scale({})", px(side * radius.max(2.0 * rem) * 0.92), px(pole_base_y), px(scale));
+    let transform = format!(
+        "translate({} {}) scale({})",
+        px(x_direction * radius.max(2.0 * rem) * 0.92),
+        px(pole_base_y),
+        px(scale)
+    );
     html! {
         <g class="guess-flag" {transform}>
             <path {d} />

@@ -31,10 +31,10 @@ pub struct StandaloneClusterProps {
     #[prop_or_default]
     pub on_frame: Option<Callback<f64, Option<u64>>>,
     #[prop_or_default]
-    pub selected: ReplicaSet,
+    pub selected_nodes: ReplicaSet,
     /// The nodes that the text beside it is about.
     #[prop_or_default]
-    pub referenced: ReplicaSet,
+    pub referenced_nodes: ReplicaSet,
     #[prop_or_default]
     pub clients: Rc<[NamedClient]>,
     /// Whether selecting a node answers a question.
@@ -55,7 +55,7 @@ pub struct StandaloneCluster {
     viewport: Viewport,
     /// The virtual time on screen, which advances between renders.
     at_us: u64,
-    frame: Option<AnimationFrame>,
+    requested_frame: Option<AnimationFrame>,
     /// The timestamp of the previous frame of playback.
     previous_frame_ms: Option<f64>,
     _resize_listener: EventListener,
@@ -78,7 +78,7 @@ impl StandaloneCluster {
         let (Some(layout), props) = (&self.viewport.layout, ctx.props()) else { return };
         let is_moving =
             self.viewport.motion.draw(&props.picture.scene, layout, self.at_us, browser::now_ms(), props.is_still);
-        self.frame = (is_moving || props.on_frame.is_some()).then(|| Self::request_frame(ctx));
+        self.requested_frame = (is_moving || props.on_frame.is_some()).then(|| Self::request_frame(ctx));
     }
 
     /// Lets the owner advance the run, and draws the new virtual time.
@@ -88,7 +88,7 @@ impl StandaloneCluster {
             let Some(at_us) = on_frame.emit(elapsed_ms) else {
                 // A render would request the next frame, but Yew skips it if the new properties equal the old ones.
                 // Request the frame here, so that playback does not stop.
-                self.frame = Some(Self::request_frame(ctx));
+                self.requested_frame = Some(Self::request_frame(ctx));
                 return;
             };
             self.at_us = at_us;
@@ -106,7 +106,7 @@ impl Component for StandaloneCluster {
         Self {
             viewport: Viewport::default(),
             at_us: ctx.props().at_us,
-            frame: None,
+            requested_frame: None,
             previous_frame_ms: None,
             _resize_listener: EventListener::new(&window(), "resize", move |_| {
                 scope.send_message(StandaloneClusterMsg::Resized)
@@ -131,12 +131,13 @@ impl Component for StandaloneCluster {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        let StandaloneClusterProps { picture, selected, referenced, clients, is_asking, on_select, .. } = ctx.props();
+        let StandaloneClusterProps { picture, selected_nodes, referenced_nodes, clients, is_asking, on_select, .. } =
+            ctx.props();
         let motion = self.viewport.motion.clone();
-        let on_node = on_select.clone().unwrap_or_default();
+        let on_select_node = on_select.clone().unwrap_or_default();
         let on_press = Callback::from(move |cluster_input| {
             if let ClusterInput::Select(Selected::Node(id)) = cluster_input {
-                on_node.emit(id);
+                on_select_node.emit(id);
             }
         });
         html! {
@@ -147,10 +148,10 @@ impl Component for StandaloneCluster {
                         layout={layout.clone()}
                         {motion}
                         selected={None}
-                        pointed={*selected}
+                        pointed={*selected_nodes}
                         badges={self.viewport.badges.clone()}
                         size={(layout.ground().width, layout.ground().height)}
-                        referenced={*referenced}
+                        referenced={*referenced_nodes}
                         clients={clients.clone()}
                         is_asking={*is_asking}
                         {on_press}

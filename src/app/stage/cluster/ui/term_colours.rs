@@ -6,34 +6,34 @@
 use std::cell::Cell;
 
 /// The styles define this many colours, as the classes `t1` and up.
-const COLOURS: usize = 8;
+const COLOUR_COUNT: usize = 8;
 
 /// The term that has each colour.
 #[derive(Clone, Copy, Debug, Default)]
-struct Palette([Option<u32>; COLOURS]);
+struct Palette([Option<u32>; COLOUR_COUNT]);
 
 thread_local! {
     static PALETTE: Cell<Palette> = Cell::default();
 }
 
 const fn usual_colour(term: u32) -> usize {
-    (term as usize - 1) % COLOURS
+    (term as usize - 1) % COLOUR_COUNT
 }
 
 impl Palette {
     fn colour(self, term: u32) -> usize {
-        self.0.iter().position(|&owner| owner == Some(term)).unwrap_or_else(|| usual_colour(term))
+        self.0.iter().position(|&owning_term| owning_term == Some(term)).unwrap_or_else(|| usual_colour(term))
     }
 
     /// Gives a colour to each term that has none, as long as some are free. Only terms that must borrow one do so.
     fn with_terms(mut self, terms: &[u32]) -> Self {
         // The first pass tries only each term's usual colour, and the second tries all.
-        for colours_to_try in [1, COLOURS] {
+        for colours_to_try in [1, COLOUR_COUNT] {
             for &term in terms.iter().filter(|&&term| term > 0) {
-                let mut colours = (0..colours_to_try).map(|step| (usual_colour(term) + step) % COLOURS);
+                let mut colours = (0..colours_to_try).map(|step| (usual_colour(term) + step) % COLOUR_COUNT);
                 let needs_colour = !self.0.contains(&Some(term));
-                if needs_colour && let Some(free) = colours.find(|&colour| self.0[colour].is_none()) {
-                    self.0[free] = Some(term);
+                if needs_colour && let Some(free_colour) = colours.find(|&colour| self.0[colour].is_none()) {
+                    self.0[free_colour] = Some(term);
                 }
             }
         }
@@ -42,14 +42,15 @@ impl Palette {
 
     /// The palette for exactly these terms. If there are too many, the first ones get the colours.
     fn with_only_terms(self, terms: impl Iterator<Item = u32>) -> Self {
-        let mut distinct = Vec::new();
+        let mut distinct_terms = Vec::new();
         for term in terms.filter(|&term| term > 0) {
-            if distinct.len() < COLOURS && !distinct.contains(&term) {
-                distinct.push(term);
+            if distinct_terms.len() < COLOUR_COUNT && !distinct_terms.contains(&term) {
+                distinct_terms.push(term);
             }
         }
-        distinct.sort_unstable();
-        Self(self.0.map(|owner| owner.filter(|term| distinct.contains(term)))).with_terms(&distinct)
+        distinct_terms.sort_unstable();
+        Self(self.0.map(|owning_term| owning_term.filter(|term| distinct_terms.contains(term))))
+            .with_terms(&distinct_terms)
     }
 }
 
@@ -75,16 +76,16 @@ mod tests {
 
     #[test]
     fn terms_on_screen_differ_in_colour_and_keep_it() {
-        let (mut palette, mut before) = (Palette::default(), Vec::new());
+        let (mut palette, mut previous_terms) = (Palette::default(), Vec::new());
         for screen in 0..500_u32 {
             // A window over a scattered sequence, so that consecutive screens share most of their terms.
             let terms: BTreeSet<u32> = (screen..=screen + screen % 8).map(|index| index * index % 41 + 1).collect();
-            let next = palette.with_only_terms(terms.iter().copied());
-            assert_eq!(terms.iter().map(|&term| next.colour(term)).collect::<BTreeSet<_>>().len(), terms.len());
-            for &term in before.iter().filter(|term| terms.contains(term)) {
-                assert_eq!(next.colour(term), palette.colour(term), "term {term} on screen {screen}");
+            let next_palette = palette.with_only_terms(terms.iter().copied());
+            assert_eq!(terms.iter().map(|&term| next_palette.colour(term)).collect::<BTreeSet<_>>().len(), terms.len());
+            for &term in previous_terms.iter().filter(|term| terms.contains(term)) {
+                assert_eq!(next_palette.colour(term), palette.colour(term), "term {term} on screen {screen}");
             }
-            (palette, before) = (next, terms.into_iter().collect());
+            (palette, previous_terms) = (next_palette, terms.into_iter().collect());
         }
     }
 

@@ -29,7 +29,7 @@ pub struct Viewport {
 impl Viewport {
     /// Updates the layout for a scene with the current badges and clients, and prepares its animation. That includes
     /// the arrival of `delivered_messages`.
-    pub fn lay_out(&mut self, scene: &Scene, at_us: u64, delivered: &[MessageId]) {
+    pub fn lay_out(&mut self, scene: &Scene, at_us: u64, delivered_messages: &[MessageId]) {
         let has_two_clients = self.clients.len() == 2;
         // Two clients need a different arrangement, with one in each upper corner.
         let old_layout = self.layout.as_ref().filter(|layout| layout.client_placement.is_some() == has_two_clients);
@@ -41,18 +41,18 @@ impl Viewport {
         let Some(layout) = &mut self.layout else { return };
         // The layout also records where the badges are, so that message labels can avoid them: the plates above a node,
         // the captions, and the ballot with the votes of each candidate.
-        let with_plates = (0..).zip(self.badges.iter()).filter(|(_, badges)| badges.plates_rem() > 0.0);
-        let nodes_with_plates: ReplicaSet = with_plates.map(|(id, _)| ReplicaId(id)).collect();
+        let badges_with_plates = (0..).zip(self.badges.iter()).filter(|(_, badges)| badges.plates_rem() > 0.0);
+        let nodes_with_plates: ReplicaSet = badges_with_plates.map(|(id, _)| ReplicaId(id)).collect();
         let (is_captioned, ballots) = (are_captioned(&self.badges), place_ballots(scene, layout, &self.badges));
         // Components share the layout, so writing to it makes a copy. Do that only if something has changed.
-        if (layout.nodes_with_plates, layout.is_captioned, &layout.ballots)
+        if (layout.nodes_with_plates, layout.forces_captions, &layout.ballots)
             != (nodes_with_plates, is_captioned, &ballots)
         {
             let layout = Rc::make_mut(layout);
-            (layout.nodes_with_plates, layout.is_captioned, layout.ballots) =
+            (layout.nodes_with_plates, layout.forces_captions, layout.ballots) =
                 (nodes_with_plates, is_captioned, ballots);
         }
-        self.motion.prepare(scene, layout, at_us, delivered);
+        self.motion.prepare(scene, layout, at_us, delivered_messages);
     }
 
     /// Measures the cluster view and the root font size. Returns true if either has changed.
@@ -62,7 +62,7 @@ impl Viewport {
         let area = StageArea {
             width: bounds.width(),
             height: bounds.height(),
-            rem: browser::rem(),
+            rem: browser::rem_px(),
             has_nav: false,
             has_client: true,
         };
@@ -88,6 +88,6 @@ impl Viewport {
 
 /// The least width that the styles give a cluster view whose width depends on the table, in pixels.
 fn min_width(svg: &web_sys::Element) -> Option<f64> {
-    let value = gloo_utils::window().get_computed_style(svg).ok()??.get_property_value("min-width").ok()?;
-    value.strip_suffix("px")?.parse().ok().filter(|&width| width > 0.0)
+    let css_value = gloo_utils::window().get_computed_style(svg).ok()??.get_property_value("min-width").ok()?;
+    css_value.strip_suffix("px")?.parse().ok().filter(|&width| width > 0.0)
 }

@@ -4,7 +4,7 @@
 //! They are separate from [`Node`](super::scene::Node) because that type is released, and cannot get new fields.
 
 use super::ballot::Ballot;
-use super::captions::{Caption, LastHeard, membership};
+use super::captions::{Caption, LastHeard, membership_caption};
 use super::layout::{NodePosition, SceneLayout};
 use super::placement::{Rect, WORDS_RADIUS_MIN_REM, float};
 use super::scene::node_label;
@@ -23,21 +23,21 @@ pub struct Badges {
     /// The responses to the vote requests of a candidate, or of a leader at the moment of its election.
     pub ballot: Option<Ballot>,
     /// The nodes that have voted for it, for a screen reader.
-    pub tally: String,
+    pub tally_text: String,
     /// The nodes that have rejected it, for a screen reader.
-    pub rejections: String,
+    pub rejections_text: String,
     /// Whether its name is shown above it.
     pub has_nameplate: bool,
     /// The other node that it has voted for, while that term has no leader.
-    pub vote: Option<ReplicaId>,
+    pub voted_for: Option<ReplicaId>,
     /// The rate of its clock, unless that is normal.
-    pub clock: Option<String>,
+    pub clock_rate_text: Option<String>,
     /// `None` for an ordinary voter.
     pub caption: Option<Caption>,
     /// What it is busy with, such as a sync, and its queue; or that its disk is stalled.
-    pub work: Option<String>,
+    pub work_text: Option<String>,
     /// When that work began and will end, in global microseconds.
-    pub work_us: Option<(u64, u64)>,
+    pub work_span_us: Option<(u64, u64)>,
     /// In the view of another node: when that node last heard from this one.
     pub last_heard: Option<LastHeard>,
     /// In the [story](crate::app::stage::story): the value that it stores.
@@ -51,23 +51,23 @@ pub struct Badges {
 impl Badges {
     /// Badges with nothing but a ballot and its description.
     pub fn of_ballot(session: &Session, ballot: Option<Ballot>) -> Self {
-        let describe_voters = |message: &str, voters: Option<ReplicaSet>| {
+        let describe_voters = |message_id: &str, voters: Option<ReplicaSet>| {
             let names: Vec<_> =
                 voters.unwrap_or_default().iter().map(|id| wording::short_node_name(session, id)).collect();
-            if names.is_empty() { String::new() } else { label!(message, nodes = names.join(", ")) }
+            if names.is_empty() { String::new() } else { label!(message_id, nodes = names.join(", ")) }
         };
         Self {
             ballot,
-            tally: describe_voters("node-votes", ballot.map(|ballot| ballot.granted)),
-            rejections: describe_voters("node-rejections", ballot.map(|ballot| ballot.rejected)),
+            tally_text: describe_voters("node-votes", ballot.map(|ballot| ballot.granted)),
+            rejections_text: describe_voters("node-rejections", ballot.map(|ballot| ballot.rejected)),
             ..Self::default()
         }
     }
 
     /// The height of the plates above the node.
     pub fn plates_rem(&self) -> f64 {
-        let plates = [self.has_nameplate, self.clock.is_some(), self.work.is_some()];
-        PLATE_REM * float(plates.into_iter().filter(|&is_shown| is_shown).count())
+        let plate_flags = [self.has_nameplate, self.clock_rate_text.is_some(), self.work_text.is_some()];
+        PLATE_REM * float(plate_flags.into_iter().filter(|&is_shown| is_shown).count())
     }
 
     /// Estimates the areas of the text around a node, apart from its ballot, so that other labels can avoid them. The
@@ -83,11 +83,13 @@ impl Badges {
         let term_y = radius.max(if has_room_for_words { 1.6 } else { 1.15 } * rem);
         let has_caption = self.caption.is_some() || self.last_heard.is_some();
         // A vote is shown as the caption if that is free and has room, and otherwise as one more plate.
-        let is_vote_caption = self.vote.is_some() && layout.has_room_for_caption(node_index) && !has_caption;
+        let is_vote_caption = self.voted_for.is_some() && layout.has_room_for_caption(node_index) && !has_caption;
         let plates_height =
-            (self.plates_rem() + if self.vote.is_some() && !is_vote_caption { PLATE_REM } else { 0.0 }) * rem;
-        let is_caption_above =
-            layout.is_upper(node_index) && plates_height == 0.0 && self.note.is_none() && self.ballot.is_none();
+            (self.plates_rem() + if self.voted_for.is_some() && !is_vote_caption { PLATE_REM } else { 0.0 }) * rem;
+        let is_caption_above = layout.has_caption_room_above(node_index)
+            && plates_height == 0.0
+            && self.note.is_none()
+            && self.ballot.is_none();
         let caption_y = if is_caption_above { -measures.ring - 0.6 * rem } else { term_y + 1.1 * rem };
         let plates_half_size = (if self.plates_rem() > 0.0 { 3.0 } else { 1.2 } * rem, plates_height / 2.0);
         let has_value_below = self.value.is_some() && layout.spots.len() <= 2;
@@ -109,11 +111,14 @@ impl Badges {
 /// Whether every node has a caption, so that the layout has to leave room for them. That is so when the run is seen
 /// through one node: it is marked as the viewer, and the others say when it last heard from them.
 pub fn are_captioned(badges: &[Badges]) -> bool {
-    !badges.is_empty() && badges.iter().all(|node| node.caption == Some(Caption::You) || node.last_heard.is_some())
+    !badges.is_empty()
+        && badges
+            .iter()
+            .all(|node_badges| node_badges.caption == Some(Caption::You) || node_badges.last_heard.is_some())
 }
 
 /// The other node that a node has voted for, while that term has no leader.
-pub fn open_vote(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
+pub fn vote_in_open_election(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
     let own_status = sim.replica(id)?.status();
     let knows_leader =
         |other| sim.status(other).is_some_and(|status| status.epoch >= own_status.epoch && status.leader.is_some());
@@ -124,15 +129,15 @@ pub fn open_vote(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
 pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
     let sim = session.sim();
     let badges = |id: ReplicaId| {
-        let rate = Some(sim.clock(id).rate_ppm).filter(|&rate| rate != LocalClock::default().rate_ppm);
+        let rate_ppm = Some(sim.clock(id).rate_ppm).filter(|&rate_ppm| rate_ppm != LocalClock::default().rate_ppm);
         let name = session.names().get(id.index());
         let node_work = sim.node_work(id, session.playhead_us());
         Badges {
-            vote: open_vote(sim, id),
-            work: work_badge(&node_work),
-            work_us: node_work.busy.or(node_work.background_sync).map(|work| (work.start_us, work.end_us)),
-            clock: rate.map(|rate| label!("node-clock", rate = language().percent(rate))),
-            caption: membership(sim, wording::words(session), id),
+            voted_for: vote_in_open_election(sim, id),
+            work_text: work_badge(&node_work),
+            work_span_us: node_work.busy.or(node_work.background_sync).map(|work| (work.start_us, work.end_us)),
+            clock_rate_text: rate_ppm.map(|rate_ppm| label!("node-clock", rate = language().percent(rate_ppm))),
+            caption: membership_caption(sim, wording::words(session), id),
             has_nameplate: name.is_some_and(|name| !name.is_empty() && *name != node_label(session, id)),
             ..Badges::of_ballot(session, Ballot::of(session, id, keeps_tally))
         }

@@ -49,7 +49,7 @@ pub struct PlacedBallot {
 }
 
 /// Whether a node takes a role in the step with this trace.
-fn becomes(trace: &[TraceEvent], id: ReplicaId, role: RoleKind) -> bool {
+fn takes_role(trace: &[TraceEvent], id: ReplicaId, role: RoleKind) -> bool {
     trace.iter().any(|event| match event.what {
         TraceEventKind::Note(note) => event.replica == id && note.role_change().is_some_and(|change| change.to == role),
         _ => false,
@@ -74,8 +74,8 @@ impl Ballot {
         // Walk back through the steps from its win to the start of its candidacy, and collect the votes that it
         // counted.
         let past_steps = session.recent().rev().skip_while(|&(step, _)| step > session.begun()).map(|(_, trace)| trace);
-        let past_steps = past_steps.skip_while(|trace| !becomes(trace, leader, RoleKind::Leader));
-        let events = past_steps.take_while(|trace| !becomes(trace, leader, RoleKind::Candidate)).flatten();
+        let past_steps = past_steps.skip_while(|trace| !takes_role(trace, leader, RoleKind::Leader));
+        let events = past_steps.take_while(|trace| !takes_role(trace, leader, RoleKind::Candidate)).flatten();
         let responses: Vec<_> = events
             .filter_map(|event| match event.what {
                 TraceEventKind::Note(note)
@@ -98,9 +98,9 @@ impl Ballot {
     }
 
     /// A node's ballot, up to the event that elects it. With `stays_after_win`, a leader's ballot stays after that.
-    pub fn of(session: &Session, id: ReplicaId, keeps_winner: bool) -> Option<Self> {
+    pub fn of(session: &Session, id: ReplicaId, stays_after_win: bool) -> Option<Self> {
         let is_leader = session.sim().replica(id).is_some() && session.sim().status(id)?.role == RoleKind::Leader;
-        if is_leader && (keeps_winner || becomes(session.last_step(), id, RoleKind::Leader)) {
+        if is_leader && (stays_after_win || takes_role(session.last_step(), id, RoleKind::Leader)) {
             Self::winning(session, id)
         } else {
             Self::in_progress(session.sim(), id)

@@ -42,27 +42,29 @@ mod cost {
 type Row = Vec<(BallotMarkKind, String)>;
 
 /// A summary such as `3✓ 1✗ 5?`, for a set with too many voters to show each.
-fn counts(ballot: Ballot, set: ReplicaSet) -> Row {
-    let count = |(response, sign)| {
-        let voters = set.iter().filter(|&voter| ballot.response(voter) == response).count();
-        (BallotMarkKind::Count(response), format!("{voters}{sign}"))
+fn response_counts(ballot: Ballot, voter_set: ReplicaSet) -> Row {
+    let count_mark = |(response, sign)| {
+        let voter_count = voter_set.iter().filter(|&voter| ballot.response(voter) == response).count();
+        (BallotMarkKind::Count(response), format!("{voter_count}{sign}"))
     };
-    [(Response::Granted, '✓'), (Response::Rejected, '✗'), (Response::NotHeard, '?')].map(count).into()
+    [(Response::Granted, '✓'), (Response::Rejected, '✗'), (Response::NotHeard, '?')].map(count_mark).into()
 }
 
 /// Divides the marks into rows of similar length. A joint configuration has one row for each voter set.
-fn rows(ballot: Ballot, scene: &Scene, rows_max: usize) -> Vec<Row> {
-    let label = |id: ReplicaId| {
+fn mark_rows(ballot: Ballot, scene: &Scene, rows_max: usize) -> Vec<Row> {
+    let node_label = |id: ReplicaId| {
         scene.nodes.iter().find(|node| node.id == id).map_or_else(|| id.to_string(), |node| node.label.clone())
     };
-    let marks = |set: ReplicaSet, marks_max: usize| {
-        let voters: Row = set.iter().map(|id| (BallotMarkKind::Voter(ballot.response(id)), label(id))).collect();
-        if voters.len() <= marks_max { voters } else { counts(ballot, set) }
+    let marks = |voter_set: ReplicaSet, marks_max: usize| {
+        let voter_marks: Row =
+            voter_set.iter().map(|id| (BallotMarkKind::Voter(ballot.response(id)), node_label(id))).collect();
+        if voter_marks.len() <= marks_max { voter_marks } else { response_counts(ballot, voter_set) }
     };
-    if let Some(sets) = ballot.voters.both() {
+    if let Some(voter_sets) = ballot.voters.both() {
         let names = [label!("ballot-old"), label!("ballot-new")];
-        let named_row = |(name, set)| [vec![(BallotMarkKind::SetName, name)], marks(set, MARKS_PER_ROW_MAX)].concat();
-        return names.into_iter().zip(sets).map(named_row).collect();
+        let named_row =
+            |(name, voter_set)| [vec![(BallotMarkKind::SetName, name)], marks(voter_set, MARKS_PER_ROW_MAX)].concat();
+        return names.into_iter().zip(voter_sets).map(named_row).collect();
     }
     let all_marks = marks(ballot.voters.all(), rows_max * MARKS_PER_ROW_MAX);
     let row_count = all_marks.len().div_ceil(MARKS_PER_ROW_MAX).max(1);
@@ -74,17 +76,17 @@ fn rows(ballot: Ballot, scene: &Scene, rows_max: usize) -> Vec<Row> {
 /// ballot.
 fn arrange(rows: Vec<Row>, rem: f64) -> (Vec<BallotMark>, Point) {
     // The width of a mark, including its padding.
-    let text_rem = |text: &str| text_width(text) * TEXT_REM + 0.45;
+    let mark_width_rem = |text: &str| text_width(text) * TEXT_REM + 0.45;
     // The names of the old and the new voters get the same width, so that their rows line up.
     let set_names = rows.iter().flatten().filter(|(kind, _)| *kind == BallotMarkKind::SetName);
-    let name_rem = set_names.map(|(_, name)| text_rem(name)).fold(0.0, f64::max);
+    let name_rem = set_names.map(|(_, name)| mark_width_rem(name)).fold(0.0, f64::max);
     let (mut marks, mut width) = (Vec::new(), 0.0_f64);
     let height = (float(rows.len()) * (MARK_REM + GAP_REM) - GAP_REM) * rem;
     for (index, row) in rows.into_iter().enumerate() {
         let (mut left, y) = (0.0, (float(index) * (MARK_REM + GAP_REM) + MARK_REM / 2.0) * rem);
         for (kind, text) in row {
             let mark_width =
-                if kind == BallotMarkKind::SetName { name_rem } else { text_rem(&text).max(MARK_REM) } * rem;
+                if kind == BallotMarkKind::SetName { name_rem } else { mark_width_rem(&text).max(MARK_REM) } * rem;
             let rect =
                 Rect { centre: (left + mark_width / 2.0, y), half_size: (mark_width / 2.0, MARK_REM * rem / 2.0) };
             marks.push(BallotMark { kind, text, rect });
@@ -100,24 +102,26 @@ fn arrange(rows: Vec<Row>, rem: f64) -> (Vec<BallotMark>, Point) {
 }
 
 /// The places around a node, the preferred one first. A place at the edge is moved into the picture.
-fn possible_places(layout: &SceneLayout, node_index: usize, badges: &Badges, half_size: Point) -> [Rect; 8] {
+fn possible_rects(layout: &SceneLayout, node_index: usize, badges: &Badges, half_size: Point) -> [Rect; 8] {
     let (NodePosition { at: (x, y), measures, .. }, area) = (layout.spots[node_index], layout.ground());
     // "Outside" is the side of the node that faces away from the middle of the picture. The places keep a pixel or two
     // clear of the node's timer (`measures.ring` and `measures.outer`) and of the term below it (`measures.foot`).
-    let outward = if x < area.width / 2.0 - 1.0 { -1.0 } else { 1.0 };
+    let outward_sign = if x < area.width / 2.0 - 1.0 { -1.0 } else { 1.0 };
     let top = y - measures.ring - 2.0 - half_size.1 - badges.plates_rem() * area.rem;
     let (above, below) = ((x, top), (x, y + measures.foot + half_size.1 + 1.0));
-    let [outside, inside] = [outward, -outward].map(|side| (x + side * (1.1 * measures.outer + half_size.0 + 2.0), y));
+    let [outside, inside] =
+        [outward_sign, -outward_sign].map(|side| (x + side * (1.1 * measures.outer + half_size.0 + 2.0), y));
     // Four more places are these, shifted outwards or upwards.
-    let [above_outside, below_outside] = [above, below].map(|(x, y)| (x + outward * 0.7 * half_size.0, y));
+    let [above_outside, below_outside] = [above, below].map(|(x, y)| (x + outward_sign * 0.7 * half_size.0, y));
     let [corner_outside, corner_inside] = [outside, inside].map(|(x, _)| (x, y - 0.7 * measures.ring));
     let centres = if y < 0.5 * area.height {
         [above, above_outside, outside, corner_outside, below_outside, corner_inside, below, inside]
     } else {
         [outside, below, below_outside, corner_outside, above_outside, above, corner_inside, inside]
     };
-    let clamp_to_picture =
-        |at: f64, half_size: f64, size: f64| at.min(size - half_size - EDGE_MARGIN).max(half_size + EDGE_MARGIN);
+    let clamp_to_picture = |coordinate: f64, half_size: f64, size: f64| {
+        coordinate.min(size - half_size - EDGE_MARGIN).max(half_size + EDGE_MARGIN)
+    };
     centres.map(|(x, y)| Rect {
         centre: (clamp_to_picture(x, half_size.0, area.width), clamp_to_picture(y, half_size.1, area.height)),
         half_size,
@@ -139,7 +143,7 @@ fn crossed_links(layout: &SceneLayout, rect: Rect) -> usize {
 
 /// The ballot of each node of the scene. Its place does not depend on who has responded, so it holds still.
 pub fn place_ballots(scene: &Scene, layout: &SceneLayout, badges: &[Badges]) -> Vec<Option<PlacedBallot>> {
-    if badges.iter().all(|node| node.ballot.is_none()) {
+    if badges.iter().all(|node_badges| node_badges.ballot.is_none()) {
         return Vec::new();
     }
     let rem = layout.ground().rem;
@@ -149,20 +153,21 @@ pub fn place_ballots(scene: &Scene, layout: &SceneLayout, badges: &[Badges]) -> 
     for (node_index, node) in scene.nodes.iter().enumerate() {
         let Some(node_badges) = badges.get(node.id.index()) else { continue };
         // Any node without a ballot may vote later. Reserve the space for that now, by pretending that it has voted.
-        let badges_with_vote = Badges { vote: node_badges.ballot.is_none().then_some(node.id), ..node_badges.clone() };
+        let badges_with_vote =
+            Badges { voted_for: node_badges.ballot.is_none().then_some(node.id), ..node_badges.clone() };
         text_areas.extend(badges_with_vote.text_areas(layout, node_index));
     }
-    let mut placed: Vec<Rect> = Vec::new();
-    let mut place_one = |node_index: usize, id: ReplicaId| {
+    let mut placed_rects: Vec<Rect> = Vec::new();
+    let mut place_ballot = |node_index: usize, id: ReplicaId| {
         let node_badges = badges.get(id.index())?;
-        let (marks, half_size) = arrange(rows(node_badges.ballot?, scene, rows_max), scale * rem);
-        let cost = |(rank, rect): (usize, Rect)| {
+        let (marks, half_size) = arrange(mark_rows(node_badges.ballot?, scene, rows_max), scale * rem);
+        let with_cost = |(rank, rect): (usize, Rect)| {
             let covered_nodes =
                 layout.spots.iter().filter(|position| rect.distance(position.at) < position.radius).count();
-            let covered_texts = text_areas.iter().filter(|text| text.overlaps(&rect)).count();
+            let covered_texts = text_areas.iter().filter(|text_area| text_area.overlaps(&rect)).count();
             let ballots_within = |margin: f64| {
-                let wider = Rect { half_size: (rect.half_size.0 + margin, rect.half_size.1 + margin), ..rect };
-                float(placed.iter().filter(|other| other.overlaps(&wider)).count())
+                let padded_rect = Rect { half_size: (rect.half_size.0 + margin, rect.half_size.1 + margin), ..rect };
+                float(placed_rects.iter().filter(|placed_rect| placed_rect.overlaps(&padded_rect)).count())
             };
             let cost = ballots_within(0.0) * cost::BALLOT
                 + float(covered_nodes) * cost::NODE
@@ -171,10 +176,12 @@ pub fn place_ballots(scene: &Scene, layout: &SceneLayout, badges: &[Badges]) -> 
                 + float(crossed_links(layout, rect)) * cost::LINK;
             (cost + float(rank), rect)
         };
-        let costs = possible_places(layout, node_index, node_badges, half_size).into_iter().enumerate().map(cost);
-        let (_, rect) = costs.min_by(|(one, _), (other, _)| one.total_cmp(other))?;
-        placed.push(rect);
+        let rects_with_costs =
+            possible_rects(layout, node_index, node_badges, half_size).into_iter().enumerate().map(with_cost);
+        let (_, rect) =
+            rects_with_costs.min_by(|(first_cost, _), (second_cost, _)| first_cost.total_cmp(second_cost))?;
+        placed_rects.push(rect);
         Some(PlacedBallot { rect, marks })
     };
-    scene.nodes.iter().enumerate().map(|(node_index, node)| place_one(node_index, node.id)).collect()
+    scene.nodes.iter().enumerate().map(|(node_index, node)| place_ballot(node_index, node.id)).collect()
 }

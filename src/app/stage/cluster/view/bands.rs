@@ -14,7 +14,7 @@ pub struct Band {
 /// Orders points on a ring so that the line through them omits the longest gap.
 pub fn order_along_band(mut points: Vec<Point>) -> Vec<Point> {
     let gap_before = |index: usize| distance(points[index], points[(index + points.len() - 1) % points.len()]);
-    let first = (0..points.len()).max_by(|&one, &other| gap_before(one).total_cmp(&gap_before(other)));
-    points.rotate_left(first.unwrap_or(0));
+    let start_index = (0..points.len()).max_by(|&left, &right| gap_before(left).total_cmp(&gap_before(right)));
+    points.rotate_left(start_index.unwrap_or(0));
     points
 }

@@ -43,12 +43,12 @@ impl Caption {
 }
 
 /// A node's part in the cluster's configuration; `None` for an ordinary voter.
-pub fn membership(sim: &Sim, terminology: &Terminology, id: ReplicaId) -> Option<Caption> {
+pub fn membership_caption(sim: &Sim, terminology: &Terminology, id: ReplicaId) -> Option<Caption> {
     // The leader's configuration says who is a learner. Without a leader, the node's own does.
     let leader_or_self =
         sim.leader().map(|(leader, _)| leader).into_iter().chain([id]).find_map(|node| sim.replica(node));
     // During joint consensus, the pair says whether the node is among the old and among the new voters.
-    Some(match sim.voters().both().map(|sets| sets.map(|set| set.contains(id))) {
+    Some(match sim.voters().both().map(|voter_sets| voter_sets.map(|set| set.contains(id))) {
         Some([true, true]) => Caption::OldAndNewVoter,
         Some([true, false]) => Caption::OldVoter,
         Some([false, true]) => Caption::NewVoter,
@@ -81,7 +81,7 @@ impl LastHeard {
             Self::Never => label!("viewpoint-never"),
             Self::Ago(0) => label!("viewpoint-just-now"),
             Self::Ago(tenths) => label!("viewpoint-ago", seconds = format!("{}.{}", tenths / 10, tenths % 10)),
-            Self::AsLeader(name, term) => label!("viewpoint-led", name = name, term = term),
+            Self::AsLeader(term_word, term) => label!("viewpoint-led", name = term_word, term = term),
             Self::AsCandidate => label!("viewpoint-was-candidate"),
         }
     }

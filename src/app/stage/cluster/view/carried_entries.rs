@@ -5,7 +5,7 @@ use super::arrows::DETAILED_NODES_MAX;
 use super::messages::Flight;
 use crate::app::common::view::rpc::{MessageId, carried_entries};
 use crate::app::common::view::wording::{self, language};
-use crate::explain::{entry_on, is_same};
+use crate::explain::{entry_on, is_same_entry};
 use crate::label;
 use crate::raft::Payload;
 use crate::session::Session;
@@ -21,7 +21,7 @@ pub struct CarriedEntries {
     /// The offset of the first entry in the sender's log, where the animation starts, if that is known.
     pub offset: Option<u64>,
     /// The offset and the term of the first entry that the receiver lacks.
-    pub first_new: Option<(u64, u32)>,
+    pub first_new_entry: Option<(u64, u32)>,
 }
 
 pub type CarriedEntriesByMessage = BTreeMap<MessageId, CarriedEntries>;
@@ -29,7 +29,7 @@ pub type CarriedEntriesByMessage = BTreeMap<MessageId, CarriedEntries>;
 impl CarriedEntries {
     /// A box with only the term of the message's first entry, for when no session is at hand. `None` without entries.
     pub fn of(flight: &Flight) -> Option<Self> {
-        flight.entries.first().map(|&term| Self { term, text: String::new(), offset: None, first_new: None })
+        flight.entries.first().map(|&term| Self { term, text: String::new(), offset: None, first_new_entry: None })
     }
 }
 
@@ -39,31 +39,32 @@ pub fn entries_by_message(session: &Session) -> CarriedEntriesByMessage {
     if usize::from(sim.replicas()) > DETAILED_NODES_MAX {
         return CarriedEntriesByMessage::new();
     }
-    let by_message = sim.flights().filter_map(|(key, flight)| {
+    let boxes_by_message = sim.flights().filter_map(|(key, flight)| {
         let records = carried_entries(&flight.message, key.from)?;
-        let (first, rest) = records.entries().split_first()?;
+        let (first_entry, later_entries) = records.entries().split_first()?;
         let terminology = wording::words(session);
-        let text = match first.payload {
-            _ if !rest.is_empty() => {
+        let text = match first_entry.payload {
+            _ if !later_entries.is_empty() => {
                 label!(
                     "arrow-entries",
-                    count = rest.len() + 1,
+                    count = later_entries.len() + 1,
                     entry_word = terminology.entry,
                     entries_word = terminology.entries
                 )
             }
-            Payload::Set { .. } => language().short_payload(first.payload),
+            Payload::Set { .. } => language().short_payload(first_entry.payload),
             Payload::NoOp => "no-op".to_owned(),
             Payload::Members { .. } | Payload::Voters { .. } => label!("arrow-configuration"),
-            _ => format!("{term_prefix}{}", first.epoch),
+            _ => format!("{term_prefix}{}", first_entry.epoch),
         };
 
-        let receiver_lacks =
-            |&(offset, entry): &(u64, _)| !entry_on(sim, key.to, offset).is_some_and(|own| is_same(own, entry));
+        let receiver_lacks = |&(offset, entry): &(u64, _)| {
+            !entry_on(sim, key.to, offset).is_some_and(|receiver_entry| is_same_entry(receiver_entry, entry))
+        };
         let mut entries = (records.base()..).zip(records.entries().iter().copied());
-        let first_new = entries.find(receiver_lacks).map(|(offset, entry)| (offset, entry.epoch));
-        let carried = CarriedEntries { term: first.epoch, text, offset: Some(records.base()), first_new };
-        Some(((key.from, key.to, key.number), carried))
+        let first_new_entry = entries.find(receiver_lacks).map(|(offset, entry)| (offset, entry.epoch));
+        let entry_box = CarriedEntries { term: first_entry.epoch, text, offset: Some(records.base()), first_new_entry };
+        Some(((key.from, key.to, key.number), entry_box))
     });
-    by_message.collect()
+    boxes_by_message.collect()
 }

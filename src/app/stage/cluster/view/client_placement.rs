@@ -30,44 +30,51 @@ const CLIENT_DISTANCE_MAX: f64 = 19.0;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct ClientPlacement {
     /// The centre of each client's figure, left first.
-    pub clients: [Point; 2],
+    pub client_centres: [Point; 2],
     pub font_size: f64,
 }
 
 /// The centres of the nodes and their radius, for the space between the clients and `bottom_y`.
-fn node_centres(count: usize, area: &StageArea, client_placement: &ClientPlacement, bottom: f64) -> (Vec<Point>, f64) {
+fn node_centres(
+    node_count: usize,
+    area: &StageArea,
+    client_placement: &ClientPlacement,
+    bottom_y: f64,
+) -> (Vec<Point>, f64) {
     let StageArea { width, rem, .. } = *area;
-    let ClientPlacement { clients: [(_, clients_y), _], font_size } = *client_placement;
+    let ClientPlacement { client_centres: [(_, clients_y), _], font_size } = *client_placement;
     let middle_x = width / 2.0;
-    if count <= 2 {
+    if node_count <= 2 {
         // One or two nodes stand in a row. Their radius is limited by the font size, the width and the free height.
-        let radius = (4.2 * font_size).min(0.115 * width).min(0.2 * (bottom - clients_y));
+        let radius = (4.2 * font_size).min(0.115 * width).min(0.2 * (bottom_y - clients_y));
         // Leave room below each node for the value that it stores, but stay within 4 radii of the clients.
-        let y = (bottom - 2.2 * radius).min(clients_y + 4.0 * radius);
-        let offset_x = if count == 1 { 0.0 } else { (0.28 * width).min(2.6 * radius) };
-        return ([(middle_x - offset_x, y), (middle_x + offset_x, y)][..count].to_vec(), radius);
+        let y = (bottom_y - 2.2 * radius).min(clients_y + 4.0 * radius);
+        let offset_x = if node_count == 1 { 0.0 } else { (0.28 * width).min(2.6 * radius) };
+        return ([(middle_x - offset_x, y), (middle_x + offset_x, y)][..node_count].to_vec(), radius);
     }
     // More nodes have tighter limits, and four or five shrink by another 15%.
-    let radius =
-        (3.2 * font_size).min(0.095 * width).min(0.155 * (bottom - clients_y)) * if count > 3 { 0.85 } else { 1.0 };
-    let lowest_y = bottom - 1.1 * radius - 1.5 * rem;
+    let radius = (3.2 * font_size).min(0.095 * width).min(0.155 * (bottom_y - clients_y))
+        * if node_count > 3 { 0.85 } else { 1.0 };
+    let lowest_y = bottom_y - 1.1 * radius - 1.5 * rem;
     // The first node is at the top, between the clients. It is 5.5 radii above the lowest nodes, to give the arrows
     // some length, provided that it stays about level with the clients.
     let top_node_y = (lowest_y - 5.5 * radius).clamp(clients_y - 0.4 * radius, clients_y + radius);
     // The others are spread evenly over the lower arc of a unit circle, from right to left. Angles are in turns,
     // clockwise from 12 o'clock: of three nodes, these two are at 0.36 and 0.64, or about 4 and 8 o'clock.
-    let arc_start_turn = if count == 3 { 0.36 } else { 0.27 };
-    let arc: Vec<Point> = (0..count - 1)
-        .map(|index| polar_point(1.0, arc_start_turn + (1.0 - 2.0 * arc_start_turn) * float(index) / float(count - 2)))
+    let arc_start_turn = if node_count == 3 { 0.36 } else { 0.27 };
+    let arc_points: Vec<Point> = (0..node_count - 1)
+        .map(|index| {
+            polar_point(1.0, arc_start_turn + (1.0 - 2.0 * arc_start_turn) * float(index) / float(node_count - 2))
+        })
         .collect();
     // Stretch the circle, so that its top is at the first node, the lowest node is at `lowest_y`, and the ends of the
     // arc are `half_width` from the middle.
-    let arc_height = arc.iter().map(|&(_, y)| y + 1.0).fold(0.0, f64::max);
-    let half_width = (middle_x - 2.1 * radius).min(float(count) * 1.15 * radius);
-    let others = arc.iter().map(|(x, y)| {
-        (middle_x + half_width * x / arc[0].0, top_node_y + (lowest_y - top_node_y) * (y + 1.0) / arc_height)
+    let arc_height = arc_points.iter().map(|&(_, y)| y + 1.0).fold(0.0, f64::max);
+    let half_width = (middle_x - 2.1 * radius).min(float(node_count) * 1.15 * radius);
+    let lower_centres = arc_points.iter().map(|(x, y)| {
+        (middle_x + half_width * x / arc_points[0].0, top_node_y + (lowest_y - top_node_y) * (y + 1.0) / arc_height)
     });
-    ([(middle_x, top_node_y)].into_iter().chain(others).collect(), radius)
+    ([(middle_x, top_node_y)].into_iter().chain(lower_centres).collect(), radius)
 }
 
 fn centroid(points: &[Point]) -> Point {
@@ -77,15 +84,16 @@ fn centroid(points: &[Point]) -> Point {
 
 impl ClientPlacement {
     /// Places the two clients and `node_count` nodes.
-    pub(super) fn arrange(count: usize, area: &StageArea) -> (Self, Placement) {
+    pub(super) fn arrange(node_count: usize, area: &StageArea) -> (Self, Placement) {
         let StageArea { width, height, rem, .. } = *area;
         // The picture needs about 30 by 22 font sizes, but the text has to stay readable.
         let font_size = (width / 30.0).min(height / 22.0).clamp(0.75 * rem, 1.125 * rem);
         let margin = (height - PICTURE_HEIGHT_MAX * font_size).max(0.0) / 2.0;
         let offset_x = (width / 2.0 - RECEIPTS_HALF_WIDTH * font_size - 2.0).min(CLIENT_DISTANCE_MAX * font_size);
         let y = margin + (RECEIPTS_HEIGHT + FIGURE_RADIUS) * font_size;
-        let client_placement = Self { clients: [(width / 2.0 - offset_x, y), (width / 2.0 + offset_x, y)], font_size };
-        let (centres, radius) = node_centres(count, area, &client_placement, height - margin);
+        let client_placement =
+            Self { client_centres: [(width / 2.0 - offset_x, y), (width / 2.0 + offset_x, y)], font_size };
+        let (centres, radius) = node_centres(node_count, area, &client_placement, height - margin);
         // Observers (`low_radius`) are as large as voters, and there is no client among the nodes.
         (client_placement, Placement { spots: centres, radius, low_radius: radius, client: None })
     }
@@ -98,9 +106,9 @@ impl ClientPlacement {
     pub fn areas(&self) -> impl Iterator<Item = Rect> {
         let (font_size, radius) = (self.font_size, self.figure_radius());
         let half_size = (RECEIPTS_HALF_WIDTH * font_size, RECEIPTS_HEIGHT * font_size / 2.0);
-        self.clients.into_iter().zip([-1.0, 1.0]).flat_map(move |((x, y), outward)| {
+        self.client_centres.into_iter().zip([-1.0, 1.0]).flat_map(move |((x, y), outward_sign)| {
             let named_figure = Rect {
-                centre: (x + outward * 1.6 * font_size, y),
+                centre: (x + outward_sign * 1.6 * font_size, y),
                 half_size: (radius + 1.2 * font_size, 0.8 * radius),
             };
             [named_figure, Rect { centre: (x, y - radius - half_size.1), half_size }]
@@ -114,26 +122,27 @@ impl ClientPlacement {
     /// different sides, and all cuts meet at a *junction* inside the polygon.
     pub(super) fn partition_lines(
         &self,
-        sides: &[usize],
+        node_sides: &[usize],
         client_sides: [usize; 2],
         placement: &Placement,
         area: &StageArea,
     ) -> PartitionLines {
         // List the corners clockwise, each with its side. The clients come between two nodes that stand in a row, and
         // otherwise before and after the top node.
-        let [left, right] = [0, 1].map(|index| (self.clients[index], client_sides[index]));
-        let mut corners: Vec<_> = placement.spots.iter().copied().zip(sides.iter().copied()).collect();
+        let [left_client, right_client] = [0, 1].map(|index| (self.client_centres[index], client_sides[index]));
+        let mut corners: Vec<_> = placement.spots.iter().copied().zip(node_sides.iter().copied()).collect();
         if corners.len() == 2 {
-            corners.splice(1..1, [left, right]);
+            corners.splice(1..1, [left_client, right_client]);
         } else {
-            corners.insert(1, right);
-            corners.push(left);
+            corners.insert(1, right_client);
+            corners.push(left_client);
         }
         // The junction is in the middle of the nodes. If exactly one node is isolated, it moves halfway towards that
         // node. Otherwise the cut would also cross a working link, from the other client to the node furthest from it.
-        let has_one_node = |side| sides.len() > 2 && sides.iter().filter(|&&other| other == side).count() == 1;
+        let has_one_node =
+            |side| node_sides.len() > 2 && node_sides.iter().filter(|&&other| other == side).count() == 1;
         let isolated_nodes: Vec<_> =
-            placement.spots.iter().zip(sides).filter(|&(_, &side)| has_one_node(side)).collect();
+            placement.spots.iter().zip(node_sides).filter(|&(_, &side)| has_one_node(side)).collect();
         let middle = centroid(&placement.spots);
         let junction = if let [(&node, _)] = isolated_nodes[..] { interpolate(node, middle, 0.5) } else { middle };
         let edges = corners.iter().zip(corners.iter().cycle().skip(1));
@@ -141,7 +150,7 @@ impl ClientPlacement {
         // edge.
         let cuts = edges.filter(|((_, side), (_, next_side))| side != next_side).map(|(&(from, _), &(to, _))| {
             // A client is smaller than a node, so the crossing moves from the middle of the edge towards the client.
-            let shift_towards = |corner| if self.clients.contains(&corner) { 0.12 } else { 0.0 };
+            let shift_towards = |corner| if self.client_centres.contains(&corner) { 0.12 } else { 0.0 };
             let crossing = interpolate(from, to, 0.5 + (shift_towards(to) - shift_towards(from)));
             // The cut continues for two radii at a right angle to the edge, but stays 10 pixels inside the picture.
             let scale = 2.0 * placement.radius / distance(from, to);
@@ -153,17 +162,17 @@ impl ClientPlacement {
             &[[start, first_crossing], [end, second_crossing]] => {
                 // At its middle, this Bézier curve weights the ends by 2/32, the crossings by 10/32, and the doubled
                 // control point by 20/32. Solve for the control point that puts the middle on the junction.
-                let mean = interpolate(
+                let weighted_mean = interpolate(
                     interpolate(start, end, 0.5),
                     interpolate(first_crossing, second_crossing, 0.5),
                     10.0 / 12.0,
                 );
-                let control = interpolate(mean, junction, 32.0 / 20.0);
-                vec![bezier_curve(&[start, first_crossing, control, control, second_crossing, end])]
+                let control_point = interpolate(weighted_mean, junction, 32.0 / 20.0);
+                vec![bezier_curve(&[start, first_crossing, control_point, control_point, second_crossing, end])]
             }
             cuts => cuts.iter().map(|&[start, crossing]| bezier_curve(&[start, crossing, junction])).collect(),
         };
-        PartitionLines::of_lines(lines, placement, area)
+        PartitionLines::from_lines(lines, placement, area)
     }
 }
 
@@ -178,17 +187,18 @@ mod tests {
             [(&[0, 1], [0, 1]), (&[0, 1, 1], [0, 1]), (&[0, 1, 0], [0, 1]), (&[1, 1, 0], [0, 1])];
         for (width, height) in [(1_016.0, 545.0), (590.0, 600.0), (390.0, 380.0), (390.0, 270.0), (310.0, 340.0)] {
             let area = StageArea { width, height, rem: 16.0, has_nav: false, has_client: true };
-            for (sides, client_sides) in partitions {
-                let (client_placement, placement) = ClientPlacement::arrange(sides.len(), &area);
-                let partition_lines = client_placement.partition_lines(sides, client_sides, &placement, &area);
-                let nodes = placement.spots.iter().copied().zip(sides.iter().copied());
-                let all: Vec<_> = nodes.clone().chain(client_placement.clients.into_iter().zip(client_sides)).collect();
+            for (node_sides, client_sides) in partitions {
+                let (client_placement, placement) = ClientPlacement::arrange(node_sides.len(), &area);
+                let partition_lines = client_placement.partition_lines(node_sides, client_sides, &placement, &area);
+                let nodes = placement.spots.iter().copied().zip(node_sides.iter().copied());
+                let corners: Vec<_> =
+                    nodes.clone().chain(client_placement.client_centres.into_iter().zip(client_sides)).collect();
                 for ((node, side), (other, other_side)) in
-                    nodes.flat_map(|node| all.iter().map(move |&other| (node, other)))
+                    nodes.flat_map(|node| corners.iter().map(move |&other| (node, other)))
                 {
                     // Shift the link slightly, as a real arrow is, so that it does not hit a vertex of the cut exactly.
                     let crossings: Vec<_> = partition_lines.crossings(node, (other.0 + 0.1, other.1 + 0.3)).collect();
-                    let context = format!("{width}x{height} {sides:?}: {node:?} to {other:?}");
+                    let context = format!("{width}x{height} {node_sides:?}: {node:?} to {other:?}");
                     assert_eq!(crossings.len(), usize::from(side != other_side), "{context}");
                     assert!(
                         crossings.iter().all(|fraction| fraction * distance(node, other) > 1.2 * placement.radius),

@@ -56,7 +56,7 @@ impl Track {
 struct LayoutInputs {
     area: StageArea,
     /// The position of each node of the scene on the ring, which follows their ids and not their roles.
-    positions: Vec<usize>,
+    ring_slots: Vec<usize>,
     groups: Vec<Group>,
     has_client: bool,
 }
@@ -84,7 +84,7 @@ pub struct SceneLayout {
     pub(crate) nodes_with_plates: ReplicaSet,
     /// Whether every node has a caption, however little room there is. That is so when the run is seen through one
     /// node.
-    pub(crate) is_captioned: bool,
+    pub(crate) forces_captions: bool,
     /// The width for which the ring is laid out.
     pub(crate) ring_width: f64,
     /// The ballot of each node of the scene. Empty if there is none.
@@ -95,10 +95,10 @@ pub struct SceneLayout {
 
 impl LayoutInputs {
     fn of(scene: &Scene, area: &StageArea) -> Self {
-        let position = |id: ReplicaId| scene.nodes.iter().filter(|other| other.id < id).count();
+        let ring_slot = |id: ReplicaId| scene.nodes.iter().filter(|other| other.id < id).count();
         Self {
             area: *area,
-            positions: scene.nodes.iter().map(|node| position(node.id)).collect(),
+            ring_slots: scene.nodes.iter().map(|node| ring_slot(node.id)).collect(),
             groups: scene.groups.clone(),
             has_client: scene.client.is_some(),
         }
@@ -107,9 +107,9 @@ impl LayoutInputs {
     /// The side of the partition for each position on the ring, and the side to which the ring's inside belongs: the
     /// client's, or else the largest. That is `usize::MAX` if the client is cut off from all nodes.
     fn sides(&self) -> (Vec<usize>, usize) {
-        let mut sides = vec![0; self.positions.len()];
+        let mut sides = vec![0; self.ring_slots.len()];
         for (side, group) in self.groups.iter().enumerate() {
-            group.nodes.iter().for_each(|&node| sides[self.positions[node]] = side);
+            group.nodes.iter().for_each(|&node_index| sides[self.ring_slots[node_index]] = side);
         }
         let inner_side = if self.has_client && !self.groups.is_empty() {
             self.groups.iter().position(|group| group.has_client).unwrap_or(usize::MAX)
@@ -157,8 +157,8 @@ impl SceneLayout {
             (placement, partition_lines, None)
         };
         let (radius, rem) = (placement.radius, area.rem);
-        let place_node = |&position: &usize| {
-            let (x, y) = placement.spots[position];
+        let place_node = |&ring_slot: &usize| {
+            let (x, y) = placement.spots[ring_slot];
             let (dx, dy) = (x - area.width / 2.0, area.height / 2.0 - y);
             // A node on the vertical axis has no outer side, so it uses the upper left.
             let outward = if dx.abs() < 5.0 { 0.875 } else { dx.atan2(dy) / TAU };
@@ -167,7 +167,7 @@ impl SceneLayout {
             NodePosition { at: (x, y), radius, measures: default_measures(radius, rem), outward, is_left }
         };
         Self {
-            spots: inputs.positions.iter().map(place_node).collect(),
+            spots: inputs.ring_slots.iter().map(place_node).collect(),
             radius,
             low_radius: radius,
             client: placement.client,
@@ -176,7 +176,7 @@ impl SceneLayout {
             mend: None,
             partition_lines,
             nodes_with_plates: ReplicaSet::default(),
-            is_captioned: false,
+            forces_captions: false,
             ring_width,
             ballots: Vec::new(),
             client_placement,
@@ -185,13 +185,13 @@ impl SceneLayout {
     }
 
     /// The letter of the side that a node of the scene is on, if the partition needs letters.
-    pub(crate) fn side_letter(&self, node: usize) -> Option<char> {
-        self.partition_lines.letters.get(*self.inputs.positions.get(node)?).copied()
+    pub(crate) fn side_letter(&self, node_index: usize) -> Option<char> {
+        self.partition_lines.letters.get(*self.inputs.ring_slots.get(node_index)?).copied()
     }
 
     /// Whether a node is in the upper half of the ring, and has room for a caption above it.
-    pub(crate) fn is_upper(&self, node: usize) -> bool {
-        let (NodePosition { at: (_, y), measures, .. }, area) = (self.spots[node], self.ground());
+    pub(crate) fn has_caption_room_above(&self, node_index: usize) -> bool {
+        let (NodePosition { at: (_, y), measures, .. }, area) = (self.spots[node_index], self.ground());
         y < 0.45 * area.height && y - measures.ring >= area.rem
     }
 
@@ -201,22 +201,23 @@ impl SceneLayout {
     }
 
     /// Whether there is room for a caption outside this node. In a low picture, only the bottom nodes have any.
-    pub(crate) fn has_room_for_caption(&self, node: usize) -> bool {
-        let is_lowest = self.spots.iter().all(|other| other.at.1 < self.spots[node].at.1 + 1.0);
+    pub(crate) fn has_room_for_caption(&self, node_index: usize) -> bool {
+        let is_lowest = self.spots.iter().all(|other| other.at.1 < self.spots[node_index].at.1 + 1.0);
         self.has_room_for_all_captions()
             || is_lowest && self.spots.len() <= 6 && self.ground().height >= VOTES_FROM_REM * self.ground().rem
     }
 
     /// Half the size of the client's figure.
     pub(crate) fn client_radius(&self) -> f64 {
-        let inside_ring = (0.45 * self.radius).clamp(10.0, 1.1 * self.inputs.area.rem.max(10.0));
-        self.client_placement.map_or(inside_ring, |client_placement| client_placement.figure_radius())
+        let radius_inside_ring = (0.45 * self.radius).clamp(10.0, 1.1 * self.inputs.area.rem.max(10.0));
+        self.client_placement.map_or(radius_inside_ring, |client_placement| client_placement.figure_radius())
     }
 
     /// The centre of a client's figure. Unless two clients are drawn in the corners, all share one.
-    pub(crate) fn client_position(&self, number: u8) -> Option<Point> {
-        self.client_placement
-            .map_or(self.client, |client_placement| client_placement.clients.get(usize::from(number)).copied())
+    pub(crate) fn client_position(&self, client_index: u8) -> Option<Point> {
+        self.client_placement.map_or(self.client, |client_placement| {
+            client_placement.client_centres.get(usize::from(client_index)).copied()
+        })
     }
 
     pub(crate) fn ballot_areas(&self) -> impl Iterator<Item = Rect> {
@@ -242,12 +243,12 @@ impl SceneLayout {
 
     /// The centre of a node or a client, and the radius of its outline as a multiple of the node radius.
     pub(crate) fn endpoint(&self, scene: &Scene, id: ReplicaId) -> Option<(Point, f64)> {
-        if let Some(number) = client_number(id) {
-            return self.client_position(number).map(|at| (at, 0.7));
+        if let Some(client_index) = client_number(id) {
+            return self.client_position(client_index).map(|centre| (centre, 0.7));
         }
-        let node = scene.nodes.iter().position(|node| node.id == id)?;
+        let node_index = scene.nodes.iter().position(|node| node.id == id)?;
         // The arc of a running timer (`fuse`) makes the outline larger.
-        Some((self.spots[node].at, if scene.nodes[node].fuse.is_some() { 1.27 } else { 1.05 }))
+        Some((self.spots[node_index].at, if scene.nodes[node_index].fuse.is_some() { 1.27 } else { 1.05 }))
     }
 
     /// The path of a message; `None` if an endpoint is not drawn, or if both are at the same position.
@@ -258,16 +259,16 @@ impl SceneLayout {
         let track =
             straight_track(from, to, self.radius, if has_label { self.radius * 0.25 } else { PATH_OFFSET_MIN })?;
         // A message that the user dropped stops where it was at that time.
-        let ends = match flight.lost {
+        let end_fraction = match flight.lost {
             None => 1.0,
             Some(Some(thousandths)) => f64::from(thousandths) / 1_000.0,
-            Some(None) => self.lost_at(track.first, track.last),
+            Some(None) => self.loss_fraction(track.first, track.last),
         };
-        Some(Track { ends, ..track })
+        Some(Track { ends: end_fraction, ..track })
     }
 
     /// The fraction of its path at which a lost message disappears: at a partition line, or else just after halfway.
-    pub(crate) fn lost_at(&self, from: Point, to: Point) -> f64 {
+    pub(crate) fn loss_fraction(&self, from: Point, to: Point) -> f64 {
         self.partition_lines.crossings(from, to).reduce(f64::min).unwrap_or(0.6)
     }
 
@@ -293,19 +294,23 @@ impl SceneLayout {
     pub fn caught(&self, line: &[Point]) -> (Vec<usize>, bool) {
         let nodes_where = |matches: &dyn Fn(Point, f64) -> bool| -> (Vec<usize>, bool) {
             let spots = self.spots.iter().enumerate().filter(|(_, position)| matches(position.at, position.radius));
-            (spots.map(|(node, _)| node).collect(), self.client.is_some_and(|at| matches(at, self.low_radius)))
+            (
+                spots.map(|(node_index, _)| node_index).collect(),
+                self.client.is_some_and(|centre| matches(centre, self.low_radius)),
+            )
         };
-        let enclosed = nodes_where(&|at, radius| is_inside(line, at) || touches(line, at, radius));
-        let (Some(&from), Some(&to)) = (line.first(), line.last()) else { return enclosed };
+        let enclosed_side = nodes_where(&|centre, radius| is_inside(line, centre) || touches(line, centre, radius));
+        let (Some(&from), Some(&to)) = (line.first(), line.last()) else { return enclosed_side };
         let StageArea { width, height, .. } = self.inputs.area;
         let is_long = (to.0 - from.0).hypot(to.1 - from.1) > width.min(height) * DIVIDING_LINE_MIN;
-        if !enclosed.0.is_empty() || !is_long {
-            return enclosed;
+        if !enclosed_side.0.is_empty() || !is_long {
+            return enclosed_side;
         }
         // The sign of the cross product tells on which side of the line, taken as straight, a point lies.
-        let is_left = |at: Point, _| (to.0 - from.0) * (at.1 - from.1) - (to.1 - from.1) * (at.0 - from.0) > 0.0;
-        let (left, right) = (nodes_where(&is_left), nodes_where(&|at, radius| !is_left(at, radius)));
-        if left.0.len() < right.0.len() { left } else { right }
+        let is_left =
+            |centre: Point, _| (to.0 - from.0) * (centre.1 - from.1) - (to.1 - from.1) * (centre.0 - from.0) > 0.0;
+        let (left_side, right_side) = (nodes_where(&is_left), nodes_where(&|centre, radius| !is_left(centre, radius)));
+        if left_side.0.len() < right_side.0.len() { left_side } else { right_side }
     }
 }
 
@@ -340,9 +345,14 @@ fn straight_track(
         return None;
     }
     let (x, y) = ((bx - ax) / length, (by - ay) / length);
-    let offset = (radius * 0.14).max(PATH_OFFSET_MIN);
-    let start = clear_distance((x, y), a_outline_radii, radius);
-    let end = length - clear_distance((-x, -y), b_outline_radii, radius) - head_margin;
-    let at = |distance: f64| (ax - y * offset + x * distance, ay + x * offset + y * distance);
-    Some(Track { from: at(start), first: at(start + head_margin), last: at(end.max(start + head_margin)), ends: 1.0 })
+    let sideways_offset = (radius * 0.14).max(PATH_OFFSET_MIN);
+    let start_distance = clear_distance((x, y), a_outline_radii, radius);
+    let end_distance = length - clear_distance((-x, -y), b_outline_radii, radius) - head_margin;
+    let point_at = |distance: f64| (ax - y * sideways_offset + x * distance, ay + x * sideways_offset + y * distance);
+    Some(Track {
+        from: point_at(start_distance),
+        first: point_at(start_distance + head_margin),
+        last: point_at(end_distance.max(start_distance + head_margin)),
+        ends: 1.0,
+    })
 }

@@ -3,7 +3,7 @@
 
 use crate::app::common::view::consistency_check::ConsistencyCheck;
 use crate::app::common::view::message_filter::kind;
-use crate::app::common::view::rpc::{MessageNamer, Rpc, carried_entries, describe};
+use crate::app::common::view::rpc::{MessageNamer, Rpc, accessible_name, carried_entries};
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic, Verdict};
 use crate::session::Session;
@@ -74,11 +74,13 @@ impl Flight {
 }
 
 fn message_style(summary: &MessageSummary<AnyKind>) -> MessageStyle {
-    let is_quiet = summary.traffic() == Traffic::HEARTBEATS;
+    let is_heartbeat_traffic = summary.traffic() == Traffic::HEARTBEATS;
     match summary.verdict {
-        Verdict::REQUEST if is_quiet && summary.kind.rpc() == Some("AppendEntries") => MessageStyle::HEARTBEAT,
+        Verdict::REQUEST if is_heartbeat_traffic && summary.kind.rpc() == Some("AppendEntries") => {
+            MessageStyle::HEARTBEAT
+        }
         Verdict::REQUEST => MessageStyle::REQUEST,
-        Verdict::ACKNOWLEDGED if is_quiet => MessageStyle::HEARTBEAT_RESPONSE,
+        Verdict::ACKNOWLEDGED if is_heartbeat_traffic => MessageStyle::HEARTBEAT_RESPONSE,
         _ => MessageStyle::RESPONSE,
     }
 }
@@ -115,11 +117,11 @@ pub(crate) fn basic_flight(
 const RECENT_ACTIONS_MAX: usize = 30;
 
 /// Whether a recent action delayed a message, swapped it with another one, or created it as a duplicate.
-fn was_manipulated(session: &Session, name: FlightName) -> bool {
+fn was_manipulated(session: &Session, flight_name: FlightName) -> bool {
     session.actions().iter().rev().take(RECENT_ACTIONS_MAX).any(|action| match action.command.as_command() {
-        Some(Command::Delay { from, to, number, is_copy, .. }) => (from, to, number, is_copy) == name,
-        Some(Command::Duplicate { from, to, number, .. }) => (from, to, number, true) == name,
-        Some(Command::Swap { one, other }) => [one, other].contains(&name),
+        Some(Command::Delay { from, to, number, is_copy, .. }) => (from, to, number, is_copy) == flight_name,
+        Some(Command::Duplicate { from, to, number, .. }) => (from, to, number, true) == flight_name,
+        Some(Command::Swap { one, other }) => [one, other].contains(&flight_name),
         _ => false,
     })
 }
@@ -136,7 +138,7 @@ fn dropped_flights(session: &Session) -> impl Iterator<Item = Flight> {
     latest_drops.take(RECENT_ACTIONS_MAX).filter_map(move |(action, _)| {
         let Command::Drop { from, to, number, is_copy: false } = action.command.as_command()? else { return None };
         // The simulator no longer has the message, so it is rebuilt from the event that sent it.
-        let sent = session.sent().find_map(|event| match event.what {
+        let times_and_summary = session.sent().find_map(|event| match event.what {
             TraceEventKind::Sent { to: receiver, number: sent_number, at_us, summary, .. }
                 if (event.replica, receiver, sent_number) == (from, to, number) =>
             {
@@ -144,11 +146,11 @@ fn dropped_flights(session: &Session) -> impl Iterator<Item = Flight> {
             }
             _ => None,
         });
-        let (sent_us, arrives_us, summary) = sent.filter(|&(_, arrives_us, _)| arrives_us > now_us)?;
+        let (sent_us, arrives_us, summary) = times_and_summary.filter(|&(_, arrives_us, _)| arrives_us > now_us)?;
         let thousandths = action.at_us.saturating_sub(sent_us) * 1_000 / arrives_us.saturating_sub(sent_us).max(1);
-        let lost = Some(Some(u16::try_from(thousandths).unwrap_or(1_000)));
+        let lost_progress = Some(Some(u16::try_from(thousandths).unwrap_or(1_000)));
         let rpc = MessageNamer::since(session, sent_us).name_summary((from, to, number), &summary);
-        Some(Flight { lost, ..basic_flight(&rpc, (from, to), number, &summary, (sent_us, arrives_us)) })
+        Some(Flight { lost: lost_progress, ..basic_flight(&rpc, (from, to), number, &summary, (sent_us, arrives_us)) })
     })
 }
 
@@ -163,31 +165,40 @@ pub(crate) fn flights(session: &Session) -> Vec<Rc<Flight>> {
             // `door_us` is when a message reached a paused node. While it waits there, it is drawn as having arrived.
             let arrives_us = flight.door_us.unwrap_or(key.at_us);
             // How far a held message had come, in thousandths of its latency.
-            let held = flight.held.map(|(since_us, left_us)| {
-                let flown_us = since_us.saturating_sub(flight.sent_us);
-                u16::try_from(flown_us * 1_000 / (flown_us + left_us).max(1)).unwrap_or(1_000)
+            let held_progress = flight.held.map(|(held_since_us, remaining_us)| {
+                let flown_us = held_since_us.saturating_sub(flight.sent_us);
+                u16::try_from(flown_us * 1_000 / (flown_us + remaining_us).max(1)).unwrap_or(1_000)
             });
             let rpc = namer.name_message((key.from, key.to, key.number), &flight.message);
-            let mut basic = basic_flight(&rpc, (key.from, key.to), key.number, &summary, (flight.sent_us, arrives_us));
+            let mut base_flight =
+                basic_flight(&rpc, (key.from, key.to), key.number, &summary, (flight.sent_us, arrives_us));
             // A rejection by the log consistency check names the index that did not match, counted from 1.
-            let is_rejection = basic.is_no;
+            let is_rejection = base_flight.is_no;
             if is_rejection && let Some(check) = ConsistencyCheck::of(sim, key.from, key.to, &flight.message) {
-                basic.says = format!("{}\n{}", rpc.title, label!("arrow-no-match", index = check.offset + 1));
+                base_flight.says = format!("{}\n{}", rpc.title, label!("arrow-no-match", index = check.offset + 1));
             }
-            let name = (key.from, key.to, key.number, key.is_copy);
-            let is_touched = was_manipulated(session, name);
+            let flight_name = (key.from, key.to, key.number, key.is_copy);
+            let is_manipulated = was_manipulated(session, flight_name);
             let records = carried_entries(&flight.message, key.from);
-            let entries = records.iter().flat_map(|records| records.entries()).map(|entry| entry.epoch).collect();
-            let label = describe(session, &rpc, key.from, key.to);
-            Flight { name: Some(name), is_touched, label, held, entries, ..basic }
+            let entry_terms = records.iter().flat_map(|records| records.entries()).map(|entry| entry.epoch).collect();
+            let label = accessible_name(session, &rpc, key.from, key.to);
+            Flight {
+                name: Some(flight_name),
+                is_touched: is_manipulated,
+                label,
+                held: held_progress,
+                entries: entry_terms,
+                ..base_flight
+            }
         })
         .collect();
     // The messages that the network has lost are drawn until they would have arrived.
-    for lost in session.lost() {
-        if let TraceEventKind::Sent { to, number, at_us, summary, .. } = lost.sent.what {
-            let rpc = namer.name_summary((lost.sent.replica, to, number), &summary);
-            let basic = basic_flight(&rpc, (lost.sent.replica, to), number, &summary, (lost.sent.at_us, at_us));
-            flights.push(Flight { lost: Some(None), ..basic });
+    for lost_message in session.lost() {
+        if let TraceEventKind::Sent { to, number, at_us, summary, .. } = lost_message.sent.what {
+            let rpc = namer.name_summary((lost_message.sent.replica, to, number), &summary);
+            let base_flight =
+                basic_flight(&rpc, (lost_message.sent.replica, to), number, &summary, (lost_message.sent.at_us, at_us));
+            flights.push(Flight { lost: Some(None), ..base_flight });
         }
     }
     flights.extend(dropped_flights(session));

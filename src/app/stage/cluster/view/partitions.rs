@@ -12,7 +12,7 @@ use std::f64::consts::TAU;
 const SEGMENTS: usize = 32;
 /// The widest arc of nodes, as a fraction of the ring, that a simple curve cuts off. For a wider one, that curve would
 /// come too near the client in the middle, so the cut makes a detour around it.
-const WIDE_TURN: f64 = 0.41;
+const SIMPLE_ARC_MAX_TURNS: f64 = 0.41;
 /// Half the size of the word beside a cut, in rem.
 pub const CAPTION_HALF_REM: Point = (1.9, 0.55);
 
@@ -51,33 +51,34 @@ pub struct PartitionLines {
 }
 
 /// The Bézier curve of some control points.
-pub(super) fn bezier_curve(controls: &[Point]) -> Vec<Point> {
-    let at = |step: usize| {
-        let mut points = controls.to_vec();
+pub(super) fn bezier_curve(control_points: &[Point]) -> Vec<Point> {
+    let point_at = |step: usize| {
+        let mut points = control_points.to_vec();
         while points.len() > 1 {
             points =
                 points.windows(2).map(|pair| interpolate(pair[0], pair[1], float(step) / float(SEGMENTS))).collect();
         }
         points[0]
     };
-    (0..=SEGMENTS).map(at).collect()
+    (0..=SEGMENTS).map(point_at).collect()
 }
 
 /// The line from `start` to `end` that separates the nodes clockwise between them from the client's place.
 fn cut_around_arc(ring: &Ring, start: Point, end: Point) -> Vec<Point> {
     let client_position = ring.client_position();
     // The direction of a point as seen from the client, in turns clockwise from 12 o'clock.
-    let turn = |(x, y): Point| {
+    let direction_of = |(x, y): Point| {
         ((x - client_position.0) / ring.half_size.0).atan2((client_position.1 - y) / ring.half_size.1) / TAU
     };
-    let span = (turn(end) - turn(start)).rem_euclid(1.0);
-    if span <= WIDE_TURN {
+    let span_turns = (direction_of(end) - direction_of(start)).rem_euclid(1.0);
+    if span_turns <= SIMPLE_ARC_MAX_TURNS {
         return bezier_curve(&[start, client_position, end]);
     }
     // Four control points lie on a smaller ring around the client, which grows with the span. They are evenly spaced,
     // from a tenth of a turn after the start to a tenth before the end.
     let control_point = |step: usize| {
-        let (x, y) = polar_point(0.2 + 0.4 * span, turn(start) + 0.1 + (span - 0.2) * float(step) / 3.0);
+        let (x, y) =
+            polar_point(0.2 + 0.4 * span_turns, direction_of(start) + 0.1 + (span_turns - 0.2) * float(step) / 3.0);
         (client_position.0 + x * ring.half_size.0, client_position.1 + y * ring.half_size.1)
     };
     bezier_curve(&[start, control_point(0), control_point(1), control_point(2), control_point(3), end])
@@ -94,11 +95,13 @@ impl PartitionLines {
         placement: &Placement,
         area: &StageArea,
     ) -> Self {
-        let (count, is_client_alone) = (sides.len(), !sides.contains(&inner_side));
+        let (node_count, is_client_alone) = (sides.len(), !sides.contains(&inner_side));
         let size = |side: &usize| sides.iter().filter(|&other| other == side).count();
         let largest_side = sides.iter().copied().max_by_key(size).unwrap_or(inner_side);
         let inner_side = if is_client_alone { largest_side } else { inner_side };
-        let arc_starts: Vec<usize> = (0..count).filter(|&at| sides[at] != sides[(at + count - 1) % count]).collect();
+        let arc_starts: Vec<usize> = (0..node_count)
+            .filter(|&position| sides[position] != sides[(position + node_count - 1) % node_count])
+            .collect();
         // The sides are lettered in the order in which they first appear.
         let mut seen_sides = Vec::new();
         let mut letter = |&side: &usize| {
@@ -107,12 +110,12 @@ impl PartitionLines {
         };
         let needs_letters = arc_starts.len() > if ring.is_some() { 2 } else { 0 };
         let letters = if needs_letters { sides.iter().map(&mut letter).collect() } else { Vec::new() };
-        let Some(ring) = ring.filter(|_| count > 0) else { return Self { letters, ..Self::default() } };
+        let Some(ring) = ring.filter(|_| node_count > 0) else { return Self { letters, ..Self::default() } };
 
         // A cut ends halfway between a node and the previous one, about one node radius outside the ring, and at least
         // 10 pixels inside the picture.
         let cut_end_before = |position: usize| {
-            let (x, y) = ring.at(float(position) - 0.5, 1.0 + 1.1 * placement.radius / ring.half_size.1);
+            let (x, y) = ring.point_at(float(position) - 0.5, 1.0 + 1.1 * placement.radius / ring.half_size.1);
             (x.min(area.width - 10.0).max(10.0), y.min(area.height - 10.0).max(10.0))
         };
         let arcs =
@@ -120,15 +123,15 @@ impl PartitionLines {
         let mut lines: Vec<_> =
             arcs.map(|(&start, &next)| cut_around_arc(ring, cut_end_before(start), cut_end_before(next))).collect();
         if is_client_alone {
-            let (client_position, size) = (ring.client_position(), 0.75 * placement.radius);
-            let circle = (0..=SEGMENTS).map(|step| polar_point(size, float(step) / float(SEGMENTS)));
+            let (client_position, circle_radius) = (ring.client_position(), 0.75 * placement.radius);
+            let circle = (0..=SEGMENTS).map(|step| polar_point(circle_radius, float(step) / float(SEGMENTS)));
             lines.push(circle.map(|(x, y)| (client_position.0 + x, client_position.1 + y)).collect());
         }
-        Self { letters, ..Self::of_lines(lines, placement, area) }
+        Self { letters, ..Self::from_lines(lines, placement, area) }
     }
 
-    pub(super) fn of_lines(lines: Vec<Vec<Point>>, placement: &Placement, area: &StageArea) -> Self {
-        Self { caption: caption_place(&lines, placement, area), lines, letters: Vec::new() }
+    pub(super) fn from_lines(lines: Vec<Vec<Point>>, placement: &Placement, area: &StageArea) -> Self {
+        Self { caption: caption_position(&lines, placement, area), lines, letters: Vec::new() }
     }
 
     /// Straightens the cut between two nodes, if there is no client to bend around.
@@ -144,7 +147,7 @@ impl PartitionLines {
 
     /// All cuts as one SVG path.
     pub fn path(&self) -> String {
-        let format_line = |line: &Vec<Point>| line.iter().map(|&at| point(at)).collect::<Vec<_>>().join("L");
+        let format_line = |line: &Vec<Point>| line.iter().map(|&vertex| point(vertex)).collect::<Vec<_>>().join("L");
         self.lines.iter().flat_map(|line| ["M".to_owned(), format_line(line)]).collect()
     }
 
@@ -154,28 +157,33 @@ impl PartitionLines {
         // proportional to the distance. Two segments cross if each has its ends on different sides of the other.
         let cross_product = |a: Point, b: Point, (x, y): Point| (b.0 - a.0) * (y - a.1) - (b.1 - a.1) * (x - a.0);
         self.lines.iter().flat_map(|line| line.windows(2)).filter_map(move |piece| {
-            let (before, after) = (cross_product(piece[0], piece[1], from), cross_product(piece[0], piece[1], to));
+            let (from_side, to_side) = (cross_product(piece[0], piece[1], from), cross_product(piece[0], piece[1], to));
             let straddles = (cross_product(from, to, piece[0]) > 0.0) != (cross_product(from, to, piece[1]) > 0.0);
-            (straddles && before * after < 0.0).then(|| before / (before - after))
+            (straddles && from_side * to_side < 0.0).then(|| from_side / (from_side - to_side))
         })
     }
 }
 
 /// The end of a cut at which the caption is clear of all nodes.
-fn caption_place(lines: &[Vec<Point>], placement: &Placement, area: &StageArea) -> Option<Point> {
+fn caption_position(lines: &[Vec<Point>], placement: &Placement, area: &StageArea) -> Option<Point> {
     let half_size = (CAPTION_HALF_REM.0 * area.rem, CAPTION_HALF_REM.1 * area.rem);
     let ends = lines.iter().flat_map(|line| [line[0], line[SEGMENTS]]);
-    let places = ends.map(|(x, y)| {
+    let candidate_positions = ends.map(|(x, y)| {
         (x.min(area.width - half_size.0).max(half_size.0), y.min(area.height - half_size.1).max(half_size.1))
     });
     // The distance from the caption's box to the centre of the nearest node or client.
     let clearance = |(x, y): Point| {
-        let distance_to = |&(a, b): &Point| {
-            distance((a, b), (a.clamp(x - half_size.0, x + half_size.0), b.clamp(y - half_size.1, y + half_size.1)))
+        let distance_to = |&(node_x, node_y): &Point| {
+            distance(
+                (node_x, node_y),
+                (node_x.clamp(x - half_size.0, x + half_size.0), node_y.clamp(y - half_size.1, y + half_size.1)),
+            )
         };
         placement.spots.iter().chain(&placement.client).map(distance_to).fold(f64::INFINITY, f64::min)
     };
     // A later place must be better by a pixel, so that rounding does not decide between symmetric ones.
-    let best = places.reduce(|best, other| if clearance(other) > clearance(best) + 1.0 { other } else { best });
-    best.filter(|&at| clearance(at) > 1.3 * placement.radius + 0.5 * area.rem)
+    let best_position = candidate_positions.reduce(|best_position, other| {
+        if clearance(other) > clearance(best_position) + 1.0 { other } else { best_position }
+    });
+    best_position.filter(|&position| clearance(position) > 1.3 * placement.radius + 0.5 * area.rem)
 }

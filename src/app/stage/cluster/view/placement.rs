@@ -77,13 +77,13 @@ pub struct Measures {
 #[must_use]
 pub fn measures(radius: f64, rem: f64, has_large_entries: bool) -> Measures {
     let entry_size = radius * if has_large_entries { 0.42 } else { 0.31 };
-    let ring = radius * 1.27;
-    let strip = ring + rem * 0.95;
+    let timer_radius = radius * 1.27;
+    let log_top = timer_radius + rem * 0.95;
     // These factors define the proportions of a node. The parts that hold text also depend on the font size.
     Measures {
-        ring,
+        ring: timer_radius,
         outer: radius * 1.33,
-        strip,
+        strip: log_top,
         place: entry_size,
         step: radius * if has_large_entries { 0.49 } else { 0.36 },
         half: radius.min(rem * 1.7),
@@ -115,8 +115,8 @@ pub(crate) fn interpolate(a: Point, b: Point, fraction: f64) -> Point {
 pub(crate) fn distance_to_segment((x, y): Point, a: Point, b: Point) -> f64 {
     let (dx, dy) = (b.0 - a.0, b.1 - a.1);
     let fraction = ((x - a.0) * dx + (y - a.1) * dy) / (dx * dx + dy * dy).max(f64::EPSILON);
-    let nearest = interpolate(a, b, fraction.clamp(0.0, 1.0));
-    ((x - nearest.0).powi(2) + (y - nearest.1).powi(2)).sqrt()
+    let nearest_point = interpolate(a, b, fraction.clamp(0.0, 1.0));
+    ((x - nearest_point.0).powi(2) + (y - nearest_point.1).powi(2)).sqrt()
 }
 
 #[expect(clippy::cast_precision_loss, reason = "there are at most 25 nodes")]

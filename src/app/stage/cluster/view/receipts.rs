@@ -27,8 +27,8 @@ fn receipt(request: &ClientRequest, sim: &Sim) -> Receipt {
         (Outcome::Unknown, _) => (label!("client-unknown"), ReceiptState::Pending),
     };
     // A single client is drawn inside the ring, where there is space for one line.
-    let is_single = sim.clients().len() == 1;
-    let lines = if is_single {
+    let is_only_client = sim.clients().len() == 1;
+    let lines = if is_only_client {
         vec![label!("receipt-line", asked = request_text, answer = response_text)]
     } else {
         vec![request_text, response_text]
@@ -37,23 +37,23 @@ fn receipt(request: &ClientRequest, sim: &Sim) -> Receipt {
 }
 
 /// All clients of the simulation. `referenced_client` is the one that the lesson's text is about, counted from 0.
-pub fn named_clients(sim: &Sim, referenced: Option<u8>) -> Vec<NamedClient> {
+pub fn named_clients(sim: &Sim, referenced_client: Option<u8>) -> Vec<NamedClient> {
     // A single client is drawn inside the ring, where its arrow would cross the receipt. The arrow already shows that
     // it is waiting.
     let has_arrow =
         sim.clients().len() == 1 && sim.flights().any(|(key, _)| [key.from, key.to].contains(&client_id(0)));
     let is_shown = |receipt: &Receipt| !has_arrow || receipt.state != ReceiptState::Pending;
-    let named = sim.clients().iter().zip(0..).map(|(client, number)| NamedClient {
+    let clients = sim.clients().iter().zip(0..).map(|(client, client_index)| NamedClient {
         name: if sim.clients().len() == 1 {
             label!("page-client")
         } else {
-            label!("receipt-client", number = number + 1)
+            label!("receipt-client", number = client_index + 1)
         },
         receipts: Vec::from_iter(client.requests().next_back().map(|request| receipt(request, sim)).filter(is_shown)),
         // The client is drawn on the same side of a partition as this node.
-        neighbour: sim.ids().find(|&id| !sim.groups().are_apart(id, client_id(number))).unwrap_or(ReplicaId(0)),
-        is_referenced: referenced == Some(number),
+        neighbour: sim.ids().find(|&id| !sim.groups().are_apart(id, client_id(client_index))).unwrap_or(ReplicaId(0)),
+        is_referenced: referenced_client == Some(client_index),
         is_selectable: false,
     });
-    named.collect()
+    clients.collect()
 }

@@ -111,8 +111,8 @@ impl Scene {
 
     /// The scene without the messages of the hidden kinds.
     #[must_use]
-    pub fn without(mut self, hidden: TrafficKinds) -> Self {
-        self.flights.retain(|flight| !hidden.has(flight.kind));
+    pub fn without(mut self, hidden_kinds: TrafficKinds) -> Self {
+        self.flights.retain(|flight| !hidden_kinds.has(flight.kind));
         self
     }
 
@@ -202,11 +202,12 @@ fn hint(session: &Session, id: ReplicaId, timer: Option<TimerRing>) -> String {
     let sim = session.sim();
     let groups = sim.groups();
     let same_side = || sim.ids().filter(|other| groups.of(*other) == groups.of(id)).collect();
-    let timeout = timer.map(|timer_ring| language().patience(timer_ring.due_us));
+    let timeout_sentence = timer.map(|timer_ring| language().patience(timer_ring.due_us));
     let is_partitioned = groups.last() > 0;
-    let side = is_partitioned.then(|| language().island(same_side()));
-    let parts: Vec<String> = timeout.iter().chain(&side).map(|sentence| wording::plain(session, sentence)).collect();
-    parts.join(", ")
+    let side_sentence = is_partitioned.then(|| language().island(same_side()));
+    let sentences: Vec<String> =
+        timeout_sentence.iter().chain(&side_sentence).map(|sentence| wording::plain(session, sentence)).collect();
+    sentences.join(", ")
 }
 
 /// The text in a node: its number, or its name if that is short.
@@ -263,7 +264,7 @@ pub(crate) fn local_node(session: &Session, id: ReplicaId, is_voter: bool) -> No
     let role = replica.map(|replica| replica.status().role);
     let term = sim.status(id).map_or(0, |status| status.epoch);
     let is_observer = !is_voter;
-    let word = match role {
+    let state_word = match role {
         Some(RoleKind::Follower | RoleKind::Unattached) if is_observer => terminology.observer,
         None if sim.fault(id).is_some() => {
             crate::text::fluent::constant(wording::selected_language().code, "value-failed")
@@ -277,10 +278,10 @@ pub(crate) fn local_node(session: &Session, id: ReplicaId, is_voter: bool) -> No
         }
         _ => None,
     };
-    let name = language().replica_name(terminology, id, word, Some(term), sim.is_paused(id), None);
+    let name = language().replica_name(terminology, id, state_word, Some(term), sim.is_paused(id), None);
     Node {
         role,
-        word,
+        word: state_word,
         is_observer,
         is_paused: sim.is_paused(id),
         term,
@@ -298,15 +299,17 @@ fn node_order(sim: &Sim) -> Vec<ReplicaId> {
 }
 
 /// The groups of a partition; empty if there is none.
-fn groups(sim: &Sim, order: &[ReplicaId]) -> Vec<Group> {
+fn groups(sim: &Sim, ordered_ids: &[ReplicaId]) -> Vec<Group> {
     let groups = sim.groups();
     // Without a partition, the highest group number is 0.
     if groups.last() == 0 {
         return Vec::new();
     }
-    let group = |number: u8| Group {
-        nodes: (0..order.len()).filter(|&node_index| groups.of(order[node_index]) == number).collect(),
-        has_client: groups.of(client_id(0)) == number,
+    let group = |group_number: u8| Group {
+        nodes: (0..ordered_ids.len())
+            .filter(|&node_index| groups.of(ordered_ids[node_index]) == group_number)
+            .collect(),
+        has_client: groups.of(client_id(0)) == group_number,
     };
     (0..=groups.last()).map(group).filter(|group| !group.nodes.is_empty()).collect()
 }
@@ -343,7 +346,7 @@ pub fn next_value(sim: &Sim) -> u64 {
 }
 
 /// The client with this number, from 0. `None` until there has been a leader or a client has been added.
-pub(crate) fn client(session: &Session, number: u8) -> Option<Client> {
+pub(crate) fn client(session: &Session, client_number: u8) -> Option<Client> {
     let sim = session.sim();
     let has_had_leader = session.last_before(Jump::Election).is_some()
         || sim.leader().is_some()
@@ -351,11 +354,11 @@ pub(crate) fn client(session: &Session, number: u8) -> Option<Client> {
     if !has_had_leader && sim.clients().is_empty() {
         return None;
     }
-    let last_request = sim.clients().get(usize::from(number)).and_then(|client| client.requests().next_back());
+    let last_request = sim.clients().get(usize::from(client_number)).and_then(|client| client.requests().next_back());
     let outcome = last_request.map(|request| request.outcome);
-    let next = language().write(0, next_value(sim));
+    let next_write = language().write(0, next_value(sim));
     // For a screen reader, the client is described by its last request and what it knows of the outcome.
-    let name = match last_request.map(|request| (request.want, request)) {
+    let accessible_name = match last_request.map(|request| (request.want, request)) {
         Some((ClientOperation::Read, _)) => crate::label!("client-last-read"),
         Some((ClientOperation::Register, _)) | None => language().client_knows(None),
         Some((ClientOperation::Add { .. }, request)) => {
@@ -366,8 +369,8 @@ pub(crate) fn client(session: &Session, number: u8) -> Option<Client> {
         }
     };
     Some(Client {
-        name,
-        next,
+        name: accessible_name,
+        next: next_write,
         waits: matches!(outcome, Some(Outcome::Asked | Outcome::Waits)),
         is_unsure: outcome == Some(Outcome::Unknown),
     })
@@ -377,11 +380,19 @@ pub(crate) fn client(session: &Session, number: u8) -> Option<Client> {
 #[must_use]
 pub fn scene(session: &Session) -> Scene {
     let sim = session.sim();
-    let order = node_order(sim);
-    let nodes: Vec<Rc<Node>> = order.iter().map(|&id| Rc::new(node(session, id))).collect();
-    let observers = nodes.iter().filter(|node| node.is_observer).count();
-    let groups = groups(sim, &order);
-    let (altered, _) = wording::changed_rules_notice(session);
+    let ordered_ids = node_order(sim);
+    let nodes: Vec<Rc<Node>> = ordered_ids.iter().map(|&id| Rc::new(node(session, id))).collect();
+    let observer_count = nodes.iter().filter(|node| node.is_observer).count();
+    let groups = groups(sim, &ordered_ids);
+    let (changed_rules_notice, _) = wording::changed_rules_notice(session);
     let (flights, links, client) = (flights(session), links(session), client(session, 0));
-    Scene { observers, flights, groups, links, client, altered, ..Scene::of_nodes(nodes) }
+    Scene {
+        observers: observer_count,
+        flights,
+        groups,
+        links,
+        client,
+        altered: changed_rules_notice,
+        ..Scene::of_nodes(nodes)
+    }
 }

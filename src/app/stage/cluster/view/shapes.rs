@@ -12,9 +12,9 @@ use unicode_width::UnicodeWidthStr;
 /// Rounds a length to a tenth of a pixel, because a smaller difference is invisible.
 #[must_use]
 pub fn px(value: f64) -> f64 {
-    let tenths = (value * 10.0).round() / 10.0;
+    let rounded_value = (value * 10.0).round() / 10.0;
     // Turn -0 into 0, so that the drawing has no sign before a zero.
-    if tenths == 0.0 { 0.0 } else { tenths }
+    if rounded_value == 0.0 { 0.0 } else { rounded_value }
 }
 
 /// The point at a distance from the origin and at an angle in turns: 0 is 12 o'clock, and 0.25 is 3 o'clock.
@@ -45,14 +45,14 @@ fn write_length(text: &mut String, value: f64) {
 
 /// The SVG transform that moves a group to a point.
 #[must_use]
-pub fn translation(at: Point) -> String {
-    format!("translate({})", point(at))
+pub fn translation(position: Point) -> String {
+    format!("translate({})", point(position))
 }
 
 /// The SVG path of a polygon.
 #[must_use]
-pub fn polygon_path(line: &[Point]) -> String {
-    let points: Vec<String> = line.iter().map(|&at| point(at)).collect();
+pub fn polygon_path(corners: &[Point]) -> String {
+    let points: Vec<String> = corners.iter().map(|&position| point(position)).collect();
     format!("M{}Z", points.join("L"))
 }
 
@@ -88,38 +88,39 @@ fn square(half_side: f64, corner_radius: f64) -> String {
 /// The arc of a node's timer. The arc shrinks clockwise towards 12 o'clock, where it bends into the node. Its length is
 /// the remaining fraction of a full circle, from 0 to 1.
 #[must_use]
-pub fn timer_arc(ring_radius: f64, radius: f64, remaining: f64) -> String {
-    let bend = radius * 0.12;
-    let large_arc_flag = u8::from(remaining > 0.5);
+pub fn timer_arc(ring_radius: f64, node_radius: f64, remaining_fraction: f64) -> String {
+    let bend_radius = node_radius * 0.12;
+    let large_arc_flag = u8::from(remaining_fraction > 0.5);
     let r = px(ring_radius);
     format!(
         "M{}A{r} {r} 0 {large_arc_flag} 1 {} {}Q0 {} 0 {}V{}",
-        point(polar_point(ring_radius, 1.0 - remaining)),
-        px(-bend),
+        point(polar_point(ring_radius, 1.0 - remaining_fraction)),
+        px(-bend_radius),
         px(-ring_radius * 0.995),
         -r,
-        px(-ring_radius + bend),
-        px(-radius)
+        px(-ring_radius + bend_radius),
+        px(-node_radius)
     )
 }
 
 /// The star that marks the moving end of a timer's arc.
 #[must_use]
-pub fn timer_tip(radius: f64) -> String {
-    let size = (radius * 0.1).max(3.2);
+pub fn timer_tip(node_radius: f64) -> String {
+    let size = (node_radius * 0.1).max(3.2);
     // The corners alternate between the eight points of the star and the notches between them.
-    let reach = |corner: i32| size * if corner % 2 == 1 { 0.62 } else { 1.25 };
-    let corners: Vec<Point> = (0..16).map(|corner| polar_point(reach(corner), f64::from(corner) / 16.0)).collect();
+    let corner_distance = |corner: i32| size * if corner % 2 == 1 { 0.62 } else { 1.25 };
+    let corners: Vec<Point> =
+        (0..16).map(|corner| polar_point(corner_distance(corner), f64::from(corner) / 16.0)).collect();
     polygon_path(&corners)
 }
 
 /// Three short rays outside a ring, at the angle `outward_turn`.
 #[must_use]
-pub fn rays(ring_radius: f64, outward: f64) -> String {
+pub fn rays(ring_radius: f64, outward_turn: f64) -> String {
     let ray = |turn: f64| {
         format!("M{}L{}", point(polar_point(ring_radius + 10.0, turn)), point(polar_point(ring_radius + 22.0, turn)))
     };
-    [-0.045, 0.0, 0.045].map(|offset| ray(outward + offset)).concat()
+    [-0.045, 0.0, 0.045].map(|offset| ray(outward_turn + offset)).concat()
 }
 
 /// The two bars that mark a paused node. `size` is their height.
@@ -132,14 +133,14 @@ pub fn pause_bars(size: f64) -> String {
 /// A diagonal cross.
 #[must_use]
 pub fn cross(half_width: f64) -> String {
-    let h = px(half_width);
-    format!("M{} {}L{h} {h}M{} {h}L{h} {}", -h, -h, -h, -h)
+    let half = px(half_width);
+    format!("M{} {}L{half} {half}M{} {half}L{half} {}", -half, -half, -half, -half)
 }
 
 /// A cross around a point.
 pub(crate) fn cross_at((x, y): Point, half_width: f64) -> String {
     [half_width, -half_width]
-        .map(|side| format!("M{}L{}", point((x - half_width, y - side)), point((x + half_width, y + side))))
+        .map(|y_offset| format!("M{}L{}", point((x - half_width, y - y_offset)), point((x + half_width, y + y_offset))))
         .concat()
 }
 
@@ -164,7 +165,7 @@ pub(crate) fn text_width(text: &str) -> f64 {
 
 /// An arrowhead whose tip points in a direction, given as a unit vector.
 pub(crate) fn arrowhead(tip: Point, (x, y): Point, size: f64) -> String {
-    let corner = |side: f64| (tip.0 - size * (x + side * y), tip.1 - size * (y - side * x));
+    let corner = |spread: f64| (tip.0 - size * (x + spread * y), tip.1 - size * (y - spread * x));
     polygon_path(&[tip, corner(0.42), corner(-0.42)])
 }
 

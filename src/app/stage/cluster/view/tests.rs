@@ -72,7 +72,8 @@ fn no_arrow_passes_through_a_third_node() {
         for arrow in &arrows.arrows {
             let (from, to) = (arrow.flight.from, arrow.flight.to);
             for (id, at, radius) in places(&scene, &layout).into_iter().filter(|&(id, ..)| id != from && id != to) {
-                let is_clear = (0..=100).all(|step| distance(arrow.route.at(f64::from(step) / 100.0), at) > radius);
+                let is_clear =
+                    (0..=100).all(|step| distance(arrow.route.point_at(f64::from(step) / 100.0), at) > radius);
                 assert!(is_clear, "{replicas} nodes in {area:?}: {from}→{to} #{} crosses {id}", arrow.flight.number);
             }
         }

@@ -27,7 +27,7 @@ pub struct NarrationPanelProps {
     pub title: String,
     pub narration: Rc<summary::Narration>,
     /// The names of the nodes, by id.
-    pub names: Rc<[String]>,
+    pub node_names: Rc<[String]>,
     /// Whether the run is playing, in which case only the brief description is shown.
     pub is_playing: bool,
     /// Whether a callout says the same as the line below the headline.
@@ -36,22 +36,22 @@ pub struct NarrationPanelProps {
     /// of that line.
     pub has_callout: bool,
     /// A summary of the last step, if it covered a series of identical outcomes.
-    pub repeats: Option<crate::text::Sentence>,
+    pub repeated_outcome_summary: Option<crate::text::Sentence>,
     /// The definition of the glossary term that the user has selected.
-    pub definition: Option<String>,
+    pub glossary_definition: Option<String>,
     /// Whether the run is at its start, where the primary action is to begin playback.
-    pub is_start: bool,
+    pub is_at_start: bool,
     /// Whether an event has happened, so that *Why?* has something to explain.
-    pub has_past: bool,
+    pub has_past_events: bool,
     /// Whether the run came with a question, to which the user can return.
     pub has_question: bool,
     /// Whether the run has stopped at the answer to that question.
-    pub is_answer: bool,
+    pub is_at_answer: bool,
     /// Whether to say how a message is delivered by hand.
     pub shows_delivery_hint: bool,
-    pub has_lesson: bool,
+    pub has_paused_lesson: bool,
     /// The label of the *Undo* button, if there is an edit to undo.
-    pub undo: Option<String>,
+    pub undo_label: Option<String>,
     /// PreVote or CheckQuorum, if the run has stalled without it. A button offers to replay the run with it.
     pub safeguard: Option<Safeguard>,
     pub on_effect: Callback<Effect>,
@@ -61,18 +61,18 @@ pub struct NarrationPanelProps {
 
 #[component]
 pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
-    let NarrationPanelProps { narration, names, is_playing, has_callout, on_effect, on_request, .. } = props;
+    let NarrationPanelProps { narration, node_names, is_playing, has_callout, on_effect, on_request, .. } = props;
     let render = |sentence: &crate::text::Sentence| {
-        html! { { render_sentence(sentence, names, &props.on_sentence) } }
+        html! { { render_sentence(sentence, node_names, &props.on_sentence) } }
     };
     // The first safety violation, if there is one. A button leads there from any other position.
     let (violation_step, is_at_violation) = (narration.broken, narration.is_at_break);
-    let is_long = narration.headline.plain(names).len() > LONG_HEADLINE_BYTES;
+    let is_headline_long = narration.headline.plain(node_names).len() > LONG_HEADLINE_BYTES;
     html! {
         <>
             <p class={classes!("title", props.has_question.then_some("asked"))}>{ props.title.clone() }</p>
             <h1
-                class={classes!("headline", violation_step.map(|_| "alarm"), is_long.then_some("long"))}
+                class={classes!("headline", violation_step.map(|_| "alarm"), is_headline_long.then_some("long"))}
                 aria-live="polite"
             >
                 { render(&narration.headline) }
@@ -92,14 +92,14 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 // During playback, a screen reader announces only the headline.
                 <p class="says" aria-live={if *is_playing { "off" } else { "polite" }}>{ render(&narration.brief) }</p>
             }
-            if let Some(repeats) = &props.repeats {
-                <p class="says repeats">{ render(repeats) }</p>
+            if let Some(repeated_outcome_summary) = &props.repeated_outcome_summary {
+                <p class="says repeats">{ render(repeated_outcome_summary) }</p>
             }
-            if let Some(definition) = &props.definition {
-                <p class="note" role="status">{ definition.clone() }</p>
+            if let Some(glossary_definition) = &props.glossary_definition {
+                <p class="note" role="status">{ glossary_definition.clone() }</p>
             }
             <p class="do">
-                if props.is_start {
+                if props.is_at_start {
                     <Button
                         kind={ButtonKind::Primary}
                         onclick={on_effect.reform(|_| Effect::Playback(TimeMsg::PlayPause))}
@@ -112,9 +112,9 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                         { label!("page-replay-with", option = safeguard.name()) }
                     </Button>
                 }
-                if props.has_past && !*is_playing {
+                if props.has_past_events && !*is_playing {
                     <Button
-                        kind={ButtonKind::primary_if(props.is_answer)}
+                        kind={ButtonKind::primary_if(props.is_at_answer)}
                         onclick={on_request.reform(|_| NarrationRequest::Why)}
                     >
                         { label!("page-why") }
@@ -125,18 +125,20 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                         { label!("page-back-to-the-question") }
                     </Button>
                 }
-                if props.is_answer {
+                if props.is_at_answer {
                     <Button onclick={on_effect.reform(|_| Effect::Playback(TimeMsg::PlayPause))}>
                         { label!("page-continue") }
                     </Button>
                 }
-                if let Some(undo) = &props.undo {
-                    <Button onclick={on_effect.reform(|_| Effect::Branches(BranchMsg::Undo))}>{ undo.clone() }</Button>
+                if let Some(undo_label) = &props.undo_label {
+                    <Button onclick={on_effect.reform(|_| Effect::Branches(BranchMsg::Undo))}>
+                        { undo_label.clone() }
+                    </Button>
                 }
-                if let Some(name) = narration.lesson.filter(|_| !*is_playing && !browser::is_embedded()) {
-                    <Button href={address::of_lesson(name)}>{ label!("lessons-related-lesson") }</Button>
+                if let Some(lesson_name) = narration.lesson.filter(|_| !*is_playing && !browser::is_embedded()) {
+                    <Button href={address::of_lesson(lesson_name)}>{ label!("lessons-related-lesson") }</Button>
                 }
-                if props.has_lesson {
+                if props.has_paused_lesson {
                     <Button onclick={on_effect.reform(|_| Effect::Lesson(LessonMsg::Resume))}>
                         { label!("lessons-back-to-the-lesson") }
                     </Button>
@@ -162,40 +164,40 @@ pub fn panel(
     controls: Controls,
     title: String,
     narration: &Rc<summary::Narration>,
-    definition: Option<String>,
-    has_lesson: bool,
+    glossary_definition: Option<String>,
+    has_paused_lesson: bool,
     on_request: &Callback<NarrationRequest>,
 ) -> Html {
     let has_buttons = controls.has_narration_buttons;
-    let undo = run.to_undo().filter(|_| has_buttons).map(|edit| match edit {
+    let undo_label = run.to_undo().filter(|_| has_buttons).map(|edit| match edit {
         Edit::Act(command) | Edit::Plan(command) => language().undo(command).to_owned(),
         Edit::Name(_) | Edit::Remove(_) | Edit::Search => label!("page-undo"),
     });
 
-    let is_answer = has_buttons && run.is_at_ending();
+    let is_at_answer = has_buttons && run.is_at_question_ending();
     let is_protocol_view = run.view_state.is_close;
     let shows_delivery_hint = has_buttons
-        && !is_answer
+        && !is_at_answer
         && !run.playback.is_going()
         && !is_protocol_view
         && session.sim().flights().next().is_some();
     html! {
         <NarrationPanel
-            repeats={repeated_outcome(run)}
+            repeated_outcome_summary={repeated_outcome(run)}
             has_callout={run.callout.is_some()}
             is_line_replaced={is_line_replaced_by_callout(run)}
             {shows_delivery_hint}
             {title}
             narration={narration.clone()}
-            names={Rc::from(session.names())}
+            node_names={Rc::from(session.names())}
             is_playing={run.playback.is_going()}
-            {definition}
-            is_start={has_buttons && run.is_at_start()}
-            has_past={has_buttons && session.position() > 0}
-            {undo}
-            {has_lesson}
+            {glossary_definition}
+            is_at_start={has_buttons && run.is_at_start()}
+            has_past_events={has_buttons && session.position() > 0}
+            {undo_label}
+            {has_paused_lesson}
             has_question={has_buttons && run.can_return_to_question()}
-            {is_answer}
+            {is_at_answer}
             safeguard={offered_safeguard(run, controls)}
             on_effect={on_effect.clone()}
             on_sentence={on_sentence.clone()}

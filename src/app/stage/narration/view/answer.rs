@@ -2,7 +2,7 @@
 //! [ending](crate::app::stage::run::model::ending::Ending). It says that a write was committed or lost, or that an
 //! election was won or lost, and why.
 
-use super::brief::{brief, is_message};
+use super::brief::{brief, is_message_arrival};
 use super::headline::{Summary, summary};
 use super::lost_write::{LostWrite, linked_name};
 use crate::app::common::view::changes::{change_at, last_notable_change};
@@ -37,40 +37,40 @@ impl Answer {
 
     fn election(session: &Session) -> Option<Self> {
         let milestone = Milestone::last(session)?;
-        let headline = election_result(session, milestone)?;
+        let headline = election_headline(session, milestone)?;
         let explanation = match milestone {
             Milestone::Defeat(_) if is_timeout(session) => tr!("answer-timed-out"),
-            _ => deciding_event(session),
+            _ => describe_deciding_event(session),
         };
         Some(Self { headline, explanation, lesson: None })
     }
 
     /// The usual narration, if it reports a write that was lost before the last event.
     fn earlier_loss(session: &Session) -> Option<Self> {
-        let Summary { text, lesson, loss, .. } =
+        let Summary { text, lesson_id: lesson, loss_explanation: loss, .. } =
             summary(session, last_notable_change(session).map(|(_, change, _)| change));
         Some(Self { headline: text, explanation: loss?, lesson })
     }
 
     fn loss(session: &Session, WriteFate { offset, entry, .. }: WriteFate) -> Self {
-        let lost = LostWrite::of(session.sim(), offset, entry);
-        let explanation = lost.explanation(session.sim(), wording::phrases(session));
-        Self { headline: lost.headline(), explanation, lesson: Some("two-leaders") }
+        let lost_write = LostWrite::of(session.sim(), offset, entry);
+        let explanation = lost_write.explanation(session.sim(), wording::phrases(session));
+        Self { headline: lost_write.headline(), explanation, lesson: Some("two-leaders") }
     }
 
     fn commit(session: &Session, WriteFate { offset, entry, .. }: WriteFate) -> Self {
         let (sim, phrases) = (session.sim(), wording::phrases(session));
-        let (term, latest_term) = (phrases.term(entry.epoch), sim.committed_log().last_epoch());
+        let (term_name, latest_term) = (phrases.term(entry.epoch), sim.committed_log().last_epoch());
         // An entry of an earlier term is committed indirectly, by an entry of a later one (§5.4.2).
         let explanation = if latest_term > entry.epoch {
             tr!(
                 "answer-committed-later",
-                term = term,
+                term = term_name,
                 later = phrases.term(latest_term),
                 entry_word = phrases.terminology.entry
             )
         } else {
-            tr!("answer-committed", term = term, count = holders(sim, offset, entry).len())
+            tr!("answer-committed", term = term_name, count = holders(sim, offset, entry).len())
         };
         Self { headline: tr!("headline-committed", write = linked_name(offset, entry)), explanation, lesson: None }
     }
@@ -79,20 +79,22 @@ impl Answer {
 /// Whether a timer alone caused the last event.
 fn is_timeout(session: &Session) -> bool {
     let events = || session.last_step().iter().map(|event| &event.what);
-    events().any(|kind| matches!(kind, TraceEventKind::Fired { .. })) && !events().any(is_message)
+    events().any(|kind| matches!(kind, TraceEventKind::Fired { .. })) && !events().any(is_message_arrival)
 }
 
 /// Describes the last event, which has decided the election.
-fn deciding_event(session: &Session) -> Sentence {
+fn describe_deciding_event(session: &Session) -> Sentence {
     let (step, trace) = (session.position(), session.last_step());
     // The usual sentence for a new role counts the leader's followers, and does not say why this node gave up.
     let change = change_at(session, step, trace).filter(|change| !matches!(change, Change::Role(_)));
-    let brief = change.map(|change| brief(session, step, change, trace));
+    let short_sentence = change.map(|change| brief(session, step, change, trace));
     // Without a short sentence, describe the whole step; `false` says that none of its tasks is still to run.
-    brief.filter(|brief| !brief.is_empty()).unwrap_or_else(|| wording::describe(session, session.last_trace(), false))
+    short_sentence
+        .filter(|short_sentence| !short_sentence.is_empty())
+        .unwrap_or_else(|| wording::describe(session, session.last_trace(), false))
 }
 
-fn election_result(session: &Session, milestone: Milestone) -> Option<Sentence> {
+fn election_headline(session: &Session, milestone: Milestone) -> Option<Sentence> {
     let term_name = |term| wording::phrases(session).term(term);
     let sentence = match milestone {
         Milestone::Win { node, term } => tr!("answer-won", node = language().who(node), term = term_name(term)),

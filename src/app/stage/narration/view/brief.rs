@@ -18,8 +18,8 @@ pub(crate) fn is_lost(sim: &Sim, offset: u64, entry: Entry) -> bool {
     let knows_commit = |id: &ReplicaId| {
         sim.replica(*id).and_then(|replica| replica.status().committed).is_some_and(|end| end > offset)
     };
-    let committed = sim.ids().find(knows_commit).and_then(|id| sim.log(id)?.get(offset));
-    committed.is_some_and(|other| (other.epoch, other.payload) != (entry.epoch, entry.payload))
+    let committed_entry = sim.ids().find(knows_commit).and_then(|id| sim.log(id)?.get(offset));
+    committed_entry.is_some_and(|other| (other.epoch, other.payload) != (entry.epoch, entry.payload))
 }
 
 /// The node that a change is about.
@@ -58,8 +58,8 @@ pub(super) fn change_context(session: &Session, step: u64, change: Change) -> Ch
     };
     let status = changed_node(change).and_then(|id| sim.status(id));
     let log = changed_node(change).and_then(|id| sim.log(id));
-    let last = log.and_then(|log| Some((log.end_offset().checked_sub(1)?, log)));
-    let newest_entry = last.and_then(|(offset, log)| Some((offset, log.get(offset)?)));
+    let last_offset_and_log = log.and_then(|log| Some((log.end_offset().checked_sub(1)?, log)));
+    let newest_entry = last_offset_and_log.and_then(|(offset, log)| Some((offset, log.get(offset)?)));
     let write = match newest_entry {
         Some((offset, Entry { payload: Payload::Set { key, value }, .. })) => Some(Write { key, value, offset }),
         _ => None,
@@ -95,19 +95,21 @@ pub(super) fn change_context(session: &Session, step: u64, change: Change) -> Ch
 
 /// The brief for a change of the network, unless it is fully connected or the general wording of a partition fits.
 fn network_brief(sim: &Sim, trace: &[TraceEvent]) -> Option<Sentence> {
-    let link = trace.iter().find_map(|event| match event.what {
+    let changed_link = trace.iter().find_map(|event| match event.what {
         TraceEventKind::Command(Command::SetCut { from, to, .. }) => Some((from, to)),
         _ => None,
     });
-    let describe_link = |message, (from, to)| {
+    let describe_link = |message_id, (from, to)| {
         let language = wording::language();
-        Some(tr!(message, from = language.who(from), to = language.who(to)))
+        Some(tr!(message_id, from = language.who(from), to = language.who(to)))
     };
     let endpoints: Vec<_> = sim.ids().chain((0..).take(sim.clients().len()).map(client_id)).collect();
     let any_link = |test: &dyn Fn(ReplicaId, ReplicaId) -> bool| {
-        sim.ids().any(|node| endpoints.iter().any(|&end| node != end && (test(node, end) || test(end, node))))
+        sim.ids().any(|node| {
+            endpoints.iter().any(|&endpoint| node != endpoint && (test(node, endpoint) || test(endpoint, node)))
+        })
     };
-    match link {
+    match changed_link {
         _ if sim.is_whole() => None,
         Some((from, to)) if sim.is_cut(from, to) && sim.is_cut(to, from) => {
             describe_link("brief-link-blocked", (from, to))
@@ -121,9 +123,9 @@ fn network_brief(sim: &Sim, trace: &[TraceEvent]) -> Option<Sentence> {
 }
 
 /// How many of the other running nodes follow a leader in a term.
-fn followers(sim: &Sim, leader: ReplicaId, term: u32) -> Sentence {
-    let others = sim.ids().filter(|&id| id != leader).filter_map(|id| Some(sim.replica(id)?.status()));
-    let is_following: Vec<bool> = others
+fn followers_brief(sim: &Sim, leader: ReplicaId, term: u32) -> Sentence {
+    let other_statuses = sim.ids().filter(|&id| id != leader).filter_map(|id| Some(sim.replica(id)?.status()));
+    let is_following: Vec<bool> = other_statuses
         .map(|status| (status.role, status.leader, status.epoch) == (RoleKind::Follower, Some(leader), term))
         .collect();
     let (count, leader) = (is_following.iter().filter(|&&follows| follows).count(), wording::language().who(leader));
@@ -136,15 +138,15 @@ fn followers(sim: &Sim, leader: ReplicaId, term: u32) -> Sentence {
 
 /// Whether a node that was added to the run has been started only once so far.
 fn is_first_start(session: &Session, id: ReplicaId) -> bool {
-    let past = session.actions().iter().take_while(|placed| placed.step < session.position());
-    let starts = past.filter_map(|placed| placed.command.as_command()).filter(
+    let past_actions = session.actions().iter().take_while(|action| action.step < session.position());
+    let start_commands = past_actions.filter_map(|action| action.command.as_command()).filter(
         |command| matches!(*command, Command::Restart { replica, .. } | Command::Resume { replica } if replica == id),
     );
-    id.0 >= session.base().replicas && starts.count() == 1
+    id.0 >= session.base().replicas && start_commands.count() == 1
 }
 
 /// Whether a node receives a message, or handles one that has waited in its queue.
-pub(super) const fn is_message(kind: &TraceEventKind) -> bool {
+pub(super) const fn is_message_arrival(kind: &TraceEventKind) -> bool {
     matches!(kind, TraceEventKind::Delivered { .. } | TraceEventKind::Task { kind: TaskKind::Message(_), .. })
 }
 
@@ -166,8 +168,9 @@ fn specific_brief(
     // During a membership change, a leader's own configuration and the cluster's can differ, so both are tested.
     let has_joint_configuration = |id| session.sim().votes(id).is_some_and(|votes| votes.voters.both().is_some());
     let is_cluster_joint = session.sim().voters().both().is_some();
-    let describe_vote = |message, node, voter| tr!(message, node = language.who(node), voter = language.who(voter));
-    let describe_node = |message, id| phrases.about_nodes(message, ReplicaSet::only(id));
+    let describe_vote =
+        |message_id, node, voter| tr!(message_id, node = language.who(node), voter = language.who(voter));
+    let describe_node = |message_id, id| phrases.about_nodes(message_id, ReplicaSet::only(id));
     let brief = match change {
         // A node has stopped with an error, so the whole step is described.
         _ if trace_has(|kind| matches!(kind, TraceEventKind::Failed(..))) => {
@@ -180,12 +183,12 @@ fn specific_brief(
             describe_vote(if is_yes { "brief-pre-vote-counted" } else { "brief-pre-vote-denied" }, candidate, from)
         }
         Change::Campaigns(id) => {
-            let (note, role) = notes.rev().find_map(|note| Some((note, note.role_change()?)))?;
-            let (node, term) = (language.who(id), phrases.term(role.epoch));
-            match role.to {
+            let (note, role_change) = notes.rev().find_map(|note| Some((note, note.role_change()?)))?;
+            let (node, term) = (language.who(id), phrases.term(role_change.epoch));
+            match role_change.to {
                 RoleKind::Candidate if is_pre_vote => tr!("brief-pre-vote-won", node = node, term = term),
                 // A message has started the election, and not a timeout. The node's own note gives the reason.
-                _ if trace_has(is_message) => phrases.note(id, &note),
+                _ if trace_has(is_message_arrival) => phrases.note(id, &note),
                 // A message that has waited for a busy node has ended the election in the same event.
                 RoleKind::Follower | RoleKind::Unattached => phrases.note(id, &note),
                 RoleKind::Prospective => tr!(for phrases, "brief-pre-vote-starts", node = node, term = term),
@@ -223,7 +226,7 @@ fn specific_brief(
             phrases.note(id, &notes.rfind(|note| note.role_change().is_some())?)
         }
         Change::Role(_) if context.role == Some(RoleKind::Follower) => {
-            followers(session.sim(), context.leader?, context.epoch)
+            followers_brief(session.sim(), context.leader?, context.epoch)
         }
         Change::Started(id) if is_first_start(session, id) => describe_node("brief-new-node", id),
         Change::Network => network_brief(session.sim(), trace)?,

@@ -13,22 +13,22 @@ use crate::tr;
 const NAMED_VOTERS_MAX: u32 = 4;
 
 /// The Fluent message with this id, about some nodes.
-fn describe_nodes(phrases: Phrases<'_>, message: &str, nodes: ReplicaSet) -> Sentence {
-    tr!(message, nodes = phrases.nodes_with_and(nodes), count = nodes.len()).capital()
+fn describe_nodes(phrases: Phrases<'_>, message_id: &str, nodes: ReplicaSet) -> Sentence {
+    tr!(message_id, nodes = phrases.nodes_with_and(nodes), count = nodes.len()).capital()
 }
 
 /// A clause that says why these voters will not vote for a candidate.
 fn obstacle_clause(session: &Session, obstacle: VoteObstacle, voters: ReplicaSet) -> Sentence {
     let (phrases, count) = (wording::phrases(session), voters.len());
-    let nodes = if count <= NAMED_VOTERS_MAX {
+    let voter_names = if count <= NAMED_VOTERS_MAX {
         phrases.nodes_with_and(voters)
     } else {
         tr!("headline-voter-count", count = count)
     };
     let rivals: ReplicaSet = voters.iter().filter_map(|voter| session.sim().status(voter)?.voted).collect();
-    let message = match obstacle {
+    let message_id = match obstacle {
         VoteObstacle::VotedForRival if rivals.len() == 1 => {
-            return tr!("election-voted-for", nodes = nodes, rival = phrases.nodes(rivals));
+            return tr!("election-voted-for", nodes = voter_names, rival = phrases.nodes(rivals));
         }
         VoteObstacle::VotedForRival => "election-voted-for-others",
         VoteObstacle::LogAhead => "election-logs-ahead",
@@ -39,7 +39,7 @@ fn obstacle_clause(session: &Session, obstacle: VoteObstacle, voters: ReplicaSet
         VoteObstacle::Unreachable => "election-unreachable",
         VoteObstacle::Silent => "election-silent",
     };
-    tr!(message, nodes = nodes, count = count, term_word = phrases.terminology.epoch)
+    tr!(message_id, nodes = voter_names, count = count, term_word = phrases.terminology.epoch)
 }
 
 /// Says that a candidate cannot win, with all the reasons.
@@ -52,8 +52,8 @@ fn describe_defeat(session: &Session, role: RoleKind, id: ReplicaId, status: &Ca
         _ => tr!("election-log-behind"),
     };
     let term = wording::phrases(session).term(session.sim().status(id).map_or(0, |status| status.epoch));
-    let message = if role == RoleKind::Candidate { "election-cannot-win" } else { "election-cannot-win-pre-vote" };
-    tr!(message, node = language().who(id), term = term, reasons = reasons).capital()
+    let message_id = if role == RoleKind::Candidate { "election-cannot-win" } else { "election-cannot-win-pre-vote" };
+    tr!(message_id, node = language().who(id), term = term, reasons = reasons).capital()
 }
 
 /// Says that these candidates cannot win. Only a single one gets detailed reasons.
@@ -62,15 +62,15 @@ fn describe_defeats(session: &Session, role: RoleKind, losers: &[(ReplicaId, Can
         return describe_defeat(session, role, *id, status);
     }
     let are_behind = losers.iter().all(|(_, status)| *status == CandidateStatus::LogBehind);
-    let message = if are_behind { "election-logs-behind" } else { "election-too-few-left" };
-    describe_nodes(wording::phrases(session), message, losers.iter().map(|&(id, _)| id).collect())
+    let message_id = if are_behind { "election-logs-behind" } else { "election-too-few-left" };
+    describe_nodes(wording::phrases(session), message_id, losers.iter().map(|&(id, _)| id).collect())
 }
 
 /// Says how many votes each candidate needs. `None` if their configurations differ or are joint, so that no single
 /// number applies.
-fn votes_needed(session: &Session, candidates: ReplicaSet) -> Option<Sentence> {
-    let mut sets = candidates.iter().filter_map(|id| session.sim().votes(id)).map(|tally| tally.voters);
-    let voters = sets.next().filter(|first| first.both().is_none() && sets.all(|other| other == *first))?;
+fn describe_votes_needed(session: &Session, candidates: ReplicaSet) -> Option<Sentence> {
+    let mut voter_sets = candidates.iter().filter_map(|id| session.sim().votes(id)).map(|tally| tally.voters);
+    let voters = voter_sets.next().filter(|first| first.both().is_none() && voter_sets.all(|other| other == *first))?;
     Some(tr!("election-each-needs", need = voters.majority()))
 }
 
@@ -90,19 +90,20 @@ pub(super) fn election_headline(session: &Session, role: RoleKind) -> Option<Sen
     let (sim, phrases) = (session.sim(), wording::phrases(session));
     let contenders =
         sim.ids().filter(|&id| sim.replica(id).is_some() && sim.status(id).is_some_and(|status| status.role == role));
-    let (undefeated, losers): (Vec<_>, Vec<_>) = contenders
+    let (undefeated_candidates, losers): (Vec<_>, Vec<_>) = contenders
         .map(|id| (id, candidate_status(session, id)))
         .partition(|(_, status)| matches!(status, CandidateStatus::CanWin | CandidateStatus::Unknown));
-    let can_all_win = undefeated.iter().all(|(_, status)| *status == CandidateStatus::CanWin);
-    let remaining: ReplicaSet = undefeated.iter().map(|&(id, _)| id).collect();
+    let can_all_win = undefeated_candidates.iter().all(|(_, status)| *status == CandidateStatus::CanWin);
+    let remaining_candidates: ReplicaSet = undefeated_candidates.iter().map(|&(id, _)| id).collect();
     // The second sentence is about the losers, or if there are none, about the votes that the rivals need.
     let details = match losers.as_slice() {
-        [] if remaining.len() < 2 || !can_all_win => return None,
-        [] => votes_needed(session, remaining).unwrap_or_default(),
-        [(one, first), (other, second)] if remaining.is_empty() => {
-            phrases.join([describe_defeat(session, role, *one, first), describe_defeat(session, role, *other, second)])
-        }
+        [] if remaining_candidates.len() < 2 || !can_all_win => return None,
+        [] => describe_votes_needed(session, remaining_candidates).unwrap_or_default(),
+        [(first_id, first_status), (second_id, second_status)] if remaining_candidates.is_empty() => phrases.join([
+            describe_defeat(session, role, *first_id, first_status),
+            describe_defeat(session, role, *second_id, second_status),
+        ]),
         losers => describe_defeats(session, role, losers),
     };
-    Some(phrases.join([describe_prospects(phrases, role, remaining, can_all_win), details]))
+    Some(phrases.join([describe_prospects(phrases, role, remaining_candidates, can_all_win), details]))
 }

@@ -24,9 +24,9 @@ use crate::tr;
 pub(super) struct Summary {
     pub text: Sentence,
     /// The lesson that explains it.
-    pub lesson: Option<&'static str>,
+    pub lesson_id: Option<&'static str>,
     /// Why the write in the headline is lost.
-    pub loss: Option<Sentence>,
+    pub loss_explanation: Option<Sentence>,
     /// The stall that the headline reports.
     pub stall: Option<Stall>,
 }
@@ -37,10 +37,17 @@ fn joint_counts(voters: Voters, nodes: ReplicaSet) -> Option<[[u32; 3]; 2]> {
 }
 
 /// A candidate's votes among the old and the new voters. `None` outside joint consensus.
-fn joint_tally(sim: &Sim, message: &str, node: ReplicaId) -> Option<Sentence> {
+fn joint_tally(sim: &Sim, message_id: &str, node: ReplicaId) -> Option<Sentence> {
     let tally = sim.votes(node)?;
-    let [[old, _, old_need], [new, _, new_need]] = joint_counts(tally.voters, tally.granted)?;
-    Some(tr!(message, node = language().who(node), old = old, old_need = old_need, new = new, new_need = new_need))
+    let [[old_count, _, old_majority], [new_count, _, new_majority]] = joint_counts(tally.voters, tally.granted)?;
+    Some(tr!(
+        message_id,
+        node = language().who(node),
+        old = old_count,
+        old_need = old_majority,
+        new = new_count,
+        new_need = new_majority
+    ))
 }
 
 /// The progress of an uncommitted write, if the cluster has non-voters or a joint configuration. `is_old` means that
@@ -52,30 +59,32 @@ fn replication_progress(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: b
     }
     let all_holders = holders(sim, write.offset, sim.log(sim.leader()?.0)?.get(write.offset)?);
     let voting_holders: ReplicaSet = all_holders.iter().filter(|&id| sim.is_voter(id)).collect();
-    let name = language().write(write.key, write.value);
-    let write = Sentence::from(Part::Thing(Referent::Entry(write.offset), name.into()));
-    let copies = if all_holders == voting_holders {
+    let write_text = language().write(write.key, write.value);
+    let write = Sentence::from(Part::Thing(Referent::Entry(write.offset), write_text.into()));
+    let holders_phrase = if all_holders == voting_holders {
         tr!("headline-voter-count", count = voting_holders.len())
     } else {
         tr!("headline-mixed-count", all = all_holders.len(), count = voting_holders.len())
     };
     let is_on_majority = voters.is_majority(voting_holders);
     Some(match (joint_counts(voters, voting_holders), is_on_majority, is_old) {
-        (Some([[old, old_size, old_need], [new, new_size, new_need]]), false, false) => tr!(
+        (Some([[old_count, old_size, old_majority], [new_count, new_size, new_majority]]), false, false) => tr!(
             "headline-joint-replicating",
             write = write,
-            old = old,
+            old = old_count,
             old_size = old_size,
-            old_need = old_need,
-            new = new,
+            old_need = old_majority,
+            new = new_count,
             new_size = new_size,
-            new_need = new_need
+            new_need = new_majority
         ),
         (Some(_), true, false) => tr!("headline-joint-replicated", write = write),
         (Some(_), true, true) => tr!("headline-joint-older-term", write = write, term_word = term_word),
-        (None, false, false) => tr!("headline-needs-voters", write = write, nodes = copies, need = voters.majority()),
-        (None, true, false) => tr!(for phrases, "headline-replicated", write = write, nodes = copies),
-        (_, _, true) => tr!("headline-voters-older-term", write = write, nodes = copies, term_word = term_word),
+        (None, false, false) => {
+            tr!("headline-needs-voters", write = write, nodes = holders_phrase, need = voters.majority())
+        }
+        (None, true, false) => tr!(for phrases, "headline-replicated", write = write, nodes = holders_phrase),
+        (_, _, true) => tr!("headline-voters-older-term", write = write, nodes = holders_phrase, term_word = term_word),
     })
 }
 
@@ -132,23 +141,24 @@ fn specific_violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
 /// The headline of the first violation.
 pub(crate) fn first_violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
     let Violation { property, step, epoch, .. } = *sim.violations().first()?;
-    let general = || phrases.headline(&Headline::Broken { property, epoch, step, lacks: None });
-    Some(specific_violation(sim, phrases).unwrap_or_else(general))
+    let general_headline = || phrases.headline(&Headline::Broken { property, epoch, step, lacks: None });
+    Some(specific_violation(sim, phrases).unwrap_or_else(general_headline))
 }
 
 /// Names all candidates of a candidate's term, if there are several.
 fn rival_candidates(sim: &Sim, phrases: Phrases<'_>, candidate: ReplicaId) -> Option<Sentence> {
-    let (term, need) = (sim.status(candidate)?.epoch, sim.votes(candidate)?.voters.majority());
+    let (term, needed_count) = (sim.status(candidate)?.epoch, sim.votes(candidate)?.voters.majority());
     let is_rival = |&id: &ReplicaId| {
         sim.replica(id).is_some()
             && sim.status(id).is_some_and(|status| (status.role, status.epoch) == (RoleKind::Candidate, term))
     };
     let candidates: ReplicaSet = sim.ids().filter(is_rival).collect();
-    let needs_same_votes =
-        |id| sim.votes(id).is_some_and(|votes| votes.voters.both().is_none() && votes.voters.majority() == need);
+    let needs_same_votes = |id| {
+        sim.votes(id).is_some_and(|votes| votes.voters.both().is_none() && votes.voters.majority() == needed_count)
+    };
     (candidates.len() > 1).then(|| {
         if candidates.iter().all(needs_same_votes) {
-            phrases.headline(&Headline::Rivals { candidates, need })
+            phrases.headline(&Headline::Rivals { candidates, need: needed_count })
         } else {
             phrases.about_nodes("headline-joint-candidates", candidates)
         }
@@ -173,7 +183,7 @@ fn specific_headline(sim: &Sim, phrases: Phrases<'_>, headline: &Headline) -> Op
 /// The id of the lesson that explains why the cluster makes no progress.
 const fn lesson_for(stall: Stall) -> Option<&'static str> {
     match stall.cause {
-        Cause::TooFewRunning { set: Some(_), .. } => Some("joint-consensus"),
+        Cause::TooFewRunning { joint_set: Some(_), .. } => Some("joint-consensus"),
         Cause::TooFewRunning { .. } | Cause::Partitioned => Some("how-many-may-fail"),
         Cause::NarrowTimeouts { .. } => Some("two-ask-at-once"),
         Cause::Disruptive { has_pre_vote: false, .. } => Some("pre-vote"),
@@ -195,12 +205,14 @@ pub(super) fn summary(session: &Session, last_change: Option<Change>) -> Summary
     let headline = match (headline(sim, last_change), last_change) {
         // The line below the headline names the write that a node has just appended. With several pending writes, the
         // headline has to be about the same one.
-        (general @ Headline::Waits { is_old: false, .. }, Some(Change::Log(node))) => {
-            appended_write_progress(sim, node).unwrap_or(general)
+        (general_headline @ Headline::Waits { is_old: false, .. }, Some(Change::Log(node))) => {
+            appended_write_progress(sim, node).unwrap_or(general_headline)
         }
         // If the rule of §5.4.2 is disabled, a write of an earlier term only needs more copies, like any other.
-        (Headline::Waits { write, on, need, .. }, _) if on < need && commits_older_by_count(sim) => {
-            Headline::Waits { write, on, need, is_old: false }
+        (Headline::Waits { write, on: holder_count, need: needed_count, .. }, _)
+            if holder_count < needed_count && commits_older_by_count(sim) =>
+        {
+            Headline::Waits { write, on: holder_count, need: needed_count, is_old: false }
         }
         (headline, _) => headline,
     };
@@ -212,26 +224,27 @@ pub(super) fn summary(session: &Session, last_change: Option<Change>) -> Summary
     if let Some(stall) = stall {
         let waiting_read = stall::waiting_read(session, stall).unwrap_or_default();
         let text = phrases.join([stall::describe(phrases, stall), waiting_read]);
-        return Summary { text, lesson: lesson_for(stall), loss: None, stall: Some(stall) };
+        return Summary { text, lesson_id: lesson_for(stall), loss_explanation: None, stall: Some(stall) };
     }
     let has_nothing_pending = matches!(headline, Headline::Leads { .. } | Headline::Leaders(_) | Headline::Done(_));
-    if has_nothing_pending && let Some(lost) = LostWrite::find(session) {
-        let loss = Some(lost.explanation(sim, phrases));
-        let text = phrases.join([lost.headline(), disks::remark(sim, phrases, past.now_us)]);
-        return Summary { text, lesson: Some("two-leaders"), loss, stall: None };
+    if has_nothing_pending && let Some(lost_write) = LostWrite::find(session) {
+        let loss_explanation = Some(lost_write.explanation(sim, phrases));
+        let text = phrases.join([lost_write.headline(), disks::remark(sim, phrases, past.now_us)]);
+        return Summary { text, lesson_id: Some("two-leaders"), loss_explanation, stall: None };
     }
     if let Headline::Leads { leader, epoch, .. } = headline
         && let Some(text) = unapplied_write(sim, phrases, leader, epoch)
     {
-        return Summary { text, lesson: Some("old-entry"), loss: None, stall: None };
+        return Summary { text, lesson_id: Some("old-entry"), loss_explanation: None, stall: None };
     }
-    let election = match headline {
+    let election_text = match headline {
         Headline::Asks { .. } | Headline::Rivals { .. } => election_headline(session, RoleKind::Candidate),
         Headline::PreVote { .. } => election_headline(session, RoleKind::Prospective),
         _ => None,
     };
-    let text =
-        election.or_else(|| specific_headline(sim, phrases, &headline)).unwrap_or_else(|| phrases.headline(&headline));
+    let text = election_text
+        .or_else(|| specific_headline(sim, phrases, &headline))
+        .unwrap_or_else(|| phrases.headline(&headline));
     let text = phrases.join([text, disks::remark(sim, phrases, past.now_us)]);
-    Summary { text, lesson: headline.lesson(), loss: None, stall: None }
+    Summary { text, lesson_id: headline.lesson(), loss_explanation: None, stall: None }
 }

@@ -9,14 +9,14 @@ use crate::tr;
 
 /// If the last event delivered a vote: the earlier event in which the voter decided, and its reason.
 fn vote_decision(session: &Session) -> Option<(u64, Sentence)> {
-    let reply = session.last_step().iter().find_map(|event| match event.what {
+    let reply_id = session.last_step().iter().find_map(|event| match event.what {
         TraceEventKind::Delivered { from, number, .. } => Some((from, event.replica, number)),
         _ => None,
     })?;
     let (step, trace) = session.recent().rev().find(|(_, trace)| {
         trace.iter().any(|event| {
             matches!(event.what, TraceEventKind::Sent { to, number, summary, .. }
-                if (event.replica, to, number) == reply && summary.verdict != crate::raft::Verdict::REQUEST)
+                if (event.replica, to, number) == reply_id && summary.verdict != crate::raft::Verdict::REQUEST)
         })
     })?;
     trace.iter().find_map(|event| match event.what {
@@ -32,11 +32,14 @@ fn vote_decision(session: &Session) -> Option<(u64, Sentence)> {
 /// Describes the last event in full. A delivery reads the same whether or not it was made by hand, and a vote comes
 /// with the voter's reason.
 #[must_use]
-pub fn last_event(session: &Session) -> Sentence {
+pub fn describe_last_event(session: &Session) -> Sentence {
     // Omit the user's command to deliver the message, which precedes the delivery itself.
     let trace = match session.last_step() {
-        [first, rest @ ..]
-            if matches!(first.what, TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } })) =>
+        [first_event, rest @ ..]
+            if matches!(
+                first_event.what,
+                TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } })
+            ) =>
         {
             rest
         }

@@ -2,7 +2,7 @@
 //! because the cluster has committed conflicting entries. A typical example is a write to a leader in the minority of a
 //! partition.
 
-use crate::app::common::view::changes::{STEPS_BACK, change_at};
+use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, change_at};
 use crate::app::common::view::wording::language;
 use crate::app::common::view::write_fate::{ENTRIES_MAX, may_commit_elsewhere};
 use crate::explain::durability::has_guarantees;
@@ -51,11 +51,11 @@ pub(super) fn linked_name(offset: u64, entry: Entry) -> Sentence {
 /// another entry either, for example after a retry.
 fn first_lost_write(sim: &Sim, log: &Log) -> Option<(u64, Entry)> {
     let entries = (0..log.end_offset()).rev().map_while(|offset| Some((offset, log.get(offset)?)));
-    let (divergence, _) = entries.take_while(|&(offset, entry)| is_superseded(sim, offset, entry)).last()?;
-    let offsets = divergence..log.end_offset().min(divergence + ENTRIES_MAX);
+    let (divergence_offset, _) = entries.take_while(|&(offset, entry)| is_superseded(sim, offset, entry)).last()?;
+    let offsets = divergence_offset..log.end_offset().min(divergence_offset + ENTRIES_MAX);
     let mut entries = offsets.filter_map(|offset| Some((offset, log.get(offset)?)));
     entries.find(|(_, entry)| {
-        matches!(entry.payload, Payload::Set { .. }) && !may_commit_elsewhere(sim, divergence, entry.payload)
+        matches!(entry.payload, Payload::Set { .. }) && !may_commit_elsewhere(sim, divergence_offset, entry.payload)
     })
 }
 
@@ -64,7 +64,9 @@ fn first_lost_write(sim: &Sim, log: &Log) -> Option<(u64, Entry)> {
 fn last_truncation(session: &Session) -> Option<(u64, ReplicaId)> {
     let position = session.begun();
     for (step, trace) in session.recent().rev().skip_while(|&(step, _)| step > position) {
-        if step + STEPS_BACK <= position || trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_))) {
+        if step + SEARCHED_STEPS_MAX <= position
+            || trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)))
+        {
             return None;
         }
         match change_at(session, step, trace) {
@@ -95,9 +97,9 @@ impl LostWrite {
         if !has_guarantees(sim) || sim.clients().iter().any(|client| client.every_us() > 0) {
             return None;
         }
-        let held =
+        let holder_and_write =
             sim.ids().filter(|&id| sim.is_voter(id)).find_map(|id| Some((id, first_lost_write(sim, sim.log(id)?)?)));
-        if let Some((holder, (offset, entry))) = held {
+        if let Some((holder, (offset, entry))) = holder_and_write {
             return Some(Self { offset, entry, status: Status::held_by(sim, holder) });
         }
         // No voter holds one. Look at the log that was truncated last, as it was just before.
@@ -119,8 +121,8 @@ impl LostWrite {
     pub(super) fn explanation(self, sim: &Sim, phrases: Phrases<'_>) -> Sentence {
         let term = phrases.term(self.entry.epoch);
         match committed_entry(sim, self.offset).and_then(write_name) {
-            Some(other) => {
-                tr!("brief-lost-to-write", term = term, other = other, index_word = phrases.terminology.place)
+            Some(committed_write) => {
+                tr!("brief-lost-to-write", term = term, other = committed_write, index_word = phrases.terminology.place)
             }
             None => tr!("brief-lost", term = term, entries_word = phrases.terminology.entries),
         }

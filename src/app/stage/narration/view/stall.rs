@@ -39,9 +39,9 @@ fn advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
     match repair {
         Repair::Start { down, paused } if down.union(paused).is_empty() => tr!("stall-no-known-repair"),
         Repair::Start { down, paused } => {
-            let steps = [("stall-restart", down), ("stall-resume", paused)];
-            let needed_steps = steps.into_iter().filter(|(_, nodes)| !nodes.is_empty());
-            phrases.join(needed_steps.map(|(message, nodes)| phrases.about_nodes(message, nodes)))
+            let repair_steps = [("stall-restart", down), ("stall-resume", paused)];
+            let needed_steps = repair_steps.into_iter().filter(|(_, nodes)| !nodes.is_empty());
+            phrases.join(needed_steps.map(|(message_id, nodes)| phrases.about_nodes(message_id, nodes)))
         }
         Repair::HealPartition => tr!("stall-heal"),
         Repair::RestoreLinks => tr!("stall-restore-links"),
@@ -52,20 +52,21 @@ fn advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
 /// The cause as a clause, and the advice as a sentence.
 fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
     let (language, terminology) = (phrases.language, phrases.terminology);
-    let describe_nodes = |message, nodes: ReplicaSet| tr!(message, nodes = phrases.nodes(nodes), count = nodes.len());
+    let describe_nodes =
+        |message_id, nodes: ReplicaSet| tr!(message_id, nodes = phrases.nodes(nodes), count = nodes.len());
     let advise = |repair| advice(phrases, repair);
     // Also recommends PreVote or CheckQuorum, unless that option is already enabled.
-    let advise_with_safeguard = |repair, is_enabled: bool, message: &str| {
-        phrases.join([advise(repair)].into_iter().chain((!is_enabled).then(|| tr!(message))))
+    let advise_with_safeguard = |repair, is_enabled: bool, message_id: &str| {
+        phrases.join([advise(repair)].into_iter().chain((!is_enabled).then(|| tr!(message_id))))
     };
     match cause {
-        Cause::TooFewRunning { running, need, set, repair } => {
-            let message = match set {
+        Cause::TooFewRunning { running_count: running, needed_count: need, joint_set: set, repair } => {
+            let message_id = match set {
                 Some(JointSet::Old) => "stall-too-few-old",
                 Some(JointSet::New) => "stall-too-few-new",
                 None => "stall-too-few",
             };
-            (tr!(message, running = running, need = need), advise(repair))
+            (tr!(message_id, running = running, need = need), advise(repair))
         }
         Cause::LostDisks(nodes) => (describe_nodes("stall-lost-disks", nodes), tr!("stall-no-repair")),
         Cause::Partitioned => (tr!(for phrases, "stall-partitioned"), advise(Repair::HealPartition)),
@@ -77,7 +78,7 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
         Cause::NoSuccessor { leader, .. } => {
             (tr!(for phrases, "stall-no-successor", node = language.who(leader)), tr!("stall-wait"))
         }
-        Cause::OutdatedLog { node, ahead, repair } => (
+        Cause::OutdatedLog { node, voters_ahead: ahead, repair } => (
             tr!(for phrases, "stall-outdated-log", node = language.who(node), nodes = phrases.nodes(ahead)),
             advise(repair),
         ),
@@ -91,21 +92,21 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
         Cause::RemovedNode(node) => {
             (tr!("stall-removed-node", node = language.who(node)), tr!("stall-crash", node = language.who(node)))
         }
-        Cause::SlowWork(slow) => disks::explanation(phrases, slow),
-        Cause::Latency { round_trip, timeout } => {
+        Cause::SlowWork(slow_work) => disks::explanation(phrases, slow_work),
+        Cause::Latency { round_trip_ms: round_trip, timeout_ms: timeout } => {
             (tr!("stall-latency", trip = round_trip, timeout = timeout), tr!("stall-lower-latency"))
         }
-        Cause::SlowAcknowledgements { round_trip } => {
+        Cause::SlowAcknowledgements { round_trip_ms: round_trip } => {
             (tr!("stall-slow-acknowledgements", trip = round_trip), tr!("stall-reduce-latency"))
         }
         // KRaft's followers pull entries, so its interval is the wait of a Fetch rather than that between heartbeats.
-        Cause::IdleInterval { interval, timeout } if terminology.pulls => {
+        Cause::IdleInterval { interval_ms: interval, timeout_ms: timeout } if terminology.pulls => {
             (tr!("stall-fetch-wait", interval = interval, timeout = timeout), tr!("stall-shorten-fetch-wait"))
         }
-        Cause::IdleInterval { interval, timeout } => {
+        Cause::IdleInterval { interval_ms: interval, timeout_ms: timeout } => {
             (tr!("stall-heartbeats", interval = interval, timeout = timeout), tr!("stall-shorten-heartbeats"))
         }
-        Cause::NarrowTimeouts { spread } => {
+        Cause::NarrowTimeouts { spread_ms: spread } => {
             (tr!("stall-narrow-timeouts", spread = spread), tr!("stall-widen-timeouts"))
         }
         Cause::Clocks(nodes) => (describe_nodes("stall-clocks", nodes), tr!("stall-reset-clocks")),
@@ -117,7 +118,7 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
         Cause::Unrepaired { nodes, leader } => {
             (describe_nodes("stall-unrepaired", nodes), describe_nodes("stall-restart", ReplicaSet::only(leader)))
         }
-        Cause::MisdirectedClient { client, by, to } => (
+        Cause::MisdirectedClient { client, redirecting_node: by, named_leader: to } => (
             tr!("stall-redirected", client = client + 1, node = language.who(by), to = language.who(to)),
             describe_nodes("stall-restart", ReplicaSet::only(by)),
         ),

@@ -30,23 +30,23 @@ pub struct Narration {
 }
 
 /// Why the cluster makes no progress, if the headline reports that.
-fn stall(session: &Session) -> Option<Stall> {
+fn reported_stall(session: &Session) -> Option<Stall> {
     summary(session, last_notable_change(session).map(|(_, change, _)| change)).stall
 }
 
 /// Whether the headline reports a lost write, which the line below it then explains.
 pub(crate) fn explains_lost_write(session: &Session) -> bool {
-    summary(session, last_notable_change(session).map(|(_, change, _)| change)).loss.is_some()
+    summary(session, last_notable_change(session).map(|(_, change, _)| change)).loss_explanation.is_some()
 }
 
 /// The headline without its advice, if it reports a stall.
 pub(crate) fn headline_without_advice(session: &Session) -> Option<Sentence> {
-    stall(session).map(|stall| describe_without_advice(wording::phrases(session), stall))
+    reported_stall(session).map(|stall| describe_without_advice(wording::phrases(session), stall))
 }
 
 /// The disabled option, PreVote or CheckQuorum, that the headline recommends.
 pub(crate) fn recommended_safeguard(session: &Session) -> Option<Safeguard> {
-    Safeguard::against(stall(session)?.cause)
+    Safeguard::against(reported_stall(session)?.cause)
 }
 
 /// Describes the current moment. `is_single_step` means that the user has just stepped by one event. The text then
@@ -55,7 +55,8 @@ pub(crate) fn recommended_safeguard(session: &Session) -> Option<Safeguard> {
 pub fn narration(session: &Session, is_single_step: bool) -> Narration {
     let (language, terminology) = (wording::language(), wording::words(session));
     let last_change = last_notable_change(session);
-    let Summary { text: headline, lesson, loss, .. } = summary(session, last_change.map(|(_, change, _)| change));
+    let Summary { text: headline, lesson_id: lesson, loss_explanation, .. } =
+        summary(session, last_change.map(|(_, change, _)| change));
     let violation_step = session.sim().violations().first().map(|violation| violation.step);
     let trace = if is_single_step {
         Some(session.last_trace())
@@ -67,7 +68,7 @@ pub fn narration(session: &Session, is_single_step: bool) -> Narration {
     // Below a headline about a lost write, a sentence about the replication or the commit of another entry would seem
     // to describe that write. The explanation of the loss replaces it, unless the node has appended a lost entry
     // (`is_in_vain`).
-    let loss = loss.filter(|_| match last_change {
+    let loss_explanation = loss_explanation.filter(|_| match last_change {
         None | Some((_, Change::Committed { .. } | Change::Role(_), _)) => true,
         Some((step, change @ Change::Log(_), _)) => !change_context(session, step, change).is_in_vain,
         Some(_) => false,
@@ -75,7 +76,7 @@ pub fn narration(session: &Session, is_single_step: bool) -> Narration {
     // If the brief is empty, the page shows the full description instead.
     let brief = match last_change {
         _ if is_single_step => Sentence::default(),
-        _ if loss.is_some() => loss.unwrap_or_default(),
+        _ if loss_explanation.is_some() => loss_explanation.unwrap_or_default(),
         Some((step, change, trace)) => brief(session, step, change, trace),
         None if session.begun() == 0 => language.start(terminology, session.sim().voters().all().len()),
         None => Sentence::default(),

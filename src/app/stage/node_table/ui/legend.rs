@@ -57,17 +57,17 @@ pub fn legend(table: &NodeTable) -> Html {
     // "Committed" and "uncommitted" are explained together, even if only one occurs, unless the table cannot tell
     // them apart. The samples have no colour, because colour means the term.
     let has_log = !table.columns.is_empty() || table.spare_columns > 0;
-    let undetermined = [SlotState::Stored, SlotState::Withheld, SlotState::Unconfirmed, SlotState::Unknown];
-    let shows_commits = has_log && table.cells().all(|cell| !undetermined.contains(&cell.slot.state));
+    let undetermined_states = [SlotState::Stored, SlotState::Withheld, SlotState::Unconfirmed, SlotState::Unknown];
+    let shows_commits = has_log && table.cells().all(|cell| !undetermined_states.contains(&cell.slot.state));
     let basic_states = [SlotState::Committed, SlotState::Uncommitted].into_iter().filter(|_| shows_commits);
     let marks = [CellMark::Unsynced, CellMark::Carried, CellMark::Next, CellMark::Matched];
     let states: BTreeSet<SlotState> = table.cells().map(|cell| cell.slot.state).chain(basic_states).collect();
     let draw_state = |state: SlotState| {
-        let (class, name) = appearance(state);
+        let (class, label_id) = appearance(state);
         Some(html! {
             <li>
                 <span class={classes!("entry", class)} />
-                { label!(name?) }
+                { label!(label_id?) }
             </li>
         })
     };

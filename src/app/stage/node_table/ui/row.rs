@@ -46,23 +46,26 @@ pub struct RowProps {
     pub send: Option<Callback<Effect>>,
 }
 
-fn select(selected: Selected, on_effect: &Callback<Effect>) -> Callback<MouseEvent> {
+fn select_on_click(selected: Selected, on_effect: &Callback<Effect>) -> Callback<MouseEvent> {
     click_handler(Effect::View(ViewMsg::Choose(Some(selected))), on_effect)
 }
 
 /// The cell of a variable. If the last event changed it, it is highlighted, as in `1 → 2`.
 fn variable_cell(cell: &StateCell, class: Classes) -> Html {
     // The contents of a state machine, such as `x=3`, never show their old value inline.
-    let is_short = |old: &&String| {
-        *old != ABSENT && old.len().max(cell.value.len()) <= OLD_VALUE_LENGTH_MAX && !cell.value.contains('=')
+    let is_short = |old_value: &&String| {
+        *old_value != ABSENT
+            && old_value.len().max(cell.value.len()) <= OLD_VALUE_LENGTH_MAX
+            && !cell.value.contains('=')
     };
     match &cell.old {
         None => html! { <td {class}>{ cell.value.clone() }</td> },
-        Some(old) => {
-            let prefix = Some(old).filter(is_short).map(|old| format!("{old} → ")).unwrap_or_default();
+        Some(old_value) => {
+            let prefix =
+                Some(old_value).filter(is_short).map(|old_value| format!("{old_value} → ")).unwrap_or_default();
             html! {
                 <td {class}>
-                    <mark title={format!("{old} → {}", cell.value)}>
+                    <mark title={format!("{old_value} → {}", cell.value)}>
                         { prefix }
                         <b>{ cell.value.clone() }</b>
                     </mark>
@@ -84,16 +87,21 @@ struct CellProps {
 
 #[component]
 fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html {
-    let (state_class, name) = appearance(cell.slot.state);
-    let marks = cell.marks.iter().filter_map(|&mark| mark_name(mark, style.is_kraft));
-    let screen_reader_text = name.map(|name| label!(name)).into_iter().chain(marks).collect::<Vec<_>>().join(", ");
+    let (state_class, state_label_id) = appearance(cell.slot.state);
+    let mark_names = cell.marks.iter().filter_map(|&mark| mark_name(mark, style.is_kraft));
+    let screen_reader_text = state_label_id
+        .map(|state_label_id| label!(state_label_id))
+        .into_iter()
+        .chain(mark_names)
+        .collect::<Vec<_>>()
+        .join(", ");
     let class = classes!("entry", state_class, cell.slot.term.map(term_class));
     let content = match (cell.slot.term, cell.slot.state) {
         (Some(term), _) => match style.term_word.filter(|_| !cell.command.is_empty()) {
-            Some(word) => html! {
+            Some(term_word) => html! {
                 <>
                     <b>{ cell.command.clone() }</b>
-                    <small>{ format!("{word} {term}") }</small>
+                    <small>{ format!("{term_word} {term}") }</small>
                 </>
             },
             None => format!("{}{term} {}", style.term_prefix, cell.command).trim_end().to_owned().into(),
@@ -106,7 +114,7 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html
     html! {
         <td
             class={classes!("slot", cell.marks.contains(&CellMark::Changed).then_some("changed"))}
-            data-offset={(!cell.column.is_fold).then(|| cell.column.first.to_string())}
+            data-offset={(!cell.column.is_fold).then(|| cell.column.first_offset.to_string())}
             data-term={cell.slot.term.map(|term| term.to_string())}
         >
             if let Some(on_effect) = send.as_ref().filter(|_| cell.slot.term.is_some()) {
@@ -114,7 +122,7 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html
                     kind={ButtonKind::Cell}
                     {class}
                     tabindex={if *is_tab_stop { "0" } else { "-1" }}
-                    onclick={select(Selected::EntryOn(*id, cell.column.first), on_effect)}
+                    onclick={select_on_click(Selected::EntryOn(*id, cell.column.first_offset), on_effect)}
                 >
                     { content }
                 </Button>
@@ -140,17 +148,17 @@ pub fn NodeRow(
     RowProps { row, is_active, is_referenced, deciding_variable, style, spare_columns, send }: &RowProps,
 ) -> Html {
     let draw_variable = |(index, cell)| {
-        let leading = (index < row.leading.len()).then_some("leading");
-        variable_cell(cell, classes!("value", leading, (*deciding_variable == Some(index)).then_some("deciding")))
+        let leading_class = (index < row.leading_values.len()).then_some("leading");
+        variable_cell(cell, classes!("value", leading_class, (*deciding_variable == Some(index)).then_some("deciding")))
     };
-    let last_entry = row.cells.iter().rposition(|cell| cell.slot.term.is_some());
+    let last_entry_column = row.cells.iter().rposition(|cell| cell.slot.term.is_some());
     let cell = |(index, cell): (usize, &Cell)| {
         html! {
             <LogCell
-                key={cell.column.first}
+                key={cell.column.first_offset}
                 id={row.id}
                 cell={cell.clone()}
-                is_tab_stop={last_entry == Some(index)}
+                is_tab_stop={last_entry_column == Some(index)}
                 style={*style}
                 send={send.clone()}
             />
@@ -162,15 +170,18 @@ pub fn NodeRow(
             class={classes!(is_active.then_some("active"), is_referenced.then_some("referenced"))}
         >
             // This is not a tab stop, because keyboard users select nodes in the cluster view.
-            <th scope="row" onclick={send.as_ref().map(|on_effect| select(Selected::Node(row.id), on_effect))}>
+            <th
+                scope="row"
+                onclick={send.as_ref().map(|on_effect| select_on_click(Selected::Node(row.id), on_effect))}
+            >
                 <span>{ row.name.clone() }</span>
             </th>
             { for row.role.iter().map(|cell| variable_cell(cell, classes!("value", "role"))) }
-            { for row.leading.iter().enumerate().map(draw_variable) }
+            { for row.leading_values.iter().enumerate().map(draw_variable) }
             <>{ for row.cells.iter().enumerate().map(cell) }</>
             <>{ for (0..*spare_columns).map(|_| html! { <td class="slot"><span class="entry vacant" /></td> }) }</>
             <td class="filler" aria-hidden="true" />
-            { for (row.leading.len()..).zip(&row.trailing).map(draw_variable) }
+            { for (row.leading_values.len()..).zip(&row.trailing_values).map(draw_variable) }
         </tr>
     }
 }

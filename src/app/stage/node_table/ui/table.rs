@@ -3,7 +3,7 @@
 use super::row::{EntryStyle, NodeRow};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::controls::{click_handler, reveal};
+use crate::app::common::ui::controls::{click_handler, scroll_into_view};
 use crate::app::stage::cluster::ui::term_colours::add_visible_terms;
 use crate::app::stage::node_table::view::columns::Column;
 use crate::app::stage::node_table::view::table::{Heading, NodeTable, Row, heading_lines};
@@ -16,7 +16,7 @@ use yew::prelude::*;
 
 /// The numbers of rows for which playback scrolls to the node of the last event. Fewer rows are all in view. With more,
 /// the active node changes too quickly to be followed.
-const FOLLOWED_ROWS: std::ops::RangeInclusive<usize> = 6..=12;
+const AUTO_SCROLL_ROW_COUNTS: std::ops::RangeInclusive<usize> = 6..=12;
 
 /// The parts of a table that a lesson's text or the inspector refers to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -37,7 +37,7 @@ pub struct TableProps {
     pub highlights: Highlights,
     /// The rows whose nodes and entries can be selected.
     #[prop_or_default]
-    pub selectable: ReplicaSet,
+    pub selectable_rows: ReplicaSet,
     #[prop_or_default]
     pub is_playing: bool,
     /// Without it, nothing can be selected or unfolded.
@@ -59,10 +59,10 @@ fn move_focus(event: &KeyboardEvent) {
     let neighbour = |element: &web_sys::Element| {
         if is_next { element.next_element_sibling() } else { element.previous_element_sibling() }
     };
-    if let Some(other) = std::iter::successors(neighbour(&cell), neighbour)
+    if let Some(neighbour_button) = std::iter::successors(neighbour(&cell), neighbour)
         .find_map(|element| element.query_selector("button.entry").ok()?)
     {
-        browser::focus(&other);
+        browser::focus(&neighbour_button);
     }
 }
 
@@ -74,16 +74,18 @@ fn log_caption(table: &NodeTable, offset: u64) -> Option<String> {
 
 /// The heading of a log column: its index, or for a folded range of entries, a button that unfolds it.
 fn column_heading(column: Column, props: &TableProps) -> Html {
-    let (first, last) = (column.first + props.table.first_index(), column.last + props.table.first_index());
-    let text = if first == last { first.to_string() } else { format!("{first}–{last}") };
+    let (first_index, last_index) =
+        (column.first_offset + props.table.first_index(), column.last_offset + props.table.first_index());
+    let text =
+        if first_index == last_index { first_index.to_string() } else { format!("{first_index}–{last_index}") };
     let is_referenced = props.highlights.offsets.iter().any(|&offset| column.contains(offset));
     // The fold at the start of the log opens at its end, so that selecting it again pages backwards.
-    let target = if column.first == 0 { column.last } else { column.first };
+    let unfold_offset = if column.first_offset == 0 { column.last_offset } else { column.first_offset };
     html! {
         <th
-            key={column.first}
+            key={column.first_offset}
             scope="col"
-            data-caption={log_caption(&props.table, column.first)}
+            data-caption={log_caption(&props.table, column.first_offset)}
             data-entry={(!column.is_fold).then(|| text.clone())}
             class={classes!("position", is_referenced.then_some("referenced"))}
         >
@@ -91,7 +93,7 @@ fn column_heading(column: Column, props: &TableProps) -> Html {
                 <Button
                     kind={ButtonKind::Term}
                     title={label!("table-unfold")}
-                    onclick={click_handler(Effect::Protocol(ProtocolMsg::FirstEntry(Some(target))), on_effect)}
+                    onclick={click_handler(Effect::Protocol(ProtocolMsg::FirstEntry(Some(unfold_offset))), on_effect)}
                 >
                     { text }
                 </Button>
@@ -104,22 +106,24 @@ fn column_heading(column: Column, props: &TableProps) -> Html {
 
 #[component]
 pub fn Table(props: &TableProps) -> Html {
-    let TableProps { table, highlights, selectable, is_playing, send } = props;
-    let element = use_node_ref();
+    let TableProps { table, highlights, selectable_rows, is_playing, send } = props;
+    let container_ref = use_node_ref();
     add_visible_terms(table.terms());
     // Scrolling forces a layout, so during playback only some tables follow the active node.
-    let followed_node = table.active.filter(|_| !is_playing || FOLLOWED_ROWS.contains(&table.rows.len()));
+    let followed_node = table.active_node.filter(|_| !is_playing || AUTO_SCROLL_ROW_COUNTS.contains(&table.rows.len()));
     use_effect_with((followed_node, highlights.nodes, table.rows.len()), {
-        let element = element.clone();
-        move |&(_, nodes, _)| reveal(&element, if nodes.is_empty() { "tr.active" } else { "tr.referenced" })
+        let container_ref = container_ref.clone();
+        move |&(_, nodes, _)| {
+            scroll_into_view(&container_ref, if nodes.is_empty() { "tr.active" } else { "tr.referenced" })
+        }
     });
     let heading = |Heading { key, text }: &Heading| {
         let class = highlights.variables.contains(key).then_some("referenced");
-        let (first, second) = heading_lines(text);
+        let (first_line, second_line) = heading_lines(text);
         html! {
             <th scope="col" {class} data-variable={*key}>
-                <span>{ first.to_owned() }</span>
-                <span>{ second.to_owned() }</span>
+                <span>{ first_line.to_owned() }</span>
+                <span>{ second_line.to_owned() }</span>
             </th>
         }
     };
@@ -129,29 +133,36 @@ pub fn Table(props: &TableProps) -> Html {
         term_word: table.is_large.then_some(table.term_word),
     };
     // Spare columns are the empty ones after the end of the longest log.
-    let first_spare_index = table.columns.last().map_or(0, |column| column.last + 1) + table.first_index();
-    let draw_spare_heading = |number: u64| {
+    let first_spare_index = table.columns.last().map_or(0, |column| column.last_offset + 1) + table.first_index();
+    let draw_spare_heading = |log_index: u64| {
         html! {
-            <th scope="col" class="position" data-caption={log_caption(table, number - table.first_index())}>
-                { number }
+            <th scope="col" class="position" data-caption={log_caption(table, log_index - table.first_index())}>
+                { log_index }
             </th>
         }
     };
     let has_roles = table.rows.first().is_some_and(|row| row.role.is_some());
     let row = |row: &Rc<Row>| {
-        let keys = highlights.cells.iter().find(|(id, _)| *id == row.id).map_or(&[][..], |(_, keys)| keys);
-        let deciding_variable =
-            table.leading.iter().chain(&table.trailing).position(|heading| keys.contains(&heading.key));
+        let highlighted_keys = highlights
+            .cells
+            .iter()
+            .find(|(id, _)| *id == row.id)
+            .map_or(&[][..], |(_, highlighted_keys)| highlighted_keys);
+        let deciding_variable_index = table
+            .leading_headings
+            .iter()
+            .chain(&table.trailing_headings)
+            .position(|heading| highlighted_keys.contains(&heading.key));
         html! {
             <NodeRow
                 key={row.id.0}
                 row={row.clone()}
-                is_active={table.active == Some(row.id)}
+                is_active={table.active_node == Some(row.id)}
                 is_referenced={highlights.nodes.contains(row.id)}
-                deciding_variable={deciding_variable}
+                deciding_variable={deciding_variable_index}
                 {style}
                 spare_columns={table.spare_columns}
-                send={send.clone().filter(|_| selectable.contains(row.id))}
+                send={send.clone().filter(|_| selectable_rows.contains(row.id))}
             />
         }
     };
@@ -159,7 +170,7 @@ pub fn Table(props: &TableProps) -> Html {
     html! {
         <div
             {class}
-            ref={element}
+            ref={container_ref}
             tabindex="0"
             role="group"
             aria-label={label!("table")}
@@ -174,13 +185,13 @@ pub fn Table(props: &TableProps) -> Html {
                                 <span class="spoken">{ label!("state-role") }</span>
                             </th>
                         }
-                        { for table.leading.iter().map(heading) }
+                        { for table.leading_headings.iter().map(heading) }
                         <>
                             { for table.columns.iter().map(|&column| column_heading(column, props)) }
                         </>
                         <>{ for (first_spare_index..).take(table.spare_columns).map(draw_spare_heading) }</>
                         <td class="filler" aria-hidden="true" />
-                        { for table.trailing.iter().map(heading) }
+                        { for table.trailing_headings.iter().map(heading) }
                     </tr>
                 </thead>
                 <tbody>{ for table.rows.iter().map(row) }</tbody>

@@ -62,7 +62,7 @@ pub struct Slot {
 
 /// The logs of a simulation, an import or a practice problem.
 pub trait Logs {
-    fn rows(&self) -> usize;
+    fn row_count(&self) -> usize;
 
     /// The offset after the last entry of any node.
     fn end(&self) -> u64;
@@ -79,14 +79,14 @@ pub trait Logs {
 /// One offset, or a folded range of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Column {
-    pub first: u64,
-    pub last: u64,
+    pub first_offset: u64,
+    pub last_offset: u64,
     pub is_fold: bool,
 }
 
 impl Column {
     pub fn contains(self, offset: u64) -> bool {
-        (self.first..=self.last).contains(&offset)
+        (self.first_offset..=self.last_offset).contains(&offset)
     }
 }
 
@@ -103,27 +103,33 @@ pub fn text_rem(text: &str) -> f64 {
 /// Adds the offsets in `low + 1..=high` at which `value_at` changes, latest first, until there are `limit`.
 ///
 /// States and terms never return to an earlier value along a log, so a range with equal ends has no change.
-fn find_changes<K: PartialEq>(key: &impl Fn(u64) -> K, low: u64, high: u64, limit: usize, found: &mut Vec<u64>) {
-    if found.len() >= limit || key(low) == key(high) {
+fn find_changes<K: PartialEq>(
+    value_at: &impl Fn(u64) -> K,
+    low: u64,
+    high: u64,
+    limit: usize,
+    change_offsets: &mut Vec<u64>,
+) {
+    if change_offsets.len() >= limit || value_at(low) == value_at(high) {
         return;
     }
     if high == low + 1 {
-        found.push(high);
+        change_offsets.push(high);
         return;
     }
     let middle = low.midpoint(high);
-    find_changes(key, middle, high, limit, found);
-    find_changes(key, low, middle, limit, found);
+    find_changes(value_at, middle, high, limit, change_offsets);
+    find_changes(value_at, low, middle, limit, change_offsets);
 }
 
 /// The offsets at which the logs begin to differ or change state, most important first, and those at which a term
 /// begins.
 fn boundaries(logs: &dyn Logs, end: u64) -> (Vec<u64>, Vec<u64>) {
     let (mut state_changes, mut term_changes) = (BTreeSet::new(), BTreeSet::new());
-    for row in 0..logs.rows() {
-        let mut found = Vec::new();
-        find_changes(&|offset| logs.slot(row, offset).state, 0, end, usize::from(u8::MAX), &mut found);
-        for offset in found.into_iter().chain([0]) {
+    for row in 0..logs.row_count() {
+        let mut change_offsets = Vec::new();
+        find_changes(&|offset| logs.slot(row, offset).state, 0, end, usize::from(u8::MAX), &mut change_offsets);
+        for offset in change_offsets.into_iter().chain([0]) {
             // Rank the offsets: first where a log diverges (0), then its last entry (1), its first missing entry (2),
             // and any other change of state, such as the end of the committed part (3).
             state_changes.extend(match logs.slot(row, offset).state {
@@ -134,9 +140,9 @@ fn boundaries(logs: &dyn Logs, end: u64) -> (Vec<u64>, Vec<u64>) {
                 _ => Some((3, offset)),
             });
         }
-        let mut found = Vec::new();
-        find_changes(&|offset| logs.slot(row, offset).term, 0, end - 1, TERM_CHANGES_MAX, &mut found);
-        term_changes.extend(found);
+        let mut change_offsets = Vec::new();
+        find_changes(&|offset| logs.slot(row, offset).term, 0, end - 1, TERM_CHANGES_MAX, &mut change_offsets);
+        term_changes.extend(change_offsets);
     }
     let mut state_changes: Vec<_> = state_changes.into_iter().collect();
     // The earliest divergence matters most. In the other ranks, the latest offset does.
@@ -175,36 +181,36 @@ struct Selection<'a> {
 
 impl Selection<'_> {
     fn columns(&self) -> Vec<Column> {
-        let (mut columns, mut next) = (Vec::new(), 0);
+        let (mut columns, mut next_offset) = (Vec::new(), 0);
         for offset in self.widths.keys().copied().chain([self.end]) {
-            if offset > next {
-                columns.push(Column { first: next, last: offset - 1, is_fold: true });
+            if offset > next_offset {
+                columns.push(Column { first_offset: next_offset, last_offset: offset - 1, is_fold: true });
             }
             if offset < self.end {
-                columns.push(Column { first: offset, last: offset, is_fold: false });
+                columns.push(Column { first_offset: offset, last_offset: offset, is_fold: false });
             }
-            next = offset + 1;
+            next_offset = offset + 1;
         }
         columns
     }
 
     /// The width of an offset's column: that of its heading or its widest entry.
     fn width_rem(&self, offset: u64) -> f64 {
-        let mut widest = text_rem(&(offset + 1).to_string()).max(ENTRY_MIN_REM);
+        let mut widest_rem = text_rem(&(offset + 1).to_string()).max(ENTRY_MIN_REM);
         let mut previous_term = None;
-        for row in 0..self.logs.rows() {
+        for row in 0..self.logs.row_count() {
             let term = self.logs.slot(row, offset).term;
             // An entry with the same term as the one above it is the same entry, and need not be measured again.
-            if let Some(number) = term.filter(|_| term != previous_term) {
+            if let Some(new_term) = term.filter(|_| term != previous_term) {
                 let command = self.logs.command(row, offset, self.has_commands);
-                widest = widest.max(match self.space.is_large && !command.is_empty() {
-                    true => (text_rem(&command) * LARGE_COMMAND_SCALE).max(text_rem(&format!("epoch {number}"))),
-                    false => text_rem(format!("t{number} {command}").trim_end()),
+                widest_rem = widest_rem.max(match self.space.is_large && !command.is_empty() {
+                    true => (text_rem(&command) * LARGE_COMMAND_SCALE).max(text_rem(&format!("epoch {new_term}"))),
+                    false => text_rem(format!("t{new_term} {command}").trim_end()),
                 });
                 previous_term = term;
             }
         }
-        widest
+        widest_rem
     }
 
     /// Adds an offset if there is room. Returns true if it was added.
@@ -215,9 +221,11 @@ impl Selection<'_> {
         self.widths.insert(offset, self.width_rem(offset));
         let digits = |offset: u64| f64::from((offset + 1).ilog10() + 1);
         let width = |column: Column| match column {
-            Column { is_fold: false, first, .. } => self.widths[&first],
+            Column { is_fold: false, first_offset: first, .. } => self.widths[&first],
             // A fold is as wide as its heading, such as "3–17": 0.45 rem per digit, plus the dash and the padding.
-            Column { first, last, .. } => (0.45 * (digits(first) + digits(last)) + 0.65).max(ENTRY_MIN_REM),
+            Column { first_offset: first, last_offset: last, .. } => {
+                (0.45 * (digits(first) + digits(last)) + 0.65).max(ENTRY_MIN_REM)
+            }
         };
         let fits = self.widths.len() == 1 || self.columns().into_iter().map(width).sum::<f64>() <= self.space.width_rem;
         if !fits {
@@ -239,7 +247,13 @@ impl Selection<'_> {
 
 /// Chooses the columns for the offsets below `end`. The `focused_offsets` take precedence. If `is_browsing`, the user
 /// has scrolled to the first of them, and only its neighbourhood is shown.
-pub fn choose_columns(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: bool, space: LogSpace) -> ColumnLayout {
+pub fn choose_columns(
+    logs: &dyn Logs,
+    end: u64,
+    focused_offsets: &[u64],
+    is_browsing: bool,
+    space: LogSpace,
+) -> ColumnLayout {
     let count_spare_columns = |used_rem: f64| {
         (1..=COLUMNS_MAX).take_while(|&count| used_rem + ENTRY_REM * float(count as u64) <= space.width_rem).count()
     };
@@ -248,7 +262,7 @@ pub fn choose_columns(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: boo
     }
     let (state_changes, term_changes) = boundaries(logs, end);
     let mut anchors: Vec<u64> = Vec::new();
-    for &offset in focus.iter().chain(&state_changes).chain(&[end - 1]).chain(&term_changes) {
+    for &offset in focused_offsets.iter().chain(&state_changes).chain(&[end - 1]).chain(&term_changes) {
         if !anchors.contains(&offset) {
             anchors.push(offset);
         }
@@ -275,7 +289,7 @@ pub fn choose_columns(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: boo
     // If some anchors did not fit, try narrower entries without their commands. That is worthwhile for short logs, and
     // for logs that diverge, where seeing the place matters more than seeing the commands.
     let is_divergent = |&offset: &u64| {
-        (0..logs.rows())
+        (0..logs.row_count())
             .any(|row| matches!(logs.slot(row, offset).state, SlotState::Conflicting | SlotState::Superseded))
     };
     let needs_more_columns = !is_browsing
@@ -287,7 +301,7 @@ pub fn choose_columns(logs: &dyn Logs, end: u64, focus: &[u64], is_browsing: boo
         .unwrap_or(with_commands);
     let columns = selection.columns();
     let used_rem = selection.widths.values().map(|width| width.max(ENTRY_REM)).sum();
-    let is_whole = selection.has_commands && columns.iter().all(|column| !column.is_fold);
-    let spare_columns = if is_whole { count_spare_columns(used_rem) } else { 0 };
+    let shows_everything = selection.has_commands && columns.iter().all(|column| !column.is_fold);
+    let spare_columns = if shows_everything { count_spare_columns(used_rem) } else { 0 };
     ColumnLayout { columns, has_commands: selection.has_commands, spare_columns, used_rem }
 }

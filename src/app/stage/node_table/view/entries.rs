@@ -5,13 +5,13 @@
 use super::columns::{Logs, Slot, SlotState};
 use crate::app::common::view::table_parts::Withheld;
 use crate::app::common::view::wording::{self, language};
-use crate::explain::{committed_entry, entry_on, is_same, stored_log};
+use crate::explain::{committed_entry, entry_on, is_same_entry, stored_log};
 use crate::label;
 use crate::raft::{Entry, Log, Payload, Replica, ReplicaId, ReplicaSet};
 use crate::session::Session;
 
 /// How far back a related entry is looked for, to name a configuration or a repeated command.
-const SEARCH_MAX: u64 = 1_000;
+const LOOKBACK_ENTRIES_MAX: u64 = 1_000;
 
 struct NodeLog<'a> {
     log: &'a Log,
@@ -24,7 +24,7 @@ struct NodeLog<'a> {
 
 pub struct RunLogs<'a> {
     session: &'a Session,
-    nodes: Vec<Option<NodeLog<'a>>>,
+    node_logs: Vec<Option<NodeLog<'a>>>,
     leader: Option<ReplicaId>,
     /// The end of the leader's log, or without a leader, of the committed entries.
     reference_end: u64,
@@ -35,23 +35,24 @@ impl<'a> RunLogs<'a> {
     pub fn new(session: &'a Session) -> Self {
         let sim = session.sim();
         // A KRaft leader that resigns forgets its high watermark, but what it has applied was committed.
-        let committed = |id: ReplicaId| {
+        let committed_end_of = |id: ReplicaId| {
             sim.replica(id)
                 .map_or(0, |replica| replica.status().committed.unwrap_or_else(|| replica.listener().next_offset()))
         };
         let leader = sim.leader().map(|(id, _)| id);
-        let committed_end = sim.ids().map(committed).fold(sim.committed_log().end_offset(), u64::max);
+        let committed_end = sim.ids().map(committed_end_of).fold(sim.committed_log().end_offset(), u64::max);
         let reference_end = leader.and_then(|id| sim.log(id)).map_or(committed_end, Log::end_offset);
-        let mut logs = Self { session, nodes: Vec::new(), leader, reference_end, withheld: Withheld::Nothing };
-        let node = |id: ReplicaId| {
+        let mut logs = Self { session, node_logs: Vec::new(), leader, reference_end, withheld: Withheld::Nothing };
+        let node_log = |id: ReplicaId| {
             let log = stored_log(sim, id)?;
-            let last_compared = reference_end.checked_sub(1).and_then(|last| Some((last, log.get(last)?)));
-            let conflict = last_compared.and_then(|(last, entry)| logs.conflict(last, entry));
+            let last_compared =
+                reference_end.checked_sub(1).and_then(|last_offset| Some((last_offset, log.get(last_offset)?)));
+            let conflict = last_compared.and_then(|(last_offset, entry)| logs.conflict_state(last_offset, entry));
             let tail_state =
                 conflict.unwrap_or(if leader.is_some() { SlotState::Extra } else { SlotState::Uncommitted });
-            Some(NodeLog { log, committed_end: committed(id), tail_state })
+            Some(NodeLog { log, committed_end: committed_end_of(id), tail_state })
         };
-        logs.nodes = sim.ids().map(node).collect();
+        logs.node_logs = sim.ids().map(node_log).collect();
         logs
     }
 
@@ -61,9 +62,9 @@ impl<'a> RunLogs<'a> {
     }
 
     /// The state of an entry that differs from the leader's or from the committed one; otherwise `None`.
-    fn conflict(&self, offset: u64, entry: Entry) -> Option<SlotState> {
+    fn conflict_state(&self, offset: u64, entry: Entry) -> Option<SlotState> {
         let sim = self.session.sim();
-        let differs = |other: Option<Entry>| other.is_some_and(|other| !is_same(other, entry));
+        let differs = |other: Option<Entry>| other.is_some_and(|other| !is_same_entry(other, entry));
         if differs(self.leader.and_then(|leader| entry_on(sim, leader, offset))) {
             Some(SlotState::Conflicting)
         } else {
@@ -71,19 +72,19 @@ impl<'a> RunLogs<'a> {
         }
     }
 
-    fn state(&self, node: &NodeLog<'_>, offset: u64, entry: Entry) -> SlotState {
-        if offset < node.committed_end {
+    fn state(&self, node_log: &NodeLog<'_>, offset: u64, entry: Entry) -> SlotState {
+        if offset < node_log.committed_end {
             SlotState::Committed
-        } else if committed_entry(self.session.sim(), offset).is_some_and(|committed| is_same(committed, entry)) {
+        } else if committed_entry(self.session.sim(), offset).is_some_and(|committed| is_same_entry(committed, entry)) {
             SlotState::Unannounced
         } else {
-            let otherwise = if offset < self.reference_end { SlotState::Uncommitted } else { node.tail_state };
-            self.conflict(offset, entry).unwrap_or(otherwise)
+            let fallback_state = if offset < self.reference_end { SlotState::Uncommitted } else { node_log.tail_state };
+            self.conflict_state(offset, entry).unwrap_or(fallback_state)
         }
     }
 
-    fn node_list(&self, nodes: ReplicaSet) -> String {
-        nodes.iter().map(|id| wording::short_node_name(self.session, id)).collect::<Vec<_>>().join(",")
+    fn node_list(&self, node_logs: ReplicaSet) -> String {
+        node_logs.iter().map(|id| wording::short_node_name(self.session, id)).collect::<Vec<_>>().join(",")
     }
 
     /// Whether a node has skipped a client's command as a duplicate, because the same request is earlier in its log.
@@ -93,25 +94,26 @@ impl<'a> RunLogs<'a> {
         };
         // The node must have applied the entry, and its state machine (`listener`) must never have executed a
         // duplicate.
-        let mut earlier =
-            (offset.saturating_sub(SEARCH_MAX)..offset).filter_map(|earlier_offset| replica.log().get(earlier_offset));
+        let mut earlier_entries = (offset.saturating_sub(LOOKBACK_ENTRIES_MAX)..offset)
+            .filter_map(|earlier_offset| replica.log().get(earlier_offset));
         offset < replica.listener().next_offset()
             && !replica.listener().has_run_twice()
-            && earlier.any(|entry| entry.payload == command)
+            && earlier_entries.any(|entry| entry.payload == command)
     }
 
     /// The text of a Raft configuration entry: `C_new` if it ends joint consensus, the learners if only they have
     /// changed, and otherwise the voters.
     fn configuration_text(&self, log: &Log, offset: u64, voters: ReplicaSet, learners: ReplicaSet) -> String {
-        let mut earlier =
-            (offset.saturating_sub(SEARCH_MAX)..offset).rev().map_while(|earlier_offset| log.get(earlier_offset));
-        let previous = earlier.find_map(|entry| match entry.payload {
+        let mut earlier_entries = (offset.saturating_sub(LOOKBACK_ENTRIES_MAX)..offset)
+            .rev()
+            .map_while(|earlier_offset| log.get(earlier_offset));
+        let previous_configuration = earlier_entries.find_map(|entry| match entry.payload {
             Payload::Members { voters, old, .. } => Some((voters, !old.is_empty())),
             _ => None,
         });
         let sim = self.session.sim();
         let (previous_voters, was_joint) =
-            previous.unwrap_or_else(|| (sim.settings().protocol.voters(sim.replicas()).all(), false));
+            previous_configuration.unwrap_or_else(|| (sim.settings().protocol.voters(sim.replicas()).all(), false));
         if was_joint {
             "C_new".to_owned()
         } else if previous_voters == voters && !learners.is_empty() {
@@ -123,20 +125,20 @@ impl<'a> RunLogs<'a> {
 }
 
 impl Logs for RunLogs<'_> {
-    fn rows(&self) -> usize {
-        self.nodes.len()
+    fn row_count(&self) -> usize {
+        self.node_logs.len()
     }
 
     fn end(&self) -> u64 {
-        self.nodes.iter().flatten().map(|node| node.log.end_offset()).max().unwrap_or(0)
+        self.node_logs.iter().flatten().map(|node_log| node_log.log.end_offset()).max().unwrap_or(0)
     }
 
     fn slot(&self, row: usize, offset: u64) -> Slot {
-        let node = self.nodes[row].as_ref();
-        let entry = node.and_then(|node| node.log.get(offset));
-        let state = match node.zip(entry) {
-            Some((node, entry)) => self.state(node, offset, entry),
-            None if node.is_some_and(|node| offset < node.log.start().end_offset) => SlotState::Compacted,
+        let node_log = self.node_logs[row].as_ref();
+        let entry = node_log.and_then(|node_log| node_log.log.get(offset));
+        let state = match node_log.zip(entry) {
+            Some((node_log, entry)) => self.state(node_log, offset, entry),
+            None if node_log.is_some_and(|node_log| offset < node_log.log.start().end_offset) => SlotState::Compacted,
             None if offset < self.reference_end => SlotState::Missing,
             None => SlotState::Empty,
         };
@@ -144,7 +146,7 @@ impl Logs for RunLogs<'_> {
     }
 
     fn command(&self, row: usize, offset: u64, is_full: bool) -> String {
-        let Some(log) = self.nodes[row].as_ref().map(|node| node.log) else { return String::new() };
+        let Some(log) = self.node_logs[row].as_ref().map(|node_log| node_log.log) else { return String::new() };
         match log.get(offset).map(|entry| entry.payload) {
             Some(Payload::Members { old, .. }) if !old.is_empty() => "C_old,new".to_owned(),
             Some(Payload::Members { voters, learners, .. }) => self.configuration_text(log, offset, voters, learners),
@@ -155,12 +157,12 @@ impl Logs for RunLogs<'_> {
             Some(Payload::Register) if is_full => label!("table-open-session", session = offset + 1),
             // An increment within a client session: `S3#2` is request 2 of session 3. Session 0 means none.
             Some(payload @ Payload::Add { session: session @ 1.., number, .. }) => {
-                let request = format!("S{session}#{number}");
+                let request_label = format!("S{session}#{number}");
                 match (self.is_skipped(row, offset, payload), is_full) {
-                    (true, true) => format!("{request} {}", label!("table-skipped")),
+                    (true, true) => format!("{request_label} {}", label!("table-skipped")),
                     (true, false) => label!("table-skipped"),
-                    (false, true) => format!("{request} {}", language().short_payload(payload)),
-                    (false, false) => request,
+                    (false, true) => format!("{request_label} {}", language().short_payload(payload)),
+                    (false, false) => request_label,
                 }
             }
             Some(Payload::NoOp) if is_full => "no-op".to_owned(),

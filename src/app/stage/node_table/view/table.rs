@@ -59,8 +59,8 @@ pub struct Row {
     /// Absent in a narrow table.
     pub role: Option<StateCell>,
     /// The values of [`NodeTable::leading_headings`] and [`NodeTable::trailing_headings`].
-    pub leading: Vec<StateCell>,
-    pub trailing: Vec<StateCell>,
+    pub leading_values: Vec<StateCell>,
+    pub trailing_values: Vec<StateCell>,
     pub cells: Vec<Cell>,
 }
 
@@ -77,12 +77,12 @@ pub struct NodeTable {
     /// The word for a position in the log, and the number of the first one.
     pub numbering: (&'static str, u64),
     /// The variables to the left and to the right of the log.
-    pub leading: Vec<Heading>,
-    pub trailing: Vec<Heading>,
+    pub leading_headings: Vec<Heading>,
+    pub trailing_headings: Vec<Heading>,
     pub columns: Vec<Column>,
     pub rows: Vec<Rc<Row>>,
     /// The node of the last event.
-    pub active: Option<ReplicaId>,
+    pub active_node: Option<ReplicaId>,
     /// Statements that belong to the legend, such as the quorums of a joint configuration.
     pub notes: Vec<String>,
     /// The number of empty columns after the last entry, which keep entries the same size as the logs grow.
@@ -109,7 +109,7 @@ pub struct TableSpec {
     pub may_omit_machine: bool,
     pub marks: Vec<(ReplicaId, u64, CellMark)>,
     /// The offsets that must not be folded, most important first.
-    pub focus: Vec<u64>,
+    pub focus_offsets: Vec<u64>,
     /// Whether the user has scrolled to the first of `focus_offsets`, so that the entries around it take priority.
     pub is_browsing: bool,
     /// Whether the rows are high enough for entries of two lines.
@@ -118,14 +118,22 @@ pub struct TableSpec {
 
 /// A heading in two lines, split at its last space, or else at its first capital letter, as in "commit" and "Index".
 pub fn heading_lines(text: &str) -> (&str, &str) {
-    let split = text.rfind(' ').or_else(|| text.find(|letter: char| letter.is_ascii_uppercase()).filter(|&at| at > 0));
-    text.split_at(split.unwrap_or(text.len()))
+    let split_index =
+        text.rfind(' ').or_else(|| text.find(|letter: char| letter.is_ascii_uppercase()).filter(|&at| at > 0));
+    text.split_at(split_index.unwrap_or(text.len()))
 }
 
 /// The estimated width of a variable's column.
 fn column_rem((key, variable): &(&str, Variable)) -> f64 {
-    let ((first, second), min_rem) = (heading_lines(&variable.name), if *key == "machine" { MACHINE_REM } else { 0.0 });
-    variable.cells.iter().map(|cell| &*cell.value).chain([first, second.trim()]).map(text_rem).fold(min_rem, f64::max)
+    let ((first_line, second_line), min_rem) =
+        (heading_lines(&variable.name), if *key == "machine" { MACHINE_REM } else { 0.0 });
+    variable
+        .cells
+        .iter()
+        .map(|cell| &*cell.value)
+        .chain([first_line, second_line.trim()])
+        .map(text_rem)
+        .fold(min_rem, f64::max)
 }
 
 impl NodeTable {
@@ -136,12 +144,13 @@ impl NodeTable {
         let names_rem = spec.nodes.iter().map(|(_, name)| text_rem(name).min(8.0)).fold(NAMES_MIN_REM, f64::max);
         let total_rem = |variables: &[(&str, Variable)]| variables.iter().map(column_rem).sum::<f64>();
         let marked_end = spec.marks.iter().map(|&(_, offset, _)| offset + 1).max().unwrap_or(0);
-        let end = logs.end().max(marked_end);
+        let end_offset = logs.end().max(marked_end);
         let (mut free_rem, variables_rem) =
             (width_rem - 0.75 - names_rem, total_rem(&spec.leading) + total_rem(&spec.trailing));
         // The width that would remain with every entry at its narrowest. If it is negative, the log must be folded.
-        let slack_rem = free_rem - variables_rem - ENTRY_MIN_REM * float(end);
-        let wanted_log_rem = if spec.may_scroll { LOG_ROOMY_REM } else { LOG_ROOMY_REM.min(ENTRY_REM * float(end)) };
+        let slack_rem = free_rem - variables_rem - ENTRY_MIN_REM * float(end_offset);
+        let wanted_log_rem =
+            if spec.may_scroll { LOG_ROOMY_REM } else { LOG_ROOMY_REM.min(ENTRY_REM * float(end_offset)) };
         let has_room_for_roles = !spec.is_browsing && free_rem - variables_rem - ROLES_REM >= wanted_log_rem;
         // If the whole log fits, show the roles only if it still fits with them. If the log is folded anyway, show them
         // only if no variables precede it.
@@ -157,14 +166,14 @@ impl NodeTable {
         // Short logs that diverge are shown whole, as in Figure 7 of the paper. To make room, variables move out of
         // view, or else the roles and the state machine are omitted.
         let diverges = |offset: u64| {
-            let mut terms = (0..logs.rows()).filter_map(|row| logs.slot(row, offset).term);
-            terms.next().is_some_and(|first| terms.any(|term| term != first))
+            let mut terms = (0..logs.row_count()).filter_map(|row_index| logs.slot(row_index, offset).term);
+            terms.next().is_some_and(|first_term| terms.any(|term| term != first_term))
         };
-        let whole_log_rem = ENTRY_MIN_REM * float(end) + 0.5;
-        if log_space_rem < whole_log_rem && end <= WHOLE_LOG_MAX && (0..end).any(diverges) {
+        let whole_log_rem = ENTRY_MIN_REM * float(end_offset) + 0.5;
+        if log_space_rem < whole_log_rem && end_offset <= WHOLE_LOG_MAX && (0..end_offset).any(diverges) {
             let without_roles_rem = free_rem + if roles.is_some() { ROLES_REM } else { 0.0 } - total_rem(&spec.leading);
-            let others = spec.trailing.iter().filter(|(key, _)| *key != "machine");
-            let without_machine_rem = without_roles_rem - others.map(column_rem).sum::<f64>();
+            let other_variables = spec.trailing.iter().filter(|(key, _)| *key != "machine");
+            let without_machine_rem = without_roles_rem - other_variables.map(column_rem).sum::<f64>();
             if spec.may_scroll {
                 log_space_rem = log_space_rem.max(whole_log_rem.min(free_rem));
             } else if spec.may_omit_machine && whole_log_rem <= without_machine_rem + 0.5 {
@@ -172,10 +181,10 @@ impl NodeTable {
                 (roles, log_space_rem) = (None, without_machine_rem.max(whole_log_rem));
             }
         }
-        let space = LogSpace { width_rem: log_space_rem, is_large: spec.is_large };
+        let log_space = LogSpace { width_rem: log_space_rem, is_large: spec.is_large };
         let ColumnLayout { columns, has_commands, spare_columns, used_rem } =
-            choose_columns(logs, end, &spec.focus, spec.is_browsing, space);
-        let content_rem = width_rem - space.width_rem + used_rem;
+            choose_columns(logs, end_offset, &spec.focus_offsets, spec.is_browsing, log_space);
+        let content_rem = width_rem - log_space.width_rem + used_rem;
         // Without the roles in between, node 1 and term 2 would read as "1 2". Write the term as "t2" then.
         if let Some((_, terms)) = spec.leading.first_mut().filter(|(key, _)| roles.is_none() && TERM_KEYS.contains(key))
         {
@@ -184,29 +193,30 @@ impl NodeTable {
             }
         }
 
-        let row = |(row, (id, name)): (usize, &(ReplicaId, String))| {
+        let row = |(row_index, (id, name)): (usize, &(ReplicaId, String))| {
             let cell = |&column: &Column| {
-                let (slot, last_slot) = (logs.slot(row, column.first), logs.slot(row, column.last));
-                let is_here =
+                let (slot, last_slot) =
+                    (logs.slot(row_index, column.first_offset), logs.slot(row_index, column.last_offset));
+                let is_in_cell =
                     |&&(node, offset, _): &&(ReplicaId, u64, CellMark)| node == *id && column.contains(offset);
-                let mut marks: Vec<CellMark> = spec.marks.iter().filter(is_here).map(|&(.., mark)| mark).collect();
+                let mut marks: Vec<CellMark> = spec.marks.iter().filter(is_in_cell).map(|&(.., mark)| mark).collect();
                 marks.dedup();
                 if column.is_fold {
                     let state = if slot.state == last_slot.state { slot.state } else { SlotState::Mixed };
-                    let term = slot.term.filter(|_| column.first == column.last);
+                    let term = slot.term.filter(|_| column.first_offset == column.last_offset);
                     return Cell { column, slot: Slot { state, term }, command: String::new(), marks };
                 }
-                Cell { column, slot, command: logs.command(row, column.first, has_commands), marks }
+                Cell { column, slot, command: logs.command(row_index, column.first_offset, has_commands), marks }
             };
             let values = |variables: &[(&str, Variable)]| {
-                variables.iter().map(|(_, variable)| variable.cells[row].clone()).collect()
+                variables.iter().map(|(_, variable)| variable.cells[row_index].clone()).collect()
             };
             Rc::new(Row {
                 id: *id,
                 name: name.clone(),
-                role: roles.as_ref().map(|roles| roles.cells[row].clone()),
-                leading: values(&spec.leading),
-                trailing: values(&spec.trailing),
+                role: roles.as_ref().map(|roles| roles.cells[row_index].clone()),
+                leading_values: values(&spec.leading),
+                trailing_values: values(&spec.trailing),
                 cells: columns.iter().map(cell).collect(),
             })
         };
@@ -215,11 +225,11 @@ impl NodeTable {
         };
         Self {
             numbering: (terminology.place, terminology.first),
-            leading: headings(&spec.leading),
-            trailing: headings(&spec.trailing),
+            leading_headings: headings(&spec.leading),
+            trailing_headings: headings(&spec.trailing),
             rows: spec.nodes.iter().enumerate().map(row).collect(),
             columns,
-            active: None,
+            active_node: None,
             notes: Vec::new(),
             spare_columns,
             is_large: spec.is_large,
@@ -262,17 +272,17 @@ impl NodeTable {
 struct TermLogs<'a>(&'a [(String, u64, &'a [u32])]);
 
 impl Logs for TermLogs<'_> {
-    fn rows(&self) -> usize {
+    fn row_count(&self) -> usize {
         self.0.len()
     }
 
     fn end(&self) -> u64 {
-        self.0.iter().map(|(_, first, terms)| first + terms.len() as u64).max().unwrap_or(0)
+        self.0.iter().map(|(_, first_offset, terms)| first_offset + terms.len() as u64).max().unwrap_or(0)
     }
 
-    fn slot(&self, row: usize, offset: u64) -> Slot {
-        let (_, first, terms) = &self.0[row];
-        let term = offset.checked_sub(*first).and_then(|index| terms.get(usize::try_from(index).ok()?)).copied();
+    fn slot(&self, row_index: usize, offset: u64) -> Slot {
+        let (_, first_offset, terms) = &self.0[row_index];
+        let term = offset.checked_sub(*first_offset).and_then(|index| terms.get(usize::try_from(index).ok()?)).copied();
         Slot { state: if term.is_some() { SlotState::Stored } else { SlotState::Empty }, term }
     }
 }

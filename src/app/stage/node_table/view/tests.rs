@@ -100,7 +100,8 @@ fn every_cell_and_state_machine_is_true_of_the_run() {
     random_runs(|session, committed, context| {
         let sim = session.sim();
         for table in [table(session, 23.0), table(session, 64.0)] {
-            let covered: Vec<u64> = table.columns.iter().flat_map(|column| column.first..=column.last).collect();
+            let covered: Vec<u64> =
+                table.columns.iter().flat_map(|column| column.first_offset..=column.last_offset).collect();
             assert!(
                 covered.into_iter().eq(0..sim.ids().map(|id| log(sim, id).end_offset()).max().unwrap()),
                 "{context}"
@@ -108,9 +109,14 @@ fn every_cell_and_state_machine_is_true_of_the_run() {
             for row in &table.rows {
                 for cell in &row.cells {
                     let is_right = |offset| is_true(cell.slot.state, sim, committed, row.id, offset);
-                    assert!((cell.column.first..=cell.column.last).all(is_right), "{context}: {:?} {cell:?}", row.id);
-                    let entry =
-                        log(sim, row.id).get(cell.column.first).filter(|_| cell.column.first == cell.column.last);
+                    assert!(
+                        (cell.column.first_offset..=cell.column.last_offset).all(is_right),
+                        "{context}: {:?} {cell:?}",
+                        row.id
+                    );
+                    let entry = log(sim, row.id)
+                        .get(cell.column.first_offset)
+                        .filter(|_| cell.column.first_offset == cell.column.last_offset);
                     assert_eq!(cell.slot.term, entry.map(|entry| entry.epoch), "{context}");
                     seen.insert(cell.slot.state);
                     folds += usize::from(cell.column.is_fold);
@@ -130,7 +136,7 @@ fn every_cell_and_state_machine_is_true_of_the_run() {
                 } else {
                     &pairs
                 };
-                assert_eq!(row.trailing[0].value, expected, "{context}");
+                assert_eq!(row.trailing_values[0].value, expected, "{context}");
             }
         }
     });
@@ -159,7 +165,7 @@ fn the_leader_is_not_behind_a_longer_log_and_the_first_conflict_is_in_view() {
         let table = table(&session, width_rem);
         assert!(table.rows[leader.index()].cells.iter().all(|cell| cell.slot.state != SlotState::Missing));
         let first = table.cells().find(|cell| cell.slot.state == SlotState::Conflicting).unwrap();
-        assert_eq!((first.column.first, first.column.is_fold), (4, false), "{width_rem} rem");
+        assert_eq!((first.column.first_offset, first.column.is_fold), (4, false), "{width_rem} rem");
     }
 }
 
@@ -169,10 +175,11 @@ fn a_selected_message_marks_its_entries_and_the_position_that_it_checks() {
     let sim = session.sim();
     let (key, _) = sim.flights().find(|(_, flight)| flight.message.summary().entries > 0).unwrap();
     let message = Some((key.from, key.to, key.number, key.is_copy));
-    let table = node_table(&session, &TableOptions { width_rem: 64.0, message, ..TableOptions::default() });
+    let table =
+        node_table(&session, &TableOptions { width_rem: 64.0, selected_message: message, ..TableOptions::default() });
     let marked = |id: ReplicaId, mark: CellMark| -> Vec<u64> {
         let cells = table.rows[id.index()].cells.iter().filter(|cell| cell.marks.contains(&mark));
-        cells.flat_map(|cell| cell.column.first..=cell.column.last).collect()
+        cells.flat_map(|cell| cell.column.first_offset..=cell.column.last_offset).collect()
     };
     assert_eq!((marked(key.to, CellMark::Checked), marked(key.from, CellMark::Checked)), (vec![3], vec![3]));
     assert_eq!(marked(key.from, CellMark::Carried), (4..12).collect::<Vec<_>>());
@@ -195,7 +202,7 @@ fn any_entry_of_a_long_log_can_be_reached() {
             &TableOptions { width_rem: 23.0, scrolled_offset: Some(offset), ..TableOptions::default() },
         );
         let shown: Vec<u64> =
-            table.columns.iter().filter(|column| !column.is_fold).map(|column| column.first).collect();
+            table.columns.iter().filter(|column| !column.is_fold).map(|column| column.first_offset).collect();
         assert!(shown.contains(&offset) && shown.contains(&(offset + 1)) && shown.len() < 10, "{shown:?}");
     }
 }
@@ -209,7 +216,7 @@ fn a_consistency_check_marks_two_entries_and_states_their_terms() {
         let marked: Vec<_> = table
             .rows
             .iter()
-            .filter_map(|row| Some((row.id, row.cells.iter().find(is_checked)?.column.first)))
+            .filter_map(|row| Some((row.id, row.cells.iter().find(is_checked)?.column.first_offset)))
             .collect();
         let Some(note) = table.notes.first() else { return assert!(marked.is_empty(), "{context}") };
         let [(one, offset), (other, same)] = marked[..] else { panic!("{context}: {marked:?}") };

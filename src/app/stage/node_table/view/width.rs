@@ -2,7 +2,7 @@
 //!
 //! There are only a few widths, so that the nodes seldom move as the logs grow.
 
-use super::run::{TableOptions, longest_log, node_table};
+use super::run::{TableOptions, longest_log_length, node_table};
 use crate::app::stage::cluster::view::arrows::DETAILED_NODES_MAX;
 use crate::session::Session;
 
@@ -24,12 +24,12 @@ impl TableWidth {
     /// The narrowest width that shows all of a table with these columns.
     pub fn of(session: &Session, options: TableOptions<'_>) -> Self {
         // Measuring the table after every event would be too slow for a large cluster.
-        if longest_log(session) > ENTRIES_MAX || usize::from(session.sim().replicas()) > DETAILED_NODES_MAX {
+        if longest_log_length(session) > ENTRIES_MAX || usize::from(session.sim().replicas()) > DETAILED_NODES_MAX {
             return Self::Full;
         }
         // Build the table with far more room than it can use, and see how much it takes.
         let needed_rem = node_table(session, &TableOptions { width_rem: 100.0, is_large: true, ..options }).content_rem;
-        let fits = |&width: &u8| f64::from(width) >= needed_rem + MARGINS_REM;
+        let fits = |&width_rem: &u8| f64::from(width_rem) >= needed_rem + MARGINS_REM;
         WIDTHS_REM.into_iter().find(fits).map_or(Self::Full, Self::Rem)
     }
 }

@@ -12,14 +12,14 @@ use std::collections::BTreeSet;
 #[derive(Clone, Debug, Default)]
 pub struct CalloutPauses {
     pub is_enabled: bool,
-    pub(super) position: Option<u64>,
+    pub(super) pause_position: Option<u64>,
     /// The outcome, rule and term of each decision that has been shown since the user last acted or went back.
-    pub(super) shown: BTreeSet<(Outcome, RuleName, u32)>,
+    pub(super) shown_decisions: BTreeSet<(Outcome, RuleName, u32)>,
 }
 
 /// How long the callout of the last event takes to read.
 pub fn callout_reading_ms(session: &Session) -> Option<f64> {
-    Callout::last(session).map(|callout| {
+    Callout::for_last_event(session).map(|callout| {
         let role_change = callout.role_change.as_deref().unwrap_or_default();
         reading_ms(format!("{role_change} {} {}", callout.result, callout.explanation()).trim())
     })
@@ -30,6 +30,6 @@ impl CalloutPauses {
     /// such as each further commit.
     pub(super) fn record_if_new(&mut self, decision: &Decision, session: &Session) -> bool {
         let term = session.sim().status(decision.node).map_or(0, |status| status.epoch);
-        decision.is_notable() && self.shown.insert((decision.outcome, decision.check.name, term))
+        decision.is_notable() && self.shown_decisions.insert((decision.outcome, decision.check.name, term))
     }
 }

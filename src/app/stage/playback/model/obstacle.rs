@@ -42,27 +42,29 @@ fn past_marks(session: &Session) -> &[Mark] {
 }
 
 /// The election wins so far, latest first.
-fn wins(session: &Session) -> impl Iterator<Item = &Mark> {
+fn election_wins(session: &Session) -> impl Iterator<Item = &Mark> {
     past_marks(session).iter().rev().filter(|mark| matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. }))
 }
 
 /// The last change of leader, if it came after `start_position` and the old leader had stepped down by then.
-fn succession(session: &Session, start: u64) -> Option<Obstacle> {
-    let mut wins = wins(session);
-    let (new, old) = (wins.next().filter(|win| win.step > start)?, wins.next()?);
-    let mut marks_between = past_marks(session).iter().filter(|mark| old.step < mark.step && mark.step < new.step);
-    let end_of_leadership = marks_between
-        .find(|mark| mark.replica == old.replica && matches!(mark.what, MarkKind::Became { .. } | MarkKind::Stopped))?;
-    (end_of_leadership.what != MarkKind::Stopped && old.replica != new.replica)
-        .then_some(Obstacle::Succession { old: old.replica, new: new.replica })
+fn succession(session: &Session, start_position: u64) -> Option<Obstacle> {
+    let mut wins = election_wins(session);
+    let (new_win, old_win) = (wins.next().filter(|win| win.step > start_position)?, wins.next()?);
+    let mut marks_between =
+        past_marks(session).iter().filter(|mark| old_win.step < mark.step && mark.step < new_win.step);
+    let end_of_leadership = marks_between.find(|mark| {
+        mark.replica == old_win.replica && matches!(mark.what, MarkKind::Became { .. } | MarkKind::Stopped)
+    })?;
+    (end_of_leadership.what != MarkKind::Stopped && old_win.replica != new_win.replica)
+        .then_some(Obstacle::Succession { old: old_win.replica, new: new_win.replica })
 }
 
 /// The running voters that cannot reach the leader, if there are any.
 fn cut_off(sim: &Sim) -> Option<Obstacle> {
     let (leader, _) = sim.leader()?;
-    let unreached = sim.voters().all().without(reach(sim, leader, sim.voters()));
-    let running: ReplicaSet = unreached.iter().filter(|&id| is_running(sim, id)).collect();
-    (!running.is_empty()).then_some(Obstacle::CutOff(running))
+    let unreachable_voters = sim.voters().all().without(reach(sim, leader, sim.voters()));
+    let cut_off_voters: ReplicaSet = unreachable_voters.iter().filter(|&id| is_running(sim, id)).collect();
+    (!cut_off_voters.is_empty()).then_some(Obstacle::CutOff(cut_off_voters))
 }
 
 fn in_minority(sim: &Sim, node: ReplicaId) -> Option<Obstacle> {
@@ -76,13 +78,13 @@ fn has_periodic_writes(sim: &Sim) -> bool {
 
 impl Obstacle {
     /// The obstacle of a skip that began at `start_position`.
-    pub fn find(session: &Session, condition: Option<Condition>, start: u64) -> Self {
+    pub fn find(session: &Session, target: Option<Condition>, start_position: u64) -> Self {
         let sim = session.sim();
-        let known_cause = match condition {
+        let known_cause = match target {
             Some(Condition::Idle) if has_periodic_writes(sim) => Some(Self::PeriodicWrites),
-            _ if session.holds(Condition::NoMajority, start) => Some(Self::NoMajority),
+            _ if session.holds(Condition::NoMajority, start_position) => Some(Self::NoMajority),
             // The skip waited for several leaders at once, but one may merely have followed the other.
-            Some(Condition::Leaders(2..)) => succession(session, start),
+            Some(Condition::Leaders(2..)) => succession(session, start_position),
             Some(Condition::Idle | Condition::Leaders(1)) => cut_off(sim),
             // A condition numbers the nodes from 1, and 0 does not name a particular one.
             Some(Condition::Committed { node: node @ 1.., .. }) => in_minority(sim, ReplicaId(node - 1)),
@@ -90,7 +92,9 @@ impl Obstacle {
         };
         known_cause.unwrap_or_else(|| match sim.leader() {
             None => Self::NoLeader,
-            Some((leader, _)) if wins(session).any(|win| win.replica == leader && win.step > start) => {
+            Some((leader, _))
+                if election_wins(session).any(|win| win.replica == leader && win.step > start_position) =>
+            {
                 Self::NewLeader(leader)
             }
             Some((leader, _)) => Self::SameLeader(leader),
@@ -122,7 +126,7 @@ impl Obstacle {
 fn has_settled(session: &Session) -> bool {
     let (now_us, timeout_us) = (session.playhead_us(), session.base().protocol.longest_timeout_us());
     let last_change_us =
-        wins(session).next().map(|win| win.at_us).max(session.actions().last().map(|action| action.at_us));
+        election_wins(session).next().map(|win| win.at_us).max(session.actions().last().map(|action| action.at_us));
     // A message that the user holds, or that waits for a paused node (`door_us`), does not arrive by itself.
     let has_delayed_message = session.sim().flights().any(|(key, flight)| {
         flight.held.is_none() && flight.door_us.is_none() && key.at_us > now_us.saturating_add(timeout_us)
@@ -136,7 +140,7 @@ fn loses_messages_at_random(sim: &Sim) -> bool {
 }
 
 /// Whether anything can still remove the obstacle without a new action of the user.
-pub(super) fn can_waiting_help(session: &Session, condition: Option<Condition>, obstacle: Obstacle) -> bool {
+pub(super) fn can_waiting_help(session: &Session, target: Option<Condition>, obstacle: Obstacle) -> bool {
     let sim = session.sim();
     // Scheduled or recorded actions still lie ahead, and may change anything.
     if !session.scheduled().is_empty()
@@ -144,7 +148,7 @@ pub(super) fn can_waiting_help(session: &Session, condition: Option<Condition>, 
     {
         return true;
     }
-    let is_about_leaders = matches!(condition, Some(Condition::Leaders(_) | Condition::Next(Jump::Election)));
+    let is_about_leaders = matches!(target, Some(Condition::Leaders(_) | Condition::Next(Jump::Election)));
     match obstacle {
         _ if session.next_due_us() == NEVER => false,
         Obstacle::PeriodicWrites => false,

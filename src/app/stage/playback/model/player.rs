@@ -6,10 +6,10 @@
 
 use super::callouts::{CalloutPauses, callout_reading_ms};
 use super::skip::{Skip, SkipFailure, Target};
-use super::speed::{adaptive_speed, change_pause_ms, float, words_ms};
+use super::speed::{adaptive_speed, change_pause_ms, reading_ms_for_words, to_f64};
 use super::stepping::{step_back, step_back_over_repeats, step_forward, step_over_repeats};
 use crate::app::common::view::changes::change_at;
-use crate::app::common::view::observation::{is_event_of, previous_event};
+use crate::app::common::view::observation::{is_event_of, previous_event_position};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::decision::Decision;
 use crate::executor::NEVER;
@@ -53,7 +53,7 @@ pub enum Pace {
 
 impl Pace {
     /// The factor by which the replay of an imported log is accelerated.
-    pub(crate) const fn log_speed(self) -> f64 {
+    pub(crate) const fn log_replay_speed(self) -> f64 {
         match self {
             Self::Reading => 0.25,
             Self::Flowing => 1.0,
@@ -115,7 +115,7 @@ pub struct PlaybackState {
     /// The rest of the current automatic pause.
     pause_left_ms: f64,
     /// How much virtual time passes per unit of real time.
-    speed: f64,
+    speed_us_per_ms: f64,
     /// Whether the last command moved by one event, which the narration then describes.
     is_single: bool,
     /// Whether the target position is far enough away to fast-forward.
@@ -178,15 +178,15 @@ impl PlaybackState {
     pub const fn stop(&mut self) {
         self.is_fast_forwarding = false;
         self.stop_condition = None;
-        self.callout_pauses.position = None;
-        self.speed = 0.0;
+        self.callout_pauses.pause_position = None;
+        self.speed_us_per_ms = 0.0;
         self.pause_left_ms = 0.0;
     }
 
     /// Pauses briefly after a user action, so that the user can look at the cluster before playback continues.
     pub const fn look_first(&mut self) {
         self.pause_left_ms = ACTION_PAUSE_MS;
-        self.speed = 0.0;
+        self.speed_us_per_ms = 0.0;
         self.is_single = false;
     }
 
@@ -200,7 +200,7 @@ impl PlaybackState {
     /// delivered a message. Decisions that were already shown get callouts again.
     pub(crate) fn pause_after_action(&mut self, session: &Session) {
         self.look_first();
-        self.callout_pauses.shown.clear();
+        self.callout_pauses.shown_decisions.clear();
         if self.callout_pauses.is_enabled && self.is_going() {
             self.pause_for_callout(session);
         }
@@ -208,13 +208,13 @@ impl PlaybackState {
 
     fn pause_for_callout(&mut self, session: &Session) {
         if let Some(duration_ms) = callout_reading_ms(session) {
-            (self.callout_pauses.position, self.pause_left_ms, self.speed) =
+            (self.callout_pauses.pause_position, self.pause_left_ms, self.speed_us_per_ms) =
                 (Some(session.position()), duration_ms, 0.0);
         }
     }
 
     pub(crate) fn is_paused_for_callout(&self, session: &Session) -> bool {
-        self.callout_pauses.position == Some(session.position())
+        self.callout_pauses.pause_position == Some(session.position())
     }
 
     /// Starts playback that continues until the user pauses it, replacing any other destination.
@@ -227,7 +227,7 @@ impl PlaybackState {
     /// Handles a playback command, and returns the notice to show, if any.
     pub fn update(&mut self, msg: TimeMsg, session: &mut Session) -> Option<Notice> {
         if matches!(msg, TimeMsg::Back { .. } | TimeMsg::GoTo(_) | TimeMsg::GoToStep(_) | TimeMsg::Last(_)) {
-            self.callout_pauses.shown.clear();
+            self.callout_pauses.shown_decisions.clear();
         }
         match msg {
             TimeMsg::PlayPause if self.is_going() => self.stop(),
@@ -237,7 +237,7 @@ impl PlaybackState {
                 self.stop();
                 self.is_single = is_event;
                 match self.viewer {
-                    Some(node) => session.seek(previous_event(session, node)),
+                    Some(node) => session.seek(previous_event_position(session, node)),
                     None if is_event => session.step_back(),
                     None if self.groups_repeats => step_back_over_repeats(session),
                     None => step_back(session),
@@ -286,16 +286,16 @@ impl PlaybackState {
     }
 
     /// Goes to the next change, or to the next event, at once. The view animates the difference afterwards.
-    fn step(&mut self, is_event: bool, session: &mut Session) -> Option<Notice> {
+    fn step(&mut self, is_single_event: bool, session: &mut Session) -> Option<Notice> {
         self.stop();
-        self.is_single = is_event;
-        let has_stepped = if is_event && self.viewer.is_none() {
+        self.is_single = is_single_event;
+        let has_stepped = if is_single_event && self.viewer.is_none() {
             // This also keeps the state before the event, so that the view can show what changed.
             session.step_and_look()
         } else {
             step_forward(session, self.viewer)
         };
-        if has_stepped && !is_event && self.groups_repeats {
+        if has_stepped && !is_single_event && self.groups_repeats {
             step_over_repeats(session);
         }
         (!has_stepped).then(|| if session.is_full() { Notice::Full } else { Notice::NothingLeft })
@@ -307,13 +307,15 @@ impl PlaybackState {
         if let Some(StopCondition::Skip(skip)) = self.stop_condition {
             return FrameResult { has_stepped: true, notice: self.continue_skip(skip, session) };
         }
-        if matches!(self.stop_condition, Some(StopCondition::Position(_))) && self.callout_pauses.position.is_none() {
+        if matches!(self.stop_condition, Some(StopCondition::Position(_)))
+            && self.callout_pauses.pause_position.is_none()
+        {
             self.played_ms += elapsed_ms;
             self.is_fast_forwarding |= self.played_ms > FAST_FORWARD_AFTER_MS;
         }
         let mut result = FrameResult::default();
         let mut frame_left_ms = elapsed_ms.min(TICK_MAX_MS);
-        let mut steps = 0;
+        let mut step_count = 0;
         // Spend the real time of this frame. Each round waits out a pause, or advances the clock to the next event and
         // runs it.
         while let Some(stop_condition) = self.stop_condition.filter(|_| frame_left_ms > 0.0) {
@@ -323,7 +325,7 @@ impl PlaybackState {
                 frame_left_ms -= paused_ms;
                 continue;
             }
-            self.callout_pauses.position = None;
+            self.callout_pauses.pause_position = None;
             if stop_condition == StopCondition::EndOfPause {
                 self.stop();
                 break;
@@ -340,13 +342,13 @@ impl PlaybackState {
             }
             let target_speed = match self.viewer {
                 _ if self.is_fast() => FAST_FORWARD_US_PER_MS,
-                Some(_) => float(session.base().protocol.longest_timeout_us()) / VIEWER_TIMEOUT_MS,
+                Some(_) => to_f64(session.base().protocol.longest_timeout_us()) / VIEWER_TIMEOUT_MS,
                 None => adaptive_speed(session, scene),
             };
             self.approach_speed(target_speed, frame_left_ms);
             let redraw_us = self.redraw_us.filter(|&at_us| now_us < at_us && at_us < due_us);
-            let gap_us = float(redraw_us.unwrap_or(due_us).saturating_sub(now_us));
-            let advance_us = frame_left_ms * self.speed;
+            let gap_us = to_f64(redraw_us.unwrap_or(due_us).saturating_sub(now_us));
+            let advance_us = frame_left_ms * self.speed_us_per_ms;
             // The frame ends before anything happens, so only the clock moves.
             if advance_us < gap_us {
                 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "less than a gap")]
@@ -358,7 +360,7 @@ impl PlaybackState {
                 result.has_stepped = true;
                 break;
             }
-            frame_left_ms -= gap_us / self.speed.max(f64::MIN_POSITIVE);
+            frame_left_ms -= gap_us / self.speed_us_per_ms.max(f64::MIN_POSITIVE);
             let violations_before = session.sim().violations().len();
             let watches_decisions = self.callout_pauses.is_enabled && !self.is_fast();
             let (has_stepped, decision) =
@@ -367,7 +369,7 @@ impl PlaybackState {
                 continue;
             }
             result.has_stepped = true;
-            steps += 1;
+            step_count += 1;
             let change = change_at(session, session.begun(), session.last_step());
             let has_arrived = matches!(stop_condition, StopCondition::Position(step) if session.position() >= step);
             // A safety violation stops playback, except towards a position, because a lesson's answer may come later.
@@ -385,7 +387,7 @@ impl PlaybackState {
             } else if let Some(change) = change.filter(|_| !self.is_fast()) {
                 self.pause_at_change(change, word_count);
             }
-            if steps >= STEPS_PER_TICK {
+            if step_count >= STEPS_PER_TICK {
                 break;
             }
         }
@@ -402,7 +404,7 @@ impl PlaybackState {
         }
         let failure = skip.run_frame(session).break_value()?;
         self.stop();
-        let SkipFailure { notice, text } = failure?;
+        let SkipFailure { notice, explanation: text } = failure?;
         self.skip_failure = text;
         Some(notice)
     }
@@ -415,17 +417,18 @@ impl PlaybackState {
     fn pause_at_change(&mut self, change: Change, word_count: usize) {
         self.pause_left_ms = change_pause_ms(change);
         if self.pause_left_ms > 0.0 {
-            self.speed = 0.0;
+            self.speed_us_per_ms = 0.0;
         }
         if self.pace == Pace::Reading && self.pause_left_ms > 0.0 {
-            self.pause_left_ms = self.pause_left_ms.max(words_ms(word_count));
+            self.pause_left_ms = self.pause_left_ms.max(reading_ms_for_words(word_count));
         }
     }
 
     /// Approaches `target_speed`. Playback slows down immediately, but accelerates gradually.
     fn approach_speed(&mut self, target_speed: f64, frame_left_ms: f64) {
         let fraction = 1.0 - (-frame_left_ms / SPEED_UP_MS).exp();
-        self.speed = target_speed.min(self.speed + (target_speed - self.speed) * fraction);
+        self.speed_us_per_ms =
+            target_speed.min(self.speed_us_per_ms + (target_speed - self.speed_us_per_ms) * fraction);
     }
 }
 
@@ -435,15 +438,15 @@ mod tests {
     use crate::app::stage::cluster::view::scene::scene;
 
     /// Plays in frames of 16 ms until a condition holds. Returns the real time that this took, in milliseconds.
-    fn play(playback: &mut PlaybackState, session: &mut Session, until: impl Fn(&Session) -> bool) -> f64 {
-        let mut lasted_ms = 0.0;
-        while !until(session) {
-            assert!(lasted_ms < 60_000.0, "nothing came of it in a minute");
-            let drawn = scene(session);
-            playback.tick(16.0, session, &drawn, 10);
-            lasted_ms += 16.0;
+    fn play(playback: &mut PlaybackState, session: &mut Session, is_done: impl Fn(&Session) -> bool) -> f64 {
+        let mut elapsed_ms = 0.0;
+        while !is_done(session) {
+            assert!(elapsed_ms < 60_000.0, "nothing came of it in a minute");
+            let drawn_scene = scene(session);
+            playback.tick(16.0, session, &drawn_scene, 10);
+            elapsed_ms += 16.0;
         }
-        lasted_ms
+        elapsed_ms
     }
 
     #[test]
@@ -459,18 +462,18 @@ mod tests {
     #[test]
     fn back_retraces_the_positions_of_step() {
         let (mut playback, mut session) = (PlaybackState::default(), Session::newcomer());
-        let mut moments = vec![session.position()];
+        let mut positions = vec![session.position()];
         for _ in 0..12 {
             playback.update(TimeMsg::Step { is_event: false }, &mut session);
-            let drawn = scene(&session);
+            let drawn_scene = scene(&session);
             while playback.is_going() {
-                playback.tick(50.0, &mut session, &drawn, 10);
+                playback.tick(50.0, &mut session, &drawn_scene, 10);
             }
-            assert!(session.position() > moments[moments.len() - 1]);
-            moments.push(session.position());
+            assert!(session.position() > positions[positions.len() - 1]);
+            positions.push(session.position());
         }
-        while let Some(here) = moments.pop() {
-            assert_eq!(session.position(), here);
+        while let Some(position) = positions.pop() {
+            assert_eq!(session.position(), position);
             playback.update(TimeMsg::Back { is_event: false }, &mut session);
         }
         assert_eq!(session.position(), 0);

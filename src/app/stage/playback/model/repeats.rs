@@ -3,7 +3,7 @@
 //!
 //! A granted vote is never part of a series, because each one binds its voter and so changes the picture.
 
-use crate::app::common::view::changes::{STEPS_BACK, change_at};
+use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, change_at};
 use crate::explain::Change;
 use crate::raft::{Ballot, ReplicaId, RoleKind, Verdict};
 use crate::session::Session;
@@ -54,17 +54,17 @@ impl RepeatedOutcome {
     }
 
     /// The outcome of the last event, if it is one that can repeat.
-    pub fn last(session: &Session) -> Option<Self> {
+    pub fn of_last_event(session: &Session) -> Option<Self> {
         let trace = session.last_step();
         Self::of(change_at(session, session.begun(), trace)?, trace)
     }
 
     /// The node of each change in the series that ends with the last event, latest first.
-    pub fn nodes(session: &Session) -> Vec<ReplicaId> {
-        let (last_outcome, position) = (Self::last(session), session.begun());
-        let past = session.recent().rev().skip_while(|&(step, _)| step > position);
-        let recent = past.take_while(|&(step, _)| step + STEPS_BACK > position);
-        let changes = recent.filter_map(|(step, trace)| Some((change_at(session, step, trace)?, trace)));
+    pub fn nodes_in_series(session: &Session) -> Vec<ReplicaId> {
+        let (last_outcome, position) = (Self::of_last_event(session), session.begun());
+        let past_steps = session.recent().rev().skip_while(|&(step, _)| step > position);
+        let recent_steps = past_steps.take_while(|&(step, _)| step + SEARCHED_STEPS_MAX > position);
+        let changes = recent_steps.filter_map(|(step, trace)| Some((change_at(session, step, trace)?, trace)));
         let series =
             changes.take_while(|&(change, trace)| last_outcome.is_some() && Self::of(change, trace) == last_outcome);
         series.filter_map(|(_, trace)| Some(trace.first()?.replica)).collect()

@@ -14,7 +14,7 @@ use crate::tr;
 use std::ops::ControlFlow;
 
 /// The limit of a first attempt, in virtual microseconds.
-const LIMIT_US: u64 = 60_000_000;
+const FIRST_LIMIT_US: u64 = 60_000_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Target {
@@ -36,12 +36,12 @@ pub(super) struct SkipFailure {
     pub notice: Notice,
     /// Says what prevented the target. It is separate because [`Notice`] is a released type, which cannot get new
     /// fields.
-    pub text: Option<String>,
+    pub explanation: Option<String>,
 }
 
 impl Skip {
     pub const fn new(target: Target, session: &Session) -> Self {
-        Self { target, start_position: session.position(), start_us: session.playhead_us(), limit_us: LIMIT_US }
+        Self { target, start_position: session.position(), start_us: session.playhead_us(), limit_us: FIRST_LIMIT_US }
     }
 
     /// The same skip from the current moment, with twice the time limit.
@@ -60,15 +60,15 @@ impl Skip {
     pub fn run_frame(self, session: &mut Session) -> ControlFlow<Option<SkipFailure>> {
         let violations_before = session.sim().violations().len();
         for _ in 0..SEARCH_STEPS_PER_FRAME {
-            let mut step = || session.next_due_us() <= self.end_us() && session.step();
-            let (has_stepped, has_arrived) = match self.target {
-                Target::Condition(condition) => (step(), session.holds(condition, self.start_position)),
+            let mut step_within_limit = || session.next_due_us() <= self.end_us() && session.step();
+            let (has_stepped, has_reached_target) = match self.target {
+                Target::Condition(condition) => (step_within_limit(), session.holds(condition, self.start_position)),
                 Target::Rule(rule) => {
-                    let (has_stepped, checks) = record(step);
+                    let (has_stepped, checks) = record(step_within_limit);
                     (has_stepped, checks.iter().any(|check| check.rule == rule))
                 }
             };
-            if has_arrived || session.sim().violations().len() > violations_before {
+            if has_reached_target || session.sim().violations().len() > violations_before {
                 // Rebuild the traces of the last steps, which the narration needs.
                 session.look_back();
                 return ControlFlow::Break(None);
@@ -88,12 +88,12 @@ impl Skip {
     fn failure(self, session: &Session) -> SkipFailure {
         let fail_with = |text, can_wait| SkipFailure {
             notice: if can_wait { Notice::NotYet(self.limit_us) } else { Notice::Never },
-            text: Some(wording::plain(session, &text)),
+            explanation: Some(wording::plain(session, &text)),
         };
         if session.position() == self.start_position && (session.is_full() || session.next_due_us() == NEVER) {
             return SkipFailure {
                 notice: if session.is_full() { Notice::Full } else { Notice::NothingLeft },
-                text: None,
+                explanation: None,
             };
         }
         if session.is_full() {

@@ -41,7 +41,7 @@ fn is_worth_watching(flight: &Rc<Flight>) -> bool {
 }
 
 #[expect(clippy::cast_precision_loss, reason = "the time between two events is short")]
-pub(crate) const fn float(us: u64) -> f64 {
+pub(crate) const fn to_f64(us: u64) -> f64 {
     us as f64
 }
 
@@ -52,7 +52,7 @@ pub(crate) fn adaptive_speed(session: &Session, scene: &Scene) -> f64 {
     let in_flight = || scene.flights.iter().filter(|flight| flight.flight_us.1 > now_us && flight.held.is_none());
     let shortest_flight_us = |flights: &mut dyn Iterator<Item = &Rc<Flight>>| {
         let spans_us = flights.map(|flight| flight.flight_us);
-        spans_us.map(|(sent_us, arrives_us)| arrives_us.saturating_sub(sent_us)).min().map(float)
+        spans_us.map(|(sent_us, arrives_us)| arrives_us.saturating_sub(sent_us)).min().map(to_f64)
     };
     let has_had_leader = session.marks().iter().any(|mark| {
         mark.step < session.position() && matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
@@ -63,21 +63,21 @@ pub(crate) fn adaptive_speed(session: &Session, scene: &Scene) -> f64 {
     if let Some(flight_us) = shortest_flight_us(&mut in_flight()) {
         return flight_us / ROUTINE_FLIGHT_MS;
     }
-    let gap_us = float(session.next_due_us().saturating_sub(session.sim().now_us()));
+    let gap_us = to_f64(session.next_due_us().saturating_sub(session.sim().now_us()));
     let idle_max_ms = if session.leader().is_some() { IDLE_MAX_MS } else { LEADERLESS_IDLE_MAX_MS };
     let real_ms = (gap_us / 1_000.0 * IDLE_SLOWDOWN).min(idle_max_ms).max(1.0);
     gap_us / real_ms
 }
 
 /// How long a reader needs for this many words, in milliseconds.
-pub(crate) fn words_ms(words: usize) -> f64 {
+pub(crate) fn reading_ms_for_words(word_total: usize) -> f64 {
     const WORD_MS: f64 = 250.0;
     const SHORTEST_MS: f64 = 1_500.0;
-    (float(words as u64) * WORD_MS).max(SHORTEST_MS)
+    (to_f64(word_total as u64) * WORD_MS).max(SHORTEST_MS)
 }
 
 pub(crate) fn reading_ms(text: &str) -> f64 {
-    words_ms(word_count(text))
+    reading_ms_for_words(word_count(text))
 }
 
 /// The length of a text for its reading time. Chinese has no spaces, and about two characters to a word.

@@ -2,7 +2,7 @@
 //! [change](crate::explain::Change) or [decision](crate::decision::Decision), such as a vote or a commit.
 
 use super::repeats::RepeatedOutcome;
-use crate::app::common::view::changes::{STEPS_BACK, change_at, last_notable_change};
+use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, change_at, last_notable_change};
 use crate::app::common::view::observation::is_event_of;
 use crate::decision::Decision;
 use crate::raft::ReplicaId;
@@ -14,9 +14,9 @@ pub(super) const SEARCH_STEPS_PER_FRAME: u32 = 4_000;
 /// Goes to the next change, notable decision or safety violation. With `only_node`, it goes to that node's next event
 /// instead. Returns false if no event is left.
 pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) -> bool {
-    let (start, violations_before) = (session.position(), session.sim().violations().len());
+    let (start_position, violations_before) = (session.position(), session.sim().violations().len());
     // A healthy cluster sends only heartbeats, so a step ends after the longest timeout at the latest.
-    let latest_us = session.playhead_us().saturating_add(session.base().protocol.longest_timeout_us());
+    let deadline_us = session.playhead_us().saturating_add(session.base().protocol.longest_timeout_us());
     for _ in 0..=SEARCH_STEPS_PER_FRAME {
         let (has_stepped, decision) = Decision::step(session);
         if !has_stepped {
@@ -30,13 +30,13 @@ pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) 
                     || session.sim().violations().len() > violations_before
             }
         };
-        if is_of_interest || session.playhead_us() >= latest_us {
+        if is_of_interest || session.playhead_us() >= deadline_us {
             break;
         }
     }
     // Rebuild the traces of the last steps, which the narration needs.
     session.look_back();
-    session.position() > start
+    session.position() > start_position
 }
 
 /// Goes to the previous change or notable decision.
@@ -44,32 +44,33 @@ pub(super) fn step_back(session: &mut Session) {
     session.step_back();
     let change_position = last_notable_change(session).map_or(0, |(step, ..)| step);
     // A notable decision after that change is nearer, and so takes precedence.
-    let decisions = Decision::since(session, change_position.max(session.position().saturating_sub(STEPS_BACK)));
-    let notable = decisions.into_iter().rfind(|(_, decision)| decision.is_notable());
-    session.seek(notable.map_or(change_position, |(position, _)| position));
+    let decisions =
+        Decision::since(session, change_position.max(session.position().saturating_sub(SEARCHED_STEPS_MAX)));
+    let notable_decision = decisions.into_iter().rfind(|(_, decision)| decision.is_notable());
+    session.seek(notable_decision.map_or(change_position, |(position, _)| position));
 }
 
 /// Continues for as long as the next step would repeat the outcome of the last one.
 pub(super) fn step_over_repeats(session: &mut Session) {
-    let Some(outcome) = RepeatedOutcome::last(session) else { return };
+    let Some(outcome) = RepeatedOutcome::of_last_event(session) else { return };
     // Stepping the session itself would record events that the user has not seen.
-    let (mut lookahead, mut end) = (session.clone(), session.position());
+    let (mut lookahead, mut end_position) = (session.clone(), session.position());
     let violations_before = session.sim().violations().len();
     while lookahead.position() < session.position() + u64::from(SEARCH_STEPS_PER_FRAME)
         && step_forward(&mut lookahead, None)
-        && RepeatedOutcome::last(&lookahead) == Some(outcome)
+        && RepeatedOutcome::of_last_event(&lookahead) == Some(outcome)
         && lookahead.sim().violations().len() == violations_before
     {
-        end = lookahead.position();
+        end_position = lookahead.position();
     }
-    while session.position() < end && step_forward(session, None) {}
+    while session.position() < end_position && step_forward(session, None) {}
 }
 
 /// Goes back over the last change, and over all changes directly before it that had the same outcome.
 pub(super) fn step_back_over_repeats(session: &mut Session) {
-    let outcome = RepeatedOutcome::last(session);
+    let outcome = RepeatedOutcome::of_last_event(session);
     step_back(session);
-    while outcome.is_some() && RepeatedOutcome::last(session) == outcome && session.position() > 0 {
+    while outcome.is_some() && RepeatedOutcome::of_last_event(session) == outcome && session.position() > 0 {
         step_back(session);
     }
 }

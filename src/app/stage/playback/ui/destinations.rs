@@ -2,7 +2,7 @@
 
 use crate::app::common::ui::button::ButtonKind;
 use crate::app::common::ui::controls::click_handler;
-use crate::app::common::ui::dropdown::{Dropdown, item};
+use crate::app::common::ui::dropdown::{Dropdown, menu_item};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::label;
 use crate::session::{Condition, Jump};
@@ -19,15 +19,15 @@ const CONDITIONS: [(Condition, &str); 3] = [
 pub fn destination_menu(can_search: bool, send: &Callback<TimeMsg>) -> Html {
     // The class `spoken` marks text that is only for screen readers.
     let caption = html! { <span class="spoken">{ label!("navigation-go-to") }</span> };
-    let destination = |id: &str, msg| item(label!(id), click_handler(msg, send));
+    let menu_item = |label_id: &str, msg| menu_item(label!(label_id), click_handler(msg, send));
     html! {
         <Dropdown kind={ButtonKind::Secondary} class="destinations" title={label!("navigation-go-to")} {caption}>
-            { destination("page-next-event", TimeMsg::Step { is_event: true }) }
+            { menu_item("page-next-event", TimeMsg::Step { is_event: true }) }
             if can_search {
-                { for CONDITIONS.map(|(condition, id)| destination(id, TimeMsg::Until(condition))) }
+                { for CONDITIONS.map(|(condition, label_id)| menu_item(label_id, TimeMsg::Until(condition))) }
             }
             <hr/>
-            { destination("page-go-to-start", TimeMsg::GoToStep(0)) }
+            { menu_item("page-go-to-start", TimeMsg::GoToStep(0)) }
         </Dropdown>
     }
 }

@@ -1,6 +1,6 @@
 //! The menu that selects the playback speed.
 
-use crate::app::common::ui::dropdown::{Dropdown, option};
+use crate::app::common::ui::dropdown::{Dropdown, radio_item};
 use crate::app::stage::playback::model::player::{Pace, TimeMsg};
 use crate::label;
 use yew::prelude::*;
@@ -22,12 +22,13 @@ pub struct SpeedMenuProps {
 
 #[component]
 pub fn SpeedMenu(SpeedMenuProps { pace, is_adaptive, send }: &SpeedMenuProps) -> Html {
-    let send = |msg: TimeMsg| send.reform(move |_: MouseEvent| msg);
+    let on_click = |msg: TimeMsg| send.reform(move |_: MouseEvent| msg);
     let speeds = if *is_adaptive { ADAPTIVE_SPEEDS } else { CONSTANT_SPEEDS };
-    let current = speeds.iter().find(|(other, _)| other == pace).map(|(_, id)| label!(id));
+    let current_label =
+        speeds.iter().find(|(option_pace, _)| option_pace == pace).map(|(_, label_id)| label!(label_id));
     html! {
-        <Dropdown class="speed" title={label!("page-speed")} caption={Html::from(current.unwrap_or_default())}>
-            { for speeds.map(|(other, id)| option(label!(id), other == *pace, send(TimeMsg::Pace(other)))) }
+        <Dropdown class="speed" title={label!("page-speed")} caption={Html::from(current_label.unwrap_or_default())}>
+            { for speeds.map(|(option_pace, label_id)| radio_item(label!(label_id), option_pace == *pace, on_click(TimeMsg::Pace(option_pace)))) }
         </Dropdown>
     }
 }

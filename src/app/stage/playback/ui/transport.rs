@@ -6,10 +6,10 @@ use crate::label;
 use yew::prelude::*;
 
 /// The icon of a button, as a path in a 16 by 16 box.
-pub fn button_icon(d: &'static str) -> Html {
+pub fn button_icon(path_data: &'static str) -> Html {
     html! {
         <svg viewBox="0 0 16 16" aria-hidden="true">
-            <path {d} />
+            <path d={path_data} />
         </svg>
     }
 }
@@ -25,7 +25,7 @@ pub struct TransportProps {
     pub is_step_primary: bool,
     /// For a recording of fixed length: the current frame and the last one.
     #[prop_or_default]
-    pub frames: Option<(usize, usize)>,
+    pub frame_progress: Option<(usize, usize)>,
     pub send: Callback<TimeMsg>,
     /// A menu that is attached to *Step*.
     #[prop_or_default]
@@ -34,22 +34,23 @@ pub struct TransportProps {
 
 #[component]
 pub fn Transport(
-    TransportProps { is_playing, is_play_primary, is_step_primary, frames, send, children }: &TransportProps,
+    TransportProps { is_playing, is_play_primary, is_step_primary, frame_progress, send, children }: &TransportProps,
 ) -> Html {
     // With `is_event: false`, *Back* and *Step* move by one notable change instead of one event.
     let send_on_click = |msg: TimeMsg| send.reform(move |_: MouseEvent| msg);
-    let (is_first, is_last) = frames.map_or((false, false), |(current, last)| (current == 0, current == last));
+    let (is_first_frame, is_last_frame) =
+        frame_progress.map_or((false, false), |(current, last)| (current == 0, current == last));
     // The icons are two bars for *Pause*, and a triangle for *Play*.
     let (play_label, play_icon) = if *is_playing {
         (label!("page-pause"), "M3.5 2H6.5V14H3.5ZM9.5 2H12.5V14H9.5Z")
     } else {
-        (if is_last { label!("practice-replay") } else { label!("page-play") }, "M4.5 1.5L14 8L4.5 14.5Z")
+        (if is_last_frame { label!("practice-replay") } else { label!("page-play") }, "M4.5 1.5L14 8L4.5 14.5Z")
     };
     html! {
         <div class="transport">
             <Button
                 label={label!("page-step-back")}
-                unavailable={is_first}
+                unavailable={is_first_frame}
                 onclick={send_on_click(TimeMsg::Back { is_event: false })}
             >
                 { button_icon("M12 2V14L5 8ZM3 2H5V14H3Z") }
@@ -68,7 +69,7 @@ pub fn Transport(
                 kind={ButtonKind::primary_if(*is_step_primary)}
                 class={classes!(is_step_primary.then_some("next"))}
                 label={label!("page-step")}
-                unavailable={is_last}
+                unavailable={is_last_frame}
                 onclick={send_on_click(TimeMsg::Step { is_event: false })}
             >
                 <span class="caption">{ label!("page-step") }</span>

@@ -23,7 +23,7 @@ const RETRY_TIMEOUTS: u64 = 4;
 /// How many events are simulated ahead at most.
 const EVENTS_MAX: u64 = 100_000;
 /// The most events, over all branches, that can be replayed to reserve a node without freezing the page.
-const REPLAY_MAX: u64 = 1_000_000;
+const REPLAYED_EVENTS_MAX: u64 = 1_000_000;
 
 /// The event that the addition is waiting for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -83,19 +83,20 @@ pub struct Addition {
     /// Each phase, with the position at which it begins.
     phases: Vec<(u64, Phase)>,
     /// The position at which the new configuration is committed.
-    pub end: u64,
+    pub end_position: u64,
 }
 
 impl Addition {
     /// Starts a node in a copy of the run, and returns the copy at that moment, with the remaining steps ahead of it.
     pub fn plan(session: &Session) -> Result<(Session, Self), AdditionRefusal> {
         check_preconditions(session)?;
-        let mut started = session.clone();
-        let node = started.start_new_node()?;
+        let mut session_with_node = session.clone();
+        let node = session_with_node.start_new_node()?;
         let try_plan = |is_learner_first| {
-            let (mut lookahead, mut addition) = (started.clone(), Self { node, phases: Vec::new(), end: 0 });
+            let (mut lookahead, mut addition) =
+                (session_with_node.clone(), Self { node, phases: Vec::new(), end_position: 0 });
             addition.simulate(&mut lookahead, is_learner_first)?;
-            lookahead.seek(started.position());
+            lookahead.seek(session_with_node.position());
             Ok((lookahead, addition))
         };
         // On a slow network, a Raft leader gives up on a joining node. A learner has no deadline for catching up.
@@ -116,15 +117,16 @@ impl Addition {
         let mut last_request = None;
         loop {
             let Some((phase, request)) = next_step(session, self.node, is_learner_first) else {
-                self.end = session.position();
+                self.end_position = session.position();
                 return Ok(());
             };
-            if self.phases.last().is_none_or(|&(_, last)| last != phase) {
+            if self.phases.last().is_none_or(|&(_, last_phase)| last_phase != phase) {
                 self.phases.push((session.position(), phase));
             }
             let (now_us, current_request) = (session.playhead_us(), (session.leader(), request));
-            let is_pending = last_request
-                .is_some_and(|(last, at_us)| last == current_request && now_us < at_us + RETRY_TIMEOUTS * timeout_us);
+            let is_pending = last_request.is_some_and(|(sent_request, at_us)| {
+                sent_request == current_request && now_us < at_us + RETRY_TIMEOUTS * timeout_us
+            });
             if !is_pending && let Some(request) = request {
                 session.perform_without_undo(request)?;
                 last_request = Some((current_request, now_us));
@@ -137,20 +139,20 @@ impl Addition {
     /// The phase at a position; `None` before the addition and after it.
     #[must_use]
     pub fn phase_at(&self, position: u64) -> Option<Phase> {
-        let begun = self.phases.iter().rfind(|&&(start, _)| start <= position);
-        begun.filter(|_| position < self.end).map(|&(_, phase)| phase)
+        let latest_phase = self.phases.iter().rfind(|&&(start_position, _)| start_position <= position);
+        latest_phase.filter(|_| position < self.end_position).map(|&(_, phase)| phase)
     }
 
     /// Says what the addition is waiting for at a position.
     #[must_use]
     pub fn headline(&self, position: u64) -> Option<Sentence> {
-        let message = match self.phase_at(position)? {
+        let message_id = match self.phase_at(position)? {
             Phase::Election => "add-node-election",
             Phase::FirstCommit => "add-node-first-commit",
             Phase::CatchUp => "add-node-catch-up",
             Phase::Configuration => "add-node-configuration",
         };
-        Some(tr!(message, node = wording::language().who(self.node)).capital())
+        Some(tr!(message_id, node = wording::language().who(self.node)).capital())
     }
 }
 
@@ -167,7 +169,7 @@ fn check_preconditions(session: &Session) -> Result<(), AdditionRefusal> {
         Err(AdditionRefusal::Partitioned)
     } else if without_quorum(sim).is_some_and(|stall| matches!(stall.cause, Cause::TooFewRunning { .. })) {
         Err(AdditionRefusal::NoQuorum)
-    } else if sim.next_reserve().is_none() && count_events() > REPLAY_MAX {
+    } else if sim.next_reserve().is_none() && count_events() > REPLAYED_EVENTS_MAX {
         Err(AdditionRefusal::TooLong)
     } else {
         Ok(())
@@ -182,25 +184,26 @@ fn next_step(session: &Session, node: ReplicaId, is_learner_first: bool) -> Opti
     let Some((membership, leader)) = membership.zip(leader) else {
         return Some((Phase::Election, None));
     };
-    let (end, committed) = (leader.log().end_offset(), leader.status().committed.unwrap_or(0));
+    let (log_end, commit_index) = (leader.log().end_offset(), leader.status().committed.unwrap_or(0));
     // A leader accepts no change before it has committed an entry of its term. If it has none yet, write one.
     if let Some(offset) = membership.awaited_offset {
         let write = Command::Append { replica: membership.leader, key: 0, value: next_value(sim), count: 1 };
-        return Some((Phase::FirstCommit, (end <= offset).then_some(write)));
+        return Some((Phase::FirstCommit, (log_end <= offset).then_some(write)));
     }
-    let has_uncommitted_configuration =
-        (committed..end).filter_map(|offset| leader.log().get(offset)).any(|entry| is_configuration(entry.payload));
+    let has_uncommitted_configuration = (commit_index..log_end)
+        .filter_map(|offset| leader.log().get(offset))
+        .any(|entry| is_configuration(entry.payload));
     if membership.voters.contains(node) {
         return has_uncommitted_configuration.then_some((Phase::Configuration, None));
     }
     // A Raft leader that is asked to add a new node first brings it up to date, so it can be asked at once. A KRaft
     // observer or a Raft learner must already have the committed entries.
     let is_new_raft_node = is_raft(session) && !membership.learners.contains(node);
-    let is_ready = is_new_raft_node || sim.status(node).is_some_and(|status| status.end_offset >= committed);
+    let is_ready = is_new_raft_node || sim.status(node).is_some_and(|status| status.end_offset >= commit_index);
     let change = if is_new_raft_node && is_learner_first { MemberChange::Learn } else { MemberChange::Add };
     Some((
         Phase::CatchUp,
-        (is_ready && !has_uncommitted_configuration).then(|| membership.change(change, ReplicaSet::only(node))),
+        (is_ready && !has_uncommitted_configuration).then(|| membership.change_command(change, ReplicaSet::only(node))),
     ))
 }
 

@@ -51,18 +51,24 @@ impl ComparedRun {
     /// Opens the second run and advances it towards the playhead of `session`. Returns `None` if it cannot be opened.
     #[must_use]
     pub fn new(session: &Session, target: ComparisonTarget) -> Option<Self> {
-        let mut compared_run = Self::of_session(open_target(session, target)?, target);
+        let mut compared_run = Self::from_session(open_target(session, target)?, target);
         compared_run.follow(session.playhead_us());
         Some(compared_run)
     }
 
     /// Wraps the run that a lesson's chapter shows beside its own.
-    pub(crate) fn from_lesson(other: Session) -> Self {
-        Self { is_from_lesson: true, ..Self::of_session(other, UNUSED_TARGET) }
+    pub(crate) fn from_lesson(compared_session: Session) -> Self {
+        Self { is_from_lesson: true, ..Self::from_session(compared_session, UNUSED_TARGET) }
     }
 
-    fn of_session(other: Session, target: ComparisonTarget) -> Self {
-        Self { target, scene: scene(&other), session: Box::new(other), is_behind: false, is_from_lesson: false }
+    fn from_session(compared_session: Session, target: ComparisonTarget) -> Self {
+        Self {
+            target,
+            scene: scene(&compared_session),
+            session: Box::new(compared_session),
+            is_behind: false,
+            is_from_lesson: false,
+        }
     }
 
     pub(crate) const fn is_from_lesson(&self) -> bool {
@@ -114,19 +120,21 @@ impl ComparedRun {
 
     /// Like [`follow`](Self::follow), but leaves the scene to the caller.
     pub(crate) fn advance_to(&mut self, at_us: u64) {
-        let other = &mut self.session;
+        let compared_session = &mut self.session;
         // Seek within the events that have been simulated already, and then simulate any further ones.
-        if at_us < other.playhead_us() || other.has_future() {
-            other.seek_time(at_us);
+        if at_us < compared_session.playhead_us() || compared_session.has_future() {
+            compared_session.seek_time(at_us);
         }
-        let has_due_event = |other: &Session| other.next_due_us() <= at_us && other.next_due_us() != NEVER;
+        let has_due_event = |compared_session: &Session| {
+            compared_session.next_due_us() <= at_us && compared_session.next_due_us() != NEVER
+        };
         for _ in 0..STEPS_PER_CALL {
-            if !has_due_event(other) || !other.step() {
+            if !has_due_event(compared_session) || !compared_session.step() {
                 break;
             }
         }
-        self.is_behind = has_due_event(other) && !other.is_full();
-        other.set_playhead(at_us);
+        self.is_behind = has_due_event(compared_session) && !compared_session.is_full();
+        compared_session.set_playhead(at_us);
     }
 
     /// Rebuilds the other protocol's run so that it has the same actions as `session`. A compared branch is unaffected.

@@ -41,7 +41,7 @@ pub struct RunContext<'a> {
 
 impl<'a> RunContext<'a> {
     /// The node for which *See as this node* is active, so that the screen shows only what it knows.
-    pub(crate) fn viewer(&self) -> Option<ReplicaId> {
+    pub(crate) fn viewpoint_node(&self) -> Option<ReplicaId> {
         self.view_state
             .viewpoint
             .filter(|viewpoint| !viewpoint.is_revealed && self.session.is_some())
@@ -107,7 +107,11 @@ impl<'a> RunContext<'a> {
     /// protocol does: `first` is 1 in Raft, and 0 in KRaft.
     pub(crate) fn referenced_offsets(&self) -> Vec<u64> {
         let Some((references, session)) = self.references().zip(self.session) else { return Vec::new() };
-        references.entries.iter().filter_map(|number| number.checked_sub(wording::words(session).first)).collect()
+        references
+            .entries
+            .iter()
+            .filter_map(|entry_number| entry_number.checked_sub(wording::words(session).first))
+            .collect()
     }
 
     /// Whether the current chapter is about the votes that elected a leader.

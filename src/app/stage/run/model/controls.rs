@@ -14,7 +14,7 @@ pub struct Controls {
     pub has_narration_buttons: bool,
     pub has_selectable_entries: bool,
     /// Whether there is a button that goes to the first event in which two compared branches differ.
-    pub has_first_difference: bool,
+    pub has_first_difference_button: bool,
     pub has_timeline_bar: bool,
     /// Whether one step covers consecutive events with the same outcome, such as several rejected votes.
     pub groups_repeats: bool,

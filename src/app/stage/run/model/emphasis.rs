@@ -14,7 +14,7 @@ use crate::session::Session;
 impl<'a> RunContext<'a> {
     /// Whether the user drives the run, rather than a chapter.
     pub(crate) fn is_free_run(&self) -> bool {
-        self.lesson_player.course().is_none_or(Course::has_task) && self.scenario_chapter().is_none()
+        self.lesson_player.course().is_none_or(Course::has_task) && self.scenario_chapter_index().is_none()
     }
 
     /// The [beat](crate::lesson::beat::Beat) of the lesson's current sentence, if the run is at the event that it
@@ -30,7 +30,7 @@ impl<'a> RunContext<'a> {
         // about the previous event would compete with that.
         let is_message_selected = matches!(
             self.protocol_view.selected(),
-            Some(Selected::Message(name)) if find_flight(session.sim(), name).is_some()
+            Some(Selected::Message(flight_name)) if find_flight(session.sim(), flight_name).is_some()
         );
         if is_message_selected || self.compared_run.is_some() || self.view_state.is_setting_up() {
             return false;
@@ -43,22 +43,22 @@ impl<'a> RunContext<'a> {
         }
         // Where a chapter stops, or before a challenge starts, the lesson's text describes the whole situation and not
         // the last event. The exception is a chapter in which the student selects majorities.
-        let is_chapter_moment = self.lesson_player.course().is_some_and(|course| match course.attempt() {
+        let is_at_lesson_stop = self.lesson_player.course().is_some_and(|course| match course.attempt() {
             Some(attempt) => session.playhead_us() < attempt.challenge.start_us(),
             None => session.position() == course.position() && course.majorities().is_none(),
         });
         let is_at_last_event = session.playhead_us() == session.sim().now_us();
-        is_at_last_event && !is_chapter_moment && !self.has_open_question()
+        is_at_last_event && !is_at_lesson_stop && !self.has_open_question()
     }
 
     /// The entries to frame in the table, as nodes and offsets: those that the beat names, or else those that the
     /// callout compares.
     pub(crate) fn framed_entries(&self) -> Vec<(ReplicaId, u64)> {
-        let named = self.reached_beat().and_then(|beat| {
+        let beat_entries = self.reached_beat().and_then(|beat| {
             let offset = beat.offset?;
-            Some(beat.nodes.iter().map(|number| (ReplicaId(number - 1), offset)).collect())
+            Some(beat.nodes.iter().map(|node_number| (ReplicaId(node_number - 1), offset)).collect())
         });
-        named.or_else(|| Some(self.callout?.reason.entries.clone())).unwrap_or_default()
+        beat_entries.or_else(|| Some(self.callout?.reason.entries.clone())).unwrap_or_default()
     }
 
     /// What the table must hide until the open question has been answered.

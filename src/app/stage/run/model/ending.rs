@@ -35,7 +35,7 @@ pub struct RunIdentity {
 
 impl Ending {
     /// The value of the URL parameter `until`; `None` for a default ending.
-    pub fn parameter(self) -> Option<String> {
+    pub fn until_parameter(self) -> Option<String> {
         self.is_from_link.then(|| self.position.to_string())
     }
 }
@@ -53,13 +53,14 @@ impl Outcomes {
     /// If there are none, it is about what the sender's last action leaves undecided: writes first, and then an
     /// election.
     pub fn of(session: &Session, question_position: u64) -> Self {
-        let last_action = session.actions().last().map(|action| action.step).filter(|&step| step >= question_position);
-        let starts = [question_position].into_iter().chain(last_action.map(|step| step + 1));
-        starts
-            .map(|start| WriteFates::after(session, start))
-            .find_map(|writes| Some(Self { default_ending: writes.end()?, fates: writes.fates }))
+        let last_action_step =
+            session.actions().last().map(|action| action.step).filter(|&step| step >= question_position);
+        let start_positions = [question_position].into_iter().chain(last_action_step.map(|step| step + 1));
+        start_positions
+            .map(|start_position| WriteFates::after(session, start_position))
+            .find_map(|write_fates| Some(Self { default_ending: write_fates.end()?, fates: write_fates.fates }))
             .unwrap_or_else(|| Self {
-                default_ending: ending_without_writes(session, last_action.unwrap_or(question_position)),
+                default_ending: ending_without_writes(session, last_action_step.unwrap_or(question_position)),
                 fates: Vec::new(),
             })
     }
@@ -71,16 +72,19 @@ impl Outcomes {
 
 /// The position at which the next election is decided. Failing that, it is the position of the next milestone, or the
 /// one reached after the longest timeout.
-fn ending_without_writes(session: &Session, start: u64) -> u64 {
+fn ending_without_writes(session: &Session, start_position: u64) -> u64 {
     let mut lookahead = session.clone();
     for advance in [Milestone::advance_to_election_result, Milestone::advance_to_next] {
-        lookahead.seek(start);
+        lookahead.seek(start_position);
         if advance(&mut lookahead).is_some() {
             return lookahead.position();
         }
     }
-    lookahead.seek(start);
-    let latest_us = lookahead.playhead_us().saturating_add(lookahead.base().protocol.longest_timeout_us());
-    while lookahead.step() && lookahead.next_due_us() <= latest_us && lookahead.position() < start + QUIET_EVENTS_MAX {}
+    lookahead.seek(start_position);
+    let deadline_us = lookahead.playhead_us().saturating_add(lookahead.base().protocol.longest_timeout_us());
+    while lookahead.step()
+        && lookahead.next_due_us() <= deadline_us
+        && lookahead.position() < start_position + QUIET_EVENTS_MAX
+    {}
     lookahead.position()
 }

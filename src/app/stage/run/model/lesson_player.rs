@@ -166,10 +166,10 @@ impl LessonPlayer {
 
 /// The message for a lesson or a chapter that a walkthrough refers to, but that does not exist.
 pub fn missing_lesson_text(origin: &Origin) -> Option<String> {
-    let Origin::Missing(lesson, chapter) = origin else { return None };
+    let Origin::Missing(lesson_name, chapter) = origin else { return None };
     Some(match *chapter {
-        Some(number) => label!("walkthrough-no-chapter", lesson = lesson.clone(), number = number),
-        None => label!("walkthrough-no-lesson", lesson = lesson.clone()),
+        Some(number) => label!("walkthrough-no-chapter", lesson = lesson_name.clone(), number = number),
+        None => label!("walkthrough-no-lesson", lesson = lesson_name.clone()),
     })
 }
 

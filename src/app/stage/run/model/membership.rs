@@ -20,12 +20,13 @@ impl Membership {
     pub fn of(session: &Session) -> Option<Self> {
         let (leader, _) = session.leader()?;
         let replica = session.sim().replica(leader)?;
-        let awaited_offset = replica.commits_from().filter(|&first| replica.status().committed.unwrap_or(0) <= first);
+        let awaited_offset =
+            replica.commits_from().filter(|&first_offset| replica.status().committed.unwrap_or(0) <= first_offset);
         Some(Self { leader, voters: replica.votes().voters, learners: replica.learners(), awaited_offset })
     }
 
     #[must_use]
-    pub const fn change(&self, change: MemberChange, who: ReplicaSet) -> Command {
-        Command::ChangeMembers { replica: self.leader, how: change, who }
+    pub const fn change_command(&self, change: MemberChange, nodes: ReplicaSet) -> Command {
+        Command::ChangeMembers { replica: self.leader, how: change, who: nodes }
     }
 }

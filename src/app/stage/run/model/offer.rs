@@ -9,27 +9,27 @@ use crate::lesson::challenge::Tool;
 pub struct Offer<E = Effect> {
     pub text: String,
     /// The letter that selects it while the inspector has the focus.
-    pub key: Option<char>,
+    pub shortcut_key: Option<char>,
     pub effect: E,
 }
 
 impl<E> Offer<E> {
-    pub const fn with_key(text: String, key: char, effect: E) -> Self {
-        Self { text, key: Some(key), effect }
+    pub const fn with_key(text: String, shortcut_key: char, effect: E) -> Self {
+        Self { text, shortcut_key: Some(shortcut_key), effect }
     }
 
     pub fn map<F>(self, convert: impl FnOnce(E) -> F) -> Offer<F> {
-        Offer { text: self.text, key: self.key, effect: convert(self.effect) }
+        Offer { text: self.text, shortcut_key: self.shortcut_key, effect: convert(self.effect) }
     }
 }
 
 impl Offer {
     pub const fn new(text: String, effect: Effect) -> Self {
-        Self { text, key: None, effect }
+        Self { text, shortcut_key: None, effect }
     }
 
     /// The kind of action, as a [challenge](crate::lesson::challenge::Challenge) lists it among its allowed tools.
-    pub fn kind(&self) -> Option<Tool> {
+    pub fn tool(&self) -> Option<Tool> {
         let Effect::Perform(actions) = &self.effect else { return None };
         actions.iter().find_map(|&action| Tool::of(action))
     }
@@ -41,5 +41,5 @@ pub struct Menu {
     pub subject: Selected,
     pub offers: Vec<Offer>,
     /// The text to show if there are no actions.
-    pub note: String,
+    pub empty_note: String,
 }

@@ -104,11 +104,11 @@ impl LessonPlayer {
         } else {
             (&course.beats().opening, &course.words().says)
         };
-        let last = beats.len().checked_sub(1)?;
+        let last_index = beats.len().checked_sub(1)?;
         Some(Passage {
             beats,
             text,
-            index: self.beat_index.unwrap_or(last).min(last),
+            index: self.beat_index.unwrap_or(last_index).min(last_index),
             is_answer,
             ends_by_itself: !is_answer || course.beat_wording().ends_with_result,
             is_finished: self.beat_index.is_none(),

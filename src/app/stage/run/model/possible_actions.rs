@@ -16,8 +16,8 @@ use crate::sim::{FlightName, Sim};
 /// How many other sides of a partition a node is offered to join.
 const JOINS_MAX: usize = 2;
 
-fn offer(id: &str, key: char, action: ClusterAction) -> Offer<ClusterAction> {
-    Offer::with_key(label!(id), key, action)
+fn offer(label_id: &str, shortcut: char, action: ClusterAction) -> Offer<ClusterAction> {
+    Offer::with_key(label!(label_id), shortcut, action)
 }
 
 pub fn possible_actions(session: &Session, subject: Selected) -> Vec<Offer<ClusterAction>> {
@@ -37,9 +37,9 @@ pub fn possible_actions(session: &Session, subject: Selected) -> Vec<Offer<Clust
 /// Adds or removes a voter. The leader does that, so the node itself may be down.
 fn voter_change_offer(sim: &Sim, node: ReplicaId) -> Option<Offer<ClusterAction>> {
     let is_voter = sim.voters().contains(node);
-    let id = if is_voter { "action-remove-voter" } else { "action-add-voter" };
+    let label_id = if is_voter { "action-remove-voter" } else { "action-add-voter" };
     let is_possible = sim.leader().is_some() && sim.settings().protocol.changes_voters();
-    is_possible.then(|| offer(id, 'V', ClusterAction::SetVoter { node, votes: !is_voter }))
+    is_possible.then(|| offer(label_id, 'V', ClusterAction::SetVoter { node, votes: !is_voter }))
 }
 
 fn stopped_node_actions(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>> {
@@ -51,11 +51,11 @@ fn stopped_node_actions(session: &Session, node: ReplicaId) -> Vec<Offer<Cluster
     // A voter that is down can be removed. In Raft, it can also be replaced by a running node that is not a voter.
     if let Some(removal) = voter_change_offer(sim, node).filter(|_| sim.voters().contains(node)) {
         offers.push(removal);
-        let spare = sim.ids().find(|&other| !sim.voters().contains(other) && sim.replica(other).is_some());
+        let spare_node = sim.ids().find(|&other| !sim.voters().contains(other) && sim.replica(other).is_some());
         let is_raft = sim.settings().protocol.answers_clients();
-        if is_raft && let Some(by) = spare {
-            let text = wording::plain(session, &language().replaced_by(by));
-            offers.push(Offer::with_key(text, 'N', ClusterAction::Replace { node, by }));
+        if is_raft && let Some(replacement) = spare_node {
+            let text = wording::plain(session, &language().replaced_by(replacement));
+            offers.push(Offer::with_key(text, 'N', ClusterAction::Replace { node, by: replacement }));
         }
     }
     offers
@@ -77,9 +77,11 @@ fn node_actions(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>>
         offers.push(offer("action-isolate", 'X', isolate));
     }
     // Each other side is named after its first node.
-    for with in sides.iter().filter(|side| !side.contains(node)).filter_map(|side| side.iter().next()).take(JOINS_MAX) {
-        let text = wording::plain(session, &language().join(with));
-        offers.push(Offer::with_key(text, 'I', ClusterAction::Join { node, with }));
+    for side_member in
+        sides.iter().filter(|side| !side.contains(node)).filter_map(|side| side.iter().next()).take(JOINS_MAX)
+    {
+        let text = wording::plain(session, &language().join(side_member));
+        offers.push(Offer::with_key(text, 'I', ClusterAction::Join { node, with: side_member }));
     }
     let is_leader = replica.status().role == RoleKind::Leader;
     if is_leader && !sim.is_paused(node) {
@@ -96,10 +98,10 @@ fn node_actions(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>>
 fn message_actions(sim: &Sim, message: FlightName) -> Vec<Offer<ClusterAction>> {
     let Some(flight) = find_flight(sim, message) else { return Vec::new() };
     let is_held = flight.held.is_some();
-    let (hold, key) = if is_held { ("action-release", 'L') } else { ("action-hold", 'H') };
+    let (hold_label_id, shortcut) = if is_held { ("action-release", 'L') } else { ("action-hold", 'H') };
     let mut offers = vec![
         offer("action-deliver", 'N', ClusterAction::Deliver(message)),
-        offer(hold, key, ClusterAction::Hold { message, is_held: !is_held }),
+        offer(hold_label_id, shortcut, ClusterAction::Hold { message, is_held: !is_held }),
         offer("action-drop", 'D', ClusterAction::Drop(message)),
     ];
     offers.extend(duplicate(sim, message).map(|_| offer("action-duplicate", 'U', ClusterAction::Duplicate(message))));
@@ -108,10 +110,10 @@ fn message_actions(sim: &Sim, message: FlightName) -> Vec<Offer<ClusterAction>> 
 
 fn client_actions(session: &Session, number: u8) -> Vec<Offer<ClusterAction>> {
     let is_writing = session.sim().clients().get(usize::from(number)).is_some_and(|client| client.every_us() > 0);
-    let toggle = if is_writing { "action-stop-writing" } else { "action-write-continuously" };
+    let toggle_label_id = if is_writing { "action-stop-writing" } else { "action-write-continuously" };
     let mut offers = vec![
         offer("action-write", 'W', ClusterAction::Write),
-        offer(toggle, 'Y', ClusterAction::WriteSteadily(!is_writing)),
+        offer(toggle_label_id, 'Y', ClusterAction::WriteSteadily(!is_writing)),
     ];
     if session.base().protocol.answers_clients() {
         offers.push(offer("action-read", 'R', ClusterAction::Read));

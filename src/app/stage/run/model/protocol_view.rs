@@ -8,7 +8,7 @@ use crate::raft::Family;
 use crate::raft::checks::ProtocolRule;
 
 /// The width of an event in the sequence diagram at each zoom level, in rem.
-const EVENT_WIDTHS: [f64; 5] = [6.0, 3.2, 1.6, 0.8, 0.4];
+const EVENT_WIDTHS_REM: [f64; 5] = [6.0, 3.2, 1.6, 0.8, 0.4];
 
 /// A tab of the protocol view.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -47,7 +47,7 @@ pub struct ProtocolView {
     pub pane: Pane,
     pub spacing: Spacing,
     /// An index into `EVENT_WIDTHS_REM`.
-    zoom: usize,
+    zoom_level: usize,
     pub(crate) first_entry: Option<u64>,
     /// The selected subject, and whether its details are open. It is kept when *Share* opens, so that the link can
     /// include it.
@@ -66,7 +66,7 @@ impl Default for ProtocolView {
         Self {
             pane: Pane::default(),
             spacing: Spacing::default(),
-            zoom: 1,
+            zoom_level: 1,
             first_entry: None,
             selection: None,
             requested_selection: None,
@@ -82,9 +82,9 @@ impl ProtocolView {
         match msg {
             ProtocolMsg::Show(pane) => (self.pane, self.found_rule) = (pane, None),
             ProtocolMsg::Spacing(spacing) => self.spacing = spacing,
-            ProtocolMsg::Zoom(true) => self.zoom = (self.zoom + 1).min(EVENT_WIDTHS.len() - 1),
-            ProtocolMsg::Zoom(false) => self.zoom = self.zoom.saturating_sub(1),
-            ProtocolMsg::FirstEntry(first) => self.first_entry = first,
+            ProtocolMsg::Zoom(true) => self.zoom_level = (self.zoom_level + 1).min(EVENT_WIDTHS_REM.len() - 1),
+            ProtocolMsg::Zoom(false) => self.zoom_level = self.zoom_level.saturating_sub(1),
+            ProtocolMsg::FirstEntry(offset) => self.first_entry = offset,
         }
     }
 
@@ -115,7 +115,7 @@ impl ProtocolView {
     #[must_use]
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "clamped")]
     pub fn event_count(&self, width_rem: f64) -> usize {
-        ((width_rem - 4.0) / EVENT_WIDTHS[self.zoom]).clamp(3.0, 200.0) as usize
+        ((width_rem - 4.0) / EVENT_WIDTHS_REM[self.zoom_level]).clamp(3.0, 200.0) as usize
     }
 
     /// Clears the state that belongs to the previous run.

@@ -24,13 +24,13 @@ impl<'a> RunContext<'a> {
     }
 
     /// The position of the ending, if the run has reached the question but not yet the ending.
-    pub(crate) fn ending_ahead(&self) -> Option<u64> {
+    pub(crate) fn question_ending_ahead(&self) -> Option<u64> {
         let (session, ending) = self.session.zip(self.view_state.question_ending)?;
         (question_of(session)?.position..ending.position).contains(&session.position()).then_some(ending.position)
     }
 
     /// Whether the run is paused at the answer to its question.
-    pub(crate) fn is_at_ending(&self) -> bool {
+    pub(crate) fn is_at_question_ending(&self) -> bool {
         let session_and_ending = self.session.zip(self.view_state.question_ending);
         session_and_ending.is_some_and(|(session, ending)| session.position() == ending.position)
             && !self.playback.is_going()

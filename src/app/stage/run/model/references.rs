@@ -68,7 +68,7 @@ impl References {
         // A keyword such as `<votes` or `>entry-3` names something that exists only before, or only after, the answer.
         // The prefix is ignored here, so that the table keeps its columns for the whole chapter.
         for word in keywords.split_whitespace().map(|word| word.trim_start_matches(['<', '>'])) {
-            let entry = word.strip_prefix("entry-").and_then(|number| number.parse::<u64>().ok());
+            let entry_number = word.strip_prefix("entry-").and_then(|number| number.parse::<u64>().ok());
             let variable = Some(word).filter(|word| VARIABLES.contains(word));
             let viewer = word.strip_prefix("as-").and_then(|number| number.parse::<u8>().ok()?.checked_sub(1));
             references.viewer = references.viewer.or(viewer.map(ReplicaId));
@@ -76,14 +76,14 @@ impl References {
             references.has_threads |= word == "threads";
             references.has_receipts |= word == "receipts";
             references.rule = references.rule.or(word.strip_prefix("without-"));
-            references.entries.extend(entry);
+            references.entries.extend(entry_number);
             references.variables.extend(variable);
             references.pane = references.pane.or(match word {
                 "states" => Some(Pane::States),
                 "sequence" => Some(Pane::Sequence),
                 "executor" | "threads" => Some(Pane::Executor),
                 "modes" => Some(Pane::Modes),
-                _ => (word == "log" || entry.is_some() || variable.is_some()).then_some(Pane::State),
+                _ => (word == "log" || entry_number.is_some() || variable.is_some()).then_some(Pane::State),
             });
         }
         references
@@ -118,13 +118,15 @@ impl RunContext<'_> {
             return Some(References { nodes: node_set(node_numbers), ..References::parse(keywords) });
         }
         let (lesson, index) = course.chapter()?;
-        let chapters = KEYWORDS_BY_LESSON.get(lesson).map_or(&["log"][..], Vec::as_slice);
-        let keywords = chapters.get(index).copied().unwrap_or("log");
-        let (chapter, exercise) = keywords.split_once(" | ").unwrap_or((keywords, keywords));
-        let chapter_references = References::parse(if course.attempt().is_some() { exercise } else { chapter });
+        let keywords_by_chapter = KEYWORDS_BY_LESSON.get(lesson).map_or(&["log"][..], Vec::as_slice);
+        let keywords = keywords_by_chapter.get(index).copied().unwrap_or("log");
+        let (chapter_keywords, exercise_keywords) = keywords.split_once(" | ").unwrap_or((keywords, keywords));
+        let chapter_references =
+            References::parse(if course.attempt().is_some() { exercise_keywords } else { chapter_keywords });
         // A panel that any chapter needs is there from the start, so that the cluster does not move.
-        let pane =
-            chapter_references.pane.or_else(|| chapters.iter().find_map(|keywords| References::parse(keywords).pane));
+        let pane = chapter_references
+            .pane
+            .or_else(|| keywords_by_chapter.iter().find_map(|keywords| References::parse(keywords).pane));
         let position = self.session.map_or(0, Session::position);
         // A chapter may be told one sentence (beat) at a time. Each beat then has its own highlights, which appear once
         // the run has reached its event.
@@ -135,7 +137,7 @@ impl RunContext<'_> {
             }
             Some(_) => (&[][..], None),
         };
-        let is_challenge = index + 1 == chapters.len();
+        let is_challenge = index + 1 == keywords_by_chapter.len();
         Some(References { pane, nodes: node_set(node_numbers), task, is_challenge, ..chapter_references })
     }
 }
@@ -150,25 +152,25 @@ mod tests {
 
     fn lessons() -> Vec<(Lesson, LessonWording)> {
         let read = |path: &str| std::fs::read_to_string(path).unwrap();
-        let mut all = crate::lesson::all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap();
-        all.retain(|(_, wording)| !wording.chapters.is_empty());
-        all
+        let mut lessons = crate::lesson::all(&read("lessons/all.json"), &read("lessons/en.json")).unwrap();
+        lessons.retain(|(_, wording)| !wording.chapters.is_empty());
+        lessons
     }
 
     #[test]
     fn a_chapter_declares_the_variables_and_panels_that_its_text_names() {
         assert_eq!(lessons().len(), KEYWORDS_BY_LESSON.len());
         for (lesson, wording) in lessons() {
-            let challenges = usize::from(!lesson.chapters.is_empty());
+            let challenge_count = usize::from(!lesson.chapters.is_empty());
             assert_eq!(
                 KEYWORDS_BY_LESSON[lesson.name.as_str()].len(),
-                wording.chapters.len() + challenges,
+                wording.chapters.len() + challenge_count,
                 "{}",
                 lesson.name
             );
-            for (declared, chapter) in KEYWORDS_BY_LESSON[lesson.name.as_str()].iter().zip(&wording.chapters) {
+            for (keywords, chapter) in KEYWORDS_BY_LESSON[lesson.name.as_str()].iter().zip(&wording.chapters) {
                 let (references, text) =
-                    (References::parse(declared), [&*chapter.says, &chapter.asks, &chapter.then].join(" "));
+                    (References::parse(keywords), [&*chapter.says, &chapter.asks, &chapter.then].join(" "));
                 let context = format!("{}: {text}", lesson.name);
                 for variable in ["nextIndex", "matchIndex", "lastApplied", "commitIndex", "votedFor"] {
                     assert!(
@@ -204,29 +206,34 @@ mod tests {
     fn a_phone_shows_every_declared_entry_and_variable_in_every_variant() {
         for (lesson, _) in lessons() {
             for variant in &lesson.variants {
-                for ((chapter, declared), &(asked, answered)) in
+                for ((chapter, keywords), &(question_position, answer_position)) in
                     lesson.chapters.iter().zip(&KEYWORDS_BY_LESSON[lesson.name.as_str()]).zip(&variant.places)
                 {
-                    let references = References::parse(declared.split(" | ").next().unwrap());
+                    let references = References::parse(keywords.split(" | ").next().unwrap());
                     if references.pane != Some(Pane::State) {
                         continue;
                     }
-                    let session = variant.at(chapter, answered.unwrap_or(asked)).unwrap();
+                    let session = variant.at(chapter, answer_position.unwrap_or(question_position)).unwrap();
                     let offsets: Vec<u64> =
                         references.entries.iter().map(|number| number - wording::words(&session).first).collect();
                     let table_options = TableOptions {
                         width_rem: 23.0,
-                        variables: &references.variables,
-                        offsets: &offsets,
+                        required_variables: &references.variables,
+                        unfolded_offsets: &offsets,
                         ..TableOptions::default()
                     };
                     let (table, context) =
-                        (node_table(&session, &table_options), format!("{}: {declared}", lesson.name));
-                    let is_shown =
-                        |&offset: &u64| table.columns.iter().any(|column| !column.is_fold && column.first == offset);
+                        (node_table(&session, &table_options), format!("{}: {keywords}", lesson.name));
+                    let is_shown = |&offset: &u64| {
+                        table.columns.iter().any(|column| !column.is_fold && column.first_offset == offset)
+                    };
                     assert!(offsets.iter().all(is_shown), "{context}");
-                    let keys: Vec<&str> =
-                        table.leading.iter().chain(&table.trailing).map(|heading| heading.key).collect();
+                    let keys: Vec<&str> = table
+                        .leading_headings
+                        .iter()
+                        .chain(&table.trailing_headings)
+                        .map(|heading| heading.key)
+                        .collect();
                     let has_marker = table.cells().any(|cell| cell.marks.contains(&CellMark::Next));
                     let is_listed = |key: &&str| keys.contains(key) || *key == "nextIndex" && has_marker;
                     assert!(references.variables.iter().all(is_listed), "{context}: {keys:?}");

@@ -7,7 +7,7 @@ use crate::app::stage::playback::model::player::TimeMsg;
 impl RunContext<'_> {
     /// The current chapter, from 0, if the run has several. A single chapter is a question that came with a link.
     #[must_use]
-    pub fn scenario_chapter(&self) -> Option<usize> {
+    pub fn scenario_chapter_index(&self) -> Option<usize> {
         let session = self.session?;
         let chapters = &session.base().chapters;
         let begun_count = chapters.iter().take_while(|chapter| chapter.position <= session.position()).count();
@@ -17,9 +17,9 @@ impl RunContext<'_> {
     /// The message that leads to the next or the previous chapter.
     #[must_use]
     pub fn adjacent_chapter_msg(&self, is_next: bool) -> Option<TimeMsg> {
-        let current = self.scenario_chapter()?;
-        let target = if is_next { current + 1 } else { current.checked_sub(1)? };
-        let position = self.session?.base().chapters.get(target)?.position;
+        let current_index = self.scenario_chapter_index()?;
+        let target_index = if is_next { current_index + 1 } else { current_index.checked_sub(1)? };
+        let position = self.session?.base().chapters.get(target_index)?.position;
         Some(if is_next { TimeMsg::PlayTo(position) } else { TimeMsg::GoToStep(position) })
     }
 
@@ -30,7 +30,7 @@ impl RunContext<'_> {
         self.lesson_player.course().is_some()
             || self.adjacent_chapter_msg(/* is_next */ true).is_some()
             || self.is_at_start()
-            || self.is_at_ending()
+            || self.is_at_question_ending()
             || self.question().is_some()
     }
 
@@ -40,6 +40,6 @@ impl RunContext<'_> {
         // `is_close` is set in the protocol view, which takes a closer look at the run.
         let is_simple_view = !self.view_state.is_close;
         let is_before_first_event = self.session.is_some_and(|session| session.begun() == 0);
-        is_simple_view && is_before_first_event && self.scenario_chapter().is_none() && !self.playback.is_going()
+        is_simple_view && is_before_first_event && self.scenario_chapter_index().is_none() && !self.playback.is_going()
     }
 }

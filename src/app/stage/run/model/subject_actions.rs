@@ -18,9 +18,9 @@ pub const DISK_TOOLS: [Tool; 3] = [Tool::Durations, Tool::SyncInterval, Tool::Ba
 /// Actions that the inspector usually hides under *More*. A challenge may need them, so it offers them directly.
 fn challenge_actions(replica: ReplicaId) -> [Offer<Vec<Command>>; 4] {
     // Makes the node's clock run at this percentage of its normal rate.
-    let offer_clock_rate = |percent: u32, key| {
+    let offer_clock_rate = |percent: u32, shortcut| {
         let command = Command::SetClock { replica, rate_ppm: percent * 10_000 };
-        Offer::with_key(label!("challenge-clock", percent = percent), key, vec![command])
+        Offer::with_key(label!("challenge-clock", percent = percent), shortcut, vec![command])
     };
     [
         Offer::with_key(label!("details-shut-down"), 'D', vec![actions::shutdown(replica)]),
@@ -41,10 +41,10 @@ impl RunContext<'_> {
     pub(crate) fn actions_on(&self, subject: Selected) -> Vec<Offer> {
         let Some(session) = self.session else { return Vec::new() };
         let node = if let Selected::Node(id) = subject { Some(id) } else { None };
-        let client = if let Selected::Client(number) = subject { number } else { 0 };
+        let client_number = if let Selected::Client(number) = subject { number } else { 0 };
         let usual_offers = possible_actions(session, subject)
             .into_iter()
-            .map(|offer| offer.map(|action| actions::commands_for_client(session, action, client)));
+            .map(|offer| offer.map(|action| actions::commands_for_client(session, action, client_number)));
         // A selected node may get further buttons: those of `challenge_actions`, and one that opens *Disks*.
         let challenge_node =
             node.filter(|&id| self.challenge_attempt().is_some() && session.sim().replica(id).is_some());

@@ -43,11 +43,11 @@ pub struct Toolbar {
     /// The action that is waiting for its target.
     pub(super) tool: Option<NodeTool>,
     /// The nodes selected for a partition.
-    pub(super) picked: ReplicaSet,
+    pub(super) picked_nodes: ReplicaSet,
     /// Why the last action or target was not accepted.
     pub(super) refusal: Option<String>,
     /// The node that is being added, and the branch in which that happens.
-    pub(super) addition: Option<(Addition, u32)>,
+    pub(super) node_addition: Option<(Addition, u32)>,
 }
 
 impl Toolbar {
@@ -57,12 +57,12 @@ impl Toolbar {
     }
 
     #[must_use]
-    pub const fn picked(&self) -> ReplicaSet {
-        self.picked
+    pub const fn picked_nodes(&self) -> ReplicaSet {
+        self.picked_nodes
     }
 
     /// Ends the choice of a target, and removes a refusal. The progress of an addition stays.
     pub(crate) fn cancel(&mut self) {
-        *self = Self { addition: self.addition.take(), ..Self::default() };
+        *self = Self { node_addition: self.node_addition.take(), ..Self::default() };
     }
 }

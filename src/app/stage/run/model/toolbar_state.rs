@@ -26,7 +26,7 @@ impl<'a> RunContext<'a> {
 
     /// The addition of a node that is under way at the current position.
     pub(crate) fn addition(&self) -> Option<&'a Addition> {
-        let ((addition, branch), session) = self.toolbar.addition.as_ref().zip(self.session)?;
+        let ((addition, branch), session) = self.toolbar.node_addition.as_ref().zip(self.session)?;
         (*branch == session.branch() && addition.phase_at(session.position()).is_some()).then_some(addition)
     }
 
@@ -44,10 +44,11 @@ impl<'a> RunContext<'a> {
                 label!("toolbar-hint-crash")
             }
             NodeTool::Crash => label!("toolbar-hint-crash-or-restart"),
-            NodeTool::Partition if toolbar.picked.is_empty() => label!("toolbar-hint-partition"),
-            NodeTool::Partition => {
-                wording::plain(session, &wording::phrases(session).about_nodes("toolbar-hint-selected", toolbar.picked))
-            }
+            NodeTool::Partition if toolbar.picked_nodes.is_empty() => label!("toolbar-hint-partition"),
+            NodeTool::Partition => wording::plain(
+                session,
+                &wording::phrases(session).about_nodes("toolbar-hint-selected", toolbar.picked_nodes),
+            ),
         });
         toolbar.refusal.clone().or(instruction)
     }
@@ -55,6 +56,6 @@ impl<'a> RunContext<'a> {
     /// Whether the selected nodes are some of the nodes, but not all.
     pub(crate) fn can_split(&self) -> bool {
         let node_count = self.session.map_or(0, |session| session.sim().replicas().into());
-        (1..node_count).contains(&self.toolbar.picked.len())
+        (1..node_count).contains(&self.toolbar.picked_nodes.len())
     }
 }

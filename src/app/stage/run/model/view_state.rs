@@ -180,7 +180,7 @@ pub struct ViewState {
     /// The timer or task in the inspector, which [`Selected`] cannot name.
     selected_timer: Option<EventName>,
     /// The number of the glossary term that a search has led to.
-    pub(crate) found_term: Option<usize>,
+    pub(crate) searched_term_index: Option<usize>,
     /// Whether presentation mode hides the prose of a chapter.
     pub(crate) hides_prose: bool,
     /// Whether the user prefers reduced motion. A lesson then jumps from sentence to sentence without animation.
@@ -210,8 +210,8 @@ impl ViewState {
         if let Panel::Details(subject) = self.panel {
             return Overlay::Details(subject);
         }
-        let pair = RELEASED_PANELS.iter().find(|(panel, _)| *panel == self.panel);
-        pair.map_or(self.menu_overlay, |&(_, overlay)| overlay)
+        let panel_and_overlay = RELEASED_PANELS.iter().find(|(panel, _)| *panel == self.panel);
+        panel_and_overlay.map_or(self.menu_overlay, |&(_, overlay)| overlay)
     }
 
     /// Whether the user is setting up a new run, in *New cluster* or in the state editor.
@@ -228,9 +228,9 @@ impl ViewState {
     }
 
     /// The delivery, timer or task in the inspector.
-    pub(crate) fn event(&self) -> Option<EventName> {
+    pub(crate) fn inspected_event(&self) -> Option<EventName> {
         match self.subject() {
-            Some(Selected::Message(name)) => Some(name.into()),
+            Some(Selected::Message(flight_name)) => Some(flight_name.into()),
             Some(_) => None,
             None => self.selected_timer,
         }
@@ -271,8 +271,10 @@ impl ViewState {
     }
 
     pub(crate) fn show(&mut self, overlay: Overlay) {
-        let panel =
-            RELEASED_PANELS.iter().find(|(_, other)| *other == overlay).map_or(Panel::Menu, |&(panel, _)| panel);
+        let panel = RELEASED_PANELS
+            .iter()
+            .find(|(_, paired_overlay)| *paired_overlay == overlay)
+            .map_or(Panel::Menu, |&(panel, _)| panel);
         self.set_panel(if let Overlay::Details(subject) = overlay { Panel::Details(subject) } else { panel });
         self.menu_overlay = overlay;
     }
@@ -301,7 +303,7 @@ impl ViewState {
     /// Opens a panel, clears the selection, and remembers the panel that a screen covers.
     fn set_panel(&mut self, panel: Panel) {
         self.covered_overlay = if panel.is_header_screen() { self.run_panel() } else { Overlay::None };
-        (self.asks_why, self.found_term) = (false, None);
+        (self.asks_why, self.searched_term_index) = (false, None);
         self.deselect();
         (self.panel, self.menu_overlay) = (panel, Overlay::None);
         self.suspends_playback = panel != Panel::Narration;
@@ -319,9 +321,9 @@ impl ViewState {
             }
             ViewMsg::Tab(tab) => self.tab = tab,
             ViewMsg::Sieve(filter) => self.sieve = filter,
-            ViewMsg::Kind(kind) => self.hidden = self.hidden.toggled(kind),
+            ViewMsg::Kind(kind_index) => self.hidden = self.hidden.toggled(kind_index),
             ViewMsg::Ask(question_draft) => self.asks = question_draft,
-            ViewMsg::CountFrom(us) => self.counts_from_us = us,
+            ViewMsg::CountFrom(start_us) => self.counts_from_us = start_us,
             ViewMsg::Explain(term) => self.explained = if self.explained == Some(term) { None } else { Some(term) },
         }
     }

@@ -15,7 +15,7 @@ use crate::session::{SavedBranch, Session};
 use crate::text::{Failure, Notice};
 
 /// The number of previous runs that are kept in memory for *Back*. Runs that could not be saved are kept in addition.
-const PREVIOUS_MAX: usize = 2;
+const PREVIOUS_RUNS_MAX: usize = 2;
 /// The origin of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Source {
@@ -82,9 +82,9 @@ pub struct Runs {
     /// The replay of the run that is being opened, with its origin and its storage entry.
     pending_replay: Option<(Replay, Source, SaveState)>,
     /// The user's own run, while a guest run is shown.
-    own: Option<OpenRun>,
+    own_run: Option<OpenRun>,
     /// The runs to which *Back* returns, oldest first.
-    previous: Vec<OpenRun>,
+    previous_runs: Vec<OpenRun>,
     /// The storage entry of the current run.
     save_state: SaveState,
     /// Whether the current run came from the link in the URL.
@@ -102,8 +102,8 @@ impl Default for Runs {
             is_resumed: false,
             is_election: false,
             pending_replay: None,
-            own: None,
-            previous: Vec::new(),
+            own_run: None,
+            previous_runs: Vec::new(),
             save_state: SaveState::default(),
             is_from_address: false,
             generation: 0,
@@ -154,7 +154,7 @@ impl Runs {
         let is_away_from_own_run = self.is_guest || self.session().is_none();
         let has_saved_run =
             || store::load_latest(environment).is_some_and(|(encoded_run, _)| encoded_run.branches().is_ok());
-        !self.previous.is_empty() || is_away_from_own_run && (self.own.is_some() || has_saved_run())
+        !self.previous_runs.is_empty() || is_away_from_own_run && (self.own_run.is_some() || has_saved_run())
     }
 
     /// The progress of the replay, once it has lasted long enough to be shown or needs confirmation.
@@ -183,18 +183,18 @@ impl Runs {
 
     /// The user's own run, even while a guest is shown.
     pub(crate) fn own_session(&self) -> Option<&Session> {
-        self.session().filter(|_| !self.is_guest).or_else(|| Some(&self.own.as_ref()?.session))
+        self.session().filter(|_| !self.is_guest).or_else(|| Some(&self.own_run.as_ref()?.session))
     }
 
     /// The id under which [that run](Self::own_session) is saved.
     pub(crate) fn own_id(&self) -> Option<&str> {
-        self.id().or_else(|| self.own.as_ref()?.save_state.id())
+        self.id().or_else(|| self.own_run.as_ref()?.save_state.id())
     }
 
     /// The runs of this visit whose last save failed.
     pub fn unsaved(&self) -> impl Iterator<Item = &Session> {
-        let others = self.own.iter().chain(&self.previous).filter(|run| run.save_state.has_failed());
-        self.session().filter(|_| self.save_state.has_failed()).into_iter().chain(others.map(|run| &*run.session))
+        let other_runs = self.own_run.iter().chain(&self.previous_runs).filter(|run| run.save_state.has_failed());
+        self.session().filter(|_| self.save_state.has_failed()).into_iter().chain(other_runs.map(|run| &*run.session))
     }
 
     /// Whether the last save of the current run failed.
@@ -224,8 +224,8 @@ impl Runs {
                 if !store::delete(&id, environment) {
                     return Some(Notice::Failed(Failure::NotDeleted));
                 }
-                self.own.take_if(|run| run.save_state.id() == Some(&id));
-                self.previous.retain(|run| run.save_state.id() != Some(&id));
+                self.own_run.take_if(|run| run.save_state.id() == Some(&id));
+                self.previous_runs.retain(|run| run.save_state.id() != Some(&id));
                 // There may now be space for a run that did not fit.
                 self.keep(environment);
                 self.warning()
@@ -289,18 +289,18 @@ impl Runs {
     /// Returns from a lesson to a shared run, whose link is in the URL, or else to the user's own run.
     pub(crate) fn return_to_sandbox(
         &mut self,
-        shared: Option<Session>,
+        shared_session: Option<Session>,
         environment: &mut dyn PageEnvironment,
     ) -> Option<Notice> {
-        (self.pending_replay, self.is_from_address) = (None, shared.is_some());
-        let notice = match shared {
+        (self.pending_replay, self.is_from_address) = (None, shared_session.is_some());
+        let notice = match shared_session {
             Some(session) => {
                 self.visit(session);
                 None
             }
             None => {
-                self.set_aside();
-                self.open_own(environment)
+                self.set_current_aside();
+                self.open_own_run(environment)
             }
         };
         self.keep(environment);
@@ -313,7 +313,7 @@ impl Runs {
         self.pending_replay = None;
         match input::decode_fragment(fragment) {
             Ok(Some(run)) => self.open(vec![run.into()], Source::Address, SaveState::default(), environment),
-            Ok(None) => self.open_own(environment),
+            Ok(None) => self.open_own_run(environment),
             Err(error) => {
                 self.show_link_error(error);
                 None
@@ -329,19 +329,19 @@ impl Runs {
     }
 
     /// Opens the user's own run: the one in memory, or else the latest saved one, or else a new one.
-    fn open_own(&mut self, environment: &mut dyn PageEnvironment) -> Option<Notice> {
-        if let Some(own) = self.own.take() {
-            self.set_current(own);
+    fn open_own_run(&mut self, environment: &mut dyn PageEnvironment) -> Option<Notice> {
+        if let Some(own_run) = self.own_run.take() {
+            self.set_current(own_run);
             return None;
         }
         if self.session().is_some() && !self.is_guest {
             return None;
         }
-        let Some(saved) = store::load_latest(environment) else {
+        let Some(saved_run) = store::load_latest(environment) else {
             self.show_default_run(/* is_guest */ false);
             return None;
         };
-        self.open_saved(saved, Source::Kept, environment)
+        self.open_saved(saved_run, Source::Kept, environment)
     }
 
     fn show_default_run(&mut self, is_guest: bool) {
@@ -352,14 +352,14 @@ impl Runs {
 
     /// Shows the error of an invalid link instead of a run.
     fn show_link_error(&mut self, error: LinkError) {
-        self.set_aside();
+        self.set_current_aside();
         self.run = Run::Bad(error);
     }
 
     /// Removes the current run. If it is the user's own, it is kept in memory so that the user can return to it.
-    fn set_aside(&mut self) {
+    fn set_current_aside(&mut self) {
         if let Some(run) = self.take_current().filter(|run| !run.is_guest) {
-            self.own = Some(run);
+            self.own_run = Some(run);
         }
     }
 
@@ -406,7 +406,8 @@ impl Runs {
             Ok(session) => {
                 let action_count = session.actions().len();
                 // Warn if the replay does not reproduce the run that was recorded.
-                let difference_notice = session.difference().map(|first| Notice::Differs(first, action_count));
+                let difference_notice =
+                    session.difference().map(|first_difference| Notice::Differs(first_difference, action_count));
                 self.show_replayed(session, source, save_state, environment);
                 difference_notice.or_else(|| self.warning())
             }
@@ -428,7 +429,7 @@ impl Runs {
             if source == Source::Kept {
                 self.show_default_run(/* is_guest */ true);
             } else {
-                self.open_own(environment);
+                self.open_own_run(environment);
             }
         }
         Some(Notice::NotOpened)
@@ -462,7 +463,7 @@ impl Runs {
         if source == Source::Given {
             self.replace(session, save_state, environment);
         } else {
-            self.set_aside();
+            self.set_current_aside();
             self.set_current(OpenRun { session: Box::new(session), is_guest: source == Source::Address, save_state });
         }
     }
@@ -470,17 +471,17 @@ impl Runs {
     /// Shows a run as a guest, such as the run of a lesson.
     pub fn visit(&mut self, session: Session) {
         self.pending_replay = None;
-        self.set_aside();
+        self.set_current_aside();
         self.set_current(OpenRun { session: Box::new(session), is_guest: true, save_state: SaveState::default() });
     }
 
     /// Replaces a guest with the user's own run, if that run contains the moment shown.
     pub(crate) fn return_to_own_moment(&mut self) {
-        let own_and_guest = self.own.as_ref().zip(self.session());
-        if let Some(session) = own_and_guest.and_then(|(own, guest)| own.session.find_moment(guest))
-            && let Some(own) = self.own.take()
+        let own_and_guest = self.own_run.as_ref().zip(self.session());
+        if let Some(session) = own_and_guest.and_then(|(own_run, guest)| own_run.session.find_moment(guest))
+            && let Some(own_run) = self.own_run.take()
         {
-            self.set_current(OpenRun { session: Box::new(session), ..own });
+            self.set_current(OpenRun { session: Box::new(session), ..own_run });
         }
     }
 
@@ -493,11 +494,11 @@ impl Runs {
     fn replace(&mut self, session: Session, mut save_state: SaveState, environment: &mut dyn PageEnvironment) {
         self.pending_replay = None;
         self.keep(environment);
-        for run in [self.own.take(), self.take_current()].into_iter().flatten() {
-            self.remember(run);
+        for run in [self.own_run.take(), self.take_current()].into_iter().flatten() {
+            self.remember_for_back(run);
         }
         // Going back must not revive an outdated copy of this run.
-        self.previous.retain(|run| {
+        self.previous_runs.retain(|run| {
             run.save_state.has_failed() || save_state.id().is_none() || run.save_state.id() != save_state.id()
         });
         save_state.touch();
@@ -507,10 +508,10 @@ impl Runs {
     }
 
     /// Keeps a run in memory. One that could not be saved is never dropped.
-    fn remember(&mut self, open_run: OpenRun) {
-        self.previous.push(open_run);
-        let excess = self.previous.len().saturating_sub(PREVIOUS_MAX);
-        self.previous.extract_if(..excess, |run| !run.save_state.has_failed()).for_each(drop);
+    fn remember_for_back(&mut self, open_run: OpenRun) {
+        self.previous_runs.push(open_run);
+        let excess_count = self.previous_runs.len().saturating_sub(PREVIOUS_RUNS_MAX);
+        self.previous_runs.extract_if(..excess_count, |run| !run.save_state.has_failed()).for_each(drop);
     }
 
     /// From a guest or an invalid link, returns to the user's own run. From that run, returns to the previous one.
@@ -519,14 +520,14 @@ impl Runs {
         environment.clear_address();
         if self.is_guest || self.session().is_none() {
             self.run = Run::Opening;
-            return self.open_own(environment);
+            return self.open_own_run(environment);
         }
-        let mut open_run = self.previous.pop()?;
+        let mut open_run = self.previous_runs.pop()?;
         self.keep(environment);
         // The run that is left stays in memory if only a guest takes its place, or if it could not be saved.
         match self.take_current() {
-            Some(outgoing) if open_run.is_guest => self.own = Some(outgoing),
-            Some(outgoing) if outgoing.save_state.has_failed() => self.previous.insert(0, outgoing),
+            Some(outgoing_run) if open_run.is_guest => self.own_run = Some(outgoing_run),
+            Some(outgoing_run) if outgoing_run.save_state.has_failed() => self.previous_runs.insert(0, outgoing_run),
             _ => {}
         }
         open_run.save_state.touch();
@@ -542,9 +543,9 @@ impl Runs {
         }
         (self.is_attempt, self.is_resumed) = (false, false);
         if std::mem::take(&mut self.is_guest)
-            && let Some(own) = self.own.take()
+            && let Some(own_run) = self.own_run.take()
         {
-            self.remember(own);
+            self.remember_for_back(own_run);
         }
         self.keep(environment);
         !self.save_state.has_failed()

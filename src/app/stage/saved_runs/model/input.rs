@@ -12,10 +12,11 @@ use crate::setup::Table;
 fn without_suffix(fragment: &str) -> String {
     let text = link::unescape(fragment);
     // A link is a version, a dot, and then base64url.
-    let Some(start) = text.find('.').map(|dot| dot + 1) else { return text };
-    let length = text[start..].bytes().take_while(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(byte)).count();
+    let Some(payload_start) = text.find('.').map(|dot| dot + 1) else { return text };
+    let payload_length =
+        text[payload_start..].bytes().take_while(|byte| byte.is_ascii_alphanumeric() || b"-_".contains(byte)).count();
     // A link ends in a letter or a digit; a dash or an underscore there is markup.
-    text[..start + length].trim_end_matches(['-', '_']).to_owned()
+    text[..payload_start + payload_length].trim_end_matches(['-', '_']).to_owned()
 }
 
 /// Like [`link::decode`], but ignores text after the link.
@@ -62,7 +63,7 @@ pub(crate) fn document(text: &str) -> Result<Option<Document>, LinkError> {
         // code that opens runs.
         Err(_) if Run::from_link(&fragment).is_err() => Ok(None),
         Ok(None) => Ok(Table::from_link(&fragment)?.map(Document::Table)),
-        found => Ok(found?.map(Document::Walkthrough)),
+        walkthrough_result => Ok(walkthrough_result?.map(Document::Walkthrough)),
     }
 }
 

@@ -32,60 +32,61 @@ pub(crate) struct Replay {
     branches: Vec<(SavedBranch, Opening)>,
     lasted_ms: f64,
     /// Whether the replay is waiting for confirmation, and whether the user has already given it.
-    is_asking: bool,
+    awaits_confirmation: bool,
     is_confirmed: bool,
 }
 
 impl Replay {
     pub(crate) fn new(branches: Vec<SavedBranch>) -> Result<Self, InputError> {
-        let mut replay = Self { branches: Vec::new(), lasted_ms: 0.0, is_asking: false, is_confirmed: false };
-        for saved in branches {
-            let opening = Opening::of(saved.run.clone())?.through(saved.length);
-            replay.branches.push((saved, opening));
+        let mut replay = Self { branches: Vec::new(), lasted_ms: 0.0, awaits_confirmation: false, is_confirmed: false };
+        for saved_branch in branches {
+            let opening = Opening::of(saved_branch.run.clone())?.extended_to(saved_branch.length);
+            replay.branches.push((saved_branch, opening));
         }
-        let (_, total_steps) = replay.steps();
-        replay.is_asking = total_steps > CONFIRM_ABOVE_STEPS;
+        let (_, total_steps) = replay.step_counts();
+        replay.awaits_confirmation = total_steps > CONFIRM_ABOVE_STEPS;
         Ok(replay)
     }
 
     /// The steps replayed so far and in total, over all branches.
-    fn steps(&self) -> (u64, u64) {
+    fn step_counts(&self) -> (u64, u64) {
         let progress = self.branches.iter().map(|(_, opening)| opening.progress());
         progress.fold((0, 0), |(done_sum, total_sum), (done, total)| (done_sum + done, total_sum + total))
     }
 
     /// Whether the replay may continue without confirmation.
     pub(crate) const fn may_continue(&self) -> bool {
-        !self.is_asking
+        !self.awaits_confirmation
     }
 
     /// The progress, once the replay has lasted long enough to be shown or needs confirmation.
     pub(crate) fn progress(&self) -> Option<Progress> {
-        let (done, all) = self.steps();
-        let is_shown = self.is_asking || self.lasted_ms > PROGRESS_DELAY_MS;
-        is_shown.then_some(Progress { done, all, is_asking: self.is_asking })
+        let (replayed_steps, total_steps) = self.step_counts();
+        let is_shown = self.awaits_confirmation || self.lasted_ms > PROGRESS_DELAY_MS;
+        is_shown.then_some(Progress { done: replayed_steps, all: total_steps, is_asking: self.awaits_confirmation })
     }
 
     /// Records the user's confirmation. The replay does not ask again.
     pub(crate) const fn confirm(&mut self) {
-        (self.is_asking, self.is_confirmed) = (false, true);
+        (self.awaits_confirmation, self.is_confirmed) = (false, true);
     }
 
     /// Replays one tick's worth of steps. Returns true if the replay is complete.
     pub(crate) fn advance(&mut self, elapsed_ms: f64) -> Result<bool, InputError> {
         self.lasted_ms += elapsed_ms;
-        let (mut budget, mut is_complete) = (STEPS_PER_TICK, true);
+        let (mut step_budget, mut is_complete) = (STEPS_PER_TICK, true);
         for (_, opening) in &mut self.branches {
-            let (done, all) = opening.progress();
-            is_complete = done == all || opening.go_on(budget)?;
+            let (replayed_steps, total_steps) = opening.progress();
+            is_complete = replayed_steps == total_steps || opening.go_on(step_budget)?;
             if !is_complete {
                 break;
             }
-            budget = budget.saturating_sub(all - done);
+            step_budget = step_budget.saturating_sub(total_steps - replayed_steps);
         }
         // A replay that is half done does not ask, because the rest takes less time than the user has already waited.
-        let (done, all) = self.steps();
-        self.is_asking = !is_complete && !self.is_confirmed && self.lasted_ms > CONFIRM_AFTER_MS && done < all / 2;
+        let (replayed_steps, total_steps) = self.step_counts();
+        self.awaits_confirmation =
+            !is_complete && !self.is_confirmed && self.lasted_ms > CONFIRM_AFTER_MS && replayed_steps < total_steps / 2;
         Ok(is_complete)
     }
 
@@ -94,7 +95,7 @@ impl Replay {
         let mut branches = self
             .branches
             .into_iter()
-            .map(|(saved, opening)| opening.finish().map(|session| session.into_branch(&saved)));
+            .map(|(saved_branch, opening)| opening.finish().map(|session| session.into_branch(&saved_branch)));
         let mut session = branches.next().expect("a run has at least one branch")?;
         for branch in branches {
             session.add_branch(branch?);
@@ -104,7 +105,7 @@ impl Replay {
 }
 
 /// Replays a stored run at once. `None` if it is invalid, or so long that opening it would need confirmation.
-pub(crate) fn open_now(encoded_run: &EncodedRun) -> Option<Session> {
+pub(crate) fn replay_stored_run(encoded_run: &EncodedRun) -> Option<Session> {
     let mut replay = Replay::new(encoded_run.branches().ok()?).ok().filter(Replay::may_continue)?;
     while !replay.advance(0.0).ok()? {}
     replay.finish().ok()

@@ -5,7 +5,7 @@ use crate::app::common::ui::bridge::download;
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::view::wording::language;
-use crate::app::stage::playback::model::speed::float;
+use crate::app::stage::playback::model::speed::to_f64;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::store::{self, SavedRun};
 use crate::label;
@@ -13,7 +13,7 @@ use crate::scenario::plain;
 use crate::text::Phrases;
 use yew::prelude::*;
 
-pub fn saved_runs(runs: &[SavedRun], send: &Callback<RunsMsg>) -> Html {
+pub fn saved_run_list(runs: &[SavedRun], send: &Callback<RunsMsg>) -> Html {
     let row = |saved_run: &SavedRun| {
         html! { <Row key={saved_run.id.clone()} saved_run={saved_run.clone()} send={send.clone()} /> }
     };
@@ -39,14 +39,14 @@ fn Row(RowProps { saved_run, send }: &RowProps) -> Html {
         ),
         None => label!("saved-unreadable"),
     };
-    let name = if title.is_empty() { summary.clone() } else { title.clone() };
+    let display_name = if title.is_empty() { summary.clone() } else { title.clone() };
     let date = saved_run.saved_ms.map(|ms| {
-        let options = js_sys::JSON::parse(r#"{ "dateStyle": "medium", "timeStyle": "short" }"#).unwrap_or_default();
-        String::from(js_sys::Date::new(&float(ms).into()).to_locale_string(language().code(), &options))
+        let date_format = js_sys::JSON::parse(r#"{ "dateStyle": "medium", "timeStyle": "short" }"#).unwrap_or_default();
+        String::from(js_sys::Date::new(&to_f64(ms).into()).to_locale_string(language().code(), &date_format))
     });
-    let size = saved_run.run.as_ref().map(|run| label!("saved-nodes", count = run.replicas));
+    let node_count_text = saved_run.run.as_ref().map(|run| label!("saved-nodes", count = run.replicas));
     // A run without a title already has the summary as its name.
-    let details = [Some(summary).filter(|_| !title.is_empty()), size, date];
+    let details = [Some(summary).filter(|_| !title.is_empty()), node_count_text, date];
     let (id, download_name) = (saved_run.id.clone(), format!("{}.json", file_name(&title)));
     let on_download = Callback::from(move |_| {
         if let Some(text) = store::export(&id, &Browser) {
@@ -54,29 +54,33 @@ fn Row(RowProps { saved_run, send }: &RowProps) -> Html {
         }
     });
     let id = saved_run.id.clone();
-    let open = send.reform(move |_| RunsMsg::OpenSaved(id.clone()));
+    let on_open = send.reform(move |_| RunsMsg::OpenSaved(id.clone()));
     let id = saved_run.id.clone();
-    let delete = send.reform(move |_| {
+    let on_delete = send.reform(move |_| {
         // The focused button is about to disappear with its row.
         browser::focus_first(".saved-runs");
         RunsMsg::DeleteSaved(id.clone())
     });
-    let state = is_confirming.clone();
-    let toggle = Callback::from(move |_| state.set(!*state));
-    let action = |text: String, onclick: Callback<MouseEvent>| {
-        html! { <Button size={ButtonSize::Small} label={format!("{text}: {name}")} {onclick}>{ text.clone() }</Button> }
+    let confirming_handle = is_confirming.clone();
+    let on_toggle_confirmation = Callback::from(move |_| confirming_handle.set(!*confirming_handle));
+    let action_button = |text: String, onclick: Callback<MouseEvent>| {
+        html! {
+            <Button size={ButtonSize::Small} label={format!("{text}: {display_name}")} {onclick}>
+                { text.clone() }
+            </Button>
+        }
     };
     html! {
         <li>
-            <Button kind={ButtonKind::Row} size={ButtonSize::Large} onclick={open}>
-                { name.clone() }
+            <Button kind={ButtonKind::Row} size={ButtonSize::Large} onclick={on_open}>
+                { display_name.clone() }
                 <span>{ details.into_iter().flatten().collect::<Vec<_>>().join(" · ") }</span>
             </Button>
             <p>
-                { action(label!("saved-download"), on_download) }
-                { action(if *is_confirming { label!("saved-cancel") } else { label!("saved-delete") }, toggle) }
+                { action_button(label!("saved-download"), on_download) }
+                { action_button(if *is_confirming { label!("saved-cancel") } else { label!("saved-delete") }, on_toggle_confirmation) }
                 if *is_confirming {
-                    { action(label!("saved-confirm-delete"), delete) }
+                    { action_button(label!("saved-confirm-delete"), on_delete) }
                 }
             </p>
         </li>

@@ -9,18 +9,25 @@ use crate::scenario::link::LinkError;
 use yew::prelude::*;
 
 /// Shows the progress of a replay. A long one asks for confirmation.
-pub fn replay_progress(Progress { done, all, is_asking }: Progress, send: &Callback<RunsMsg>) -> Html {
-    let answer = |should_continue: bool| send.reform(move |_: MouseEvent| RunsMsg::Answer(should_continue));
+pub fn replay_progress(
+    Progress { done: replayed_steps, all: total_steps, is_asking: awaits_confirmation }: Progress,
+    send: &Callback<RunsMsg>,
+) -> Html {
+    let send_answer = |should_continue: bool| send.reform(move |_: MouseEvent| RunsMsg::Answer(should_continue));
     html! {
-        <div class="opening" role={is_asking.then_some("alert")}>
-            <p>{ if is_asking { label!("page-long-replay") } else { label!("page-replaying") } }</p>
-            <progress max={all.to_string()} value={done.to_string()} aria-label={label!("page-replaying")} />
+        <div class="opening" role={awaits_confirmation.then_some("alert")}>
+            <p>{ if awaits_confirmation { label!("page-long-replay") } else { label!("page-replaying") } }</p>
+            <progress
+                max={total_steps.to_string()}
+                value={replayed_steps.to_string()}
+                aria-label={label!("page-replaying")}
+            />
             <p class="do">
-                if is_asking {
-                    <Button kind={ButtonKind::Primary} onclick={answer(true)}>{ label!("page-continue") }</Button>
+                if awaits_confirmation {
+                    <Button kind={ButtonKind::Primary} onclick={send_answer(true)}>{ label!("page-continue") }</Button>
                 }
                 <Button
-                    onclick={answer(false)}
+                    onclick={send_answer(false)}
                 >
                     { label!("page-cancel") }
                 </Button>
@@ -30,7 +37,7 @@ pub fn replay_progress(Progress { done, all, is_asking }: Progress, send: &Callb
 }
 
 /// Shows why a link is invalid. No other run is shown instead.
-pub fn bad_link(error: &LinkError, has_back: bool, send: &Callback<RunsMsg>) -> Html {
+pub fn bad_link(error: &LinkError, has_previous_run: bool, send: &Callback<RunsMsg>) -> Html {
     let (heading, explanation) = language().bad_link(error);
     #[expect(deprecated, reason = "the released message holds a `Record`")]
     let start_default_run =
@@ -40,13 +47,13 @@ pub fn bad_link(error: &LinkError, has_back: bool, send: &Callback<RunsMsg>) -> 
             <h1 class="headline" tabindex="-1">{ heading }</h1>
             <p class="says">{ explanation }</p>
             <p class="do">
-                if has_back {
+                if has_previous_run {
                     <Button kind={ButtonKind::Primary} onclick={send.reform(|_| RunsMsg::Back)}>
                         { label!("page-back-to-your-run") }
                     </Button>
                 }
                 <Button
-                    kind={ButtonKind::primary_if(!has_back)}
+                    kind={ButtonKind::primary_if(!has_previous_run)}
                     onclick={start_default_run}
                 >
                     { label!("page-start-a-new-run") }

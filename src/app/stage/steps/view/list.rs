@@ -1,9 +1,9 @@
 //! Selects the steps for the list below the narration: the user's actions, and the events with a notable
-//! [change](crate::explain::Change). Only the last [`STEPS_BACK`] events are examined in full. Of earlier ones, the
+//! [change](crate::explain::Change). Only the last [`SEARCHED_STEPS_MAX`] events are examined in full. Of earlier ones, the
 //! list has the actions and the election wins.
 
 use super::names::{name_of_action, name_of_win, step_name};
-use crate::app::common::view::changes::{STEPS_BACK, change_at};
+use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, change_at};
 use crate::app::common::view::rpc::MessageNamer;
 use crate::raft::RoleKind;
 use crate::session::Session;
@@ -22,15 +22,15 @@ pub struct ListedStep {
 
 /// Prepares the names of the messages in the recent steps.
 fn message_namer(session: &Session) -> MessageNamer {
-    let first_trace = session.trace_at(session.begun().saturating_sub(STEPS_BACK));
+    let first_trace = session.trace_at(session.begun().saturating_sub(SEARCHED_STEPS_MAX));
     MessageNamer::since(session, first_trace.and_then(StepTrace::at_us).unwrap_or(0))
 }
 
 /// The time and the name of the last event.
 pub(crate) fn last_event(session: &Session) -> Option<(u64, String)> {
-    let current = session.begun();
-    let trace = session.trace_at(current).filter(|_| current > 0)?;
-    let (at_us, change) = (trace.at_us()?, change_at(session, current, trace.events));
+    let current_position = session.begun();
+    let trace = session.trace_at(current_position).filter(|_| current_position > 0)?;
+    let (at_us, change) = (trace.at_us()?, change_at(session, current_position, trace.events));
     Some((at_us, step_name(session, &message_namer(session), change, trace)))
 }
 
@@ -47,19 +47,20 @@ fn has_user_action(trace: StepTrace<'_>) -> bool {
 
 /// The last `max_count` actions and wins up to `end_position`, newest first. Unlike other steps, these are known
 /// without their traces, so they stay in the list however many heartbeats follow.
-fn early_steps(session: &Session, end: u64, count: usize) -> impl Iterator<Item = ListedStep> {
-    let actions = session.actions().iter().rev().filter(|action| action.step < end && is_by_user(action.command));
+fn early_steps(session: &Session, end_position: u64, max_count: usize) -> impl Iterator<Item = ListedStep> {
+    let actions =
+        session.actions().iter().rev().filter(|action| action.step < end_position && is_by_user(action.command));
     let actions = actions.filter_map(|action| {
         // An action is a step of its own. If it was taken in the middle of another step, after some of its executor
         // tasks, that step ends first and counts too.
         let position = action.step + if action.tasks > 0 { 2 } else { 1 };
-        Some((position, name_of_action(session, action.command).filter(|_| position <= end)?))
+        Some((position, name_of_action(session, action.command).filter(|_| position <= end_position)?))
     });
-    let marks = session.marks().iter().rev().filter(|mark| (1..=end).contains(&mark.step));
+    let marks = session.marks().iter().rev().filter(|mark| (1..=end_position).contains(&mark.step));
     let wins = marks.filter(|mark| matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. }));
     let wins = wins.map(|mark| (mark.step, name_of_win(session, mark.replica)));
-    let names: BTreeMap<u64, String> = wins.take(count).chain(actions.take(count)).collect();
-    names.into_iter().rev().take(count).map(|(position, name)| ListedStep { position, name })
+    let names_by_position: BTreeMap<u64, String> = wins.take(max_count).chain(actions.take(max_count)).collect();
+    names_by_position.into_iter().rev().take(max_count).map(|(position, name)| ListedStep { position, name })
 }
 
 /// What the list includes besides the notable steps of the past.
@@ -73,19 +74,21 @@ pub struct StepFilter {
 
 /// The steps near the present, oldest first.
 pub fn listed_steps(session: &Session, filter: StepFilter) -> Vec<ListedStep> {
-    let (current, namer) = (session.begun(), message_namer(session));
+    let (current_position, namer) = (session.begun(), message_namer(session));
     let list_if_notable = |(position, trace): (u64, StepTrace<'_>)| {
         let change = change_at(session, position, trace.events);
-        let is_listed = filter.has_last_event && position == current || change.is_some() || has_user_action(trace);
+        let is_listed =
+            filter.has_last_event && position == current_position || change.is_some() || has_user_action(trace);
         (is_listed && trace.at_us().is_some())
             .then(|| ListedStep { position, name: step_name(session, &namer, change, trace) })
     };
-    let early_end = current.saturating_sub(STEPS_BACK);
-    let past = session.traces().rev().filter(|&(position, _)| early_end < position && position <= current);
-    let mut steps: Vec<_> = past.filter_map(list_if_notable).take(STEPS_MAX).collect();
+    let early_end = current_position.saturating_sub(SEARCHED_STEPS_MAX);
+    let past_traces =
+        session.traces().rev().filter(|&(position, _)| early_end < position && position <= current_position);
+    let mut steps: Vec<_> = past_traces.filter_map(list_if_notable).take(STEPS_MAX).collect();
     steps.extend(early_steps(session, early_end, STEPS_MAX - steps.len()));
     steps.reverse();
-    let future = session.traces().filter(|&(position, _)| filter.has_future && position > current);
-    steps.extend(future.filter_map(list_if_notable).take(STEPS_MAX));
+    let future_traces = session.traces().filter(|&(position, _)| filter.has_future && position > current_position);
+    steps.extend(future_traces.filter_map(list_if_notable).take(STEPS_MAX));
     steps
 }

@@ -1,7 +1,7 @@
 //! Names a step for the list below the narration, in one short sentence. It reports the user's action; or else a
 //! notable [`Change`], such as a vote; or else the message, timer or task that triggered the step.
 
-use crate::app::common::view::flights::subject_of;
+use crate::app::common::view::flights::triggering_event;
 use crate::app::common::view::rpc::MessageNamer;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::Change;
@@ -18,7 +18,7 @@ use crate::{label, tr};
 type NameTemplate = (&'static str, ReplicaId, ReplicaId);
 
 fn command_template(command: Command) -> Option<NameTemplate> {
-    let id = match command {
+    let label_id = match command {
         Command::RunNow { .. } => return None,
         Command::Crash { .. } => "step-crashes",
         Command::Restart { is_wiped: true, .. } => "step-wiped",
@@ -64,12 +64,12 @@ fn command_template(command: Command) -> Option<NameTemplate> {
         Command::NumberEntries => "step-logs",
     };
     // `place` is the node on which the command acts.
-    Some((id, command.place(), command.place()))
+    Some((label_id, command.place(), command.place()))
 }
 
 #[deny(clippy::wildcard_enum_match_arm)]
 fn action_template(action: Action) -> Option<NameTemplate> {
-    let id = match action {
+    let label_id = match action {
         Action::Command(command) => return command_template(command),
         Action::SetSyncInterval { .. } => "step-sync-interval",
         Action::SetDurations { .. } => "step-durations",
@@ -82,7 +82,7 @@ fn action_template(action: Action) -> Option<NameTemplate> {
         Action::Reseed { .. } => "step-seed",
         _ => return None,
     };
-    Some((id, action.place(), action.place()))
+    Some((label_id, action.place(), action.place()))
 }
 
 /// Whether a node starts a pre-vote in this step, and is not yet a candidate at its end. With pre-vote disabled, a
@@ -98,34 +98,34 @@ fn change_template(change: Change, trace: &[TraceEvent]) -> Option<NameTemplate>
     let mut notes =
         trace.iter().filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None });
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
-    let is_timeout = matches!(subject_of(trace), Some(EventName::Timer { .. }));
-    let about_one = |id, node| (id, node, node);
+    let is_timeout = matches!(triggering_event(trace), Some(EventName::Timer { .. }));
+    let about_node = |label_id, node| (label_id, node, node);
     Some(match change {
-        Change::Elected { leader, .. } => about_one("step-wins", leader),
-        Change::Campaigns(node) if is_timeout => about_one("step-times-out", node),
-        Change::Campaigns(node) if ends_prospective(trace) => about_one("step-starts-pre-vote", node),
-        Change::Campaigns(node) => about_one("step-campaigns", node),
-        Change::Vote { by, to, is_yes: false } => ("step-rejects", by, to),
-        Change::Vote { by, to, .. } if is_pre_vote => ("step-pre-votes", by, to),
-        Change::Vote { by, to, .. } => ("step-votes", by, to),
+        Change::Elected { leader, .. } => about_node("step-wins", leader),
+        Change::Campaigns(node) if is_timeout => about_node("step-times-out", node),
+        Change::Campaigns(node) if ends_prospective(trace) => about_node("step-starts-pre-vote", node),
+        Change::Campaigns(node) => about_node("step-campaigns", node),
+        Change::Vote { by: voter, to: candidate, is_yes: false } => ("step-rejects", voter, candidate),
+        Change::Vote { by: voter, to: candidate, .. } if is_pre_vote => ("step-pre-votes", voter, candidate),
+        Change::Vote { by: voter, to: candidate, .. } => ("step-votes", voter, candidate),
         Change::Counted { candidate, from, is_yes: false } => ("step-counts-rejection", candidate, from),
         Change::Counted { candidate, from, .. } if is_pre_vote => ("step-counts-pre-vote", candidate, from),
         Change::Counted { candidate, from, .. } => ("step-counts", candidate, from),
-        Change::Deposed(node) => about_one("step-steps-down", node),
-        Change::Stopped(node) => about_one("step-stops", node),
-        Change::Started(node) => about_one("step-starts", node),
-        Change::Committed { leader, .. } => about_one("step-commits", leader),
+        Change::Deposed(node) => about_node("step-steps-down", node),
+        Change::Stopped(node) => about_node("step-stops", node),
+        Change::Started(node) => about_node("step-starts", node),
+        Change::Committed { leader, .. } => about_node("step-commits", leader),
         Change::Log(node) if notes.any(|note| note.summary().theme == NoteCategory::Log) => {
-            about_one("step-appends", node)
+            about_node("step-appends", node)
         }
-        Change::Cut(node) => about_one("step-truncates", node),
+        Change::Cut(node) => about_node("step-truncates", node),
         _ => return None,
     })
 }
 
 /// The name of a step in which a node finishes slow work, such as a disk sync, or is busy with it.
 const fn work_template((node, note): (ReplicaId, ExtendedNote)) -> Option<NameTemplate> {
-    let id = match note {
+    let label_id = match note {
         ExtendedNote::WorkFinished { work: WorkKind::Apply, .. } => "step-applied",
         ExtendedNote::WorkFinished { work: WorkKind::Snapshot, .. } => "step-snapshot-finished",
         ExtendedNote::WorkFinished { .. } => "step-synced",
@@ -133,43 +133,45 @@ const fn work_template((node, note): (ReplicaId, ExtendedNote)) -> Option<NameTe
         ExtendedNote::TaskQueued { .. } | ExtendedNote::NodeBusy { .. } | ExtendedNote::QueueFull { .. } => "step-busy",
         _ => return None,
     };
-    Some((id, node, node))
+    Some((label_id, node, node))
 }
 
-fn sentence((id, node, other): NameTemplate) -> Sentence {
-    tr!(id, node = language().who(node), other = language().who(other))
+fn sentence((label_id, node, other): NameTemplate) -> Sentence {
+    tr!(label_id, node = language().who(node), other = language().who(other))
 }
 
 /// The name of a delivery, a timer or a task.
 fn trigger_name(session: &Session, namer: &MessageNamer, event: &TraceEvent) -> Option<Sentence> {
-    let node = language().who(match event.what {
+    let node_name = language().who(match event.what {
         TraceEventKind::Command(Command::RunNow { event: EventName::Client { client, .. } }) => client_id(client),
         _ => event.replica,
     });
-    let task = |kind| wording::plain(session, &language().task(kind));
-    let timer = match event.what {
+    let task_name = |kind| wording::plain(session, &language().task(kind));
+    let timer_name = match event.what {
         TraceEventKind::Delivered { from, number, summary, .. } => {
-            let rpc = summary.kind.rpc().map(|_| namer.name_summary((from, event.replica, number), &summary).name);
-            let message = match (rpc, summary.verdict) {
-                (Some(rpc), Verdict::REQUEST) => rpc,
-                (Some(rpc), _) => label!("step-response", rpc = rpc),
+            let rpc_name = summary.kind.rpc().map(|_| namer.name_summary((from, event.replica, number), &summary).name);
+            let message_name = match (rpc_name, summary.verdict) {
+                (Some(rpc_name), Verdict::REQUEST) => rpc_name,
+                (Some(rpc_name), _) => label!("step-response", rpc = rpc_name),
                 (None, Verdict::REQUEST) => label!("inspector-request"),
                 (None, _) => label!("inspector-response"),
             };
-            return Some(tr!("step-message", node = node, other = language().who(from), message = message));
+            return Some(tr!("step-message", node = node_name, other = language().who(from), message = message_name));
         }
         TraceEventKind::Fired { event } | TraceEventKind::Command(Command::RunNow { event }) => match event {
-            EventName::Timer { timer, .. } => task(TaskKind::Timer(timer)),
+            EventName::Timer { timer, .. } => task_name(TaskKind::Timer(timer)),
             EventName::Client { alarm: ClientTimer::Timeout, .. } => label!("timer-timeout"),
             EventName::Client { alarm: ClientTimer::Retry, .. } => label!("timer-retry"),
             EventName::Client { alarm: ClientTimer::Next, .. } => label!("timer-next-request"),
             EventName::Delivery { .. } | EventName::Task { .. } => return None,
         },
-        TraceEventKind::Task { kind, .. } => return Some(tr!("step-runs-task", node = node, name = task(kind))),
-        TraceEventKind::Sent { .. } => return Some(tr!("step-sends", node = node)),
+        TraceEventKind::Task { kind, .. } => {
+            return Some(tr!("step-runs-task", node = node_name, name = task_name(kind)));
+        }
+        TraceEventKind::Sent { .. } => return Some(tr!("step-sends", node = node_name)),
         _ => return None,
     };
-    Some(tr!("step-timer", node = node, name = timer))
+    Some(tr!("step-timer", node = node_name, name = timer_name))
 }
 
 pub(crate) fn step_name(
@@ -178,18 +180,21 @@ pub(crate) fn step_name(
     change: Option<Change>,
     trace: StepTrace<'_>,
 ) -> String {
-    let action = trace.events.iter().find_map(|event| match event.what {
+    let command_action = trace.events.iter().find_map(|event| match event.what {
         TraceEventKind::Command(command) => Some(command.into()),
         _ => None,
     });
-    let notable =
-        trace.action().or(action).and_then(action_template).or_else(|| change_template(change?, trace.events));
-    let trigger = || trace.events.iter().find_map(|event| trigger_name(session, namer, event));
-    let work = || trace.notes().find_map(work_template).map(sentence);
+    let notable_template =
+        trace.action().or(command_action).and_then(action_template).or_else(|| change_template(change?, trace.events));
+    let trigger_sentence = || trace.events.iter().find_map(|event| trigger_name(session, namer, event));
+    let work_sentence = || trace.notes().find_map(work_template).map(sentence);
     let ends_work = trace.notes().any(|(_, note)| matches!(note, ExtendedNote::WorkFinished { .. }));
     // A routine step is named after its trigger, unless it finishes slow work such as a disk sync.
-    let routine = || if ends_work { work() } else { trigger().or_else(work) };
-    wording::plain(session, &notable.map(sentence).or_else(routine).unwrap_or_else(|| tr!("step-task")).capital())
+    let routine_sentence = || if ends_work { work_sentence() } else { trigger_sentence().or_else(work_sentence) };
+    wording::plain(
+        session,
+        &notable_template.map(sentence).or_else(routine_sentence).unwrap_or_else(|| tr!("step-task")).capital(),
+    )
 }
 
 /// The name of an action, without its trace. `None` if it only ran an event early.

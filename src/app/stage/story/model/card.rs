@@ -19,8 +19,8 @@ use crate::lesson::challenge::{Attempt, Outcome, Tool};
 use crate::lesson::story::{Activity, Vocabulary};
 use crate::lesson::{Course, Stage, StoryPlace, StudentResponse};
 
-fn button(style: ButtonStyle, id: &str, effect: Effect) -> Button {
-    Button { style, text: label!(id), effect }
+fn button(style: ButtonStyle, label_id: &str, effect: Effect) -> Button {
+    Button { style, text: label!(label_id), effect }
 }
 
 fn continue_button() -> Button {
@@ -36,7 +36,7 @@ fn solution_button() -> Button {
 }
 
 /// A sentence without the asterisks around its highlighted phrase.
-fn unmarked(sentence: &str) -> String {
+fn without_highlight(sentence: &str) -> String {
     sentence.replace('*', "")
 }
 
@@ -44,8 +44,13 @@ fn unmarked(sentence: &str) -> String {
 fn beat_text(sentence: &str, earlier: Option<&String>) -> BeatText {
     let mut pieces = sentence.splitn(3, '*').map(str::to_owned);
     let [before, marked, after] = [(); 3].map(|()| pieces.next().unwrap_or_default());
-    let earlier = earlier.into_iter().map(|sentence| unmarked(sentence)).collect();
-    BeatText { earlier, before: before.into(), marked, after: after.into() }
+    let earlier = earlier.into_iter().map(|sentence| without_highlight(sentence)).collect();
+    BeatText {
+        earlier_sentences: earlier,
+        text_before: before.into(),
+        highlighted_phrase: marked,
+        text_after: after.into(),
+    }
 }
 
 /// The card for the current phase of the chapter; `None` outside the story.
@@ -60,16 +65,17 @@ pub fn story_card(run: RunContext<'_>) -> Option<Card> {
         (None, ..) => chapter.question_card(),
     };
     let chapter_index = course.chapter_index();
-    let is_first = chapter_index == 0 && run.lesson_player.passage().is_some_and(|passage| passage.index == 0);
-    if !is_first && card.buttons.iter().all(|button| !matches!(button.effect, Effect::Lesson(LessonMsg::Back))) {
+    let is_first_sentence = chapter_index == 0 && run.lesson_player.passage().is_some_and(|passage| passage.index == 0);
+    if !is_first_sentence && card.buttons.iter().all(|button| !matches!(button.effect, Effect::Lesson(LessonMsg::Back)))
+    {
         card.buttons.push(button(ButtonStyle::Back, "navigation-previous", Effect::Lesson(LessonMsg::Back)));
     }
     let (story, is_walkthrough) = (story_place.story, course.walkthrough().is_some());
     // The card links to the parts of the story, unless the story is included in a walkthrough, which has its own steps.
-    let part = |(index, name)| (format!("{}. {name}", index + 1), Effect::GoToChapter(story.start_of(index)));
-    let parts = story.text.parts.iter().enumerate().filter(|_| !is_walkthrough).map(part).collect();
+    let part_link = |(index, name)| (format!("{}. {name}", index + 1), Effect::GoToChapter(story.start_of(index)));
+    let part_links = story.text.parts.iter().enumerate().filter(|_| !is_walkthrough).map(part_link).collect();
     let progress = Some(if is_walkthrough { course.place() } else { course.section() });
-    Some(Card { title: story.text.title.clone(), progress, parts, is_walkthrough, ..card })
+    Some(Card { title: story.text.title.clone(), progress, progress_segments: part_links, is_walkthrough, ..card })
 }
 
 /// The current chapter. In its text, `says` is the opening, `asks` the question, and `shows` the answer. A *retest* is
@@ -84,7 +90,7 @@ impl StoryChapter<'_> {
     /// The chosen option, or else the chapter's title. A scripted attack is headed as an example, so that the student
     /// never takes it for their own.
     fn heading(&self) -> String {
-        let StoryPlace { story, chapter, text, trial, .. } = self.story_place;
+        let StoryPlace { story, chapter, text, trial_index: trial, .. } = self.story_place;
         match (trial, &chapter.activity, self.course.stage()) {
             (Some(index), ..) => text.trials[index].choice.clone(),
             (None, Activity::Repair { .. }, _)
@@ -98,11 +104,11 @@ impl StoryChapter<'_> {
     /// The sentences that narrate the chosen option's run, or else the chapter's answer.
     fn answer_sentences(&self) -> &[String] {
         let text = self.story_place.text;
-        self.story_place.trial.map_or(&text.shows, |index| &text.trials[index].shows)
+        self.story_place.trial_index.map_or(&text.shows, |index| &text.trials[index].shows)
     }
 
     /// The last sentence of the opening, which stays above the question, except when the student retests a repair.
-    fn last_of_opening(&self) -> Option<BeatText> {
+    fn last_opening_sentence(&self) -> Option<BeatText> {
         let StoryPlace { text, is_retest, .. } = self.story_place;
         if is_retest {
             None
@@ -112,8 +118,8 @@ impl StoryChapter<'_> {
     }
 
     fn play_pause_button(&self) -> Button {
-        let id = if self.run.playback.is_going() { "welcome-pause" } else { "welcome-play" };
-        button(ButtonStyle::Playback, id, Effect::Playback(TimeMsg::PlayPause))
+        let label_id = if self.run.playback.is_going() { "welcome-pause" } else { "welcome-play" };
+        button(ButtonStyle::Playback, label_id, Effect::Playback(TimeMsg::PlayPause))
     }
 
     /// Whether this is the tour, a short story that plays by itself, and can be paused. With reduced motion, the tour
@@ -127,18 +133,20 @@ impl StoryChapter<'_> {
         let sentences = if passage.is_answer { self.answer_sentences() } else { &self.story_place.text.says };
         // The previous sentence usually stays above the current one. It is left out if a new rule needs that space.
         let has_new_rule = invented_rules(self.run, self.story_place).iter().any(|rule| rule.is_new);
-        let text = |reached: Passage<'_>| {
-            let earlier = reached.index.checked_sub(1).filter(|_| !has_new_rule).and_then(|index| sentences.get(index));
-            let sentence = sentences.get(reached.index)?;
+        let text_at = |reached_passage: Passage<'_>| {
+            let previous_sentence =
+                reached_passage.index.checked_sub(1).filter(|_| !has_new_rule).and_then(|index| sentences.get(index));
+            let sentence = sentences.get(reached_passage.index)?;
             // On the way to the next beat, the picture no longer matches the sentence, so no phrase is highlighted.
-            let sentence = if reached.index == passage.index { sentence.clone() } else { unmarked(sentence) };
-            Some(beat_text(&sentence, earlier))
+            let sentence =
+                if reached_passage.index == passage.index { sentence.clone() } else { without_highlight(sentence) };
+            Some(beat_text(&sentence, previous_sentence))
         };
         let has_play_pause = self.run.playback.is_going() || self.is_pausable_tour();
-        let reached = self.run.session.and_then(|session| passage.reached_at(session.position()));
+        let reached_passage = self.run.session.and_then(|session| passage.reached_at(session.position()));
         Card {
             headline: self.heading(),
-            beat: reached.map_or_else(|| Some(BeatText::placeholder()), text),
+            beat: reached_passage.map_or_else(|| Some(BeatText::placeholder()), text_at),
             buttons: [continue_button()].into_iter().chain(has_play_pause.then(|| self.play_pause_button())).collect(),
             ..Card::default()
         }
@@ -161,7 +169,7 @@ impl StoryChapter<'_> {
             }
             _ => (!course.is_open() && next_lesson.is_none()).then(continue_button),
         };
-        let play = (self.is_pausable_tour() && course.auto_advances()).then(|| self.play_pause_button());
+        let play_button = (self.is_pausable_tour() && course.auto_advances()).then(|| self.play_pause_button());
         let choice = |(response, text): (StudentResponse, &String)| Choice {
             text: text.clone(),
             is_selected: course.stage() == Stage::Guessed(response),
@@ -171,12 +179,12 @@ impl StoryChapter<'_> {
         let is_repair = matches!(chapter.activity, Activity::Repair { .. });
         Card {
             headline: if text.asks.is_empty() || is_repair { self.heading() } else { String::new() },
-            beat: self.last_of_opening(),
+            beat: self.last_opening_sentence(),
             question: Some(text.asks.clone()).filter(|question| !question.is_empty()),
             instruction: is_repair.then(|| label!("story-prepared-attack")),
             choices: (0..).map(StudentResponse::Choice).zip(&course.words().choices).map(choice).collect(),
             next_lesson,
-            buttons: forward_button.into_iter().chain(play).collect(),
+            buttons: forward_button.into_iter().chain(play_button).collect(),
             ..Card::default()
         }
     }
@@ -184,28 +192,39 @@ impl StoryChapter<'_> {
     /// The card while the student acts on the cluster, or after that attempt has failed.
     fn task_card(&self, attempt: &Attempt) -> Card {
         let (StoryPlace { text, clip, is_retest, .. }, is_open_ended) = (self.story_place, self.course.is_open_ended());
-        let card = Card { question: Some(self.course.words().asks.clone()), button_set: "task", ..Card::default() };
+        let card =
+            Card { question: Some(self.course.words().asks.clone()), button_group_key: "task", ..Card::default() };
         let forward_button = if is_open_ended {
             Button { style: ButtonStyle::Secondary, ..continue_button() }
         } else {
             solution_button()
         };
         if let Some(outcome) = attempt.failure() {
-            let reasons = if is_retest { &text.retest.failures } else { &text.failures };
-            let reason =
-                if let Outcome::Failed(index) = outcome { reasons.get(index).or(reasons.last()) } else { None };
+            let failure_reasons = if is_retest { &text.retest.failures } else { &text.failures };
+            let reason = if let Outcome::Failed(index) = outcome {
+                failure_reasons.get(index).or(failure_reasons.last())
+            } else {
+                None
+            };
             let text = reason.cloned().unwrap_or_else(|| label!("challenge-out-of-time")).into();
             let buttons = vec![retry_button(ButtonStyle::Primary), forward_button];
-            return Card { verdict: Some(Verdict::Incorrect), text, needs_text: true, buttons, button_set: "", ..card };
+            return Card {
+                verdict: Some(Verdict::Incorrect),
+                text,
+                needs_text: true,
+                buttons,
+                button_group_key: "",
+                ..card
+            };
         }
         // `attempt.hint` counts the hints shown so far. After the last one, the button offers the solution.
-        let help = match attempt.hint {
-            shown if is_open_ended || shown == text.hints.len() => forward_button,
+        let help_button = match attempt.hint_number {
+            shown_hint_count if is_open_ended || shown_hint_count == text.hints.len() => forward_button,
             0 => button(ButtonStyle::Secondary, "challenge-hint", Effect::Challenge(ChallengeMsg::Hint)),
             _ => button(ButtonStyle::Secondary, "challenge-next-hint", Effect::Challenge(ChallengeMsg::Hint)),
         };
         let has_begun = self.run.session.is_some_and(|session| attempt.challenge.has_begun(session));
-        let hint = attempt.hint.checked_sub(1).and_then(|index| text.hints.get(index)).cloned();
+        let hint = attempt.hint_number.checked_sub(1).and_then(|index| text.hints.get(index)).cloned();
         let instruction = if clip.vocabulary < Vocabulary::Roles {
             label!("story-select-server")
         } else if attempt.challenge.tools.contains(&Tool::Write) {
@@ -213,19 +232,19 @@ impl StoryChapter<'_> {
         } else {
             label!("story-select-node")
         };
-        let mut buttons = vec![help];
+        let mut buttons = vec![help_button];
         if has_begun {
             buttons.extend([retry_button(ButtonStyle::Secondary), self.play_pause_button()]);
         }
-        let beat = if hint.is_some() { None } else { self.last_of_opening() };
+        let beat = if hint.is_some() { None } else { self.last_opening_sentence() };
         Card { beat, instruction: Some(hint.unwrap_or(instruction)), buttons, ..card }
     }
 
     /// The card with the verdict on the student's attack or choice.
     fn result_card(&self, response: StudentResponse) -> Card {
-        let StoryPlace { chapter, text, trial, is_retest, is_complete, .. } = self.story_place;
+        let StoryPlace { chapter, text, trial_index: trial, is_retest, is_complete, .. } = self.story_place;
         let (_, is_correct) = self.course.outcome();
-        let choose_again_button = |id| button(ButtonStyle::Primary, id, Effect::Lesson(LessonMsg::Back));
+        let choose_again_button = |label_id| button(ButtonStyle::Primary, label_id, Effect::Lesson(LessonMsg::Back));
         let continue_or_retry = || vec![continue_button(), retry_button(ButtonStyle::Secondary)];
         let (verdict, headline, buttons) = match chapter.activity {
             _ if is_retest => (Verdict::Neutral, label!("story-stopped"), continue_or_retry()),
@@ -234,13 +253,13 @@ impl StoryChapter<'_> {
                 (Verdict::Correct, label!("story-broken"), continue_or_retry())
             }
             Activity::Attack { .. } => {
-                let try_yourself =
+                let try_yourself_button =
                     Button { text: label!("story-try-yourself"), ..retry_button(ButtonStyle::Secondary) };
-                (Verdict::Neutral, self.heading(), vec![continue_button(), try_yourself])
+                (Verdict::Neutral, self.heading(), vec![continue_button(), try_yourself_button])
             }
             Activity::Repair { .. } if is_complete => {
-                let retest = button(ButtonStyle::Secondary, "story-retest", Effect::StartFollowUp);
-                (Verdict::Correct, label!("story-holds"), vec![continue_button(), retest])
+                let retest_button = button(ButtonStyle::Secondary, "story-retest", Effect::StartFollowUp);
+                (Verdict::Correct, label!("story-holds"), vec![continue_button(), retest_button])
             }
             Activity::Repair { .. } => {
                 (Verdict::Incorrect, label!("story-fails"), vec![choose_again_button("story-another-repair")])
@@ -265,7 +284,7 @@ impl StoryChapter<'_> {
             verdict: Some(verdict),
             answered_question: trial.map(|index| text.trials[index].choice.clone()),
             headline,
-            text: sentence.map(|sentence| unmarked(sentence)).unwrap_or_default().into(),
+            text: sentence.map(|sentence| without_highlight(sentence)).unwrap_or_default().into(),
             buttons,
             ..Card::default()
         }

@@ -19,13 +19,13 @@ fn is_partitioned(session: &Session) -> bool {
 
 /// One action for each leader to which the bidder can send its next bid.
 fn bid_offers(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> Vec<Offer> {
-    let (leaders, price): (Vec<_>, _) =
+    let (leaders, price_text): (Vec<_>, _) =
         (reachable_leaders(session.sim(), bidder).collect(), price(next_bid(session, bidder)));
-    let text = |node| match leaders.len() {
-        1 => label!("story-bid", price = price.as_str()),
-        _ => label!("story-bid-at", price = price.as_str(), who = node_name(node, vocabulary).to_lowercase()),
+    let offer_text = |node| match leaders.len() {
+        1 => label!("story-bid", price = price_text.as_str()),
+        _ => label!("story-bid-at", price = price_text.as_str(), who = node_name(node, vocabulary).to_lowercase()),
     };
-    leaders.iter().map(|&node| Offer::new(text(node), Effect::Bid(bidder, node))).collect()
+    leaders.iter().map(|&node| Offer::new(offer_text(node), Effect::Bid(bidder, node))).collect()
 }
 
 /// The actions on a node, each with the Fluent id of its label.
@@ -33,32 +33,37 @@ fn node_actions(session: &Session, node: ReplicaId) -> Vec<(&'static str, Cluste
     if session.sim().replica(node).is_none() {
         return vec![("action-restart", ClusterAction::Start { node, is_wiped: false })];
     }
-    let isolate = ("action-isolate", ClusterAction::CutOff { nodes: ReplicaSet::only(node), with_client: false });
-    let usual = [("action-crash", ClusterAction::Crash(node)), ("action-force-timeout", ClusterAction::TimeOut(node))];
-    usual.into_iter().chain((!is_partitioned(session)).then_some(isolate)).collect()
+    let isolate_action =
+        ("action-isolate", ClusterAction::CutOff { nodes: ReplicaSet::only(node), with_client: false });
+    let basic_actions =
+        [("action-crash", ClusterAction::Crash(node)), ("action-force-timeout", ClusterAction::TimeOut(node))];
+    basic_actions.into_iter().chain((!is_partitioned(session)).then_some(isolate_action)).collect()
 }
 
 /// The allowed actions for the selection. `None` if nothing is selected, or a bidder is selected in a task without
 /// bids.
 pub fn menu(run: RunContext<'_>, session: &Session, vocabulary: Vocabulary) -> Option<Menu> {
-    let subject = run.view_state.chosen?;
+    let selection = run.view_state.chosen?;
     // The menu shows this text if it has no actions.
-    let mut note = label!("story-no-actions");
-    let offers = if let Selected::Client(number) = subject {
-        let bidder = *Bidder::ALL.get(usize::from(number)).filter(|_| run.allows_any(&[Tool::Write]))?;
-        note = bidding_obstacle(session, bidder, vocabulary).map_or(note, |receipt| receipt.lines.concat());
+    let mut no_actions_note = label!("story-no-actions");
+    let offers = if let Selected::Client(client_number) = selection {
+        let bidder = *Bidder::ALL.get(usize::from(client_number)).filter(|_| run.allows_any(&[Tool::Write]))?;
+        no_actions_note =
+            bidding_obstacle(session, bidder, vocabulary).map_or(no_actions_note, |receipt| receipt.lines.concat());
         bid_offers(session, bidder, vocabulary)
     } else {
-        let on_node = if let Selected::Node(node) = subject { node_actions(session, node) } else { Vec::new() };
+        let actions_on_node =
+            if let Selected::Node(node) = selection { node_actions(session, node) } else { Vec::new() };
         // Healing is offered only once the story has introduced terms. Until then, no rule says which of two leaders
         // must step down when they meet.
         let can_heal = is_partitioned(session) && vocabulary >= Vocabulary::Terms;
-        let actions = on_node.into_iter().chain(can_heal.then_some(("page-heal-partition", ClusterAction::HEAL)));
+        let actions =
+            actions_on_node.into_iter().chain(can_heal.then_some(("page-heal-partition", ClusterAction::HEAL)));
         actions
-            .map(|(id, action)| (id, commands(session, action)))
+            .map(|(label_id, action)| (label_id, commands(session, action)))
             .filter(|(_, commands)| !commands.is_empty() && run.allows(commands))
-            .map(|(id, commands)| Offer::new(label!(id), Effect::perform(commands)))
+            .map(|(label_id, commands)| Offer::new(label!(label_id), Effect::perform(commands)))
             .collect()
     };
-    Some(Menu { subject, offers, note })
+    Some(Menu { subject: selection, offers, empty_note: no_actions_note })
 }

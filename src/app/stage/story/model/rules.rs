@@ -20,15 +20,15 @@ fn is_current_rule_revealed(run: RunContext<'_>, story_place: StoryPlace<'_>) ->
     let Some(passage) = run.lesson_player.unfinished_passage() else { return story_place.is_complete };
     // `trial` is the repair that the student has chosen, and `clip` is the run that tests it. The repair is correct if
     // that run has no flaw.
-    let is_correct_repair = story_place.trial.is_some() && story_place.clip.flaw.is_none();
-    let is_reached = passage.index > story_place.clip.deciding
+    let is_correct_repair = story_place.trial_index.is_some() && story_place.clip.flaw.is_none();
+    let has_reached_deciding_beat = passage.index > story_place.clip.deciding
         || passage.index == story_place.clip.deciding && run.reached_beat().is_some();
-    is_correct_repair && is_reached
+    is_correct_repair && has_reached_deciding_beat
 }
 
 /// The rules of the earlier chapters in order, and then that of the current chapter if it is revealed.
 pub fn invented_rules<'a>(run: RunContext<'_>, story_place: StoryPlace<'a>) -> Vec<InventedRule<'a>> {
-    let chapter_count = story_place.index + usize::from(is_current_rule_revealed(run, story_place));
+    let chapter_count = story_place.chapter_index + usize::from(is_current_rule_revealed(run, story_place));
     let chapters = story_place.story.chapters.iter().take(chapter_count);
     let rules: Vec<_> =
         chapters.filter_map(|chapter| Some((chapter, story_place.story.text_of(chapter).rule.as_deref()?))).collect();

@@ -3,11 +3,11 @@
 //! [`Vocabulary`], the concepts introduced so far, includes it.
 
 use super::names::price;
-use crate::app::stage::cluster::view::badges::{Badges, open_vote};
+use crate::app::stage::cluster::view::badges::{Badges, vote_in_open_election};
 use crate::app::stage::cluster::view::ballot::Ballot;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::label;
-use crate::lesson::story::{Vocabulary, bids, values};
+use crate::lesson::story::{Vocabulary, bids, values_in_log};
 use crate::raft::{Replica, ReplicaId};
 use crate::session::Session;
 use crate::sim::{Action, Command};
@@ -20,7 +20,7 @@ fn spare_or_archive(session: &Session, id: ReplicaId) -> Option<(String, String)
             (action.step >= session.position()).then(|| (label!("story-spare"), label!("story-empty")))
         }
         Action::TakeBackup { replica } if replica == id => {
-            Some((label!("story-archive"), price(values(&session.after_step(action.step)?, id).last()?)))
+            Some((label!("story-archive"), price(values_in_log(&session.after_step(action.step)?, id).last()?)))
         }
         _ => None,
     })
@@ -31,8 +31,8 @@ fn spare_or_archive(session: &Session, id: ReplicaId) -> Option<(String, String)
 fn volatile_vote(session: &Session, id: ReplicaId) -> Option<String> {
     let is_volatile = session.base().protocol.changes().contains(&"volatile_vote");
     match session.sim().replica(id).filter(|_| is_volatile)?.status().voted {
-        Some(other) if other == id => None,
-        Some(other) => Some(label!("story-vote-in-memory", node = other.to_string())),
+        Some(candidate) if candidate == id => None,
+        Some(candidate) => Some(label!("story-vote-in-memory", node = candidate.to_string())),
         None => Some(label!("story-no-vote-in-memory")),
     }
 }
@@ -42,24 +42,24 @@ fn volatile_vote(session: &Session, id: ReplicaId) -> Option<String> {
 pub fn story_badges(session: &Session, vocabulary: Vocabulary, keeps_tally: bool) -> Vec<Badges> {
     let sim = session.sim();
     let shows_prices = vocabulary < Vocabulary::Terms && !bids(session).is_empty();
-    let badges = |id| {
+    let badges_of = |id| {
         let ballot = Ballot::of(session, id, keeps_tally).filter(|_| vocabulary >= Vocabulary::Votes);
         Badges {
-            vote: open_vote(sim, id).filter(|_| vocabulary >= Vocabulary::Terms),
-            value: shows_prices.then(|| values(sim, id).last().map_or_else(|| label!("story-empty"), price)),
+            voted_for: vote_in_open_election(sim, id).filter(|_| vocabulary >= Vocabulary::Terms),
+            value: shows_prices.then(|| values_in_log(sim, id).last().map_or_else(|| label!("story-empty"), price)),
             note: volatile_vote(session, id),
             reserve: spare_or_archive(session, id),
             ..Badges::of_ballot(session, ballot)
         }
     };
-    sim.ids().map(badges).collect()
+    sim.ids().map(badges_of).collect()
 }
 
 /// Writes the remaining time beside each node whose election timer (`fuse`) is drawn. It is accurate only while the run
 /// is paused.
 pub fn add_remaining_times(badges: &mut [Badges], scene: &Scene, session: &Session, vocabulary: Vocabulary) {
     let is_random = session.base().protocol.timing().timeout_spread_ms > Some(0);
-    let id = match (is_random, vocabulary) {
+    let label_id = match (is_random, vocabulary) {
         (true, _) => "story-random-time-left",
         // Only the chapters that contrast equal and random timeouts call a timeout constant.
         (false, Vocabulary::Terms) => "story-constant-time-left",
@@ -69,6 +69,6 @@ pub fn add_remaining_times(badges: &mut [Badges], scene: &Scene, session: &Sessi
         // Round to the nearest tenth of a second.
         let tenths = (timer.due_us.saturating_sub(session.playhead_us()) + 50_000) / 100_000;
         let seconds = format!("{}.{}", tenths / 10, tenths % 10);
-        badges.note = Some(label!(id, seconds = seconds));
+        badges.note = Some(label!(label_id, seconds = seconds));
     }
 }

@@ -23,14 +23,17 @@ pub fn reachable_leaders(sim: &Sim, bidder: Bidder) -> impl Iterator<Item = Repl
 
 fn receipt(story::Receipt { bid, status }: story::Receipt, vocabulary: Vocabulary) -> Receipt {
     let price = price(bid.value);
-    let node = |id| node_name(id, vocabulary).to_lowercase();
-    let broken = |reason| (vec![label!("story-promised", price = price.as_str()), reason], ReceiptState::Broken);
+    let lowercase_name = |id| node_name(id, vocabulary).to_lowercase();
+    let broken_promise =
+        |reason| (vec![label!("story-promised", price = price.as_str()), reason], ReceiptState::Broken);
     let (lines, state) = match status {
         Status::Waiting => (vec![label!("story-waiting", price = price.as_str())], ReceiptState::Pending),
         Status::Unanswered => (vec![label!("story-unanswered", price = price.as_str())], ReceiptState::Pending),
         Status::Saved => (vec![label!("story-saved", value = price.as_str())], ReceiptState::Saved),
-        Status::Unavailable => broken(label!("story-unavailable")),
-        Status::MissingOn(id) | Status::ReplacedOn(id) => broken(label!("story-missing", who = node(id))),
+        Status::Unavailable => broken_promise(label!("story-unavailable")),
+        Status::MissingOn(id) | Status::ReplacedOn(id) => {
+            broken_promise(label!("story-missing", who = lowercase_name(id)))
+        }
     };
     Receipt { lines, state }
 }
@@ -50,34 +53,37 @@ pub fn bidding_obstacle(session: &Session, bidder: Bidder, vocabulary: Vocabular
 }
 
 /// As many receipts as fit, in their order. Broken promises take precedence, and then the latest.
-fn most_important(receipts: Vec<Receipt>) -> Vec<Receipt> {
-    let mut ranked: Vec<_> = receipts.into_iter().enumerate().rev().collect();
-    ranked.sort_by_key(|(_, receipt)| receipt.state != ReceiptState::Broken);
+fn most_important_receipts(receipts: Vec<Receipt>) -> Vec<Receipt> {
+    let mut ranked_receipts: Vec<_> = receipts.into_iter().enumerate().rev().collect();
+    ranked_receipts.sort_by_key(|(_, receipt)| receipt.state != ReceiptState::Broken);
     let mut free_lines = RECEIPT_LINES_MAX;
     // Keep each receipt that still fits, and deduct its lines.
-    ranked.retain(|(_, receipt)| free_lines.checked_sub(receipt.lines.len()).map(|rest| free_lines = rest).is_some());
-    ranked.sort_by_key(|&(index, _)| index);
-    ranked.into_iter().map(|(_, receipt)| receipt).collect()
+    ranked_receipts.retain(|(_, receipt)| {
+        free_lines.checked_sub(receipt.lines.len()).map(|remaining_lines| free_lines = remaining_lines).is_some()
+    });
+    ranked_receipts.sort_by_key(|&(index, _)| index);
+    ranked_receipts.into_iter().map(|(_, receipt)| receipt).collect()
 }
 
 /// Shows the client's latest pending receipt as a failure, for a run in which no answer will ever come.
 pub fn mark_endless_wait(client: &mut NamedClient) {
     let mut receipts = std::mem::take(&mut client.receipts);
-    if let Some(waiting) = receipts.iter_mut().rfind(|receipt| receipt.state == ReceiptState::Pending) {
-        waiting.lines.push(label!("story-bidding-stopped"));
-        waiting.state = ReceiptState::Broken;
+    if let Some(pending_receipt) = receipts.iter_mut().rfind(|receipt| receipt.state == ReceiptState::Pending) {
+        pending_receipt.lines.push(label!("story-bidding-stopped"));
+        pending_receipt.state = ReceiptState::Broken;
     }
-    client.receipts = most_important(receipts);
+    client.receipts = most_important_receipts(receipts);
 }
 
 pub fn named_bidder(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> NamedClient {
-    let own_receipts = receipts(session).into_iter().filter(|receipt| receipt.bid.bidder == bidder);
-    let all =
-        own_receipts.map(|outcome| receipt(outcome, vocabulary)).chain(bidding_obstacle(session, bidder, vocabulary));
+    let bidder_receipts = receipts(session).into_iter().filter(|receipt| receipt.bid.bidder == bidder);
+    let labels = bidder_receipts
+        .map(|outcome| receipt(outcome, vocabulary))
+        .chain(bidding_obstacle(session, bidder, vocabulary));
     NamedClient {
         name: bidder_name(bidder),
-        receipts: most_important(all.collect()),
-        neighbour: bidder.neighbour(session.sim().groups()),
+        receipts: most_important_receipts(labels.collect()),
+        neighbour: bidder.nearby_node(session.sim().groups()),
         is_referenced: false,
         is_selectable: false,
     }
@@ -85,18 +91,18 @@ pub fn named_bidder(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -
 
 /// The bids whose acknowledgement is still travelling, each with the node that committed it and the time of the commit.
 fn answered_bids(session: &Session) -> Vec<(Bid, ReplicaId, u64)> {
-    let past = session.recent().rev().skip_while(|&(step, _)| step > session.begun());
-    let events = past.flat_map(|(step, trace)| trace.iter().map(move |event| (step, event)));
+    let past_steps = session.recent().rev().skip_while(|&(step, _)| step > session.begun());
+    let events = past_steps.flat_map(|(step, trace)| trace.iter().map(move |event| (step, event)));
     let commits = events
         .take_while(|(_, event)| event.at_us + BID_LATENCY_US > session.playhead_us())
         .filter(|(_, event)| matches!(event.what, TraceEventKind::Note(note) if note.commit().is_some()));
     let answers = commits.filter_map(|(step, event)| {
-        let (before, after) = session.after_step(step.checked_sub(1)?).zip(session.after_step(step))?;
+        let (sim_before, sim_after) = session.after_step(step.checked_sub(1)?).zip(session.after_step(step))?;
         // A bid is acknowledged if this very step saved it, and no partition separates its bidder from the node.
         let is_answered = move |bid: &Bid| {
-            is_saved(&after, bid.value)
-                && !is_saved(&before, bid.value)
-                && bid.bidder.reaches(event.replica, after.groups())
+            is_saved(&sim_after, bid.value)
+                && !is_saved(&sim_before, bid.value)
+                && bid.bidder.reaches(event.replica, sim_after.groups())
         };
         Some(bids(session).into_iter().filter(is_answered).map(|bid| (bid, event.replica, event.at_us)))
     });
@@ -106,22 +112,22 @@ fn answered_bids(session: &Session) -> Vec<(Bid, ReplicaId, u64)> {
 /// The arrow of a bid, or of its acknowledgement. `says` is its visible text, and `label` is for screen readers. The
 /// user cannot select it (`name`) or tamper with it (`is_touched`), and it is never a rejection (`is_no`).
 fn flight(bid: Bid, node: ReplicaId, style: MessageStyle, sent_us: u64, vocabulary: Vocabulary) -> Flight {
-    let mut ends = [(client_id(bid.bidder as u8), bidder_name(bid.bidder)), (node, node_name(node, vocabulary))];
+    let mut endpoints = [(client_id(bid.bidder as u8), bidder_name(bid.bidder)), (node, node_name(node, vocabulary))];
     let text = if style == MessageStyle::REQUEST {
         label!("story-arrow-bid", price = price(bid.value))
     } else {
-        ends.reverse();
+        endpoints.reverse();
         // In the text of an arrow, the outcome of a response follows a line break.
         format!("\n✓ {}", label!("story-arrow-saved"))
     };
-    let [(from, sender), (to, receiver)] = ends;
+    let [(from, sender_name), (to, receiver_name)] = endpoints;
     Flight {
         name: None,
         from,
         to,
         number: u32::try_from(bid.value).unwrap_or(u32::MAX),
         manner: style,
-        label: label!("story-message", name = text.trim(), from = sender, to = receiver),
+        label: label!("story-message", name = text.trim(), from = sender_name, to = receiver_name),
         says: text,
         is_touched: false,
         entries: Vec::new(),
@@ -139,8 +145,9 @@ fn flight(bid: Bid, node: ReplicaId, style: MessageStyle, sent_us: u64, vocabula
 /// shows it.
 pub fn bid_flights(session: &Session, vocabulary: Vocabulary) -> Vec<Flight> {
     let now_us = session.playhead_us();
-    let travelling = bids(session).into_iter().filter(|bid| (now_us..=now_us + BID_LATENCY_US).contains(&bid.at_us));
-    let requests = travelling
+    let travelling_bids =
+        bids(session).into_iter().filter(|bid| (now_us..=now_us + BID_LATENCY_US).contains(&bid.at_us));
+    let requests = travelling_bids
         .map(|bid| flight(bid, bid.node, MessageStyle::REQUEST, bid.at_us.saturating_sub(BID_LATENCY_US), vocabulary));
     let answers = answered_bids(session).into_iter();
     requests

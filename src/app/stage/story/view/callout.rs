@@ -10,7 +10,7 @@ use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::callout::view::speaker::Reason;
 use crate::decision::{Decision, Outcome};
 use crate::label;
-use crate::lesson::story::{Status, Vocabulary, is_saved, offset_of, receipts, values};
+use crate::lesson::story::{Status, Vocabulary, is_saved, offset_of, receipts, values_in_log};
 use crate::raft::checks::RuleName;
 use crate::raft::{ReplicaId, RoleKind};
 use crate::session::Session;
@@ -35,25 +35,32 @@ impl Narrator<'_> {
     }
 
     fn price_at(&self, node: ReplicaId, offset: u64) -> Option<String> {
-        values(self.session.sim(), node).nth(offset.try_into().ok()?).map(price)
+        values_in_log(self.session.sim(), node).nth(offset.try_into().ok()?).map(price)
     }
 
     /// How many copies the leader has counted, and how many it needs.
-    fn copy_count_text(&self, leader: ReplicaId, have: u32) -> Option<String> {
+    fn copy_count_text(&self, leader: ReplicaId, copy_count: u32) -> Option<String> {
         let sim = self.session.sim();
-        let need = sim.settings().protocol.committers(sim.votes(leader)?.voters).majority();
-        let machines = label!(if self.vocabulary < Vocabulary::Roles { "story-servers" } else { "story-nodes" });
-        Some(match (need, self.vocabulary) {
+        let copies_needed = sim.settings().protocol.committers(sim.votes(leader)?.voters).majority();
+        let node_word = label!(if self.vocabulary < Vocabulary::Roles { "story-servers" } else { "story-nodes" });
+        Some(match (copies_needed, self.vocabulary) {
             (_, Vocabulary::Server) => label!("story-says-on-disk"),
             (1, _) => label!("story-says-no-wait"),
-            _ => label!("story-says-copies", have = have, all = sim.replicas(), machines = machines, need = need),
+            _ => label!(
+                "story-says-copies",
+                have = copy_count,
+                all = sim.replicas(),
+                machines = node_word,
+                need = copies_needed
+            ),
         })
     }
 
     /// Says that a price is not saved or committed yet.
     fn not_saved_text(&self, price: &str) -> String {
-        let id = if self.vocabulary < Vocabulary::Logs { "story-says-not-saved" } else { "story-says-no-commit" };
-        label!(id, price = price)
+        let message_id =
+            if self.vocabulary < Vocabulary::Logs { "story-says-not-saved" } else { "story-says-no-commit" };
+        label!(message_id, price = price)
     }
 
     /// A leader has counted the copies of an entry, and commits it or waits.
@@ -63,99 +70,104 @@ impl Narrator<'_> {
         decision: &Decision,
     ) -> Option<Statement> {
         let &(_, offset) = reason.entries.first()?;
-        let (price, have) = (self.price_at(*node, offset)?, reason.counted.len());
+        let (price, copy_count) = (self.price_at(*node, offset)?, reason.counted_nodes.len());
         let is_saved = |value| is_saved(self.session.sim(), value);
-        let result = match outcome {
+        let result_text = match outcome {
             Outcome::Commit if self.vocabulary < Vocabulary::Logs => label!("story-says-saved", price = price),
             Outcome::Commit => label!("story-says-commit", price = price),
             // The price is already saved, but this leader does not know that yet.
-            _ if values(self.session.sim(), *node).nth(offset.try_into().ok()?).is_some_and(is_saved) => {
+            _ if values_in_log(self.session.sim(), *node).nth(offset.try_into().ok()?).is_some_and(is_saved) => {
                 label!("story-says-unaware", price = price)
             }
             _ => self.not_saved_text(&price),
         };
         if *outcome == Outcome::AwaitReplicas || !decision.check.has_failed() {
-            return Some((result, self.copy_count_text(*node, have)?));
+            return Some((result_text, self.copy_count_text(*node, copy_count)?));
         }
         let sim = self.session.sim();
         // There are enough copies, but the entry is from an earlier term than the leader's own (Figure 8 of the paper).
-        let (term, own) = (sim.log(*node)?.get(offset)?.epoch, sim.status(*node)?.epoch);
-        let text = match outcome {
-            _ if self.vocabulary < Vocabulary::Logs => self.copy_count_text(*node, have)?,
-            Outcome::Commit => label!("story-says-any-term", have = have, term = term, own = own),
-            _ => label!("story-says-old-term", have = have, term = term, own = own),
+        let (entry_term, leader_term) = (sim.log(*node)?.get(offset)?.epoch, sim.status(*node)?.epoch);
+        let reason_text = match outcome {
+            _ if self.vocabulary < Vocabulary::Logs => self.copy_count_text(*node, copy_count)?,
+            Outcome::Commit => label!("story-says-any-term", have = copy_count, term = entry_term, own = leader_term),
+            _ => label!("story-says-old-term", have = copy_count, term = entry_term, own = leader_term),
         };
-        Some((result, text))
+        Some((result_text, reason_text))
     }
 
     /// A node grants or denies its vote.
     fn describe_vote(&self, callout: &Callout, decision: &Decision) -> Option<Statement> {
-        let (candidate, check) = (self.name(callout.peer?), &decision.check);
+        let (candidate_name, check) = (self.name(callout.peer?), &decision.check);
         let is_granted = callout.outcome == Outcome::GrantVote;
-        let result = if is_granted {
-            label!("story-says-grant", who = candidate)
+        let result_text = if is_granted {
+            label!("story-says-grant", who = candidate_name)
         } else {
-            label!("story-says-deny", who = candidate.to_lowercase())
+            label!("story-says-deny", who = candidate_name.to_lowercase())
         };
-        let earlier_vote = || {
+        let voted_for_name = || {
             let voted_for = check.node(&["votedFor"])?;
             Some(if voted_for == callout.node { label!("story-myself") } else { self.name(voted_for).to_lowercase() })
         };
-        let lengths = check.compared(&["lastLogIndex"]);
-        let text = match check.name {
-            RuleName::OneVote if is_granted => label!("story-says-second-vote", who = earlier_vote()?),
+        let log_lengths = check.compared(&["lastLogIndex"]);
+        let reason_text = match check.name {
+            RuleName::OneVote if is_granted => label!("story-says-second-vote", who = voted_for_name()?),
             RuleName::OneVote if self.vocabulary < Vocabulary::Terms => {
-                label!("story-says-voted", who = earlier_vote()?)
+                label!("story-says-voted", who = voted_for_name()?)
             }
             _ if self.vocabulary < Vocabulary::Terms => is_granted.then(|| label!("story-says-asked"))?,
             RuleName::UpToDate if self.vocabulary < Vocabulary::Logs => {
                 label!("story-says-first-vote", term = self.session.sim().status(callout.node)?.epoch)
             }
             RuleName::UpToDate if self.has_rule_change("longest_log_wins") => {
-                label!("story-says-only-lengths", theirs = lengths?.theirs, own = lengths?.own)
+                label!("story-says-only-lengths", theirs = log_lengths?.theirs, own = log_lengths?.own)
             }
             RuleName::UpToDate if self.has_rule_change("last_term_only") => {
-                let terms = check.compared(&["lastLogTerm"])?;
-                label!("story-says-only-terms", theirs = terms.theirs, own = terms.own)
+                let last_terms = check.compared(&["lastLogTerm"])?;
+                label!("story-says-only-terms", theirs = last_terms.theirs, own = last_terms.own)
             }
             RuleName::UpToDate if self.session.base().protocol.switched_off().contains(&"compare_logs") => {
                 label!("story-says-no-comparison")
             }
             _ => callout.reason.text.clone(),
         };
-        Some((result, text))
+        Some((result_text, reason_text))
     }
 
     /// A candidate has counted its votes.
     fn describe_tally(&self, callout: &Callout, decision: &Decision) -> Option<Statement> {
-        let (have, all) = (callout.reason.counted.len(), self.session.sim().replicas());
-        let votes =
-            label!("story-says-votes", have = have, all = all, need = decision.check.number(&["majority", "quorum"])?);
-        let responses = self.session.sim().votes(callout.node)?;
-        let can_win = responses.voters.is_majority(responses.voters.all().without(responses.refused));
+        let (vote_count, node_count) = (callout.reason.counted_nodes.len(), self.session.sim().replicas());
+        let tally_text = label!(
+            "story-says-votes",
+            have = vote_count,
+            all = node_count,
+            need = decision.check.number(&["majority", "quorum"])?
+        );
+        let tally = self.session.sim().votes(callout.node)?;
+        let can_win = tally.voters.is_majority(tally.voters.all().without(tally.refused));
         Some(match (callout.outcome, self.vocabulary) {
             (Outcome::Win, Vocabulary::Heartbeats) => (label!("story-says-take-over"), label!("story-says-silence")),
             _ if self.vocabulary < Vocabulary::Votes => return None,
-            (Outcome::Win, Vocabulary::Votes) => (label!("story-says-take-over"), votes),
-            (Outcome::Win, Vocabulary::Roles) => (label!("story-says-leader"), votes),
+            (Outcome::Win, Vocabulary::Votes) => (label!("story-says-take-over"), tally_text),
+            (Outcome::Win, Vocabulary::Roles) => (label!("story-says-leader"), tally_text),
             (Outcome::AwaitVotes, _) if !can_win => (callout.result.clone(), callout.reason.text.clone()),
-            _ => (callout.result.clone(), votes),
+            _ => (callout.result.clone(), tally_text),
         })
     }
 
     /// A follower has appended an entry.
     fn describe_append(&self, callout: &Callout, decision: &Decision) -> Option<Statement> {
-        let (last, value) = values(self.session.sim(), callout.node).enumerate().last()?;
+        let (last_offset, value) = values_in_log(self.session.sim(), callout.node).enumerate().last()?;
         if self.vocabulary < Vocabulary::Logs {
             return Some((label!("story-says-store", price = price(value)), label!("story-says-copy")));
         }
-        let text = if decision.ignores_rule() { label!("story-says-no-check") } else { callout.reason.text.clone() };
-        Some((label!("story-says-append", price = price(value), index = last + 1), text))
+        let reason_text =
+            if decision.ignores_rule() { label!("story-says-no-check") } else { callout.reason.text.clone() };
+        Some((label!("story-says-append", price = price(value), index = last_offset + 1), reason_text))
     }
 
     /// Rewords the usual callout. `None` if the story has not introduced this kind of decision.
     fn reword(&self, callout: Callout, decision: &Decision) -> Option<Callout> {
-        let (result, text) = match callout.outcome {
+        let (result_text, reason_text) = match callout.outcome {
             Outcome::Commit | Outcome::RefuseCommit | Outcome::AwaitReplicas => {
                 self.describe_commit(&callout, decision)?
             }
@@ -170,9 +182,9 @@ impl Narrator<'_> {
             _ => return Some(callout),
         };
         // The picture marks the nodes whose votes or copies were counted, unless the speaker is the only one.
-        let counted = Some(callout.reason.counted).filter(|nodes| nodes.len() > 1).unwrap_or_default();
-        let reason = Reason { text, counted, ..callout.reason };
-        Some(Callout { speaker_name: self.name(callout.node), result, reason, ..callout })
+        let counted_nodes = Some(callout.reason.counted_nodes).filter(|nodes| nodes.len() > 1).unwrap_or_default();
+        let reason = Reason { text: reason_text, counted_nodes, ..callout.reason };
+        Some(Callout { speaker_name: self.name(callout.node), result: result_text, reason, ..callout })
     }
 
     /// The callout for an event without a recorded decision: a node has become a candidate, or a leader has received a
@@ -183,7 +195,7 @@ impl Narrator<'_> {
             TraceEventKind::Note(note) => note.role_change().is_some_and(|change| change.to == RoleKind::Candidate),
             _ => false,
         };
-        let (node, outcome, result, reason) = match sim.last_step().iter().find(|event| is_candidacy(event.what)) {
+        let (node, outcome, result_text, reason) = match sim.last_step().iter().find(|event| is_candidacy(event.what)) {
             Some(event) if self.vocabulary >= Vocabulary::Votes => {
                 let reason = label!("story-says-timeout").into();
                 (event.replica, Outcome::AwaitVotes, label!("story-says-candidate"), reason)
@@ -193,8 +205,8 @@ impl Narrator<'_> {
                     .pop()
                     .filter(|receipt| receipt.status == Status::Waiting && receipt.bid.at_us == sim.now_us())?;
                 let (node, offset) = (receipt.bid.node, offset_of(sim, receipt.bid.value)? as u64);
-                let text = self.copy_count_text(node, /* copy_count */ 1)?;
-                let reason = Reason { entries: vec![(node, offset)], ..text.into() };
+                let reason_text = self.copy_count_text(node, /* copy_count */ 1)?;
+                let reason = Reason { entries: vec![(node, offset)], ..reason_text.into() };
                 (node, Outcome::AwaitReplicas, self.not_saved_text(&price(receipt.bid.value)), reason)
             }
         };
@@ -204,7 +216,7 @@ impl Narrator<'_> {
             peer: None,
             outcome,
             role_change: None,
-            result,
+            result: result_text,
             reason,
             standard_outcome: None,
         })
@@ -214,6 +226,7 @@ impl Narrator<'_> {
 /// The callout for the last event. `None` if the last event has nothing that the story can tell yet.
 pub fn story_callout(session: &Session, vocabulary: Vocabulary) -> Option<Callout> {
     let narrator = Narrator { session, vocabulary };
-    let decided = Callout::with_decision(session).and_then(|(callout, decision)| narrator.reword(callout, &decision));
-    decided.or_else(|| narrator.waiting_callout())
+    let decision_callout =
+        Callout::with_decision(session).and_then(|(callout, decision)| narrator.reword(callout, &decision));
+    decision_callout.or_else(|| narrator.waiting_callout())
 }

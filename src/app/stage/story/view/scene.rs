@@ -17,31 +17,31 @@ use crate::text::fluent::constant;
 use std::rc::Rc;
 
 /// Early chapters disable elections with a timeout longer than this. Such a timer is not drawn.
-pub const TAKEOVER_MAX_US: u64 = 60_000_000;
+pub const DRAWN_TIMEOUT_MAX_US: u64 = 60_000_000;
 
 /// The simplified text of an arrow; `None` if that kind of message has not been introduced. As in [`Flight::says`], the
 /// outcome of a response follows a line break.
 fn arrow_text(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
     let (is_vote, is_rejection) = (flight.kind == Traffic::Votes as usize, flight.is_no);
-    let for_candidate =
-        |message: &str, id: ReplicaId| label!(message, vote = label!("callout-vote"), node = id.to_string());
-    let (required_vocabulary, name) = match flight.manner {
+    let vote_text =
+        |message_id: &str, id: ReplicaId| label!(message_id, vote = label!("callout-vote"), node = id.to_string());
+    let (required_vocabulary, text) = match flight.manner {
         _ if is_rejection && is_vote => {
-            (Vocabulary::Votes, format!("\n✗ {}", for_candidate("arrow-no-vote-for", flight.to)))
+            (Vocabulary::Votes, format!("\n✗ {}", vote_text("arrow-no-vote-for", flight.to)))
         }
         _ if is_rejection => (Vocabulary::Votes, format!("\n✗ {}", label!("arrow-rejected"))),
         MessageStyle::HEARTBEAT_RESPONSE => return None,
         _ if client_number(flight.from).is_some() => (Vocabulary::Server, label!("story-arrow-write")),
         _ if client_number(flight.to).is_some() => (Vocabulary::Server, format!("\n✓ {}", label!("story-arrow-saved"))),
         MessageStyle::HEARTBEAT => (Vocabulary::Heartbeats, label!("arrow-heartbeat")),
-        MessageStyle::REQUEST if is_vote => (Vocabulary::Votes, for_candidate("arrow-vote-request", flight.from)),
+        MessageStyle::REQUEST if is_vote => (Vocabulary::Votes, vote_text("arrow-vote-request", flight.from)),
         MessageStyle::RESPONSE if is_vote => {
-            (Vocabulary::Votes, format!("\n✓ {}", for_candidate("arrow-vote-for", flight.to)))
+            (Vocabulary::Votes, format!("\n✓ {}", vote_text("arrow-vote-for", flight.to)))
         }
         MessageStyle::REQUEST => (Vocabulary::Backups, label!("story-arrow-copy")),
         MessageStyle::RESPONSE => (Vocabulary::Confirmations, format!("\n✓ {}", label!("story-arrow-confirmed"))),
     };
-    (vocabulary >= required_vocabulary).then_some(name)
+    (vocabulary >= required_vocabulary).then_some(text)
 }
 
 /// The simplified message, or `None` to hide it. Its identifier (`name`) is removed so that it cannot be selected,
@@ -54,10 +54,10 @@ fn simplify_message(flight: &Flight, vocabulary: Vocabulary) -> Option<Flight> {
     let text = arrow_text(&flight, vocabulary)?;
     let endpoint_name =
         |id| if client_number(id).is_some() { label!("page-client") } else { node_name(id, vocabulary) };
-    let label =
+    let accessible_name =
         label!("story-message", name = text.trim(), from = endpoint_name(flight.from), to = endpoint_name(flight.to));
     let term = if vocabulary >= Vocabulary::Terms { flight.term } else { NO_TERM };
-    Some(Flight { says: text, label, term, ..flight })
+    Some(Flight { says: text, label: accessible_name, term, ..flight })
 }
 
 /// Labels the entries in flight with the auction prices that they hold.
@@ -96,8 +96,9 @@ impl SceneSimplifier {
             flight.manner == MessageStyle::HEARTBEAT
                 && flights.iter().any(|other| !other.is_quiet && (other.from, other.to) == (flight.from, flight.to))
         };
-        let shown = flights.iter().filter(|flight| !is_hidden(flight));
-        let flights = shown.filter_map(|flight| simplify_message(flight, self.vocabulary)).map(Rc::new).collect();
+        let visible_flights = flights.iter().filter(|flight| !is_hidden(flight));
+        let flights =
+            visible_flights.filter_map(|flight| simplify_message(flight, self.vocabulary)).map(Rc::new).collect();
         let nodes = nodes.iter().map(|node| Rc::new(self.simplify_node(node))).collect();
         Scene { observers, flights, groups, links, client, ..Scene::of_nodes(nodes) }
     }
@@ -105,31 +106,40 @@ impl SceneSimplifier {
     fn simplify_node(&self, node: &Node) -> Node {
         let vocabulary = self.vocabulary;
         // Marks the nodes involved in a safety failure. Until logs are introduced, that includes every leader.
-        let is_broken =
+        let is_in_violation =
             self.is_unsafe && (node.is_broken || vocabulary < Vocabulary::Logs && node.role == Some(RoleKind::Leader));
         if vocabulary >= Vocabulary::Terms {
-            return Node { is_broken, ..node.clone() };
+            return Node { is_broken: is_in_violation, ..node.clone() };
         }
-        let word = self.role_word(node);
-        let name = format!("{}, {word}", node_name(node.id, vocabulary));
-        let timer_ring =
-            node.fuse.filter(|timer_ring| vocabulary >= Vocabulary::Roles || timer_ring.whole_us <= TAKEOVER_MAX_US);
-        Node { name, hint: String::new(), word, is_broken, term: NO_TERM, fuse: timer_ring, ..node.clone() }
+        let role_word = self.role_word(node);
+        let name = format!("{}, {role_word}", node_name(node.id, vocabulary));
+        let timer_ring = node
+            .fuse
+            .filter(|timer_ring| vocabulary >= Vocabulary::Roles || timer_ring.whole_us <= DRAWN_TIMEOUT_MAX_US);
+        Node {
+            name,
+            hint: String::new(),
+            word: role_word,
+            is_broken: is_in_violation,
+            term: NO_TERM,
+            fuse: timer_ring,
+            ..node.clone()
+        }
     }
 
     /// The word inside a node, such as "server", "primary" or "backup".
     fn role_word(&self, node: &Node) -> &'static str {
-        let is_remote = self.viewer.is_some_and(|viewer| viewer != node.id);
-        let id = match node.role {
+        let is_other_node = self.viewer.is_some_and(|viewer| viewer != node.id);
+        let message_id = match node.role {
             _ if self.vocabulary >= Vocabulary::Roles => return node.word,
             None | Some(RoleKind::Candidate) => return node.word,
             _ if self.vocabulary == Vocabulary::Server => "story-role-server",
             Some(RoleKind::Leader) => "story-role-primary",
             // In one node's view, the roles of the others are unknown. Such a node has a word only if it was last heard
             // as the primary.
-            Some(_) if is_remote && !node.word.is_empty() => "story-role-primary",
+            Some(_) if is_other_node && !node.word.is_empty() => "story-role-primary",
             Some(_) => "story-role-backup",
         };
-        constant(language().code(), id)
+        constant(language().code(), message_id)
     }
 }

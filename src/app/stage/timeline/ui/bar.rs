@@ -4,7 +4,7 @@
 use crate::app::stage::cluster::ui::svg::px;
 use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::shapes::{shape, text_columns, translation};
-use crate::app::stage::playback::model::speed::float;
+use crate::app::stage::playback::model::speed::to_f64;
 use crate::app::stage::timeline::view::leader_timeline::{Axis, LeaderPeriod, LeaderTimeline};
 use crate::label;
 use crate::raft::RoleKind;
@@ -33,23 +33,23 @@ pub struct TimelineBarProps {
     /// The labels for an imported log.
     pub axis: Option<Rc<Axis>>,
     /// The start and the end of each other branch.
-    pub branches: Vec<(u64, u64)>,
+    pub branch_spans_us: Vec<(u64, u64)>,
     pub now_us: u64,
     pub width: f64,
     /// The user's font size, in pixels.
     pub rem: f64,
     /// The playhead, which each animation frame moves.
-    pub playhead: NodeRef,
+    pub playhead_ref: NodeRef,
     /// The clipping rectangle, which each animation frame extends to the playhead.
-    pub past_clip: NodeRef,
+    pub past_clip_ref: NodeRef,
     /// Seeks to a time, in microseconds.
     pub on_seek: Callback<u64>,
 }
 
 /// The horizontal position of a time.
-pub fn x_at_time(timeline: &LeaderTimeline, width: f64, rem: f64, us: u64) -> f64 {
+pub fn x_at_time(timeline: &LeaderTimeline, width: f64, rem: f64, time_us: u64) -> f64 {
     let margin = MARGIN * rem / 16.0;
-    margin + float(us.min(timeline.until_us)) / float(timeline.until_us.max(1)) * (width - 2.0 * margin).max(1.0)
+    margin + to_f64(time_us.min(timeline.until_us)) / to_f64(timeline.until_us.max(1)) * (width - 2.0 * margin).max(1.0)
 }
 
 /// The time at a horizontal position.
@@ -57,12 +57,12 @@ pub fn x_at_time(timeline: &LeaderTimeline, width: f64, rem: f64, us: u64) -> f6
 fn time_at(timeline: &LeaderTimeline, width: f64, rem: f64, x: f64) -> u64 {
     let margin = MARGIN * rem / 16.0;
     let fraction = (x - margin) / (width - 2.0 * margin).max(1.0);
-    ((fraction.clamp(0.0, 1.0) * float(timeline.until_us)) as u64).min(timeline.known_us)
+    ((fraction.clamp(0.0, 1.0) * to_f64(timeline.until_us)) as u64).min(timeline.known_us)
 }
 
 impl TimelineBarProps {
-    fn x(&self, us: u64) -> f64 {
-        x_at_time(&self.timeline, self.width, self.rem, us)
+    fn x(&self, time_us: u64) -> f64 {
+        x_at_time(&self.timeline, self.width, self.rem, time_us)
     }
 
     /// Converts a length to the user's font size.
@@ -83,19 +83,19 @@ impl TimelineBarProps {
 
     /// Draws the periods of leadership with an extra CSS class. Each has the full bar until the next leader is elected,
     /// and a thin strip from then on. They are drawn twice: pale for the whole run, and solid up to the playhead.
-    fn leaders(&self, extra_class: &'static str) -> Html {
+    fn leader_bars(&self, extra_class: &'static str) -> Html {
         // A reign is one node's period as leader, and `says` holds its label in several lengths.
         let periods = &self.timeline.reigns;
         let replaced_us = |index: usize| periods.get(index + 1).map_or(u64::MAX, |next| next.span_us.0);
-        let bar = |(index, period): (usize, &LeaderPeriod)| {
+        let draw_bar = |(index, period): (usize, &LeaderPeriod)| {
             let (elected_us, end_us) = period.span_us;
-            let span = (elected_us, end_us.min(replaced_us(index)));
+            let span_us = (elected_us, end_us.min(replaced_us(index)));
             let class = classes!("leadership", term_class(period.term), extra_class);
             let (x, y) = (self.x(elected_us) + self.scaled(8.0), self.scaled(TEXT_BASELINE));
             html! {
                 <>
-                    { self.rect(class, span, BAR_TOP, BAR_HEIGHT) }
-                    if let Some(text) = self.fitting_text(&period.says, span) {
+                    { self.rect(class, span_us, BAR_TOP, BAR_HEIGHT) }
+                    if let Some(text) = self.fitting_text(&period.says, span_us) {
                         <text class={classes!("owner-name", term_class(period.term), extra_class)} x={px(x)} y={px(y)}>
                             { text.clone() }
                         </text>
@@ -103,21 +103,21 @@ impl TimelineBarProps {
                 </>
             }
         };
-        let strip = |(index, period): (usize, &LeaderPeriod)| {
+        let draw_strip = |(index, period): (usize, &LeaderPeriod)| {
             let (from_us, (_, to_us)) = (replaced_us(index), period.span_us);
             let class = classes!("leadership", "stale", term_class(period.term), extra_class);
             (from_us < to_us).then(|| self.rect(class, (from_us, to_us), BAR_BOTTOM - STRIP_HEIGHT, STRIP_HEIGHT))
         };
-        periods.iter().enumerate().map(bar).chain(periods.iter().enumerate().filter_map(strip)).collect()
+        periods.iter().enumerate().map(draw_bar).chain(periods.iter().enumerate().filter_map(draw_strip)).collect()
     }
 
     /// An SVG path with a triangular flag on a pole for each action. One within 9 px of the previous flag is left out.
     fn action_flags(&self) -> String {
         let (mut path, mut last_x) = (String::new(), f64::MIN);
-        let [top, foot, width, height] = [1.5, BAR_TOP, 7.0, 3.0].map(|length| px(self.scaled(length)));
-        for x in self.timeline.acts_us.iter().map(|&us| self.x(us)) {
+        let [pole_top, pole_bottom, width, height] = [1.5, BAR_TOP, 7.0, 3.0].map(|length| px(self.scaled(length)));
+        for x in self.timeline.acts_us.iter().map(|&time_us| self.x(time_us)) {
             if x - last_x >= self.scaled(9.0) {
-                path += &format!("M{} {foot}V{top}l{width} {height}l-{width} {height}", px(x));
+                path += &format!("M{} {pole_bottom}V{pole_top}l{width} {height}l-{width} {height}", px(x));
                 last_x = x;
             }
         }
@@ -141,49 +141,51 @@ impl TimelineBarProps {
                     />
                 }) }
                 <path class="action-flag" d={self.action_flags()} />
-                if let Some(us) = self.timeline.broken_us {
-                    <path class="alarm" d={format!("M{} 0V{}", px(self.x(us)), px(self.scaled(BAR_BOTTOM)))} />
+                if let Some(time_us) = self.timeline.broken_us {
+                    <path class="alarm" d={format!("M{} 0V{}", px(self.x(time_us)), px(self.scaled(BAR_BOTTOM)))} />
                 }
             </>
         }
     }
 
     fn branch_lines(&self) -> Html {
-        let line = |(&(from_us, to_us), depth): (&(u64, u64), &f64)| {
+        let draw_branch = |(&(from_us, to_us), depth): (&(u64, u64), &f64)| {
             let (x, y) = (self.x(from_us), self.scaled(BAR_BOTTOM));
-            let end = self.x(to_us).max(x + self.scaled(MARGIN));
-            let path = format!("M{} {}v{}H{}", px(x), px(y), px(self.scaled(*depth)), px(end));
+            let end_x = self.x(to_us).max(x + self.scaled(MARGIN));
+            let path = format!("M{} {}v{}H{}", px(x), px(y), px(self.scaled(*depth)), px(end_x));
             html! { <path class="branch" d={path} /> }
         };
-        self.branches.iter().zip(BRANCH_DEPTHS.iter().cycle()).map(line).collect()
+        self.branch_spans_us.iter().zip(BRANCH_DEPTHS.iter().cycle()).map(draw_branch).collect()
     }
 
     /// The times of an imported log, and its periods without a leader.
-    fn labels(&self, axis: &Axis) -> Html {
+    fn axis_labels(&self, axis: &Axis) -> Html {
         // `every_us` is the interval between ticks. If their labels would overlap, only every third is drawn.
         let is_crowded = self.x(self.timeline.every_us) - self.x(0) < self.scaled(TICK_WIDTH);
-        let tick = |(tick_index, text): (u64, &String)| {
-            let us = tick_index * self.timeline.every_us;
-            let anchor = if tick_index == 0 {
+        let tick_label = |(tick_index, text): (u64, &String)| {
+            let time_us = tick_index * self.timeline.every_us;
+            let anchor_class = if tick_index == 0 {
                 Some("first-tick")
             } else {
-                (us >= self.timeline.until_us).then_some("last-tick")
+                (time_us >= self.timeline.until_us).then_some("last-tick")
             };
             let y = self.scaled(BAR_BOTTOM + 12.0);
             (!is_crowded || tick_index % 3 == 1)
-                .then(|| html! { <text class={anchor} x={px(self.x(us))} y={px(y)}>{ text.clone() }</text> })
+                .then(|| html! { <text class={anchor_class} x={px(self.x(time_us))} y={px(y)}>{ text.clone() }</text> })
         };
-        let outage = |&(span, ref texts): &((u64, u64), [String; 2])| {
-            let (x, y) = (self.x(span.0.midpoint(span.1)), self.scaled(TEXT_BASELINE));
-            Some(html! { <text class="outage" x={px(x)} y={px(y)}>{ self.fitting_text(texts, span)?.clone() }</text> })
+        let outage_label = |&(span_us, ref texts): &((u64, u64), [String; 2])| {
+            let (x, y) = (self.x(span_us.0.midpoint(span_us.1)), self.scaled(TEXT_BASELINE));
+            Some(
+                html! { <text class="outage" x={px(x)} y={px(y)}>{ self.fitting_text(texts, span_us)?.clone() }</text> },
+            )
         };
-        (0..).zip(&axis.ticks).filter_map(tick).chain(axis.outages.iter().filter_map(outage)).collect()
+        (0..).zip(&axis.ticks).filter_map(tick_label).chain(axis.outages.iter().filter_map(outage_label)).collect()
     }
 }
 
 #[component]
 pub fn TimelineBar(props: &TimelineBarProps) -> Html {
-    let TimelineBarProps { timeline, axis, width, rem, playhead, past_clip, on_seek, .. } = props;
+    let TimelineBarProps { timeline, axis, width, rem, playhead_ref, past_clip_ref, on_seek, .. } = props;
     let svg = use_node_ref();
     let seek = {
         let (timeline, on_seek, width, rem, svg) = (timeline.clone(), on_seek.clone(), *width, *rem, svg.clone());
@@ -196,7 +198,7 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
         })
     };
     // The playhead is a line that overhangs the bar, with a triangle of height `tip_height` below it.
-    let [top, bottom, tip] = [BAR_TOP - 3.0, BAR_BOTTOM + 2.0, 4.0].map(|length| px(props.scaled(length)));
+    let [top, bottom, tip_height] = [BAR_TOP - 3.0, BAR_BOTTOM + 2.0, 4.0].map(|length| px(props.scaled(length)));
     html! {
         <svg
             class="time"
@@ -207,18 +209,18 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
             onpointermove={seek}
         >
             { props.rect(classes!("axis"), (0, timeline.until_us), BAR_TOP, BAR_HEIGHT) }
-            <g aria-hidden="true">{ props.leaders("ahead") }</g>
+            <g aria-hidden="true">{ props.leader_bars("ahead") }</g>
             <clipPath id="past">
-                <rect ref={past_clip.clone()} height="100%" />
+                <rect ref={past_clip_ref.clone()} height="100%" />
             </clipPath>
-            <g clip-path="url(#past)">{ props.leaders("") }</g>
+            <g clip-path="url(#past)">{ props.leader_bars("") }</g>
             <g>{ props.marks() }</g>
             <g>{ props.branch_lines() }</g>
-            <g>{ for axis.iter().map(|axis| props.labels(axis)) }</g>
+            <g>{ for axis.iter().map(|axis| props.axis_labels(axis)) }</g>
             <path
                 class="now"
-                ref={playhead.clone()}
-                d={format!("M0 {top}V{bottom}m-{tip} {tip}l{tip} -{tip}l{tip} {tip}z")}
+                ref={playhead_ref.clone()}
+                d={format!("M0 {top}V{bottom}m-{tip_height} {tip_height}l{tip_height} -{tip_height}l{tip_height} {tip_height}z")}
             />
         </svg>
     }

@@ -11,7 +11,7 @@ const TICK_INTERVALS: u64 = 6;
 /// The initial length of a lesson's timeline.
 const LESSON_SHORTEST_US: u64 = 500_000;
 /// The most rows of bars.
-const ROWS: usize = 3;
+const ROWS_MAX: usize = 3;
 
 /// A period during which a node was the leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -58,18 +58,18 @@ pub struct LeaderTimeline {
 impl LeaderTimeline {
     /// Collects the leaders and the elections from a run's [notable events](crate::sim::Mark). A current leader's bar
     /// reaches to `end_us`.
-    pub(crate) fn of_marks(session: &Session, marks: &[Mark], ends_us: u64) -> Self {
+    pub(crate) fn of_marks(session: &Session, marks: &[Mark], end_us: u64) -> Self {
         let (language, terminology, mut timeline) = (wording::language(), wording::words(session), Self::default());
-        let end_of = |index: usize, node: ReplicaId| {
+        let leadership_end_us = |index: usize, node: ReplicaId| {
             let ends_leadership = |kind: MarkKind| matches!(kind, MarkKind::Became { .. } | MarkKind::Stopped);
-            let next = marks[index + 1..].iter().find(|mark| mark.replica == node && ends_leadership(mark.what));
-            next.map_or(ends_us, |mark| mark.at_us)
+            let ending_mark = marks[index + 1..].iter().find(|mark| mark.replica == node && ends_leadership(mark.what));
+            ending_mark.map_or(end_us, |mark| mark.at_us)
         };
         for (index, mark) in marks.iter().enumerate() {
             match mark.what {
                 MarkKind::Became { role: RoleKind::Leader, epoch } => {
                     let (node, row) = (mark.replica, timeline.free_row(mark.at_us));
-                    let span_us = (mark.at_us, end_of(index, node));
+                    let span_us = (mark.at_us, leadership_end_us(index, node));
                     let texts = language.reign(terminology, node, epoch).map(|text| wording::plain(session, &text));
                     timeline.reigns.push(LeaderPeriod { node, says: texts, term: epoch, span_us, row });
                 }
@@ -86,9 +86,9 @@ impl LeaderTimeline {
 
     /// Scales the timeline so that a run that ends at `end_us` fills at least four fifths of it, unless the run is
     /// shorter than `length_min_us`.
-    pub(crate) fn fitted(mut self, length_min_us: u64, ends_us: u64) -> Self {
+    pub(crate) fn fitted(mut self, length_min_us: u64, end_us: u64) -> Self {
         self.until_us = length_min_us.max(1_000);
-        while self.until_us < ends_us {
+        while self.until_us < end_us {
             self.until_us = self.until_us.saturating_add(self.until_us / 4);
         }
         self.every_us = self.until_us / TICK_INTERVALS;
@@ -98,14 +98,14 @@ impl LeaderTimeline {
     /// The first row that is free from a time on, or the last row if none is.
     pub(crate) fn free_row(&self, from_us: u64) -> usize {
         let is_free = |row: &usize| self.reigns.iter().all(|period| period.row != *row || period.span_us.1 <= from_us);
-        (0..ROWS).find(is_free).unwrap_or(ROWS - 1)
+        (0..ROWS_MAX).find(is_free).unwrap_or(ROWS_MAX - 1)
     }
 
     /// Removes everything after `now_us`, which would reveal the answer of a lesson.
     #[must_use]
-    pub fn until_now(mut self, now_us: u64, next_us: u64) -> Self {
+    pub fn until_now(mut self, now_us: u64, next_event_us: u64) -> Self {
         self.reigns.retain(|period| period.span_us.0 <= now_us);
-        self.reigns.iter_mut().for_each(|period| period.span_us.1 = period.span_us.1.min(next_us));
+        self.reigns.iter_mut().for_each(|period| period.span_us.1 = period.span_us.1.min(next_event_us));
         self.campaigns.retain(|campaign| campaign.at_us <= now_us);
         self.acts_us.retain(|&at_us| at_us <= now_us);
         self.known_us = self.known_us.min(now_us);
@@ -121,29 +121,35 @@ pub fn leadership_timeline(session: &Session) -> LeaderTimeline {
     let known_us = session.known_us();
     // A current leader remains the leader at least until the next event, so its bar extends to that event. The page
     // draws the part after the playhead in a paler colour.
-    let next_us = session.next_due_us();
-    let ends_us = if next_us == NEVER { known_us } else { known_us.max(next_us) };
-    let mut timeline = LeaderTimeline { known_us, ..LeaderTimeline::of_marks(session, session.marks(), ends_us) };
+    let next_event_us = session.next_due_us();
+    let end_us = if next_event_us == NEVER { known_us } else { known_us.max(next_event_us) };
+    let mut timeline = LeaderTimeline { known_us, ..LeaderTimeline::of_marks(session, session.marks(), end_us) };
     timeline.acts_us = session.actions().iter().map(|action| action.at_us).filter(|&at_us| at_us <= known_us).collect();
-    timeline.fitted(session.base().protocol.longest_timeout_us(), ends_us)
+    timeline.fitted(session.base().protocol.longest_timeout_us(), end_us)
 }
 
 /// A branch and its ancestors, each with the time up to which the branch shares that ancestor's history.
-fn ancestry(session: &Session, id: u32) -> Vec<(u32, u64)> {
-    let parent = |&(id, leaves_us): &(u32, u64)| {
-        session.fork_of(id).filter(|fork| fork.from < id).map(|fork| (fork.from, fork.at_us.min(leaves_us)))
+fn ancestry(session: &Session, branch_id: u32) -> Vec<(u32, u64)> {
+    let parent = |&(branch_id, shared_until_us): &(u32, u64)| {
+        session
+            .fork_of(branch_id)
+            .filter(|fork| fork.from < branch_id)
+            .map(|fork| (fork.from, fork.at_us.min(shared_until_us)))
     };
-    std::iter::successors(Some((id, NEVER)), parent).collect()
+    std::iter::successors(Some((branch_id, NEVER)), parent).collect()
 }
 
 /// For each other branch, the time at which it diverges from the current one, and the time up to which it has been
 /// simulated.
 pub(crate) fn other_branches(session: &Session) -> Vec<(u64, u64)> {
-    let own_ancestry = ancestry(session, session.branch());
-    let span = |(id, end_us): (u32, u64)| {
+    let current_ancestry = ancestry(session, session.branch());
+    let span = |(branch_id, end_us): (u32, u64)| {
         // Two branches diverge when the first of them leaves their nearest common ancestor.
-        let diverges_us = ancestry(session, id).into_iter().find_map(|(ancestor, other_us)| {
-            own_ancestry.iter().find(|(own_id, _)| *own_id == ancestor).map(|&(_, own_us)| own_us.min(other_us))
+        let diverges_us = ancestry(session, branch_id).into_iter().find_map(|(ancestor, other_fork_us)| {
+            current_ancestry
+                .iter()
+                .find(|(current_ancestor, _)| *current_ancestor == ancestor)
+                .map(|&(_, current_fork_us)| current_fork_us.min(other_fork_us))
         });
         (diverges_us.unwrap_or(0).min(end_us), end_us)
     };
@@ -194,10 +200,10 @@ mod tests {
             session.seek_time(at_us);
             session.act(Command::Pause { replica: ReplicaId(0) }).unwrap();
         }
-        let starts = |session: &Session| other_branches(session).iter().map(|span| span.0).collect::<Vec<_>>();
-        assert_eq!(starts(&session), [4_000_000, 4_000_000]);
+        let start_times_us = |session: &Session| other_branches(session).iter().map(|span| span.0).collect::<Vec<_>>();
+        assert_eq!(start_times_us(&session), [4_000_000, 4_000_000]);
         assert!((8_000_000..=end_us).contains(&other_branches(&session)[0].1));
         session.switch(0);
-        assert_eq!(starts(&session), [6_000_000, 4_000_000]);
+        assert_eq!(start_times_us(&session), [6_000_000, 4_000_000]);
     }
 }

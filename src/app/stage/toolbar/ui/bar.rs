@@ -5,7 +5,7 @@ use super::hint::Hint;
 use super::setup::{SwitchOption, setup_menu};
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::Button;
-use crate::app::common::ui::controls::{click_handler, switch};
+use crate::app::common::ui::controls::{click_handler, segmented_control};
 use crate::app::common::view::wording::language;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
@@ -18,7 +18,7 @@ use crate::raft::Family;
 use yew::prelude::*;
 
 fn action_buttons(run: RunContext<'_>, buttons: Vec<ToolButton>, on_effect: &Callback<Effect>) -> Html {
-    let button = |ToolButton { name, text, effect }| {
+    let render_button = |ToolButton { name, text, effect }| {
         let is_active = matches!(effect, Effect::Toolbar(ToolbarMsg::Use(tool)) if run.toolbar.tool() == Some(tool));
         // A clicked button does not keep the focus, so that Space toggles playback instead of pressing it again.
         let onmousedown = |event: MouseEvent| browser::clear_focus(&event);
@@ -42,17 +42,17 @@ fn action_buttons(run: RunContext<'_>, buttons: Vec<ToolButton>, on_effect: &Cal
             role="group"
             aria-label={label!("details-actions")}
         >
-            { for buttons.into_iter().map(button) }
+            { for buttons.into_iter().map(render_button) }
         </div>
     }
 }
 
 /// The options of the switch for the protocol, which only the sandbox has.
-fn protocol_options(run: RunContext<'_>, send: &Callback<Family>) -> Vec<SwitchOption> {
+fn protocol_options(run: RunContext<'_>, on_protocol: &Callback<Family>) -> Vec<SwitchOption> {
     let Some(session) = run.session.filter(|_| run.is_sandbox()) else { return Vec::new() };
     let option = |family| {
-        let is_on = session.base().protocol.family() == family;
-        (language().words(family).protocol.to_owned(), is_on, send.reform(move |()| family))
+        let is_selected = session.base().protocol.family() == family;
+        (language().words(family).protocol.to_owned(), is_selected, on_protocol.reform(move |()| family))
     };
     Family::ALL.map(option).into()
 }
@@ -61,9 +61,9 @@ fn protocol_options(run: RunContext<'_>, send: &Callback<Family>) -> Vec<SwitchO
 fn view_options(run: RunContext<'_>, on_effect: &Callback<Effect>) -> Vec<SwitchOption> {
     let is_protocol_view = run.view_state.is_close;
     // `Closer` switches to the other view, in either direction.
-    let toggle = on_effect.reform(|()| Effect::View(ViewMsg::Closer));
-    let simple = (label!("view-simple"), !is_protocol_view, toggle.clone());
-    vec![simple, (label!("view-protocol"), is_protocol_view, toggle)]
+    let toggle_view = on_effect.reform(|()| Effect::View(ViewMsg::Closer));
+    let simple_option = (label!("view-simple"), !is_protocol_view, toggle_view.clone());
+    vec![simple_option, (label!("view-protocol"), is_protocol_view, toggle_view)]
 }
 
 pub fn toolbar(
@@ -80,7 +80,7 @@ pub fn toolbar(
         (label!("switch-view"), view_options(run, on_effect)),
     ];
     let switches: Vec<_> = switches.into_iter().filter(|(_, options)| has_switches && !options.is_empty()).collect();
-    let select = Callback::from(|option: Callback<()>| option.emit(()));
+    let on_select = Callback::from(|option_callback: Callback<()>| option_callback.emit(()));
     let (tool, election_presets) = (run.toolbar.tool(), election_presets(run));
     html! {
         <div
@@ -98,7 +98,7 @@ pub fn toolbar(
                 }
                 <Hint
                     text={hint}
-                    {tool}
+                    pending_tool={tool}
                     can_split={run.can_split()}
                     {election_presets}
                     send={on_effect.reform(Effect::Toolbar)}
@@ -107,7 +107,7 @@ pub fn toolbar(
             <div
                 class="views"
             >
-                { for switches.into_iter().map(|(name, options)| switch(name, options, &select)) }
+                { for switches.into_iter().map(|(name, options)| segmented_control(name, options, &on_select)) }
             </div>
         </div>
     }

@@ -10,7 +10,7 @@ use yew::prelude::*;
 pub struct HintProps {
     pub text: Option<String>,
     /// The action that is waiting for the user to select nodes.
-    pub tool: Option<NodeTool>,
+    pub pending_tool: Option<NodeTool>,
     /// Whether the selected nodes can be partitioned from the others.
     pub can_split: bool,
     /// The ways to force several timeouts at once, each with its label.
@@ -19,20 +19,20 @@ pub struct HintProps {
 }
 
 #[component]
-pub fn Hint(HintProps { text, tool, can_split, election_presets, send }: &HintProps) -> Html {
+pub fn Hint(HintProps { text, pending_tool, can_split, election_presets, send }: &HintProps) -> Html {
     // An action that was started by keyboard moves the focus to the nodes, and back to its button when it ends.
-    use_effect_with(*tool, |&tool| {
-        let button = tool.and_then(|_| gloo_utils::document().query_selector(".tools :focus").ok()?);
-        if button.is_some() {
+    use_effect_with(*pending_tool, |&pending_tool| {
+        let focused_button = pending_tool.and_then(|_| gloo_utils::document().query_selector(".tools :focus").ok()?);
+        if focused_button.is_some() {
             browser::focus_first(".stage .nodes [role=button]");
         }
-        move || button.iter().for_each(browser::focus)
+        move || focused_button.iter().for_each(browser::focus)
     });
-    let dismiss = if tool.is_some() { label!("page-cancel") } else { label!("panel-close") };
+    let dismiss_label = if pending_tool.is_some() { label!("page-cancel") } else { label!("panel-close") };
     html! {
         <div class="toolbar-hint">
             <p role="status">{ text.clone().unwrap_or_default() }</p>
-            if *tool == Some(NodeTool::Partition) {
+            if *pending_tool == Some(NodeTool::Partition) {
                 <Button kind={ButtonKind::Primary} disabled={!can_split} onclick={send.reform(|_| ToolbarMsg::Split)}>
                     { label!("toolbar-split") }
                 </Button>
@@ -41,7 +41,7 @@ pub fn Hint(HintProps { text, tool, can_split, election_presets, send }: &HintPr
                 <Button class="contest" onclick={send.reform(move |_| msg)}>{ text }</Button>
             }) }
             if text.is_some() {
-                <Button class="dismiss" onclick={send.reform(|_| ToolbarMsg::Dismiss)}>{ dismiss }</Button>
+                <Button class="dismiss" onclick={send.reform(|_| ToolbarMsg::Dismiss)}>{ dismiss_label }</Button>
             }
         </div>
     }

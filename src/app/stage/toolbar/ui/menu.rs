@@ -28,7 +28,9 @@ fn top_left_corner(subject: Selected, (width, height): Point, layout: &SceneLayo
         Selected::Node(id) => {
             layout.spots.get(id.index()).map_or((middle, 0.0), |position| (position.at, position.measures.outer))
         }
-        Selected::Client(number) => (layout.client_position(number).unwrap_or(middle), layout.client_radius()),
+        Selected::Client(client_number) => {
+            (layout.client_position(client_number).unwrap_or(middle), layout.client_radius())
+        }
         _ => (middle, 0.0),
     };
     // The extra pixel keeps rounding from deciding the side for a subject in the middle.
@@ -37,7 +39,11 @@ fn top_left_corner(subject: Selected, (width, height): Point, layout: &SceneLayo
     (left.min(area.width - width - MARGIN_PX).max(MARGIN_PX), top.min(area.height - height - MARGIN_PX).max(MARGIN_PX))
 }
 
-pub fn action_menu(Menu { subject, offers, note }: &Menu, layout: &SceneLayout, on_effect: &Callback<Effect>) -> Html {
+pub fn action_menu(
+    Menu { subject, offers, empty_note: note }: &Menu,
+    layout: &SceneLayout,
+    on_effect: &Callback<Effect>,
+) -> Html {
     let rem = layout.ground().rem;
     let text_width_rem =
         offers.iter().map(|offer| text_width(&offer.text)).reduce(f64::max).unwrap_or_else(|| text_width(note));
@@ -48,7 +54,7 @@ pub fn action_menu(Menu { subject, offers, note }: &Menu, layout: &SceneLayout, 
     let text = |text: &str| {
         html! { <text x={px(width / 2.0)} y={px(row_height / 2.0 + 0.35 * rem)}>{ text.to_owned() }</text> }
     };
-    let item = |(index, offer): (usize, &Offer)| {
+    let menu_item = |(index, offer): (usize, &Offer)| {
         let effect = offer.effect.clone();
         let onclick = on_effect.reform(move |event: MouseEvent| {
             event.stop_propagation();
@@ -75,7 +81,7 @@ pub fn action_menu(Menu { subject, offers, note }: &Menu, layout: &SceneLayout, 
                 </g>
             }
             <>
-                { for offers.iter().enumerate().map(item) }
+                { for offers.iter().enumerate().map(menu_item) }
             </>
         </g>
     }

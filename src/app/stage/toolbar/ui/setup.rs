@@ -2,7 +2,7 @@
 
 use crate::app::common::ui::browser;
 use crate::app::common::ui::controls::click_handler;
-use crate::app::common::ui::dropdown::{Dropdown, item, option};
+use crate::app::common::ui::dropdown::{Dropdown, menu_item, radio_item};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::ToolbarMsg;
@@ -17,28 +17,32 @@ type Switch = (String, Vec<SwitchOption>);
 
 /// The menu items that open a panel of settings.
 fn panel_items(on_effect: &Callback<Effect>) -> Html {
-    let panel = |text, overlay| item(text, click_handler(Effect::Show(overlay), on_effect));
+    let panel_item = |text, overlay| menu_item(text, click_handler(Effect::Show(overlay), on_effect));
     html! {
         <>
-            { panel(label!("page-new-cluster"), Overlay::NewCluster) }
-            { panel(label!("panel-network-and-clients"), Overlay::Network) }
-            { item(label!("disks"), click_handler(Effect::ShowDisk(None), on_effect)) }
-            { panel(label!("members"), Overlay::Membership) }
+            { panel_item(label!("page-new-cluster"), Overlay::NewCluster) }
+            { panel_item(label!("panel-network-and-clients"), Overlay::Network) }
+            { menu_item(label!("disks"), click_handler(Effect::ShowDisk(None), on_effect)) }
+            { panel_item(label!("members"), Overlay::Membership) }
         </>
     }
 }
 
 pub fn setup_menu(run: RunContext<'_>, switches: &[Switch], on_effect: &Callback<Effect>) -> Html {
     let has_panels = run.is_sandbox() && !browser::is_embedded();
-    let action = |text, msg| item(text, click_handler(Effect::Toolbar(msg), on_effect));
-    let switch = |(name, options): &Switch| {
-        let choice = |(text, is_on, select): &SwitchOption| {
-            option(text.clone(), *is_on, if *is_on { Callback::noop() } else { select.reform(|_| ()) })
+    let action_item = |text, msg| menu_item(text, click_handler(Effect::Toolbar(msg), on_effect));
+    let switch_group = |(name, options): &Switch| {
+        let option_item = |(text, is_selected, on_select): &SwitchOption| {
+            radio_item(
+                text.clone(),
+                *is_selected,
+                if *is_selected { Callback::noop() } else { on_select.reform(|_| ()) },
+            )
         };
         html! {
             <div class="folded-switch" role="group" aria-label={name.clone()}>
                 <hr />
-                { for options.iter().map(choice) }
+                { for options.iter().map(option_item) }
             </div>
         }
     };
@@ -51,8 +55,8 @@ pub fn setup_menu(run: RunContext<'_>, switches: &[Switch], on_effect: &Callback
     html! {
         <Dropdown class={classes!("set-up", (!has_panels).then_some("only-folded"))} {caption}>
             <div class="folded" role="group">
-                { action(label!("action-read"), ToolbarMsg::Read) }
-                { action(label!("toolbar-add-node"), ToolbarMsg::AddNode) }
+                { action_item(label!("action-read"), ToolbarMsg::Read) }
+                { action_item(label!("toolbar-add-node"), ToolbarMsg::AddNode) }
                 if has_panels {
                     <hr />
                 }
@@ -60,7 +64,7 @@ pub fn setup_menu(run: RunContext<'_>, switches: &[Switch], on_effect: &Callback
             if has_panels {
                 { panel_items(on_effect) }
             }
-            { for switches.iter().map(switch) }
+            { for switches.iter().map(switch_group) }
         </Dropdown>
     }
 }

@@ -2,7 +2,7 @@
 //! knows](crate::app::stage::viewpoint). The session's own traces do not suffice, because how far back they reach
 //! depends on the other nodes.
 
-use crate::app::common::view::observation::{is_event_of, observed};
+use crate::app::common::view::observation::{is_event_of, observed_trace};
 use crate::explain::{Change, change};
 use crate::raft::{AnyKind, MessageSummary, ReplicaId};
 use crate::scenario::Run;
@@ -21,7 +21,7 @@ pub struct Observation {
     /// What was notable about the event, such as a vote; `None` if it was routine.
     pub change: Option<Change>,
     /// The sender and the content of the message that arrived.
-    pub received: Option<(ReplicaId, MessageSummary<AnyKind>)>,
+    pub received_message: Option<(ReplicaId, MessageSummary<AnyKind>)>,
     /// Whether the node stops in it, and so forgets the earlier events.
     is_stop: bool,
 }
@@ -30,37 +30,42 @@ pub struct Observation {
 pub struct Observations {
     pub node: ReplicaId,
     /// The run and the actions from which `events` were read.
-    base: Run,
+    base_run: Run,
     actions: Vec<Placed<Action>>,
-    position: u64,
+    steps_read: u64,
     events: Vec<Observation>,
 }
 
 impl Observations {
     pub fn new(session: &Session, node: ReplicaId) -> Self {
         let mut observations =
-            Self { node, base: session.base().clone(), actions: Vec::new(), position: 0, events: Vec::new() };
+            Self { node, base_run: session.base().clone(), actions: Vec::new(), steps_read: 0, events: Vec::new() };
         observations.catch_up(session, node);
         observations
     }
 
     /// Catches up with a session, and replays only the steps that are new.
     pub fn catch_up(&mut self, session: &Session, node: ReplicaId) {
-        if node != self.node || *session.base() != self.base {
+        if node != self.node || *session.base() != self.base_run {
             return *self = Self::new(session, node);
         }
         // The recorded events stay valid up to the first action that differs, as after an undo or in another branch.
-        let shared_count = self.actions.iter().zip(session.actions()).take_while(|(old, new)| old == new).count();
+        let shared_count = self
+            .actions
+            .iter()
+            .zip(session.actions())
+            .take_while(|(old_action, new_action)| old_action == new_action)
+            .count();
         let differing_actions = [self.actions.get(shared_count), session.actions().get(shared_count)];
         let differing_steps = differing_actions.into_iter().flatten().map(|action| action.step);
-        let valid_until = differing_steps.fold(self.position.min(session.position()), u64::min);
+        let valid_until = differing_steps.fold(self.steps_read.min(session.position()), u64::min);
         self.events.truncate(self.events.partition_point(|event| event.step <= valid_until));
         if valid_until < session.position() {
             session.visit(valid_until + 1, session.position(), &mut |step, trace| {
                 self.events.extend(observation(step, trace, node));
             });
         }
-        (self.position, self.actions) = (session.position(), session.actions().to_vec());
+        (self.steps_read, self.actions) = (session.position(), session.actions().to_vec());
     }
 
     /// Oldest first.
@@ -74,48 +79,49 @@ impl Observations {
     }
 
     /// The last message from another node since the last stop, and when it arrived.
-    pub fn last_heard(&self, other: ReplicaId) -> Option<(MessageSummary<AnyKind>, u64)> {
+    pub fn last_heard(&self, peer: ReplicaId) -> Option<(MessageSummary<AnyKind>, u64)> {
         self.events
             .iter()
             .rev()
             .take_while(|event| !event.is_stop)
-            .filter_map(|event| Some((event.received?, event.at_us)))
-            .find_map(|((sender, message), at_us)| (sender == other).then_some((message, at_us)))
+            .filter_map(|event| Some((event.received_message?, event.at_us)))
+            .find_map(|((sender, message), at_us)| (sender == peer).then_some((message, at_us)))
     }
 
     /// The node's part of the trace of its last event.
     pub fn last_trace(&self, session: &Session) -> Vec<TraceEvent> {
         let step = self.events.last().map_or(0, |event| event.step);
-        let mut own_trace = Vec::new();
+        let mut node_trace = Vec::new();
         if step > 0 {
-            session.visit(step, step, &mut |_, trace| own_trace = observed(trace, self.node));
+            session.visit(step, step, &mut |_, trace| node_trace = observed_trace(trace, self.node));
         }
-        own_trace
+        node_trace
     }
 }
 
 /// What a node observes of one step; `None` if the step is not its own.
 fn observation(step: u64, trace: &[TraceEvent], node: ReplicaId) -> Option<Observation> {
-    let own_trace = is_event_of(trace, node).then(|| observed(trace, node))?;
-    let received = own_trace.iter().find_map(|event| match event.what {
+    let node_trace = is_event_of(trace, node).then(|| observed_trace(trace, node))?;
+    let received_message = node_trace.iter().find_map(|event| match event.what {
         TraceEventKind::Delivered { from, summary, .. } => Some((from, summary)),
         _ => None,
     });
-    let is_stop = own_trace.iter().any(|event| {
+    let is_stop = node_trace.iter().any(|event| {
         matches!(
             event.what,
             TraceEventKind::Command(Command::Crash { .. }) | TraceEventKind::Failed(..) | TraceEventKind::Ended(_)
         )
     });
     // One node cannot know whether an entry was committed before, so each commit counts as the first.
-    let change = change(&own_trace, /* is_commit */ true);
-    let notes = own_trace[1..].iter().filter(|event| change.is_some() && matches!(event.what, TraceEventKind::Note(_)));
+    let change = change(&node_trace, /* is_commit */ true);
+    let notes =
+        node_trace[1..].iter().filter(|event| change.is_some() && matches!(event.what, TraceEventKind::Note(_)));
     Some(Observation {
         step,
-        at_us: own_trace[0].at_us,
-        trace: own_trace[..1].iter().chain(notes).copied().collect(),
+        at_us: node_trace[0].at_us,
+        trace: node_trace[..1].iter().chain(notes).copied().collect(),
         change,
-        received: received.filter(|_| !is_stop),
+        received_message: received_message.filter(|_| !is_stop),
         is_stop,
     })
 }

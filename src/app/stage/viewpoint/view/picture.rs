@@ -2,7 +2,7 @@
 //! their positions, but show only when they were last heard, and the role that their last message implied.
 
 use crate::app::common::view::flights::find_flight;
-use crate::app::common::view::rpc::{MessageNamer, describe};
+use crate::app::common::view::rpc::{MessageNamer, accessible_name};
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::ballot::Ballot;
@@ -46,8 +46,8 @@ impl Claim {
 /// The most recent claim that the viewing node has heard, and its own term and role.
 #[derive(Clone, Copy, Default)]
 struct LatestClaims {
-    heard: Option<Claim>,
-    own: Option<Claim>,
+    heard_claim: Option<Claim>,
+    own_claim: Option<Claim>,
 }
 
 /// Another node, drawn from its last message and the time at which that arrived.
@@ -57,13 +57,13 @@ struct LatestClaims {
 fn other_node(
     session: &Session,
     id: ReplicaId,
-    heard: Option<(MessageSummary<AnyKind>, u64)>,
-    latest: LatestClaims,
+    last_message: Option<(MessageSummary<AnyKind>, u64)>,
+    latest_claims: LatestClaims,
 ) -> (Node, Badges) {
     let (terminology, name) = (wording::words(session), wording::node(session, id));
-    let claim = heard.and_then(|(message, _)| Claim::of(&message));
-    let outdated_claim = claim.filter(|_| claim < latest.heard);
-    let last_heard = match (outdated_claim, heard) {
+    let claim = last_message.and_then(|(message, _)| Claim::of(&message));
+    let outdated_claim = claim.filter(|_| claim < latest_claims.heard_claim);
+    let last_heard = match (outdated_claim, last_message) {
         (Some(Claim { term, is_leader: true }), _) => LastHeard::AsLeader(terminology.epoch, term),
         (Some(_), _) => LastHeard::AsCandidate,
         (None, Some((_, at_us))) => LastHeard::after(session.playhead_us().saturating_sub(at_us)),
@@ -71,17 +71,20 @@ fn other_node(
     };
     let last_heard_text = last_heard.text();
     // The role is written inside the node only while the viewer knows of no later claim.
-    let word = heard
+    let role_word = last_message
         .and_then(|(message, _)| claimed_role(&message))
-        .filter(|_| claim >= latest.heard.max(latest.own))
+        .filter(|_| claim >= latest_claims.heard_claim.max(latest_claims.own_claim))
         .map_or("", |role| language().condition(terminology, Some(role), None));
-    let mut name = format!("{name}, {}", format!("{word} {last_heard_text}").trim_start());
-    if let Some((message, _)) = heard {
+    let mut name = format!("{name}, {}", format!("{role_word} {last_heard_text}").trim_start());
+    if let Some((message, _)) = last_message {
         // A namer without history does not use the id of the message, so a placeholder will do.
         let rpc = MessageNamer::without_history(session).name_summary((id, id, 0), &message);
         name = label!("viewpoint-heard", node = name, message = rpc.line());
     }
-    (Node { word, ..blank_node(session, id, name) }, Badges { last_heard: Some(last_heard), ..Badges::default() })
+    (
+        Node { word: role_word, ..blank_node(session, id, name) },
+        Badges { last_heard: Some(last_heard), ..Badges::default() },
+    )
 }
 
 fn own_node(session: &Session, id: ReplicaId) -> (Node, Badges) {
@@ -93,23 +96,23 @@ fn own_node(session: &Session, id: ReplicaId) -> (Node, Badges) {
 
 /// The arrows for the messages in one event, numbered from `arrow_number`. A received message is drawn up to the node.
 /// A sent one stops halfway, because the node cannot know whether it arrives.
-fn arrows(session: &Session, trace: &[TraceEvent], number: u32) -> Vec<Rc<Flight>> {
+fn arrows(session: &Session, trace: &[TraceEvent], arrow_number: u32) -> Vec<Rc<Flight>> {
     let namer = MessageNamer::without_history(session);
-    let arrow = |(number, event): (u32, &TraceEvent)| {
+    let arrow = |(arrow_number, event): (u32, &TraceEvent)| {
         // The times of sending and arrival place the arrow: `(0, 0)` has long arrived, and `NEVER` never does.
         let (from, to, summary, flight_us) = match event.what {
             TraceEventKind::Delivered { from, summary, .. } => (from, event.replica, summary, (0, 0)),
             TraceEventKind::Sent { to, summary, .. } => (event.replica, to, summary, (event.at_us, NEVER)),
             _ => return None,
         };
-        let rpc = namer.name_summary((from, to, number), &summary);
+        let rpc = namer.name_summary((from, to, arrow_number), &summary);
         Some(Rc::new(Flight {
-            label: describe(session, &rpc, from, to),
+            label: accessible_name(session, &rpc, from, to),
             is_quiet: false,
-            ..basic_flight(&rpc, (from, to), number, &summary, flight_us)
+            ..basic_flight(&rpc, (from, to), arrow_number, &summary, flight_us)
         }))
     };
-    (number..).zip(trace).filter_map(arrow).collect()
+    (arrow_number..).zip(trace).filter_map(arrow).collect()
 }
 
 impl Picture {
@@ -139,7 +142,7 @@ impl Picture {
         unhandled_sender: Option<ReplicaId>,
     ) -> Self {
         // The last message from a node, and when it arrived. A viewer that is down remembers none.
-        let heard = |id| {
+        let last_message_from = |id| {
             trace
                 .iter()
                 .find_map(|event| match event.what {
@@ -149,14 +152,21 @@ impl Picture {
                 .or_else(|| observations.last_heard(id))
                 .filter(|_| session.sim().replica(observations.node).is_some())
         };
-        let own = session
+        let own_claim = session
             .sim()
             .status(observations.node)
             .map(|status| Claim { term: status.epoch, is_leader: status.role == RoleKind::Leader });
-        let latest = LatestClaims { heard: session.sim().ids().filter_map(|id| Claim::of(&heard(id)?.0)).max(), own };
+        let latest_claims = LatestClaims {
+            heard_claim: session.sim().ids().filter_map(|id| Claim::of(&last_message_from(id)?.0)).max(),
+            own_claim,
+        };
         let node = |id| {
-            let latest = if Some(id) == unhandled_sender { LatestClaims::default() } else { latest };
-            if id == observations.node { own_node(session, id) } else { other_node(session, id, heard(id), latest) }
+            let latest_claims = if Some(id) == unhandled_sender { LatestClaims::default() } else { latest_claims };
+            if id == observations.node {
+                own_node(session, id)
+            } else {
+                other_node(session, id, last_message_from(id), latest_claims)
+            }
         };
         let (nodes, badges) = session.sim().ids().map(node).map(|(node, badges)| (Rc::new(node), badges)).unzip();
         // Each event gets its own block of 128 arrow numbers, so that its arrows are animated as new ones.

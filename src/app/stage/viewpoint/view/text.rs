@@ -13,31 +13,33 @@ use crate::tr;
 const LESSON: &str = "what-a-node-knows";
 
 fn headline(session: &Session, id: ReplicaId) -> Sentence {
-    let node = language().who(id);
+    let node_name = language().who(id);
     let Some(status) = session.sim().replica(id).map(Replica::status) else {
-        return tr!("viewpoint-down", node = node);
+        return tr!("viewpoint-down", node = node_name);
     };
-    let term = wording::phrases(session).term(status.epoch);
+    let term_name = wording::phrases(session).term(status.epoch);
     match (status.role, status.leader.filter(|&leader| leader != id)) {
-        (RoleKind::Leader, _) => tr!("viewpoint-leads", node = node, term = term),
-        (RoleKind::Candidate, _) => tr!("viewpoint-candidate", node = node, term = term),
-        (RoleKind::Prospective, _) => tr!("viewpoint-prospective", node = node),
-        (_, Some(leader)) => tr!("viewpoint-follows", node = node, leader = language().who(leader), term = term),
-        (_, None) => tr!("viewpoint-no-leader", node = node, term = term),
+        (RoleKind::Leader, _) => tr!("viewpoint-leads", node = node_name, term = term_name),
+        (RoleKind::Candidate, _) => tr!("viewpoint-candidate", node = node_name, term = term_name),
+        (RoleKind::Prospective, _) => tr!("viewpoint-prospective", node = node_name),
+        (_, Some(leader)) => {
+            tr!("viewpoint-follows", node = node_name, leader = language().who(leader), term = term_name)
+        }
+        (_, None) => tr!("viewpoint-no-leader", node = node_name, term = term_name),
     }
 }
 
 pub fn own_narration(session: &Session, observations: &Observations) -> Narration {
     let trace = observations.last_trace(session);
-    let brief = match observations.events() {
+    let event_sentence = match observations.events() {
         [] => tr!("viewpoint-start"),
         _ => wording::describe(session, StepTrace::new(&trace, &[]), /* is_unfinished */ false),
     };
     Narration {
         headline: headline(session, observations.node).capital(),
         lesson: Some(LESSON),
-        full: brief.clone(),
-        brief,
+        full: event_sentence.clone(),
+        brief: event_sentence,
         ..Narration::default()
     }
 }

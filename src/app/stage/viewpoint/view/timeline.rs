@@ -14,19 +14,19 @@ use crate::sim::{Mark, MarkKind, StepTrace};
 pub fn own_steps(session: &Session, observations: &Observations) -> Vec<ListedStep> {
     let namer = MessageNamer::without_history(session);
     let first_index = observations.events().len().saturating_sub(STEPS_MAX).max(observations.forgotten_count());
-    let step = |event: &Observation| ListedStep {
-        position: event.step,
-        name: step_name(session, &namer, event.change, StepTrace::new(&event.trace, &[])),
+    let to_listed_step = |observation: &Observation| ListedStep {
+        position: observation.step,
+        name: step_name(session, &namer, observation.change, StepTrace::new(&observation.trace, &[])),
     };
-    observations.events().iter().skip(first_index).map(step).collect()
+    observations.events().iter().skip(first_index).map(to_listed_step).collect()
 }
 
 /// The node's candidacies and periods of leadership up to the present. Safety violations (`Broken`) are omitted,
 /// because no single node observes them.
 pub fn own_leadership(session: &Session, node: ReplicaId) -> LeaderTimeline {
-    let is_own =
+    let is_observed_by_node =
         |mark: &&Mark| mark.replica == node && mark.step <= session.position() && mark.what != MarkKind::Broken;
-    let mut marks: Vec<_> = session.marks().iter().filter(is_own).copied().collect();
+    let mut marks: Vec<_> = session.marks().iter().filter(is_observed_by_node).copied().collect();
     marks.drain(..marks.iter().rposition(|mark| mark.what == MarkKind::Stopped).unwrap_or(0));
     let (now_us, timeout_us) = (session.playhead_us(), session.base().protocol.longest_timeout_us());
     LeaderTimeline { known_us: now_us, ..LeaderTimeline::of_marks(session, &marks, now_us) }

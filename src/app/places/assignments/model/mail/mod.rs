@@ -6,8 +6,8 @@
 
 mod split;
 
-use super::checksum::verified;
-use super::collection::{NO_RESULT, Received, UNDECODED};
+use super::checksum::strip_valid_checksum;
+use super::collection::{NO_RESULT, ReceivedResult, UNDECODED};
 use super::scan::{ENTRIES_MAX, scan};
 use super::submission::END;
 use crate::scenario::plain;
@@ -17,7 +17,7 @@ use mail_parser::{Message, MessageParser, MessagePart, MimeHeaders, PartType};
 
 /// How deeply mails may be attached to each other.
 const DEPTH_MAX: usize = 10;
-const NAME_MAX: usize = 60;
+const NAME_CHARS_MAX: usize = 60;
 
 /// A result's origin (sender, subject and attachment), and its symbols: the characters that encode it.
 type MailResult = (String, String);
@@ -25,7 +25,7 @@ type MailResult = (String, String);
 /// Whether a result is complete and has the right checksum. Decoding it fully would add the page's translations to the
 /// worker.
 fn is_intact(symbols: &str) -> bool {
-    symbols.strip_suffix(END).and_then(verified).is_some()
+    symbols.strip_suffix(END).and_then(strip_valid_checksum).is_some()
 }
 
 fn results_in_text(bytes: &[u8]) -> Vec<MailResult> {
@@ -34,51 +34,52 @@ fn results_in_text(bytes: &[u8]) -> Vec<MailResult> {
 
 /// Puts the name of a mail or an attachment before the origin of its results. If there are none, this adds a
 /// placeholder, so that the lecturer still sees it listed.
-fn with_origin(name: &str, mut items: Vec<MailResult>) -> Vec<MailResult> {
-    if items.is_empty() {
-        items.push((String::new(), NO_RESULT.to_owned()));
+fn with_origin(name: &str, mut results: Vec<MailResult>) -> Vec<MailResult> {
+    if results.is_empty() {
+        results.push((String::new(), NO_RESULT.to_owned()));
     }
-    for (origin, _) in items.iter_mut().filter(|_| !name.is_empty()) {
+    for (origin, _) in results.iter_mut().filter(|_| !name.is_empty()) {
         *origin = if origin.is_empty() { name.to_owned() } else { format!("{name} › {origin}") };
     }
-    items
+    results
 }
 
 /// Decodes a Base64 part that the library has left undecoded, because it is truncated or followed by other text, such
 /// as a mailing list's footer.
 fn salvage_base64(part: &MessagePart<'_>) -> Option<Vec<u8>> {
-    part.content_transfer_encoding().filter(|text| part.is_encoding_problem && text.eq_ignore_ascii_case("base64"))?;
+    part.content_transfer_encoding()
+        .filter(|encoding| part.is_encoding_problem && encoding.eq_ignore_ascii_case("base64"))?;
     let is_base64 = |line: &&str| line.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/=".contains(&byte));
     base64_decode(part.text_contents()?.lines().take_while(is_base64).collect::<String>().as_bytes())
 }
 
 fn results_in_part(part: &MessagePart<'_>, depth: usize) -> Vec<MailResult> {
-    let intact_count = |items: &Vec<MailResult>| items.iter().filter(|(_, symbols)| is_intact(symbols)).count();
-    let mut items = match &part.body {
+    let intact_count = |results: &Vec<MailResult>| results.iter().filter(|(_, symbols)| is_intact(symbols)).count();
+    let mut results = match &part.body {
         PartType::Multipart(_) => return Vec::new(),
         PartType::Message(message) => return results_in_message(message, depth + 1),
         PartType::Html(html) => {
             // `html_to_text` mistakes a result in angle brackets for a tag, and drops it. So scan both the HTML and its
             // text, and keep the reading with more intact results.
             let readings = [html, html_to_text(html).as_str()].map(|text| results_in_text(text.as_bytes()));
-            readings.into_iter().max_by_key(|items| (intact_count(items), items.len())).unwrap_or_default()
+            readings.into_iter().max_by_key(|results| (intact_count(results), results.len())).unwrap_or_default()
         }
         // A saved mail is often attached as an ordinary file.
-        _ if split::has_source(part.contents()) => results_in_source(part.contents(), depth + 1)
+        _ if split::has_raw_headers(part.contents()) => results_in_source(part.contents(), depth + 1)
             .into_iter()
             .map(|(origin, _, symbols)| (origin, symbols))
             .collect(),
         _ => results_in_text(part.contents()),
     };
-    items.extend(salvage_base64(part).iter().flat_map(|bytes| results_in_text(bytes)));
+    results.extend(salvage_base64(part).iter().flat_map(|bytes| results_in_text(bytes)));
     let media_type = part
         .content_type()
         .map(|content_type| format!("{}/{}", content_type.ctype(), content_type.subtype().unwrap_or_default()));
     let is_attached =
         !part.is_text() || part.content_disposition().is_some_and(|disposition| disposition.is_attachment());
     match part.attachment_name().or(media_type.as_deref().filter(|_| is_attached)) {
-        Some(name) => with_origin(&plain(name, NAME_MAX), items),
-        None => items,
+        Some(name) => with_origin(&plain(name, NAME_CHARS_MAX), results),
+        None => results,
     }
 }
 
@@ -94,57 +95,62 @@ fn results_in_message(message: &Message<'_>, depth: usize) -> Vec<MailResult> {
     if depth > DEPTH_MAX {
         return vec![(String::new(), UNDECODED.to_owned())];
     }
-    let mut items = Vec::<MailResult>::new();
+    let mut results = Vec::<MailResult>::new();
     // A mail often has its body both as text and as HTML, so a repeated result is listed once.
-    for item in message.parts.iter().filter(|part| !is_inline_image(part)).flat_map(|part| results_in_part(part, depth))
+    for result in
+        message.parts.iter().filter(|part| !is_inline_image(part)).flat_map(|part| results_in_part(part, depth))
     {
-        let (_, symbols) = &item;
-        if symbols == NO_RESULT || !items.contains(&item) {
-            items.push(item);
+        let (_, symbols) = &result;
+        if symbols == NO_RESULT || !results.contains(&result) {
+            results.push(result);
         }
-        if items.len() > ENTRIES_MAX {
+        if results.len() > ENTRIES_MAX {
             break;
         }
     }
     // A result in the subject counts too, unless it is only the beginning of one in the body.
-    let mut in_subject = results_in_text(message.subject().unwrap_or_default().as_bytes());
-    in_subject.retain(|(_, start)| !items.iter().any(|(_, symbols)| symbols.starts_with(start)));
-    items.append(&mut in_subject);
+    let mut subject_results = results_in_text(message.subject().unwrap_or_default().as_bytes());
+    subject_results
+        .retain(|(_, subject_symbols)| !results.iter().any(|(_, symbols)| symbols.starts_with(subject_symbols)));
+    results.append(&mut subject_results);
     let sender = message.from().and_then(|from| from.first()).and_then(|address| address.address().or(address.name()));
-    let names: Vec<_> = sender.into_iter().chain(message.subject()).map(|name| plain(name, NAME_MAX)).collect();
-    with_origin(&names.join(" · "), items)
+    let sender_and_subject: Vec<_> =
+        sender.into_iter().chain(message.subject()).map(|name| plain(name, NAME_CHARS_MAX)).collect();
+    with_origin(&sender_and_subject.join(" · "), results)
 }
 
 fn results_in_mail(source: &[u8], depth: usize) -> Vec<MailResult> {
-    let mut items = MessageParser::new()
+    let mut results = MessageParser::new()
         .parse(split::without_separator(source))
         .map(|message| results_in_message(&message, depth))
         .unwrap_or_default();
     // Text that was pasted around a mail belongs to none of its parts.
-    items.append(&mut results_in_text(split::epilogue(source)));
-    let mut outside_parts = results_in_text(source);
-    outside_parts.retain(|(_, symbols)| is_intact(symbols) && !items.iter().any(|(_, known)| known == symbols));
-    items.append(&mut outside_parts);
-    with_origin("", items)
+    results.append(&mut results_in_text(split::epilogue(source)));
+    let mut stray_results = results_in_text(source);
+    stray_results.retain(|(_, symbols)| {
+        is_intact(symbols) && !results.iter().any(|(_, listed_symbols)| listed_symbols == symbols)
+    });
+    results.append(&mut stray_results);
+    with_origin("", results)
 }
 
 /// The results in a text that may hold several mails, and other text before them.
-fn results_in_source(bytes: &[u8], depth: usize) -> Vec<Received> {
+fn results_in_source(bytes: &[u8], depth: usize) -> Vec<ReceivedResult> {
     let bytes = split::normalized(bytes);
-    let mut starts = split::mail_starts(&bytes).peekable();
-    let end_offset = |next: Option<&(usize, usize)>| next.map_or(bytes.len(), |&(_, offset)| offset);
-    let before_first_mail = scan(&String::from_utf8_lossy(&bytes[..end_offset(starts.peek())]));
-    let mut found: Vec<_> =
-        before_first_mail.into_iter().map(|(line, symbols)| (String::new(), line, symbols)).collect();
-    while let Some((line, start)) = starts.next().filter(|_| found.len() <= ENTRIES_MAX) {
-        let items = results_in_mail(&bytes[start..end_offset(starts.peek())], depth);
-        found.extend(items.into_iter().map(|(origin, symbols)| (origin, line, symbols)));
+    let mut mail_starts = split::mail_starts(&bytes).peekable();
+    let end_offset = |next_start: Option<&(usize, usize)>| next_start.map_or(bytes.len(), |&(_, offset)| offset);
+    let leading_results = scan(&String::from_utf8_lossy(&bytes[..end_offset(mail_starts.peek())]));
+    let mut results: Vec<_> =
+        leading_results.into_iter().map(|(line_number, symbols)| (String::new(), line_number, symbols)).collect();
+    while let Some((line_number, start_offset)) = mail_starts.next().filter(|_| results.len() <= ENTRIES_MAX) {
+        let items = results_in_mail(&bytes[start_offset..end_offset(mail_starts.peek())], depth);
+        results.extend(items.into_iter().map(|(origin, symbols)| (origin, line_number, symbols)));
     }
-    found
+    results
 }
 
 /// Each result, and each mail or attachment without one: its origin, the first line of its mail, and its symbols.
 #[must_use]
-pub fn read(bytes: &[u8]) -> Vec<Received> {
+pub fn read(bytes: &[u8]) -> Vec<ReceivedResult> {
     results_in_source(bytes, 0)
 }

@@ -20,7 +20,9 @@ fn header_name(line: &[u8]) -> Option<&[u8]> {
 }
 
 fn is_source_header(line: &[u8]) -> bool {
-    header_name(line).is_some_and(|name| SOURCE_HEADERS.iter().any(|text| name.eq_ignore_ascii_case(text.as_bytes())))
+    header_name(line).is_some_and(|name| {
+        SOURCE_HEADERS.iter().any(|source_header| name.eq_ignore_ascii_case(source_header.as_bytes()))
+    })
 }
 
 /// The indentation or the quoting prefix, such as `> `, before the first of the [`SOURCE_HEADERS`] in a text.
@@ -31,7 +33,7 @@ fn margin(bytes: &[u8]) -> Option<&[u8]> {
     })
 }
 
-pub fn has_source(bytes: &[u8]) -> bool {
+pub fn has_raw_headers(bytes: &[u8]) -> bool {
     margin(bytes).is_some()
 }
 
@@ -62,8 +64,9 @@ pub fn normalized(bytes: &[u8]) -> Vec<u8> {
 
 /// The headers at the start of a text, with their folded lines.
 fn header_block(bytes: &[u8]) -> &[u8] {
-    let block = lines(bytes).take_while(|line| header_name(line).is_some() || matches!(line, [b' ' | b'\t', ..]));
-    &bytes[..block.map(<[u8]>::len).sum()]
+    let header_lines =
+        lines(bytes).take_while(|line| header_name(line).is_some() || matches!(line, [b' ' | b'\t', ..]));
+    &bytes[..header_lines.map(<[u8]>::len).sum()]
 }
 
 /// The last line of the multipart mail with these headers.
@@ -74,28 +77,29 @@ fn closing_line(headers: &[u8]) -> Option<String> {
 
 /// The line number and the offset of each mail in a normalized text. Attached mails stay inside their mail.
 pub fn mail_starts(bytes: &[u8]) -> impl Iterator<Item = (usize, usize)> {
-    let (mut next_offset, mut block_end, mut is_after_separator) = (0, 0, true);
+    let (mut next_offset, mut headers_end, mut is_after_separator) = (0, 0, true);
     // The line that will end the current multipart mail. Until then, headers belong to its parts.
-    let mut closing = None::<String>;
-    (1..).zip(lines(bytes)).filter_map(move |(number, line)| {
+    let mut awaited_closing_line = None::<String>;
+    (1..).zip(lines(bytes)).filter_map(move |(line_number, line)| {
         let offset = next_offset;
         next_offset += line.len();
         // In a mailbox file, a line that starts with "From " separates the mails. So does the start of the text.
         let is_separated = std::mem::replace(&mut is_after_separator, line.starts_with(b"From "));
-        closing.take_if(|text| line.starts_with(text.as_bytes()));
-        if offset < block_end || header_name(line).is_none() {
+        awaited_closing_line.take_if(|text| line.starts_with(text.as_bytes()));
+        if offset < headers_end || header_name(line).is_none() {
             return None;
         }
-        let block = header_block(&bytes[offset..]);
-        block_end = offset + block.len();
+        let headers = header_block(&bytes[offset..]);
+        headers_end = offset + headers.len();
         // `=?` starts an encoded word, such as `=?utf-8?Q?...?=`, which a mail program would not display.
-        let is_source = lines(block).any(is_source_header) || memchr::memmem::find(block, b"=?").is_some();
+        let is_source = lines(headers).any(is_source_header) || memchr::memmem::find(headers, b"=?").is_some();
         let has_subject_or_sender =
-            lines(block).any(|line| line.starts_with(b"Subject:") || line.starts_with(b"From:"));
-        let is_start = if is_separated { is_source || has_subject_or_sender } else { is_source && closing.is_none() };
-        is_start.then(|| {
-            closing = closing_line(block);
-            (number, offset)
+            lines(headers).any(|line| line.starts_with(b"Subject:") || line.starts_with(b"From:"));
+        let starts_mail =
+            if is_separated { is_source || has_subject_or_sender } else { is_source && awaited_closing_line.is_none() };
+        starts_mail.then(|| {
+            awaited_closing_line = closing_line(headers);
+            (line_number, offset)
         })
     })
 }

@@ -51,7 +51,7 @@ fn a_solution_counts_from_a_new_tab_and_with_full_storage_but_not_after_the_stud
         change(StudentWork::open(assignment, student_id("ada"), storage), storage);
         let is_warned = matches!(solve_first_challenge(&[], storage), Some(Notice::Failed(Failure::SolutionNotSaved)));
         let work = StudentWork::open(assignment, student_id("ada"), storage);
-        (work.answered(), work.is_saved, is_warned)
+        (work.answered_count(), work.is_saved, is_warned)
     };
     assert_eq!(outcome(|_, storage| storage.session.borrow_mut().clear()), (1, true, false));
     assert_eq!(outcome(|_, storage| storage.is_full = true), (1, false, true));
@@ -74,7 +74,7 @@ fn a_solved_challenge_reaches_the_lecturer_and_counts_only_for_its_student() {
     let mut collection = Collection::open(assignment, storage);
     assert_eq!(collection.add(&[(String::new(), Content::Text([before, after, other].join("\n")))], storage), Ok(3));
     while collection.grade_next(&UNITS) {}
-    let rows = Report::new(&collection).students.rows;
+    let rows = Report::new(&collection).student_table.rows;
     let scores: Vec<Vec<_>> = rows.iter().map(|row| row[..4].iter().map(Cell::text).collect()).collect();
     assert_eq!(scores, [["ada", "1", "1", "1"], ["bo", "0", "0", "0"]]);
 }
@@ -87,7 +87,7 @@ fn grading_replays_the_actions_and_trusts_nothing_else() {
         for (format, other) in formats.into_iter().zip(formats.into_iter().rev()) {
             let mut assignment = Assignment::new(&[], &[key], 7).unwrap();
             assignment.format = format;
-            let (case, seed) = challenge.rounds(!assignment.is_varied())[1];
+            let (case, seed) = challenge.cases_and_seeds(!assignment.is_varied())[1];
             let [solved, untouched] =
                 [case.solve(seed).unwrap().0, case.start(0, seed).unwrap()].map(|session| session.run().to_link());
             assert!(is_solved(&assignment, 0, &solved, &UNITS), "{}", unit.lesson.name);
@@ -118,7 +118,7 @@ fn keys_are_distinct_and_every_marked_rule_has_a_lesson() {
 #[test]
 fn plain_ids_match_a_roster_but_formulas_stay_text() {
     let rows = ["007", "张伟", "=1+1", "-2", "a;=1"].map(|id| vec![Cell::Id(id.into())]).into();
-    let csv = Table { columns: vec!["Id".into()], rows }.to_csv(true);
+    let csv = Table { column_names: vec!["Id".into()], rows }.to_csv(true);
     let expected = [r#""007""#, r#""张伟""#, r#""=""=1+1""""#, r#""=""-2""""#, r#""=""a;=1""""#];
     assert_eq!(csv.lines().skip(1).collect::<Vec<_>>(), expected);
 }
@@ -140,7 +140,7 @@ fn the_lecturer_sees_the_help_that_a_student_had_before_solving() {
     let mut collection = Collection::open(assignment, storage);
     assert_eq!(collection.add(&[(String::new(), Content::Text(results.join("\n")))], storage), Ok(2));
     while collection.grade_next(&UNITS) {}
-    let Table { columns, rows } = Report::new(&collection).students;
+    let Table { column_names: columns, rows } = Report::new(&collection).student_table;
     assert_eq!(columns[4..6], ["Hints read", "Solutions shown"]);
     let cells: Vec<Vec<_>> = rows.iter().map(|row| row[3..6].iter().map(Cell::text).collect()).collect();
     assert_eq!(cells, [["1", "2", "1"], ["1", "0", "0"]]);

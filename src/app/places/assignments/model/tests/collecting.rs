@@ -51,7 +51,7 @@ fn results_are_graded_by_student_and_by_the_rule_behind_each_field() {
     let mut collection = Collection::open(assignment, storage);
     assert_eq!(paste(&mut collection, &results.map(|submission| submission.encode()).join(" "), storage), Ok(3));
     assert_eq!(collection.progress(), (0, 15));
-    let Report { students, rules, .. } = report(&mut collection);
+    let Report { student_table: students, rule_table: rules, .. } = report(&mut collection);
     assert_eq!(
         lines(&students),
         ["007|4|5|0|1|1|1|1|Higher term|", "7|4|4|1|1|1|1|0||Incomplete: 4 of 5 answered.", "Zoë|5|5|1|1|1|1|1||"]
@@ -59,7 +59,7 @@ fn results_are_graded_by_student_and_by_the_rule_behind_each_field() {
     // Each student gives a term in two problems.
     let missed: Vec<_> = rules.rows.iter().filter(|row| row[2] != Cell::Number(0)).map(|row| &row[..4]).collect();
     assert_eq!(missed, [[Cell::Text("Higher term".into()), Cell::Number(5), Cell::Number(1), Cell::Number(1)]]);
-    assert_eq!(report(&mut Collection::open(assignment, storage)).students, students);
+    assert_eq!(report(&mut Collection::open(assignment, storage)).student_table, students);
 }
 
 #[test]
@@ -88,7 +88,8 @@ fn everything_that_is_not_counted_is_named() {
     ];
     let mut collection = Collection::open(small(), storage);
     assert_eq!(collection.add(&files, storage), Ok(7));
-    let Report { students, notices, notice_entries: noticed, .. } = report(&mut collection);
+    let Report { student_table: students, notice_table: notices, notice_entry_indexes: noticed, .. } =
+        report(&mut collection);
     let expected = [
         ("|No result was found", "File e.txt"),
         ("|No result was found", "File f.zip"),
@@ -107,13 +108,13 @@ fn everything_that_is_not_counted_is_named() {
     assert!(lines(&students)[1].starts_with("bo|1|2|0|1|Higher term|Conflict"));
 
     collection.remove(Some(noticed[3]), storage);
-    assert_eq!(lines(&report(&mut collection).students), ["Ann|2|2|1|1||", "bo|2|2|1|1||"]);
+    assert_eq!(lines(&report(&mut collection).student_table), ["Ann|2|2|1|1||", "bo|2|2|1|1||"]);
     collection.remove(None, storage);
     assert!(storage.local.borrow().is_empty());
     collection.undo(storage);
     collection.undo(storage);
     let reloaded = report(&mut Collection::open(small(), storage));
-    assert_eq!((reloaded.students, reloaded.notices), (students, notices));
+    assert_eq!((reloaded.student_table, reloaded.notice_table), (students, notices));
 }
 
 #[test]
@@ -170,7 +171,10 @@ fn a_spreadsheet_gets_ids_as_string_constants() {
         r#""=""张伟""",7"#,
         "",
     ];
-    assert_eq!(Table { columns: vec!["id".into(), "File a;=1".into()], rows }.to_csv(false), expected.join("\r\n"));
+    assert_eq!(
+        Table { column_names: vec!["id".into(), "File a;=1".into()], rows }.to_csv(false),
+        expected.join("\r\n")
+    );
 }
 
 #[test]

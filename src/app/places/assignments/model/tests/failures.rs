@@ -57,11 +57,11 @@ fn guess_until_solved(format: ChallengeFormat) -> Table {
     let mut collection = Collection::open(assignment, storage);
     assert_eq!(collection.add(&[(String::new(), Content::Text(results))], storage), Ok(2));
     while collection.grade_next(&UNITS) {}
-    Report::new(&collection).students
+    Report::new(&collection).student_table
 }
 
 fn cell(table: &Table, column: &str) -> Option<String> {
-    Some(table.rows[0][table.columns.iter().position(|text| text.starts_with(column))?].text())
+    Some(table.rows[0][table.column_names.iter().position(|text| text.starts_with(column))?].text())
 }
 
 #[test]
@@ -84,5 +84,5 @@ fn the_ready_homework_counts_failures_and_its_challenge_takes_several_actions() 
     assert_eq!(homework.format, ChallengeFormat::WithFailures);
     let challenge =
         challenges::challenge_unit(homework.challenge_keys()[0], &UNITS).unwrap().challenge.as_ref().unwrap();
-    assert!(challenge.rounds(false).iter().all(|(case, _)| case.solution.len() >= 4));
+    assert!(challenge.cases_and_seeds(false).iter().all(|(case, _)| case.solution.len() >= 4));
 }

@@ -41,7 +41,7 @@ fn invalid_counts_and_codes_are_named() {
         assert!(Assignment::new(&counts.map(String::from), &[], 0).unwrap_err().contains(error), "{counts:?}");
     }
     assert_eq!(
-        Assignment::new(&[" ５０ ", "", "", "", ""].map(String::from), &[], 0).unwrap().counts,
+        Assignment::new(&[" ５０ ", "", "", "", ""].map(String::from), &[], 0).unwrap().problem_counts,
         [50, 0, 0, 0, 0, 0]
     );
     let error = |code: &str| Assignment::from_code(code).unwrap_err();
@@ -107,7 +107,7 @@ fn random_result(random: &mut RandomStream) -> Submission {
         assignment,
         student_id: student_id(&typed),
         solution_links: Vec::new(),
-        help: Vec::new(),
+        help_counts: Vec::new(),
         answers: assignment.kinds().into_iter().map(answer).collect(),
     }
 }
@@ -193,7 +193,7 @@ fn the_longest_result_is_read() {
         assignment: assignment([0, 50, 0, 0, 0]),
         student_id,
         solution_links: Vec::new(),
-        help: Vec::new(),
+        help_counts: Vec::new(),
         answers: vec![longest; 50],
     };
     assert_eq!(read(&result.encode()), [Ok(result)]);

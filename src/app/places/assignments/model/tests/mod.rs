@@ -27,7 +27,7 @@ fn solved(assignment: Assignment, typed: &str) -> Submission {
         assignment,
         student_id: student_id(typed),
         solution_links: Vec::new(),
-        help: Vec::new(),
+        help_counts: Vec::new(),
         answers: assignment.seeds(&student_id(typed)).into_iter().map(answer).collect(),
     }
 }

@@ -8,7 +8,7 @@ use crate::app::places::assignments::model::collection::{Collection, Content};
 use crate::app::places::assignments::model::report::Report;
 use crate::app::places::assignments::model::table::Cell;
 use crate::app::places::practice::model::AnswerMsg;
-use crate::app::places::practice::model::draft::{Edit, receiver};
+use crate::app::places::practice::model::draft::{Edit, receiver_state};
 use crate::app::places::practice::model::tests::solve;
 use crate::practice::Field;
 
@@ -63,7 +63,7 @@ fn an_answer_that_cannot_be_saved_is_reported_and_saved_later() {
     let storage = &mut Storage { is_full: true, ..Storage::default() };
     let mut work = StudentWork::open(assignment(COMMITS), student_id("007"), storage);
     answer(&mut work, 0, 71, storage);
-    assert_eq!((work.is_saved, work.answered()), (false, 1));
+    assert_eq!((work.is_saved, work.answered_count()), (false, 1));
     storage.is_full = false;
     answer(&mut work, 1, 72, storage);
     assert!(work.is_saved);
@@ -102,10 +102,10 @@ fn an_assigned_run_continues_after_a_reload_and_is_graded_by_decision() {
         solve(&mut work.attempts[0]);
         work.synchronise(storage);
         work = StudentWork::resume(assignment, storage).unwrap();
-        assert_eq!((work.attempts[0].decision_index, work.answered()), (index, 0));
+        assert_eq!((work.attempts[0].decision_index, work.answered_count()), (index, 0));
     }
     // The leader does not step down.
-    let term = receiver(work.attempts[0].decision()).unwrap().term;
+    let term = receiver_state(work.attempts[0].decision()).unwrap().term;
     for edit in [Edit::Choose(Field::Role, 2), Edit::Choose(Field::Term, term.into())] {
         work.update(0, AnswerMsg::Edit(edit), storage);
         work.update(0, AnswerMsg::Submit, storage);
@@ -113,6 +113,6 @@ fn an_assigned_run_continues_after_a_reload_and_is_graded_by_decision() {
     let mut collection = Collection::open(assignment, storage);
     assert_eq!(collection.add(&[(String::new(), Content::Text(work.result_text()))], storage), Ok(1));
     while collection.grade_next(&[]) {}
-    let row: Vec<_> = Report::new(&collection).students.rows[0].iter().map(Cell::text).collect();
+    let row: Vec<_> = Report::new(&collection).student_table.rows[0].iter().map(Cell::text).collect();
     assert_eq!(row, ["007", "0", "1", "0", &(100 * (count - 1) / count).to_string(), "Higher term", ""]);
 }

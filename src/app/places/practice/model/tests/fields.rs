@@ -1,7 +1,7 @@
 //! An answer is asked for one field at a time.
 
 use crate::app::places::practice::model::board::Board;
-use crate::app::places::practice::model::draft::{Edit, receiver};
+use crate::app::places::practice::model::draft::{Edit, receiver_state};
 use crate::app::places::practice::model::{AnswerMsg, Attempt};
 use crate::practice::{Field, Kind, Problem};
 
@@ -53,7 +53,7 @@ fn going_back_to_reject_discards_the_edits_of_the_log() {
     }
     confirm(&mut attempt, Edit::Choose(Field::Success, 0));
     assert!(attempt.update(AnswerMsg::Submit));
-    let before = receiver(attempt.decision()).unwrap();
+    let before = receiver_state(attempt.decision()).unwrap();
     let log = before.log.iter().copied().map(u64::from).collect();
-    assert_eq!(attempt.given(), [vec![0], vec![3], log, vec![before.commit_index]]);
+    assert_eq!(attempt.field_values(), [vec![0], vec![3], log, vec![before.commit_index]]);
 }

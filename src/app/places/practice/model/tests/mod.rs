@@ -1,7 +1,7 @@
 //! Solves problems on the stage. `RAFTWERK_SEEDS=1000` plays that many runs.
 
 use crate::app::places::practice::model::board::Board;
-use crate::app::places::practice::model::draft::{Draft, Edit, receiver};
+use crate::app::places::practice::model::draft::{Draft, Edit, receiver_state};
 use crate::app::places::practice::model::prompt::{headline, number_options};
 use crate::app::places::practice::model::replay::session_at;
 use crate::app::places::practice::model::review::counterexample;
@@ -23,7 +23,7 @@ pub fn solve(attempt: &mut Attempt) {
     let decision = attempt.decision().clone();
     while let Some(field) = attempt.current_field() {
         let board = Board::of(attempt);
-        let event = board.event.as_ref().unwrap();
+        let event = board.message_card.as_ref().unwrap();
         assert!(
             board.link.is_none()
                 && event.reaction.is_none()
@@ -65,13 +65,13 @@ fn a_run_passes_through_all_roles_and_no_constant_answer_does_well() {
     let (mut rules, mut answers) = (BTreeSet::new(), BTreeMap::<String, BTreeMap<Vec<u64>, usize>>::new());
     for seed in 0..seeds().max(300) {
         let problem = Problem::generate(Kind::Node, seed).unwrap();
-        let mut roles: Vec<_> = problem.decisions().iter().map(|it| receiver(it).unwrap().role).collect();
+        let mut roles: Vec<_> = problem.decisions().iter().map(|it| receiver_state(it).unwrap().role).collect();
         assert!((8..=12).contains(&roles.len()), "seed {seed}");
         roles.dedup();
         assert_eq!(roles, Field::ROLES, "seed {seed}");
         for decision in problem.decisions() {
             let (field, mut value) = decision.answer().remove(0);
-            value[0] -= if field == Field::CommitIndex { receiver(decision).unwrap().commit_index } else { 0 };
+            value[0] -= if field == Field::CommitIndex { receiver_state(decision).unwrap().commit_index } else { 0 };
             rules.insert(decision.case.rule().id);
             *answers.entry(format!("{field:?}")).or_default().entry(value).or_default() += 1;
         }

@@ -16,7 +16,7 @@ impl Screen<'_> {
     /// The message's side and the own side of a row of the card.
     fn row(&self, name: &str) -> Option<(&str, &str)> {
         self.0
-            .event
+            .message_card
             .as_ref()?
             .rows
             .iter()
@@ -77,14 +77,14 @@ pub fn solve(question: &str, field: Field, board: &Board) -> Vec<Edit> {
     } else if term > own_term {
         choose(0)
     } else if let Some((vote, _)) = screen.row("vote") {
-        let counted = board.picture.badges.iter().flat_map(|badges| numbers(&badges.tally));
+        let counted = board.picture.badges.iter().flat_map(|badges| numbers(&badges.tally_text));
         let votes: BTreeSet<u64> = counted.chain((vote == "granted").then_some(sender)).collect();
         choose(if votes.len() >= 3 { 2 } else { 1 })
     } else {
         let rows = &board.logs.table.rows;
         let row = rows.iter().position(|row| numbers(&row.name) == [sender]).unwrap();
         let Some((confirmed, _)) = screen.pair("matchIndex") else {
-            return choose(numbers(&rows[row].trailing[1].value)[0] - 1);
+            return choose(numbers(&rows[row].trailing_values[1].value)[0] - 1);
         };
         let copies = |index| {
             (0..5).filter(|&it| screen.log(it).len() as u64 >= index || it == row && confirmed[0] >= index).count()

@@ -23,16 +23,16 @@ pub struct Arrow {
     pub flight: Rc<Flight>,
     pub route: Route,
     /// The part of the route at which the arrow stops: 1, unless the message is lost.
-    pub end: f64,
+    pub max_progress: f64,
     /// `None` if there is no room along the route.
     pub label: Option<Label>,
     /// Which of the parallel routes between its two nodes it takes.
     pub(super) lane: u8,
     /// The copies of a broadcast share one label, such as "RequestVote ×4". This is their number at the time when the
     /// label was last updated.
-    pub(super) copies: usize,
+    pub(super) broadcast_size: usize,
     /// Whether its label has to be placed afresh, because the arrow has just appeared or its old label no longer fits.
-    pub(super) is_new: bool,
+    pub(super) needs_label_placement: bool,
 }
 
 pub(super) fn key(flight: &Flight) -> ArrowKey {
@@ -54,18 +54,18 @@ impl Arrow {
     /// How well a click hits this arrow; the arrow with the lowest rank is selected. A hit on the arrowhead ranks
     /// first, then one on the label, on the drawn part (by distance), and on the rest of the route. `None` if the route
     /// is further away than `max_distance`.
-    pub(crate) fn hit_rank(&self, at: Point, progress: f64, reach: f64) -> Option<f64> {
-        let (tip, distance_to_route) = (self.route.at(progress), self.route.distance(at));
-        let is_beyond_tip = distance(self.route.from, at) > distance(self.route.from, tip);
-        let distance_to_drawn_part = if is_beyond_tip { distance(at, tip) } else { distance_to_route };
-        if distance(at, tip) <= HEAD_LENGTH && distance_to_drawn_part <= HEAD_LENGTH / 2.0 {
+    pub(crate) fn hit_rank(&self, click: Point, progress: f64, max_distance: f64) -> Option<f64> {
+        let (tip, distance_to_route) = (self.route.point_at(progress), self.route.distance(click));
+        let is_beyond_tip = distance(self.route.from, click) > distance(self.route.from, tip);
+        let distance_to_drawn_part = if is_beyond_tip { distance(click, tip) } else { distance_to_route };
+        if distance(click, tip) <= HEAD_LENGTH && distance_to_drawn_part <= HEAD_LENGTH / 2.0 {
             Some(distance_to_drawn_part - HEAD_LENGTH)
-        } else if self.label.as_ref().is_some_and(|label| label.rect.distance(at) <= 1.0) {
+        } else if self.label.as_ref().is_some_and(|label| label.rect.distance(click) <= 1.0) {
             Some(-1.0)
-        } else if distance_to_drawn_part <= reach {
+        } else if distance_to_drawn_part <= max_distance {
             Some(distance_to_drawn_part)
         } else {
-            (distance_to_route <= reach).then_some(distance_to_route + reach)
+            (distance_to_route <= max_distance).then_some(distance_to_route + max_distance)
         }
     }
 
@@ -76,9 +76,9 @@ impl Arrow {
         // message advances with `gone`, the fraction of its flight that is over.
         let is_dropped = matches!(self.flight.lost, Some(Some(_)));
         if is_dropped {
-            self.end
+            self.max_progress
         } else {
-            (INITIAL_PROGRESS + (1.0 - INITIAL_PROGRESS) * self.flight.gone(at_us)).min(self.end)
+            (INITIAL_PROGRESS + (1.0 - INITIAL_PROGRESS) * self.flight.gone(at_us)).min(self.max_progress)
         }
     }
 }
@@ -91,7 +91,7 @@ pub struct Label {
     /// The check mark or cross before the title.
     pub mark: String,
     /// The terms of the entries that the message carries.
-    pub entries: Vec<u32>,
+    pub entry_terms: Vec<u32>,
     pub font_size: f64,
     pub rect: Rect,
     /// The nearest point of the route.

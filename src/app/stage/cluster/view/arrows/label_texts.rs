@@ -25,13 +25,13 @@ pub struct LabelTexts {
 }
 
 /// Whether two requests are copies of one broadcast, and are alike in whether they were lost, held or manipulated.
-pub fn is_same_broadcast(one: &Flight, other: &Flight) -> bool {
+pub fn is_same_broadcast(flight: &Flight, other: &Flight) -> bool {
     let broadcast_key = |flight: &Flight| {
         (flight.from, flight.flight_us.0, flight.lost.is_some(), flight.held.is_some(), flight.is_touched)
     };
-    matches!(one.manner, MessageStyle::REQUEST | MessageStyle::HEARTBEAT)
-        && broadcast_key(one) == broadcast_key(other)
-        && one.says == other.says
+    matches!(flight.manner, MessageStyle::REQUEST | MessageStyle::HEARTBEAT)
+        && broadcast_key(flight) == broadcast_key(other)
+        && flight.says == other.says
 }
 
 /// Adds the number of arrows that share a label, as in "RequestVote ×4".
@@ -56,21 +56,25 @@ fn request_texts(flight: &Flight, scene: &Scene) -> Vec<String> {
     let title = flight.says.split(" [").next().unwrap_or_default();
     // A term is written `t2`, or `e2` for an epoch in KRaft.
     let is_term = |word: &str| word.strip_prefix(['t', 'e']).is_some_and(|text| text.parse::<u32>().is_ok());
-    let name = title.rsplit_once(' ').filter(|(_, last)| is_term(last)).map_or(title, |(name, _)| name);
+    let rpc_name =
+        title.rsplit_once(' ').filter(|(_, last_word)| is_term(last_word)).map_or(title, |(rpc_name, _)| rpc_name);
     let is_stale = scene.nodes.iter().any(|node| node.term > flight.term);
-    let names = is_stale.then_some(title).into_iter().chain([name]).map(str::to_owned);
-    let Some(node) = candidate_label(flight, scene) else { return names.collect() };
+    let names = is_stale.then_some(title).into_iter().chain([rpc_name]).map(str::to_owned);
+    let Some(candidate_name) = candidate_label(flight, scene) else { return names.collect() };
     // Where the name and the candidate do not both fit, the candidate matters more only if it has a rival.
     let has_rival = scene.nodes.iter().any(|other| other.id != flight.from && other.votes.is_some());
     let shorter_texts = if has_rival {
         vec![
-            label!("arrow-vote-request", vote = vote_name(flight), node = node),
-            label!("arrow-short-request", node = node),
+            label!("arrow-vote-request", vote = vote_name(flight), node = candidate_name),
+            label!("arrow-short-request", node = candidate_name),
         ]
     } else {
-        vec![name.to_owned()]
+        vec![rpc_name.to_owned()]
     };
-    names.map(|name| label!("arrow-request-for", request = name, node = node)).chain(shorter_texts).collect()
+    names
+        .map(|rpc_name| label!("arrow-request-for", request = rpc_name, node = candidate_name))
+        .chain(shorter_texts)
+        .collect()
 }
 
 fn vote_name(flight: &Flight) -> String {
@@ -79,23 +83,25 @@ fn vote_name(flight: &Flight) -> String {
 
 /// The label of the node that a vote or a pre-vote is for.
 fn candidate_label<'a>(flight: &Flight, scene: &'a Scene) -> Option<&'a str> {
-    let name = flight.says.split([' ', '\n']).next()?;
-    let id = if flight.manner == MessageStyle::REQUEST { flight.from } else { flight.to };
-    let node = scene.nodes.iter().find(|node| node.id == id).filter(|_| VOTE_REQUESTS.contains(&name))?;
+    let rpc_name = flight.says.split([' ', '\n']).next()?;
+    let candidate_id = if flight.manner == MessageStyle::REQUEST { flight.from } else { flight.to };
+    let node = scene.nodes.iter().find(|node| node.id == candidate_id).filter(|_| VOTE_REQUESTS.contains(&rpc_name))?;
     Some(&node.label)
 }
 
 /// The texts for a response to a candidate, such as "vote for 3", then "for 3", and then only the mark.
-fn vote_outcomes(flight: &Flight, node: &str) -> Vec<String> {
-    let vote = vote_name(flight);
-    let messages = if flight.is_no { ["arrow-no-vote-for", "arrow-not-for"] } else { ["arrow-vote-for", "arrow-for"] };
-    let [long, short] = messages.map(|message| label!(message, vote = vote.as_str(), node = node));
-    vec![long, short, String::new()]
+fn vote_outcomes(flight: &Flight, candidate_name: &str) -> Vec<String> {
+    let vote_word = vote_name(flight);
+    let message_ids =
+        if flight.is_no { ["arrow-no-vote-for", "arrow-not-for"] } else { ["arrow-vote-for", "arrow-for"] };
+    let [long_text, short_text] =
+        message_ids.map(|message_id| label!(message_id, vote = vote_word.as_str(), node = candidate_name));
+    vec![long_text, short_text, String::new()]
 }
 
 impl LabelTexts {
     /// The texts for one message.
-    pub fn new(flight: &Flight, scene: &Scene, labelled: &[Rc<Flight>]) -> Self {
+    pub fn new(flight: &Flight, scene: &Scene, labelled_flights: &[Rc<Flight>]) -> Self {
         let (mut texts, mut mark) = if let Some((_, outcome)) = flight.says.split_once('\n') {
             let (mark, text) = outcome.split_once(' ').unwrap_or((outcome, ""));
             // An outcome in brackets is the range of offsets that a response carries.
@@ -103,11 +109,15 @@ impl LabelTexts {
             let text = range.map_or_else(|| text.to_owned(), |range| label!("arrow-offsets", range = range));
             // Of several identical routine responses, only the first gets a text. The others show just their mark.
             let is_routine = flight.says.starts_with(APPEND_ENTRIES) && !flight.is_no || flight.is_quiet;
-            let is_repeated = is_routine && labelled.iter().any(|other| other.says == flight.says);
+            let is_repeated = is_routine && labelled_flights.iter().any(|other| other.says == flight.says);
             let short_rejection = flight.is_no.then(|| label!("arrow-rejected"));
             let non_vote_texts =
                 || (!is_repeated).then_some(text).into_iter().chain(short_rejection).chain([String::new()]).collect();
-            (candidate_label(flight, scene).map_or_else(non_vote_texts, |node| vote_outcomes(flight, node)), mark)
+            (
+                candidate_label(flight, scene)
+                    .map_or_else(non_vote_texts, |candidate_name| vote_outcomes(flight, candidate_name)),
+                mark,
+            )
         } else {
             (request_texts(flight, scene), "")
         };

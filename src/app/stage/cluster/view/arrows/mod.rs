@@ -31,9 +31,9 @@ pub(crate) const DETAILED_NODES_MAX: usize = 12;
 pub struct Arrows {
     pub arrows: Vec<Rc<Arrow>>,
     /// For each link with more messages than lanes: where its count is shown, and how many have no arrow.
-    pub overflow: Vec<(Point, usize)>,
+    pub overflow_counts: Vec<(Point, usize)>,
     /// How many messages have no arrow because their client is not drawn.
-    pub unplaced: usize,
+    pub unplaced_count: usize,
     /// The time at which the arrows are drawn when motion is off.
     pub at_us: u64,
 }
@@ -49,25 +49,27 @@ impl Arrows {
         // lanes of the last.
         let last_drawn_client = if layout.client_placement.is_some() { 1 } else { 0 };
         let last_endpoint = crate::sim::client_id(last_drawn_client).index();
-        let endpoint = |id: ReplicaId| id.index().min(last_endpoint);
+        let endpoint_index = |id: ReplicaId| id.index().min(last_endpoint);
         for flight in &scene.flights {
-            flights_by_link.entry((endpoint(flight.from), endpoint(flight.to))).or_default().push(flight);
+            flights_by_link.entry((endpoint_index(flight.from), endpoint_index(flight.to))).or_default().push(flight);
         }
         let mut result = Self { at_us, ..Self::default() };
         let mut arrows = Vec::new();
         for mut flights in flights_by_link.into_values() {
-            let first = flights[0];
-            let route = |lane: u8| Route::new(scene, layout, first.from, first.to, lane);
+            let first_flight = flights[0];
+            let route = |lane: u8| Route::new(scene, layout, first_flight.from, first_flight.to, lane);
             // The count of surplus messages is written where one more lane would be.
             let Some(overflow_route) = route(LANES) else {
-                result.unplaced += flights.len();
+                result.unplaced_count += flights.len();
                 continue;
             };
             // If the lanes run out, lost messages are omitted first, and then routine ones such as heartbeats.
             flights.sort_by_key(|flight| (flight.lost.is_some(), flight.is_quiet));
             if flights.len() > LANES.into() {
-                let (x, y) = overflow_route.at(0.5);
-                result.overflow.push(((x, y.min(layout.ground().height - 8.0)), flights.len() - usize::from(LANES)));
+                let (x, y) = overflow_route.point_at(0.5);
+                result
+                    .overflow_counts
+                    .push(((x, y.min(layout.ground().height - 8.0)), flights.len() - usize::from(LANES)));
                 flights.truncate(LANES.into());
             }
             let previous_arrow = |flight: &Flight| previous_by_key.get(&key(flight));
@@ -84,11 +86,19 @@ impl Arrows {
                         INITIAL_PROGRESS + (1.0 - INITIAL_PROGRESS) * f64::from(thousandths) / 1_000.0
                     }
                     // The network lost it. At least 15% of the route is drawn, so that the arrow is visible.
-                    Some(None) => layout.lost_at(route.from, route.to).max(0.15),
+                    Some(None) => layout.loss_fraction(route.from, route.to).max(0.15),
                 };
                 let (label, is_new) = previous_arrow(flight).map_or((None, true), |arrow| (arrow.label.clone(), false));
-                let copies = previous_arrow(flight).map_or(1, |arrow| arrow.copies);
-                Some(Arrow { flight: flight.clone(), route, end, label, lane, copies, is_new })
+                let copies = previous_arrow(flight).map_or(1, |arrow| arrow.broadcast_size);
+                Some(Arrow {
+                    flight: flight.clone(),
+                    route,
+                    max_progress: end,
+                    label,
+                    lane,
+                    broadcast_size: copies,
+                    needs_label_placement: is_new,
+                })
             }));
         }
         if scene.nodes.len() <= DETAILED_NODES_MAX {
@@ -101,19 +111,19 @@ impl Arrows {
     /// The arrows whose labels are drawn. The selected one always has a label, which displaces others if necessary.
     #[doc(hidden)]
     #[must_use]
-    pub fn labelled(
+    pub fn labelled_arrows(
         &self,
         scene: &Scene,
         layout: &SceneLayout,
         is_selected: &dyn Fn(&Arrow) -> bool,
     ) -> Vec<Rc<Arrow>> {
-        let mut labelled: Vec<_> = self.arrows.iter().filter(|arrow| arrow.label.is_some()).cloned().collect();
-        if let Some(index) = self.arrows.iter().position(|arrow| arrow.label.is_none() && is_selected(arrow)) {
+        let mut labelled_arrows: Vec<_> = self.arrows.iter().filter(|arrow| arrow.label.is_some()).cloned().collect();
+        if let Some(selected_index) = self.arrows.iter().position(|arrow| arrow.label.is_none() && is_selected(arrow)) {
             let mut arrows: Vec<Arrow> = self.arrows.iter().map(|arrow| Arrow::clone(arrow)).collect();
-            let label = labels::place_anywhere(&arrows, index, scene, layout, self.at_us);
-            labelled.retain(|other| other.label.as_ref().is_some_and(|other| !other.rect.overlaps(&label.rect)));
-            labelled.push(Rc::new(Arrow { label: Some(label), ..arrows.swap_remove(index) }));
+            let label = labels::place_anywhere(&arrows, selected_index, scene, layout, self.at_us);
+            labelled_arrows.retain(|other| other.label.as_ref().is_some_and(|other| !other.rect.overlaps(&label.rect)));
+            labelled_arrows.push(Rc::new(Arrow { label: Some(label), ..arrows.swap_remove(selected_index) }));
         }
-        labelled
+        labelled_arrows
     }
 }

@@ -37,7 +37,7 @@ impl Route {
     /// The route between two nodes or clients. `lane` counts the parallel routes outwards from 0. A message to the
     /// sender itself makes a small loop. `None` if one end is a client that is not drawn.
     pub(super) fn new(scene: &Scene, layout: &SceneLayout, from: ReplicaId, to: ReplicaId, lane: u8) -> Option<Self> {
-        let ((sender, _), (receiver, _), radius) =
+        let ((sender_centre, _), (receiver_centre, _), radius) =
             (layout.endpoint(scene, from)?, layout.endpoint(scene, to)?, layout.radius);
         // `offset` is the distance in pixels from the line between the centres. Lane 0 is about half a spacing to its
         // right.
@@ -45,58 +45,70 @@ impl Route {
         let offset = lane_spacing * (f64::from(lane) + 0.55);
         if from == to {
             // The loop faces the middle of the picture. Angles are in turns: 0.25 points right, and 0.75 left.
-            let turn = if sender.0 > layout.ground().width / 2.0 + 1.0 { 0.75 } else { 0.25 };
-            let point_around_sender = |distance: f64, extra_turn: f64| {
+            let loop_angle = if sender_centre.0 > layout.ground().width / 2.0 + 1.0 { 0.75 } else { 0.25 };
+            let point_around_sender = |distance: f64, extra_angle: f64| {
                 (
-                    sender.0 + polar_point(distance, turn + extra_turn).0,
-                    sender.1 + polar_point(distance, turn + extra_turn).1,
+                    sender_centre.0 + polar_point(distance, loop_angle + extra_angle).0,
+                    sender_centre.1 + polar_point(distance, loop_angle + extra_angle).1,
                 )
             };
             // Its ends lie just outside the node's timer, a little to either side of that direction.
-            let edge = radius * 1.38;
+            let edge_distance = radius * 1.38;
             return Some(Self {
-                from: point_around_sender(edge, 0.06),
-                control: point_around_sender(edge + radius + 2.5 * offset, 0.0),
-                to: point_around_sender(edge, -0.06),
+                from: point_around_sender(edge_distance, 0.06),
+                control: point_around_sender(edge_distance + radius + 2.5 * offset, 0.0),
+                to: point_around_sender(edge_distance, -0.06),
             });
         }
-        let length = (receiver.0 - sender.0).hypot(receiver.1 - sender.1).max(1.0);
-        let (x, y) = ((receiver.0 - sender.0) / length, (receiver.1 - sender.1) / length);
+        let length = (receiver_centre.0 - sender_centre.0).hypot(receiver_centre.1 - sender_centre.1).max(1.0);
+        let (direction_x, direction_y) =
+            ((receiver_centre.0 - sender_centre.0) / length, (receiver_centre.1 - sender_centre.1) / length);
         // The least and the preferred distance of the arrow from the centre of each end. At a node, these are the edge
         // of its body, and a point outside its timer, which is taken to be 1.22 radii away.
         let margins = |id: ReplicaId, direction: Point| match client_number(id) {
             Some(_) => (layout.client_radius(), layout.client_radius() + 5.0),
             None => (radius, clear_distance(direction, 1.22, radius)),
         };
-        let ((from_min, from_max), (to_min, to_max)) = (margins(from, (x, y)), margins(to, (-x, -y)));
+        let ((from_margin_min, from_margin_max), (to_margin_min, to_margin_max)) =
+            (margins(from, (direction_x, direction_y)), margins(to, (-direction_x, -direction_y)));
         // Between close nodes, the margins shrink towards their minimum, so that the arrow stays long enough.
-        let slack = from_max - from_min + to_max - to_min;
-        let slack_kept = ((length - LENGTH_MIN - from_min - to_min) / slack).clamp(0.0, 1.0);
+        let slack = from_margin_max - from_margin_min + to_margin_max - to_margin_min;
+        let kept_slack_share = ((length - LENGTH_MIN - from_margin_min - to_margin_min) / slack).clamp(0.0, 1.0);
         // Each margin takes at most 45% of the distance, so that the ends never cross.
-        let start = (from_min + (from_max - from_min) * slack_kept).min(0.45 * length);
-        let end = length - (to_min + (to_max - to_min) * slack_kept).min(0.45 * length);
+        let start_distance =
+            (from_margin_min + (from_margin_max - from_margin_min) * kept_slack_share).min(0.45 * length);
+        let end_distance =
+            length - (to_margin_min + (to_margin_max - to_margin_min) * kept_slack_share).min(0.45 * length);
         // The point at `distance` from the sender towards the receiver, and `offset` to the right of that line.
-        let at =
-            |distance: f64, offset: f64| (sender.0 - y * offset + x * distance, sender.1 + x * offset + y * distance);
-        let (from, to) = (at(start, offset), at(end, offset));
+        let point_at = |distance: f64, offset: f64| {
+            (
+                sender_centre.0 - direction_y * offset + direction_x * distance,
+                sender_centre.1 + direction_x * offset + direction_y * distance,
+            )
+        };
+        let (from, to) = (point_at(start_distance, offset), point_at(end_distance, offset));
         if lane == 0 {
             return Some(Self::straight(from, to));
         }
-        let (bend_per_lane, lane) = ((2.4 * layout.ground().rem).min(0.3 * (end - start)), f64::from(lane));
-        let bent = |bend: f64| Self { from, control: at(start.midpoint(end), offset + bend), to };
+        let (bend_per_lane, lane) =
+            ((2.4 * layout.ground().rem).min(0.3 * (end_distance - start_distance)), f64::from(lane));
+        let bent_route =
+            |bend: f64| Self { from, control: point_at(start_distance.midpoint(end_distance), offset + bend), to };
         let is_clear = |route: &Self| {
-            let mut others = layout.spots.iter().filter(|position| position.at != sender && position.at != receiver);
+            let mut other_nodes =
+                layout.spots.iter().filter(|position| position.at != sender_centre && position.at != receiver_centre);
             layout.spots.len() > CLEAR_LINKS_NODES_MAX
-                || others.all(|position| route.distance(position.at) >= clearance(radius))
+                || other_nodes.all(|position| route.distance(position.at) >= clearance(radius))
         };
         // Take the first shape that avoids the other nodes: bent outwards, straight, or swerving to the far side of the
         // opposite direction's lanes. If none does, use the line between the centres.
-        let swerve = -2.0 * (offset + lane_spacing * (f64::from(LANES) + lane)) - bend_per_lane * f64::from(LANES - 1);
-        let central = Self::straight(at(start, 0.0), at(end, 0.0));
-        [bent(bend_per_lane * lane), Self::straight(from, to), bent(swerve)]
+        let swerve_bend =
+            -2.0 * (offset + lane_spacing * (f64::from(LANES) + lane)) - bend_per_lane * f64::from(LANES - 1);
+        let central_route = Self::straight(point_at(start_distance, 0.0), point_at(end_distance, 0.0));
+        [bent_route(bend_per_lane * lane), Self::straight(from, to), bent_route(swerve_bend)]
             .into_iter()
             .find(is_clear)
-            .or(Some(central))
+            .or(Some(central_route))
     }
 
     /// The distance between its ends.
@@ -106,33 +118,36 @@ impl Route {
 
     /// The distance from a point to the route. A curve is approximated by straight segments.
     pub(crate) fn distance(&self, point: Point) -> f64 {
-        let segments: u8 = if *self == Self::straight(self.from, self.to) { 1 } else { 12 };
+        let segment_count: u8 = if *self == Self::straight(self.from, self.to) { 1 } else { 12 };
         let to_segment = |index: u8| {
-            let [a, b] = [index, index + 1].map(|end| self.at(f64::from(end) / f64::from(segments)));
-            distance_to_segment(point, a, b)
+            let [segment_start, segment_end] =
+                [index, index + 1].map(|end| self.point_at(f64::from(end) / f64::from(segment_count)));
+            distance_to_segment(point, segment_start, segment_end)
         };
-        (0..segments).map(to_segment).fold(f64::INFINITY, f64::min)
+        (0..segment_count).map(to_segment).fold(f64::INFINITY, f64::min)
     }
 
     /// The point at a fraction of the route, from 0 to 1.
     #[must_use]
-    pub fn at(&self, fraction: f64) -> Point {
-        let (a, b) = (interpolate(self.from, self.control, fraction), interpolate(self.control, self.to, fraction));
-        interpolate(a, b, fraction)
+    pub fn point_at(&self, fraction: f64) -> Point {
+        let (tangent_start, tangent_end) =
+            (interpolate(self.from, self.control, fraction), interpolate(self.control, self.to, fraction));
+        interpolate(tangent_start, tangent_end, fraction)
     }
 
     /// The direction at a fraction of the route, as a unit vector.
     #[must_use]
     pub fn direction(&self, fraction: f64) -> Point {
-        let (a, b) = (interpolate(self.from, self.control, fraction), interpolate(self.control, self.to, fraction));
-        let length = (b.0 - a.0).hypot(b.1 - a.1).max(f64::EPSILON);
-        ((b.0 - a.0) / length, (b.1 - a.1) / length)
+        let (tangent_start, tangent_end) =
+            (interpolate(self.from, self.control, fraction), interpolate(self.control, self.to, fraction));
+        let length = (tangent_end.0 - tangent_start.0).hypot(tangent_end.1 - tangent_start.1).max(f64::EPSILON);
+        ((tangent_end.0 - tangent_start.0) / length, (tangent_end.1 - tangent_start.1) / length)
     }
 
     /// The SVG path of the route up to a fraction of it.
     #[must_use]
     pub fn path(&self, fraction: f64) -> String {
-        let (from, to) = (point(self.from), point(self.at(fraction)));
+        let (from, to) = (point(self.from), point(self.point_at(fraction)));
         if *self == Self::straight(self.from, self.to) {
             format!("M{from}L{to}")
         } else {
@@ -142,7 +157,7 @@ impl Route {
 
     /// The SVG path of an arrowhead at a fraction of the route.
     #[must_use]
-    pub fn head(&self, fraction: f64, size: f64) -> String {
-        arrowhead(self.at(fraction), self.direction(fraction), size)
+    pub fn arrowhead_path(&self, fraction: f64, size: f64) -> String {
+        arrowhead(self.point_at(fraction), self.direction(fraction), size)
     }
 }

@@ -21,7 +21,7 @@ impl RunControl<'_> {
         // If the action runs the inspected event, the inspector stays open to show the result. During a task it
         // closes anyway, because it would suspend the playback that follows.
         let is_inspected = |event| actions == [Command::RunNow { event }.into()];
-        if self.lesson_player.has_task() || !self.view_state.event().is_some_and(is_inspected) {
+        if self.lesson_player.has_task() || !self.view_state.inspected_event().is_some_and(is_inspected) {
             self.view_state.deselect();
         }
         self.toolbar.cancel();
@@ -34,13 +34,13 @@ impl RunControl<'_> {
         self.skip_to_challenge_start();
         let Some(session) = self.runs.session_mut() else { return };
         // If any of the actions cannot be scheduled, all run at once, and the chosen time stays set for the next one.
-        let schedulable: Option<Vec<Action>> =
+        let schedulable_actions: Option<Vec<Action>> =
             actions.iter().map(|&action| actions::schedulable(session, action)).collect();
-        let schedule_at_us = self.schedule_at_us.take_if(|_| schedulable.is_some());
+        let schedule_at_us = self.schedule_at_us.take_if(|_| schedulable_actions.is_some());
         let previous_branch = session.branch();
         let result = match schedule_at_us {
             None => session.perform_all(&actions),
-            Some(at_us) => schedulable
+            Some(at_us) => schedulable_actions
                 .into_iter()
                 .flatten()
                 .try_for_each(|action| session.schedule(Plan { at_us, command: action })),

@@ -40,9 +40,10 @@ impl RunControl<'_> {
     /// the student has a saved attempt at the same task, that attempt continues instead.
     pub(crate) fn go_to_requested_beat(&mut self) {
         let is_loaded = self.lesson_player.awaited_step().is_none();
-        let requested = self.view_state.requested_beat.take_if(|_| is_loaded).as_deref().and_then(BeatParameter::parse);
-        let Some((requested, course)) = requested.zip(self.lesson_player.course_mut()) else { return };
-        let is_follow_up = requested == BeatParameter::FollowUp;
+        let requested_beat =
+            self.view_state.requested_beat.take_if(|_| is_loaded).as_deref().and_then(BeatParameter::parse);
+        let Some((requested_beat, course)) = requested_beat.zip(self.lesson_player.course_mut()) else { return };
+        let is_follow_up = requested_beat == BeatParameter::FollowUp;
         if self.runs.task_attempt().is_some() && course.is_at_follow_up() == is_follow_up {
             return;
         }
@@ -52,7 +53,7 @@ impl RunControl<'_> {
             course.enter_follow_up();
         }
         self.seek_to_chapter();
-        if let (BeatParameter::Index(index), Some(passage)) = (requested, self.lesson_player.passage())
+        if let (BeatParameter::Index(index), Some(passage)) = (requested_beat, self.lesson_player.passage())
             && index < passage.beats.len()
         {
             self.seek(passage.beats[index].position);

@@ -58,21 +58,21 @@ impl RunControl<'_> {
     /// onwards from the `fork_position`, or else from the present moment.
     pub(crate) fn play_branch(
         &mut self,
-        from: Option<u64>,
+        fork_position: Option<u64>,
         continuation: Session,
         name: String,
         environment: &mut dyn PageEnvironment,
     ) {
         let Some(session) = self.runs.session_mut() else { return };
-        if let Some(position) = from {
+        if let Some(position) = fork_position {
             session.seek(position);
         }
-        let (previous_branch, end) = (session.branch(), continuation.position());
+        let (previous_branch, end_position) = (session.branch(), continuation.position());
         if let Err(error) = session.graft(continuation, name) {
             *self.notice = Some(Notice::Cannot(error));
             return;
         }
-        self.playback.update(TimeMsg::PlayTo(end), session);
+        self.playback.update(TimeMsg::PlayTo(end_position), session);
         self.view_state.close();
         self.lesson_player.leave();
         *self.compared_run = None;

@@ -11,7 +11,7 @@ use crate::session::Session;
 use crate::text::Notice;
 
 /// The value of `LessonPlayer::run_link` while the solution is shown, which has no link of its own.
-const SOLUTION: &str = "solution";
+const SOLUTION_LINK: &str = "solution";
 
 impl RunControl<'_> {
     /// Moves the clock forward to the challenge's start time. This is needed after stepping back, which leaves the
@@ -41,7 +41,7 @@ impl RunControl<'_> {
         match msg {
             ChallengeMsg::Hint => return attempt.show_next_hint(hint_count),
             ChallengeMsg::Retry => attempt.retry(),
-            ChallengeMsg::ChooseSetting(setting) => attempt.choose_setting(setting),
+            ChallengeMsg::ChooseSetting(setting_index) => attempt.choose_setting(setting_index),
         }
         *self.notice = None;
         self.view_state.close();
@@ -56,10 +56,10 @@ impl RunControl<'_> {
     /// Plays the run until the end of the turn. Outside a challenge, it plays until the user pauses it.
     pub(crate) fn play_turn(&mut self) {
         let attempt = self.context().challenge_attempt();
-        let end = attempt.zip(self.runs.session()).map(|(attempt, session)| attempt.turn_end(session));
-        match (end, self.runs.session_mut()) {
-            (Some(end), Some(session)) if end > session.position() => {
-                self.playback.update(TimeMsg::PlayTo(end), session);
+        let turn_end = attempt.zip(self.runs.session()).map(|(attempt, session)| attempt.turn_end(session));
+        match (turn_end, self.runs.session_mut()) {
+            (Some(turn_end), Some(session)) if turn_end > session.position() => {
+                self.playback.update(TimeMsg::PlayTo(turn_end), session);
             }
             (Some(_), _) => self.playback.stop(),
             (None, _) => self.playback.play(),
@@ -73,15 +73,15 @@ impl RunControl<'_> {
         course.prepare_challenge();
         let is_open = course.is_open();
         let Some(attempt) = course.attempt_mut() else { return };
-        if is_open || self.lesson_player.run_link != SOLUTION {
+        if is_open || self.lesson_player.run_link != SOLUTION_LINK {
             // A setting is one of the protocol configurations that a challenge offers. The student's choice is kept
             // only while the challenge is open.
-            attempt.choose_setting(if is_open { attempt.setting } else { 0 });
+            attempt.choose_setting(if is_open { attempt.setting_index } else { 0 });
             let Some(session) = (if is_open { attempt.start() } else { attempt.solution() }) else {
                 return *self.notice = Some(Notice::NoLesson);
             };
             self.runs.visit(session);
-            self.lesson_player.run_link = if is_open { String::new() } else { SOLUTION.to_owned() };
+            self.lesson_player.run_link = if is_open { String::new() } else { SOLUTION_LINK.to_owned() };
             (*self.compared_run, *self.schedule_at_us) = (None, None);
             self.toolbar.cancel();
             self.playback.stop();
@@ -100,7 +100,7 @@ impl RunControl<'_> {
             course.go_back();
         }
         if let Some(attempt) = course.attempt_mut() {
-            (attempt.hint, attempt.setting) = (0, 0);
+            (attempt.hint_number, attempt.setting_index) = (0, 0);
         }
         self.show_challenge(/* is_animated */ false);
     }

@@ -48,7 +48,9 @@ impl RunControl<'_> {
             }
             LessonMsg::Next if self.lesson_player.unfinished_passage().is_some() => self.go_to_next_beat(),
             // A goal that a shared link has set is a single task, with no chapter after it.
-            LessonMsg::Next if self.lesson_player.course().is_some_and(Course::is_goal) => self.leave_for_sandbox(),
+            LessonMsg::Next if self.lesson_player.course().is_some_and(Course::is_standalone_goal) => {
+                self.leave_for_sandbox()
+            }
             LessonMsg::Next if self.lesson_player.course().is_some_and(Course::is_open_ended) => {
                 self.go_to_next_chapter()
             }
@@ -61,8 +63,8 @@ impl RunControl<'_> {
                     self.update_lesson(LessonMsg::Guess(StudentResponse::ShowMe));
                 } else if matches!(course.stage(), Stage::Guessed(_)) {
                     // The first request plays towards the answer, and a second one skips to it.
-                    let is_under_way = self.playback.is_going();
-                    self.show_chapter(/* is_animated */ !is_under_way);
+                    let is_playing = self.playback.is_going();
+                    self.show_chapter(/* is_animated */ !is_playing);
                 } else if course.needs_another_choice() {
                     self.update_lesson(LessonMsg::Back);
                 } else if course.go_on() {
@@ -128,20 +130,21 @@ impl RunControl<'_> {
 
     /// The answer that the student gives by selecting something in the picture, if the question can be answered that
     /// way.
-    fn response_for(&self, selected: Selected) -> Option<StudentResponse> {
+    fn response_for(&self, selection: Selected) -> Option<StudentResponse> {
         if self.lesson_player.unfinished_passage().is_some() {
             return None;
         }
         let (course, sim) = (self.lesson_player.course()?, self.runs.session()?.sim());
-        match selected {
+        match selection {
             Selected::Node(id) => course.response_for_node(id),
             Selected::EntryOn(id, offset) => entry_on(sim, id, offset)
                 .and_then(|entry| course.response_for_entry(sim, offset, entry.epoch))
                 .or_else(|| course.response_for_node(id)),
-            Selected::Message(name) => {
-                let (key, flight) =
-                    sim.flights().find(|(key, _)| (key.from, key.to, key.number, key.is_copy) == name)?;
-                let records = carried_entries(&flight.message, key.from)?;
+            Selected::Message(flight_name) => {
+                let (flight_key, flight) = sim.flights().find(|(flight_key, _)| {
+                    (flight_key.from, flight_key.to, flight_key.number, flight_key.is_copy) == flight_name
+                })?;
+                let records = carried_entries(&flight.message, flight_key.from)?;
                 let mut entries = (records.base()..).zip(records.entries());
                 entries.find_map(|(offset, entry)| course.response_for_entry(sim, offset, entry.epoch))
             }
@@ -150,15 +153,15 @@ impl RunControl<'_> {
     }
 
     /// Answers the open question with a selected node, entry or message. Returns false if that is not an answer.
-    pub(crate) fn answer_by_selecting(&mut self, selected: Selected) -> bool {
+    pub(crate) fn answer_by_selecting(&mut self, selection: Selected) -> bool {
         // Some questions ask for a group of nodes, such as a majority. Each click then adds or removes one.
-        if let Selected::Node(id) | Selected::EntryOn(id, _) = selected
+        if let Selected::Node(id) | Selected::EntryOn(id, _) = selection
             && self.lesson_player.course_mut().is_some_and(|course| course.toggle_node(id))
         {
             self.play_to_chapter();
             return true;
         }
-        self.response_for(selected).map(|response| self.update_lesson(LessonMsg::Guess(response))).is_some()
+        self.response_for(selection).map(|response| self.update_lesson(LessonMsg::Guess(response))).is_some()
     }
 
     /// Whether the lesson's run has yet to reach the current chapter or its answer. It is false once the student

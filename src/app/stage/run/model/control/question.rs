@@ -24,30 +24,35 @@ impl RunControl<'_> {
             return self.view_state.question_ending = None;
         };
         let (generation, _) = self.runs.generation();
-        let identity = RunIdentity { generation, branch: session.branch(), action_count: session.actions().len() };
-        self.view_state.question_ending.take_if(|ending| ending.run != identity);
+        let run_identity = RunIdentity { generation, branch: session.branch(), action_count: session.actions().len() };
+        self.view_state.question_ending.take_if(|ending| ending.run != run_identity);
         let linked_position = requested_position.filter(|&position| position > question_position);
         // Simulates ahead from the question. A `fate` is the commit or the loss of a write that was undecided there.
-        let outcomes = || (question_position <= session.length()).then(|| Outcomes::of(session, question_position));
+        let simulate_outcomes =
+            || (question_position <= session.length()).then(|| Outcomes::of(session, question_position));
         if let Some(position) = linked_position {
-            let fate = outcomes().and_then(|outcomes| outcomes.fate_at(position));
-            self.view_state.question_ending = Some(Ending { position, is_from_link: true, fate, run: identity });
+            let fate = simulate_outcomes().and_then(|outcomes| outcomes.fate_at(position));
+            self.view_state.question_ending = Some(Ending { position, is_from_link: true, fate, run: run_identity });
         } else if self.view_state.question_ending.is_none()
             && (is_question_open || self.runs.is_guest())
-            && let Some(outcomes) = outcomes()
+            && let Some(outcomes) = simulate_outcomes()
         {
             // The link names no ending. One is needed while the question is open, or the run is still as it came from
             // the link (a guest).
             let position = outcomes.default_ending;
             let fate = outcomes.fate_at(position);
-            self.view_state.question_ending =
-                (position > question_position).then_some(Ending { position, is_from_link: false, fate, run: identity });
+            self.view_state.question_ending = (position > question_position).then_some(Ending {
+                position,
+                is_from_link: false,
+                fate,
+                run: run_identity,
+            });
         }
     }
 
     /// Plays to the ending if it is ahead, and otherwise until the user pauses.
     pub(super) fn play_to_ending(&mut self) {
-        match self.context().ending_ahead().zip(self.runs.session_mut()) {
+        match self.context().question_ending_ahead().zip(self.runs.session_mut()) {
             Some((position, session)) => *self.notice = self.playback.update(TimeMsg::PlayTo(position), session),
             None => self.playback.play(),
         }

@@ -19,31 +19,31 @@ impl RunControl<'_> {
         else {
             return;
         };
-        let (position, departure_us) = (session.position(), session.playhead_us());
-        let mut lookahead = session.detached();
-        let has_ended = attempt.challenge.play(&mut lookahead, departure_us + BID_LATENCY_US).is_some();
+        let (departure_position, departure_us) = (session.position(), session.playhead_us());
+        let mut lookahead_session = session.detached();
+        let has_ended = attempt.challenge.play(&mut lookahead_session, departure_us + BID_LATENCY_US).is_some();
         // The bid travels only if the challenge is still open on arrival, and the node is still a leader. Otherwise it
         // is appended now.
-        if !has_ended && leaders(lookahead.sim()).any(|(id, _)| id == node) {
+        if !has_ended && leaders(lookahead_session.sim()).any(|(id, _)| id == node) {
             session.forget_ahead();
-            while session.position() < lookahead.position() && session.step() {}
-            session.set_playhead(lookahead.playhead_us());
+            while session.position() < lookahead_session.position() && session.step() {}
+            session.set_playhead(lookahead_session.playhead_us());
         }
         let bid = Command::Append { replica: node, key: 0, value: next_bid(session, bidder), count: 1 };
         self.perform_actions([bid], environment);
         if let Some(session) = self.runs.session_mut().filter(|_| !self.view_state.has_reduced_motion) {
-            let end = attempt.turn_end(session);
-            session.seek(position);
+            let turn_end_position = attempt.turn_end(session);
+            session.seek(departure_position);
             session.set_playhead(departure_us);
-            self.playback.update(TimeMsg::PlayTo(end), session);
+            self.playback.update(TimeMsg::PlayTo(turn_end_position), session);
         }
     }
 
     /// Jumps to the arrival of a bid that is still travelling. It lies in the run's future, which a further action
     /// would discard.
     pub(super) fn deliver_pending_bid(&mut self) {
-        let is_task = self.context().story().is_some() && self.lesson_player.has_task();
-        if let Some(session) = self.runs.session_mut().filter(|_| is_task)
+        let is_story_task = self.context().story().is_some() && self.lesson_player.has_task();
+        if let Some(session) = self.runs.session_mut().filter(|_| is_story_task)
             && let Some(bid) = arriving_bid(session)
         {
             session.seek(bid.step + 1);

@@ -14,14 +14,14 @@ use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::label;
 use crate::lesson::challenge::Tool;
 use crate::lesson::story::leaders;
-use crate::outcome::contest::{tie, two_candidates};
+use crate::outcome::contest::{tie_commands, two_candidates};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::sim::{Command, Sim};
 
 /// The node itself if it is a leader, or else the latest leader on its side of the partition.
 fn leader_for(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
-    let same_side = leaders(sim).filter(|&(id, _)| !sim.groups().are_apart(id, node));
-    same_side.max_by_key(|&(id, term)| (id == node, term)).map(|(id, _)| id)
+    let same_side_leaders = leaders(sim).filter(|&(id, _)| !sim.groups().are_apart(id, node));
+    same_side_leaders.max_by_key(|&(id, term)| (id == node, term)).map(|(id, _)| id)
 }
 
 impl RunControl<'_> {
@@ -32,7 +32,7 @@ impl RunControl<'_> {
         self.view_state.deselect();
         let action = match (msg, self.toolbar.tool) {
             (ToolbarMsg::Dismiss, _) => return self.toolbar.cancel(),
-            (ToolbarMsg::Use(tool), Some(current)) if tool == current => return self.toolbar.cancel(),
+            (ToolbarMsg::Use(tool), Some(active_tool)) if tool == active_tool => return self.toolbar.cancel(),
             // The user has to select the target of a write only if there may be several.
             (ToolbarMsg::Use(NodeTool::Write), _) if !is_partitioned && leaders(sim).count() < 2 => {
                 ClusterAction::Write
@@ -59,10 +59,12 @@ impl RunControl<'_> {
             }
             (ToolbarMsg::AddNode, _) => return self.add_node(environment),
             (ToolbarMsg::TwoCandidates, _) => {
-                let script = two_candidates(session);
-                return self.start_contested_election(script, "toolbar-no-two-candidates", environment);
+                let setup_commands = two_candidates(session);
+                return self.start_contested_election(setup_commands, "toolbar-no-two-candidates", environment);
             }
-            (ToolbarMsg::Tie, _) => return self.start_contested_election(tie(session), "toolbar-no-tie", environment),
+            (ToolbarMsg::Tie, _) => {
+                return self.start_contested_election(tie_commands(session), "toolbar-no-tie", environment);
+            }
             (ToolbarMsg::SplitVote, _) => return self.time_out_all(environment),
             (ToolbarMsg::Pick(node), Some(NodeTool::Write)) => match leader_for(sim, node) {
                 Some(leader) => ClusterAction::WriteHere(leader),
@@ -75,11 +77,12 @@ impl RunControl<'_> {
             (ToolbarMsg::Pick(node), Some(NodeTool::Crash)) => ClusterAction::Start { node, is_wiped: false },
             (ToolbarMsg::Pick(node), Some(NodeTool::Partition)) => {
                 // Toggle the node in the selection.
-                let (picked, node) = (self.toolbar.picked, ReplicaSet::only(node));
-                return self.toolbar.picked = picked.union(node).without(picked.intersection(node));
+                let (picked_nodes, toggled_set) = (self.toolbar.picked_nodes, ReplicaSet::only(node));
+                return self.toolbar.picked_nodes =
+                    picked_nodes.union(toggled_set).without(picked_nodes.intersection(toggled_set));
             }
             (ToolbarMsg::Split, _) if can_split => {
-                ClusterAction::CutOff { nodes: self.toolbar.picked, with_client: false }
+                ClusterAction::CutOff { nodes: self.toolbar.picked_nodes, with_client: false }
             }
             (ToolbarMsg::Pick(_) | ToolbarMsg::Split, _) => return,
         };
@@ -90,11 +93,11 @@ impl RunControl<'_> {
     fn use_on_node(&mut self, kind: Tool, node: ReplicaId, environment: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.session() else { return };
         let mut offers = self.context().actions_on(Selected::Node(node));
-        offers.retain(|offer| offer.kind() == Some(kind));
+        offers.retain(|offer| offer.tool() == Some(kind));
         match offers.as_slice() {
             [] => {
-                let id = if kind == Tool::Timeout { "toolbar-no-timer" } else { "toolbar-not-applicable" };
-                self.toolbar.refusal = Some(label!(id, node = wording::node(session, node)));
+                let refusal_id = if kind == Tool::Timeout { "toolbar-no-timer" } else { "toolbar-not-applicable" };
+                self.toolbar.refusal = Some(label!(refusal_id, node = wording::node(session, node)));
             }
             [Offer { effect: Effect::Perform(actions), .. }] => self.perform_actions(actions.clone(), environment),
             _ => {
@@ -118,11 +121,11 @@ impl RunControl<'_> {
     /// with the Fluent id `refusal_id`.
     fn start_contested_election(
         &mut self,
-        script: Option<Vec<Command>>,
+        setup_commands: Option<Vec<Command>>,
         refusal_id: &str,
         environment: &mut dyn PageEnvironment,
     ) {
-        match script {
+        match setup_commands {
             Some(commands) => self.perform_actions(commands, environment),
             None => self.refuse(label!(refusal_id)),
         }
@@ -131,8 +134,8 @@ impl RunControl<'_> {
     /// Fires the election timers of all nodes that are not paused, to provoke a split vote.
     fn time_out_all(&mut self, environment: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.session() else { return };
-        let unpaused = session.sim().ids().filter(|&id| !session.sim().is_paused(id));
-        let timeouts: Vec<_> = unpaused.flat_map(|id| commands(session, ClusterAction::TimeOut(id))).collect();
+        let unpaused_nodes = session.sim().ids().filter(|&id| !session.sim().is_paused(id));
+        let timeouts: Vec<_> = unpaused_nodes.flat_map(|id| commands(session, ClusterAction::TimeOut(id))).collect();
         if timeouts.len() < 2 {
             return self.refuse(label!("toolbar-too-few-timers"));
         }
@@ -141,17 +144,17 @@ impl RunControl<'_> {
 
     /// Plans the addition of a voter, and plays it.
     fn add_node(&mut self, environment: &mut dyn PageEnvironment) {
-        let pending_end = self.context().addition().map(|addition| addition.end);
+        let pending_addition_end = self.context().addition().map(|addition| addition.end_position);
         let Some(session) = self.runs.session_mut() else { return };
-        let branch = session.branch();
+        let branch_before = session.branch();
         // If another node is still being added, this addition starts where that one ends.
-        let mut start = session.clone();
-        if let Some(end) = pending_end {
-            start.seek(end);
+        let mut start_session = session.clone();
+        if let Some(end_position) = pending_addition_end {
+            start_session.seek(end_position);
         }
-        let addition = match Addition::plan(&start) {
-            Ok((planned, addition)) => {
-                *session = planned;
+        let addition = match Addition::plan(&start_session) {
+            Ok((planned_session, addition)) => {
+                *session = planned_session;
                 addition
             }
             Err(refusal) => {
@@ -160,12 +163,12 @@ impl RunControl<'_> {
             }
         };
         if !self.playback.is_playing() {
-            self.playback.update(TimeMsg::PlayTo(addition.end), session);
+            self.playback.update(TimeMsg::PlayTo(addition.end_position), session);
         }
-        let progress = Some((addition, session.branch()));
+        let addition_and_branch = Some((addition, session.branch()));
         self.view_state.move_on();
-        self.finish_action(branch, /* schedule_at_us */ None, environment);
+        self.finish_action(branch_before, /* schedule_at_us */ None, environment);
         // This comes last, because `finish_action` resets the toolbar.
-        self.toolbar.addition = progress;
+        self.toolbar.node_addition = addition_and_branch;
     }
 }

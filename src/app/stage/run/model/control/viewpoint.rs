@@ -12,7 +12,7 @@ use crate::scenario::plain;
 use crate::text::{Failure, Notice};
 
 /// The most characters of an invalid `node` parameter that the error message quotes.
-const QUOTE_MAX: usize = 30;
+const QUOTED_CHARS_MAX: usize = 30;
 
 impl RunControl<'_> {
     /// Shows the run as one node sees it, or with `None`, the whole cluster. A node's view turns off the protocol view
@@ -28,11 +28,15 @@ impl RunControl<'_> {
     /// that shows the whole cluster.
     pub(crate) fn update_viewpoint(&mut self) {
         let Some(node_count) = self.runs.session().map(|session| session.sim().replicas()) else { return };
-        if let Some(text) = self.view_state.requested_viewer.take() {
-            match text.trim().parse::<u8>().ok().filter(|number| (1..=node_count).contains(number)) {
+        if let Some(node_parameter) = self.view_state.requested_viewer.take() {
+            match node_parameter.trim().parse::<u8>().ok().filter(|number| (1..=node_count).contains(number)) {
                 Some(number) => self.set_viewpoint(Some(Viewpoint::of(ReplicaId(number - 1)))),
                 None => {
-                    let reason = label!("viewpoint-no-node", value = plain(&text, QUOTE_MAX), nodes = node_count);
+                    let reason = label!(
+                        "viewpoint-no-node",
+                        value = plain(&node_parameter, QUOTED_CHARS_MAX),
+                        nodes = node_count
+                    );
                     *self.notice = Some(Notice::Failed(Failure::UnknownNode(reason)));
                 }
             }
@@ -40,7 +44,7 @@ impl RunControl<'_> {
         let shows_cluster =
             self.view_state.is_close || self.view_state.is_setting_up() || self.view_state.overlay() == Overlay::Why;
         self.view_state.viewpoint.take_if(|viewpoint| shows_cluster || viewpoint.node.0 >= node_count);
-        self.playback.viewer = self.context().viewer();
+        self.playback.viewer = self.context().viewpoint_node();
         // In a node's view, only nodes can be selected.
         if self.playback.viewer.is_some() && !matches!(self.view_state.chosen, Some(Selected::Node(_))) {
             self.view_state.select(None);

@@ -22,18 +22,19 @@ impl RunControl<'_> {
 
     /// Continues a walkthrough that has waited for its lessons. If they failed to load, its own steps still play.
     pub(crate) fn stop_waiting_for_lessons(&mut self) {
-        if let Some((index, walkthrough)) = self.lesson_player.awaited_step().zip(self.context().walkthrough().cloned())
+        if let Some((step_index, walkthrough)) =
+            self.lesson_player.awaited_step().zip(self.context().walkthrough().cloned())
         {
             let overlay = self.view_state.overlay();
-            self.start_walkthrough(walkthrough, index);
+            self.start_walkthrough(walkthrough, step_index);
             self.view_state.show(overlay);
             self.report_missing_lesson();
         }
     }
 
-    fn start_walkthrough(&mut self, walkthrough: Walkthrough, index: usize) {
+    fn start_walkthrough(&mut self, walkthrough: Walkthrough, step_index: usize) {
         if let Some(mut course) = Course::of_walkthrough(walkthrough, self.units) {
-            course.go_to(index);
+            course.go_to(step_index);
             self.lesson_player.start(course);
             self.view_state.close();
             self.seek_to_chapter();
@@ -44,22 +45,23 @@ impl RunControl<'_> {
     /// Warns at the start, so that a lecturer does not first learn of a missing lesson in front of the class.
     fn report_missing_lesson(&mut self) {
         let course = self.lesson_player.course().filter(|_| self.lesson_player.awaited_step.is_none());
-        let missing = course.and_then(|course| course.missing_references().find(|&origin| origin != course.origin()));
-        if let Some(text) = missing.and_then(missing_lesson_text) {
+        let missing_origin =
+            course.and_then(|course| course.missing_references().find(|&origin| origin != course.origin()));
+        if let Some(text) = missing_origin.and_then(missing_lesson_text) {
             *self.notice = Some(Notice::Failed(Failure::Walkthrough(text)));
         }
     }
 
     /// Goes to a step, counted from 1, or to the nearest one. An open panel stays open.
-    pub(crate) fn go_to_walkthrough_step(&mut self, number: usize) {
+    pub(crate) fn go_to_walkthrough_step(&mut self, step_number: usize) {
         let Some(course) = self.lesson_player.course_mut().filter(|course| course.walkthrough().is_some()) else {
             return;
         };
-        let index = number.saturating_sub(1);
-        course.go_to(index);
+        let step_index = step_number.saturating_sub(1);
+        course.go_to(step_index);
         self.lesson_player.entered_step = None;
         // If the lessons are still loading, this becomes the step to show once they arrive.
-        self.lesson_player.awaited_step = self.lesson_player.awaited_step.and(Some(index));
+        self.lesson_player.awaited_step = self.lesson_player.awaited_step.and(Some(step_index));
         self.seek_to_chapter();
         self.start_passage();
     }
@@ -72,29 +74,33 @@ impl RunControl<'_> {
         let Some(step) = course.walkthrough().map(|walkthrough| &walkthrough.steps[course.part()]) else { return };
         let previous_index = self.lesson_player.entered_step.replace(course.part());
         if previous_index != Some(course.part()) && step.is_lesson() {
-            let view = step.view.clone();
+            let view_name = step.view.clone();
             self.lesson_player.run_link.clear();
             self.protocol_view.reset();
-            self.show_view(if view.is_empty() { "simple" } else { &view });
+            self.show_view(if view_name.is_empty() { "simple" } else { &view_name });
         }
     }
 
     /// Opens the run of a step. If `is_animated` and that run passes through the moment on screen, it opens at that
     /// moment, so that it can play on to the step. Returns false if the run cannot be opened.
     pub(crate) fn load_step(&mut self, step: &Step, is_animated: bool) -> bool {
-        let target = match step.open() {
-            Ok(target) => target,
+        let step_session = match step.open() {
+            Ok(step_session) => step_session,
             Err(error) => {
                 *self.notice = Some(Notice::CannotOpen(error));
                 return false;
             }
         };
         // Warn if the replay does not reproduce the run that was recorded.
-        if let Some(first_difference) = target.difference() {
-            *self.notice = Some(Notice::Differs(first_difference, target.actions().len()));
+        if let Some(first_difference) = step_session.difference() {
+            *self.notice = Some(Notice::Differs(first_difference, step_session.actions().len()));
         }
-        let continued = self.runs.session().filter(|_| is_animated).and_then(|current| target.at_moment_of(current));
-        self.runs.visit(continued.unwrap_or(target));
+        let continued_session = self
+            .runs
+            .session()
+            .filter(|_| is_animated)
+            .and_then(|current_session| step_session.at_moment_of(current_session));
+        self.runs.visit(continued_session.unwrap_or(step_session));
         *self.compared_run = None;
         self.protocol_view.reset();
         self.show_view(&step.view);
@@ -140,7 +146,7 @@ impl RunControl<'_> {
     /// Sets the task that a link's `goal` parameter names. A goal that is unknown or already met gets a notice instead.
     pub(crate) fn set_goal(&mut self, name: &str) {
         let Some(session) = self.runs.session_mut() else { return };
-        let Some((_, goal)) = goal::unmet(session).into_iter().find(|(other, _)| other == name) else {
+        let Some((_, goal)) = goal::unmet(session).into_iter().find(|(goal_name, _)| goal_name == name) else {
             return *self.notice = Some(Notice::Failed(Failure::IgnoredParameters("goal".into())));
         };
         // Discard the rest of the run, which may contain the solution of the person who shared the link.

@@ -40,7 +40,7 @@ struct StoredFork {
     command: v1::CurrentCommand,
 }
 
-fn invalid(code: Code, reason: &str) -> LinkError {
+fn invalid_branches(code: Code, reason: &str) -> LinkError {
     InputError::new(code, "raftwerk_branches", reason).into()
 }
 
@@ -58,7 +58,7 @@ impl StoredBranch {
     fn decode(&self) -> Result<SavedBranch, LinkError> {
         let largest_id = self.id.max(self.fork.as_ref().map_or(0, |fork| fork.from));
         if largest_id > BRANCH_ID_MAX || self.length > POSITION_MAX {
-            return Err(invalid(Code::Range, "a branch id or length is too large"));
+            return Err(invalid_branches(Code::Range, "a branch id or length is too large"));
         }
         let run = Run::from_link(&self.link)?.ok_or(LinkError::Damaged)?;
         let fork = match self.fork {
@@ -86,10 +86,10 @@ impl EncodedRun {
     /// Reads a backup file. `None` unless the text is JSON with the key `raftwerk_branches`.
     pub(crate) fn from_file(text: &str) -> Option<Result<Self, InputError>> {
         #[derive(Deserialize)]
-        struct Marker {
+        struct BackupProbe {
             raftwerk_branches: Option<IgnoredAny>,
         }
-        serde_json::from_str::<Marker>(text).ok()?.raftwerk_branches.map(|_| read_json("backup", text))
+        serde_json::from_str::<BackupProbe>(text).ok()?.raftwerk_branches.map(|_| read_json("backup", text))
     }
 
     pub(super) fn to_file(&self) -> String {
@@ -117,11 +117,11 @@ impl EncodedRun {
 
     /// Whether this is the default cluster ([`Run::newcomer`]), with any seed, before its first step.
     pub(super) fn is_blank(&self) -> bool {
-        matches!(&self.raftwerk_branches[..], [only] if only.length == 0 && only.name.is_empty())
+        matches!(&self.raftwerk_branches[..], [branch] if branch.length == 0 && branch.name.is_empty())
             && self.run().is_some_and(|run| {
-                let mut default = Run::newcomer();
-                default.seed = run.seed;
-                run.position == 0 && default.into_new_run() == run.rewound().into_new_run()
+                let mut default_run = Run::newcomer();
+                default_run.seed = run.seed;
+                run.position == 0 && default_run.into_new_run() == run.rewound().into_new_run()
             })
     }
 
@@ -133,21 +133,23 @@ impl EncodedRun {
             branches.sort_by_key(|branch| branch.id);
             Some(branches)
         };
-        self == other || rewind_branches(self).is_some_and(|ours| Some(ours) == rewind_branches(other))
+        self == other || rewind_branches(self).is_some_and(|our_branches| Some(our_branches) == rewind_branches(other))
     }
 
     /// Whether this run is a later state of `earlier_run`: a branch has the same settings, starts with the same
     /// actions, and has reached its position before any further action.
-    pub(crate) fn continues(&self, earlier: &Run) -> bool {
-        let settings = |run: &Run| {
+    pub(crate) fn continues(&self, earlier_run: &Run) -> bool {
+        let settings_of = |run: &Run| {
             let mut start = run.at_start(run.seed);
             start.title.clear();
             start
         };
         let continues = |SavedBranch { run, length, .. }: &SavedBranch| {
-            let Some(added_actions) = run.commands.strip_prefix(earlier.commands.as_slice()) else { return false };
+            let Some(added_actions) = run.commands.strip_prefix(earlier_run.commands.as_slice()) else { return false };
             let common_end = added_actions.first().map_or(run.position.max(*length), |action| action.step);
-            earlier.position <= common_end && run.chapters == earlier.chapters && settings(run) == settings(earlier)
+            earlier_run.position <= common_end
+                && run.chapters == earlier_run.chapters
+                && settings_of(run) == settings_of(earlier_run)
         };
         self.branches().is_ok_and(|branches| branches.iter().any(continues))
     }
@@ -155,17 +157,17 @@ impl EncodedRun {
     /// Decodes and validates the branches. There is at least one.
     pub(crate) fn branches(&self) -> Result<Vec<SavedBranch>, LinkError> {
         if !(1..=BRANCHES_MAX).contains(&self.branch_count()) {
-            return Err(invalid(Code::Range, &format!("expected 1 to {BRANCHES_MAX} branches")));
+            return Err(invalid_branches(Code::Range, &format!("expected 1 to {BRANCHES_MAX} branches")));
         }
-        let settings = |branch: &SavedBranch| branch.run.at_start(branch.run.seed);
+        let settings_of = |branch: &SavedBranch| branch.run.at_start(branch.run.seed);
         let mut branches: Vec<SavedBranch> = Vec::new();
-        for stored in &self.raftwerk_branches {
-            let branch = stored.decode()?;
+        for stored_branch in &self.raftwerk_branches {
+            let branch = stored_branch.decode()?;
             if branches.iter().any(|earlier| earlier.id == branch.id) {
-                return Err(invalid(Code::Contradiction, "two branches have the same id"));
+                return Err(invalid_branches(Code::Contradiction, "two branches have the same id"));
             }
-            if branches.first().is_some_and(|first| settings(first) != settings(&branch)) {
-                return Err(invalid(Code::Contradiction, "the branches have different settings"));
+            if branches.first().is_some_and(|first| settings_of(first) != settings_of(&branch)) {
+                return Err(invalid_branches(Code::Contradiction, "the branches have different settings"));
             }
             branches.push(branch);
         }

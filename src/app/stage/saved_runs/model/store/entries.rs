@@ -18,7 +18,7 @@ use std::cmp::Reverse;
 /// The key of an entry is this prefix and the run's id.
 const RUN_KEY_PREFIX: &str = "run.2.";
 /// The time of a save has its own key, because earlier versions reject a run with an unknown field.
-const DATE_PREFIX: &str = "run-date.1.";
+const DATE_KEY_PREFIX: &str = "run-date.1.";
 
 /// The JSON under an entry's key.
 #[derive(Serialize, Deserialize)]
@@ -39,7 +39,7 @@ pub(super) struct Entry {
     /// The run, or the stored text if it is not in a known format.
     pub(super) run: Result<EncodedRun, String>,
     sequence: u32,
-    replaces: Option<u32>,
+    replaced_mirror_checksum: Option<u32>,
 }
 
 /// The id of a run that an older version stored as a bare link.
@@ -54,7 +54,7 @@ fn write_value(id: &str, value: &StoredValue, environment: &mut dyn PageEnvironm
 
 /// When a run was last saved, in milliseconds since 1970.
 pub(super) fn saved_ms(id: &str, environment: &dyn PageEnvironment) -> Option<u64> {
-    environment.item(&format!("{DATE_PREFIX}{id}"))?.parse().ok()
+    environment.item(&format!("{DATE_KEY_PREFIX}{id}"))?.parse().ok()
 }
 
 impl Entry {
@@ -62,15 +62,15 @@ impl Entry {
     fn parse((key, text): (String, String)) -> Option<Self> {
         let id = key.strip_prefix(RUN_KEY_PREFIX)?.to_owned();
         Some(match crate::scenario::read_json("saved run", &text) {
-            Ok(StoredValue { sequence, replaces, run: encoded_run }) => {
-                Self { id, run: Ok(encoded_run), sequence, replaces }
+            Ok(StoredValue { sequence, replaces: replaced_mirror_checksum, run: encoded_run }) => {
+                Self { id, run: Ok(encoded_run), sequence, replaced_mirror_checksum }
             }
-            Err(_) => Self { id, run: Err(text), sequence: 0, replaces: None },
+            Err(_) => Self { id, run: Err(text), sequence: 0, replaced_mirror_checksum: None },
         })
     }
 
     fn from_legacy_link(link: &str) -> Self {
-        Self { id: legacy_id(link), run: Ok(EncodedRun::of_link(link)), sequence: 0, replaces: None }
+        Self { id: legacy_id(link), run: Ok(EncodedRun::of_link(link)), sequence: 0, replaced_mirror_checksum: None }
     }
 
     /// Whether this is the run of `link`, or a later state of it.
@@ -81,9 +81,9 @@ impl Entry {
 
 /// The content of the storage at one instant.
 pub(super) struct Entries {
-    pub(super) all: Vec<Entry>,
+    pub(super) newest_first: Vec<Entry>,
     /// The link in [`Slot::Run`].
-    mirror: String,
+    mirror_link: String,
     /// Whether the mirror is the only copy of a run.
     is_mirror_only_copy: bool,
 }
@@ -91,33 +91,33 @@ pub(super) struct Entries {
 impl Entries {
     /// Reads all entries, and adds the legacy links that none of them supersedes.
     pub(super) fn read(environment: &dyn PageEnvironment) -> Self {
-        let mut all: Vec<Entry> = environment.items().into_iter().filter_map(Entry::parse).collect();
-        all.sort_by_key(|entry| (Reverse(entry.sequence), entry.id.clone()));
-        let mirror = environment.read(Slot::Run).unwrap_or_default();
-        let (mirror_checksum, mirror_id) = (checksum(&mirror), legacy_id(&mirror));
-        let is_mirror_only_copy = !mirror.is_empty()
-            && !all
-                .iter()
-                .any(|entry| entry.replaces == Some(mirror_checksum) || entry.supersedes(&mirror, &mirror_id));
+        let mut newest_first: Vec<Entry> = environment.items().into_iter().filter_map(Entry::parse).collect();
+        newest_first.sort_by_key(|entry| (Reverse(entry.sequence), entry.id.clone()));
+        let mirror_link = environment.read(Slot::Run).unwrap_or_default();
+        let (mirror_checksum, mirror_id) = (checksum(&mirror_link), legacy_id(&mirror_link));
+        let is_mirror_only_copy = !mirror_link.is_empty()
+            && !newest_first.iter().any(|entry| {
+                entry.replaced_mirror_checksum == Some(mirror_checksum) || entry.supersedes(&mirror_link, &mirror_id)
+            });
         if is_mirror_only_copy {
-            all.insert(0, Entry::from_legacy_link(&mirror));
+            newest_first.insert(0, Entry::from_legacy_link(&mirror_link));
         }
         // Lines with a tab are not links: the default `PageEnvironment::items` keeps its keys and values there.
         for link in environment.read(Slot::Earlier).unwrap_or_default().lines().filter(|line| !line.contains('\t')) {
-            let legacy = Entry::from_legacy_link(link);
-            if !link.is_empty() && !all.iter().any(|entry| entry.id == legacy.id) {
-                all.push(legacy);
+            let legacy_entry = Entry::from_legacy_link(link);
+            if !link.is_empty() && !newest_first.iter().any(|entry| entry.id == legacy_entry.id) {
+                newest_first.push(legacy_entry);
             }
         }
-        Self { all, mirror, is_mirror_only_copy }
+        Self { newest_first, mirror_link, is_mirror_only_copy }
     }
 
     pub(super) fn get(&self, id: &str) -> Option<&Entry> {
-        self.all.iter().find(|entry| entry.id == id)
+        self.newest_first.iter().find(|entry| entry.id == id)
     }
 
     fn last_sequence(&self) -> u32 {
-        self.all.iter().map(|entry| entry.sequence).max().unwrap_or(0)
+        self.newest_first.iter().map(|entry| entry.sequence).max().unwrap_or(0)
     }
 
     /// An unused id. It depends on the content, so two tabs that save different runs at once get different ids.
@@ -134,17 +134,18 @@ impl Entries {
         // If the mirror is the only copy of another run, that run gets an entry before the mirror is overwritten.
         // One sequence number is left free for it.
         let sequence = self.last_sequence().saturating_add(2);
-        let displaced_id = Some(legacy_id(&self.mirror)).filter(|other| self.is_mirror_only_copy && other != id);
-        let replaces = displaced_id.is_none().then(|| checksum(&self.mirror));
+        let displaced_id =
+            Some(legacy_id(&self.mirror_link)).filter(|mirror_id| self.is_mirror_only_copy && mirror_id != id);
+        let replaces = displaced_id.is_none().then(|| checksum(&self.mirror_link));
         if !write_value(id, &StoredValue { sequence, replaces, run: encoded_run.clone() }, environment) {
             return false;
         }
         if let Some(now_ms) = environment.date_ms() {
-            environment.set_item(&format!("{DATE_PREFIX}{id}"), Some(&now_ms.to_string()));
+            environment.set_item(&format!("{DATE_KEY_PREFIX}{id}"), Some(&now_ms.to_string()));
         }
         let displaced_value =
-            || StoredValue { sequence: sequence - 1, replaces: None, run: EncodedRun::of_link(&self.mirror) };
-        if displaced_id.is_none_or(|other| write_value(&other, &displaced_value(), environment)) {
+            || StoredValue { sequence: sequence - 1, replaces: None, run: EncodedRun::of_link(&self.mirror_link) };
+        if displaced_id.is_none_or(|mirror_id| write_value(&mirror_id, &displaced_value(), environment)) {
             environment.write(Slot::Run, encoded_run.link());
         }
         true
@@ -153,14 +154,16 @@ impl Entries {
     /// Deletes a run. Its legacy copies go first, because they would otherwise reappear in the list. Returns false if
     /// the storage refuses.
     pub(super) fn remove(entry: &Entry, environment: &mut dyn PageEnvironment) -> bool {
-        let mirror = environment.read(Slot::Run).unwrap_or_default();
-        let is_mirrored = entry.supersedes(&mirror, &legacy_id(&mirror)) || entry.replaces == Some(checksum(&mirror));
+        let mirror_link = environment.read(Slot::Run).unwrap_or_default();
+        let is_mirrored = entry.supersedes(&mirror_link, &legacy_id(&mirror_link))
+            || entry.replaced_mirror_checksum == Some(checksum(&mirror_link));
         let legacy_links = environment.read(Slot::Earlier).unwrap_or_default();
-        let (copies, rest): (Vec<_>, Vec<_>) = legacy_links.lines().partition(|line| legacy_id(line) == entry.id);
+        let (copies, other_links): (Vec<_>, Vec<_>) =
+            legacy_links.lines().partition(|line| legacy_id(line) == entry.id);
         (!is_mirrored || environment.write(Slot::Run, ""))
-            && (copies.is_empty() || environment.write(Slot::Earlier, &rest.join("\n")))
+            && (copies.is_empty() || environment.write(Slot::Earlier, &other_links.join("\n")))
             && environment.set_item(&format!("{RUN_KEY_PREFIX}{}", entry.id), None)
             && (saved_ms(&entry.id, environment).is_none()
-                || environment.set_item(&format!("{DATE_PREFIX}{}", entry.id), None))
+                || environment.set_item(&format!("{DATE_KEY_PREFIX}{}", entry.id), None))
     }
 }

@@ -38,9 +38,9 @@ pub struct SavedRun {
 pub(crate) struct SaveState {
     id: Option<String>,
     /// The entry as this tab last read or wrote it. Without it, the entry is never overwritten.
-    stored: Option<EncodedRun>,
+    last_seen_entry: Option<EncodedRun>,
     /// The run as it was last saved or opened. While it is still the same, saving is skipped.
-    clean: Option<EncodedRun>,
+    last_saved_run: Option<EncodedRun>,
     has_failed: bool,
 }
 
@@ -62,22 +62,22 @@ impl SaveState {
     /// Records the session that was replayed from the entry. If the replay did not reproduce the saved run, the entry
     /// is protected from being overwritten.
     pub(crate) fn record_replay(&mut self, session: &Session) {
-        self.clean = self.id.as_ref().map(|_| EncodedRun::of(session));
+        self.last_saved_run = self.id.as_ref().map(|_| EncodedRun::of(session));
         if session.difference().is_some() {
-            self.stored = None;
+            self.last_seen_entry = None;
         }
     }
 
     /// Lets the next save make this the most recent run, even if it is unchanged.
     pub(crate) fn touch(&mut self) {
-        if self.stored.is_some() {
-            self.clean = None;
+        if self.last_seen_entry.is_some() {
+            self.last_saved_run = None;
         }
     }
 
     /// Saves the run, and makes it the one that this tab reopens.
     pub(crate) fn save(&mut self, encoded_run: EncodedRun, environment: &mut dyn PageEnvironment) {
-        let is_unchanged = self.clean.as_ref() == Some(&encoded_run);
+        let is_unchanged = self.last_saved_run.as_ref() == Some(&encoded_run);
         let is_saved = is_unchanged || (encoded_run.fits_in_links() && self.write(encoded_run, environment));
         self.has_failed = !is_saved;
         if let Some(id) = &self.id {
@@ -90,22 +90,28 @@ impl SaveState {
     fn write(&mut self, encoded_run: EncodedRun, environment: &mut dyn PageEnvironment) -> bool {
         let entries = Entries::read(environment);
         let is_unedited = |entry: &&Entry| {
-            entry.run.as_ref().ok().zip(self.stored.as_ref()).is_some_and(|(now, seen)| now.has_same_edits(seen))
+            entry
+                .run
+                .as_ref()
+                .ok()
+                .zip(self.last_seen_entry.as_ref())
+                .is_some_and(|(current_run, last_seen_run)| current_run.has_same_edits(last_seen_run))
         };
         let own_entry = self.id().and_then(|id| entries.get(id)).filter(is_unedited);
         // Opening the same scenario again adds no second entry.
-        let target = own_entry.or_else(|| entries.all.iter().find(|entry| entry.run.as_ref() == Ok(&encoded_run)));
-        let id = target.map_or_else(|| entries.new_id(&encoded_run), |entry| entry.id.clone());
+        let entry_to_overwrite =
+            own_entry.or_else(|| entries.newest_first.iter().find(|entry| entry.run.as_ref() == Ok(&encoded_run)));
+        let id = entry_to_overwrite.map_or_else(|| entries.new_id(&encoded_run), |entry| entry.id.clone());
         if !entries.write(&id, &encoded_run, environment) {
             return false;
         }
         // A new entry replaces the blank ones, so that they do not pile up.
-        if target.is_none() {
-            for blank in entries.all.iter().filter(|entry| is_blank(entry)) {
-                Entries::remove(blank, environment);
+        if entry_to_overwrite.is_none() {
+            for blank_entry in entries.newest_first.iter().filter(|entry| is_blank(entry)) {
+                Entries::remove(blank_entry, environment);
             }
         }
-        (self.id, self.stored, self.clean) = (Some(id), Some(encoded_run.clone()), Some(encoded_run));
+        (self.id, self.last_seen_entry, self.last_saved_run) = (Some(id), Some(encoded_run.clone()), Some(encoded_run));
         true
     }
 }
@@ -117,7 +123,10 @@ fn is_blank(entry: &Entry) -> bool {
 /// The run in an entry, and the state with which it can be saved there again.
 fn load_entry(entry: &Entry) -> (EncodedRun, SaveState) {
     let encoded_run = entry.run.clone().unwrap_or_else(|text| EncodedRun::of_link(&text));
-    (encoded_run, SaveState { id: Some(entry.id.clone()), stored: entry.run.clone().ok(), ..SaveState::default() })
+    (
+        encoded_run,
+        SaveState { id: Some(entry.id.clone()), last_seen_entry: entry.run.clone().ok(), ..SaveState::default() },
+    )
 }
 
 pub(crate) fn load(id: &str, environment: &dyn PageEnvironment) -> Option<(EncodedRun, SaveState)> {
@@ -127,7 +136,11 @@ pub(crate) fn load(id: &str, environment: &dyn PageEnvironment) -> Option<(Encod
 /// The run of this tab, or else the most recently saved one.
 pub(crate) fn load_latest(environment: &dyn PageEnvironment) -> Option<(EncodedRun, SaveState)> {
     let entries = Entries::read(environment);
-    environment.tab_item(TAB_RUN_ID_KEY).and_then(|id| entries.get(&id)).or(entries.all.first()).map(load_entry)
+    environment
+        .tab_item(TAB_RUN_ID_KEY)
+        .and_then(|id| entries.get(&id))
+        .or(entries.newest_first.first())
+        .map(load_entry)
 }
 
 /// Makes a saved run the one that this tab opens. Returns false if the tab cannot store that.
@@ -137,22 +150,23 @@ pub(crate) fn select(id: &str, environment: &mut dyn PageEnvironment) -> bool {
 }
 
 /// The id of a run that matches: this tab's, or else the most recent.
-fn find(environment: &dyn PageEnvironment, matches: &dyn Fn(&EncodedRun) -> bool) -> Option<String> {
+fn find_run_id(environment: &dyn PageEnvironment, matches: &dyn Fn(&EncodedRun) -> bool) -> Option<String> {
     let entries = Entries::read(environment);
     let own_entry = environment.tab_item(TAB_RUN_ID_KEY).and_then(|id| entries.get(&id));
-    let entry = own_entry.into_iter().chain(&entries.all).find(|entry| entry.run.as_ref().is_ok_and(matches))?;
+    let entry =
+        own_entry.into_iter().chain(&entries.newest_first).find(|entry| entry.run.as_ref().is_ok_and(matches))?;
     Some(entry.id.clone())
 }
 
 /// The id of the saved run whose current branch has the same settings, actions and position as `run`.
 pub(crate) fn find_equal(run: &Run, environment: &dyn PageEnvironment) -> Option<String> {
     let link = run.to_link();
-    find(environment, &|saved| saved.link() == link)
+    find_run_id(environment, &|saved_run| saved_run.link() == link)
 }
 
 /// The id of a saved run that [continues](EncodedRun::continues) `run`.
 pub(crate) fn find_continuation(run: &Run, environment: &dyn PageEnvironment) -> Option<String> {
-    find(environment, &|saved| saved.continues(run) && !saved.is_blank())
+    find_run_id(environment, &|saved_run| saved_run.continues(run) && !saved_run.is_blank())
 }
 
 /// Deletes a saved run. Returns false if the storage refuses.
@@ -163,7 +177,7 @@ pub(crate) fn delete(id: &str, environment: &mut dyn PageEnvironment) -> bool {
 /// The saved runs, most recent first.
 #[must_use]
 pub fn list(environment: &dyn PageEnvironment) -> Vec<SavedRun> {
-    let row = |Entry { id, run: encoded_run, .. }| {
+    let to_saved_run = |Entry { id, run: encoded_run, .. }| {
         let run = encoded_run.as_ref().ok().and_then(EncodedRun::run);
         SavedRun {
             saved_ms: entries::saved_ms(&id, environment),
@@ -173,7 +187,7 @@ pub fn list(environment: &dyn PageEnvironment) -> Vec<SavedRun> {
             branches: encoded_run.as_ref().map_or(0, EncodedRun::branch_count),
         }
     };
-    Entries::read(environment).all.into_iter().filter(|entry| !is_blank(entry)).map(row).collect()
+    Entries::read(environment).newest_first.into_iter().filter(|entry| !is_blank(entry)).map(to_saved_run).collect()
 }
 
 /// A saved run as a backup file. An entry in an unknown format is returned verbatim.

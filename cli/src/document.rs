@@ -180,7 +180,7 @@ impl Document {
                 );
             }
             Content::Walkthrough(_) => {
-                print_diagnostic("note: this is a walkthrough; only the run of its first step is used")
+                print_diagnostic("note: this is a walkthrough; only the run of its first step is used");
             }
             Content::Table(_) => print_diagnostic("note: this is a state table; the run starts in its state"),
         }

@@ -258,7 +258,7 @@ impl Simulation {
                 match deliver(session, &Ends::default()) {
                     Ok(0) => return Ok(delivered_count),
                     Ok(round_count) if task_loop_failures(session.sim()) == failures_before => {
-                        delivered_count += round_count
+                        delivered_count += round_count;
                     }
                     _ => return Err(error(Code::TooMuch.name(), "", "the network does not become idle")),
                 }

@@ -503,7 +503,7 @@ impl Simulation {
     fn trace_lines(&self, first_step: u64, last_step: u64) -> Vec<Line> {
         let mut kinds_and_notes = Vec::new();
         self.session.visit_traces(first_step, last_step, &mut |_, trace| {
-            kinds_and_notes.push((export::step_kind(trace), notes(&self.session, trace)))
+            kinds_and_notes.push((export::step_kind(trace), notes(&self.session, trace)));
         });
         let lines = export::lines(&self.session, first_step, last_step);
         // A run with changed rules starts with a notice, which is not a step.

@@ -87,7 +87,7 @@ pub fn three_nodes() -> [Play; 2] {
 /// A cluster in both executor modes, in which only the first `member_count` nodes start as members.
 pub fn with_members(member_count: u8, node_count: u8) -> [Play; 2] {
     in_both_modes(node_count, |settings| {
-        settings.newcomers = ReplicaSet::first(node_count).without(ReplicaSet::first(member_count))
+        settings.newcomers = ReplicaSet::first(node_count).without(ReplicaSet::first(member_count));
     })
 }
 
@@ -153,7 +153,7 @@ impl Play {
                 }
                 TraceEventKind::Refused(error) => self.responses.push(error_text(error)),
                 TraceEventKind::Note(Either::Classic(Note::Answered { answer: response })) => {
-                    self.responses.push(response_text(response))
+                    self.responses.push(response_text(response));
                 }
                 TraceEventKind::Note(Either::Classic(Note::ChangeEnded { how: end })) => {
                     self.responses.push(match end {
@@ -161,7 +161,7 @@ impl Play {
                         ChangeEnd::TimedOut => "TIMEOUT".into(),
                         ChangeEnd::NotLeader => "NOT_LEADER".into(),
                         ChangeEnd::Unknown => "UNKNOWN".into(),
-                    })
+                    });
                 }
                 TraceEventKind::Note(Either::Classic(Note::ChunkSent { to, chunk, .. })) => {
                     self.chunks.push((to.0 + 1, chunk));

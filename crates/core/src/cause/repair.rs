@@ -45,7 +45,7 @@ pub(super) fn harmless_replacement(session: &Session, kind: FactorKind, mut acti
         }
         (Action::SetSyncInterval { interval_us, .. }, _) if sim.sync_interval_us(target_id) > 0 => *interval_us = 0,
         (Action::Command(Command::SetClock { rate_ppm, .. }), _) if sim.clock(target_id).rate_ppm != PPM => {
-            *rate_ppm = PPM
+            *rate_ppm = PPM;
         }
         (Action::Command(Command::Partition { groups }), _) if *sim.groups() != Groups::default() => {
             *groups = Groups::default();

@@ -257,10 +257,10 @@ impl<'a> Builder<'a> {
             match reason_code(note).as_str() {
                 "quorum_lost" => self.add_lost_quorum(leadership, step_down),
                 "removed" => {
-                    self.suspect_last_action(&[FactorKind::MembershipChange], Some(step_down.node), step_down.step)
+                    self.suspect_last_action(&[FactorKind::MembershipChange], Some(step_down.node), step_down.step);
                 }
                 "shutting_down" => {
-                    self.suspect_last_action(&[FactorKind::Shutdown], Some(step_down.node), step_down.step)
+                    self.suspect_last_action(&[FactorKind::Shutdown], Some(step_down.node), step_down.step);
                 }
                 "resign_asked" => self.suspect_last_action(
                     &[FactorKind::Resignation, FactorKind::Transfer],

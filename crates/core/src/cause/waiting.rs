@@ -63,7 +63,7 @@ impl Builder<'_> {
         sim.ids().filter(|&id| sim.voters().contains(id)).for_each(|id| self.add_fatal_error(id, end_step));
         match stall.cause {
             Cause::Clocks(nodes) => {
-                nodes.iter().for_each(|id| self.add_clue(&[FactorKind::Clock], [id; 2], end_step..end_step))
+                nodes.iter().for_each(|id| self.add_clue(&[FactorKind::Clock], [id; 2], end_step..end_step));
             }
             Cause::CancelledTimers(nodes) => {
                 nodes.iter().for_each(|id| self.suspect_last_action(&[FactorKind::CancelledTask], Some(id), end_step));
@@ -72,7 +72,7 @@ impl Builder<'_> {
                 nodes.iter().for_each(|id| self.suspect_last_action(&[FactorKind::DataLoss], Some(id), end_step));
             }
             Cause::RemovedNode(_) | Cause::UnawareVoters(_) => {
-                self.suspect_last_action(&[FactorKind::MembershipChange], None, end_step)
+                self.suspect_last_action(&[FactorKind::MembershipChange], None, end_step);
             }
             // The cluster might tolerate this message loss if all voters took part, so mention why some do not.
             Cause::Loss { .. } => {

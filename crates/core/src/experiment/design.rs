@@ -275,7 +275,7 @@ impl Setting {
                 setting.election_timeout_ms = Some([value, value.saturating_add(range_width_ms)]);
             }
             SweptParameter::TimeoutRangeMs => {
-                setting.election_timeout_ms = Some([min_timeout_ms, min_timeout_ms.saturating_add(value)])
+                setting.election_timeout_ms = Some([min_timeout_ms, min_timeout_ms.saturating_add(value)]);
             }
             SweptParameter::LatencyMs => setting.latency_ms = Some([value, value]),
             SweptParameter::LossPercent => setting.loss_percent = Some(value),

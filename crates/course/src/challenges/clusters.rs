@@ -45,7 +45,7 @@ pub fn raft_with_timing(node_count: u8, (min_ms, max_ms): (u32, u32), latency_ms
 /// A cluster in which `joining_nodes` are running, but are not members yet.
 pub fn raft_with_newcomers(node_count: u8, joining_nodes: &[u8]) -> Run {
     raft_with_manual_elections(node_count, |raft| {
-        (raft.rules.no_op, raft.newcomers) = (true, ids(joining_nodes).collect())
+        (raft.rules.no_op, raft.newcomers) = (true, ids(joining_nodes).collect());
     })
 }
 

@@ -73,14 +73,14 @@ impl Renumbering {
                 *node = self.map_node(*node);
             }
             Step::Write(node, value) => {
-                (*node, *value) = (self.map_node(*node), *value + u64::from(self.prefix_length))
+                (*node, *value) = (self.map_node(*node), *value + u64::from(self.prefix_length));
             }
             Step::DropMessage(from, to) | Step::Duplicate(from, to) => {
                 (*from, *to) = (self.map_node(*from), self.map_node(*to));
             }
             Step::Partition(sides) => *sides = Vec::leak(sides.iter().map(|side| self.map_nodes(side)).collect()),
             Step::ChangeMembers(node, _, members) => {
-                (*node, *members) = (self.map_node(*node), self.map_nodes(members))
+                (*node, *members) = (self.map_node(*node), self.map_nodes(members));
             }
             other => panic!("add a rule for {other:?}"),
         }

@@ -87,7 +87,7 @@ pub(super) fn to_html(text: &str) -> String {
     let converted_events = events.iter().cloned().enumerate().map(|(event_index, mut event)| {
         match &mut event {
             Event::Start(Tag::Heading { id, .. }) => {
-                *id = Some(anchor(&text_of(&events[event_index..]), &mut anchor_counts).into())
+                *id = Some(anchor(&text_of(&events[event_index..]), &mut anchor_counts).into());
             }
             // A link into the application opens a new tab, so that the reader keeps the instructions.
             Event::Start(Tag::Link { dest_url, .. }) if dest_url.contains("../index.html?") => {

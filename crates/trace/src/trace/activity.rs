@@ -276,7 +276,7 @@ impl Activity {
                 }
             }
             (Some(RoleKind::Leader), _) => {
-                self.record_leader_contact(Contact { event: event_index, leader: Some(*node), term })
+                self.record_leader_contact(Contact { event: event_index, leader: Some(*node), term });
             }
             (_, leader @ Some(_)) => {
                 self.record_leader_contact(Contact { event: event_index, leader, term });

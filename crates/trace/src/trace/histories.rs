@@ -141,7 +141,7 @@ impl ResetFinder<'_> {
                 match last_reset_index {
                     Some(reset_index) if is_new_directory => resets[reset_index].reason = Restart::Reformatted,
                     None if is_new_directory => {
-                        (reason, restart_offset) = (Some(Restart::Reformatted), last_start_offset.or(Some(offset)))
+                        (reason, restart_offset) = (Some(Restart::Reformatted), last_start_offset.or(Some(offset)));
                     }
                     _ => {}
                 }

@@ -59,7 +59,7 @@ fn infer_enclosed_terms(events: &mut [Event], sequence: &[usize]) {
                     vote.term = vote.term.or(Some(term));
                 }
                 EventKind::State if state.vote.is_some() || state.role == Some(RoleKind::Leader) => {
-                    state.term = Some(term)
+                    state.term = Some(term);
                 }
                 _ => {}
             }

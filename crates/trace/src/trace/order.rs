@@ -77,7 +77,7 @@ fn causes(events: &[Event], calls: &Calls, node_sequences: &[Vec<usize>], format
                 send_positions.insert(message_key(message), Vec::new());
             }
             _ if format.is_known_system() => {
-                milestone_positions.extend(required_milestone(event).map(|milestone| (milestone, None)))
+                milestone_positions.extend(required_milestone(event).map(|milestone| (milestone, None)));
             }
             _ => {}
         }

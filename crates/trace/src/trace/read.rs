@@ -104,7 +104,7 @@ impl Importer {
             let start_line = record_start.take().unwrap_or(self.line);
             match unwrapper.unwrap(&line.text) {
                 Unwrapped::Line(text) => {
-                    self.add_line(start_line, &Line { text, ..line }, start_line == first_line_number)?
+                    self.add_line(start_line, &Line { text, ..line }, start_line == first_line_number)?;
                 }
                 Unwrapped::Batch(entries) => self.add_batch(start_line, entries)?,
                 Unwrapped::Incomplete => record_start = Some(start_line),

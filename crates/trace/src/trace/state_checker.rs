@@ -240,7 +240,7 @@ impl StateChecker {
                 self.fault_kinds.push(FaultKind::ForgotLog { from: commit, to: last });
             }
             Note::Unreachable(peer) | Note::RequestFailed(peer) => {
-                self.inferred_nodes[peer.index()].is_unreachable = true
+                self.inferred_nodes[peer.index()].is_unreachable = true;
             }
             Note::Reachable(peer) => self.inferred_nodes[peer.index()].is_unreachable = false,
             Note::HigherTerm { from, term } => self.inferred_nodes[from.index()].record_persisted_term(term),
@@ -271,7 +271,7 @@ impl StateChecker {
                     self.fault_kinds.push(FaultKind::ForgotTerm { from: previous_term, to: term });
                 }
                 Some(previous_term) if term < previous_term => {
-                    self.fault_kinds.push(FaultKind::TermFell { from: previous_term, to: term })
+                    self.fault_kinds.push(FaultKind::TermFell { from: previous_term, to: term });
                 }
                 _ if term < inferred_node.required_term && !is_arrival => {
                     self.fault_kinds.push(FaultKind::IgnoredTerm { told: inferred_node.required_term, term });

@@ -189,7 +189,7 @@ impl Subject {
                 }
             }
             Self::Practice(parameters) => {
-                PRACTICE_PARAMETERS.into_iter().for_each(|name| query.set(name, parameters.get(name)))
+                PRACTICE_PARAMETERS.into_iter().for_each(|name| query.set(name, parameters.get(name)));
             }
             Self::Assignment { code, title, collects_results } => {
                 // The code follows the title, so that a truncated link fails the checksum.

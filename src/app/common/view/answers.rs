@@ -154,7 +154,7 @@ impl<'a> Answerer<'a> {
         for Candidacy { id, can_win, says: prospect_text } in self.sim.ids().map(|id| self.candidacy(id)) {
             match groups.iter_mut().find(|(_, group_text)| *group_text == prospect_text) {
                 _ if can_win && self.sim.status(id).is_some_and(|status| status.role != RoleKind::Leader) => {
-                    possible_winners.insert(id)
+                    possible_winners.insert(id);
                 }
                 Some((nodes, _)) => nodes.insert(id),
                 None => groups.push((ReplicaSet::only(id), prospect_text)),

@@ -113,7 +113,7 @@ impl WhyState {
         match (msg, &mut self.explanation) {
             (WhyMsg::Open, _) => return self.explain(None, session).map(|()| Effect::Show(Overlay::Why)),
             (WhyMsg::Ask(topic), Some(explanation)) => {
-                explanation.investigation = explanation.inquiry.investigate(topic)?
+                explanation.investigation = explanation.inquiry.investigate(topic)?;
             }
             (WhyMsg::ShowAll(shows_all_events), Some(explanation)) => explanation.shows_all_events = shows_all_events,
             (WhyMsg::Continue, Some(explanation)) => explanation.investigation.advance(SLICE_EVENTS),

@@ -80,7 +80,7 @@ impl Page {
             Effect::EndWalkthrough => self.control().end_walkthrough(),
             Effect::PlayBranch { from, session, name } => self.control().play_branch(from, *session, name, environment),
             Effect::Act(action) => {
-                self.apply_all(self.session().map(|session| Effect::perform(commands(session, action))), environment)
+                self.apply_all(self.session().map(|session| Effect::perform(commands(session, action))), environment);
             }
             Effect::Toolbar(msg) => self.control().update_toolbar(msg, environment),
             Effect::Perform(actions) => self.control().perform_actions(actions, environment),

@@ -38,7 +38,7 @@ pub fn StepList(StepListProps { steps, current, on_time }: &StepListProps) -> Ht
     let (list_ref, is_unfolded) = (use_node_ref(), use_state_eq(|| false));
     // Scroll to the current step, which is the only row with a `tabindex` of 0.
     use_effect_with((list_ref.clone(), *current, *is_unfolded), |(list_ref, ..)| {
-        scroll_into_view(list_ref, "[tabindex='0']")
+        scroll_into_view(list_ref, "[tabindex='0']");
     });
     let Some(oldest_step) = steps.first() else { return html! { <div class="past-steps" /> } };
     let row = |&ListedStep { position, ref name }: &ListedStep| {

@@ -45,7 +45,7 @@ impl Course {
             // The task is on display, and the student has not responded yet.
             (Stage::Told, Some(attempt)) => attempt.skip_revealed_cases(),
             (Stage::Guessed(StudentResponse::ShowMe), Some(attempt)) => {
-                attempt.help_received.record_shown_solution(attempt.seed())
+                attempt.help_received.record_shown_solution(attempt.seed());
             }
             _ => {}
         }

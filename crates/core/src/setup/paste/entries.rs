@@ -151,7 +151,7 @@ impl Notation {
                 }
                 // Where the entries are not in parentheses, those hold a remark, as in `1 1 (lags by 2)`.
                 _ if has_bare_values_or_list && phrase[0].is_symbol("(") && !is_bare => {
-                    mark_unmarked(phrase, Meaning::Unused)
+                    mark_unmarked(phrase, Meaning::Unused);
                 }
                 // A bracket that holds a list of entries, such as `[1, 1, 2]`.
                 _ if let Some(position) = bracket_position

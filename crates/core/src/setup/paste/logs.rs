@@ -171,7 +171,7 @@ fn append_spans(
             // This index is already taken. The entry becomes `2?`, for example, which the user must correct.
             Some(index) if index < base_index + log.len() as u64 => term_text += UNKNOWN_TERM,
             Some(index) => {
-                extend_to(log, index - base_index, if repeats_across_ellipsis { &term_text } else { UNKNOWN_TERM })?
+                extend_to(log, index - base_index, if repeats_across_ellipsis { &term_text } else { UNKNOWN_TERM })?;
             }
             None => {}
         }

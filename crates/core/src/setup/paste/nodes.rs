@@ -81,7 +81,7 @@ fn mentions<'a>(record: &Record<'a>) -> Vec<Node<'a>> {
                     node.name.push(token);
                 }
                 meaning if meaning.is_entry() => {
-                    node.entries.push(Entry { token, index_heading: index_heading.take() })
+                    node.entries.push(Entry { token, index_heading: index_heading.take() });
                 }
                 meaning if meaning.is_used() => node.values.push(token),
                 _ => {}
@@ -144,7 +144,7 @@ fn join_unnamed<'a>(mut mentions: Vec<Node<'a>>, questions: &mut Questions<'_>) 
         };
         match nodes.last_mut() {
             Some(node_above) if node.name.is_empty() && !node.is_separate && continues(node_above) => {
-                node_above.merge(node)
+                node_above.merge(node);
             }
             _ => nodes.push(node),
         }
@@ -168,7 +168,7 @@ fn join_repeats<'a>(
         match mentions_by_name.iter_mut().find(|(other_name, _)| identifies_one_node && *other_name == name) {
             Some((_, namesakes)) => match namesakes.last_mut() {
                 Some(last_mention) if has_only_variables(last_mention) || has_only_variables(&node) => {
-                    last_mention.merge(node)
+                    last_mention.merge(node);
                 }
                 _ => namesakes.push(node),
             },

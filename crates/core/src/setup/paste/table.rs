@@ -423,7 +423,7 @@ pub fn records<'a>(lines: &[Tokens<'a>], questions: &mut Questions<'_>) -> Vec<R
     }
     match table {
         Some((line_index, Choice::RowsAreNodes, header)) => {
-            header.push_row_records(&lines[line_index + 1..], questions, &mut records)
+            header.push_row_records(&lines[line_index + 1..], questions, &mut records);
         }
         Some((line_index, _, header)) => header.push_column_records(&lines[line_index + 1..], questions, &mut records),
         None => {}

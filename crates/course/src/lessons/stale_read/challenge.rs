@@ -23,7 +23,7 @@ pub const DEPOSED_LEADER_SETUP: &[Step] = &[
 /// Three nodes. Unless `confirms_leadership` is set, a leader answers reads without contacting a majority.
 pub fn cluster(confirms_leadership: bool, heartbeat_ms: u32) -> Run {
     let run = raft_with_manual_elections(3, |raft| {
-        (raft.reads, raft.rules.no_op, raft.heartbeat_ms) = (Reads::Index, true, heartbeat_ms)
+        (raft.reads, raft.rules.no_op, raft.heartbeat_ms) = (Reads::Index, true, heartbeat_ms);
     });
     if confirms_leadership { run } else { without_rule(run, "round_for_reads") }
 }

@@ -416,11 +416,11 @@ impl<'a> EvidenceCollector<'a> {
         }
         match state.role.or((*event_kind == EventKind::Note(Note::SteppedDown)).then_some(RoleKind::Follower)) {
             Some(RoleKind::Follower) if trace_index.format == Format::Hashicorp => {
-                evidence.quiet_followers.insert(*node)
+                evidence.quiet_followers.insert(*node);
             }
             Some(_) => evidence.quiet_followers.remove(*node),
             None if matches!(event_kind, EventKind::Note(Note::Timeout { .. })) => {
-                evidence.quiet_followers.remove(*node)
+                evidence.quiet_followers.remove(*node);
             }
             None => {}
         }
@@ -486,7 +486,7 @@ impl<'a> EvidenceCollector<'a> {
                 evidence.is_transferred = true;
             }
             EventKind::Note(Note::TransferFailed) => {
-                (evidence.transfer_started_at, evidence.is_transferred) = (None, false)
+                (evidence.transfer_started_at, evidence.is_transferred) = (None, false);
             }
             EventKind::Note(Note::Pause { .. }) if is_in_office && !evidence.was_cut_off => {
                 evidence.last_before_restart = evidence

@@ -59,7 +59,7 @@ impl LeaderAbsence {
             // The application reports a change of leader with a delay, so the time of its line proves nothing.
             EventKind::Note(Note::Announced) => {}
             EventKind::Note(Note::Unreachable(peer)) if evidence.leader == Some(peer) => {
-                self.record_lost_leader(position)
+                self.record_lost_leader(position);
             }
             EventKind::Note(Note::Reachable(peer))
                 if evidence.leader == Some(peer) && self.searching_since.is_none() =>
@@ -73,7 +73,7 @@ impl LeaderAbsence {
             }
             _ if had_leader => {}
             EventKind::Stop | EventKind::Note(Note::LostLeader(_) | Note::QuorumLost) => {
-                self.record_leaderless(position)
+                self.record_leaderless(position);
             }
             _ if is_campaigning => {
                 self.first_campaign_term = self.first_campaign_term.or(state.term);

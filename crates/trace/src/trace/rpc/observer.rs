@@ -164,7 +164,7 @@ impl Observer {
             (CallStage::HandlerStart, ..) => node.start_handler(message, position),
             (CallStage::HandlerEnd, _, request) => node.end_handler(message, request, position),
             (CallStage::Response, _, Some((_, request))) => {
-                node.receive_response(message, request, position, node_count)
+                node.receive_response(message, request, position, node_count);
             }
             (CallStage::Request | CallStage::Response, ..) => {}
         }

@@ -32,7 +32,7 @@ impl TermUpperBound {
             bound.has_crashed |= is_restart || event.what == EventKind::Stop && !calls.is_teardown(events, event_index);
             match stage_and_message(event) {
                 Some((CallStage::Request, request)) => {
-                    bound.highest_call_term = bound.highest_call_term.max(request.term.unwrap_or(u32::MAX))
+                    bound.highest_call_term = bound.highest_call_term.max(request.term.unwrap_or(u32::MAX));
                 }
                 Some((CallStage::Response, response)) => {
                     bound.highest_call_term =

@@ -36,10 +36,10 @@ impl Record {
                 // Inside quotes, `""` stands for one quote. A quote opens only at the start of a cell.
                 '"' if self.is_in_quotes && characters.next_if_eq(&'"').is_some() => self.unfinished_cell.push('"'),
                 '"' if self.is_in_quotes || self.unfinished_cell.trim_start().is_empty() => {
-                    self.is_in_quotes = !self.is_in_quotes
+                    self.is_in_quotes = !self.is_in_quotes;
                 }
                 _ if character == delimiter && !self.is_in_quotes => {
-                    self.cells.push(std::mem::take(&mut self.unfinished_cell))
+                    self.cells.push(std::mem::take(&mut self.unfinished_cell));
                 }
                 _ => self.unfinished_cell.push(character),
             }

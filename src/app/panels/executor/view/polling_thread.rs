@@ -29,7 +29,7 @@ pub fn polling_thread_lane(poll_lane: &Lane) -> Lane {
             // Handling a message ends with a state check. If another poll follows at the same time (a card's `detail`),
             // its state check is merged into that card.
             Some(last_card) if last_card.name == card.name && last_card.detail == card.detail => {
-                last_card.sent.extend(card.sent)
+                last_card.sent.extend(card.sent);
             }
             _ => past_cards.push(card),
         }

@@ -92,7 +92,7 @@ pub fn replica_in(language: &dyn Language, session: &Session, sim: &Sim, id: Rep
         return rows;
     };
     running_replica.fields(&mut |name, field_value| {
-        rows.push(row(language.protocol_field(name), value_text(language, session, field_value)))
+        rows.push(row(language.protocol_field(name), value_text(language, session, field_value)));
     });
     rows
 }

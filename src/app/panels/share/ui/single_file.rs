@@ -53,7 +53,7 @@ pub fn SingleFile(SingleFileProps { link }: &SingleFileProps) -> Html {
         let save_future = JsFuture::from(save_single_file(&name, &link_to_save, &title(&link_to_save), is_public));
         let state = state.clone();
         spawn_local(async move {
-            state.set(if save_future.await.is_ok() { DownloadState::Idle } else { DownloadState::Failed })
+            state.set(if save_future.await.is_ok() { DownloadState::Idle } else { DownloadState::Failed });
         });
     };
     let caption =

@@ -110,13 +110,13 @@ impl StateEditor {
             EditorMsg::Paste(text) => self.paste_logs(text, environment)?,
             EditorMsg::Settings(draft) => self.change_document(|document| document.set_settings(draft), environment),
             EditorMsg::LoadMoment => {
-                self.switch_draft(Target::Content(TableDocument::at_moment(session)), environment)?
+                self.switch_draft(Target::Content(TableDocument::at_moment(session)), environment)?;
             }
             EditorMsg::LoadStart => {
-                self.switch_draft(Target::Content(TableDocument::new(Table::at_start(session))), environment)?
+                self.switch_draft(Target::Content(TableDocument::new(Table::at_start(session))), environment)?;
             }
             EditorMsg::Clear => {
-                self.replace_document(TableDocument::new(Table::empty(&editor.table.settings())), environment)
+                self.replace_document(TableDocument::new(Table::empty(&editor.table.settings())), environment);
             }
             // `update` handles it.
             EditorMsg::Start => {}
@@ -133,7 +133,7 @@ impl StateEditor {
     ) -> Result<(), String> {
         match msg {
             DocumentMsg::UndoOrRedo(direction) => {
-                self.draft.iter_mut().for_each(|draft| draft.undo_or_redo(direction, environment))
+                self.draft.iter_mut().for_each(|draft| draft.undo_or_redo(direction, environment));
             }
             DocumentMsg::Open(id) => self.switch_draft(Target::Stored(id), environment)?,
             DocumentMsg::Restore(index) => self.switch_draft(Target::Deleted(index), environment)?,

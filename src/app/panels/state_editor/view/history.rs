@@ -59,7 +59,7 @@ pub fn captioned_run(table: &Table, search_result: Answer) -> Result<Run, String
                 match chapters.last_mut().filter(|last_chapter| last_chapter.position == episode.position) {
                     _ if text.is_empty() => {}
                     Some(last_chapter) => {
-                        last_chapter.text = label!("answer-join", first = last_chapter.text.as_str(), second = text)
+                        last_chapter.text = label!("answer-join", first = last_chapter.text.as_str(), second = text);
                     }
                     None => chapters.push(chapter(episode.position, text)),
                 }

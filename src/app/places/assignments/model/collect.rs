@@ -59,7 +59,7 @@ impl CollectPage {
             CollectMsg::Submitted => self.submitted_text = Some(self.text.clone()),
             CollectMsg::Received(json) if json.is_empty() => self.is_reading = true,
             CollectMsg::Received(json) => {
-                self.add(&serde_json::from_str::<Vec<_>>(&json).unwrap_or_default(), environment)
+                self.add(&serde_json::from_str::<Vec<_>>(&json).unwrap_or_default(), environment);
             }
             CollectMsg::Remove(index) => {
                 self.collection.remove(index, environment);

@@ -43,7 +43,7 @@ impl CreateForm {
             CreateMsg::Title(text) => self.title = text,
             CreateMsg::Count(kind, text) => self.count_texts[kind as usize] = text,
             CreateMsg::ToggleChallenge(key) if self.challenge_keys.contains(&key) => {
-                self.challenge_keys.retain(|&other_key| other_key != key)
+                self.challenge_keys.retain(|&other_key| other_key != key);
             }
             CreateMsg::ToggleChallenge(key) => self.challenge_keys.push(key),
             CreateMsg::Submit => {

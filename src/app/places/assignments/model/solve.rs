@@ -107,7 +107,7 @@ impl SolvePage {
             (SolveMsg::ClaimChallenges, _) => self.claim(environment),
             (SolveMsg::Show(problem_index), _) => self.problem_index = problem_index,
             (SolveMsg::Answer(AnswerMsg::Next), Some((work, problem_index))) => {
-                self.problem_index = work.next_unanswered(problem_index + 1)
+                self.problem_index = work.next_unanswered(problem_index + 1);
             }
             (SolveMsg::Answer(msg), Some((work, problem_index))) => work.update(problem_index, msg, environment),
             (SolveMsg::Answer(_), None) => {}

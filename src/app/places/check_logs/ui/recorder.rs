@@ -18,7 +18,7 @@ async fn download_recorder() {
     match fetch_text(FILE_NAME).await {
         Some(text) => download(FILE_NAME, "text/x-go", &text),
         None => {
-            Bridge::Failed.send(&serde_json::json!({ "reason": "file-unreadable", "detail": FILE_NAME }).to_string())
+            Bridge::Failed.send(&serde_json::json!({ "reason": "file-unreadable", "detail": FILE_NAME }).to_string());
         }
     }
 }

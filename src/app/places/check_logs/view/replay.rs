@@ -284,7 +284,7 @@ pub fn leadership_timeline(replay: &Replay) -> LeaderTimeline {
         match timeline.reigns.last_mut() {
             // If this leadership and the previous one together are too short to draw apart, extend the previous one.
             Some(previous_period) if end_us.saturating_sub(previous_period.span_us.0) < 2 * resolution_us => {
-                previous_period.span_us.1 = end_us
+                previous_period.span_us.1 = end_us;
             }
             _ => {
                 let labels = match election.term {

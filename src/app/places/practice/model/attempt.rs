@@ -165,7 +165,7 @@ impl Attempt {
             AnswerMsg::Show(decision_index) => self.show_decision(decision_index),
             AnswerMsg::Reveal(is_revealed) if !is_unanswered => self.is_revealed = is_revealed,
             AnswerMsg::Demonstrate(candidate_index) if !is_unanswered => {
-                self.replay = Some(Replay::new(&problem, candidate_index))
+                self.replay = Some(Replay::new(&problem, candidate_index));
             }
             AnswerMsg::Replay(msg) => self.replay.iter_mut().for_each(|replay| replay.update(msg, &problem)),
             _ => {}

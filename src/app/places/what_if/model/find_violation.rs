@@ -117,10 +117,10 @@ impl ViolationSearch {
                 self.progress = Progress::Looks { events, runs, a_second: events_per_second };
             }
             Some(Report::Shrinking(counterexample)) => {
-                (self.progress, self.catch) = (Progress::Shrinks, Some(counterexample))
+                (self.progress, self.catch) = (Progress::Shrinks, Some(counterexample));
             }
             Some(Report::Shrunk(counterexample)) => {
-                (self.progress, self.catch) = (Progress::Rests, Some(counterexample))
+                (self.progress, self.catch) = (Progress::Rests, Some(counterexample));
             }
             Some(Report::NothingToShrink) => self.progress = Progress::Rests,
             None if self.is_going() => self.progress = Progress::Broke,

@@ -200,7 +200,7 @@ impl WhatIf {
                 self.compare_with_standard(current_family, environment);
             }
             (Some(Shrinking(counterexample)), WorkerActivity::Searching(_)) => {
-                self.finding = Some(Finding::Counterexample(counterexample))
+                self.finding = Some(Finding::Counterexample(counterexample));
             }
             (Some(Shrunk(counterexample)), WorkerActivity::Searching(_)) => {
                 (self.finding, self.is_search_complete) = (Some(Finding::Counterexample(counterexample)), true);

@@ -119,7 +119,7 @@ fn sweep_and_preset_fields(form: &ExperimentForm, session: &Session, send: &Call
         .collect();
     let selected_index = form.swept.map_or(0, |parameter| parameter as usize + 1);
     let on_change = edit_callback(form, send, |form, index: usize| {
-        form.swept = index.checked_sub(1).map(|index| SweptParameter::ALL[index])
+        form.swept = index.checked_sub(1).map(|index| SweptParameter::ALL[index]);
     });
     html! {
         <>

@@ -278,7 +278,7 @@ pub fn experiment_outcome(what_if: &WhatIf, tab: Tab, send: &Callback<WhatIfMsg>
                 <p class="wrong" role="alert">{ error.clone() }</p>
             }
             if let Some((played_trials, total_trials)) = progress {
-                <Progress played_trials={played_trials} {total_trials} />
+                <Progress {played_trials} {total_trials} />
             }
             if let Some(results) = what_if.results.as_ref().filter(|_| has_results_for_tab) {
                 <Results results={results.clone()} measure={what_if.measure} send={send.clone()} />

@@ -71,10 +71,10 @@ pub fn receive_report(page: &mut Page, json: &str, now_ms: f64, environment: &mu
             page.state_editor.history_search = HistorySearch::Running(attempts);
         }
         Some(Report::History(result)) if is_searching_history => {
-            page.edit_table(StateEditorMsg::History(result), environment)
+            page.edit_table(StateEditorMsg::History(result), environment);
         }
         None if is_searching_history => {
-            page.edit_table(StateEditorMsg::History(Err(label!("search-failed"))), environment)
+            page.edit_table(StateEditorMsg::History(Err(label!("search-failed"))), environment);
         }
         // The worker crashed while sampling. The list of outcomes is still right without their frequencies.
         None if page.outcome_sampling.is_waiting() => {}

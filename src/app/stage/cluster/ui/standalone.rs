@@ -109,7 +109,7 @@ impl Component for StandaloneCluster {
             requested_frame: None,
             previous_frame_ms: None,
             _resize_listener: EventListener::new(&window(), "resize", move |_| {
-                scope.send_message(StandaloneClusterMsg::Resized)
+                scope.send_message(StandaloneClusterMsg::Resized);
             }),
         }
     }

@@ -114,7 +114,7 @@ pub fn Table(props: &TableProps) -> Html {
     use_effect_with((followed_node, highlights.nodes, table.rows.len()), {
         let container_ref = container_ref.clone();
         move |&(_, nodes, _)| {
-            scroll_into_view(&container_ref, if nodes.is_empty() { "tr.active" } else { "tr.referenced" })
+            scroll_into_view(&container_ref, if nodes.is_empty() { "tr.active" } else { "tr.referenced" });
         }
     });
     let heading = |Heading { key, text }: &Heading| {

@@ -49,10 +49,10 @@ impl RunControl<'_> {
             LessonMsg::Next if self.lesson_player.unfinished_passage().is_some() => self.go_to_next_beat(),
             // A goal that a shared link has set is a single task, with no chapter after it.
             LessonMsg::Next if self.lesson_player.course().is_some_and(Course::is_standalone_goal) => {
-                self.leave_for_sandbox()
+                self.leave_for_sandbox();
             }
             LessonMsg::Next if self.lesson_player.course().is_some_and(Course::is_open_ended) => {
-                self.go_to_next_chapter()
+                self.go_to_next_chapter();
             }
             // The chapter has not been read yet: skip the animation, not the chapter.
             LessonMsg::Next if self.playback.is_going() && self.is_before_chapter() => self.seek_to_chapter(),

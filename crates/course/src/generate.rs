@@ -1,6 +1,6 @@
 //! Turns the folders of the lessons into the JSON files that the page loads.
 //!
-//! Each lesson's script is played with many seeds. A seed with which all of its [claims](crate::script::claim) hold
+//! Each lesson's script is played with many seeds. A seed with which all of its claims (`script::claim`) hold
 //! becomes a [`Variant`]: another run for the same text. The runs of all lessons go into one file, and the text into
 //! one per language (`TONGUES` lists the languages).
 //!

@@ -165,8 +165,8 @@ impl<'a> Proofs<'a> {
         self.status_satisfies(id, |status| (status.role, status.epoch) == (RoleKind::Candidate, self.term))
     }
 
-    /// Whether `voter` may already have voted for `candidate` in the term. A voter in a later term no longer shows how it
-    /// voted.
+    /// Whether `voter` may already have voted for `candidate` in the term. A voter in a later term no longer shows how
+    /// it voted.
     fn may_have_voted(&self, voter: ReplicaId, candidate: ReplicaId) -> bool {
         let is_possible =
             |status: Status| status.epoch > self.term || (status.epoch, status.voted) == (self.term, Some(candidate));

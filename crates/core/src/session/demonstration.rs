@@ -196,7 +196,8 @@ impl Session {
         })
     }
 
-    /// A continuation in which `node` leads, and then `reach_goal` succeeds. It first tries with the fewest interventions.
+    /// A continuation in which `node` leads, and then `reach_goal` succeeds. It first tries with the fewest
+    /// interventions.
     fn continue_with_leader(&self, node: ReplicaId, reach_goal: impl Fn(&mut Campaign) -> bool) -> Option<Self> {
         [false, true].into_iter().find_map(|is_thorough| {
             let mut campaign = Campaign { session: self.detached(), node, drops_while_waiting: false };

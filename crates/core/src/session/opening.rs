@@ -140,7 +140,7 @@ impl Opening {
         })
     }
 
-    /// Whether this finished replay matches the recording for longer than one that ended with `other_mismatch`.
+    /// Whether this finished replay matches the recording for longer than one that ended with the mismatch `other`.
     fn improves_on(&self, other: &Mismatch) -> bool {
         let matching_commands = |difference: &Difference| match *difference {
             Difference::Command(index) => index,

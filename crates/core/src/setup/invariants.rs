@@ -157,7 +157,7 @@ fn objectors(state: &State, witness: &Node, term: u32) -> ReplicaSet {
 fn check_elections(state: &State, node: &Node) -> Option<Finding> {
     // `winner` is `None` if the leader is unknown, and only an entry shows that the term had one.
     let check_election = |term: u32, winner: Option<&Node>| {
-        // The voter has voted for the winner, or the user has left its vote empty (`!has_vote`).
+        // The voter has voted for the winner, or the user has left its vote empty (`!has_explicit_vote`).
         let has_vote_available = |voter: &Node| {
             winner.is_none_or(|leader| voter.vote.map_or(!voter.has_explicit_vote, |vote| vote == leader.id))
         };

@@ -41,7 +41,10 @@ pub fn evidence(events: &[Event], fault: &Fault) -> Vec<usize> {
     let last_start = || find_previous_unless_stated(&|event| event.what == EventKind::Start);
     // The last request that the node received. If the violating event is a response, it must be from that peer.
     let last_request = |kind| {
-        let is_answered = |message: &Message| !matches!(&violating_event.what, EventKind::Send(response) if response.to != message.from);
+        let is_answered = |message: &Message| match &violating_event.what {
+            EventKind::Send(response) => response.to == message.from,
+            _ => true,
+        };
         find_previous(&|event| received_message(event, kind, false).is_some_and(is_answered))
     };
     let first_in_role = |node, role, term| {

@@ -60,10 +60,11 @@ pub fn NumberForm(props: &NumberFormProps) -> Html {
     let field = |(index, field): (usize, &Field)| {
         let oninput = text_setters[index].reform(|event: InputEvent| input_value(&event));
         let (label, unit) = (field.label.clone(), field.unit);
+        let value = field_texts[index].clone();
         html! {
             <label class="number">
                 <span>{ label }</span>
-                <input type="text" inputmode="decimal" autocomplete="off" value={field_texts[index].clone()} {oninput} />
+                <input type="text" inputmode="decimal" autocomplete="off" {value} {oninput} />
                 <span class="unit">{ unit }</span>
             </label>
         }

@@ -47,9 +47,10 @@ fn DurationsForm(DurationsProps { durations, send }: &DurationsProps) -> Html {
     });
     let modes = [("disks-blocking", SyncMode::Blocking), ("disks-background", SyncMode::Background)];
     let options = modes.map(|(label_id, mode)| (label!(label_id), mode == sync_mode, mode));
+    let on_select = on_mode.reform(|mode| mode == SyncMode::Blocking);
     html! {
         <>
-            { segmented_control(label!("disks-sync-mode"), options, &on_mode.reform(|mode| mode == SyncMode::Blocking)) }
+            { segmented_control(label!("disks-sync-mode"), options, &on_select) }
             <NumberForm {fields} max={HOUR_US} buttons={Rc::from([label!("disks-set-durations")])} {on_set} />
         </>
     }

@@ -218,11 +218,12 @@ pub fn SequenceDiagram(props: &SequenceProps) -> Html {
         matching_arrows.filter_map(|(_, (_, label))| label.as_ref()).map(svg_text)
     };
     let circle = |(number, marker)| marker_circle(number, marker, &diagram, &props.on_effect);
+    let lifelines = sequence.lifelines.iter().map(|line| lifeline(line, &diagram, active_node_id == Some(line.id)));
     html! {
         <div class="diagram" ref={element} tabindex="0" role="group" aria-label={label!("sequence")}>
             <svg height={px(diagram.size.1.floor())} font-size={px(diagram.font_size)}>
                 <g aria-hidden="true">
-                    { for sequence.lifelines.iter().map(|line| lifeline(line, &diagram, active_node_id == Some(line.id))) }
+                    { for lifelines }
                     { work_shapes }
                     <path
                         class="cursor"

@@ -22,7 +22,8 @@ use crate::app::stage::run::model::view_state::Overlay;
 use crate::text::Notice;
 
 impl Page {
-    /// Handles a message. `narration_word_count` is the number of words in the narration on screen, which paces playback.
+    /// Handles a message. `narration_word_count` is the number of words in the narration on screen, which paces
+    /// playback.
     pub(crate) fn handle(
         &mut self,
         msg: PageMsg,

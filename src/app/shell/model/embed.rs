@@ -165,7 +165,8 @@ fn open_for_host(page: &mut Page, run: Run, environment: &mut dyn PageEnvironmen
     let (_, replay_steps) = opening.progress();
     if replay_steps > REPLAY_STEPS_MAX {
         let message = format!(
-            "there are {replay_steps} events to replay; open runs with more than {REPLAY_STEPS_MAX} events through the frame’s URL"
+            "there are {replay_steps} events to replay; \
+             open runs with more than {REPLAY_STEPS_MAX} events through the frame’s URL"
         );
         return Err(InputError::new(Code::TooMuch, "view.position", message).into());
     }

@@ -144,7 +144,7 @@ fn with_form(page: &Page, callbacks: &Callbacks, content: Html) -> Html {
     html! { <ContextProvider<PanelForm> context={form}>{ content }</ContextProvider<PanelForm>> }
 }
 
-/// Renders the sidebar. It includes the [callout](crate::app::stage::callout), the speech bubble that explains a
+/// Renders the sidebar. It includes the [callout], the speech bubble that explains a
 /// decision, if that does not fit into the cluster view.
 pub fn sidebar(
     page: &Page,

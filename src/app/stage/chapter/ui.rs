@@ -69,19 +69,19 @@ fn progress_bar(lesson_parts: &[(String, Effect)], current_index: usize, on_effe
 /// The sentences so far of a chapter that is told one [beat](crate::lesson::beat::Beat) at a time. A screen reader
 /// announces only the latest.
 fn beat_sentences(
-    BeatText { earlier_sentences: earlier, text_before: before, highlighted_phrase: marked, text_after: after }: &BeatText,
+    BeatText { earlier_sentences, text_before, highlighted_phrase, text_after }: &BeatText,
     context: &PanelContext<'_>,
 ) -> Html {
     let sentence_html = |text| render_sentence(text, context.session.names(), context.on_sentence);
     html! {
         <div class="beats">
-            <ol aria-live="off">{ for earlier.iter().map(|text| html! { <li>{ text.clone() }</li> }) }</ol>
+            <ol aria-live="off">{ for earlier_sentences.iter().map(|text| html! { <li>{ text.clone() }</li> }) }</ol>
             <p class="says" aria-atomic="true">
-                { sentence_html(before) }
-                if !marked.is_empty() {
-                    <mark>{ marked.clone() }</mark>
+                { sentence_html(text_before) }
+                if !highlighted_phrase.is_empty() {
+                    <mark>{ highlighted_phrase.clone() }</mark>
                 }
-                { sentence_html(after) }
+                { sentence_html(text_after) }
             </p>
         </div>
     }

@@ -2,7 +2,8 @@
 //!
 //! The editor fills empty terms with defaults, but Raft may reach the rest of the table only with different ones.
 //! [`completions`] offers such alternatives to the [search for a history](super), and [`refutation`] proves that none
-//! can work. In `typed_state`, the flags `has_term` and `has_explicit_vote` tell the user's input from the defaults.
+//! can work. In `typed_state`, the flags `has_explicit_term` and `has_explicit_vote` tell the user's input from the
+//! defaults.
 
 use crate::raft::ReplicaId;
 use crate::setup::finding::Finding;

@@ -31,7 +31,7 @@ pub(super) struct Goal<'a> {
 
 impl<'a> Goal<'a> {
     /// With `requires_defaults`, an empty vote or commit index must end at its default. Otherwise it matches any value.
-    /// The node's `has_` flags say which cells the user has filled in.
+    /// The node's `has_explicit_*` flags say which cells the user has filled in.
     fn new(node: &'a Node, requires_defaults: bool) -> Self {
         let is_vote_fixed =
             requires_defaults || node.has_explicit_vote || matches!(node.role, Role::Leader | Role::Candidate);

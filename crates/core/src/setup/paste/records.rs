@@ -3,8 +3,8 @@
 //! A record is usually a line, such as `S1: 1 1 2`. [`push_line_records`] also splits a line with several nodes, such
 //! as `S1: 1 1 S2: 1`. In a [table](super::table), each row or each column is a record.
 //!
-//! A token's `depth` is the number of brackets around it. `is_symbol_at` and `is_symbol` accept any one of the characters
-//! that they are given.
+//! A token's `depth` is the number of brackets around it. `is_symbol_at` and `is_symbol` accept any one of the
+//! characters that they are given.
 
 use super::answers::Meaning;
 use super::heading::Heading;

@@ -77,7 +77,7 @@ pub fn compared_run_view(
                 layout={layout.clone()}
                 motion={viewport.motion.clone()}
                 selected={None::<Selected>}
-                pointed={pointed}
+                {pointed}
                 on_press={Callback::noop()}
             />
         },

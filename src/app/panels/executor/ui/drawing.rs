@@ -49,10 +49,12 @@ impl Drawing<'_> {
         } else {
             [self.text("lifeline", (0.0, y - 3.1), &lane.name), self.text("aside", (*width, y - 3.1), &lane.subtitle)]
         };
+        let start_px = (left * self.px_per_rem, y * self.px_per_rem);
+        let has_marked_card = self.layout.cards.iter().any(|placed_card| placed_card.card.is_marked);
         html! {
             <>
-                { lifeline_segment(lane.role_and_term, (left * self.px_per_rem, y * self.px_per_rem), width * self.px_per_rem) }
-                if self.marked_nodes.contains(lane.id) && !self.layout.cards.iter().any(|placed_card| placed_card.card.is_marked) {
+                { lifeline_segment(lane.role_and_term, start_px, width * self.px_per_rem) }
+                if self.marked_nodes.contains(lane.id) && !has_marked_card {
                     { self.rect("marked-lane", (left / 2.0 - 0.125, y), (left - 0.25, CARD_HEIGHT)) }
                 }
                 { for name_and_subtitle }

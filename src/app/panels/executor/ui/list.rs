@@ -15,7 +15,8 @@ fn task_item(lane: &Lane, card: &Card, buttons: Option<TaskButtons<'_>>) -> Html
             <b>{ card.name.clone() }</b>
             { " " }
             <span>{ card.detail.clone() }</span>
-            if let Some(buttons) = buttons && let Some((button_label, onclick)) = buttons.label_and_callback(lane, card) {
+            if let Some(buttons) = buttons
+                && let Some((button_label, onclick)) = buttons.label_and_callback(lane, card) {
                 <Button
                     kind={ButtonKind::Cell}
                     label={button_label}

@@ -132,6 +132,7 @@ pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
     let other_pane = if compares_designs { Pane::Executor } else { Pane::Modes };
     // Screen readers always get the lists. They are visible only if the panel is too narrow for the drawing.
     let is_drawn = drawing.is_some();
+    let list_buttons = task_buttons.filter(|_| !is_drawn);
     html! {
         <>
             <div class="buttons small executor-tools">
@@ -174,7 +175,7 @@ pub fn ExecutorPanel(props: &ExecutorProps) -> Html {
             >
                 { drawing }
                 <div class={if is_drawn { "spoken" } else { "lanes" }}>
-                    { for lanes.iter().map(|lane| lane_list(lane, &clock_label, flights, task_buttons.filter(|_| !is_drawn))) }
+                    { for lanes.iter().map(|lane| lane_list(lane, &clock_label, flights, list_buttons)) }
                 </div>
             </div>
         </>

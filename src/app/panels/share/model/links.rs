@@ -46,8 +46,7 @@ fn question_chapter(position: u64, question_draft: &QuestionDraft) -> Option<Cha
 /// Adds the question that the sender has typed to a run. If the run came with a question at another position, that one
 /// is dropped, unless `is_answering` says that its answer is being played.
 pub(super) fn with_question(mut run: Run, question_draft: &QuestionDraft, is_answering: bool) -> Run {
-    if matches!(run.chapters.as_slice(), [received_question] if received_question.position != run.position && !is_answering)
-    {
+    if matches!(run.chapters.as_slice(), [question] if question.position != run.position && !is_answering) {
         run.chapters.clear();
     }
     if let Some(question) = question_chapter(run.position, question_draft) {

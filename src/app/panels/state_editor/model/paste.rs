@@ -37,7 +37,10 @@ impl StateEditor {
         let mut answers = document.answers.clone();
         // An `Answer::Mark` gives a meaning to the token at a position, and optionally to others like it. A second one
         // for the same token replaces the first, which may have covered more tokens.
-        answers.pop_if(|last_answer| matches!((*last_answer, answer), (Answer::Mark(old_position, ..), Answer::Mark(new_position, ..)) if old_position == new_position));
+        answers.pop_if(|last_answer| match (*last_answer, answer) {
+            (Answer::Mark(old_position, ..), Answer::Mark(new_position, ..)) => old_position == new_position,
+            _ => false,
+        });
         answers.retain(|earlier_answer| *earlier_answer != answer);
         answers.push(answer);
         self.parse_into_table(document.pasted.clone(), answers, environment);

@@ -131,6 +131,7 @@ impl Grid<'_> {
         let placeholder =
             if column == Column::Name { (row_index + 1).to_string() } else { default_text.unwrap_or("").to_owned() };
         let inputmode = if matches!(column, Column::Name | Column::Log | Column::Vote) { "text" } else { "decimal" };
+        let oninput = self.edit_callback(move |table, event| table.rows[row_index].set(column, input_value(&event)));
         html! {
             <td class={(column == Column::Log).then_some("log")} data-label={heading.to_owned()}>
                 <input
@@ -145,7 +146,7 @@ impl Grid<'_> {
                     aria-invalid={finding_id.is_some().to_string()}
                     aria-describedby={finding_id}
                     onpaste={self.paste_cells(row_index, column, heading)}
-                    oninput={self.edit_callback(move |table, event| table.rows[row_index].set(column, input_value(&event)))}
+                    {oninput}
                 />
             </td>
         }
@@ -255,6 +256,9 @@ impl Grid<'_> {
                 </tr>
             }
         };
+        let column_heading = |to| html! { <th scope="col">{ "→ " }{ self.node_name(to) }</th> };
+        let delay_messages =
+            self.finding_messages(|cell| matches!(cell, Cell::Delay(from, to) if !typed_delay(from, to).is_empty()));
         html! {
             <>
                 <details>
@@ -264,13 +268,13 @@ impl Grid<'_> {
                         <table>
                             <tr>
                                 <td />
-                                { for row_indexes().map(|to| html! { <th scope="col">{ "→ " }{ self.node_name(to) }</th> }) }
+                                { for row_indexes().map(column_heading) }
                             </tr>
                             { for row_indexes().map(render_row) }
                         </table>
                     </div>
                 </details>
-                { for self.finding_messages(|cell| matches!(cell, Cell::Delay(from, to) if !typed_delay(from, to).is_empty())) }
+                { for delay_messages }
             </>
         }
     }

@@ -158,8 +158,8 @@ impl PasteFieldProps {
     fn review(&self, reading: &Reading, selection: &Selection) -> Html {
         let selected_token =
             selection.filter(|&(index, _)| index < reading.parts.len()).map(|(index, chosen_scope)| {
-                // The scope in effect can be narrower than the chosen one. For example, a node has only one name, so that
-                // meaning cannot apply to every number on its line.
+                // The scope in effect can be narrower than the chosen one. For example, a node has only one name, so
+                // that meaning cannot apply to every number on its line.
                 let last_correction = self.last_correction_at(reading.parts[index].line_and_position);
                 last_correction.map_or((index, chosen_scope, chosen_scope), |(chosen_scope, meaning)| {
                     (index, chosen_scope, fitting_scope(&reading.parts, index, chosen_scope, meaning))
@@ -176,6 +176,7 @@ impl PasteFieldProps {
         };
         let needs_confirmation = !reading.is_plain;
         let can_reset = self.paste_status.last_answer.is_some() || self.paste_status.is_outdated;
+        let correction_selects = selected_token.map(|token| self.correction_selects(reading, token, selection));
         html! {
             <>
                 <div class="field">
@@ -183,7 +184,7 @@ impl PasteFieldProps {
                     { token_view.html() }
                 </div>
                 <div id="paste-controls" class="paste-controls">
-                    { selected_token.map(|token| self.correction_selects(reading, token, selection)).unwrap_or_default() }
+                    { correction_selects.unwrap_or_default() }
                     if needs_confirmation || selected_token.is_some() || can_reset {
                         <>{ for reading.questions.iter().map(|question| self.ambiguity_select(question)) }</>
                         <Button onclick={can_reset.then(|| self.on_msg.reform(|_| DocumentMsg::ResetAnswers))}>

@@ -64,6 +64,7 @@ impl TokenView<'_> {
                                 punctuation_after: ref after,
                             }: &Token| {
             let tabindex = if token_index == self.selected_index.unwrap_or(0) { "0" } else { "-1" };
+            let is_target = self.correction_targets.binary_search(&token_index).is_ok();
             html! {
                 <>
                     { before.clone() }
@@ -71,7 +72,7 @@ impl TokenView<'_> {
                         kind={ButtonKind::Cell}
                         attribute={("id", format!("paste-part-{token_index}"))}
                         {tabindex}
-                        class={classes!(self.correction_targets.binary_search(&token_index).is_ok().then_some("paste-target"))}
+                        class={classes!(is_target.then_some("paste-target"))}
                         label={format!("{text}, {description}")}
                         pressed={self.selected_index == Some(token_index)}
                         onclick={self.on_select.reform(move |_| token_index)}

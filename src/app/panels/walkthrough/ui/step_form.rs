@@ -50,12 +50,14 @@ pub(super) fn step_form(
         }
     };
     let delete_label = if step.is_lesson() { label!("author-delete-lesson") } else { label!("author-delete") };
+    let note_label = label!("author-note", number = displayed_number);
+    let swap_with = |other_index| click_handler(AuthorMsg::Swap(step_index, other_index), send);
     html! {
         <div class="step-form" role="group" aria-label={label!("author-step", number = displayed_number)}>
             if step.is_lesson() {
                 { lesson::fields(step, lessons, &on_edit) }
             } else {
-                { text_area(label!("author-note", number = displayed_number), &step.note, |step, text| step.note = text) }
+                { text_area(note_label, &step.note, |step, text| step.note = text) }
                 <GoalField step={step.clone()} {on_edit} />
                 <details>
                     <summary>{ label!("author-answers") }</summary>
@@ -66,15 +68,12 @@ pub(super) fn step_form(
                 </details>
             }
             <p class="buttons small">
-                <Button
-                    size={ButtonSize::Small}
-                    onclick={step_index.checked_sub(1).map(|previous_index| click_handler(AuthorMsg::Swap(step_index, previous_index), send))}
-                >
+                <Button size={ButtonSize::Small} onclick={step_index.checked_sub(1).map(swap_with)}>
                     { label!("author-up") }
                 </Button>
                 <Button
                     size={ButtonSize::Small}
-                    onclick={(step_index + 1 < step_count).then(|| click_handler(AuthorMsg::Swap(step_index, step_index + 1), send))}
+                    onclick={(step_index + 1 < step_count).then(|| swap_with(step_index + 1))}
                 >
                     { label!("author-down") }
                 </Button>

@@ -44,6 +44,7 @@ impl StepList<'_> {
         let unit = included_lesson(step, lessons);
         let text = if step.is_lesson() { &step.lesson } else { &step.note };
         let time_text = step.run().map(|run| language().time(run.playhead_us)).unwrap_or_default();
+        let step_count = author.draft.steps.len();
         html! {
             <li>
                 <Button
@@ -65,7 +66,7 @@ impl StepList<'_> {
                 </Button>
                 { error_message(step.error()) }
                 if is_selected {
-                    { step_form((step_index, first_number), step, author.draft.steps.len(), lessons, send, self.on_effect) }
+                    { step_form((step_index, first_number), step, step_count, lessons, send, self.on_effect) }
                 }
                 if let Some(unit) = unit {
                     <ol class="included">{ self.chapter_items(step_index, step, unit, first_number) }</ol>

@@ -152,7 +152,7 @@ impl Assignment {
         digits + if node_problems == "00" { "" } else { &node_problems } + self.format.suffix()
     }
 
-    /// Parses the result of [`Self::digits`].
+    /// Parses the result of [`Self::code_digits`].
     pub fn from_digits(text: &str) -> Option<Self> {
         // After the first 16 digits, each challenge takes five. The remainder shows which of the last parts are
         // present: two digits for *Play a node*, and one for the format.

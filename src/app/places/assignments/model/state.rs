@@ -18,7 +18,8 @@ pub enum AssignmentMsg {
     StorageChanged,
 }
 
-/// The key of both maps is the [string of digits](super::assignment::Assignment::code_digits) that encodes an assignment.
+/// The key of both maps is the [string of digits](super::assignment::Assignment::code_digits) that encodes an
+/// assignment.
 #[derive(Default)]
 pub struct Assignments {
     pub create_form: CreateForm,

@@ -33,6 +33,8 @@ fn result_page(work: &StudentWork, units: &[Unit], send: &Callback<SolveMsg>) ->
     let file_name =
         format!("raftwerk-{}.txt", work.student_id.key().replace(|letter: char| !letter.is_alphanumeric(), "_"));
     let file_content = format!("{result_text}\n");
+    let score_text =
+        label!("assignment-score", correct = correct_count, answered = work.answered_count(), total = task_count);
     html! {
         <main
             class="assignment"
@@ -40,9 +42,7 @@ fn result_page(work: &StudentWork, units: &[Unit], send: &Callback<SolveMsg>) ->
             onfocusin={send.reform(|_| SolveMsg::ClaimChallenges)}
         >
             <h1 tabindex="-1">{ label!("assignment-your-result") }</h1>
-            <p>
-                { label!("assignment-score", correct = correct_count, answered = work.answered_count(), total = task_count) }
-            </p>
+            <p>{ score_text }</p>
             if let Some(index) = work.next_unanswered(0) {
                 <p class="do">
                     <Button onclick={send.reform(move |_| SolveMsg::Show(Some(index)))}>

@@ -86,9 +86,10 @@ pub fn tables(report: &Report, serial: &str, on_remove: &Callback<usize>, on_ope
             </td>
         }
     };
+    let notices_heading = label!("assignment-notices");
     html! {
         <>
-            { section(&label!("assignment-notices"), &file_name("notices"), &report.notice_table, Some(&notice_actions)) }
+            { section(&notices_heading, &file_name("notices"), &report.notice_table, Some(&notice_actions)) }
             if !report.student_table.rows.is_empty() {
                 { section(
                     &label!("assignment-by-student"),

@@ -77,6 +77,7 @@ fn election_table(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceCal
         }
     };
     let headings = columns(&replay.trace).into_iter().chain([label!("trace-column-line")]);
+    let end_row = election_count.min(first_row + ROWS);
     html! {
         <>
             <table class="elections" aria-label={label!("trace-elections")}>
@@ -91,7 +92,7 @@ fn election_table(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceCal
                         { label!("trace-earlier") }
                     </Button>
                     <span role="status">
-                        { label!("trace-rows", first = first_row + 1, last = election_count.min(first_row + ROWS), count = election_count) }
+                        { label!("trace-rows", first = first_row + 1, last = end_row, count = election_count) }
                     </span>
                     <Button
                         onclick={click_handler(TraceMsg::FirstRow((first_row + ROWS).min(election_count - ROWS)), send)}
@@ -154,6 +155,8 @@ fn search_section(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
         SEARCH_RESULTS_MAX => label!("trace-more-matches", count = SEARCH_RESULTS_MAX),
         _ => String::new(),
     };
+    let matching_lines =
+        matches.into_iter().map(|(event, line_number)| quoted_line(imported_logs, line_number, event, send));
     html! {
         <>
             { search_field(label!("trace-search"), imported_logs.wanted.clone(), on_search) }
@@ -163,7 +166,7 @@ fn search_section(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
             <ul
                 class="log-lines"
             >
-                { for matches.into_iter().map(|(event, line_number)| quoted_line(imported_logs, line_number, event, send)) }
+                { for matching_lines }
             </ul>
             <p class="note" role="status">{ status }</p>
         </>

@@ -120,11 +120,12 @@ fn first_violation(
         }
     };
     let heading_id = if proof.is_before_violation { "trace-state-before" } else { "trace-state-at" };
+    let print_mistakes = imported_logs.suspected_print_mistakes();
     html! {
         <div class="first-violation">
             <div>
                 <p class="says">{ finding.text.clone() }</p>
-                { for imported_logs.suspected_print_mistakes().into_iter().map(|text| html! { <p class="suspicion">{ text }</p> }) }
+                { for print_mistakes.into_iter().map(|text| html! { <p class="suspicion">{ text }</p> }) }
                 <dl>
                     { for finding.values.iter().map(value_row) }
                     <dt>{ label!("trace-name-rule") }</dt>

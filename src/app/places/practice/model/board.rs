@@ -153,8 +153,8 @@ impl Board {
 }
 
 /// The receiver's log: with the student's edits while they are answering, and with the correct result afterwards.
-/// [`append_logs`] handles an AppendEntries request, and [`own_log`] any other message. Their last argument makes
-/// entries clickable.
+/// [`append_logs`] handles an AppendEntries request, and [`deciding_node_logs`] any other message. Their last argument
+/// makes entries clickable.
 fn log_table(attempt: &Attempt, event_index: usize, sim: &Sim) -> Option<LogTable> {
     let (problem, draft) = (attempt.decision(), attempt.answer().is_none().then_some(&attempt.draft));
     Some(match (&problem.question, draft) {

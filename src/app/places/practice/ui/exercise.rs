@@ -92,7 +92,9 @@ fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
                 <span>{ caption }</span>
                 if let Question::Run { node, .. } = problem.question {
                     { " · " }
-                    { label!("practice-run-position", node = node.0 + 1, number = decision_number, count = decision_count) }
+                    { label!(
+                        "practice-run-position", node = node.0 + 1, number = decision_number, count = decision_count
+                    ) }
                 }
             </p>
             <h1 tabindex="-1">{ title }</h1>

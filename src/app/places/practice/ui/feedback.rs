@@ -25,14 +25,15 @@ pub fn solution(problem: &Problem, student_answer: &[Vec<u64>]) -> Html {
             </p>
         }
     };
-    let answer_rows = inputs(problem).into_iter().zip(problem.answer()).enumerate().map(|(index, (input, (_, correct_answer)))| {
+    let inputs_with_answers = inputs(problem).into_iter().zip(problem.answer());
+    let answer_rows = inputs_with_answers.enumerate().map(|(index, (input, (_, correct_answer)))| {
         html! {
             <div>
                 <dt>{ input.label.clone() }</dt>
                 <dd class={(input.control == Control::Log).then_some("terms")}>
                     <b>{ input.describe(&correct_answer) }</b>
                 </dd>
-                if let Some(student_answer) = student_answer.get(index).filter(|&student_answer| *student_answer != correct_answer) {
+                if let Some(student_answer) = student_answer.get(index).filter(|&given| *given != correct_answer) {
                     <dd class="wrong">{ label!("practice-given", answer = input.describe(student_answer)) }</dd>
                 }
             </div>
@@ -120,12 +121,11 @@ pub fn next_button(text: String, send: &Callback<AnswerMsg>) -> Html {
 pub fn feedback(attempt: &Attempt, next_control: Html, send: &Callback<AnswerMsg>) -> Html {
     let (current_problem, student_answer, is_play_a_node) =
         (attempt.decision(), attempt.answer().unwrap_or_default(), attempt.problem.kind == Kind::Node);
+    let is_correct = || current_problem.is_solved_by(student_answer);
     html! {
         <div class="feedback">
             if !is_play_a_node || attempt.replay.is_none() {
-                <h2 tabindex="-1">
-                    { label!(if current_problem.is_solved_by(student_answer) { "practice-correct" } else { "practice-incorrect" }) }
-                </h2>
+                <h2 tabindex="-1">{ label!(if is_correct() { "practice-correct" } else { "practice-incorrect" }) }</h2>
                 { solution(current_problem, student_answer) }
                 { for missed_rules(current_problem, student_answer).first().copied().map(study_link) }
             }

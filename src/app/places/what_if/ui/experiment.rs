@@ -121,6 +121,7 @@ fn sweep_and_preset_fields(form: &ExperimentForm, session: &Session, send: &Call
     let on_change = edit_callback(form, send, |form, index: usize| {
         form.swept = index.checked_sub(1).map(|index| SweptParameter::ALL[index]);
     });
+    let node_index = || usize::from(form.swept_node() - 1);
     html! {
         <>
             if form.preset == Preset::CurrentMoment {
@@ -137,7 +138,7 @@ fn sweep_and_preset_fields(form: &ExperimentForm, session: &Session, send: &Call
                 if form.swept == Some(SweptParameter::NodeTimeoutMs) {
                     <label class="field">
                         { label!("experiment-sweep-node") }
-                        <Select options={node_names} selected={usize::from(form.swept_node() - 1)} on_change={on_node} />
+                        <Select options={node_names} selected={node_index()} on_change={on_node} />
                     </label>
                 }
                 if form.swept.is_some() {

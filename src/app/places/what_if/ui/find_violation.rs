@@ -43,7 +43,7 @@ pub fn found_run(counterexample: &Counterexample, is_done: bool, on_open: &Callb
             <p class="says">{ size_after_shrinking }</p>
             if is_done {
                 <p class="do">
-                    <Button kind={ButtonKind::Primary} onclick={onclick}>{ label!("search-show-me") }</Button>
+                    <Button kind={ButtonKind::Primary} {onclick}>{ label!("search-show-me") }</Button>
                 </p>
                 <Causes link={link.clone()} />
             }

@@ -100,7 +100,11 @@ impl Root {
                 { self.cluster_view() }
                 if let Some((explanation, context)) = page.explanation().zip(callbacks.panel_context(page)) {
                     { why::ui::diagram_view(
-                        explanation, &context, self.sizes.diagram_size, self.sizes.rem, &callbacks.page.reform(PageMsg::Why),
+                        explanation,
+                        &context,
+                        self.sizes.diagram_size,
+                        self.sizes.rem,
+                        &callbacks.page.reform(PageMsg::Why),
                     ) }
                 }
                 if page.session().is_some() && !page.look.is_setting_up() {

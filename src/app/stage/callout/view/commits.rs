@@ -93,7 +93,13 @@ pub(super) fn leader_commit(speaker: Speaker<'_>) -> Option<Statement> {
     } else if decision.outcome == Outcome::Commit {
         label!(for speaker.phrases(), "callout-replicated", have = replica_count, all = voter_count, own = own_term)
     } else {
-        label!(for speaker.phrases(), "callout-too-few-replicas", have = replica_count, all = voter_count, need = majority)
+        label!(
+            for speaker.phrases(),
+            "callout-too-few-replicas",
+            have = replica_count,
+            all = voter_count,
+            need = majority
+        )
     };
     let conclusion = match decision.outcome {
         _ if decision.ignores_rule() => label!("callout-commit-anyway", index = index_text),

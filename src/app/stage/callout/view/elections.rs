@@ -139,7 +139,14 @@ pub(super) fn tally(speaker: Speaker<'_>) -> Option<Statement> {
         }
         Some(quorum_size) => {
             let (vote_count, voter_count) = (granted_by.len(), voters.all().len());
-            label!(for speaker.phrases(), "callout-tally", have = vote_count, all = voter_count, votes = votes_noun, need = quorum_size)
+            label!(
+                for speaker.phrases(),
+                "callout-tally",
+                have = vote_count,
+                all = voter_count,
+                votes = votes_noun,
+                need = quorum_size
+            )
         }
         None => joint_count_text(granted_by, voters)?,
     };
@@ -157,7 +164,13 @@ fn lost_quorum_reason(speaker: Speaker<'_>) -> Option<Reason> {
     // The voter set without a majority. During joint consensus, it is either the old or the new one.
     let unmet_quorum = voters.lacking(heard_voters)?;
     let (heard_count, voter_count) = (heard_voters.intersection(unmet_quorum.all()).len(), unmet_quorum.all().len());
-    let text = label!(for speaker.phrases(), "callout-lost-contact", have = heard_count, all = voter_count, need = unmet_quorum.majority());
+    let text = label!(
+        for speaker.phrases(),
+        "callout-lost-contact",
+        have = heard_count,
+        all = voter_count,
+        need = unmet_quorum.majority()
+    );
     Some(Reason { counted_nodes: heard_voters.intersection(unmet_quorum.all()), ..text.into() })
 }
 

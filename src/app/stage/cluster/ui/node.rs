@@ -142,7 +142,7 @@ pub fn Node(props: &NodeProps) -> Html {
             aria-label={node.name.clone()}
             aria-description={description}
             data-node={node.id.to_string()}
-            onclick={onclick}
+            {onclick}
         >
             <circle class="target" r={px(measures.outer.max(22.0))} />
             if has_timer {

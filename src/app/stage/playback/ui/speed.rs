@@ -26,9 +26,12 @@ pub fn SpeedMenu(SpeedMenuProps { pace, is_adaptive, send }: &SpeedMenuProps) ->
     let speeds = if *is_adaptive { ADAPTIVE_SPEEDS } else { CONSTANT_SPEEDS };
     let current_label =
         speeds.iter().find(|(option_pace, _)| option_pace == pace).map(|(_, label_id)| label!(label_id));
+    let speed_items = speeds.map(|(option_pace, label_id)| {
+        radio_item(label!(label_id), option_pace == *pace, on_click(TimeMsg::Pace(option_pace)))
+    });
     html! {
         <Dropdown class="speed" title={label!("page-speed")} caption={Html::from(current_label.unwrap_or_default())}>
-            { for speeds.map(|(option_pace, label_id)| radio_item(label!(label_id), option_pace == *pace, on_click(TimeMsg::Pace(option_pace)))) }
+            { for speed_items }
         </Dropdown>
     }
 }

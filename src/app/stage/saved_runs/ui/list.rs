@@ -70,6 +70,7 @@ fn Row(RowProps { saved_run, send }: &RowProps) -> Html {
             </Button>
         }
     };
+    let toggle_label = if *is_confirming { label!("saved-cancel") } else { label!("saved-delete") };
     html! {
         <li>
             <Button kind={ButtonKind::Row} size={ButtonSize::Large} onclick={on_open}>
@@ -78,7 +79,7 @@ fn Row(RowProps { saved_run, send }: &RowProps) -> Html {
             </Button>
             <p>
                 { action_button(label!("saved-download"), on_download) }
-                { action_button(if *is_confirming { label!("saved-cancel") } else { label!("saved-delete") }, on_toggle_confirmation) }
+                { action_button(toggle_label, on_toggle_confirmation) }
                 if *is_confirming {
                     { action_button(label!("saved-confirm-delete"), on_delete) }
                 }

@@ -1,6 +1,6 @@
 //! Selects the steps for the list below the narration: the user's actions, and the events with a notable
-//! [change](crate::explain::Change). Only the last [`SEARCHED_STEPS_MAX`] events are examined in full. Of earlier ones, the
-//! list has the actions and the election wins.
+//! [change](crate::explain::Change). Only the last [`SEARCHED_STEPS_MAX`] events are examined in full. Of earlier ones,
+//! the list has the actions and the election wins.
 
 use super::names::{name_of_action, name_of_win, step_name};
 use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, change_at};

@@ -175,9 +175,8 @@ impl TimelineBarProps {
         };
         let outage_label = |&(span_us, ref texts): &((u64, u64), [String; 2])| {
             let (x, y) = (self.x(span_us.0.midpoint(span_us.1)), self.scaled(TEXT_BASELINE));
-            Some(
-                html! { <text class="outage" x={px(x)} y={px(y)}>{ self.fitting_text(texts, span_us)?.clone() }</text> },
-            )
+            let text = self.fitting_text(texts, span_us)?;
+            Some(html! { <text class="outage" x={px(x)} y={px(y)}>{ text.clone() }</text> })
         };
         (0..).zip(&axis.ticks).filter_map(tick_label).chain(axis.outages.iter().filter_map(outage_label)).collect()
     }
@@ -199,6 +198,8 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
     };
     // The playhead is a line that overhangs the bar, with a triangle of height `tip_height` below it.
     let [top, bottom, tip_height] = [BAR_TOP - 3.0, BAR_BOTTOM + 2.0, 4.0].map(|length| px(props.scaled(length)));
+    let playhead_path =
+        format!("M0 {top}V{bottom}m-{tip_height} {tip_height}l{tip_height} -{tip_height}l{tip_height} {tip_height}z");
     html! {
         <svg
             class="time"
@@ -217,11 +218,7 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
             <g>{ props.marks() }</g>
             <g>{ props.branch_lines() }</g>
             <g>{ for axis.iter().map(|axis| props.axis_labels(axis)) }</g>
-            <path
-                class="now"
-                ref={playhead_ref.clone()}
-                d={format!("M0 {top}V{bottom}m-{tip_height} {tip_height}l{tip_height} -{tip_height}l{tip_height} {tip_height}z")}
-            />
+            <path class="now" ref={playhead_ref.clone()} d={playhead_path} />
         </svg>
     }
 }

@@ -33,10 +33,14 @@ impl Chapter {
     }
 
     /// Multiple choice. The conditions correspond in order to the `choices` in the text, and the correct choice is the
-    /// one whose condition holds at the answer. If none holds, the first choice without a condition is correct. So
-    /// `choices(&[leads(1)])` with "yes" and "no" asks whether node 1 will lead.
+    /// one whose condition holds at the answer. If none holds, the first choice without a condition is correct.
     pub fn choices(conditions: &[Condition]) -> Self {
         Self::asking(Question::Choices(conditions.to_vec()))
+    }
+
+    /// A question with choices "yes" and "no", in that order. "Yes" is correct if the condition holds at the answer.
+    pub fn yes_if(condition: Condition) -> Self {
+        Self::choices(&[condition])
     }
 
     /// Multiple choice that the run cannot decide. The correct choice is the one without `wrong` in the text.

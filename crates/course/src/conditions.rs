@@ -7,8 +7,13 @@ use raftwerk::session::Condition;
 pub const SAFETY_VIOLATED: Condition = Condition::Broken;
 
 /// Exactly this many more voters could fail, and a majority would still be running.
-pub const fn tolerates_failures(count: u32) -> Condition {
+pub const fn spare_voters_exactly(count: u32) -> Condition {
     Condition::Spare(count)
+}
+
+/// The node has reached this term or a later one.
+pub const fn term_at_least(node: u8, term: u32) -> Condition {
+    Condition::Term { node, from: term }
 }
 
 /// Before the last election, the cluster had no leader for at least this long.

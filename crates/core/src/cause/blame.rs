@@ -50,7 +50,7 @@ pub(super) enum Progress {
 impl Builder<'_> {
     /// The factors that are active at some time during `steps`.
     pub fn factors(&self, steps: &Range<u64>) -> Vec<Factor> {
-        factors(self.session, &self.journal.refused_steps, &|at_us| self.journal.position_at(at_us), steps)
+        factors(self.session, &self.journal.refused_steps, &|at_us| self.journal.position_before_time(at_us), steps)
     }
 
     /// Whether a significant factor would explain one of the chain's clues, as a partition explains a missing

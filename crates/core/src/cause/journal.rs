@@ -2,6 +2,10 @@
 //!
 //! The run is replayed once. Each change of a node's role, vote, log or commit index becomes a [`Fact`] in the
 //! [`Journal`], and each message that a node handled becomes a [`Hop`].
+//!
+//! A run advances in steps. A step is either an *action* from outside, such as a crash that the user orders, or an
+//! *event* that the simulator has scheduled, such as a delivery. A *position* counts the steps taken so far, so step 5
+//! leads from position 4 to position 5.
 
 use super::chain::{EntryId, Hop};
 use crate::explain::{entry_on, is_same_entry, stored_log};
@@ -21,7 +25,7 @@ pub(super) const ANY_STEP: u64 = u64::MAX;
 
 /// The last time that a node heard from its leader.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Contact {
+pub(super) struct LeaderContact {
     pub leader: ReplicaId,
     pub step: u64,
     pub at_us: u64,
@@ -32,10 +36,10 @@ pub(super) struct Contact {
 /// The events that preceded a node's request for votes or pre-votes.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Trigger {
-    pub contact: Option<Contact>,
+    pub contact: Option<LeaderContact>,
     /// The last contact through a replication message, even an empty one. Other messages do not reset KRaft's fetch
     /// timer.
-    pub replication_contact: Option<Contact>,
+    pub replication_contact: Option<LeaderContact>,
     /// Whether the user made the timer fire.
     pub is_forced: bool,
     /// A TimeoutNow or EndQuorumEpoch request.
@@ -89,7 +93,7 @@ pub(super) enum Change {
     },
 }
 
-/// A change of one node. `step` is the position after the event that made it.
+/// A change of one node, and the step that made it.
 #[derive(Clone, Debug)]
 pub(super) struct Fact {
     pub step: u64,
@@ -214,6 +218,7 @@ impl Recorder {
         let step = sim.steps();
         match kind {
             TraceEventKind::Sent { to, number, .. } => _ = self.sent_steps.insert((id, to, number), step),
+            // A delivery is wasted if its receiver is down. Only the others reach an inbox.
             TraceEventKind::Delivered { from, number, summary, is_wasted: false } => {
                 if let (Some(node_state), Some(&sent_step)) =
                     (self.nodes.get_mut(id.index()), self.sent_steps.get(&(from, id, number)))
@@ -333,7 +338,7 @@ impl Recorder {
             handled_hop.filter(|(_, hop)| status.leader == Some(hop.from) && hop.summary.epoch == status.epoch)
         {
             node_state.trigger.contact =
-                Some(Contact { leader: hop.from, step: *step, at_us: sim.now_us(), sent_step: hop.sent_step });
+                Some(LeaderContact { leader: hop.from, step: *step, at_us: sim.now_us(), sent_step: hop.sent_step });
             if is_replication(hop.summary) {
                 node_state.trigger.replication_contact = node_state.trigger.contact;
             }
@@ -426,7 +431,7 @@ impl Journal {
     }
 
     /// Finds the last message that `node` handled up to `step`, and returns the position at which it was sent.
-    pub fn last_contact(&self, node: ReplicaId, step: u64) -> Option<u64> {
+    pub fn last_message_sent_step(&self, node: ReplicaId, step: u64) -> Option<u64> {
         self.hops
             .iter()
             .rfind(|(handled_step, hop)| *handled_step <= step && hop.to == node)
@@ -442,13 +447,14 @@ impl Journal {
         self.instant(step).at_us
     }
 
-    /// The number of events up to a position that happened at its instant. Actions do not count.
-    pub fn events_at(&self, step: u64) -> u32 {
+    /// Several steps can happen at the same simulated time. This counts the events among them, up to and including
+    /// `step`, so that a replay can put an action back between the same two events.
+    pub fn event_count_at_instant(&self, step: u64) -> u32 {
         self.instant(step).event_count
     }
 
     /// The last position before a time, or else the first.
-    pub fn position_at(&self, at_us: u64) -> u64 {
+    pub fn position_before_time(&self, at_us: u64) -> u64 {
         self.start + self.instants.partition_point(|instant| instant.at_us < at_us).saturating_sub(1) as u64
     }
 }

@@ -177,18 +177,18 @@ fn timed_actions(session: &Session, refused_steps: &[u64]) -> Vec<TimedAction> {
 }
 
 /// The factors that act between two positions, in the order of the run. All dropped messages are one factor.
-/// `refused_steps` are the positions after the actions that had no effect, and `position_at` gives the position of a
-/// time.
+/// `refused_steps` are the positions after the actions that had no effect, and `position_before_time` gives the
+/// position of a time.
 pub(super) fn factors(
     session: &Session,
     refused_steps: &[u64],
-    position_at: &dyn Fn(u64) -> u64,
+    position_before_time: &dyn Fn(u64) -> u64,
     steps: &Range<u64>,
 ) -> Vec<Factor> {
     let (run, actions) = (session.base(), timed_actions(session, refused_steps));
     let part_at = |index: usize, kind: FactorKind, replaced_step| {
         let TimedAction { action, step, .. } = actions[index];
-        let expiry_step = actions[index].expiry_us().map_or(u64::MAX, |at_us| position_at(at_us) + 1);
+        let expiry_step = actions[index].expiry_us().map_or(u64::MAX, |at_us| position_before_time(at_us) + 1);
         let end_step = || {
             actions[index + 1..]
                 .iter()

@@ -62,13 +62,13 @@ impl Episode {
                 action: action.command,
                 position_after: action.step + 1,
                 at_us: action.at_us,
-                events_at_instant: journal.events_at(action.step + 1),
+                events_at_instant: journal.event_count_at_instant(action.step + 1),
             })
             .collect();
         Self {
             effect,
             start_session: session.ending_at(start_session),
-            events_at_instant: journal.events_at(start_session),
+            events_at_instant: journal.event_count_at_instant(start_session),
             script,
             effect_us,
             end_us,

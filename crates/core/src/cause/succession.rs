@@ -209,7 +209,7 @@ impl<'a> Builder<'a> {
         let (journal, protocol) = (self.journal, &self.session.base().protocol);
         let position_before = |lookback_us: u64| {
             journal
-                .position_at(step_down.at_us.saturating_sub(lookback_us))
+                .position_before_time(step_down.at_us.saturating_sub(lookback_us))
                 .clamp(leadership.start_step, step_down.step - 1)
         };
         let recent_steps = position_before(u64::from(protocol.timing().idle_timeout_ms) * 1_000)..step_down.step - 1;
@@ -239,8 +239,9 @@ impl<'a> Builder<'a> {
         }
         self.add_obstacles(&period, findings);
         // A leader that is paused or busy notices the silence only afterwards, however long ago it began.
-        let last_contact = journal.last_contact(step_down.node, recent_steps.start).unwrap_or(leadership.start_step);
-        self.onset = self.onset.min(position_before(2 * protocol.longest_timeout_us())).min(last_contact);
+        let last_sent_step =
+            journal.last_message_sent_step(step_down.node, recent_steps.start).unwrap_or(leadership.start_step);
+        self.onset = self.onset.min(position_before(2 * protocol.longest_timeout_us())).min(last_sent_step);
     }
 
     /// Adds a step-down and what led to it, and returns the leadership that it ends.

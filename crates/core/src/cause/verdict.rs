@@ -88,7 +88,7 @@ impl Evidence {
     }
 
     /// Whether the effect occurs in every continuation (`expects_effect` is true) or in none (false).
-    fn always_has_result(&self, omitted_factors: FactorSet, expects_effect: bool) -> Result<bool, Trial> {
+    fn is_same_in_every_continuation(&self, omitted_factors: FactorSet, expects_effect: bool) -> Result<bool, Trial> {
         // Twice as many are needed while a random factor remains in the replay.
         let continuation_count =
             self.continuation_count * if self.random_factors & !omitted_factors == 0 { 1 } else { 2 };
@@ -101,12 +101,13 @@ impl Evidence {
     }
 
     fn prevents(&self, omitted_factors: FactorSet) -> Result<bool, Trial> {
-        self.always_has_result(omitted_factors, false)
+        self.is_same_in_every_continuation(omitted_factors, false)
     }
 
     /// Whether these factors always produce the effect when all others are omitted.
     fn suffices(&self, kept_factors: FactorSet) -> Result<bool, Trial> {
-        Ok(kept_factors & self.random_factors == 0 && self.always_has_result(self.all_factors & !kept_factors, true)?)
+        Ok(kept_factors & self.random_factors == 0
+            && self.is_same_in_every_continuation(self.all_factors & !kept_factors, true)?)
     }
 
     /// A subset of `kept_factors` that still has the effect, and in which each member makes a large difference. Empty

@@ -103,7 +103,7 @@ impl Builder<'_> {
             let window_us = WINDOW_TIMEOUTS * session.base().protocol.longest_timeout_us();
             let last_fault =
                 session.actions().iter().rfind(|placed| !factor_kinds(session.base(), placed.command).is_empty());
-            let window_start = self.journal.position_at(session.playhead_us().saturating_sub(window_us));
+            let window_start = self.journal.position_before_time(session.playhead_us().saturating_sub(window_us));
             self.onset = self.onset.min(last_fault.map_or(0, |placed| placed.step).max(window_start));
             if let Some(leadership) =
                 self.latest_leadership(ANY_TERM, ANY_STEP).filter(|_| stall.symptom != Symptom::NoLeader)
@@ -150,7 +150,7 @@ impl Builder<'_> {
         let pending_voters = sim.committers().all().without(acknowledged(sim, leader, awaited_offset));
         // Look for obstacles since the append or the election, but at most two timeouts back.
         let window_start_us = session.playhead_us().saturating_sub(2 * session.base().protocol.longest_timeout_us());
-        let start_step = append_step.max(election_step).max(self.journal.position_at(window_start_us));
+        let start_step = append_step.max(election_step).max(self.journal.position_before_time(window_start_us));
         self.onset = start_step.saturating_sub(1);
         let period = self.period(leader, start_step..end_step);
         let holders = holders(sim, entry.offset, entry.entry());

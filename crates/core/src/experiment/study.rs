@@ -175,7 +175,7 @@ impl Report {
         &self.trials
     }
 
-    /// Plays more trials, for about `event_budget` events. Returns whether all trials have been played.
+    /// Plays more trials, for about `event_count` events. Returns whether all trials have been played.
     ///
     /// # Errors
     /// [`InputError`] if a trial cannot start, or the limit on events is exceeded.

@@ -86,7 +86,7 @@ impl RandomSearch {
         self.run_count
     }
 
-    /// Checks about `event_budget` more events, and returns the first matching run.
+    /// Checks about `event_count` more events, and returns the first matching run.
     ///
     /// # Panics
     /// If the given cluster is invalid.

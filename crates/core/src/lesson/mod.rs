@@ -10,8 +10,8 @@
 //! - A [`Course`] tracks one student's progress through a lesson, the story or a walkthrough.
 //!
 //! `crates/course/` generates `lessons/all.json` from scripts and checks their claims. The text is in one file for each
-//! language, such as `lessons/en.json`. The released [`Lesson`] and [`LessonWording`] hold only part of these files,
-//! and a [`unit::Unit`] holds everything.
+//! language, such as `lessons/en.json`. [`Lesson`] and [`LessonWording`] hold only part of these files: they are public
+//! API, so a new field would break callers. A [`unit::Unit`] holds everything.
 
 #[doc(hidden)]
 pub mod beat;
@@ -45,17 +45,19 @@ const FIRST_LESSON_JSON: &str = include_str!("first.json");
 
 /// A lesson without its text, which is in a [`LessonWording`]: its chapters, and the runs that they show.
 ///
-/// The list of lessons also offers plain runs and walkthroughs. Those have no chapters, and `still` is their link.
+/// The list of lessons also offers plain runs and walkthroughs. Each is stored as a `Lesson` without chapters, and
+/// choosing it opens the link in [`Self::still`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Lesson {
     /// The id that links use. It never changes.
     pub name: String,
-    /// The index of the heading under which it is listed.
+    /// The list of lessons groups them under headings, and this is the index of its group. It is not the lesson's
+    /// number on the learning path.
     pub path: usize,
     /// How long it takes, in minutes.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub minutes: u8,
-    /// The link fragment of a representative moment, which is used for the thumbnail.
+    /// The link fragment of the moment that the thumbnail shows, like a still from a film.
     pub still: String,
     /// The name of the lesson to take next.
     #[serde(default, skip_serializing_if = "String::is_empty")]

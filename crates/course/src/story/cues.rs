@@ -146,8 +146,8 @@ impl Event {
 
     /// Steps the session to this event. A state, such as `Saved`, needs no step if it holds already.
     fn run_to(self, session: &mut Session) {
-        let is_state = matches!(self, Self::SameMoment | Self::HasFlaw(_) | Self::Saved(_));
-        if is_state && self.has_happened(session, None) {
+        let may_already_hold = matches!(self, Self::SameMoment | Self::HasFlaw(_) | Self::Saved(_));
+        if may_already_hold && self.has_happened(session, None) {
             return;
         }
         let is_reached = (0..STEPS_MAX).any(|_| {

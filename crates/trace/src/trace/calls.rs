@@ -60,7 +60,7 @@ struct CallLink {
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct Calls {
     links: Vec<CallLink>,
-    /// See [`Self::is_recording`].
+    /// See [`Self::has_only_messages`].
     has_only_messages: bool,
     /// What the sequence of ids reveals about missing lines.
     numbering: Numbering,
@@ -75,10 +75,7 @@ pub struct Calls {
 const TEARDOWN_US: u64 = 250_000;
 
 /// The events that send a request with an id, in order.
-fn numbered_requests<'a>(
-    events: &'a [Event],
-    tags: &'a [(u32, CallTag)],
-) -> impl Iterator<Item = NumberedRequest> + 'a {
+fn numbered_requests<'a>(events: &'a [Event], tags: &'a [TaggedLine]) -> impl Iterator<Item = NumberedRequest> + 'a {
     let (mut tags, mut event_count, mut follows_stop) = (tags.iter().peekable(), 0, false);
     (0..).zip(events).filter_map(move |(position, event)| {
         event_count += u32::from(event.what != EventKind::State);
@@ -97,6 +94,88 @@ fn encode_position(position: Option<usize>) -> u32 {
     position.and_then(|position| u32::try_from(position + 1).ok()).unwrap_or(0)
 }
 
+/// The position of an event, and the tag on its line.
+type TaggedLine = (u32, CallTag);
+
+/// Orders lines by their call (id, caller and callee, kind of RPC), then by stage, and then by position.
+fn sort_key(events: &[Event], (position, tag): TaggedLine) -> (impl Ord, CallStage, u32) {
+    let (stage, message) = stage_and_message(&events[position as usize]).expect("only messages have tags");
+    let caller_and_callee = if message.is_answer { (message.to, message.from) } else { (message.from, message.to) };
+    ((tag.id, caller_and_callee, message.kind), stage, position)
+}
+
+fn stage_of(events: &[Event], line: TaggedLine) -> CallStage {
+    sort_key(events, line).1
+}
+
+/// The number of requests that share a call's id, or 0 unless there are several. We cannot tell their responses apart.
+fn ambiguous_request_count(events: &[Event], call_lines: &[TaggedLine]) -> usize {
+    let first_stage = stage_of(events, call_lines[0]);
+    let count = call_lines.iter().take_while(|&&line| stage_of(events, line) == first_stage).count();
+    if first_stage <= CallStage::HandlerStart && count > 1 { count } else { 0 }
+}
+
+/// Whether nine in ten requests have an id of their own, and nine in ten responses repeat that of a request.
+fn ids_identify_calls<'a>(events: &[Event], calls: impl Iterator<Item = &'a [TaggedLine]>) -> bool {
+    let (mut unique_requests, mut ambiguous_requests, mut linked_responses, mut orphan_responses) = (0, 0, 0, 0);
+    let is_response = |line| stage_of(events, line) >= CallStage::HandlerEnd;
+    for call_lines in calls {
+        match ambiguous_request_count(events, call_lines) {
+            0 if is_response(call_lines[0]) => orphan_responses += call_lines.len(),
+            0 => {
+                unique_requests += 1;
+                linked_responses += call_lines.iter().filter(|&&line| is_response(line)).count();
+            }
+            count => ambiguous_requests += count,
+        }
+    }
+    unique_requests >= 9 * ambiguous_requests && linked_responses >= 9 * orphan_responses
+}
+
+/// Moves `numbering.missing_from` back if a call shows that the log has lost a line.
+fn note_missing_lines(
+    numbering: &mut Numbering,
+    events: &[Event],
+    call_lines: &[TaggedLine],
+    last_request: Option<NumberedRequest>,
+    is_from_recorder: bool,
+) {
+    let last_line @ (_, CallTag { id, .. }) = call_lines[call_lines.len() - 1];
+    // A call that reaches its third stage, for example, must have three lines, unless it began before the log.
+    let lacks_line = stage_of(events, last_line) as usize >= call_lines.len();
+    if is_from_recorder && lacks_line && numbering.first_call.is_some_and(|first_id| id >= first_id) {
+        numbering.missing_from = Some(0);
+    }
+    // An id above that of the last request shows that this call's request line is missing.
+    if let Some(request) = last_request.filter(|request| id > request.id) {
+        numbering.missing_from = numbering.missing_from.into_iter().chain([request.line + 1]).min();
+    }
+}
+
+/// Links the lines of each stage of a call to those of the stage before.
+fn link_stages(links: &mut [CallLink], events: &[Event], call_lines: &[TaggedLine]) {
+    let mut previous_stage_lines: &[TaggedLine] = &[];
+    for lines in call_lines.chunk_by(|&current, &next| stage_of(events, current) == stage_of(events, next)) {
+        // The network may duplicate a message, so a later stage can have several lines.
+        for (copy_index, &(position, tag)) in lines.iter().enumerate() {
+            let previous_position = previous_stage_lines
+                .get(copy_index)
+                .or(previous_stage_lines.last())
+                .map(|&(position, _)| position as usize);
+            links[position as usize] = CallLink {
+                previous: encode_position(previous_position),
+                is_tagged: true,
+                is_cut: tag.is_cut,
+                is_continued: false,
+            };
+            if let Some(previous_position) = previous_position {
+                links[previous_position].is_continued = true;
+            }
+        }
+        previous_stage_lines = lines;
+    }
+}
+
 impl Calls {
     /// Links the events that have the same id, nodes and kind of RPC. `tags` pairs indexes into `events` with their
     /// ids.
@@ -107,84 +186,33 @@ impl Calls {
     /// damaged or missing.
     pub(super) fn new(
         events: &[Event],
-        mut tags: Vec<(u32, CallTag)>,
+        mut tags: Vec<TaggedLine>,
         is_from_recorder: bool,
         first_lost_line: Option<u32>,
     ) -> Self {
-        // Orders lines by their call (id, caller and callee, kind of RPC), then by stage, and then by position.
-        let sort_key = |&(position, tag): &(u32, CallTag)| {
-            let (stage, message) = stage_and_message(&events[position as usize]).expect("only messages have tags");
-            let caller_and_callee =
-                if message.is_answer { (message.to, message.from) } else { (message.from, message.to) };
-            ((tag.id, caller_and_callee, message.kind), stage, position)
-        };
-        let (call_of, stage_of) = (|line: &(u32, CallTag)| sort_key(line).0, |line: &(u32, CallTag)| sort_key(line).1);
         if tags.is_empty() && !is_from_recorder {
             return Self::default();
         }
         let mut numbering = Numbering::new(numbered_requests(events, &tags), is_from_recorder);
         numbering.missing_from = numbering.missing_from.into_iter().chain(first_lost_line).min();
+        // If the ids count the lines of the log, a jump between two requests reveals a gap. That leaves gaps after the
+        // last request, so we remember it before sorting.
         let last_request = numbering.counts_lines.then(|| numbered_requests(events, &tags).last()).flatten();
         tags.sort_by_key(|(_, tag)| tag.id);
         tags.chunk_by_mut(|(_, current), (_, next)| current.id == next.id)
-            .for_each(|lines| lines.sort_by_key(sort_key));
-        let mut links = vec![CallLink::default(); events.len()];
-        // The counts for the nine-in-ten test. A request is ambiguous if another has the same id, and a response is
-        // linked if its request is in the log.
-        let (mut request_count, mut ambiguous_request_count, mut response_count, mut linked_response_count) =
-            (0, 0, 0, 0);
-        for call_lines in tags.chunk_by(|current, next| call_of(current) == call_of(next)) {
-            let last_line @ (_, CallTag { id, .. }) = &call_lines[call_lines.len() - 1];
-            // A call that reaches its third stage, for example, must have three lines, unless it began before the log.
-            let lacks_line = stage_of(last_line) as usize >= call_lines.len();
-            if is_from_recorder && lacks_line && numbering.first_call.is_some_and(|first_id| *id >= first_id) {
-                numbering.missing_from = Some(0);
-            }
-            // An id above that of the last request shows that this call's request line is missing.
-            if let Some(request) = last_request.filter(|request| *id > request.id) {
-                numbering.missing_from = numbering.missing_from.into_iter().chain([request.line + 1]).min();
-            }
-            // Links the lines of each stage to those of the stage before.
-            let mut previous_stage_lines: &[(u32, CallTag)] = &[];
-            for lines in call_lines.chunk_by(|current, next| stage_of(current) == stage_of(next)) {
-                let stage = stage_of(&lines[0]);
-                // The first two stages carry the request, and the last two the response.
-                if previous_stage_lines.is_empty() && stage <= CallStage::HandlerStart {
-                    request_count += lines.len();
-                    if lines.len() > 1 {
-                        ambiguous_request_count += lines.len();
-                        break;
-                    }
-                }
-                if stage >= CallStage::HandlerEnd {
-                    response_count += lines.len();
-                    linked_response_count +=
-                        if stage_of(&call_lines[0]) <= CallStage::HandlerStart { lines.len() } else { 0 };
-                }
-                // The network may duplicate a message, so a later stage can have several lines.
-                for (copy_index, &(position, tag)) in lines.iter().enumerate() {
-                    let previous_position = previous_stage_lines
-                        .get(copy_index)
-                        .or(previous_stage_lines.last())
-                        .map(|&(position, _)| position as usize);
-                    links[position as usize] = CallLink {
-                        previous: encode_position(previous_position),
-                        is_tagged: true,
-                        is_cut: tag.is_cut,
-                        is_continued: false,
-                    };
-                    if let Some(previous_position) = previous_position {
-                        links[previous_position].is_continued = true;
-                    }
-                }
-                previous_stage_lines = lines;
-            }
-        }
-        if !is_from_recorder
-            && (ambiguous_request_count * 10 > request_count || linked_response_count * 10 < response_count * 9)
-        {
+            .for_each(|lines| lines.sort_by_key(|&line| sort_key(events, line)));
+        let calls = || tags.chunk_by(|current, next| sort_key(events, *current).0 == sort_key(events, *next).0);
+        if !is_from_recorder && !ids_identify_calls(events, calls()) {
             return Self::default();
         }
+        let mut links = vec![CallLink::default(); events.len()];
+        for call_lines in calls() {
+            note_missing_lines(&mut numbering, events, call_lines, last_request, is_from_recorder);
+            if ambiguous_request_count(events, call_lines) == 0 {
+                link_stages(&mut links, events, call_lines);
+            }
+        }
+        // `event.now` is the node's state, such as its term and role, as far as the line reports it.
         let has_state = |event: &Event| stage_and_message(event).is_some() && event.now != ReportedState::default();
         Self { links, has_only_messages: !events.iter().any(has_state), numbering, ..Self::default() }
     }
@@ -215,8 +243,8 @@ impl Calls {
             silence_us: 0,
             quorums: BTreeMap::new(),
         };
-        // Systems that log a quorum size have no links that could be outdated. Their quorum sizes are stored by line
-        // number, so they remain valid.
+        // Only etcd and hashicorp/raft log a quorum size. They log no message ids, so `links` is empty and its length
+        // tells us nothing. The sizes are stored by line number, so they remain valid when the events change.
         if self.links.len() == events.len() || !self.quorums.is_empty() { self } else { &NONE }
     }
 
@@ -224,8 +252,9 @@ impl Calls {
         self.links.is_empty()
     }
 
-    /// Whether the messages were recorded outside the nodes, so that their lines do not show the nodes' state.
-    pub const fn is_recording(&self) -> bool {
+    /// Whether no line of a message shows a node's state. That is so whenever the messages were logged outside the
+    /// nodes, whether by our recorder or by another program.
+    pub const fn has_only_messages(&self) -> bool {
         self.has_only_messages
     }
 

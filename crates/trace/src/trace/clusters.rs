@@ -27,7 +27,7 @@ impl Clusters {
         let mut logging_nodes = Vec::new();
         for parsed_line in parsed_lines {
             if node_sets.find(&parsed_line.node).is_none() {
-                node_sets.add(&parsed_line.node);
+                node_sets.find_or_add(&parsed_line.node);
                 logging_nodes.push(parsed_line.node.clone());
             }
             let peers = parsed_line.peers().chain(&parsed_line.leader).chain(parsed_line.vote.iter().flatten());
@@ -43,7 +43,7 @@ impl Clusters {
         let mut clusters = BTreeMap::<usize, String>::new();
         for (node, cluster_id) in cluster_ids_by_node {
             // For a known node, `add` only looks up its set.
-            let label = clusters.entry(node_sets.add(&node)).or_insert(node);
+            let label = clusters.entry(node_sets.find_or_add(&node)).or_insert(node);
             if let Some(cluster_id) = cluster_id {
                 *label = cluster_id;
             }
@@ -51,7 +51,8 @@ impl Clusters {
         if clusters.len() < 2 {
             return Self::default();
         }
-        let has_unassigned_nodes = logging_nodes.iter().any(|node| !clusters.contains_key(&node_sets.add(node)));
+        let has_unassigned_nodes =
+            logging_nodes.iter().any(|node| !clusters.contains_key(&node_sets.find_or_add(node)));
         let mut clusters: Vec<_> = clusters.into_iter().collect();
         clusters.sort_by(|(_, label), (_, other_label)| label.cmp(other_label));
         Self { node_sets, clusters, has_unassigned_nodes }

@@ -24,7 +24,7 @@ impl DisjointSets {
     }
 
     /// Returns the name's set, which is a new one if the name is new.
-    pub(super) fn add(&mut self, name: &str) -> usize {
+    pub(super) fn find_or_add(&mut self, name: &str) -> usize {
         self.find(name).unwrap_or_else(|| {
             let index = self.parents.len();
             self.index_by_name.insert(name.to_owned(), index);
@@ -35,7 +35,7 @@ impl DisjointSets {
     }
 
     pub(super) fn join(&mut self, first_name: &str, second_name: &str) {
-        let mut roots = [self.add(first_name), self.add(second_name)];
+        let mut roots = [self.find_or_add(first_name), self.find_or_add(second_name)];
         roots.sort_by_key(|&root| self.subtree_sizes[root]);
         let [smaller_root, larger_root] = roots;
         if smaller_root != larger_root {

@@ -380,7 +380,8 @@ fn match_messages(events: &[Event], calls: &Calls, logs_all_arrivals: bool) -> V
         }
     }
     for MessageInFlight { sent, arrives, message } in &mut messages {
-        let may_be_lost = calls.is_recording() || logged_kinds.contains(&(message.to, message.kind, message.is_answer));
+        let may_be_lost =
+            calls.has_only_messages() || logged_kinds.contains(&(message.to, message.kind, message.is_answer));
         if !logs_all_arrivals || !may_be_lost {
             // The arrival is unknown, so the animation ends two events after the message was sent.
             arrives.get_or_insert((*sent + 2).min(events.len() - 1));

@@ -21,7 +21,7 @@ impl Tracker {
     /// `calls` links the lines that belong to the same RPC.
     pub(super) fn new(trace: &Trace, calls: &Calls) -> Self {
         let node_count = trace.names.len();
-        if calls.is_recording() {
+        if calls.has_only_messages() {
             Self::Recorded(Observer::new(node_count, &trace.events, calls), vec![InferredNode::default(); node_count])
         } else {
             Self::Printed(StateChecker::new(node_count))

@@ -81,8 +81,10 @@ impl Verdict {
         // First, check the printed state. These checks assume that a node prints each message at the moment at which it
         // acts on it, so they skip the messages of a recording.
         let mut checker = StateChecker::new(node_count);
-        let printed_events =
-            events.iter().enumerate().filter(|(_, event)| !calls.is_recording() || stage_and_message(event).is_none());
+        let printed_events = events
+            .iter()
+            .enumerate()
+            .filter(|(_, event)| !calls.has_only_messages() || stage_and_message(event).is_none());
         for (position, event) in printed_events {
             for fault_kind in checker.check_event(event).to_vec() {
                 let fault = Fault { line: event.line, event: position, node: event.node, wrong: fault_kind };

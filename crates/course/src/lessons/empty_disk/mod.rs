@@ -49,16 +49,19 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     kept_disk_run.wait_ms(500);
 
     let chapters = vec![
+        // Choices: "controller 2" or "controller 3", whichever leads.
         Chapter::choices(&[leads(2), leads(3)])
             .marking(&[2, 3])
             .on_screen("log")
             .at(after_wipe)
             .answered_at(after_election),
+        // Choices: "it is kept" if node 1 still has the entry, and otherwise "it is deleted".
         Chapter::choices(&[Condition::EntryTerm { node: 1, offset: 1, term: 1 }])
             .marking(&[1])
             .on_screen("log")
             .at(after_restart)
             .answered_at(after_truncation),
+        // Choices: "controller 2" or "controller 3", whichever leads.
         Chapter::choices(&[leads(2), leads(3)])
             .in_run(1)
             .marking(&[2])

@@ -130,6 +130,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             poll_waiting.clone(),
             poll_waiting,
         ]),
+        // Choices: "on arrival" if node 2 already has the record, and otherwise "when the wait times out".
         Chapter::choices(&[Condition::Entries { node: 2, count: 2 }])
             .on_screen("executor")
             .opening_beats(&[record_sent.clone(), record_sent.marking_task(TaskMark::WaitingPoll)])
@@ -145,6 +146,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
                 commit_learned.marking_task(TaskMark::PollListeners),
             ])
             .follow_up_beat(response_handled),
+        // Choices: "node 2" or "node 3", whichever leads.
         Chapter::choices(&[leads(2), leads(3)])
             .in_run(1)
             .on_screen("executor")

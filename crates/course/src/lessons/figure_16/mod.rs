@@ -43,10 +43,12 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Two questions: is there still no leader with the fixed timeout, and does the outage last 500 ms with random ones?
     // The first choice is correct if the condition holds at the answer. Run 1 is that of `random_script`.
     let chapters = vec![
+        // Choices: "no" if there is still no leader, and otherwise "yes".
         Chapter::choices(&[Condition::Leaders(0)])
             .on_screen("sequence")
             .at(fixed_crash_position)
             .answered_at(leaderless_position),
+        // Choices: "over 500 ms" without a leader, and otherwise "under 500 ms".
         Chapter::choices(&[leaderless_for_ms(500)])
             .in_run(1)
             .on_screen("sequence")

@@ -5,8 +5,7 @@
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 //!
-//! [`Chapter::choices`] makes a multiple-choice question: the correct choice is the one whose condition holds after the
-//! answer has played. Every chapter shows the *Executor* panel, which lists each node's tasks.
+//! Every chapter shows the *Executor* panel, which lists each node's tasks.
 
 mod challenge;
 
@@ -70,12 +69,12 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(replay.session.digests() == lone_script.session.digests(), "a replay is identical")?;
 
     let chapters = vec![
-        Chapter::choices(&[leads(ANY_NODE)])
+        Chapter::yes_if(leads(ANY_NODE))
             .on_screen("executor")
             .opening_beats(&[leader_beat, resignation_beat])
             .answer_beats(&[election_beat.marking_nodes(&election_beat.nodes), stop_beat])
             .follow_up_beat(task_failure_beat),
-        Chapter::choices(&[Condition::Role { node: 1, role: RoleKind::Resigned }])
+        Chapter::yes_if(Condition::Role { node: 1, role: RoleKind::Resigned })
             .in_run(1)
             .on_screen("executor")
             .opening_beats(&[request_beat.marking_nodes(&[2, 3]), request_beat.marking_nodes(&[]), request_beat])

@@ -26,7 +26,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.nodes().all(|node| script.log(node) == [1, 1]), "every node has the second entry")?;
     let rejection_beat = script.decision_after(win_beat.position, 2, RejectRequest, RuleName::Consistency)?;
     // Will all three nodes get the entry at index 2? Offsets count from 0, so that is offset 1.
-    let chapter_1 = Chapter::choices(&[Condition::Copies { offset: 1, count: 3 }])
+    let chapter_1 = Chapter::yes_if(Condition::Copies { offset: 1, count: 3 })
         .on_screen("entry-2 <heartbeat")
         .opening_beats(&[win_beat.marking_nodes_at_index(&[1], 2), win_beat.marking_nodes(&[1])])
         .answer_beats(&[rejection_beat.with_playback_pause(), script.beat_now().marking_nodes_at_index(&[1, 2, 3], 2)]);
@@ -47,6 +47,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         unchecked_script.decision_after(write_beat.position, 1, Commit, RuleName::OwnTerm)?,
     ];
     // Is the committed entry at index 3 stored on one node, or on all three?
+    // Choices: "one" or "three" copies.
     let chapter_2 = Chapter::choices(&[1, 3].map(|count| Condition::Copies { offset: 2, count }))
         .in_run(1)
         .on_screen("log")

@@ -9,7 +9,7 @@ pub fn spec() -> ChallengeSpec {
     ChallengeSpec {
         setup: &[ForceTimeout(1), WaitMs(1_000)],
         allowed_tools: &[Tool::Crash, Tool::Write],
-        goal: vec![Is(tolerates_failures(0)), Progress, not(Is(NoMajority))],
+        goal: vec![Is(spare_voters_exactly(0)), Progress, not(Is(NoMajority))],
         failures: vec![Is(NoMajority), not(leader(1))],
         solution: &[Crash(5), Crash(6), Write(1, 1)],
         on_screen: "log",

@@ -33,7 +33,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.idle_briefly();
     let write_beat = write_and_wait(&mut script, 2)?;
     // Will the second write (offset 1, which is index 2) be committed with two nodes down?
-    let chapter_1 = Chapter::choices(&[committed_offset(ANY_NODE, 1)])
+    let chapter_1 = Chapter::yes_if(committed_offset(ANY_NODE, 1))
         .on_screen("log")
         .opening_beats(&[
             first_crash_beat.marking_nodes_at_index(&[1, 2, 3, 4], 1),
@@ -52,7 +52,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let pending_write_position = script.bookmark_position();
     claim(script.commit_index(1) == 2, "the third write is not committed")?;
     // Will the third write be committed with three nodes down?
-    let chapter_2 = Chapter::choices(&[committed_offset(ANY_NODE, 2)])
+    let chapter_2 = Chapter::yes_if(committed_offset(ANY_NODE, 2))
         .on_screen("log")
         .opening_beats(&[third_crash_beat.marking_nodes(&[3]), third_crash_beat.marking_nodes(&[1, 2])])
         .answer_beats(&[script.decision_after(write_beat.position, 1, AwaitReplicas, RuleName::MajorityMatch)?])

@@ -75,7 +75,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         learner_script.last_decision_after(write_beat.position, 1, AwaitReplicas, RuleName::MajorityMatch)?;
     let mut chapters = vec![
         // Will node 1 commit the write at index 3 (offset 2)?
-        Chapter::choices(&[committed_offset(1, 2)])
+        Chapter::yes_if(committed_offset(1, 2))
             .on_screen("entry-3 membership partition")
             .opening_beats(&[learners_beat.clone(), learners_beat, write_beat.marking_nodes(&[2, 3])])
             .answer_beats(&[waiting_beat]),
@@ -85,7 +85,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let [partition_beat, append_beat, waiting_beat] = stall_joint_change(&mut cut_off_script, OLD_VOTERS_CUT_OFF)?;
     chapters.push(
         // Will C_old,new at index 4 be committed without a majority of the old voters?
-        Chapter::choices(&[committed_offset(1, 3)])
+        Chapter::yes_if(committed_offset(1, 3))
             .in_run(1)
             .on_screen("entry-4 membership quorums")
             .opening_beats(&[
@@ -101,7 +101,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let [_, append_beat, waiting_beat] = stall_joint_change(&mut script, &[&[1, 2, 3, 4], &[5, 6]])?;
     chapters.push(
         // Will it be committed without a majority of the new voters?
-        Chapter::choices(&[committed_offset(1, 3)])
+        Chapter::yes_if(committed_offset(1, 3))
             .in_run(2)
             .on_screen("entry-4 membership quorums partition")
             .opening_beats(&[append_beat.marking_nodes(&[5, 6]), append_beat.marking_nodes(&[1, 2, 3])])
@@ -121,7 +121,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(holders(&script, 5).iter().filter(|&&node| node > 3).count() >= 2, "two new voters have C_new")?;
     chapters.push(
         // Will node 1 remain the leader after C_new is committed?
-        Chapter::choices(&[leads(1)])
+        Chapter::yes_if(leads(1))
             .in_run(2)
             .on_screen("entry-4 entry-5 membership")
             .opening_beats(&[joint_commit_beat.clone(), joint_commit_beat.marking_nodes_at_index(&[1], 5)])

@@ -28,6 +28,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.role(2) == Some(Prospective) && script.term(2) == 1, "node 2 keeps its epoch")?;
     let opening_beats = [initial_beat.clone(), initial_beat.marking_nodes(&[2, 3]), crash_beat.marking_nodes(&[2])];
     let mut chapters = vec![
+        // Choices: "candidate" or "prospective".
         Chapter::choices(&[Candidate, Prospective].map(|role| Condition::Role { node: 2, role }))
             .on_screen("states")
             .opening_beats(&opening_beats)
@@ -38,6 +39,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     // The beat at which node 3 rejects the pre-vote because of its contact with the leader.
     let rejection_beat = script.decision_after(first_timeout_beat.position, 3, RejectVote, RuleName::LeaderContact)?;
     chapters.push(
+        // Choices: "candidate" or "prospective".
         Chapter::choices(&[Candidate, Prospective].map(|role| Condition::Role { node: 2, role }))
             .on_screen("states")
             .opening_beats(&[first_timeout_beat.marking_nodes(&[3])])
@@ -78,6 +80,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.role(2) == Some(Follower), "the announcement makes node 2 a follower")?;
     let announcement_beat = script.beat_now();
     chapters.push(
+        // Choices: "follower" or "unattached".
         Chapter::choices(&[Follower, Unattached].map(|role| Condition::Role { node: 2, role }))
             .on_screen("states <BeginQuorumEpoch")
             .opening_beats(&[win_beat.marking_nodes(&[2]), win_beat.marking_nodes(&[3])])

@@ -68,6 +68,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         [win_beat.marking_nodes(&[1, 2]), win_beat.marking_nodes(&[]), win_beat.marking_nodes_at_index(&[2], 3)];
     let mut chapters = vec![
         // Will node 2 keep one record, or two?
+        // Choices: "one" or "two" entries.
         Chapter::choices(&[Condition::Entries { node: 2, count: 1 }, Condition::Entries { node: 2, count: 2 }])
             .on_screen("entry-1 entry-2")
             .opening_beats(&opening_beats)
@@ -82,7 +83,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let win_beat = two_trip_script.beat_now();
     let [divergence_beat, truncation_beat] = round_trip(&mut two_trip_script, 3)?;
     chapters.push(
-        Chapter::choices(&[Condition::Entries { node: 2, count: 1 }])
+        Chapter::yes_if(Condition::Entries { node: 2, count: 1 })
             .in_run(1)
             .on_screen("entry-1 entry-3")
             .opening_beats(&[win_beat.marking_nodes(&[1, 2])])

@@ -34,6 +34,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let opening_beats = [initial_beat, partition_beat.marking_nodes(&[4]), partition_beat.marking_nodes(&[1])];
     let mut chapters = vec![
         // Which state will node 1 be in next?
+        // Choices: "leader, until the partition heals" or "resigned".
         Chapter::choices(&[Leader, Resigned].map(|role| Condition::Role { node: 1, role }))
             .on_screen("states partition")
             .opening_beats(&opening_beats)
@@ -64,7 +65,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     ];
     chapters.push(
         // Will the cluster be without a leader for two seconds?
-        Chapter::choices(&[leaderless_for_ms(2_000)])
+        Chapter::yes_if(leaderless_for_ms(2_000))
             .in_run(1)
             .on_screen("states")
             .opening_beats(&[initial_beat.clone(), initial_beat.marking_nodes(&[1])])

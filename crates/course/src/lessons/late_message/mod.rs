@@ -46,6 +46,7 @@ fn overtake(script: &mut Script) -> Result<(Chapter, FlightName), String> {
         script.nodes().all(|node| script.log(node).len() == 3) && script.commit_index(1) == 3,
         "all three are committed",
     )?;
+    // Choices: "accepts it" leaves node 2 with two entries, and "rejects it" with one.
     let chapter = Chapter::choices(&[2, 1].map(node_2_has_entries))
         .on_screen("log nextIndex")
         .opening_beats(&[
@@ -72,6 +73,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let (chapter_1, held_request) = overtake(&mut script)?;
     let [before_release, after_release, after_arrival] = deliver_late(&mut script, held_request)?;
     claim(script.log(2).len() == 3, "node 2 keeps its entries")?;
+    // Choices: "three", "two" or "one" entries.
     let chapter_2 = Chapter::choices(&[3, 2, 1].map(node_2_has_entries))
         .on_screen("log")
         .opening_beats(&[before_release.marking_nodes_at_index(&[1, 2, 3], 3), after_release])
@@ -81,6 +83,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let (_, held_request) = overtake(&mut truncating_script)?;
     let [before_release, after_release, _] = deliver_late(&mut truncating_script, held_request)?;
     let truncation = truncating_script.decision_after(after_release.position, 2, Truncate, RuleName::Conflict)?;
+    // Choices: "three" or "two" entries.
     let chapter_3 = Chapter::choices(&[3, 2].map(node_2_has_entries))
         .in_run(1)
         .on_screen("log matchIndex")

@@ -82,17 +82,18 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let (second_run, (crash_position, apply_position)) = crash_after_commit(seed)?;
     let chapters = vec![
         Chapter::text().marking(&[1]).on_screen("entry-1 entry-2 entry-3").at(before_crash),
-        Chapter::choices(&[leads(4)])
+        Chapter::yes_if(leads(4))
             .marking(&[4])
             .on_screen("entry-2 <votes")
             .at(campaign_position)
             .answered_at(refusal_position),
+        // Choices: "it is replicated" if node 2 has the entry, and otherwise "it is deleted".
         Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 2, term: 1 }])
             .marking(&[1])
             .on_screen("entry-3")
             .at(restart_position)
             .answered_at(truncation_position),
-        Chapter::choices(&[Condition::Value { node: 2, x: 1 }])
+        Chapter::yes_if(Condition::Value { node: 2, x: 1 })
             .in_run(1)
             .marking(&[2])
             .on_screen("entry-2 >entry-3 machine")

@@ -52,6 +52,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .on_screen("receipts machine")
             .opening_beats(&[initial_beat.marking_nodes(&[1]), initial_beat.clone()]),
         // The student predicts whether node 1 returns 1 or 2. The condition that holds is the right answer.
+        // Choices: x is "1" or "2".
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 1, x }))
             .on_screen("receipts machine partition")
             .opening_beats(&[commit_beat, read_sent_beat.marking_client(1)])

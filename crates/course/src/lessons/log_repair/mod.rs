@@ -73,7 +73,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let [second_conflict_rejection, third_retry] = await_rejection(&mut by_entry_run, 2)?;
     let (repair, acknowledgement) = (await_repair(&mut by_entry_run)?, await_acknowledgement(&mut by_entry_run)?);
     let mut chapters = vec![
-        Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 1, term: 6 }])
+        Chapter::yes_if(Condition::EntryTerm { node: 2, offset: 1, term: 6 })
             .on_screen("entry-4 nextIndex matchIndex")
             .opening_beats(&[
                 election_win.marking_nodes_at_index(&[1, 2, 3], 1),
@@ -82,7 +82,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
                 election_win.marking_nodes(&[2]),
             ])
             .answer_beats(&[election_win.marking_nodes_at_index(&[1], 4), missing_entry_rejection]),
-        Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 1, term: 6 }])
+        Chapter::yes_if(Condition::EntryTerm { node: 2, offset: 1, term: 6 })
             .on_screen("entry-2 entry-3 nextIndex matchIndex")
             .opening_beats(&[first_retry, conflict_rejection, second_retry.marking_nodes_at_index(&[1, 2], 2)])
             .answer_beats(&[second_conflict_rejection]),
@@ -100,7 +100,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let answer_beats =
         [missing_entry_rejection, conflict_rejection, term_skip.with_playback_pause(), await_repair(&mut by_term_run)?];
     chapters.push(
-        Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 1, term: 6 }])
+        Chapter::yes_if(Condition::EntryTerm { node: 2, offset: 1, term: 6 })
             .in_run(1)
             .on_screen("log nextIndex matchIndex")
             .opening_beats(&[election_win.marking_nodes(&[1, 2]), election_win.marking_nodes(&[2])])
@@ -118,6 +118,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let acknowledgement = await_acknowledgement(&mut overshooting_run)?;
     chapters.push(
         // Does node 2 end with four entries, or with seven because it appends all three that were sent?
+        // Choices: "four" or "seven" entries.
         Chapter::choices(&[4, 7].map(|count| Condition::Entries { node: 2, count }))
             .in_run(2)
             .on_screen("entry-4 nextIndex matchIndex")

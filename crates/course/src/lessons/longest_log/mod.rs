@@ -38,7 +38,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let rejection_beat = script.decision_after(campaign_beat.position, 2, RejectVote, RuleName::UpToDate)?;
     let mut chapters = vec![
         // Will node 1 win? The first choice is correct if the condition holds when the answer is revealed.
-        Chapter::choices(&[leads(1)])
+        Chapter::yes_if(leads(1))
             .on_screen("entry-3 entry-5 <votes")
             .opening_beats(&[initial_beat.clone(), initial_beat, campaign_beat.marking_nodes(&[1])])
             .answer_beats(&[rejection_beat.with_playback_pause(), defeat_beat.clone()]),
@@ -72,7 +72,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         second_run.decision_after(RUN_START, 1, Win, RuleName::MajorityVotes)?,
     ];
     chapters.push(
-        Chapter::choices(&[leads(1)])
+        Chapter::yes_if(leads(1))
             .in_run(1)
             .on_screen("entry-3 votes")
             .opening_beats(&[initial_beat, campaign_beat.marking_nodes_at_index(&[4], 3)])

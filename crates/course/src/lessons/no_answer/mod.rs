@@ -59,6 +59,7 @@ fn with_sessions(seed: u64) -> Result<(Script, Chapter), String> {
     let answer_beats =
         [commit_beat.marking_nodes_at_index(&[1], 5).with_playback_pause(), script.beat_now().marking_client(1)];
     // The student predicts whether x ends up as 3 or 4.
+    // Choices: x is "3" or "4".
     let chapter = Chapter::choices(&[3, 4].map(|x| Condition::Value { node: 1, x }))
         .in_run(1)
         .on_screen("receipts entry-3 >entry-5 machine without-run_once")
@@ -91,10 +92,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let (sessions_script, chapter_3) = with_sessions(seed)?;
     let chapters = vec![
         // The student is asked whether the first write is committed, and then whether x ends up as 1 or 2.
-        Chapter::choices(&[committed_offset(ANY_NODE, 0)])
+        Chapter::yes_if(committed_offset(ANY_NODE, 0))
             .on_screen("receipts log machine")
             .opening_beats(&[unanswered_beat.clone(), unanswered_beat.marking_client(1)])
             .answer_beats(&[unanswered_beat.marking_nodes_at_index(&[1, 2, 3], 1)]),
+        // Choices: x is "1" or "2".
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 1, x }))
             .on_screen("receipts log machine")
             .opening_beats(&[unanswered_beat.marking_client(2), unanswered_beat.marking_client(1)])

@@ -36,11 +36,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Both questions ask whether the epoch rises by several, and the run decides: the first choice is correct if node 2
     // reaches epoch 9 or higher, and the second otherwise.
     let chapters = vec![
-        Chapter::choices(&[Condition::Term { node: 2, from: 9 }]).at(after_partition).answered_at(after_wait),
-        Chapter::choices(&[Condition::Term { node: 2, from: 9 }])
-            .in_run(1)
-            .at(after_second_partition)
-            .answered_at(after_second_wait),
+        // Choices: "by several" if the term has risen this far, and otherwise "by one at most".
+        Chapter::choices(&[term_at_least(2, 9)]).at(after_partition).answered_at(after_wait),
+        // Choices: "by several" if the term has risen this far, and otherwise "by one at most".
+        Chapter::choices(&[term_at_least(2, 9)]).in_run(1).at(after_second_partition).answered_at(after_second_wait),
         Chapter::text().in_run(1).at(after_healing),
     ];
     PlayedLesson::expect_safe(&[&script, &without_pre_vote], chapters)

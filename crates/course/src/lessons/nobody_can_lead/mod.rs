@@ -53,17 +53,18 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     // none holds, the first choice without a condition is. `Leaders(n)` means that exactly n nodes lead, and `marking`
     // highlights nodes.
     let chapters = vec![
+        // Choices: "node 1" or "node 2", whichever leads, and otherwise "none".
         Chapter::choices(&[leads(1), leads(2)])
             .marking(&[1, 2])
             .on_screen("log")
             .at(after_blocking)
             .answered_at(after_wait),
-        Chapter::choices(&[Condition::Leaders(2)])
+        Chapter::yes_if(Condition::Leaders(2))
             .marking(&[2, 4])
             .on_screen("log")
             .at(after_restoring)
             .answered_at(after_election),
-        Chapter::choices(&[Condition::Leaders(1)])
+        Chapter::yes_if(Condition::Leaders(1))
             .in_run(1)
             .marking(&[1, 3])
             .on_screen("log")

@@ -6,7 +6,7 @@
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
 //! show: `entry-2` is log index 2.
 //!
-//! `Chapter::choices(&[leads(5)])` is a multiple-choice question whose first choice is correct if node 5 ends up as the
+//! `Chapter::yes_if(leads(5))` is a multiple-choice question whose first choice is correct if node 5 ends up as the
 //! leader. `write(1, 2)` writes x = 2 at node 1.
 
 mod challenge;
@@ -111,7 +111,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let [election_beat, replication_beat] = replicate_old_entry(&mut script)?;
     let commit_refusal_beat = script.decision_after(replication_beat.position, 1, RefuseCommit, RuleName::OwnTerm)?;
     chapters.push(
-        Chapter::choices(&[committed_offset(ANY_NODE, 1)])
+        Chapter::yes_if(committed_offset(ANY_NODE, 1))
             .on_screen("entry-2")
             .opening_beats(&[election_beat, replication_beat.marking_nodes_at_index(&[1, 2, 3], 2)])
             .answer_beats(&[commit_refusal_beat])
@@ -126,7 +126,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         overwrite_beat(&script, candidacy_beat.position)?,
     ];
     chapters.push(
-        Chapter::choices(&[leads(5)])
+        Chapter::yes_if(leads(5))
             .on_screen("entry-2")
             .opening_beats(&[restart_beat, candidacy_beat])
             .answer_beats(&answer_beats),
@@ -139,7 +139,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let [_, candidacy_beat] = return_of_node_5(&mut protected_script)?;
     let answer_beats = defeat_beats(&protected_script, candidacy_beat.position)?;
     chapters.push(
-        Chapter::choices(&[leads(5)])
+        Chapter::yes_if(leads(5))
             .in_run(1)
             .on_screen("entry-2 entry-3")
             .opening_beats(&[write_beat.marking_nodes_at_index(&[1], 3), commit_beat, candidacy_beat])
@@ -156,7 +156,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         overwrite_beat(&unsafe_script, candidacy_beat.position)?,
     ];
     chapters.push(
-        Chapter::choices(&[Condition::EntryTerm { node: 2, offset: 1, term: 2 }])
+        Chapter::yes_if(Condition::EntryTerm { node: 2, offset: 1, term: 2 })
             .in_run(2)
             .on_screen("entry-2")
             .opening_beats(&[commit_beat.with_playback_pause(), candidacy_beat])

@@ -27,8 +27,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let append_rejection_beat = script.decision_after(timeout_beat.position, 2, RejectRequest, RuleName::LeaderTerm)?;
     let step_down_beat = script.decision_after(timeout_beat.position, 3, StepDown, RuleName::HigherTerm)?;
     // The student chooses among these causes. Only the condition of the true one holds.
-    let (crash, higher_term, no_majority) =
-        (tolerates_failures(0), Condition::Term { node: 2, from: 2 }, Condition::NoMajority);
+    let (crash, higher_term, no_majority) = (spare_voters_exactly(0), term_at_least(2, 2), Condition::NoMajority);
     let chapters = vec![
         Chapter::text().on_screen("log").opening_beats(&[
             broken_link_beat.clone(),
@@ -36,13 +35,14 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             broken_link_beat.clone(),
         ]),
         // Asks whether node 3 will remain the leader.
-        Chapter::choices(&[leads(3)])
+        Chapter::yes_if(leads(3))
             .on_screen("log")
             .opening_beats(&[
                 broken_link_beat.marking_nodes(&[1, 3]),
                 broken_link_beat.marking_nodes_at_index(&[2, 3], 2),
             ])
             .answer_beats(&[timeout_beat.clone(), vote_rejection_beat.clone(), step_down_beat.clone()]),
+        // Choices: "a crash" would leave no voter to spare, "node 2’s term" has risen, or there is "no majority".
         Chapter::choices(&[crash, higher_term, no_majority])
             .on_screen("log")
             .opening_beats(&[timeout_beat])

@@ -34,10 +34,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let chapters = vec![
         Chapter::text().on_screen("log").opening_beats(&[idle_beat.clone(), idle_beat.marking_nodes(ALL_NODES)]),
         // The student predicts whether any node still has x = 7 after the restart.
-        Chapter::choices(&[Condition::Value { node: ANY_NODE, x: 7 }])
+        Chapter::yes_if(Condition::Value { node: ANY_NODE, x: 7 })
             .on_screen("log machine")
             .opening_beats(&[applied_beat.marking_nodes_at_index(ALL_NODES, 2), applied_beat.clone()])
             .answer_beats(&[crash_beat, restart_beat.marking_nodes_at_index(ALL_NODES, 2)]),
+        // Choices: "too few replicas", "two leaders", and otherwise "no sync".
         Chapter::choices(&[one_replica, two_leaders])
             .on_screen("log")
             .opening_beats(&[applied_beat.marking_nodes(ALL_NODES)])

@@ -4,7 +4,7 @@
 //! (dissertation §9.6).
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. Both chapters ask a multiple-choice question,
-//! `Chapter::choices(&[leads(1)])`: will node 1 still lead?
+//! `Chapter::yes_if(leads(1))`: will node 1 still lead?
 
 mod challenge;
 
@@ -40,7 +40,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let heal_beat = script.beat_now();
     script.run_until("the end of node 1's leadership", |script| script.role(1) != Some(RoleKind::Leader))?;
     let step_down_beat = script.decision_after(heal_beat.position, 1, StepDown, RuleName::HigherTerm)?;
-    let chapter_1 = Chapter::choices(&[leads(1)])
+    let chapter_1 = Chapter::yes_if(leads(1))
         .opening_beats(&[isolation_beat, isolation_end_beat, heal_beat])
         .answer_beats(&[step_down_beat]);
 
@@ -53,7 +53,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         pre_vote_run.leaders() == [1] && pre_vote_run.nodes().all(|node| pre_vote_run.term(node) == 1),
         "term 1 continues",
     )?;
-    let chapter_2 = Chapter::choices(&[leads(1)])
+    let chapter_2 = Chapter::yes_if(leads(1))
         .in_run(1)
         .opening_beats(&[timeout_beat, heal_beat])
         .answer_beats(&[rejoin_beat, pre_vote_run.beat_now().marking_nodes(&[1])]);

@@ -12,8 +12,8 @@ pub fn spec() -> ChallengeSpec {
         allowed_tools: &[Tool::Voters],
         max_actions: 2,
         time_limit_ms: 30_000,
-        goal: vec![Voter(4), not(Voter(1)), Steady(2), not(leader(1)), Is(tolerates_failures(1))],
-        failures: vec![Is(tolerates_failures(0))],
+        goal: vec![Voter(4), not(Voter(1)), Steady(2), not(leader(1)), Is(spare_voters_exactly(1))],
+        failures: vec![Is(spare_voters_exactly(0))],
         // Both requests go to the leader, node 1: add node 4, and then remove node 1.
         solution: &[ChangeMembers(1, Add, &[4]), ChangeMembers(1, Remove, &[1])],
         on_screen: "voters membership log",

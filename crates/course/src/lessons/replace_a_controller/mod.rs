@@ -32,9 +32,10 @@ fn append_change(script: &mut Script, change: MemberChange, node: u8) -> Result<
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Chapters 1 and 2 ask how many more failures the quorum tolerates. The condition that holds is the right answer.
-    let tolerance_choices = [tolerates_failures(0), tolerates_failures(1)];
+    let tolerance_choices = [spare_voters_exactly(0), spare_voters_exactly(1)];
     let mut script = with_failed_controller(seed)?;
     let failure_beat = script.beat_now();
+    // Choices: "none" or "one" more voter may fail.
     let chapter_1 = Chapter::choices(&tolerance_choices)
         .on_screen("membership log")
         .opening_beats(&[failure_beat.marking_nodes(&[3]), failure_beat.marking_nodes(&[4])])
@@ -44,6 +45,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let change_index = append_change(&mut script, MemberChange::Add, 4)?;
     script.run_until("the commit of the change", |script| script.commit_index(1) >= change_index)?;
     let voter_added_beat = script.beat_now();
+    // Choices: "none" or "one" more voter may fail.
     let chapter_2 = Chapter::choices(&tolerance_choices)
         .on_screen("voters log")
         .opening_beats(&[
@@ -58,7 +60,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let change_index = append_change(&mut script, MemberChange::Remove, 3)?;
     script.run_until("the commit of the change", |script| script.commit_index(1) >= change_index)?;
     claim(script.leaders() == [1], "node 1 has led throughout")?;
-    let chapter_3 = Chapter::task(&[tolerates_failures(1), Condition::Leaders(1)])
+    let chapter_3 = Chapter::task(&[spare_voters_exactly(1), Condition::Leaders(1)])
         .on_screen("voters log")
         .at(task_position)
         .answered_at(script.bookmark_position());

@@ -104,7 +104,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     )?;
     let opening_beats = [held_beat.marking_nodes_at_index(&[3], 2), held_beat.marking_nodes(&[1, 3])];
     chapters.push(
-        Chapter::choices(&[Condition::EntryTerm { node: 3, offset: 1, term: 2 }])
+        Chapter::yes_if(Condition::EntryTerm { node: 3, offset: 1, term: 2 })
             .in_run(3)
             .on_screen("entry-2 <held without-cut_at_conflict")
             .opening_beats(&opening_beats)

@@ -30,6 +30,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     ];
     let mut chapters = vec![
         // Will there be one leader, or two?
+        // Choices: "one" or "two" leaders.
         Chapter::choices(&[1, 2].map(Condition::Leaders))
             .on_screen("votes")
             .opening_beats(&[start_beat.clone(), start_beat.clone(), start_beat, rivals_beat.marking_nodes(&[1, 2])])
@@ -52,6 +53,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let commit_beat = script.decision_after(isolation_beat.position, 1, Commit, RuleName::OwnTerm)?;
     chapters.push(
         // Will node 1 have one entry, or two?
+        // Choices: "one" or "two" entries.
         Chapter::choices(&[1, 2].map(|count| Condition::Entries { node: 1, count }))
             .on_screen("log")
             .opening_beats(&[
@@ -72,7 +74,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let rejection_beat = script.decision_after(send_beat.position, 3, RejectRequest, RuleName::Consistency)?;
     chapters.push(
         // Will node 3 store the entry at index 3 (offset 2)?
-        Chapter::choices(&[Condition::EntryTerm { node: 3, offset: 2, term: 1 }])
+        Chapter::yes_if(Condition::EntryTerm { node: 3, offset: 2, term: 1 })
             .on_screen("entry-2 entry-3")
             .opening_beats(&[
                 repartition_beat.marking_nodes(&[2]),
@@ -94,7 +96,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let rejection_beat = script.decision_after(campaign_beat.position, 2, RejectVote, RuleName::UpToDate)?;
     chapters.push(
         // Will node 3 become the leader?
-        Chapter::choices(&[leads(3)])
+        Chapter::yes_if(leads(3))
             .on_screen("entry-2 <votes")
             .opening_beats(&[heal_beat.marking_nodes(&[1]), campaign_beat.marking_nodes_at_index(&[3], 2)])
             .answer_beats(&[rejection_beat])
@@ -121,6 +123,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     ];
     chapters.push(
         // Will node 1 apply x = 3, or x = 4?
+        // Choices: x is "3" or "4".
         Chapter::choices(&[3, 4].map(|x| Condition::Value { node: 1, x }))
             .on_screen("entry-3 machine")
             .opening_beats(&[

@@ -35,13 +35,14 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let step_down = script.decision_after(timeout_beat.position, 1, StepDown, RuleName::HigherTerm)?;
     // The student chooses among these causes. No condition expresses a busy leader, so "all three nodes are running"
     // takes its place.
-    let (partition, busy_leader, crash) = (Condition::NoMajority, tolerates_failures(1), tolerates_failures(0));
+    let (partition, busy_leader, crash) = (Condition::NoMajority, spare_voters_exactly(1), spare_voters_exactly(0));
     let chapters = vec![
         Chapter::text().on_screen("log").opening_beats(&[before_write.clone(), before_write.marking_nodes(&[1, 2, 3])]),
-        Chapter::choices(&[leads(1)])
+        Chapter::yes_if(leads(1))
             .on_screen("log")
             .opening_beats(&[during_sync.marking_nodes_at_index(&[1], 2), during_sync.marking_nodes(&[2, 3])])
             .answer_beats(&[timeout_beat.with_playback_pause(), step_down]),
+        // Choices: "a partition" leaves no majority, "a busy leader" all three nodes running, and "a crash" two.
         Chapter::choices(&[partition, busy_leader, crash])
             .on_screen("executor")
             .opening_beats(std::slice::from_ref(&timeout_beat))

@@ -45,7 +45,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             idle_beat.marking_nodes(&[1, 2, 3]),
         ]),
         // Will there be an election, which would raise the term to at least 2?
-        Chapter::choices(&[Condition::Term { node: ANY_NODE, from: 2 }])
+        Chapter::yes_if(term_at_least(ANY_NODE, 2))
             .on_screen("receipts log")
             .opening_beats(&[arrival_beat.marking_nodes(&[1, 2, 3]), arrival_beat.marking_client(1)])
             .answer_beats(&[heartbeat_beat.with_playback_pause(), commit_beat]),

@@ -27,16 +27,17 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let resend_beat = script.beat_now();
     claim(script.leaders() == [1] && script.last_applied(3) + 4 < script.commit_index(1), "node 3 is still behind")?;
     // Two wrong explanations. Neither condition holds, which makes the text's third choice the correct one.
-    let (lost_messages, new_leader) = (Condition::NoMajority, Condition::Term { node: ANY_NODE, from: 2 });
+    let (lost_messages, new_leader) = (Condition::NoMajority, term_at_least(ANY_NODE, 2));
     let chapters = vec![
         Chapter::text()
             .on_screen("snapshot log")
             .opening_beats(&[restart_beat.clone(), restart_beat.marking_nodes(&[3])]),
         // Will node 3 be up to date, with offset 24 committed? That lies beyond its snapshot, so the answer is no.
-        Chapter::choices(&[committed_offset(3, 24)])
+        Chapter::yes_if(committed_offset(3, 24))
             .on_screen("snapshot log")
             .opening_beats(&[send_beat])
             .answer_beats(&[install_beat.with_playback_pause(), resend_beat.marking_nodes(&[1])]),
+        // Choices: "lost messages", "a new leader", and otherwise "compaction".
         Chapter::choices(&[lost_messages, new_leader])
             .on_screen("snapshot log")
             .opening_beats(&[install_beat.marking_nodes(&[3])])

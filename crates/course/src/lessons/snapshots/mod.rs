@@ -85,7 +85,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(snapshot_last_entry(&second_run, 3).is_none() && second_run.log(3).len() == 5, "node 3 receives entries")?;
 
     let chapters = vec![
-        Chapter::choices(&[Condition::Value { node: 1, x: 5 }])
+        Chapter::yes_if(Condition::Value { node: 1, x: 5 })
             .on_screen("log machine >snapshot")
             .opening_beats(&[
                 before_snapshot.clone(),
@@ -94,6 +94,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             ])
             .answer_beats(&[after_snapshot.marking_nodes(&[1])])
             .exercise(challenge::uncommitted_tail),
+        // Choices: x is "1" or "5".
         Chapter::choices(&[1, 5].map(|x| Condition::Value { node: 3, x }))
             .on_screen("snapshot machine lastApplied nextIndex <InstallSnapshot")
             .opening_beats(&[
@@ -108,6 +109,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             after_write.marking_nodes(&[1]),
             append_decision,
         ]),
+        // Choices: "the entries" if this one is in the log of node 3, and otherwise "a snapshot".
         Chapter::choices(&[Condition::EntryTerm { node: 3, offset: 1, term: 1 }])
             .in_run(1)
             .on_screen("snapshot log")

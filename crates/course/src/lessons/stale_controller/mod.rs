@@ -28,17 +28,19 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let response_beat = script.beat_now().marking_nodes(&[1]);
     // The student chooses among these causes. Only the condition of the true one holds.
     let (controller_crashed, old_leader_remains, broker_is_current) =
-        (tolerates_failures(0), leads(1), committed_offset(4, 1));
+        (spare_voters_exactly(0), leads(1), committed_offset(4, 1));
     let chapters = vec![
         Chapter::text().on_screen("membership log").opening_beats(&[
             isolation_beat.clone(),
             isolation_beat.marking_nodes(&[1]),
             isolation_beat.marking_nodes(&[4]),
         ]),
+        // Choices: "none", "one" or "two" leaders.
         Chapter::choices(&[0, 1, 2].map(Condition::Leaders))
             .on_screen("membership log")
             .opening_beats(&[isolation_beat.marking_nodes(&[2, 3])])
             .answer_beats(&[win_beat.clone(), two_leaders_beat.marking_nodes(&[1])]),
+        // Choices: "a crash", "node 1 still answers" or "nothing is new".
         Chapter::choices(&[controller_crashed, old_leader_remains, broker_is_current])
             .on_screen("membership log")
             .opening_beats(&[two_leaders_beat.marking_nodes_at_index(&[win_beat.nodes[0], 4], 2)])

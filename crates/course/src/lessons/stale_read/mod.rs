@@ -27,13 +27,15 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let after_response = script.bookmark_position();
     let chapters = vec![
         Chapter::text().on_screen("machine partition client").at(before_read),
+        // Choices: x is "1" or "2".
         Chapter::choices(&[1, 2].map(|x| Value { node: 1, x }))
             .marking(&[1])
             .on_screen("machine")
             .at(after_request)
             .answered_at(after_response),
         // Why was the value stale? The conditions stand for a deposed leader, an uncommitted write, and a crash.
-        Chapter::choices(&[Leaders(2), Copies { offset: 3, count: 1 }, tolerates_failures(0)])
+        // Choices: "a deposed leader" means two leaders, "no commit" one copy, and "a crash" no voter to spare.
+        Chapter::choices(&[Leaders(2), Copies { offset: 3, count: 1 }, spare_voters_exactly(0)])
             .marking(&[1])
             .on_screen("machine")
             .at(after_response)

@@ -12,7 +12,7 @@ pub fn spec() -> ChallengeSpec {
         allowed_tools: &[Tool::Voters],
         max_actions: 2,
         // Offset 0 is the leader's no-op, so offset 2 is the second change of the voters.
-        goal: vec![Is(tolerates_failures(1)), Is(committed_offset(ANY_NODE, 2))],
+        goal: vec![Is(spare_voters_exactly(1)), Is(committed_offset(ANY_NODE, 2))],
         // Node 1, the leader, is asked to add node 4 and then node 5.
         solution: &[ChangeMembers(1, Add, &[4]), ChangeMembers(1, Add, &[5])],
         // `<` means that the page must show the membership only at the start.

@@ -60,7 +60,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         after_change.marking_nodes(&[1, 2]),
     ];
     // Both chapters ask the student whether both sides can commit, which would violate safety.
-    let chapter_1 = Chapter::choices(&[SAFETY_VIOLATED])
+    let chapter_1 = Chapter::yes_if(SAFETY_VIOLATED)
         .on_screen("voters partition")
         .opening_beats(&opening_beats)
         .answer_beats(&answer_beats);
@@ -78,7 +78,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .with_playback_pause(),
         one_voter_script.decision_after(after_change.position, 1, Commit, RuleName::OwnTerm)?,
     ];
-    let chapter_2 = Chapter::choices(&[SAFETY_VIOLATED])
+    let chapter_2 = Chapter::yes_if(SAFETY_VIOLATED)
         .in_run(1)
         .on_screen("voters partition without-change_after_own_entry")
         .opening_beats(&[before_change, after_change.marking_nodes(&[4])])

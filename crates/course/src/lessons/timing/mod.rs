@@ -62,7 +62,7 @@ fn livelock_chapter(script: &mut Script) -> Result<Chapter, String> {
     let late_vote = script.beat_now().marking_nodes(&[candidate]);
     script.wait_ms(10_000);
     claim(script.session.holds(Condition::Elected(0), RUN_START), "no leader is ever elected")?;
-    Ok(Chapter::choices(&[leads(ANY_NODE)])
+    Ok(Chapter::yes_if(leads(ANY_NODE))
         .in_run(1)
         .on_screen("sequence")
         .opening_beats(&[start_beat.marking_nodes(&[1, 2, 3]), start_beat])
@@ -81,7 +81,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut long_timeout_run = cluster(seed, WORLDWIDE_LATENCY_MS, 5_000);
     let start_beat = long_timeout_run.beat_now();
     chapters.push(
-        Chapter::choices(&[leads(ANY_NODE)])
+        Chapter::yes_if(leads(ANY_NODE))
             .in_run(2)
             .on_screen("sequence")
             .opening_beats(&[start_beat])
@@ -96,6 +96,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let election_beats = elect(&mut long_timeout_run, 2)?;
     claim(long_timeout_run.session.holds(leaderless_for_ms(4_001), RUN_START), "the outage lasts more than 4 s")?;
     chapters.push(
+        // Choices: "over four seconds" without a leader, and otherwise "under four seconds".
         Chapter::choices(&[leaderless_for_ms(4_000)])
             .in_run(2)
             .on_screen("sequence")

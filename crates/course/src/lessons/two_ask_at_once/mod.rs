@@ -26,6 +26,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim((script.votes(1), script.votes(2)) == (vec![1, 3], vec![2, 4]), "each candidate has two votes")?;
     let rejection_beat = script.decision_after(two_candidates_beat.position, 3, RejectVote, RuleName::OneVote)?;
     // How many leaders will term 1 have: none, one or two?
+    // Choices: "none", "one" or "two" leaders.
     let chapter_1 = Chapter::choices(&[0, 1, 2].map(Condition::Leaders))
         .on_screen("votes <RequestVote")
         .opening_beats(&[two_candidates_beat.marking_nodes(&[1, 2]), two_candidates_beat.marking_nodes(&[3, 4])])

@@ -31,6 +31,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         two_leaders_beat.marking_nodes(&[1]),
     ];
     let mut chapters = vec![
+        // Choices: "none", "one" or "two" leaders.
         Chapter::choices(&[0, 1, 2].map(Condition::Leaders))
             .on_screen("partition <votes")
             .opening_beats(&[
@@ -58,6 +59,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         replication_beat.marking_nodes_at_index(&[1, 2], 1),
     ];
     chapters.push(
+        // Choices: "node 1’s" or "node 3’s" write is committed, and otherwise "neither". "both" is never correct.
         Chapter::choices(&[committed_offset(1, 0), committed_offset(3, 0)])
             .on_screen("partition log")
             .opening_beats(&[

@@ -12,7 +12,7 @@ pub fn spec() -> ChallengeSpec {
         allowed_tools: &[Tool::Crash, Tool::Write],
         play_after_action_ms: 1_000,
         // With one controller down, the other two are still a majority, but cannot tolerate another failure.
-        goal: vec![Down(4), Down(5), Is(tolerates_failures(0)), Progress, not(Is(NoMajority))],
+        goal: vec![Down(4), Down(5), Is(spare_voters_exactly(0)), Progress, not(Is(NoMajority))],
         failures: vec![Is(NoMajority)],
         solution: &[Crash(3), Crash(4), Crash(5), Write(1, 1)],
         on_screen: "membership log",

@@ -33,6 +33,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.commit_index(1) >= 2, "the record is committed")?;
     let chapters = vec![
         // Who will lead: controller 1, broker 4, or nobody?
+        // Choices: "controller 1" leads, "a broker" (node 4) does, and otherwise "none".
         Chapter::choices(&[leads(1), leads(4)])
             .marking(&[1])
             .on_screen("log membership")
@@ -44,7 +45,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .at(leaderless_position)
             .answered_at(election_position),
         // Will the record be committed after all?
-        Chapter::choices(&[committed_offset(ANY_NODE, 1)])
+        Chapter::yes_if(committed_offset(ANY_NODE, 1))
             .marking(&[1])
             .on_screen("log membership")
             .at(election_position)

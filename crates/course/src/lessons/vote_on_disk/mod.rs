@@ -40,6 +40,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         wiped_script.decision_after(campaign_beat.position, 3, Win, RuleName::MajorityVotes)?,
     ];
     // Both chapters ask whether there will be one leader or two. The first two sentences are both about the vote.
+    // Choices: "one" or "two" leaders.
     let chapter_1 = Chapter::choices(&[1, 2].map(Condition::Leaders))
         .on_screen("votedFor")
         .opening_beats(&[
@@ -54,6 +55,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let (intact_script, [_, restart_beat, campaign_beat]) = request_vote_twice(seed, Script::restart)?;
     claim(intact_script.leaders() == [1] && intact_script.is_safe(), "node 1 remains the only leader")?;
     let rejection_beat = intact_script.decision_after(campaign_beat.position, 2, RejectVote, RuleName::OneVote)?;
+    // Choices: "one" or "two" leaders.
     let chapter_2 = Chapter::choices(&[1, 2].map(Condition::Leaders))
         .in_run(1)
         .on_screen("votedFor")

@@ -3,8 +3,7 @@
 //! A delayed request completes the old leader's majority after its successor is elected, which is safe. In a second
 //! run, the receiver has voted for the successor, and rejects the request (§5.1).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::choices`] asks a question whose correct
-//! answer is the condition that holds in the end. With a single condition, it asks for yes or no.
+//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
 
 mod challenge;
 
@@ -47,7 +46,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.leaders() == [1, 2] && script.term(1) == 1, "node 2 leads term 2 meanwhile")?;
     let commit_beat = script.decision_after(release_beat.position, 1, Commit, RuleName::OwnTerm)?;
     chapters.push(
-        Chapter::choices(&[committed_offset(1, 0)])
+        Chapter::yes_if(committed_offset(1, 0))
             .on_screen("entry-1")
             .opening_beats(&[release_beat.marking_nodes(&[1, 3]), release_beat.marking_nodes(&[3])])
             .answer_beats(&[
@@ -56,7 +55,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             ]),
     );
     chapters.push(
-        Chapter::choices(&[SAFETY_VIOLATED])
+        Chapter::yes_if(SAFETY_VIOLATED)
             .on_screen("entry-1")
             .opening_beats(&[commit_beat.marking_nodes(&[1])])
             .answer_beats(&[commit_beat.marking_nodes_at_index(&[1, 2], 1)]),
@@ -84,7 +83,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     second_script.await_all_messages();
     claim(second_script.commit_index(1) == 0 && second_script.log(3).is_empty(), "node 3 does not store the entry")?;
     chapters.push(
-        Chapter::choices(&[committed_offset(1, 0)])
+        Chapter::yes_if(committed_offset(1, 0))
             .in_run(1)
             .on_screen("log")
             .opening_beats(&[election_beat, release_beat.marking_nodes(&[3])])

@@ -51,7 +51,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.commit_index(1) == 1, "it is not committed")?;
     chapters.push(
         // "Yes" is the correct choice if this condition holds at the answer, and "no" otherwise.
-        Chapter::choices(&[committed_offset(ANY_NODE, 1)])
+        Chapter::yes_if(committed_offset(ANY_NODE, 1))
             .on_screen("membership log")
             .opening_beats(&[
                 pause_beat.marking_nodes(&[2, 3]),

@@ -43,6 +43,7 @@ fn play_two_leaders(seed: u64) -> Result<(Script, Chapter), String> {
         conflicting_write_beat.marking_nodes_at_index(&[2], 1),
     ];
     // The last chapter: what is x on node 2?
+    // Choices: x is "1" or "2".
     let chapter = Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
         .in_run(1)
         .on_screen("log machine")
@@ -73,6 +74,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         script.decision_after(RUN_START, 1, Win, RuleName::MajorityVotes)?,
     ];
     chapters.push(
+        // Choices: "follower", "candidate" or "leader".
         Chapter::choices(&[Follower, Candidate, Leader].map(|role| Condition::Role { node: 1, role }))
             .on_screen("votes machine")
             .opening_beats(&[
@@ -122,6 +124,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.nodes().all(|node| script.value_of_x(node) == Some(2)), "x is 2 on every node")?;
     let apply_beat = script.decision_after(heartbeat_sent.position, 2, LearnCommit, RuleName::FollowerCommit)?;
     chapters.push(
+        // Choices: x is "1" or "2".
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
             .on_screen("machine lastApplied <heartbeat")
             .opening_beats(&[commit_beat.marking_nodes(&[2, 3]), heartbeat_sent.marking_nodes(&[1])])
@@ -136,6 +139,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.role(1) == Some(Follower) && script.term(1) == 2 && script.is_safe(), "node 1 steps down in term 2")?;
     let step_down_beat = script.decision_after(after_timeout.position, 1, StepDown, RuleName::HigherTerm)?;
     chapters.push(
+        // Choices: "follower", "candidate" or "leader".
         Chapter::choices(&[Follower, Candidate, Leader].map(|role| Condition::Role { node: 1, role }))
             .on_screen("machine <RequestVote")
             .opening_beats(&[

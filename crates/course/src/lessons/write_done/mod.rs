@@ -45,6 +45,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         response_beat.marking_client(1),
     ];
     chapters.push(
+        // Choices: "one", "two", "three" or "five" copies.
         Chapter::choices(&[1, 2, 3, 5].map(|count| Condition::Copies { offset: 0, count }))
             .on_screen("entry-1 client receipts <AppendEntries")
             .opening_beats(&[write_beat.marking_nodes_at_index(&[1], 1), write_beat.marking_nodes(&[2, 3, 4, 5])])

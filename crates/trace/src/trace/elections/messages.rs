@@ -133,8 +133,8 @@ fn leaderless_end_row(trace: &Trace, calls: &Calls, latest_election: Option<&Ele
             // No leader was seen. That proves an outage only in a recording of all RPCs, because a program that logs
             // for itself may print its votes but not its appends.
             let mut messages = events.iter().filter_map(stage_and_message);
-            let has_only_votes =
-                calls.is_recording() && messages.all(|(_, message)| matches!(message.kind, Kind::Vote | Kind::PreVote));
+            let has_only_votes = calls.has_only_messages()
+                && messages.all(|(_, message)| matches!(message.kind, Kind::Vote | Kind::PreVote));
             has_only_votes
                 .then_some((0, if events[0].what == EventKind::Start { Cause::Startup } else { Cause::Unknown }))?
         }

@@ -1,5 +1,8 @@
 //! Writes and reads the URL parameters that restore the view and the selection, such as `view=protocol&select=node-2`.
 //! Values that make no sense are ignored.
+//!
+//! The protocol view has two sets of tabs. The URL's `tab` chooses the pane (`ProtocolView::pane`), and its `list`
+//! chooses between past and upcoming events (`ViewState::tab`).
 
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
@@ -119,8 +122,8 @@ pub fn restore_selection(view_state: &mut ViewState, session: &Session, text: &s
     }
 }
 
-/// Applies the URL's parameters to the view; `is_close` selects the protocol view. A shared run that names no view was
-/// shared from the simple view, so it overrides the stored preference.
+/// Applies the URL's parameters to the view. A shared run that names no view was shared from the simple view, so it
+/// overrides the stored preference.
 pub fn restore_view(
     view_state: &mut ViewState,
     protocol_view: &mut ProtocolView,
@@ -128,8 +131,9 @@ pub fn restore_view(
     read_parameter: impl Fn(&str) -> Option<String>,
 ) {
     let has_value = |name: &str, value: &str| read_parameter(name).is_some_and(|actual_value| actual_value == value);
+    let was_protocol_view = view_state.is_close;
     view_state.is_close =
-        has_value("view", "protocol") || view_state.is_close && !has_value("view", "simple") && !is_shared_run;
+        has_value("view", "protocol") || was_protocol_view && !has_value("view", "simple") && !is_shared_run;
     view_state.tab = if has_value("list", "history") { Tab::Events } else { Tab::Next };
     protocol_view.pane =
         PANE_NAMES.iter().find(|(_, name)| has_value("tab", name)).map(|&(pane, _)| pane).unwrap_or_default();

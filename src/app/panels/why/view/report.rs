@@ -2,6 +2,9 @@
 //!
 //! It lists the events of a [chain of causes](crate::cause::Chain), and the faults, requests or settings that replays
 //! of the run have shown to be responsible.
+//!
+//! An [`Inquiry`] holds a moment of a run and its history, about which we can ask several questions. An
+//! [`Investigation`] answers one of them: it replays the run without each suspect, to see if the effect remains.
 
 use super::focus::inquire;
 use super::remarks::{cause_names, general_reason, remark};
@@ -17,7 +20,9 @@ fn blame_json(session: &Session, investigation: &Investigation, blame: &Blame) -
         Claim::EachNeeded => ("each_needed", None),
         Claim::AnySufficient(1) => ("each_sufficient", Some(1)),
         Claim::AnySufficient(size) => ("some_sufficient", Some(size as usize)),
+        // Removing all of them prevents the effect.
         Claim::Together => ("together", None),
+        // They produce the effect on their own, but other factors can produce it too.
         Claim::Sufficient => ("sufficient", Some(blame.causes.len())),
     };
     let cause_json = |factor: &Factor| {
@@ -26,6 +31,7 @@ fn blame_json(session: &Session, investigation: &Investigation, blame: &Blame) -
         let text = cause_names(session, blame, std::slice::from_ref(factor));
         json!({ "code": factor.kind, "steps": steps, "text": text })
     };
+    // A remedy is a set of causes whose removal prevents the effect.
     let replay_links =
         blame.remedies().into_iter().filter_map(|causes| Some(investigation.replay_without(causes)?.run().to_link()));
     let (effect_code, effect_args) = codes::code_and_args(&blame.effect);
@@ -34,6 +40,7 @@ fn blame_json(session: &Session, investigation: &Investigation, blame: &Blame) -
         "causes": blame.causes.iter().map(cause_json).collect::<Value>(),
         "sufficient": sufficient_count,
         "effect": { "code": effect_code, "args": effect_args },
+        // The replays follow the original run up to this step, and then branch off.
         "start": blame.branch_step.to_string(),
         "end_us": blame.end_us.to_string(),
         "replays": replay_links.collect::<Value>(),
@@ -49,8 +56,8 @@ pub fn causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
     chain_json(&inquiry, topic.or(topics.first().copied())?, &topics)
 }
 
-/// Like [`causes`], but the default topic and the list of topics do not depend on the narration's headline, which any
-/// release may change.
+/// Like [`causes`], but with the same topics in every release. [`causes`] takes its cue from the headline, the sentence
+/// with which the page describes the current moment, and any release may choose another headline.
 #[must_use]
 pub fn stable_causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
     let focused_inquiry = inquire(session);
@@ -80,6 +87,7 @@ fn chain_json(inquiry: &Inquiry, topic: Topic, topics: &[Topic]) -> Option<Value
             "text": wording::plain(session, &link_sentence(inquiry, chain_link)),
             "remark": remark(session, cause_chain, chain_link).map(|sentence| wording::plain(session, &sentence)),
             "is_cause": chain_link.is_cause,
+            // In a run with altered rules, this marks the first event that the standard rules handle differently.
             "is_deviation": matches!(chain_link.remark, Some(Remark::Deviation(_))),
             "messages": chain_link.hops.iter().map(message_json).collect::<Value>(),
         })

@@ -113,7 +113,7 @@ fn build_table(replay: &Replay, state_table: &StateTable, spec: TableSpec, width
         active_node: replay.last().map(|event| event.node),
         // Empty cells would imply that the logs end here.
         spare_columns: 0,
-        notes: vec![label!(if replay.calls().is_recording() {
+        notes: vec![label!(if replay.calls().has_only_messages() {
             "trace-recorded-legend"
         } else {
             "trace-unknown-legend"

@@ -48,7 +48,7 @@ pub fn test_advice(section: &Section, verdict: &Verdict) -> Option<String> {
         && verdict.total == 0
         && verdict.hints.iter().all(|hint| hint.stall.is_harmless());
     match section.test.failure.as_ref().map(|failure| failure.ending) {
-        Some(Ending::ApplyError) if section.calls.is_recording() => Some(label!("trace-test-apply-error")),
+        Some(Ending::ApplyError) if section.calls.has_only_messages() => Some(label!("trace-test-apply-error")),
         Some(Ending::Panic) if is_unexplained => Some(label!("trace-test-panic")),
         _ if is_unexplained && section.calls.missing_from().is_some() => Some(label!("trace-test-incomplete")),
         _ => is_unexplained.then(|| label!("trace-test-unexplained")),

@@ -69,8 +69,8 @@ pub trait Logs {
 
     fn slot(&self, row: usize, offset: u64) -> Slot;
 
-    /// The text of an entry besides its term, such as `x=3`. Without `is_full`, space is short, and only configurations
-    /// and the requests of client sessions get a text.
+    /// The text of an entry besides its term, such as `x=3`. Without `_is_full`, space is short, and only
+    /// configurations and the requests of client sessions get a text.
     fn command(&self, _row: usize, _offset: u64, _is_full: bool) -> String {
         String::new()
     }

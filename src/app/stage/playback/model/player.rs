@@ -213,7 +213,7 @@ impl PlaybackState {
         }
     }
 
-    pub(crate) fn is_paused_for_callout(&self, session: &Session) -> bool {
+    pub(crate) fn is_lingering_on_callout(&self, session: &Session) -> bool {
         self.callout_pauses.pause_position == Some(session.position())
     }
 

@@ -20,6 +20,7 @@ impl<'a> RunContext<'a> {
     /// The [beat](crate::lesson::beat::Beat) of the lesson's current sentence, if the run is at the event that it
     /// describes.
     pub(crate) fn reached_beat(&self) -> Option<&'a Beat> {
+        // A passage is the series of sentences before or after a chapter's question, with one beat for each.
         let (beat, session) = (self.lesson_player.passage()?.beat(), self.session?);
         (beat.position == session.position()).then_some(beat)
     }
@@ -38,11 +39,13 @@ impl<'a> RunContext<'a> {
         if let Some(beat) = self.reached_beat() {
             return beat.is_decision;
         }
+        // During playback, events pass too quickly to read, so a bubble appears only while the player lingers on it.
         if self.playback.is_going() {
-            return self.playback.is_paused_for_callout(session);
+            return self.playback.is_lingering_on_callout(session);
         }
         // Where a chapter stops, or before a challenge starts, the lesson's text describes the whole situation and not
-        // the last event. The exception is a chapter in which the student selects majorities.
+        // the last event. The exception is the exercise in which the student picks groups of nodes, to see that any two
+        // majorities overlap.
         let is_at_lesson_stop = self.lesson_player.course().is_some_and(|course| match course.attempt() {
             Some(attempt) => session.playhead_us() < attempt.challenge.start_us(),
             None => session.position() == course.position() && course.majorities().is_none(),

@@ -95,13 +95,13 @@ impl RunControl<'_> {
             return Redraw::All;
         }
         let (Some(session), Some(scene)) = (self.runs.session_mut(), scene) else { return Redraw::Nothing };
-        let (had_callout, was_playing) = (self.playback.is_paused_for_callout(session), self.playback.is_going());
+        let (had_callout, was_playing) = (self.playback.is_lingering_on_callout(session), self.playback.is_going());
         let frame = self.playback.tick(elapsed_ms, session, scene, word_count);
         let has_changed = frame.has_stepped
             || frame.notice.is_some()
             || !self.playback.is_going()
             || self.compared_run.is_some()
-            || had_callout != self.playback.is_paused_for_callout(session);
+            || had_callout != self.playback.is_lingering_on_callout(session);
         *self.notice = frame.notice.or_else(|| self.notice.take());
         if !self.playback.is_going() {
             self.lesson_player.arrive(session);

@@ -1,7 +1,8 @@
 //! Describes a run in sentences that respect the protocol rules that the user has disabled or changed.
 //!
-//! Each method forwards to the language trait's method of the same name, through a [`Locale`] that carries the run's
-//! rules. Called directly, those traits would describe the standard rules.
+//! A changed rule selects a [suffix](super::changed_rules) for message ids, such as `--quorum`, under which the
+//! catalogue has the adapted wording. Each method forwards to the language trait's method of the same name, through a
+//! [`Locale`] that carries these suffixes. Called directly, those traits would describe the standard rules.
 
 use super::catalogue::Locale;
 use super::language::{Answers, Events};

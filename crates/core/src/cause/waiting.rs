@@ -63,6 +63,7 @@ impl Builder<'_> {
         sim.ids().filter(|&id| sim.voters().contains(id)).for_each(|id| self.add_fatal_error(id, end_step));
         match stall.cause {
             Cause::Clocks(nodes) => {
+                // A clue names two nodes and a period. A wrong clock concerns one node, at the present step.
                 nodes.iter().for_each(|id| self.add_clue(&[FactorKind::Clock], [id; 2], end_step..end_step));
             }
             Cause::CancelledTimers(nodes) => {
@@ -79,6 +80,7 @@ impl Builder<'_> {
                 self.add_circumstance(STOPPING_FAULTS, end_step);
                 self.add_circumstance(&[FactorKind::Partition, FactorKind::BlockedLinks], end_step);
             }
+            // These causes are settings, not events. Each becomes a premise of the chain, marked as being at fault.
             Cause::IdleInterval { .. } => self.add_premise(Premise::IdleInterval, true),
             Cause::NarrowTimeouts { .. } => self.add_premise(Premise::TimeoutRange, true),
             _ => {}
@@ -104,6 +106,7 @@ impl Builder<'_> {
             let last_fault =
                 session.actions().iter().rfind(|placed| !factor_kinds(session.base(), placed.command).is_empty());
             let window_start = self.journal.position_before_time(session.playhead_us().saturating_sub(window_us));
+            // The onset is the last position at which all was well. The replays that test each cause start no later.
             self.onset = self.onset.min(last_fault.map_or(0, |placed| placed.step).max(window_start));
             if let Some(leadership) =
                 self.latest_leadership(ANY_TERM, ANY_STEP).filter(|_| stall.symptom != Symptom::NoLeader)

@@ -58,7 +58,7 @@ impl Page {
         let mut view: Parameters = self.view_parameters().into_iter().collect();
         view.set("select", selection_parameter(self.context()));
         view.set(WHY, self.panels.why.url_parameter());
-        view.set(NODE, self.context().viewpoint_node());
+        view.set(NODE, self.context().viewer());
         view
     }
 

@@ -26,9 +26,8 @@ impl NodeViews {
     #[must_use]
     pub fn updated(self, run_context: RunContext<'_>) -> Self {
         let update_view = |view: Option<NodeView>, session: Option<&Session>| {
-            let (session, node) = session
-                .zip(run_context.viewpoint_node())
-                .filter(|(session, node)| node.0 < session.sim().replicas())?;
+            let (session, node) =
+                session.zip(run_context.viewer()).filter(|(session, node)| node.0 < session.sim().replicas())?;
             let mut observations = view.map_or_else(|| Observations::new(session, node), |view| view.observations);
             observations.catch_up(session, node);
             Some(NodeView { picture: Picture::observed(session, &observations), observations })

@@ -4,7 +4,7 @@
 //! disables the check, and loses a committed entry.
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-2` is log index 2; `<heartbeat` is a heartbeat in flight before the answer.
+//! show: `entry-2` is log index 2; `<heartbeat` is a heartbeat in flight, needed only before the answer.
 
 mod challenge;
 

@@ -4,7 +4,7 @@
 //! commits its first record (KIP-595, KIP-996).
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `<BeginQuorumEpoch` is that request in flight before the answer; `states` is the state diagram.
+//! show: `<BeginQuorumEpoch` is that request in flight, needed only before the answer; `states` is the state diagram.
 //! [`Chapter::choices()`] asks a multiple-choice question, and takes the condition under which each choice is correct.
 
 mod challenge;

@@ -4,7 +4,8 @@
 //! log. It wins a second run, in which only a minority has an entry of a later term.
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-3` is log index 3; `<votes` is the votes before the answer. `marking_nodes` highlights nodes by number.
+//! show: `entry-3` is log index 3; `<votes` is the votes, needed only before the answer. `marking_nodes` highlights
+//! nodes by number.
 
 mod challenge;
 

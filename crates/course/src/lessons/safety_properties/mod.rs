@@ -4,7 +4,8 @@
 //! Completeness and State Machine Safety.
 //!
 //! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-2` is log index 2; `<votes` is the votes before the answer; `machine` is the state machines.
+//! show: `entry-2` is log index 2; `<votes` is the votes, needed only before the answer; `machine` is the state
+//! machines.
 
 mod challenge;
 

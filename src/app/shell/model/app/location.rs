@@ -41,6 +41,7 @@ impl App {
         let route = &self.environment.route;
         match (self.page.school.course(), &route.subject) {
             (Some(course), _) if course.is_lesson() => Subject::chapter(course.name(), course.start()),
+            // A link can set a goal for its run, such as two leaders at once, without any lesson.
             (Some(course), _) if course.is_standalone_goal() && !route.fragment.is_empty() => {
                 Subject::Goal(self.page.lesson_tracker.goal_name.clone())
             }
@@ -78,7 +79,7 @@ impl App {
         parameters.set(UNTIL, page.look.question_ending.and_then(Ending::until_parameter));
         // The URL names the node whose view is shown, unless the chapter selects that node anyway.
         let chapter_viewpoint = || page.context().references().and_then(|references| references.viewer);
-        parameters.set(NODE, page.context().viewpoint_node().filter(|&node| chapter_viewpoint() != Some(node)));
+        parameters.set(NODE, page.context().viewer().filter(|&node| chapter_viewpoint() != Some(node)));
         parameters
     }
 

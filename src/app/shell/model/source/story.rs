@@ -89,7 +89,7 @@ impl StorySource<'_> {
 
 impl Source for StorySource<'_> {
     fn scene(&self, side: Side) -> Option<Scene> {
-        let mut scene = SceneSimplifier::new(self.session, self.vocabulary(), self.context.viewpoint_node())
+        let mut scene = SceneSimplifier::new(self.session, self.vocabulary(), self.context.viewer())
             .simplify(self.base.scene(side)?);
         if self.shows_bidders() {
             scene.flights.extend(bid_flights(self.session, self.vocabulary()).into_iter().map(Rc::new));
@@ -101,7 +101,7 @@ impl Source for StorySource<'_> {
     fn badges(&self, side: Side) -> Vec<Badges> {
         let session = side
             .session(self.context)
-            .filter(|_| self.context.viewpoint_node().is_none() && !self.context.view_state.is_setting_up());
+            .filter(|_| self.context.viewer().is_none() && !self.context.view_state.is_setting_up());
         let Some(session) = session else { return self.base.badges(side) };
         let mut badges = story_badges(session, self.vocabulary(), side == Side::Main && self.context.refers_to_votes());
         if let Some(scene) = self.shows_time_left().then(|| self.base.scene(side)).flatten() {
@@ -160,7 +160,7 @@ impl Source for StorySource<'_> {
     }
 
     fn panel_contents(&self, is_pane_shown: &dyn Fn(Pane) -> bool, widths: Widths) -> Contents {
-        let table = match self.context.viewpoint_node() {
+        let table = match self.context.viewer() {
             Some(_) => self.base.panel_contents(is_pane_shown, widths).table,
             None => is_pane_shown(Pane::State).then(|| Rc::new(self.table(widths.table_space))),
         };

@@ -220,9 +220,6 @@ fn a_link_keeps_the_view_of_its_node() {
         let visits = recorded("visits", release);
         let link = text(&visits["files"]["run"]["link"]);
         let tab = BrowserTab::open(link);
-        assert_eq!(
-            (tab.moment(), tab.page().context().viewpoint_node()),
-            (Route::parse(link).fragment, Some(ReplicaId(1)))
-        );
+        assert_eq!((tab.moment(), tab.page().context().viewer()), (Route::parse(link).fragment, Some(ReplicaId(1))));
     }
 }

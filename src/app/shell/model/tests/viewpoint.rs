@@ -21,7 +21,7 @@ use crate::sim::{Command, Groups, TraceEventKind};
 fn screen(session: &Session, node: ReplicaId) -> Vec<String> {
     let tab = BrowserTab::open(&format!("?node={node}#{}", session.run().to_link()));
     let page = tab.page();
-    assert_eq!((page.context().viewpoint_node(), page.playhead_us()), (Some(node), Some(session.playhead_us())));
+    assert_eq!((page.context().viewer(), page.playhead_us()), (Some(node), Some(session.playhead_us())));
     let contents = page.source().panel_contents(
         &|_| true,
         Widths { table_space: LogSpace { width_rem: 30.0, is_large: true }, diagram_rem: 0.0 },
@@ -128,11 +128,11 @@ fn each_pair_of_the_lesson_looks_the_same_and_differs_in_the_stated_fact() {
             let mut tab = BrowserTab::open(&url);
             let runs = [tab.page().session().unwrap(), tab.page().beside.as_ref().unwrap().session()];
             assert_eq!(runs.map(fact), [true, false], "{url}");
-            assert_same_view(runs, tab.page().context().viewpoint_node().unwrap(), &url);
+            assert_same_view(runs, tab.page().context().viewer().unwrap(), &url);
             assert_eq!(tab.page().scene.as_ref(), tab.page().compared_scene(), "{url}");
             tab.send(Effect::SkipBeats);
             tab.play(Effect::Lesson(LessonMsg::Next));
-            assert_eq!((tab.page().context().viewpoint_node(), tab.page().beside.is_some()), (None, true), "{url}");
+            assert_eq!((tab.page().context().viewer(), tab.page().beside.is_some()), (None, true), "{url}");
         }
     }
 }
@@ -175,7 +175,7 @@ fn the_view_is_shared_and_restored_and_an_invalid_node_is_named() {
     tab.send(Effect::SetViewpoint(Some(Viewpoint::of(ReplicaId(2)))));
     tab.reload();
     tab.follow("?lesson=timing&node=1");
-    assert_eq!(tab.page().context().viewpoint_node(), Some(ReplicaId(0)));
+    assert_eq!(tab.page().context().viewer(), Some(ReplicaId(0)));
     tab.go(Place::Sandbox);
     assert_eq!(tab.page().address_of_view(""), "?node=3");
     for value in ["0", "6", "x"] {

@@ -30,7 +30,9 @@ impl Root {
     /// Whether a lesson asks for a node, so that selecting one answers the question.
     pub(super) fn asks_for_node(&self) -> bool {
         self.app.page().school.course().is_some_and(|course| {
-            course.has_question() && course.is_about_nodes() || course.is_open() && course.majorities().is_some()
+            // One kind of chapter has the student pick the nodes of two majorities, to see that they overlap.
+            let is_picking_majorities = course.is_open() && course.majorities().is_some();
+            is_picking_majorities || course.has_question() && course.is_about_nodes()
         })
     }
 

@@ -41,7 +41,7 @@ pub struct RunContext<'a> {
 
 impl<'a> RunContext<'a> {
     /// The node for which *See as this node* is active, so that the screen shows only what it knows.
-    pub(crate) fn viewpoint_node(&self) -> Option<ReplicaId> {
+    pub(crate) fn viewer(&self) -> Option<ReplicaId> {
         self.view_state
             .viewpoint
             .filter(|viewpoint| !viewpoint.is_revealed && self.session.is_some())

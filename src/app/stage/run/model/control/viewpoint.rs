@@ -44,7 +44,7 @@ impl RunControl<'_> {
         let shows_cluster =
             self.view_state.is_close || self.view_state.is_setting_up() || self.view_state.overlay() == Overlay::Why;
         self.view_state.viewpoint.take_if(|viewpoint| shows_cluster || viewpoint.node.0 >= node_count);
-        self.playback.viewer = self.context().viewpoint_node();
+        self.playback.viewer = self.context().viewer();
         // In a node's view, only nodes can be selected.
         if self.playback.viewer.is_some() && !matches!(self.view_state.chosen, Some(Selected::Node(_))) {
             self.view_state.select(None);

@@ -6,6 +6,16 @@
 //!
 //! `play` is tried with many seeds, which all share one text. So it [claims](crate::script::claim) whatever the text
 //! says, and a seed with which a claim fails is skipped. Nodes and log indexes count from 1, and offsets from 0.
+//!
+//! # Reading a script
+//!
+//! - An action names its node first: `write(3, 2)` and `Write(3, 2)` write x = 2 at node 3.
+//! - A [`Chapter`](crate::chapter::Chapter) places a part of `en.toml` at a position in the run.
+//! - A *beat* ties one sentence to a moment of the run, and can highlight nodes, their entries at an index, or a task.
+//! - [`choices`](crate::chapter::Chapter::choices) and [`yes_if`](crate::chapter::Chapter::yes_if) ask a question.
+//!   Each condition stands for one choice, which is correct if the condition holds when the answer is shown.
+//! - [`on_screen`](crate::chapter::Chapter::on_screen()) lists what the page must show, such as `entry-3` for log index
+//!   3, `machine` for the state machines, or `receipts` for the results of a client's requests.
 
 use crate::plan::LessonPlan;
 

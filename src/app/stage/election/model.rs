@@ -34,7 +34,7 @@ pub fn is_by_hand(run: &Run) -> bool {
 pub fn open(fragment: &str) -> Option<Session> {
     let run = if fragment.is_empty() { Run::newcomer().into_new_run() } else { single_run(fragment)? };
     let mut session = Session::from_run(Some(run).filter(is_by_hand)?).ok()?;
-    // Whoever shared the link may have stepped back first. Replay to the end and return, so that the later steps are
+    // The sender of the link may have stepped back first. Replay to the end and return, so that the later steps are
     // listed too.
     let position = session.position();
     session.seek(session.actions().len() as u64);

@@ -3,8 +3,7 @@
 //! A record is committed on two of three KRaft controllers, and both crash. If one returns with an empty disk, it
 //! elects the controller without the record. In a second run it keeps its disk, and wins.
 //!
-//! Each [`Chapter`] places a part of `en.toml` at a position in the run. [`Chapter::choices()`] is a multiple-choice
-//! question: the correct choice is the one whose condition holds at the answer, or else the first without a condition.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

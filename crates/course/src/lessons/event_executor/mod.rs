@@ -3,9 +3,9 @@
 //! The same write and failover are played twice: with one poll task per node, like Kafka's polling thread, and with a
 //! separate task for each event. Both runs act identically.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run, and can highlight nodes and a task. Chapters show
-//! the polling run, unless `in_run(1)` selects the event-driven one. In a multiple-choice question, the correct choice
-//! is the one whose condition comes true.
+//! Chapters show the polling run, unless `in_run(1)` selects the event-driven one.
+//!
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,8 +3,7 @@
 //! After the leader crashes, a fixed timeout of 150 ms splits every vote. With 150 to 200 ms, a leader is soon elected
 //! (§9.3, Figure 16).
 //!
-//! Each [`Chapter`] places a part of `en.toml` at a position in the run. [`Chapter::on_screen()`] lists what the page
-//! must show: `sequence` is the sequence diagram.
+//! See [how to read a script](super#reading-a-script).
 
 pub mod challenge;
 

@@ -3,9 +3,9 @@
 //! A KRaft leader shuts down, and stops once it has a successor. In a second run its followers are down, so mock time
 //! advances to its shutdown timeout.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
-//!
 //! Every chapter shows the *Executor* panel, which lists each node's tasks.
+//!
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

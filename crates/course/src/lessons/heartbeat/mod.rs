@@ -3,8 +3,7 @@
 //! The consistency check also applies to an empty request, so a heartbeat reveals a missing entry (§5.3). A second run
 //! disables the check, and loses a committed entry.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-2` is log index 2; `<heartbeat` is a heartbeat in flight, needed only before the answer.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,8 +3,7 @@
 //! Five nodes still commit after two crashes, but not after three: a majority counts all voters, including those that
 //! are down (§2).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run, and can highlight a list of nodes and their entries
-//! at a log index.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

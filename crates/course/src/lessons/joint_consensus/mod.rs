@@ -3,8 +3,7 @@
 //! The voters change from {1, 2, 3} to {4, 5, 6} (§6). Three runs show that learners do not count, that C_old,new needs
 //! a majority of each set, and that the removed leader steps down.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-3` is log index 3.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,9 +3,7 @@
 //! The leader crashes. The first follower to time out is refused a pre-vote; the second wins, announces itself and
 //! commits its first record (KIP-595, KIP-996).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `<BeginQuorumEpoch` is that request in flight, needed only before the answer; `states` is the state diagram.
-//! [`Chapter::choices()`] asks a multiple-choice question, and takes the condition under which each choice is correct.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,8 +3,7 @@
 //! The leader answers a Fetch with the epoch at which the logs diverge (KIP-595). The first run reuses the logs from
 //! the lesson on Raft's log repair, and repairs them in one round trip. The logs of the second run need two.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-1` is the first record of each log.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,8 +3,7 @@
 //! In the first run, the leader is cut off from the other voters, and fails its quorum check. In the second, it shuts
 //! down gracefully, and a successor follows without a fetch timeout (KIP-595).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `states` is the state diagram.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,10 +3,7 @@
 //! An AppendEntries request arrives after a later one. A correct follower keeps its entries, because none conflicts
 //! (§5.3). In a second run, it truncates regardless, and deletes a committed entry.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
-//!
-//! [`Chapter::choices`] asks a multiple-choice question. Each condition stands for one choice, which is correct if the
-//! condition holds when the answer is shown.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,12 +3,7 @@
 //! The leader crashes with entries on five, three and one of five nodes, and only the last entry is lost. A second run
 //! shows that a commit survives even if no follower has learned of it.
 //!
-//! Each [`Chapter`] places a part of `en.toml` at a position in the run. [`Chapter::on_screen()`] lists what the page
-//! must show: `entry-1` is log index 1; `<votes` is the votes, needed only before the answer; `>entry-3` is log index 3
-//! after the answer; `machine` is the state machines.
-//!
-//! [`Chapter::choices`] asks a multiple-choice question. Each condition stands for one choice, which is correct if the
-//! condition holds when the answer is shown.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,9 +3,7 @@
 //! A client reads at a leader that has been replaced, and gets a stale value. In a second run, ReadIndex keeps that
 //! leader from responding (dissertation §6.4).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `machine` is the state machines; `receipts` is the results of the client's requests; `without-round_for_reads`
-//! is a link to what breaks without that rule.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,10 +3,7 @@
 //! The leader lowers nextIndex until a follower's log matches (§5.3). The three runs backtrack one entry at a time, a
 //! term at a time, and further than necessary.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-4` is log index 4.
-//!
-//! `Chapter::choices` asks a multiple-choice question, whose correct answer depends on which of the conditions holds.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

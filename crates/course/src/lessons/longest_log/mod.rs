@@ -3,9 +3,7 @@
 //! Voters compare the last terms of the logs, and only then their lengths (§5.4.1). So node 1 loses with the longest
 //! log. It wins a second run, in which only a minority has an entry of a later term.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-3` is log index 3; `<votes` is the votes, needed only before the answer. `marking_nodes` highlights
-//! nodes by number.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

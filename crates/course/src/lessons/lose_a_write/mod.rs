@@ -3,7 +3,7 @@
 //! The student has three tasks: elect node 3, lose an uncommitted write, and lose a committed one. The script plays a
 //! solution to the first two. The third is impossible, which is the point of the lesson.
 //!
-//! Each [`Chapter`] places a part of `en.toml` at a position in the run.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,9 +3,7 @@
 //! A response is lost, so the client retries a write that was already committed. Without a session, it is applied
 //! twice; in a second run, the session prevents that (§8).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-3` is log index 3; `>entry-5` is log index 5 after the answer; `machine` is the state machines;
-//! `receipts` is the results of the client's requests; `without-run_once` is a link to what breaks without that rule.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

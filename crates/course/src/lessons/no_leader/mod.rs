@@ -3,7 +3,7 @@
 //! Three KRaft controllers are cut off from each other for 20 seconds. With pre-votes, their epochs hardly change. In a
 //! second run without them, each failed election raises the epoch.
 //!
-//! Each [`Chapter`] places a part of `en.toml` at a position in the run.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

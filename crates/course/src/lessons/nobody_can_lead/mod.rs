@@ -3,7 +3,7 @@
 //! The only node that reaches a majority lacks a committed entry, so nobody can win. Two runs each restore a different
 //! link, and only the first of them gets a new leader.
 //!
-//! Each [`Chapter`] places a part of `en.toml` at a position in the run.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,11 +3,7 @@
 //! It plays Figure 8 of the paper (§5.4.2) three times: an entry of an earlier term is overwritten although a majority
 //! stores it; a newer entry protects it; and a leader wrongly commits it by counting replicas.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-2` is log index 2.
-//!
-//! `Chapter::yes_if(leads(5))` is a multiple-choice question whose first choice is correct if node 5 ends up as the
-//! leader. `write(1, 2)` writes x = 2 at node 1.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

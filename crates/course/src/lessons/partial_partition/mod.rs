@@ -3,7 +3,7 @@
 //! Node 1 cannot reach the leader, and starts an election. It loses, but its higher term reaches the leader through
 //! node 2, and deposes it.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,8 +3,7 @@
 //! The nodes acknowledge an entry before they sync it to disk. All of them then lose power together, and restart
 //! without it.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `machine` is the state machines.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,8 +3,7 @@
 //! An isolated node raises its term, and deposes the leader when it returns. In a second run, PreVote prevents that
 //! (dissertation §9.6).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. Both chapters ask a multiple-choice question,
-//! `Chapter::yes_if(leads(1))`: will node 1 still lead?
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,11 +3,7 @@
 //! A client is redirected to the leader, which then serves reads alone until its lease expires. In a second run, a slow
 //! clock makes such a read stale (§8; dissertation §6.2, §6.4.1).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `machine` is the state machines; `receipts` is the results of the client's requests.
-//!
-//! [`Chapter::choices`] makes a multiple-choice question: the correct choice is the one whose condition holds after the
-//! answer has played. `write(3, 2)` writes x = 2 at node 3.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,7 +3,7 @@
 //! A dynamic KRaft quorum adds a new voter, and then removes the failed one (KIP-853). In a second run, the leader
 //! rejects the removal because the addition is not yet committed.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

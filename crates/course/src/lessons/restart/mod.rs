@@ -3,7 +3,7 @@
 //! Four runs compare ways to replace a leader: a crash, a graceful shutdown and a rolling restart in KRaft, and a
 //! leadership transfer in Raft.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,8 +3,7 @@
 //! Node 2 restarts from a backup, and so forgets an entry that it has acknowledged. A leader without that committed
 //! entry is then elected.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-2` is log index 2.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,9 +3,7 @@
 //! It presents the argument for Leader Completeness (§5.4.3) as a series of attacks: attempts to elect a leader that
 //! lacks a committed entry. A chapter prepares an attack, and the student tries it in an exercise.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-2` is log index 2; `<held` is the held message, needed only before the answer; `machine` is the state
-//! machines; `without-refuse_old_term` is a link to what breaks without that rule.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,9 +3,7 @@
 //! One run shows the properties of Figure 3, one per chapter: Election Safety, Leader Append-Only, Log Matching, Leader
 //! Completeness and State Machine Safety.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-2` is log index 2; `<votes` is the votes, needed only before the answer; `machine` is the state
-//! machines.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,10 +3,7 @@
 //! A disk sync blocks the leader for longer than an election timeout. Its heartbeat waits behind the sync, so a
 //! follower starts an election.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
-//!
-//! [`Chapter::choices`] asks a multiple-choice question. Each condition stands for one choice, which is correct if the
-//! condition holds when the answer is shown.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,8 +3,7 @@
 //! The leader's slow disk delays every write. It syncs in the background, so its heartbeats stay on time, and no
 //! election replaces it.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-3` is log index 3; `receipts` is the results of the client's requests.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,7 +3,7 @@
 //! The leader compacts its log faster than it can send a snapshot (§7). When node 3 has installed one, the entries
 //! after it are gone, so it needs another.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

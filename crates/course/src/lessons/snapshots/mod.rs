@@ -3,12 +3,7 @@
 //! The leader compacts entries that node 3 lacks, so it must send InstallSnapshot (§7). In a second run, only a
 //! follower compacts, and node 3 receives ordinary entries.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `entry-6` is log index 6; `<InstallSnapshot` is that request in flight, needed only before the answer;
-//! `>snapshot` is the snapshot after the answer; `machine` is the state machines.
-//!
-//! [`Chapter::choices`] asks a multiple-choice question. Each condition stands for one choice, which is correct if the
-//! condition holds when the answer is shown.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,8 +3,7 @@
 //! The quorum check is off, so a leader that is cut off from the other controllers never resigns. The broker, node 4,
 //! keeps following it after another is elected (KAFKA-15489).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::choices`] asks a question whose correct
-//! answer is the condition that holds in the end. `on_screen` names what the page must display.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

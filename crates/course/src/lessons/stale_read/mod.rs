@@ -3,9 +3,7 @@
 //! A deposed leader answers a read without confirming that it still leads. It returns x = 1, although its successor has
 //! committed x = 2.
 //!
-//! Each [`Chapter`] places a part of `en.toml` at a position in the run. [`Chapter::on_screen()`] lists what the page
-//! must show: `machine` is the state machines. [`Chapter::choices()`] asks a multiple-choice question, and takes the
-//! condition under which each choice is correct.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,8 +3,7 @@
 //! Adding two voters at once lets both sides of a partition commit. A second run adds only one, and stays safe (§6;
 //! dissertation §4.1).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `without-change_after_own_entry` is a link to what breaks without that rule.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,10 +3,7 @@
 //! Three runs compare the timeout with the round-trip time (§5.6). A timeout of 150 ms suits a local network, but
 //! elects nobody on a worldwide one. There, 5 s works, but prolongs the outage after a crash.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: `sequence` is the sequence diagram.
-//!
-//! `Chapter::choices` asks a multiple-choice question, whose correct answer depends on which of the conditions holds.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,8 +3,7 @@
 //! Two candidates get two of four votes each. The random timeouts then let one node start first, and win the next term
 //! (§5.2).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! show: a leading `<`, as in `<timers`, means only until the student has answered.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,8 +3,7 @@
 //! A partition leaves a leader on each side, in different terms. Only the one with a majority commits, and the other
 //! steps down when the partition heals (§5.1, §5.2).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! display: `<votes` shows the votes only before the answer.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

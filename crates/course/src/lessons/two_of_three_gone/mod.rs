@@ -3,7 +3,7 @@
 //! The remaining KRaft controller resigns, and the two brokers cannot vote. Its last record is committed only after a
 //! second controller returns.
 //!
-//! Each [`Chapter`] places a part of `en.toml` at a position in the run.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

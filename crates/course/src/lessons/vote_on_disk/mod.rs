@@ -3,7 +3,7 @@
 //! A voter restarts with an empty disk and votes again, which gives one term two leaders. In a second run, it keeps its
 //! disk and refuses (§5.2).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,7 +3,7 @@
 //! A delayed request completes the old leader's majority after its successor is elected, which is safe. In a second
 //! run, the receiver has voted for the successor, and rejects the request (§5.1).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

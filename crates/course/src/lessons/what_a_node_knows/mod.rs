@@ -4,8 +4,7 @@
 //! a deposed or current leader, and lost responses or requests. Among a chapter's `on_screen` keywords, `as-3` shows
 //! only what node 3 knows, and `pair` shows the next run beside the chapter's own.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. `Write(5, 2)` writes x = 2 at node 5, and
-//! `DropMessage(1, 2)` drops a message from node 1 to node 2.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,7 +3,7 @@
 //! KRaft's followers pull records with Fetch, which also acknowledges them (KIP-595). The brokers, nodes 4 and 5, fetch
 //! too, but only controllers advance the high watermark.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run, and marks the nodes that it is about.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -3,8 +3,7 @@
 //! The first node to time out is elected, and sends heartbeats. It crashes and is replaced, and the student then
 //! prevents any further majority (§5.2).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! display: `<timers` shows the timers only before the answer, and `>votes` the votes only after it.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

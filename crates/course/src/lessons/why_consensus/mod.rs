@@ -3,8 +3,7 @@
 //! It introduces replicated state machines, the three roles, and when a follower applies an entry (§2, Figure 4). In a
 //! second run, a node votes twice, and the state machines diverge.
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! display: `machine` is the state machine, and `<heartbeat` is needed only before the answer.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

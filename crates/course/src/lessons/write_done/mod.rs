@@ -3,9 +3,7 @@
 //! The leader commits a write once three of five nodes store it, without waiting for the two distant ones. The
 //! followers learn of the commit from the next heartbeat (§5.3).
 //!
-//! A [`Beat`] ties a sentence of `en.toml` to a moment of the run. [`Chapter::on_screen()`] lists what the page must
-//! display: `entry-1` is the entry at index 1, `receipts` are the results of the client's requests,
-//! `machine` is the state machine, and `<AppendEntries` is needed only before the answer.
+//! See [how to read a script](super#reading-a-script).
 
 mod challenge;
 

@@ -1,4 +1,4 @@
-//! Whoever shares a run as a link can attach a question to one of its moments. Once the recipient answers it, the run
+//! The sender of a link to a run can attach a question to one of its moments. Once the recipient answers it, the run
 //! plays to its [ending](crate::app::stage::run::model::ending::Ending), the position at which the outcome is visible.
 
 use super::context::RunContext;

@@ -113,8 +113,8 @@ impl PracticeRun {
             0..7 => {
                 let replica = random.pick(ids.filter(|&id| self.is_leader(id)))?;
                 let (count, value, leader) = (random.pick([1, 1, 2])?, self.value, self.replica(replica)?);
-                // A log may have 3 more entries than the term's number, so that early leaders leave room for the
-                // entries of later terms.
+                // In term n, a log has at most n + 3 entries. Otherwise the first leader could reach `ENTRIES_MAX`, and
+                // later leaders could append nothing.
                 if leader.last_index() + u64::from(count) > ENTRIES_MAX.min(u64::from(leader.term()) + 3) {
                     return None;
                 }

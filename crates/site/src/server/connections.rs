@@ -23,7 +23,7 @@ const DESCRIPTORS_MIN: u64 = 256;
 const ACCEPT_RETRY_DELAY: Duration = Duration::from_millis(10);
 /// How long a new connection may stay silent while others cannot be accepted.
 const SILENCE_TIMEOUT: Duration = Duration::from_secs(3);
-/// If the server has room, a new connection may stay silent for this many times [`SILENCE_TIMEOUT`].
+/// Unless the server is busy, a new connection may stay silent for this many periods of [`SILENCE_TIMEOUT`].
 const SILENCE_TIMEOUTS_MAX: usize = 10;
 
 type FileProvider = Arc<dyn Fn(&str) -> Result<Files> + Send + Sync>;

@@ -141,7 +141,7 @@ impl Cluster {
                 servers,
             )?,
         };
-        // An estimate: an equal share of the lines, and room for one gap marker per node and file.
+        // The estimate assumes that all clusters have equally many lines, and that each node has one gap per file.
         let capacity = parts.iter().map(|part| part.understood_count).sum::<usize>() / clusters.count()
             + file_count * nodes.names.len();
         let titles = Some(parts[0].title.clone())

@@ -19,7 +19,8 @@ fn possible_entry_terms<'a>(all_tokens: Tokens<'a>, node_records: &[Record<'a>])
         token.is(Word::Log) && token.means(Meaning::Label) && is_symbol_at(all_tokens, token.id + 1, ":=")
     });
     let may_be_entry = |token: &&Token<'_>| {
-        // The key and the token before it, nearest first. Six tokens leave room for punctuation and words such as "in".
+        // Look back six tokens for the key and the token before it, because punctuation and words such as "in" can
+        // stand between them and the number.
         let mut preceding_tokens = all_tokens[..token.id]
             .iter()
             .rev()

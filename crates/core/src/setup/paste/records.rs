@@ -85,7 +85,7 @@ fn is_next_name(line: Tokens<'_>, position: usize, current_name: &Token<'_>) -> 
     };
     let has_colon = is_symbol_at(line, name_end, ":")
         || is_symbol_at(line, name_end, "=") && is_symbol_at(line, name_end + 1, "[(<{");
-    // Whether a log starts soon after the name. Four tokens leave room for something like `log = [1`.
+    // In `log = [1`, the first entry is the fourth token after the name, so the search goes that far.
     let is_followed_by_log =
         || line[name_end..].iter().take(4).any(|next_token| next_token.is_number() || next_token.is(Word::Empty));
     match (token.word(), current_name.word()) {

@@ -156,7 +156,7 @@ impl<'a> Layout<'a> {
         let height = height.max(count_to_f64(lanes.len()) * SINGLE_NODE_LANE_HEIGHT_MIN + AXIS_HEIGHT);
         let mut layout = Self::empty(lanes, (width, height), 0.0, has_buttons);
         for lane_index in 0..lanes.len() {
-            // Make room for the heading above the lane.
+            // The lane moves down, because its heading is drawn above it.
             layout.lane_ys[lane_index] += 0.5;
             layout.place_past(lane_index..lane_index + 1);
             layout.place_future(lane_index..lane_index + 1, &[]);
@@ -171,7 +171,8 @@ impl<'a> Layout<'a> {
                     if card.sent.len() > 1 { format!(" +{}", card.sent.len() - 1) } else { String::new() };
                 let text = format!("{}{count_suffix}", message.caption);
                 let half_width = label_width(&text) / 2.0;
-                // The arrow slants 1 rem to the right and 1.2 down. Its label is on the left, if there is room.
+                // The arrow slants 1 rem to the right and 1.2 down. Its label goes on the left, unless the edge of the
+                // picture would cut it off.
                 let label_x =
                     if x > 2.0 * half_width + GAP { x - GAP - half_width } else { x + 1.0 + GAP + half_width };
                 let label = Some((text, (label_x, bottom + 0.7)));

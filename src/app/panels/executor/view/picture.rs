@@ -12,7 +12,7 @@ use crate::raft::{ExecutorMode, ReplicaSet, TaskKind, Timer, TimerKind};
 use crate::session::Session;
 use crate::sim::{TraceEvent, TraceEventKind};
 
-/// The lanes show the finished tasks of this many recent events. No screen has room for more.
+/// The lanes show the finished tasks of this many recent events. More would not fit on screen.
 const PAST_EVENTS: usize = 6;
 
 /// The content of the executor picture.

@@ -69,7 +69,7 @@ pub struct LogTable {
     pub actions: Vec<Option<EntryAction>>,
 }
 
-/// Builds a table with room for at least `columns_min` entries. `trailing` has the columns to the right of the logs.
+/// Builds a table with at least `columns_min` columns for entries. `trailing` has the columns to the right of the logs.
 fn log_table(rows: Vec<LogRow>, columns_min: u64, trailing: Vec<(&'static str, Variable)>) -> LogTable {
     // The table identifies its rows by node ids, so each row gets its index as an id.
     let nodes = (0..).map(ReplicaId).zip(rows.iter().map(|row| row.name.clone())).collect();

@@ -59,7 +59,7 @@ impl StorySource<'_> {
         only_logs(run_table(self.context, self.session, previous_state, space, has_votes), self.session.sim())
     }
 
-    /// Whether the bidders are drawn. Two runs side by side leave no room for them.
+    /// The bidders are hidden when two runs are side by side, because each picture is then too small for them.
     const fn shows_bidders(&self) -> bool {
         self.context.compared_run.is_none()
     }

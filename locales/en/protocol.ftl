@@ -24,7 +24,6 @@ node-clock = clock { $rate } %
 arrow-heartbeat = heartbeat
 arrow-rejected = rejected
 arrow-no-match = ✗ no match at index { $index }
-arrow-offsets = records { $range }
 arrow-configuration = config
 arrow-held = held
 arrow-lost = lost
@@ -254,13 +253,18 @@ task-shutdown = shutdown request
 
 node-voted-for = voted for { $node }
 table-voted-for = voted for
-arrow-vote-for = { $vote } for { $node }
-arrow-for = for { $node }
-arrow-no-vote-for = no { $vote } for { $node }
-arrow-not-for = not for { $node }
-arrow-request-for = { $request } for { $node }?
-arrow-vote-request = { $vote } for { $node }?
-arrow-short-request = for { $node }?
+node-your-answer = your answer
+# A lesson's sentence that contains this is taken to mention the votes in flight.
+arrow-vote-keyword = vote
+arrow-vote-request = vote for me?
+arrow-vote = vote
+arrow-no-vote = no vote
+mark-vote-request = asks for a { $vote }
+mark-vote-granted = { $vote } granted
+mark-vote-refused = { $vote } refused
+mark-yes = yes
+mark-no = no
+mark-data = data
 arrow-entries = { $count } { $count ->
         [one] { $entry_word }
        *[other] { $entries_word }

@@ -24,7 +24,6 @@ node-clock = 时钟 { $rate } %
 arrow-heartbeat = 心跳
 arrow-rejected = 拒绝
 arrow-no-match = ✗ 索引 { $index } 不匹配
-arrow-offsets = 记录 { $range }
 arrow-configuration = 配置
 arrow-held = 已暂扣
 arrow-lost = 已丢失
@@ -239,13 +238,17 @@ task-shutdown = 关闭请求
 
 node-voted-for = 投给了 { $node }
 table-voted-for = 投给
-arrow-vote-for = { $vote }给 { $node }
-arrow-for = 给 { $node }
-arrow-no-vote-for = { $vote }不给 { $node }
-arrow-not-for = 不给 { $node }
-arrow-request-for = { $request } 给 { $node }？
-arrow-vote-request = { $vote }给 { $node }？
-arrow-short-request = 给 { $node }？
+node-your-answer = 你的答案
+arrow-vote-keyword = 票
+arrow-vote-request = 投我一票？
+arrow-vote = 投票
+arrow-no-vote = 不投票
+mark-vote-request = 请求{ $vote }
+mark-vote-granted = 给出{ $vote }
+mark-vote-refused = 不给{ $vote }
+mark-yes = 同意
+mark-no = 拒绝
+mark-data = 数据
 arrow-entries = { $count } 个{ $count ->
         [1] { $entry_word }
        *[other] { $entries_word }

@@ -180,9 +180,7 @@ pub mod view {
 
     #[doc(hidden)]
     pub mod arrows {
-        pub use crate::app::stage::cluster::view::arrows::{
-            Arrow, ArrowKey, Arrows, ENTRY_DISTANCE, Label, Rect, Route,
-        };
+        pub use crate::app::stage::cluster::view::arrows::{Arrow, ArrowKey, Arrows, Label, MarkKind, Rect, Route};
     }
 
     pub mod costs {

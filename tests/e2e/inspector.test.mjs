@@ -35,7 +35,7 @@ test("node 4 is elected by dragging, and its deciding vote is rewound and droppe
   assert.equal(await position(page), 1, "only the receiver takes a message");
   for (const [from, to] of [[4, 1], [1, 4], [4, 3]]) await drag(page, from, to);
   assert.match(await inspector(page).textContent(), /RequestVote from 4 to 3.*Delivered/);
-  assert.deepEqual(await page.locator(".node .caption").allTextContents(), ["voted for 4", "voted for 4"]);
+  assert.deepEqual(await page.locator(".node-notes .caption").allTextContents(), ["voted for 4", "voted for 4"]);
   assert.deepEqual(await variable(page, "votedFor"), ["4", "none", "4", "4", "none"]);
   await drag(page, 3, 4);
   assert.match(await headline(page), /^Node 4 is the leader/);

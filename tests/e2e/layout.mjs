@@ -131,3 +131,22 @@ export function findStageFaults({ entryHeights = [], wholeText = true }) {
   }
   return faults;
 }
+
+/** Runs in the page. Finds words that an arrow or a mark runs through, and text that leaves the picture. */
+export function findCrossedWords() {
+  const stage = document.querySelector(".page > .stage");
+  const picture = stage.getBoundingClientRect();
+  const strokes = [...stage.querySelectorAll(".message .trail, .message-mark circle")].map((shape) => ({
+    link: shape.closest("[data-link]").dataset.link,
+    points: Array.from({ length: 61 }, (_, step) => shape.getPointAtLength(shape.getTotalLength() * step / 60).matrixTransform(shape.getScreenCTM())),
+  }));
+  const texts = stage.querySelectorAll(":is(.node-notes, .message-label, .mark-key, .callout, .client, .named-client, .altered) text");
+  return [...texts].flatMap((text) => {
+    const { left, right, top, bottom, height } = text.getBoundingClientRect();
+    const [upper, lower] = [top + 0.22 * height, bottom - 0.22 * height];
+    const foreign = strokes.filter(({ link }) => link !== text.closest("[data-link]")?.dataset.link);
+    const crossing = foreign.filter(({ points }) => points.some(({ x, y }) => x > left && x < right && y > upper && y < lower));
+    const isOutside = height > 0 && (left < picture.left - 1 || right > picture.right + 1 || upper < picture.top || lower > picture.bottom);
+    return [...crossing.map(({ link }) => `under ${link}: ${text.textContent}`), ...(isOutside ? [`outside: ${text.textContent}`] : [])];
+  });
+}

@@ -6,8 +6,8 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { ask, button, elect, forceTimeout, inspector, pass } from "./browser.mjs";
-import { findFaults, findStageFaults, nodePlaces } from "./layout.mjs";
+import { act, ask, button, elect, forceTimeout, inspector, pass } from "./browser.mjs";
+import { findCrossedWords, findFaults, findStageFaults, nodePlaces } from "./layout.mjs";
 import { LINKS, scenario, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -88,9 +88,9 @@ async function inspect(page, name, viewport, options) {
 for (const lang of ["en", "zh"]) {
   for (const { name, chapters, beats } of lessons.filter((lesson) => lesson.name in references)) {
     if (!isSampled(`${name} ${lang}`, beats ? 6 : 18)) continue;
-    test(`each chapter shows what it refers to, and no node moves within it: ${name} ${lang}`, async (t) => {
+    test(`each chapter shows what it refers to, and no node moves: ${name} ${lang}`, async (t) => {
       const faults = [];
-      /** The first places of the nodes in the current chapter, for each screen and number of nodes. */
+      /** The first places of the nodes in the lesson, for each screen and number of nodes. */
       const firstPlaces = new Map();
       const check = async (page, label, viewport, inView) => {
         faults.push(...await inspect(page, label, viewport, { inView }));
@@ -107,7 +107,6 @@ for (const lang of ["en", "zh"]) {
         const page = await visit(t, chapters ? `?lang=${lang}&lesson=${name}&chapter=${index + 1}` : `?lang=${lang}&step=${index + 1}${await figure(t, name, lang)}`, { viewport: LAPTOP, reducedMotion: beats ? "reduce" : "no-preference" });
         await page.locator(".lesson").waitFor();
         const isChallenge = index === chapters?.length;
-        firstPlaces.clear();
         const { why, exercise } = read(`lessons/${lang}.json`)[name].chapters[index] ?? {};
         const asks = isChallenge ? {} : chapters?.[index].asks;
         const hasCluster = await page.locator(".executor-stage").count() === 0;
@@ -207,6 +206,78 @@ for (const lang of ["en", "zh"]) {
     });
   }
 }
+
+const DEVICES = {
+  laptop: ["", 12, LAPTOP],
+  projector: ["?projector", 16, { width: 1280, height: 720 }],
+  phone: ["", 12, { width: 390, height: 664 }],
+};
+
+for (const [device, [query, minSize, viewport]] of Object.entries(DEVICES)) {
+  for (const replicas of [3, 5, 9]) {
+    test(`a contested election, a write and a partition are clean in both protocols: ${replicas} nodes, ${device}`, async (t) => {
+      const [page, faults, places] = [await visit(t, query, { viewport, reducedMotion: "reduce" }), [], new Set()];
+      const checkSteps = async (phase, count) => {
+        for (let step = 0; step < count; step += 1) {
+          await pass(page, 140);
+          await page.evaluate(() => document.getAnimations().forEach((animation) => animation.finish()));
+          const found = await page.evaluate(findFaults, { minSize, inView: [".node .body"] });
+          if (replicas <= 5) found.push(...await page.evaluate(findCrossedWords));
+          faults.push(...found.map((fault) => `${phase} ${step}: ${fault}`));
+          places.add(JSON.stringify(await page.evaluate(nodePlaces)));
+          await page.keyboard.press("ArrowRight");
+        }
+      };
+      for (const protocol of ["classic", "kraft"]) {
+        await ask(page, { scenario: scenario({ replicas, protocol: { [protocol]: {} } }) });
+        for (const id of [1, 3]) await forceTimeout(page, id);
+        await checkSteps(`${protocol} election`, 12);
+        const leader = await elect(page);
+        await page.locator("[data-action=write]").click();
+        await checkSteps(`${protocol} write`, 8);
+        await act(page, leader, /^Isolate/);
+        await page.keyboard.press("Escape");
+        await checkSteps(`${protocol} partition`, 10);
+      }
+      assert.deepEqual(faults, []);
+      assert.equal(places.size, 1, [...places].join("\n"));
+    });
+  }
+}
+
+test("the check finds words under an arrow and outside the picture", async (t) => {
+  const page = await visit(t, "", { viewport: LAPTOP, reducedMotion: "reduce" });
+  await forceTimeout(page, 1);
+  assert.deepEqual(await page.evaluate(findCrossedWords), []);
+  await page.evaluate(() => {
+    const { x, y } = document.querySelector(".message .trail").getPointAtLength(10);
+    document.querySelector(".vote").setAttribute("transform", `translate(${x} ${y + 7})`);
+    document.querySelector(".mark-key").setAttribute("transform", "translate(0 30)");
+  });
+  assert.deepEqual(await page.evaluate(findCrossedWords), ["under 1→2: 1", "outside: asks for a vote"]);
+});
+
+test("with forced colours, every label and mark differs from its background", async (t) => {
+  for (const colorScheme of ["light", "dark"]) {
+    const page = await visit(t, "", { viewport: LAPTOP, reducedMotion: "reduce", forcedColors: "active", colorScheme });
+    for (const id of [2, 4]) await forceTimeout(page, id);
+    const seen = new Set();
+    for (let step = 0; step < 16; step += 1) {
+      await ask(page, "step");
+      await page.evaluate(() => document.getAnimations().forEach((animation) => animation.finish()));
+      const signs = await page.locator(".stage :is(text, .mark path, .vote path)").evaluateAll((all) => all.map((sign) => {
+        const shape = !sign.matches(".vote path") && sign.parentElement.querySelector(":scope > :is(rect, .body, circle:not(.target))");
+        const background = shape ? getComputedStyle(shape).fill : getComputedStyle(document.body).backgroundColor;
+        const colour = getComputedStyle(sign)[sign.matches("text") ? "fill" : "stroke"];
+        const [one, other] = [colour, background].map((rgb) => Number(rgb.match(/\d+/g)[1]));
+        return { name: sign.closest("g[class]").getAttribute("class"), contrast: Math.abs(one - other) };
+      }));
+      assert.deepEqual(signs.filter(({ contrast }) => contrast < 200), []);
+      for (const { name } of signs) seen.add(name);
+    }
+    assert.deepEqual(["term-tag", "mark asks", "mark yes", "mark no", "vote rejected"].filter((name) => !seen.has(name)), []);
+  }
+});
 
 /** The distance between the outermost nodes, and their radius. */
 async function ringSize(page) {

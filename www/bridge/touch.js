@@ -1,7 +1,7 @@
 // In an embed, a finger scrolls the host page, unless it starts where `drag.rs` lets it drag a message.
 // Chromium ignores `touch-action` on the elements inside an SVG image, so a style cannot make this exception.
 
-const HANDLES = ".stage :is(.message, .message-label, .client)";
+const HANDLES = ".stage :is(.message, .message-mark, .message-label, .client)";
 
 export function allowTouchDrags() {
   document.addEventListener("touchmove", (event) => {

@@ -1,17 +1,16 @@
 //! Draws a [callout](crate::app::stage::callout), the speech bubble in which a node explains its decision. The speaking
-//! node gets a ring, and the nodes that it counted towards a majority get a halo and a check mark.
+//! node gets a halo, and the nodes that it counted towards a majority get a paler one and a check mark.
 
 use super::view::content::Callout;
 use super::view::placement::{Bubble, LINE_HEIGHT};
 use crate::app::stage::cluster::ui::drawing::Annotation;
-use crate::app::stage::cluster::ui::svg::px;
+use crate::app::stage::cluster::ui::svg::{px, rounded_rect};
 use crate::app::stage::cluster::view::layout::{NodePosition, SceneLayout};
 use crate::app::stage::cluster::view::placement::{distance, float};
-use crate::app::stage::cluster::view::scene::{Node, Scene};
+use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::{point, translation};
 use crate::label;
 use crate::raft::ReplicaSet;
-use std::rc::Rc;
 use yew::prelude::*;
 
 /// The radius of a halo, as a multiple of the outer radius of the node's timer arc (`measures.outer`).
@@ -24,8 +23,8 @@ fn counted_positions<'a>(
     layout: &'a SceneLayout,
 ) -> impl Iterator<Item = &'a NodePosition> {
     // A candidate's ballot, the row of vote marks beside it, already shows whom it counted.
-    let has_ballot = |(node, ballot): (&Rc<Node>, &Option<_>)| node.id == callout.node && ballot.is_some();
-    let speaker_has_ballot = scene.nodes.iter().zip(&layout.ballots).any(has_ballot);
+    let speaker_has_ballot =
+        scene.nodes.iter().zip(&layout.nodes).any(|(node, layout)| node.id == callout.node && layout.has_ballot());
     let counted_nodes = if speaker_has_ballot { ReplicaSet::default() } else { callout.reason.counted_nodes };
     let placed_nodes = scene.nodes.iter().zip(&layout.spots);
     placed_nodes.filter(move |(node, _)| counted_nodes.contains(node.id)).map(|(_, position)| position)
@@ -40,33 +39,19 @@ fn tail(&Bubble { tail: [root, tip], font_size, .. }: &Bubble) -> Html {
     html! { <path class="callout-tail" d={format!("M{}L{}L{}Z", corner(scale), point(tip), corner(-scale))} /> }
 }
 
-/// The ring of the speaker, the tail and the halos of the counted nodes, which lie below the arrows and the nodes.
+/// The halos and the tail, which lie below the arrows and the nodes.
 fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout: &SceneLayout) -> Html {
-    let halo = |position: &NodePosition| {
-        html! {
-            <circle
-                class="counted-halo"
-                transform={translation(position.at)}
-                r={px(HALO_SCALE * position.measures.outer)}
-            />
-        }
+    let halo = |class: &'static str, position: &NodePosition| {
+        html! { <circle {class} transform={translation(position.at)} r={px(HALO_SCALE * position.measures.outer)} /> }
     };
+    let counted_halos = counted_positions(callout, scene, layout).map(|position| halo("counted-halo", position));
     let speaker = scene.nodes.iter().zip(&layout.spots).find(|(node, _)| node.id == callout.node);
-    let speaker_ring = speaker.map(|(_, position)| {
-        html! {
-            <circle
-                class="callout-node"
-                transform={translation(position.at)}
-                r={px(HALO_SCALE * position.measures.outer)}
-            />
-        }
-    });
-    html! { <g>{ for counted_positions(callout, scene, layout).map(halo) }{ speaker_ring }{ bubble.map(tail) }</g> }
+    let speaker_halo = speaker.map(|(_, position)| halo("callout-node", position));
+    html! { <g>{ for counted_halos }{ speaker_halo }{ bubble.map(tail) }</g> }
 }
 
 /// The bubble's rounded box, with the lines of text centred in it.
 fn bubble_body(Bubble { rect, font_size, heading: heading_lines, reason: reason_lines, .. }: &Bubble) -> Html {
-    let (half_width, half_height) = rect.half_size;
     let middle_line_index = float(heading_lines.len() + reason_lines.len() - 1) / 2.0;
     let line = |(index, text): (usize, &String)| {
         // SVG places text by its baseline, which is about 0.35 em below the middle of a line.
@@ -79,13 +64,7 @@ fn bubble_body(Bubble { rect, font_size, heading: heading_lines, reason: reason_
     };
     html! {
         <g class="callout" transform={translation(rect.centre)}>
-            <rect
-                x={px(-half_width)}
-                y={px(-half_height)}
-                width={px(2.0 * half_width)}
-                height={px(2.0 * half_height)}
-                rx={px(0.55 * font_size)}
-            />
+            { rounded_rect(rect.half_size, 0.55 * font_size) }
             { for heading_lines.iter().chain(reason_lines).enumerate().map(line) }
         </g>
     }
@@ -113,7 +92,7 @@ fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout:
     }
 }
 
-/// The callout as a block of text, for when the cluster view has no free place. A ring marks its node there.
+/// The callout as a block of text, for when the cluster view has no free place. A halo marks its node there.
 pub fn callout_block(callout: &Callout) -> Html {
     html! {
         <p class="callout block" aria-hidden="true">

@@ -8,6 +8,7 @@ use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::callout::view::placement::place_bubble;
 use crate::app::stage::cluster::ui::animation::Motion;
 use crate::app::stage::cluster::ui::drawing::ClusterView;
+use crate::app::stage::cluster::view::arrows::MessageDetails;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::{Point, StageArea};
 use crate::app::stage::cluster::view::scene::scene;
@@ -41,9 +42,9 @@ pub fn StillPicture(StillPictureProps { session, size, callout }: &StillPictureP
     let (scene, at_us) = (Rc::new(scene(session)), session.playhead_us());
     let layout = Rc::new(SceneLayout::new(&scene, &area));
     let motion = (*use_state(Motion::default)).clone();
-    let (delivered_messages, badges) = (&[], &[]);
-    motion.prepare(&scene, &layout, at_us, delivered_messages);
-    let bubble = callout.as_ref().and_then(|callout| place_bubble(callout, &scene, &layout, badges, &motion.arrows()));
+    let delivered_messages = &[];
+    motion.prepare(&scene, &layout, &MessageDetails::default(), at_us, delivered_messages);
+    let bubble = callout.as_ref().and_then(|callout| place_bubble(callout, &scene, &layout, &motion.arrows()));
     let annotation = callout.as_ref().map(|callout| callout_annotation(callout, bubble.as_ref(), &scene, &layout));
     use_effect({
         let (scene, layout, motion) = (scene.clone(), layout.clone(), motion.clone());
@@ -57,6 +58,7 @@ pub fn StillPicture(StillPictureProps { session, size, callout }: &StillPictureP
             <ClusterView
                 {scene}
                 {layout}
+                arrows={motion.arrows()}
                 {motion}
                 selected={None}
                 pointed={ReplicaSet::default()}

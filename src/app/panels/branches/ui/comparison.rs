@@ -71,7 +71,7 @@ pub fn compared_run_view(
     let cluster_view = match &viewport.layout {
         Some(layout) => html! {
             <ClusterView
-                names={Rc::from(session.names())}
+                arrows={viewport.motion.arrows()}
                 scene={Rc::new(compared_run.scene().clone())}
                 badges={viewport.badges.clone()}
                 layout={layout.clone()}

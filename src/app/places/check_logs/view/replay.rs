@@ -12,7 +12,7 @@ use crate::app::stage::cluster::view::scene::{LogStrip, Node, Scene};
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::timeline::view::leader_timeline::{Campaign, LeaderPeriod, LeaderTimeline};
 use crate::explain::Headline;
-use crate::raft::{Family, ReplicaId, ReplicaSet, RoleKind};
+use crate::raft::{Family, ReplicaId, ReplicaSet, RoleKind, Traffic};
 use crate::text::{Phrases, Sentence, Terminology, capital, fluent, log_event};
 use crate::trace::{Format, InferredNode, Kind, Message, MessageInFlight, Replay, Trace};
 use crate::{label, tr};
@@ -232,7 +232,8 @@ fn flight(replay: &Replay, in_flight: &MessageInFlight) -> Flight {
         lost: in_flight.arrives.is_none().then_some(None),
         held: None,
         is_quiet: message.kind == Kind::Heartbeat,
-        kind: 0,
+        kind: if matches!(message.kind, Kind::Vote | Kind::PreVote) { Traffic::Votes } else { Traffic::Entries }
+            as usize,
     }
 }
 

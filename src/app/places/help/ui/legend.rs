@@ -2,9 +2,10 @@
 
 use crate::app::common::ui::manual;
 use crate::app::common::view::wording::language;
+use crate::app::stage::cluster::ui::marks::mark;
 use crate::app::stage::cluster::ui::svg::role_class;
 use crate::app::stage::cluster::ui::term_colours::term_class;
-use crate::app::stage::cluster::view::arrows::Route;
+use crate::app::stage::cluster::view::arrows::{MarkKind, Route};
 use crate::app::stage::cluster::view::shapes::{cross, pause_bars, shape, timer_arc, timer_tip};
 use crate::app::stage::node_table::ui::legend::appearance;
 use crate::app::stage::node_table::view::columns::SlotState;
@@ -42,26 +43,17 @@ fn sample_entries(slots: &[(SlotState, u32)]) -> Html {
     html! { <p class="entries" aria-hidden="true">{ for slots.iter().map(entry) }</p> }
 }
 
-/// A message that has travelled 70% of its way, as a labelled arrow. With `has_entry`, it carries a log entry. The CSS
+/// A message that has travelled 70% of its way, as a labelled arrow. The CSS
 /// classes select its style: `ask` for a request, and `answer` for a response.
-fn sample_message(classes: &'static str, text: &str, has_entry: bool) -> Html {
+fn sample_message(classes: &'static str, text: &str, mark_kind: MarkKind) -> Html {
     let route = Route::straight((-55.0, 8.0), (55.0, 8.0));
     html! {
-        <g class={classes!("message-label", classes, term_class(1))} font-size="12">
+        <g class={classes!(classes, term_class(1))} font-size="12">
             <path class="route" d={route.path(1.0)} />
             <path class="trail" d={route.path(0.7)} />
             <path class="arrowhead" d={route.arrowhead_path(0.7, 11.0)} />
-            if has_entry {
-                <g class="cargo">
-                    <rect x="-26" y="0" width="32" height="17" rx="3" />
-                    <text x="-10" y="12.5">{ "x=1" }</text>
-                </g>
-            }
-            <text
-                y="-5"
-            >
-                { text.to_owned() }
-            </text>
+            <g transform="translate(1 8)">{ mark(mark_kind, 10.0) }</g>
+            <text y="-9">{ text.to_owned() }</text>
         </g>
     }
 }
@@ -93,10 +85,10 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
         LegendSymbol::Unattached => sample_node(Some(RoleKind::Unattached), html! {}),
         LegendSymbol::Prospective => sample_node(Some(RoleKind::Prospective), html! {}),
         LegendSymbol::Resigned => sample_node(Some(RoleKind::Resigned), html! {}),
-        LegendSymbol::REQUEST => sample_message("ask", "RequestVote t1", false),
-        LegendSymbol::RESPONSE => sample_message("answer", &label!("rpc-granted"), false),
-        LegendSymbol::Entries => sample_message("ask", "AppendEntries", true),
-        LegendSymbol::Heartbeat => sample_message("heartbeat", &label!("arrow-heartbeat"), false),
+        LegendSymbol::REQUEST => sample_message("ask", "RequestVote", MarkKind::Request),
+        LegendSymbol::RESPONSE => sample_message("answer", &label!("inspector-granted"), MarkKind::Yes),
+        LegendSymbol::Entries => sample_message("ask", "AppendEntries", MarkKind::Entries),
+        LegendSymbol::Heartbeat => sample_message("heartbeat", &label!("arrow-heartbeat"), MarkKind::Heartbeat),
         LegendSymbol::Lost => {
             html! {
                 <>
@@ -105,7 +97,9 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
                 </>
             }
         }
-        LegendSymbol::Held => sample_message("ask yours", &format!("Fetch · {}", label!("arrow-held")), false),
+        LegendSymbol::Held => {
+            sample_message("ask yours", &format!("Fetch · {}", label!("arrow-held")), MarkKind::Request)
+        }
         LegendSymbol::COMMITTED => return sample_entries(&[(Committed, 1), (Committed, 1), (Unannounced, 2)]),
         LegendSymbol::UNCOMMITTED => return sample_entries(&[(Committed, 1), (Uncommitted, 1), (Uncommitted, 2)]),
         LegendSymbol::Missing => return sample_entries(&[(Committed, 1), (Missing, 0), (Missing, 0)]),

@@ -13,6 +13,7 @@ use crate::app::shell::ui::settings;
 use crate::app::shell::ui::sizes::Sizes;
 use crate::app::stage::callout::view::placement::place_bubble;
 use crate::app::stage::cluster::ui::term_colours::set_visible_terms;
+use crate::app::stage::cluster::view::arrows::MessageDetails;
 use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::playback::model::player::Pace;
 use crate::app::stage::run::model::effect::Redraw;
@@ -102,17 +103,18 @@ impl Root {
         let is_fast_forwarding = self.app.page().time.pace() == Pace::Fast && self.app.page().is_moving();
         let carried_entries =
             if is_fast_forwarding { CarriedEntriesByMessage::new() } else { source.carried_entries() };
-        self.main_viewport.motion.set_carried_entries(carried_entries);
-        self.main_viewport.badges = source.badges(Side::Main).into();
+        let attention = self.app.page().context().attention(self.pointed_message);
+        self.main_viewport.details = MessageDetails { entries: carried_entries, attention };
+        self.main_viewport.motion.set_playing(self.app.page().is_moving());
+        self.main_viewport.badges = self.app.page().context().with_answer(source.badges(Side::Main)).into();
         self.compared_viewport.badges = source.badges(Side::Compared).into();
         let work_periods = self.main_viewport.badges.iter().map(|badges| badges.work_span_us).collect();
         self.main_viewport.motion.set_work_periods(work_periods);
         self.main_viewport.clients = source.clients().into();
         self.main_viewport.lay_out(scene, playhead_us, &delivered_messages);
         let callout = self.app.page().callout.as_ref().zip(self.main_viewport.layout.as_ref());
-        self.bubble = callout.and_then(|(callout, layout)| {
-            place_bubble(callout, scene, layout, &self.main_viewport.badges, &self.main_viewport.motion.arrows())
-        });
+        self.bubble = callout
+            .and_then(|(callout, layout)| place_bubble(callout, scene, layout, &self.main_viewport.motion.arrows()));
         if let Some(scene) = self.app.page().compared_scene() {
             self.compared_viewport.lay_out(scene, playhead_us, &[]);
         }

@@ -25,13 +25,12 @@ impl Root {
         let cluster_view = match (&self.app.page().scene, &self.main_viewport.layout) {
             (Some(scene), Some(layout)) => html! {
                 <ClusterView
-                    names={Rc::from(replay.trace.names.as_slice())}
+                    arrows={self.main_viewport.motion.arrows()}
                     scene={Rc::new(scene.clone())}
                     layout={layout.clone()}
                     motion={self.main_viewport.motion.clone()}
                     selected={None}
                     pointed={self.pointed_nodes}
-                    answered_node={None}
                     is_asking=false
                     on_press={Callback::noop()}
                 />

@@ -43,7 +43,7 @@ impl Root {
             ClusterInput::Hover(message) if message == self.pointed_message => return Redraw::Nothing,
             ClusterInput::Hover(message) => {
                 self.pointed_message = message;
-                return Redraw::All;
+                return self.redraw();
             }
             ClusterInput::Grab(message) => Effect::Inspect(message.into()),
             ClusterInput::Select(Selected::Node(id)) if self.app.page().toolbar.tool().is_some() => {

@@ -63,8 +63,6 @@ impl Root {
         };
         let (run, on_effect) = (self.app.page().context(), &self.callbacks.effect);
         let source = self.app.page().source();
-        let session = self.app.page().session();
-        let node_names: Rc<[String]> = session.map_or_else(Rc::default, |session| session.names().into());
         let table_width_rem = self.arrangement.shows(Pane::State).then(|| self.sizes.widths().table_space.width_rem);
         let callout = run.callout.map(|callout| callout_annotation(callout, self.bubble.as_ref(), scene, layout));
         let menu = source
@@ -77,14 +75,13 @@ impl Root {
         html! {
             <>
                 <ClusterView
-                    names={node_names.clone()}
+                    arrows={self.main_viewport.motion.arrows()}
                     scene={Rc::new(scene.clone())}
                     layout={layout.clone()}
                     motion={self.main_viewport.motion.clone()}
                     selected={self.app.page().protocol_view.selected()}
                     filtered_count={source.hidden_message_count()}
                     pointed={self.pointed_nodes.union(self.app.page().toolbar.picked_nodes())}
-                    answered_node={self.app.page().school.course().and_then(|course| course.flag())}
                     annotation={menu.or(callout).unwrap_or_default()}
                     clients={self.main_viewport.clients.clone()}
                     groups={source.bands()}

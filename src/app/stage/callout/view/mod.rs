@@ -3,7 +3,6 @@
 mod commits;
 pub mod content;
 mod elections;
-mod lines;
 mod logs;
 pub mod placement;
 pub mod speaker;

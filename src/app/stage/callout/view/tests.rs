@@ -1,12 +1,11 @@
 //! Checks the place of a callout for every pair of nodes, on the areas that the page gives the cluster view.
 
 use super::content::Callout;
-use super::lines::wrap;
 use super::placement::{Bubble, LINES_MAX, place_bubble};
 use crate::app::stage::cluster::view::arrows::{Arrow, Arrows};
 use crate::app::stage::cluster::view::badges::badges;
-use crate::app::stage::cluster::view::ballot_layout::place_ballots;
 use crate::app::stage::cluster::view::layout::SceneLayout;
+use crate::app::stage::cluster::view::lines::wrap;
 use crate::app::stage::cluster::view::placement::StageArea;
 use crate::app::stage::cluster::view::scene::scene;
 use crate::raft::{Family, ReplicaId};
@@ -17,7 +16,7 @@ use crate::sim::Command;
 
 /// The width, the height and the root font size: a laptop with a narrow and a wide table, a projector and a phone.
 const AREAS: [(f64, f64, f64); 4] =
-    [(776.0, 488.0, 16.0), (508.0, 488.0, 16.0), (615.0, 560.0, 21.4), (390.0, 281.0, 16.0)];
+    [(690.0, 500.0, 16.0), (508.0, 488.0, 16.0), (615.0, 560.0, 21.4), (390.0, 281.0, 16.0)];
 /// Among the longest in each language.
 const TEXTS: [[&str; 2]; 2] = [
     ["Node 3 gets my pre-vote.", "Its log is as up-to-date as mine: both end at offset 12, epoch 3."],
@@ -51,23 +50,23 @@ fn a_callout_covers_no_node_arrow_label_or_ballot_and_fits_beside_empty_logs() {
             AREAS.into_iter().flat_map(|area| long.iter().chain([&usual]).map(move |callout| (area, callout)))
         {
             let stage_area = StageArea { width, height, rem, has_nav: false, has_client: true };
-            let mut scene_layout = SceneLayout::with_clients(&scene, &stage_area, &[], width.min(508.0));
-            scene_layout.ballots = place_ballots(&scene, &scene_layout, &badges);
+            let mut scene_layout = SceneLayout::new(&scene, &stage_area);
+            scene_layout.nodes = scene_layout.lay_out_nodes(&scene, &badges);
             let layout = Arrows::new(&scene, &scene_layout, session.playhead_us(), &Arrows::default());
             let is_clear = |Bubble { rect, heading, reason, .. }: Bubble| {
                 let is_visible = |arrow: &Arrow| {
                     let mut drawn = (0..=100)
                         .map(|step| arrow.route.point_at(arrow.progress(layout.at_us) * f64::from(step) / 100.0));
                     drawn.all(|at| rect.distance(at) > 2.0)
-                        && arrow.label.as_ref().is_none_or(|label| !label.rect.overlaps(&rect))
+                        && arrow.label_area(arrow.progress(layout.at_us)).is_none_or(|label| !label.overlaps(&rect))
                 };
                 heading.len() + reason.len() <= LINES_MAX
                     && scene_layout.spots.iter().all(|position| rect.distance(position.at) > position.measures.ring)
-                    && scene_layout.ballot_areas().all(|ballot| !ballot.overlaps(&rect))
+                    && scene_layout.nodes.iter().flat_map(|node| &node.notes).all(|(_, note)| !note.overlaps(&rect))
                     && layout.arrows.iter().all(|arrow| is_visible(arrow))
             };
             let must_fit = area == AREAS[0] && *callout == usual && nodes <= 5;
-            if !place_bubble(callout, &scene, &scene_layout, &badges, &layout).map_or(!must_fit, is_clear) {
+            if !place_bubble(callout, &scene, &scene_layout, &layout).map_or(!must_fit, is_clear) {
                 faults.push(format!("{nodes} nodes, {voter} to {candidate}, width {width}: {}", callout.result));
             }
         }

@@ -11,8 +11,8 @@ use super::frames::{STEP_MS, ease_out, set_attribute, toggle_attribute};
 use crate::app::common::ui::browser;
 use crate::app::common::view::disk_work::percent_elapsed;
 use crate::app::common::view::rpc::MessageId;
-use crate::app::stage::cluster::view::arrows::{Arrow, ArrowKey, Arrows, DETAILED_NODES_MAX};
-use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
+use crate::app::stage::cluster::view::arrows::{Arrow, ArrowKey, Arrows, DETAILED_NODES_MAX, MessageDetails};
+use crate::app::stage::cluster::view::key::Key;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::cluster::view::scene::Scene;
@@ -29,6 +29,8 @@ const TIMER_GROW_MS: f64 = 450.0;
 const ARROW_GROW_MS: f64 = 220.0;
 /// How long the nodes may take to make room for another one, in milliseconds.
 const REARRANGE_MS: f64 = 700.0;
+/// The part of the way to its new place on the arrow that a mark covers in one frame.
+const GLIDE_PER_FRAME: f64 = 0.25;
 /// Below this remaining fraction, a timer changes colour to show that it is about to expire.
 const EXPIRING_FRACTION: f64 = 0.34;
 
@@ -52,6 +54,8 @@ pub struct FlightRefs {
     pub head: NodeRef,
     /// The line behind the arrowhead.
     pub trail: NodeRef,
+    pub mark: NodeRef,
+    pub label: NodeRef,
 }
 
 /// The animation state of a timer: its deadline, and the real time at which its arc began to grow.
@@ -69,6 +73,8 @@ struct ArrowAnimation {
     refs: FlightRefs,
     since_ms: Option<f64>,
     progress: f64,
+    /// The setback of its mark on screen, which glides to a new value.
+    setback: f64,
 }
 
 /// The state that the animation keeps between frames.
@@ -88,8 +94,9 @@ struct AnimationState {
     rearranged_ms: Option<f64>,
     /// The log entries that move with the arrows.
     entry_animations: EntryAnimations,
-    /// The entries of the messages in the scene that is prepared next.
-    entries_by_message: CarriedEntriesByMessage,
+    /// The details for which `arrows` was computed.
+    details: MessageDetails,
+    key: Key,
     bundles: Bundles,
     is_playing: bool,
     /// The virtual time on screen, which follows a step with a short delay: from, to, and since when.
@@ -107,8 +114,8 @@ pub struct Motion {
 }
 
 impl PartialEq for Motion {
-    fn eq(&self, other_rank: &Self) -> bool {
-        Rc::ptr_eq(&self.state, &other_rank.state)
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.state, &other.state)
     }
 }
 
@@ -192,9 +199,8 @@ impl Motion {
         self.state.borrow().bundles.view()
     }
 
-    /// Sets the entries that the messages of the next scene carry.
-    pub fn set_carried_entries(&self, entries_by_message: CarriedEntriesByMessage) {
-        self.state.borrow_mut().entries_by_message = entries_by_message;
+    pub fn key(&self) -> Key {
+        self.state.borrow().key.clone()
     }
 
     /// Sets the start and the end of each node's work.
@@ -203,10 +209,20 @@ impl Motion {
     }
 
     /// Lays out the arrows of a scene, before it is drawn. The arrival of `delivered_messages` is animated.
-    pub fn prepare(&self, scene: &Scene, layout: &Rc<SceneLayout>, at_us: u64, delivered_messages: &[MessageId]) {
+    pub fn prepare(
+        &self,
+        scene: &Scene,
+        layout: &Rc<SceneLayout>,
+        details: &MessageDetails,
+        at_us: u64,
+        delivered_messages: &[MessageId],
+    ) {
         let state = &mut *self.state.borrow_mut();
         let same_layout = state.prepared_for.as_ref().filter(|(_, old_layout)| old_layout.spots == layout.spots);
-        if same_layout.is_some_and(|(old_scene, _)| old_scene == scene) {
+        let is_same_scene = same_layout.is_some_and(|(old_scene, _)| old_scene == scene);
+        let is_crowded = scene.nodes.len() > DETAILED_NODES_MAX;
+        // The marks and their words also depend on how far the arrows have come.
+        if is_same_scene && state.details == *details && (is_crowded || state.arrows.at_us == at_us) {
             return;
         }
         let previous_arrows = same_layout.map(|_| state.arrows.clone()).unwrap_or_default();
@@ -216,29 +232,36 @@ impl Motion {
             state.rearranged_ms = Some(browser::now_ms());
         }
         state.prepared_for = Some((scene.clone(), layout.clone()));
-        state.arrows = Rc::new(Arrows::new(scene, layout, at_us, &previous_arrows));
+        state.arrows = Rc::new(Arrows::with_details(scene, layout, details, at_us, &previous_arrows));
+        state.details.clone_from(details);
+        let previous_key = std::mem::replace(&mut state.key, Key::new(scene, &state.arrows));
+        if state.is_playing {
+            state.key.keep_marks_of(&previous_key);
+        }
         state.nodes.resize_with(scene.nodes.len(), NodeRefs::default);
         state.timers.resize(scene.nodes.len(), TimerAnimation::default());
         let mut old_animations = std::mem::take(&mut state.arrow_animations);
-        for key in state.arrows.arrows.iter().map(|arrow| arrow.key()) {
-            let new_animation = || ArrowAnimation { since_ms, ..ArrowAnimation::default() };
+        for arrow in &state.arrows.arrows {
+            let (key, setback) = (arrow.key(), arrow.mark.setback);
+            let new_animation = || ArrowAnimation { since_ms, setback, ..ArrowAnimation::default() };
             state.arrow_animations.insert(key, old_animations.remove(&key).unwrap_or_else(new_animation));
         }
         // A delivered message has left the scene, but its arrow travels on from where it was last drawn.
-        state.arriving_arrows.clear();
+        if !is_same_scene {
+            state.arriving_arrows.clear();
+        }
         for arrow in &previous_arrows.arrows {
-            if delivered_messages.contains(&(arrow.flight.from, arrow.flight.to, arrow.flight.number))
+            if delivered_messages.contains(&arrow.flight.id())
                 && let Some(&ArrowAnimation { progress, .. }) = old_animations.get(&arrow.key())
             {
                 state.arriving_arrows.push((arrow.clone(), ArrowAnimation { progress, ..ArrowAnimation::default() }));
             }
         }
-        let is_crowded = scene.nodes.len() > DETAILED_NODES_MAX;
         state.bundles.prepare(if is_crowded { &state.arrows.arrows } else { &[] });
         let is_forward = since_ms.is_none() && at_us >= previous_arrows.at_us;
         state.entry_animations.prepare(
             if is_crowded { &[] } else { &state.arrows.arrows },
-            &state.entries_by_message,
+            &details.entries,
             delivered_messages,
             is_forward,
         );
@@ -325,21 +348,28 @@ impl Motion {
                 toggle_attribute(element, "data-soon", timer_ring.left(at_us) < EXPIRING_FRACTION);
             }
         }
-        // An arrowhead is a third of a node's radius, but between 9 px and 1.1 rem.
-        let head_size = (layout.radius * 0.33).clamp(9.0, 1.1 * layout.ground().rem.max(9.0));
-        is_animating |= state.draw_arrows(head_size, at_us, now_ms, has_reduced_motion);
+        is_animating |= state.draw_arrows(layout, at_us, now_ms, has_reduced_motion);
         let AnimationState { arrow_animations, entry_animations, .. } = &mut *state;
         let progress = |key: &ArrowKey| {
-            arrow_animations.get(key).map(|animation| (animation.progress, animation.since_ms.unwrap_or(now_ms)))
+            arrow_animations
+                .get(key)
+                .map(|animation| (animation.progress - animation.setback, animation.since_ms.unwrap_or(now_ms)))
         };
-        entry_animations.draw(&self.svg, &progress, head_size, now_ms, has_reduced_motion) || is_animating
+        entry_animations.draw(&self.svg, &progress, now_ms, has_reduced_motion) || is_animating
     }
 }
 
 impl AnimationState {
     /// Extends each arrow to its message's progress. Returns true while an arrow is still growing or arriving.
-    fn draw_arrows(&mut self, head_size: f64, at_us: u64, now_ms: f64, has_reduced_motion: bool) -> bool {
-        let draw = |arrow: &Arrow, refs: &FlightRefs, progress: f64| {
+    fn draw_arrows(&mut self, layout: &SceneLayout, at_us: u64, now_ms: f64, has_reduced_motion: bool) -> bool {
+        let head_size = layout.head_size();
+        let draw = |arrow: &Arrow, refs: &FlightRefs, progress: f64, setback: f64| {
+            let mark_transform = translation(arrow.mark_position(progress - setback));
+            set_attribute(&refs.mark, "transform", &mark_transform);
+            set_attribute(&refs.label, "transform", &mark_transform);
+            // Travelling words fade before they run into a node.
+            let is_blocked = arrow.label_area(progress).is_some_and(|area| !layout.is_between_nodes(area));
+            toggle_attribute(&refs.label, "data-blocked", is_blocked);
             set_attribute(&refs.trail, "d", &arrow.route.path(progress));
             set_attribute(&refs.head, "d", &arrow.route.arrowhead_path(progress, head_size));
         };
@@ -358,7 +388,11 @@ impl AnimationState {
             // A new arrow starts at a quarter of its length.
             animation.progress = arrow.progress(shown_us) * (0.25 + 0.75 * growth);
             if animation.refs.trail.get().is_some() {
-                draw(arrow, &animation.refs, animation.progress);
+                let remaining_setback = arrow.mark.setback - animation.setback;
+                let is_gliding = !has_reduced_motion && remaining_setback.abs() * arrow.route.length() > 0.5;
+                animation.setback += remaining_setback * if is_gliding { GLIDE_PER_FRAME } else { 1.0 };
+                is_animating |= is_gliding;
+                draw(arrow, &animation.refs, animation.progress, animation.setback);
             } else {
                 self.bundles.add(arrow, animation.progress, head_size);
             }
@@ -366,7 +400,12 @@ impl AnimationState {
         self.bundles.flush();
         self.arriving_arrows.retain_mut(|(arrow, animation)| {
             let fraction = ((now_ms - *animation.since_ms.get_or_insert(now_ms)) / STEP_MS).clamp(0.0, 1.0);
-            draw(arrow, &animation.refs, animation.progress + (1.0 - animation.progress) * fraction);
+            draw(
+                arrow,
+                &animation.refs,
+                animation.progress + (1.0 - animation.progress) * fraction,
+                arrow.mark.setback,
+            );
             toggle_attribute(&animation.refs.head, "data-arrived", fraction >= 1.0);
             fraction < 1.0
         });

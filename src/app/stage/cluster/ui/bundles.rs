@@ -3,9 +3,9 @@
 
 use super::frames::set_attribute;
 use crate::app::stage::cluster::ui::term_colours::term_class;
-use crate::app::stage::cluster::view::arrows::{Arrow, ENTRY_DISTANCE};
+use crate::app::stage::cluster::view::arrows::Arrow;
 use crate::app::stage::cluster::view::messages::MessageStyle;
-use crate::app::stage::cluster::view::shapes::{cross_at, polygon_path};
+use crate::app::stage::cluster::view::shapes::cross_at;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -51,14 +51,6 @@ impl Bundles {
         };
         trails.push_str(&arrow.route.path(progress));
         heads.push_str(&arrow.route.arrowhead_path(progress, head_size));
-        if !arrow.flight.entries.is_empty() {
-            // A small square, a little behind the arrowhead, stands for the log entries in the message.
-            let (x, y) =
-                arrow.route.point_at((progress - 1.6 * ENTRY_DISTANCE * head_size / arrow.route.length()).max(0.0));
-            let half_side = 0.3 * head_size;
-            let (left, right, top, bottom) = (x - half_side, x + half_side, y - half_side, y + half_side);
-            heads.push_str(&polygon_path(&[(left, top), (right, top), (right, bottom), (left, bottom)]));
-        }
     }
 
     /// Draws the arrows that were added since the last call.

@@ -37,8 +37,8 @@ fn figure(radius: f64) -> Html {
 /// The receipts as a stack whose lower edge is at the origin.
 fn receipt_stack(receipts: &[Receipt], font_size: f64) -> Html {
     let mut bottom = 0.0;
-    let draw_receipt = |Receipt { lines, state }: &Receipt| {
-        let width = (lines.iter().map(|line| text_width(line)).fold(0.0, f64::max) + 1.0) * font_size;
+    let draw_receipt = |receipt @ Receipt { lines, state }: &Receipt| {
+        let width = receipt.width() * font_size;
         let height = (float(lines.len()) * RECEIPT_LINE_HEIGHT + RECEIPT_PADDING) * font_size;
         let top = bottom - height;
         bottom = top - 0.2 * font_size;
@@ -76,8 +76,7 @@ pub fn named_client(
     on_press: &Callback<ClusterInput>,
 ) -> Html {
     let (radius, is_in_corner) = (layout.client_radius(), layout.client_placement.is_some());
-    let font_size =
-        layout.client_placement.map_or(0.8125 * layout.ground().rem, |client_placement| client_placement.font_size);
+    let font_size = layout.client_font_size();
     let outward_sign = if client_number == 0 { -1.0 } else { 1.0 };
     let name_x = (0.8 * radius + (text_width(&client.name) / 2.0 + 0.5) * font_size) * outward_sign;
     let name_position = if is_in_corner { (name_x, 0.55 * radius) } else { (0.0, 0.7 * radius + font_size) };

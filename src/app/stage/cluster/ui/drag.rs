@@ -115,7 +115,7 @@ impl DragProps {
             start: self.pointer_position(event)?,
             tolerance: self.tolerance(pointer),
             messages,
-            can_drag: self.is_by_hand || ancestor(event, ".message, .message-label, .client").is_some(),
+            can_drag: self.is_by_hand || ancestor(event, ".message, .message-mark, .message-label, .client").is_some(),
             can_select: ancestor(event, ".client, .partition").is_none(),
             dragged_to: None,
             is_pointer_down: true,

@@ -5,26 +5,28 @@
 //! `layout.ground()` is the drawing area, and `layout.spots` are the positions of the nodes.
 
 use super::animation::Motion;
-use super::ballot::ballots;
 use super::bands::bands;
 use super::client::{Client, named_client};
 use super::drag::MessageDrag;
+use super::key::key_line;
 use super::lasso::Lasso;
-use super::message::{MessageArrow, MessageHead, MessageLabel};
+use super::message::{MessageArrow, MessageHead, MessageLabel, MessageMark, MessageProps};
 use super::node::Node;
+use super::notes::notes;
+use super::term_colours::term_class;
 use crate::app::common::ui::browser;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
-use crate::app::stage::cluster::ui::svg::{ClusterInput, px};
-use crate::app::stage::cluster::view::arrows::{Arrow, DETAILED_NODES_MAX};
+use crate::app::stage::cluster::ui::svg::{ClusterInput, text_line};
+use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, DETAILED_NODES_MAX};
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::layout::SceneLayout;
-use crate::app::stage::cluster::view::placement::interpolate;
+use crate::app::stage::cluster::view::placement::{TEXT_REM, interpolate};
 use crate::app::stage::cluster::view::scene::{Link, Scene};
 use crate::app::stage::cluster::view::shapes::{cross, point, translation};
 use crate::label;
-use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
+use crate::raft::ReplicaSet;
 use crate::sim::FlightName;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -39,10 +41,8 @@ pub struct Annotation {
 #[derive(Clone, PartialEq, Properties)]
 pub struct ClusterViewProps {
     pub scene: Rc<Scene>,
-    /// The names of the nodes, by id.
-    #[prop_or_default]
-    pub names: Rc<[String]>,
     pub layout: Rc<SceneLayout>,
+    pub arrows: Rc<Arrows>,
     /// The references through which the frame loop animates messages and timers.
     pub motion: Motion,
     pub selected: Option<Selected>,
@@ -54,9 +54,6 @@ pub struct ClusterViewProps {
     /// For a non-interactive picture, the size for which it is laid out, regardless of its displayed size.
     #[prop_or_default]
     pub size: Option<(f64, f64)>,
-    /// The node that the student chose as the answer in a lesson.
-    #[prop_or_default]
-    pub answered_node: Option<ReplicaId>,
     /// Whether selecting a node answers a question.
     #[prop_or_default]
     pub is_asking: bool,
@@ -85,38 +82,35 @@ pub struct ClusterViewProps {
 
 #[component]
 pub fn ClusterView(props: &ClusterViewProps) -> Html {
-    let ClusterViewProps { scene, layout, motion, selected, size, clients, annotation, on_press, .. } = props;
+    let ClusterViewProps { scene, layout, arrows, motion, selected, size, clients, annotation, on_press, .. } = props;
     let (area, is_interactive) = (layout.ground(), size.is_none());
     let is_subject_selected = |subject: Selected| *selected == Some(subject);
 
     let draw_node = |(node_index, node): (usize, &Rc<crate::app::stage::cluster::view::scene::Node>)| {
         let badges = props.badges.get(node.id.index()).cloned().unwrap_or_default();
-        // The flag on the student's answer is about 3 rem wide. At the right edge, it has to point to the left.
-        let is_at_right_edge = layout.spots[node_index].at.0 + layout.radius + 3.2 * area.rem > area.width;
-        let node_label = |id: &ReplicaId| Some(scene.nodes.iter().find(|other| other.id == *id)?.label.clone());
-        let voted_for_label = badges.voted_for.as_ref().and_then(node_label);
+        let voted_for_label = badges.voted_for.map(|id| scene.label_of(id));
         html! {
             <Node
                 key={node.id.0}
                 node={node.clone()}
-                name={props.names.get(node.id.index()).cloned().unwrap_or_default()}
                 position={layout.spots[node_index]}
-                rem={area.rem}
+                layout={layout.nodes[node_index].clone()}
                 refs={motion.node_refs(node_index)}
-                is_in_upper_half={layout.has_caption_room_above(node_index)}
-                has_room_below={scene.nodes.len() <= 2}
-                has_room_for_caption={layout.has_room_for_caption(node_index)}
                 partition_letter={layout.side_letter(node_index)}
                 {badges}
                 vote={voted_for_label}
                 is_referenced={props.referenced.contains(node.id)}
                 is_selected={is_subject_selected(Selected::Node(node.id)) || props.pointed.contains(node.id)}
-                answer_flag={(props.answered_node == Some(node.id)).then_some(is_at_right_edge)}
                 on_press={on_press.clone()}
             />
         }
     };
-    let arrows = motion.arrows();
+    let annotated_nodes =
+        scene.nodes.iter().zip(&layout.nodes).enumerate().filter(|(_, (_, layout))| !layout.notes.is_empty());
+    let all_notes = annotated_nodes.map(|(node_index, (node, node_layout))| {
+        let work_span_us = props.badges.get(node.id.index()).and_then(|badges| badges.work_span_us);
+        notes(node, node_layout, work_span_us.map(|_| motion.node_refs(node_index).work_bar))
+    });
     // Packs an arrow's identity into one number, as its key for Yew.
     let arrow_key = |arrow: &Arrow| {
         let (from, to, number, is_copy, is_lost) = arrow.key();
@@ -125,56 +119,30 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     let is_selected =
         |arrow: &Arrow| arrow.flight.name.is_some_and(|name| is_subject_selected(Selected::Message(name)));
     let is_pointed = |arrow: &Arrow| props.pointed_message.is_some() && arrow.flight.name == props.pointed_message;
-    let draw_line = |arrow: &Rc<Arrow>| {
-        html! {
-            <MessageArrow
-                key={arrow_key(arrow)}
-                is_pointed={is_pointed(arrow)}
-                arrow={arrow.clone()}
-                refs={motion.flight_refs(arrow)}
-                is_selected={is_selected(arrow)}
-                on_press={on_press.clone()}
-            />
-        }
+    let message = |arrow: &Rc<Arrow>| MessageProps {
+        arrow: arrow.clone(),
+        refs: motion.flight_refs(arrow),
+        is_selected: is_selected(arrow),
+        is_pointed: is_pointed(arrow),
+        is_arriving: false,
+        on_press: on_press.clone(),
     };
-    let draw_head = |arrow: &Rc<Arrow>| {
-        html! {
-            <MessageHead
-                key={arrow_key(arrow)}
-                arrow={arrow.clone()}
-                refs={motion.flight_refs(arrow)}
-                is_selected={is_selected(arrow)}
-                on_press={on_press.clone()}
-            />
-        }
-    };
-    let draw_label = |arrow: &Rc<Arrow>| {
-        let on_press = on_press.clone();
-        html! {
-            <MessageLabel key={arrow_key(arrow)} arrow={arrow.clone()} is_selected={is_selected(arrow)} {on_press} />
-        }
-    };
+    let draw_line = |arrow: &Rc<Arrow>| html! { <MessageArrow key={arrow_key(arrow)} ..message(arrow) /> };
+    let draw_head = |arrow: &Rc<Arrow>| html! { <MessageHead key={arrow_key(arrow)} ..message(arrow) /> };
+    let draw_label = |arrow: &Rc<Arrow>| html! { <MessageLabel key={arrow_key(arrow)} ..message(arrow) /> };
+    let draw_mark = |arrow: &Rc<Arrow>| html! { <MessageMark key={arrow_key(arrow)} ..message(arrow) /> };
     // These messages have been delivered, and only finish their animation.
     let arriving_arrows = motion.arriving_arrows().into_iter().map(|(arrow, refs)| {
-        html! {
-            <MessageArrow
-                key={arrow_key(&arrow)}
-                arrow={arrow.clone()}
-                {refs}
-                is_arriving=true
-                on_press={on_press.clone()}
-            />
-        }
+        html! { <MessageArrow key={arrow_key(&arrow)} {refs} is_arriving=true ..message(&arrow) /> }
     });
-    let hidden_count = arrows.unplaced_count + props.filtered_count;
-    let is_electing = scene.nodes.iter().any(|node| node.votes.is_some())
-        && scene.nodes.iter().all(|node| node.role != Some(RoleKind::Leader));
+    let highest_term = scene.nodes.iter().map(|node| node.term).max().unwrap_or_default();
     let is_crowded = scene.nodes.len() > DETAILED_NODES_MAX;
     // For speed, a large cluster merges its arrows into a few shared paths, `motion.bundles()`. Only those that the
     // user has selected, pointed at, manipulated or held remain separate elements.
     let has_own_elements = |arrow: &&Rc<Arrow>| {
         !is_crowded || is_selected(arrow) || is_pointed(arrow) || arrow.flight.is_touched || arrow.flight.held.is_some()
     };
+    let separate_arrows = arrows.arrows.iter().filter(has_own_elements);
     let partition_input = |(nodes, with_client)| ClusterInput::Act(ClusterAction::CutOff { nodes, with_client });
 
     html! {
@@ -183,7 +151,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
                 "stage",
                 motion.is_rearranging().then_some("rearranging"),
                 props.is_asking.then_some("asking"),
-                is_electing.then_some("electing"),
+                scene.is_electing().then_some("electing"),
             )}
             viewBox={size.map(|(width, height)| format!("0 0 {width} {height}"))}
             ref={motion.svg()}
@@ -196,7 +164,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             { for scene.links.iter().filter_map(|link| link_line(scene, layout, link)) }
             { annotation.background.clone() }
             { motion.bundles() }
-            <g class="arrows">{ for arrows.arrows.iter().filter(has_own_elements).map(draw_line) }</g>
+            <g class="arrows">{ for separate_arrows.clone().map(draw_line) }</g>
             <g>{ for arriving_arrows }</g>
             <>
                 { for clients.iter().zip(0..).map(|(client, number)| {
@@ -218,22 +186,16 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             >
                 { for scene.nodes.iter().enumerate().map(draw_node) }
             </g>
-            { ballots(scene, layout) }
-            <g aria-hidden="true">{ for arrows.labelled_arrows(scene, layout, &is_selected).iter().map(draw_label) }</g>
-            <g class="heads">{ for arrows.arrows.iter().filter(has_own_elements).map(draw_head) }</g>
+            <g class="node-notes" aria-hidden="true">{ for all_notes }</g>
+            <g class="heads">{ for separate_arrows.clone().map(draw_head) }</g>
+            <g aria-hidden="true">{ for arrows.arrows.iter().filter(|arrow| arrow.label.is_some()).map(draw_label) }</g>
+            <g class="marks">{ for separate_arrows.map(draw_mark) }</g>
             { for arrows.overflow_counts.iter().map(|&(position, count)| html! {
                 <text class="overflow" transform={translation(position)} y="4">{ format!("+{count}") }</text>
             }) }
-            if hidden_count > 0 {
-                <text class="overflow total" x="12" y={px(area.height - 6.0)}>
-                    { label!("arrow-hidden", count = hidden_count) }
-                </text>
-            }
             { motion.entry_animations() }
-            // The notice that a rule of the protocol is disabled.
-            if !scene.altered.is_empty() {
-                <text class="altered" x="12" y="20">{ scene.altered.clone() }</text>
-            }
+            { key_line(&motion.key(), layout, classes!(term_class(highest_term))) }
+            { notices(scene, layout, arrows.unplaced_count + props.filtered_count) }
             { annotation.foreground.clone() }
             if is_interactive {
                 <MessageDrag
@@ -252,6 +214,25 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     }
 }
 
+/// Says that a rule of the protocol is changed, and how many messages are not drawn.
+fn notices(scene: &Scene, layout: &SceneLayout, hidden_count: usize) -> Html {
+    let hidden_notice = if hidden_count > 0 { label!("arrow-hidden", count = hidden_count) } else { String::new() };
+    let lines = layout.notice_lines(format!("{}\n{hidden_notice}", scene.altered).trim());
+    // The space keeps the words of two lines apart for a screen reader.
+    let drawn_lines = lines.iter().map(|(line, rect)| {
+        html! {
+            <g transform={translation((rect.centre.0 - rect.half_size.0, rect.centre.1))}>
+                { text_line(&format!("{line} "), 0.0, TEXT_REM * layout.ground().rem) }
+            </g>
+        }
+    });
+    html! {
+        if !lines.is_empty() {
+            <g class="altered">{ for drawn_lines }</g>
+        }
+    }
+}
+
 /// Draws the dividing lines of a partition. Selecting one explains the partition and offers to heal it.
 fn partition_lines(layout: &SceneLayout, on_press: Option<&Callback<ClusterInput>>) -> Html {
     let onclick = on_press.map(|on_press| {
@@ -265,9 +246,6 @@ fn partition_lines(layout: &SceneLayout, on_press: Option<&Callback<ClusterInput
             <g class="partition" role="button" tabindex="0" aria-label={label!("legend-partition")} {onclick}>
                 <path class="partition-band" d={layout.partition_lines.path()} />
                 <path class="partition-line" d={layout.partition_lines.path()} />
-                if let Some(position) = layout.partition_lines.caption {
-                    <text class="caption" transform={translation(position)} y="4">{ label!("legend-partition") }</text>
-                }
             </g>
         }
     }

@@ -3,12 +3,12 @@
 use super::frames::{STEP_MS, set_attribute, toggle_attribute};
 use crate::app::common::ui::browser;
 use crate::app::common::view::rpc::MessageId;
-use crate::app::stage::cluster::ui::svg::px;
+use crate::app::stage::cluster::ui::svg::{rounded_rect, text_line};
 use crate::app::stage::cluster::ui::term_colours::term_class;
-use crate::app::stage::cluster::view::arrows::{Arrow, ArrowKey, ENTRY_DISTANCE};
+use crate::app::stage::cluster::view::arrows::{Arrow, ArrowKey, MarkKind};
 use crate::app::stage::cluster::view::carried_entries::{CarriedEntries, CarriedEntriesByMessage};
-use crate::app::stage::cluster::view::placement::{Point, interpolate};
-use crate::app::stage::cluster::view::shapes::{text_width, translation};
+use crate::app::stage::cluster::view::placement::{Point, TEXT_REM, interpolate};
+use crate::app::stage::cluster::view::shapes::translation;
 use crate::raft::ReplicaId;
 use std::rc::Rc;
 use web_sys::Element;
@@ -16,8 +16,7 @@ use yew::prelude::*;
 
 /// How long an entry takes between the table and an arrow, in milliseconds.
 const TRANSFER_MS: f64 = 290.0;
-/// The size of an entry's text in rem, and how much larger the entry is at the table.
-const TEXT_REM: f64 = 0.75;
+/// How much larger an entry is at the table.
 const SCALE_AT_TABLE: f64 = 1.35;
 /// The attribute that hides a cell's entry until it lands.
 const AWAITED_ATTRIBUTE: &str = "data-awaited";
@@ -41,7 +40,7 @@ struct EntryAnimation {
     arrow: Rc<Arrow>,
     entries: CarriedEntries,
     element: NodeRef,
-    /// The part of the route that the arrow covers.
+    /// The part of the route that the entries have travelled.
     progress: f64,
     phase: Phase,
 }
@@ -77,29 +76,9 @@ fn ease_in_out(fraction: f64) -> f64 {
 }
 
 impl EntryAnimation {
-    /// The text, unless the arrow is too short for it.
-    fn text(&self, rem: f64) -> &str {
-        // 1.75 rem are kept for the padding of the entry's box and for the arrowhead.
-        let fits = (text_width(&self.entries.text) * TEXT_REM + 1.75) * rem <= self.arrow.route.length();
-        if fits { &self.entries.text } else { "" }
-    }
-
-    /// The width of the entry's box in pixels: its text and 0.65 rem of padding.
-    fn width(&self, rem: f64) -> f64 {
-        (text_width(self.text(rem)) * TEXT_REM + 0.65) * rem
-    }
-
-    /// Positions the entry behind the arrowhead, or a `fraction` of the way from there to a table cell.
-    fn draw(&self, cell: Option<Point>, fraction: f64, head_size: f64, rem: f64) {
-        let route = &self.arrow.route;
-        let (x, y) = route.direction(self.progress);
-        // The entry stays upright, so its extent along the arrow depends on the direction.
-        let half_extent = (self.width(rem) / 2.0 / x.abs()).min(0.7 * TEXT_REM * rem / y.abs());
-        let length = route.length().max(1.0);
-        // On a short arrow, the box may stick out behind the start by a tenth of the route, but no more.
-        let route_fraction =
-            (self.progress - (ENTRY_DISTANCE * head_size + half_extent) / length).max(half_extent / length - 0.1);
-        let (at, fraction) = (route.point_at(route_fraction), cell.map_or(0.0, |_| ease_in_out(fraction)));
+    /// Positions the entry on its arrow, or a `fraction` of the way from there to a table cell.
+    fn draw(&self, progress: f64, cell: Option<Point>, fraction: f64) {
+        let (at, fraction) = (self.arrow.mark_position(progress), cell.map_or(0.0, |_| ease_in_out(fraction)));
         let scale = 1.0 + (SCALE_AT_TABLE - 1.0) * fraction;
         let at = translation(interpolate(at, cell.unwrap_or(at), fraction));
         set_attribute(&self.element, "transform", &format!("{at} scale({scale:.2})"));
@@ -126,12 +105,11 @@ impl EntryAnimations {
         delivered_messages: &[MessageId],
         is_forward: bool,
     ) {
-        let message_id_of = |arrow: &Arrow| (arrow.flight.from, arrow.flight.to, arrow.flight.number);
         let mut previous_animations = std::mem::take(&mut self.animations);
-        for arrow in arrows {
+        for arrow in arrows.iter().filter(|arrow| arrow.mark.kind == Some(MarkKind::Entries)) {
             let Some(entries) = CarriedEntries::of(&arrow.flight) else { continue };
             let (arrow, entries) =
-                (arrow.clone(), entries_by_message.get(&message_id_of(arrow)).cloned().unwrap_or(entries));
+                (arrow.clone(), entries_by_message.get(&arrow.flight.id()).cloned().unwrap_or(entries));
             let previous_index = previous_animations.iter().position(|animation| animation.arrow.key() == arrow.key());
             let animation = match previous_index.map(|index| previous_animations.remove(index)) {
                 Some(mut animation) if matches!(animation.phase, Phase::InFlight { .. }) => {
@@ -150,8 +128,7 @@ impl EntryAnimations {
         // The remaining animations have lost their arrows. Their entries land, or vanish if the user has gone back.
         for mut animation in previous_animations.into_iter().filter(|_| is_forward) {
             if matches!(animation.phase, Phase::InFlight { .. }) {
-                let delay_ms =
-                    if delivered_messages.contains(&message_id_of(&animation.arrow)) { STEP_MS } else { 0.0 };
+                let delay_ms = if delivered_messages.contains(&animation.arrow.flight.id()) { STEP_MS } else { 0.0 };
                 animation.phase = Phase::Landing { delay_ms, since_ms: None, cell: None };
             }
             self.animations.push(animation);
@@ -162,17 +139,16 @@ impl EntryAnimations {
     }
 
     /// Positions all entries for one frame, and removes those that have landed. `look_up_arrow` gives the progress of
-    /// an arrow and the time at which it appeared. With `is_still`, animations are off, and entries stay on their
+    /// an arrow's mark and the time at which it appeared. With `is_still`, animations are off, and entries stay on their
     /// arrows. Returns true while an entry is between the table and an arrow.
     pub fn draw(
         &mut self,
         svg: &NodeRef,
         look_up_arrow: &dyn Fn(&ArrowKey) -> Option<(f64, f64)>,
-        head_size: f64,
         now_ms: f64,
         is_still: bool,
     ) -> bool {
-        let (mut is_moving, rem) = (false, self.rem);
+        let mut is_moving = false;
         self.animations.retain_mut(|animation| {
             let flight = &animation.arrow.flight;
             // `fraction` is 1 at the sender's cell, and falls to 0 as the entry reaches the arrow.
@@ -204,30 +180,31 @@ impl EntryAnimations {
                     let (start_progress, fraction) = (animation.progress, (elapsed_ms / delay_ms.max(1.0)).min(1.0));
                     let (target_cell, transfer_fraction) =
                         (target_cell.as_ref().map(|&(_, at)| at), (elapsed_ms - *delay_ms) / TRANSFER_MS);
-                    // The progress is advanced only for drawing, because each frame interpolates from the same start.
-                    animation.progress = start_progress + (1.0 - start_progress) * fraction;
-                    animation.draw(target_cell, transfer_fraction, head_size, rem);
-                    (animation.progress, is_moving) = (start_progress, true);
+                    let end_progress = 1.0 - animation.arrow.mark.setback;
+                    animation.draw(
+                        start_progress + (end_progress - start_progress) * fraction,
+                        target_cell,
+                        transfer_fraction,
+                    );
+                    is_moving = true;
                     return true;
                 }
             };
             is_moving |= cell.is_some() && fraction > 0.0;
-            animation.draw(cell, fraction, head_size, rem);
+            animation.draw(animation.progress, cell, fraction);
             true
         });
         is_moving
     }
 
     pub fn view(&self) -> Html {
-        let (rem, font_size) = (self.rem, TEXT_REM * self.rem);
         let animation = |animation: &EntryAnimation| {
-            let (text, width) = (animation.text(rem), animation.width(rem));
-            let height = if text.is_empty() { width } else { 1.4 * font_size };
+            let mark = &animation.arrow.mark;
             let class = classes!("cargo", term_class(animation.entries.term));
             html! {
                 <g key={animation.serial} {class} ref={animation.element.clone()}>
-                    <rect x={px(-width / 2.0)} y={px(-height / 2.0)} width={px(width)} height={px(height)} rx="3" />
-                    <text y={px(0.33 * font_size)}>{ text.to_owned() }</text>
+                    { rounded_rect(mark.half_size, 3.0) }
+                    { text_line(&mark.text, 0.0, TEXT_REM * self.rem) }
                 </g>
             }
         };

@@ -1,32 +1,35 @@
-//! Draws a message in flight as three components, which lie in different layers: its line, its arrowhead and its label.
-//! Paths without a `d` attribute get it from the [animation](super::animation) in each frame.
+//! Draws a message in flight as components that lie in different layers: its line, its arrowhead, its label and its
+//! mark. The [animation](super::animation) gives them their shapes and positions in each frame.
 
 use super::animation::FlightRefs;
+use super::marks::mark;
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::cluster::ui::svg::{ClusterInput, px};
+use crate::app::stage::cluster::ui::svg::{ClusterInput, rounded_rect, text_line};
 use crate::app::stage::cluster::ui::term_colours::term_class;
-use crate::app::stage::cluster::view::arrows::Arrow;
+use crate::app::stage::cluster::view::arrows::labels::LINE_HEIGHT;
+use crate::app::stage::cluster::view::arrows::{Arrow, Label, MarkKind};
 use crate::app::stage::cluster::view::messages::MessageStyle;
-use crate::app::stage::cluster::view::shapes::{cross, translation};
+use crate::app::stage::cluster::view::placement::float;
+use crate::app::stage::cluster::view::shapes::translation;
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct MessageProps {
     pub arrow: Rc<Arrow>,
-    #[prop_or_default]
     pub refs: FlightRefs,
-    #[prop_or_default]
     pub is_selected: bool,
-    #[prop_or_default]
     pub is_pointed: bool,
     /// Whether the message has been delivered, and only finishes its animation.
-    #[prop_or_default]
     pub is_arriving: bool,
     pub on_press: Callback<ClusterInput>,
 }
 
 impl MessageProps {
+    fn link(&self) -> String {
+        format!("{}→{}", self.arrow.flight.from, self.arrow.flight.to)
+    }
+
     fn classes(&self, base_class: &'static str) -> Classes {
         let flight = &self.arrow.flight;
         let style_class = match flight.manner {
@@ -62,7 +65,7 @@ impl MessageProps {
 /// The line of an arrow: a wide target for the pointer, the whole route, and the part travelled so far (`trail`).
 #[component]
 pub fn MessageArrow(props: &MessageProps) -> Html {
-    let (Arrow { flight, route, max_progress: end_fraction, .. }, refs) = (&*props.arrow, &props.refs);
+    let (Arrow { flight, route, .. }, refs) = (&*props.arrow, &props.refs);
     let onclick = props.onclick();
     let role = match &onclick {
         Some(_) => Some("button"),
@@ -70,22 +73,24 @@ pub fn MessageArrow(props: &MessageProps) -> Html {
     };
     // Heartbeats would be too many tab stops. The list of next events reaches them.
     let tabindex = onclick.as_ref().map(|_| if flight.is_quiet { "-1" } else { "0" });
+    let hover = |message| props.on_press.reform(move |_| ClusterInput::Hover(message));
     html! {
         <g
             class={props.classes(if props.is_arriving { "arriving" } else { "message" })}
             {role}
             {tabindex}
             aria-label={role.map(|_| flight.label.clone())}
+            data-link={props.link()}
             {onclick}
+            onfocus={hover(flight.name)}
+            onblur={hover(None)}
         >
             <path class="message-target" d={route.path(1.0)} />
             <path class="route" d={route.path(1.0)} />
             <path class="trail" ref={refs.trail.clone()} />
             if props.is_arriving {
                 <path class="arrowhead" ref={refs.head.clone()} />
-            }
-            if flight.lost.is_some() {
-                <path class="lost" transform={translation(route.point_at(*end_fraction))} d={cross(6.0)} />
+                <MessageMark ..props.clone() />
             }
         </g>
     }
@@ -97,25 +102,29 @@ pub fn MessageHead(props: &MessageProps) -> Html {
     html! { <path class={props.classes("arrowhead")} ref={props.refs.head.clone()} /> }
 }
 
+/// The mark. Entries are drawn by their [own animation](super::entry_animation), which continues into the table.
+#[component]
+pub fn MessageMark(props: &MessageProps) -> Html {
+    let (_, radius) = props.arrow.mark.half_size;
+    html! {
+        if let Some(kind) = props.arrow.mark.kind.filter(|&kind| kind != MarkKind::Entries) {
+            <g class={props.classes("message-mark")} ref={props.refs.mark.clone()} data-link={props.link()}>
+                { mark(kind, radius) }
+            </g>
+        }
+    }
+}
+
 #[component]
 pub fn MessageLabel(props: &MessageProps) -> Html {
-    let Some(label) = &props.arrow.label else { return html! {} };
-    let (flight, (half_width, half_height)) = (&props.arrow.flight, label.rect.half_size);
+    let Some(Label { lines, font_size, rect }) = &props.arrow.label else { return html! {} };
+    let line_y = |index: usize| (float(index) - (float(lines.len()) - 1.0) / 2.0) * LINE_HEIGHT * font_size;
     html! {
-        <g
-            class={props.classes("message-label")}
-            transform={translation(label.rect.centre)}
-            font-size={px(label.font_size)}
-            data-link={format!("{}→{}", flight.from, flight.to)}
-        >
-            <rect
-                x={px(-half_width)}
-                y={px(-half_height)}
-                width={px(2.0 * half_width)}
-                height={px(2.0 * half_height)}
-                rx={px(half_height)}
-            />
-            <text y={px(0.33 * label.font_size)}>{ format!("{} {}", label.mark, label.title).trim().to_owned() }</text>
+        <g class={props.classes("message-label")} ref={props.refs.label.clone()} data-link={props.link()}>
+            <g transform={translation(rect.centre)}>
+                { rounded_rect(rect.half_size, 0.45 * font_size) }
+                { for lines.iter().enumerate().map(|(index, line)| text_line(line, line_y(index), *font_size)) }
+            </g>
         </g>
     }
 }

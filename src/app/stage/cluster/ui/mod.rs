@@ -1,7 +1,6 @@
 //! Draws and animates the cluster view as SVG, and handles the pointer in it. [`drawing`] puts the parts together.
 
 pub mod animation;
-mod ballot;
 pub mod bands;
 pub mod bundles;
 pub mod client;
@@ -9,9 +8,12 @@ pub mod drag;
 pub mod drawing;
 pub mod entry_animation;
 pub mod frames;
+mod key;
 pub mod lasso;
+pub mod marks;
 pub mod message;
 pub mod node;
+mod notes;
 pub mod standalone;
 pub mod svg;
 pub mod term_colours;

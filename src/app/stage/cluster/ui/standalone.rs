@@ -64,7 +64,8 @@ pub struct StandaloneCluster {
 impl StandaloneCluster {
     fn lay_out(&mut self, props: &StandaloneClusterProps) {
         self.viewport.badges = props.picture.badges.as_slice().into();
-        self.viewport.motion.set_carried_entries(props.entries_by_message.clone());
+        self.viewport.details.entries.clone_from(&props.entries_by_message);
+        self.viewport.clients = props.clients.clone();
         self.viewport.lay_out(&props.picture.scene, self.at_us, &[]);
     }
 
@@ -146,6 +147,7 @@ impl Component for StandaloneCluster {
                     <ClusterView
                         scene={Rc::new(picture.scene.clone())}
                         layout={layout.clone()}
+                        arrows={motion.arrows()}
                         {motion}
                         selected={None}
                         pointed={*selected_nodes}

@@ -4,13 +4,12 @@
 use super::animation::Motion;
 use crate::app::common::ui::browser;
 use crate::app::common::view::rpc::MessageId;
-use crate::app::stage::cluster::view::badges::{Badges, are_captioned};
-use crate::app::stage::cluster::view::ballot_layout::place_ballots;
+use crate::app::stage::cluster::view::arrows::MessageDetails;
+use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::StageArea;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::raft::{ReplicaId, ReplicaSet};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default)]
@@ -21,9 +20,8 @@ pub struct Viewport {
     /// The labels around each node, by id.
     pub badges: Rc<[Badges]>,
     pub clients: Rc<[NamedClient]>,
+    pub details: MessageDetails,
     area: Option<StageArea>,
-    /// The width for which the ring is laid out, which can be less than that of the drawing area.
-    ring_width: f64,
 }
 
 impl Viewport {
@@ -36,23 +34,18 @@ impl Viewport {
         if let Some(area) = &self.area
             && !old_layout.is_some_and(|layout| layout.suits(scene, area))
         {
-            self.layout = Some(Rc::new(SceneLayout::with_clients(scene, area, &self.clients, self.ring_width)));
+            self.layout = Some(Rc::new(SceneLayout::with_clients(scene, area, &self.clients)));
         }
         let Some(layout) = &mut self.layout else { return };
-        // The layout also records where the badges are, so that message labels can avoid them: the plates above a node,
-        // the captions, and the ballot with the votes of each candidate.
-        let badges_with_plates = (0..).zip(self.badges.iter()).filter(|(_, badges)| badges.plates_rem() > 0.0);
-        let nodes_with_plates: ReplicaSet = badges_with_plates.map(|(id, _)| ReplicaId(id)).collect();
-        let (is_captioned, ballots) = (are_captioned(&self.badges), place_ballots(scene, layout, &self.badges));
+        let nodes = layout.lay_out_nodes(scene, &self.badges);
+        let receipt = self.clients.first().and_then(|client| client.receipts.last());
+        let receipt_half_width = receipt.map(|receipt| receipt.width() * layout.client_font_size() / 2.0);
         // Components share the layout, so writing to it makes a copy. Do that only if something has changed.
-        if (layout.nodes_with_plates, layout.forces_captions, &layout.ballots)
-            != (nodes_with_plates, is_captioned, &ballots)
-        {
+        if (&layout.nodes, layout.receipt_half_width) != (&nodes, receipt_half_width) {
             let layout = Rc::make_mut(layout);
-            (layout.nodes_with_plates, layout.forces_captions, layout.ballots) =
-                (nodes_with_plates, is_captioned, ballots);
+            (layout.nodes, layout.receipt_half_width) = (nodes, receipt_half_width);
         }
-        self.motion.prepare(scene, layout, at_us, delivered_messages);
+        self.motion.prepare(scene, layout, &self.details, at_us, delivered_messages);
     }
 
     /// Measures the cluster view and the root font size. Returns true if either has changed.
@@ -79,15 +72,8 @@ impl Viewport {
         let is_visible = area.width > 0.0 && area.height > 0.0;
         let has_changed = self.area != Some(area) && is_visible;
         if has_changed {
-            self.ring_width = min_width(&svg).unwrap_or(area.width);
             self.area = Some(area);
         }
         has_changed
     }
-}
-
-/// The least width that the styles give a cluster view whose width depends on the table, in pixels.
-fn min_width(svg: &web_sys::Element) -> Option<f64> {
-    let css_value = gloo_utils::window().get_computed_style(svg).ok()??.get_property_value("min-width").ok()?;
-    css_value.strip_suffix("px")?.parse().ok().filter(|&width| width > 0.0)
 }

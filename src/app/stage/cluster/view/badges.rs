@@ -1,22 +1,16 @@
-//! *Badges* are the labels around a node in the cluster view, such as its vote, its clock rate, its membership and a
-//! disk sync in progress. Most are drawn as a caption, or as *plates*: small framed labels stacked above the node.
+//! *Badges* are the facts that the cluster view shows about a node, such as its vote, its clock rate, its membership
+//! and a disk sync in progress. Most become [notes](super::notes) beside it.
 //!
 //! They are separate from [`Node`](super::scene::Node) because that type is released, and cannot get new fields.
 
 use super::ballot::Ballot;
 use super::captions::{Caption, LastHeard, membership_caption};
-use super::layout::{NodePosition, SceneLayout};
-use super::placement::{Rect, WORDS_RADIUS_MIN_REM, float};
-use super::scene::node_label;
 use crate::app::common::view::disk_work::work_badge;
 use crate::app::common::view::wording::{self, language};
 use crate::label;
 use crate::raft::{LocalClock, Replica, ReplicaId, ReplicaSet};
 use crate::session::Session;
 use crate::sim::Sim;
-
-/// The height of each plate that is stacked above a node.
-pub const PLATE_REM: f64 = 1.1;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Badges {
@@ -26,8 +20,10 @@ pub struct Badges {
     pub tally_text: String,
     /// The nodes that have rejected it, for a screen reader.
     pub rejections_text: String,
-    /// Whether its name is shown above it.
-    pub has_nameplate: bool,
+    /// Its name, if it has more than a number.
+    pub name: Option<String>,
+    /// Whether the student chose it as the answer in a lesson.
+    pub is_answer: bool,
     /// The other node that it has voted for, while that term has no leader.
     pub voted_for: Option<ReplicaId>,
     /// The rate of its clock, unless that is normal.
@@ -63,58 +59,6 @@ impl Badges {
             ..Self::default()
         }
     }
-
-    /// The height of the plates above the node.
-    pub fn plates_rem(&self) -> f64 {
-        let plate_flags = [self.has_nameplate, self.clock_rate_text.is_some(), self.work_text.is_some()];
-        PLATE_REM * float(plate_flags.into_iter().filter(|&is_shown| is_shown).count())
-    }
-
-    /// Estimates the areas of the text around a node, apart from its ballot, so that other labels can avoid them. The
-    /// factors approximate the positions and the typical widths of what `cluster/ui/node.rs` draws.
-    pub fn text_areas(&self, layout: &SceneLayout, node_index: usize) -> Vec<Rect> {
-        let (NodePosition { at: (x, y), radius, measures, .. }, rem) = (layout.spots[node_index], layout.ground().rem);
-        // One line of text, `offset` pixels below the node's centre.
-        let text_area = |offset: f64, half_width_rem: f64| Rect {
-            centre: (x, y + offset),
-            half_size: (half_width_rem * rem, 0.5 * rem),
-        };
-        let has_room_for_words = radius >= WORDS_RADIUS_MIN_REM * rem;
-        let term_y = radius.max(if has_room_for_words { 1.6 } else { 1.15 } * rem);
-        let has_caption = self.caption.is_some() || self.last_heard.is_some();
-        // A vote is shown as the caption if that is free and has room, and otherwise as one more plate.
-        let is_vote_caption = self.voted_for.is_some() && layout.has_room_for_caption(node_index) && !has_caption;
-        let plates_height =
-            (self.plates_rem() + if self.voted_for.is_some() && !is_vote_caption { PLATE_REM } else { 0.0 }) * rem;
-        let is_caption_above = layout.has_caption_room_above(node_index)
-            && plates_height == 0.0
-            && self.note.is_none()
-            && self.ballot.is_none();
-        let caption_y = if is_caption_above { -measures.ring - 0.6 * rem } else { term_y + 1.1 * rem };
-        let plates_half_size = (if self.plates_rem() > 0.0 { 3.0 } else { 1.2 } * rem, plates_height / 2.0);
-        let has_value_below = self.value.is_some() && layout.spots.len() <= 2;
-        // In order: the term, the caption, the plates, the note and the stored value.
-        let areas = [
-            Some(text_area(term_y, if has_room_for_words { 1.7 } else { 0.8 })),
-            (has_caption || is_vote_caption).then(|| text_area(caption_y, if has_caption { 2.5 } else { 2.2 })),
-            (plates_height > 0.0).then_some(Rect {
-                centre: (x, y - radius + 0.3 * rem - plates_height / 2.0),
-                half_size: plates_half_size,
-            }),
-            self.note.as_ref().map(|_| text_area(-measures.ring - 0.9 * rem, 4.0)),
-            has_value_below.then_some(Rect { centre: (x, y + 1.75 * radius), half_size: (0.8 * radius, 0.4 * radius) }),
-        ];
-        areas.into_iter().flatten().collect()
-    }
-}
-
-/// Whether every node has a caption, so that the layout has to leave room for them. That is so when the run is seen
-/// through one node: it is marked as the viewer, and the others say when it last heard from them.
-pub fn are_captioned(badges: &[Badges]) -> bool {
-    !badges.is_empty()
-        && badges
-            .iter()
-            .all(|node_badges| node_badges.caption == Some(Caption::You) || node_badges.last_heard.is_some())
 }
 
 /// The other node that a node has voted for, while that term has no leader.
@@ -130,7 +74,6 @@ pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
     let sim = session.sim();
     let badges = |id: ReplicaId| {
         let rate_ppm = Some(sim.clock(id).rate_ppm).filter(|&rate_ppm| rate_ppm != LocalClock::default().rate_ppm);
-        let name = session.names().get(id.index());
         let node_work = sim.node_work(id, session.playhead_us());
         Badges {
             voted_for: vote_in_open_election(sim, id),
@@ -138,7 +81,7 @@ pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
             work_span_us: node_work.busy.or(node_work.background_sync).map(|work| (work.start_us, work.end_us)),
             clock_rate_text: rate_ppm.map(|rate_ppm| label!("node-clock", rate = language().percent(rate_ppm))),
             caption: membership_caption(sim, wording::words(session), id),
-            has_nameplate: name.is_some_and(|name| !name.is_empty() && *name != node_label(session, id)),
+            name: session.names().get(id.index()).cloned(),
             ..Badges::of_ballot(session, Ballot::of(session, id, keeps_tally))
         }
     };

@@ -3,7 +3,6 @@
 //!
 //! A ballot shows only what its candidate knows. A vote that is still in flight appears at the voter and on its arrow.
 
-use super::placement::Rect;
 use crate::raft::{NoteCategory, ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::session::Session;
 use crate::sim::{Sim, TraceEvent, TraceEventKind};
@@ -20,32 +19,6 @@ pub struct Ballot {
     pub voters: Voters,
     pub granted: ReplicaSet,
     pub rejected: ReplicaSet,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BallotMarkKind {
-    /// One voter, by its label.
-    Voter(Response),
-    /// The number of voters with one response.
-    Count(Response),
-    /// The name of a voter set in a joint configuration.
-    SetName,
-}
-
-/// One small box of a drawn ballot.
-#[derive(Clone, Debug, PartialEq)]
-pub struct BallotMark {
-    pub kind: BallotMarkKind,
-    pub text: String,
-    /// Relative to the centre of the ballot.
-    pub rect: Rect,
-}
-
-/// A ballot as it is drawn.
-#[derive(Clone, Debug, PartialEq)]
-pub struct PlacedBallot {
-    pub rect: Rect,
-    pub marks: Vec<BallotMark>,
 }
 
 /// Whether a node takes a role in the step with this trace.

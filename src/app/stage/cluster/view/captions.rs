@@ -1,4 +1,4 @@
-//! The short text above or below a node in the cluster view: its membership, or in the [view of one
+//! The short text beside a node in the cluster view: its membership, or in the [view of one
 //! node](crate::app::stage::viewpoint), when it was last heard. Captions are translated only when they are drawn.
 
 use super::scene::{Node, is_voter};

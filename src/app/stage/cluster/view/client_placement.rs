@@ -14,8 +14,9 @@
 //! checks that they keep the links and the partition lines clear of the nodes, for two and three nodes at several
 //! screen sizes.
 
+use super::node_layout::{BALLOT_HEIGHT_REM, NOTES_WIDTH_REM, NotePlace, notes_distance};
 use super::partitions::{PartitionLines, bezier_curve};
-use super::placement::{Placement, Point, Rect, StageArea, distance, float, interpolate};
+use super::placement::{Placement, Point, Rect, StageArea, default_measures, distance, float, interpolate};
 use super::shapes::polar_point;
 
 /// The following lengths are in units of the font size of a receipt.
@@ -47,18 +48,21 @@ fn node_centres(
     if node_count <= 2 {
         // One or two nodes stand in a row. Their radius is limited by the font size, the width and the free height.
         let radius = (4.2 * font_size).min(0.115 * width).min(0.2 * (bottom_y - clients_y));
-        // Leave room below each node for the value that it stores, but stay within 4 radii of the clients.
-        let y = (bottom_y - 2.2 * radius).min(clients_y + 4.0 * radius);
+        // Leave room below each node for its value and its notes, but stay within 4 radii of the clients.
+        let y = (bottom_y - 2.1 * radius - 1.3 * rem).min(clients_y + 4.0 * radius);
         let offset_x = if node_count == 1 { 0.0 } else { (0.28 * width).min(2.6 * radius) };
         return ([(middle_x - offset_x, y), (middle_x + offset_x, y)][..node_count].to_vec(), radius);
     }
     // More nodes have tighter limits, and four or five shrink by another 15%.
-    let radius = (3.2 * font_size).min(0.095 * width).min(0.155 * (bottom_y - clients_y))
+    let radius = (3.2 * font_size).min(0.085 * width).min(0.155 * (bottom_y - clients_y))
         * if node_count > 3 { 0.85 } else { 1.0 };
-    let lowest_y = bottom_y - 1.1 * radius - 1.5 * rem;
+    let outline = notes_distance(&default_measures(radius, rem));
+    let lowest_y = bottom_y - outline;
     // The first node is at the top, between the clients. It is 5.5 radii above the lowest nodes, to give the arrows
-    // some length, provided that it stays about level with the clients.
-    let top_node_y = (lowest_y - 5.5 * radius).clamp(clients_y - 0.4 * radius, clients_y + radius);
+    // some length, provided that it stays about level with the clients. Its ballot and its timer's value must fit above it.
+    let top_node_y = (lowest_y - 5.5 * radius)
+        .clamp(clients_y - 0.4 * radius, clients_y + radius)
+        .max(outline + (BALLOT_HEIGHT_REM + 1.8) * rem);
     // The others are spread evenly over the lower arc of a unit circle, from right to left. Angles are in turns,
     // clockwise from 12 o'clock: of three nodes, these two are at 0.36 and 0.64, or about 4 and 8 o'clock.
     let arc_start_turn = if node_count == 3 { 0.36 } else { 0.27 };
@@ -70,7 +74,7 @@ fn node_centres(
     // Stretch the circle, so that its top is at the first node, the lowest node is at `lowest_y`, and the ends of the
     // arc are `half_width` from the middle.
     let arc_height = arc_points.iter().map(|&(_, y)| y + 1.0).fold(0.0, f64::max);
-    let half_width = (middle_x - 2.1 * radius).min(float(node_count) * 1.15 * radius);
+    let half_width = (middle_x - outline - (NOTES_WIDTH_REM + 0.2) * rem).min(float(node_count) * 1.15 * radius);
     let lower_centres = arc_points.iter().map(|(x, y)| {
         (middle_x + half_width * x / arc_points[0].0, top_node_y + (lowest_y - top_node_y) * (y + 1.0) / arc_height)
     });
@@ -96,6 +100,21 @@ impl ClientPlacement {
         let (centres, radius) = node_centres(node_count, area, &client_placement, height - margin);
         // Observers (`low_radius`) are as large as voters, and there is no client among the nodes.
         (client_placement, Placement { spots: centres, radius, low_radius: radius, client: None })
+    }
+
+    /// The place for a node's notes. The top node has links on both sides, so its notes are between the receipts.
+    pub(super) fn note_place(&self, node_index: usize, placement: &Placement, area: &StageArea) -> NotePlace {
+        let (centre, distance) =
+            (placement.spots[node_index], notes_distance(&default_measures(placement.radius, area.rem)));
+        let [(left_x, _), (right_x, _)] = self.client_centres;
+        let gap = right_x - left_x - 2.0 * RECEIPTS_HALF_WIDTH * self.font_size;
+        match node_index {
+            _ if placement.spots.len() <= 2 => {
+                NotePlace::towards((0.0, 1.0), centre, 2.1 * placement.radius, 0.4 * area.width)
+            }
+            0 => NotePlace::towards((0.0, -1.0), centre, distance, gap.max(NOTES_WIDTH_REM * area.rem)),
+            _ => NotePlace::beside(centre, distance, area.width),
+        }
     }
 
     pub const fn figure_radius(&self) -> f64 {
@@ -172,7 +191,7 @@ impl ClientPlacement {
             }
             cuts => cuts.iter().map(|&[start, crossing]| bezier_curve(&[start, crossing, junction])).collect(),
         };
-        PartitionLines::from_lines(lines, placement, area)
+        PartitionLines::from_lines(lines)
     }
 }
 

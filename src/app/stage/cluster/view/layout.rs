@@ -4,15 +4,19 @@
 //!
 //! Some public fields are no longer used by the page, and remain because they are released.
 
-use super::ballot::PlacedBallot;
+use super::badges::Badges;
 use super::client_placement::ClientPlacement;
 use super::clients::NamedClient;
+use super::lines::{line_width, wrap};
 use super::messages::Flight;
+use super::node_layout::{NOTES_WIDTH_REM, NodeLayout, NodeSizes, NotePlace, notes_distance};
 use super::partitions::{Group, PartitionLines, SideOutlines};
-use super::placement::{Measures, Point, Rect, SMALL_RADIUS, StageArea, default_measures, interpolate};
-use super::ring::{CAPTIONS_FROM_REM, VOTES_FROM_REM, arrange_within};
+use super::placement::{
+    Measures, Point, Rect, SMALL_RADIUS, StageArea, TEXT_REM, default_measures, float, interpolate,
+};
+use super::ring::arrange;
 use super::scene::{Link, Scene};
-use crate::raft::{ReplicaId, ReplicaSet};
+use crate::raft::ReplicaId;
 use crate::sim::client_number;
 use std::f64::consts::TAU;
 
@@ -80,15 +84,13 @@ pub struct SceneLayout {
     /// A free place for a button that heals the partition, and which of its two texts fits there.
     pub mend: Option<(usize, Point)>,
     pub(crate) partition_lines: PartitionLines,
-    /// The nodes that show their clock rate or their work, which labels must not cover.
-    pub(crate) nodes_with_plates: ReplicaSet,
-    /// Whether every node has a caption, however little room there is. That is so when the run is seen through one
-    /// node.
-    pub(crate) forces_captions: bool,
-    /// The width for which the ring is laid out.
-    pub(crate) ring_width: f64,
-    /// The ballot of each node of the scene. Empty if there is none.
-    pub(crate) ballots: Vec<Option<PlacedBallot>>,
+    /// The size of the picture above its key.
+    pub(crate) picture_size: Point,
+    note_places: Vec<NotePlace>,
+    /// In the order of the scene. Unlike the rest of the layout, these change with each event.
+    pub(crate) nodes: Vec<NodeLayout>,
+    /// Half the width of the receipt below a single client.
+    pub(crate) receipt_half_width: Option<f64>,
     /// Set if two clients are drawn beside the nodes, instead of one inside their ring.
     pub(crate) client_placement: Option<ClientPlacement>,
 }
@@ -133,28 +135,32 @@ pub(crate) fn clear_distance((x, y): Point, outline_radii: f64, radius: f64) -> 
 const DIVIDING_LINE_MIN: f64 = 0.35;
 /// The least distance of a message from the straight line between its two nodes.
 const PATH_OFFSET_MIN: f64 = 6.0;
+/// The height of the [key](super::key) below the nodes, and the least size of a picture that has one.
+const KEY_HEIGHT_REM: f64 = 1.3;
+const KEY_FROM_REM: Point = (19.0, 11.0);
 
 impl SceneLayout {
     pub(crate) fn new(scene: &Scene, area: &StageArea) -> Self {
-        Self::with_clients(scene, area, &[], area.width)
+        Self::with_clients(scene, area, &[])
     }
 
-    /// The ring is laid out for `ring_width`, and centred in the drawing area.
-    pub(crate) fn with_clients(scene: &Scene, area: &StageArea, clients: &[NamedClient], ring_width: f64) -> Self {
+    pub(crate) fn with_clients(scene: &Scene, area: &StageArea, clients: &[NamedClient]) -> Self {
         let inputs = LayoutInputs::of(scene, area);
         let (sides, inner_side) = inputs.sides();
-        let (placement, partition_lines, client_placement) = if let [left, right] = clients {
+        let has_key = area.width >= KEY_FROM_REM.0 * area.rem && area.height >= KEY_FROM_REM.1 * area.rem;
+        let area = &StageArea { height: area.height - if has_key { KEY_HEIGHT_REM * area.rem } else { 0.0 }, ..*area };
+        let (placement, partition_lines, client_placement, ring) = if let [left, right] = clients {
             let (client_placement, placement) = ClientPlacement::arrange(sides.len(), area);
             let client_sides = [left, right].map(|client| sides.get(client.neighbour.index()).copied().unwrap_or(0));
             let partition_lines = client_placement.partition_lines(&sides, client_sides, &placement, area);
-            (placement, partition_lines, Some(client_placement))
+            (placement, partition_lines, Some(client_placement), None)
         } else {
-            let (placement, ring) = arrange_within(sides.len(), area, ring_width);
+            let (placement, ring) = arrange(sides.len(), area);
             let mut partition_lines = PartitionLines::new(&sides, inner_side, ring.as_ref(), &placement, area);
             if sides.len() == 2 && !inputs.has_client {
                 partition_lines.straighten();
             }
-            (placement, partition_lines, None)
+            (placement, partition_lines, None, ring)
         };
         let (radius, rem) = (placement.radius, area.rem);
         let place_node = |&ring_slot: &usize| {
@@ -166,7 +172,13 @@ impl SceneLayout {
             let is_left = if dx < -5.0 { x - radius > rem * 3.0 } else { x + radius + rem * 3.0 > area.width };
             NodePosition { at: (x, y), radius, measures: default_measures(radius, rem), outward, is_left }
         };
-        Self {
+        let note_place = |&ring_slot: &usize| match (client_placement, ring) {
+            (Some(client_placement), _) => client_placement.note_place(ring_slot, &placement, area),
+            (_, Some(ring)) => ring.note_place(placement.spots[ring_slot], radius, area),
+            // Rows of nodes have no outer side.
+            _ => NotePlace::towards((0.0, -1.0), placement.spots[ring_slot], 0.7 * radius, NOTES_WIDTH_REM * rem),
+        };
+        let layout = Self {
             spots: inputs.ring_slots.iter().map(place_node).collect(),
             radius,
             low_radius: radius,
@@ -175,13 +187,35 @@ impl SceneLayout {
             lists: Vec::new(),
             mend: None,
             partition_lines,
-            nodes_with_plates: ReplicaSet::default(),
-            forces_captions: false,
-            ring_width,
-            ballots: Vec::new(),
+            picture_size: (area.width, area.height),
+            note_places: inputs.ring_slots.iter().map(note_place).collect(),
+            nodes: Vec::new(),
+            receipt_half_width: None,
             client_placement,
             inputs,
-        }
+        };
+        Self { nodes: layout.lay_out_nodes(scene, &[]), ..layout }
+    }
+
+    /// The layout of each node of the scene, for its badges.
+    pub(crate) fn lay_out_nodes(&self, scene: &Scene, badges: &[Badges]) -> Vec<NodeLayout> {
+        let narrowest_place = self.note_places.iter().map(|place| place.width).fold(f64::INFINITY, f64::min);
+        let sizes =
+            NodeSizes { radius: self.radius, rem: self.ground().rem, picture_size: self.picture_size, narrowest_place };
+        let no_badges = Badges::default();
+        let nodes = scene.nodes.iter().zip(&self.spots).zip(&self.note_places);
+        nodes
+            .map(|((node, position), &place)| {
+                NodeLayout::new(
+                    scene,
+                    node,
+                    badges.get(node.id.index()).unwrap_or(&no_badges),
+                    position.at,
+                    place,
+                    sizes,
+                )
+            })
+            .collect()
     }
 
     /// The letter of the side that a node of the scene is on, if the partition needs letters.
@@ -189,28 +223,24 @@ impl SceneLayout {
         self.partition_lines.letters.get(*self.inputs.ring_slots.get(node_index)?).copied()
     }
 
-    /// Whether a node is in the upper half of the ring, and has room for a caption above it.
-    pub(crate) fn has_caption_room_above(&self, node_index: usize) -> bool {
-        let (NodePosition { at: (_, y), measures, .. }, area) = (self.spots[node_index], self.ground());
-        y < 0.45 * area.height && y - measures.ring >= area.rem
+    /// The radius of the mark on an arrow.
+    pub(crate) fn mark_radius(&self) -> f64 {
+        (0.24 * self.radius).clamp(0.45 * self.ground().rem, 0.8 * self.ground().rem)
     }
 
-    /// Whether there is room for a caption outside each node.
-    pub(crate) fn has_room_for_all_captions(&self) -> bool {
-        self.ground().height >= CAPTIONS_FROM_REM * self.ground().rem && self.spots.len() <= 6
-    }
-
-    /// Whether there is room for a caption outside this node. In a low picture, only the bottom nodes have any.
-    pub(crate) fn has_room_for_caption(&self, node_index: usize) -> bool {
-        let is_lowest = self.spots.iter().all(|other| other.at.1 < self.spots[node_index].at.1 + 1.0);
-        self.has_room_for_all_captions()
-            || is_lowest && self.spots.len() <= 6 && self.ground().height >= VOTES_FROM_REM * self.ground().rem
+    /// The length of an arrowhead.
+    pub(crate) fn head_size(&self) -> f64 {
+        1.25 * self.mark_radius()
     }
 
     /// Half the size of the client's figure.
     pub(crate) fn client_radius(&self) -> f64 {
         let radius_inside_ring = (0.45 * self.radius).clamp(10.0, 1.1 * self.inputs.area.rem.max(10.0));
         self.client_placement.map_or(radius_inside_ring, |client_placement| client_placement.figure_radius())
+    }
+
+    pub(crate) fn client_font_size(&self) -> f64 {
+        self.client_placement.map_or(0.8125 * self.ground().rem, |client_placement| client_placement.font_size)
     }
 
     /// The centre of a client's figure. Unless two clients are drawn in the corners, all share one.
@@ -220,13 +250,39 @@ impl SceneLayout {
         })
     }
 
-    pub(crate) fn ballot_areas(&self) -> impl Iterator<Item = Rect> {
-        self.ballots.iter().flatten().map(|ballot| ballot.rect)
+    /// The lines of a notice in the upper left corner, which ends before the top node.
+    pub(crate) fn notice_lines(&self, text: &str) -> Vec<(String, Rect)> {
+        let (StageArea { width, rem, .. }, font_size) = (*self.ground(), TEXT_REM * self.ground().rem);
+        let line_width_max = (width / 2.0 - notes_distance(&default_measures(self.radius, rem))) / font_size - 1.0;
+        let place_line = |(index, line): (usize, String)| {
+            let half_size = (line_width(&line) * font_size / 2.0, 0.6 * font_size);
+            (line, Rect { centre: (font_size, (0.3 + 1.2 * float(index)) * font_size), half_size }.moved_by(half_size))
+        };
+        text.lines().flat_map(|line| wrap(line, line_width_max)).enumerate().map(place_line).collect()
     }
 
-    /// The areas that the two clients and their receipts can cover.
-    pub(crate) fn client_areas(&self) -> impl Iterator<Item = Rect> {
-        self.client_placement.iter().flat_map(ClientPlacement::areas)
+    /// The areas of the clients and of all text, apart from the messages.
+    pub(crate) fn reserved_areas(&self, scene: &Scene) -> Vec<Rect> {
+        let (rem, client_radius) = (self.ground().rem, self.client_radius());
+        let mut areas: Vec<_> = self.nodes.iter().flat_map(NodeLayout::text_areas).collect();
+        areas.extend(self.client_placement.iter().flat_map(ClientPlacement::areas));
+        if let Some((x, y)) = self.client.filter(|_| scene.client.is_some()) {
+            areas.push(Rect::square((x, y + 0.3 * client_radius), 1.25 * client_radius));
+            let centre = (x, y + 0.7 * client_radius + 1.5 * rem);
+            areas.extend(self.receipt_half_width.map(|half_width| Rect { centre, half_size: (half_width, rem) }));
+        }
+        areas.extend(self.notice_lines(&scene.altered).into_iter().map(|(_, rect)| rect));
+        areas.extend(scene.links.iter().filter_map(|link| {
+            let half_size = (0.42 * rem * line_width(link.takes.as_ref()?), 0.45 * rem);
+            Some(Rect { centre: self.latency_label_position(scene, link)?, half_size })
+        }));
+        areas
+    }
+
+    /// Whether a rectangle is inside the picture, and outside every node and its timer.
+    pub(crate) fn is_between_nodes(&self, rect: Rect) -> bool {
+        rect.moved_inside(self.picture_size) == rect
+            && self.spots.iter().all(|position| rect.distance(position.at) >= position.measures.outer)
     }
 
     /// Whether this layout is still valid for a scene and a drawing area.

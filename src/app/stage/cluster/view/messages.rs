@@ -3,7 +3,7 @@
 
 use crate::app::common::view::consistency_check::ConsistencyCheck;
 use crate::app::common::view::message_filter::kind;
-use crate::app::common::view::rpc::{MessageNamer, Rpc, accessible_name, carried_entries};
+use crate::app::common::view::rpc::{MessageId, MessageNamer, Rpc, accessible_name, carried_entries};
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic, Verdict};
 use crate::session::Session;
@@ -15,7 +15,7 @@ use std::rc::Rc;
 pub enum MessageStyle {
     /// A request, drawn solid.
     Ask,
-    /// A reply, drawn dashed with a hollow arrowhead.
+    /// A reply, drawn dashed.
     Answer,
     /// A heartbeat.
     Beat,
@@ -60,6 +60,16 @@ pub struct Flight {
 }
 
 impl Flight {
+    pub(crate) const fn id(&self) -> MessageId {
+        (self.from, self.to, self.number)
+    }
+
+    /// Whether it requests, grants or refuses a vote or a pre-vote.
+    pub(crate) fn is_about_vote(&self) -> bool {
+        // The message filter counts a leadership transfer among the votes.
+        self.kind == Traffic::Votes as usize && !self.says.starts_with("TimeoutNow")
+    }
+
     /// The progress of the message at a time, from 0 to 1.
     #[must_use]
     #[expect(clippy::cast_precision_loss, reason = "a picture needs no more than 52 bits")]

@@ -3,14 +3,17 @@
 pub mod arrows;
 pub mod badges;
 pub mod ballot;
-pub mod ballot_layout;
 pub mod bands;
 pub mod captions;
 pub mod carried_entries;
 pub mod client_placement;
 pub mod clients;
+pub mod key;
 pub mod layout;
+pub mod lines;
 pub mod messages;
+pub mod node_layout;
+pub mod notes;
 pub mod partitions;
 pub mod picture;
 pub mod placement;
@@ -19,5 +22,7 @@ pub mod ring;
 pub mod scene;
 pub mod shapes;
 
+#[cfg(test)]
+mod picture_tests;
 #[cfg(test)]
 mod tests;

@@ -3,7 +3,7 @@
 //! The nodes keep their places on the ring, and a cut curves around each arc of neighbours that are on the same side.
 //! If one cut is not enough to tell the sides apart, each node also gets the letter of its side.
 
-use super::placement::{Placement, Point, StageArea, distance, float, interpolate};
+use super::placement::{Placement, Point, StageArea, float, interpolate};
 use super::ring::Ring;
 use super::shapes::{point, polar_point};
 use std::f64::consts::TAU;
@@ -13,8 +13,6 @@ const SEGMENTS: usize = 32;
 /// The widest arc of nodes, as a fraction of the ring, that a simple curve cuts off. For a wider one, that curve would
 /// come too near the client in the middle, so the cut makes a detour around it.
 const SIMPLE_ARC_MAX_TURNS: f64 = 0.41;
-/// Half the size of the word beside a cut, in rem.
-pub const CAPTION_HALF_REM: Point = (1.9, 0.55);
 
 /// One side of a partition.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -46,8 +44,6 @@ pub struct PartitionLines {
     lines: Vec<Vec<Point>>,
     /// The letter of each position's side. Empty if a single cut separates two sides, or if there is no partition.
     pub letters: Vec<char>,
-    /// The position of the word "partition", if there is space for it.
-    pub caption: Option<Point>,
 }
 
 /// The Bézier curve of some control points.
@@ -112,10 +108,12 @@ impl PartitionLines {
         let letters = if needs_letters { sides.iter().map(&mut letter).collect() } else { Vec::new() };
         let Some(ring) = ring.filter(|_| node_count > 0) else { return Self { letters, ..Self::default() } };
 
-        // A cut ends halfway between a node and the previous one, about one node radius outside the ring, and at least
+        // A cut ends halfway between a node and the previous one, about one node radius beyond their link, and at least
         // 10 pixels inside the picture.
+        let link_scale = (TAU / 2.0 / float(node_count)).cos();
+        let end_scale = (link_scale + placement.radius / ring.half_size.1).max(1.0);
         let cut_end_before = |position: usize| {
-            let (x, y) = ring.point_at(float(position) - 0.5, 1.0 + 1.1 * placement.radius / ring.half_size.1);
+            let (x, y) = ring.point_at(float(position) - 0.5, end_scale);
             (x.min(area.width - 10.0).max(10.0), y.min(area.height - 10.0).max(10.0))
         };
         let arcs =
@@ -127,11 +125,11 @@ impl PartitionLines {
             let circle = (0..=SEGMENTS).map(|step| polar_point(circle_radius, float(step) / float(SEGMENTS)));
             lines.push(circle.map(|(x, y)| (client_position.0 + x, client_position.1 + y)).collect());
         }
-        Self { letters, ..Self::from_lines(lines, placement, area) }
+        Self { lines, letters }
     }
 
-    pub(super) fn from_lines(lines: Vec<Vec<Point>>, placement: &Placement, area: &StageArea) -> Self {
-        Self { caption: caption_position(&lines, placement, area), lines, letters: Vec::new() }
+    pub(super) const fn from_lines(lines: Vec<Vec<Point>>) -> Self {
+        Self { lines, letters: Vec::new() }
     }
 
     /// Straightens the cut between two nodes, if there is no client to bend around.
@@ -162,28 +160,4 @@ impl PartitionLines {
             (straddles && from_side * to_side < 0.0).then(|| from_side / (from_side - to_side))
         })
     }
-}
-
-/// The end of a cut at which the caption is clear of all nodes.
-fn caption_position(lines: &[Vec<Point>], placement: &Placement, area: &StageArea) -> Option<Point> {
-    let half_size = (CAPTION_HALF_REM.0 * area.rem, CAPTION_HALF_REM.1 * area.rem);
-    let ends = lines.iter().flat_map(|line| [line[0], line[SEGMENTS]]);
-    let candidate_positions = ends.map(|(x, y)| {
-        (x.min(area.width - half_size.0).max(half_size.0), y.min(area.height - half_size.1).max(half_size.1))
-    });
-    // The distance from the caption's box to the centre of the nearest node or client.
-    let clearance = |(x, y): Point| {
-        let distance_to = |&(node_x, node_y): &Point| {
-            distance(
-                (node_x, node_y),
-                (node_x.clamp(x - half_size.0, x + half_size.0), node_y.clamp(y - half_size.1, y + half_size.1)),
-            )
-        };
-        placement.spots.iter().chain(&placement.client).map(distance_to).fold(f64::INFINITY, f64::min)
-    };
-    // A later place must be better by a pixel, so that rounding does not decide between symmetric ones.
-    let best_position = candidate_positions.reduce(|best_position, other| {
-        if clearance(other) > clearance(best_position) + 1.0 { other } else { best_position }
-    });
-    best_position.filter(|&position| clearance(position) > 1.3 * placement.radius + 0.5 * area.rem)
 }

@@ -6,6 +6,8 @@ pub const FULL_RADIUS: f64 = 46.0;
 pub const SMALL_RADIUS: f64 = 31.0;
 /// Below this radius, in rem, a node shows its role by shape alone.
 pub(crate) const WORDS_RADIUS_MIN_REM: f64 = 1.5;
+/// The smallest text, in rem.
+pub(crate) const TEXT_REM: f64 = 0.75;
 /// With up to this many nodes, no link passes through a third node.
 pub(crate) const CLEAR_LINKS_NODES_MAX: usize = 9;
 
@@ -137,6 +139,24 @@ pub struct Rect {
 }
 
 impl Rect {
+    pub(crate) const fn square(centre: Point, half_side: f64) -> Self {
+        Self { centre, half_size: (half_side, half_side) }
+    }
+
+    pub(crate) const fn moved_by(self, (dx, dy): Point) -> Self {
+        Self { centre: (self.centre.0 + dx, self.centre.1 + dy), ..self }
+    }
+
+    /// The nearest rectangle of this size inside a picture, with a margin for its outline.
+    pub(crate) fn moved_inside(self, (width, height): Point) -> Self {
+        let clamp =
+            |centre: f64, half_length: f64, size: f64| centre.min(size - half_length - 2.0).max(half_length + 2.0);
+        Self {
+            centre: (clamp(self.centre.0, self.half_size.0, width), clamp(self.centre.1, self.half_size.1, height)),
+            ..self
+        }
+    }
+
     /// Whether two rectangles overlap, or are less than 2 pixels apart.
     #[must_use]
     pub fn overlaps(&self, other: &Self) -> bool {

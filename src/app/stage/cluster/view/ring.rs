@@ -1,8 +1,9 @@
 //! Places 1 to 25 nodes on a ring, as large as the drawing area allows, or in rows if no ring fits. The result depends
 //! only on their number and the area, so nodes hold still during a run.
 //!
-//! Partitions and membership are drawn on top of the ring.
+//! The ring leaves a margin for the [notes](super::node_layout) of every node, whether or not there are any.
 
+use super::node_layout::{BALLOT_HEIGHT_REM, NOTES_WIDTH_REM, NotePlace, notes_distance};
 use super::placement::{
     CLEAR_LINKS_NODES_MAX, NodesToPlace, Placement, Point, SMALL_RADIUS, StageArea, WORDS_RADIUS_MIN_REM, clearance,
     default_measures, distance, distance_to_segment, float,
@@ -15,11 +16,15 @@ const NODE_RADIUS_MIN: f64 = 12.0;
 const NAV_HEIGHT_REM: f64 = 2.6;
 
 /// If a circular ring would have a smaller radius than this, in rem, it is widened into an ellipse.
-const ROUND_FROM_REM: f64 = 5.0;
-/// From this size of the area, in rem, there is a margin for the captions of the nodes.
-pub(super) const CAPTIONS_FROM_REM: f64 = 20.0;
-/// From this height, in rem, at least the lowest nodes have room for a caption with their vote.
-pub(super) const VOTES_FROM_REM: f64 = 16.0;
+const ROUND_FROM_REM: f64 = 7.0;
+/// With up to this many nodes, notes fit between a node and its neighbours.
+pub(super) const SPARSE_NODES_MAX: usize = 6;
+/// Around a ring with at least this radius, in rem, the corners of the picture are large enough for notes.
+const CORNERS_FROM_REM: f64 = 8.0;
+/// A narrower picture cannot spare a margin on each side.
+const SIDE_MARGINS_FROM_REM: f64 = 18.0;
+/// The width of notes that stand above or below their node.
+const CORNER_WIDTH_REM: f64 = 6.5;
 
 /// The line on which the centres of the nodes lie.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -32,19 +37,34 @@ pub(crate) struct Ring {
 
 impl Ring {
     /// The largest ring on which nodes of a radius stay inside the area, and which is at most `aspect_max` times as
-    /// wide as high.
-    fn fit(node_count: usize, area: &StageArea, node_radius: f64, aspect_max: f64) -> Option<Self> {
+    /// wide as high. Without `has_side_margins`, the outermost nodes have their notes above or below them.
+    fn fit(
+        node_count: usize,
+        area: &StageArea,
+        node_radius: f64,
+        aspect_max: f64,
+        has_side_margins: bool,
+    ) -> Option<Self> {
         let StageArea { width, height, rem, .. } = *area;
         let measures = default_measures(node_radius, rem);
-        let caption_height = if height >= CAPTIONS_FROM_REM * rem { 1.1 * rem } else { 2.0 };
-        // The lowest nodes keep room for a vote even in a smaller area.
-        let bottom_margin = if height >= VOTES_FROM_REM * rem { caption_height.max(0.8 * rem) } else { caption_height };
-        // The margins are measured from a node's centre. They hold its timer (`measures.outer`), the labels above and
-        // beside it, and the term below it (`measures.foot`).
-        let (top_margin, side_margin) =
-            (measures.outer.max(node_radius + 0.8 * rem) + caption_height, measures.outer.max(1.9 * rem) + 4.0);
-        let (free_width, free_height) =
-            (width - 2.0 * side_margin, height - top_margin - measures.foot - bottom_margin);
+        let notes_rem = if node_radius >= WORDS_RADIUS_MIN_REM * rem { BALLOT_HEIGHT_REM } else { 1.1 };
+        let (top_rem, bottom_rem) = match node_count {
+            2 if !has_side_margins => (notes_rem + 1.0, 0.0),
+            3 if !has_side_margins => (0.0, notes_rem + 1.0),
+            ..=SPARSE_NODES_MAX => (0.0, 0.0),
+            7 | 9 => (notes_rem, 0.0),
+            _ => (notes_rem, notes_rem),
+        };
+        let side_rem = match node_count {
+            ..=CLEAR_LINKS_NODES_MAX if has_side_margins => NOTES_WIDTH_REM + 0.2,
+            ..=CLEAR_LINKS_NODES_MAX => 0.3,
+            _ => 1.6,
+        };
+        // The margins are measured from a node's centre. `measures.foot` is the lower edge of its term.
+        let outline = notes_distance(&measures);
+        let (top_margin, bottom_margin) =
+            (outline + top_rem * rem, measures.foot.max(outline - 2.0) + bottom_rem * rem);
+        let (free_width, free_height) = (width - 2.0 * (outline + side_rem * rem), height - top_margin - bottom_margin);
         // Measure how far the nodes and the client extend on a ring of radius 1, and scale that to the free space.
         let unit_ring = Self { node_count, centre: (0.0, 0.0), half_size: (1.0, 1.0) };
         let points = unit_ring.node_centres().into_iter().chain([unit_ring.client_position()]);
@@ -71,6 +91,32 @@ impl Ring {
         };
         let (x, y) = polar_point(scale, turn);
         (self.centre.0 + x * self.half_size.0, self.centre.1 + y * self.half_size.1)
+    }
+
+    /// The place for the notes of the node with this centre.
+    pub fn note_place(&self, centre: Point, node_radius: f64, area: &StageArea) -> NotePlace {
+        let (measures, rem) = (default_measures(node_radius, area.rem), area.rem);
+        let (dx, dy) = ((centre.0 - self.centre.0) / self.half_size.0, (centre.1 - self.centre.1) / self.half_size.1);
+        let (is_on_axis, is_low) = (dx.abs() < 0.01, dy > 0.01);
+        let distance = notes_distance(&measures);
+        let beside = NotePlace::beside(centre, distance, area.width);
+        let (vertical, vertical_distance) = if is_low { (1.0, distance.max(measures.foot)) } else { (-1.0, distance) };
+        let towards = |direction, width| NotePlace::towards(direction, centre, vertical_distance, width);
+        if self.node_count > CLEAR_LINKS_NODES_MAX {
+            towards((dx, dy), NOTES_WIDTH_REM * rem)
+        } else if is_on_axis && self.node_count > SPARSE_NODES_MAX {
+            towards((0.0, vertical), area.width / 2.0)
+        } else if dy.abs() > 0.9 {
+            // The links of the highest and the lowest nodes leave almost sideways.
+            NotePlace { direction: (beside.direction.0, vertical), has_second_side: is_on_axis, ..beside }
+        } else if beside.width >= NOTES_WIDTH_REM * rem || dy > 0.7 {
+            beside
+        } else {
+            NotePlace {
+                direction: (0.5 * dx, vertical),
+                ..towards((0.0, vertical), (CORNER_WIDTH_REM * rem).min(0.3 * area.width))
+            }
+        }
     }
 
     fn node_centres(&self) -> Vec<Point> {
@@ -151,31 +197,37 @@ fn largest_ring(node_count: usize, area: &StageArea, aspect_max: f64) -> Option<
     let radius_share = match node_count {
         0..3 => 0.17,
         3 => 0.11,
-        4 | 5 => 0.088,
+        4 | 5 => 0.09,
         6 | 7 => 0.075,
         _ => 0.064,
     };
     // In a small area, the search still starts with a radius that has room for the name of a role.
-    let readable_radius = (area.height / 9.0).max(WORDS_RADIUS_MIN_REM * area.rem).min(1.8 * area.rem);
+    let readable_radius = (area.height / 10.0).max(WORDS_RADIUS_MIN_REM * area.rem).min(1.8 * area.rem);
     let largest_radius = (radius_share * area.width.min(area.height)).max(readable_radius);
     descending_radii(
         largest_radius,
         if node_count > CLEAR_LINKS_NODES_MAX { NODE_RADIUS_MIN } else { 0.75 * NODE_RADIUS_MIN },
     )
     .find_map(|node_radius| {
-        let ring = Ring::fit(node_count, area, node_radius, aspect_max)?;
+        let fit = |has_side_margins| Ring::fit(node_count, area, node_radius, aspect_max, has_side_margins);
+        let with_margins = fit(area.width >= SIDE_MARGINS_FROM_REM * area.rem);
+        // The notes move into the corners only if that makes the ring clearly larger.
+        let radius_min = with_margins.map_or(0.0, |ring| 1.1 * ring.half_size.1).max(CORNERS_FROM_REM * area.rem);
+        let ring = fit(false)
+            .filter(|ring| node_count <= SPARSE_NODES_MAX && ring.half_size.1 >= radius_min)
+            .or(with_margins)?;
         has_room(&ring, node_radius, area.rem).then_some((ring, node_radius))
     })
 }
 
 /// Places nodes clockwise on a ring, or in rows if no ring fits.
-fn arrange(node_count: usize, area: &StageArea) -> (Placement, Option<Ring>) {
+pub(super) fn arrange(node_count: usize, area: &StageArea) -> (Placement, Option<Ring>) {
     let mut best_ring = largest_ring(node_count, area, 1.0);
     // A ring is round, unless the area is so low that its arrows would be too short to read.
     if node_count <= CLEAR_LINKS_NODES_MAX
         && best_ring.is_none_or(|(ring, _)| ring.half_size.1 < ROUND_FROM_REM * area.rem)
     {
-        for aspect_max in [1.3, 1.6, 2.0, 2.5] {
+        for aspect_max in [1.3, 1.6] {
             let is_as_large =
                 |&(_, radius): &(Ring, f64)| best_ring.is_none_or(|(_, best_radius)| radius >= best_radius);
             best_ring = largest_ring(node_count, area, aspect_max).filter(is_as_large).or(best_ring);
@@ -184,15 +236,6 @@ fn arrange(node_count: usize, area: &StageArea) -> (Placement, Option<Ring>) {
     let Some((ring, radius)) = best_ring else { return (arrange_in_rows(node_count, area), None) };
     let client = Some(ring.client_position());
     (Placement { spots: ring.node_centres(), radius, low_radius: radius, client }, Some(ring))
-}
-
-/// Like [`arrange`], but uses only `width` in the middle of the drawing area.
-pub(super) fn arrange_within(node_count: usize, area: &StageArea, width: f64) -> (Placement, Option<Ring>) {
-    let margin = (area.width - width).max(0.0) / 2.0;
-    let (mut placement, mut ring) = arrange(node_count, &StageArea { width: width.min(area.width), ..*area });
-    let centre = ring.as_mut().map(|ring| &mut ring.centre);
-    placement.spots.iter_mut().chain(&mut placement.client).chain(centre).for_each(|(x, _)| *x += margin);
-    (placement, ring)
 }
 
 /// Places all nodes.

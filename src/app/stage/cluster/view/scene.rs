@@ -109,6 +109,17 @@ impl Scene {
         }
     }
 
+    /// The text in the node with this id.
+    pub(crate) fn label_of(&self, id: ReplicaId) -> String {
+        self.nodes.iter().find(|node| node.id == id).map_or_else(|| id.to_string(), |node| node.label.clone())
+    }
+
+    /// Whether a node is requesting votes while there is no leader.
+    pub(crate) fn is_electing(&self) -> bool {
+        self.nodes.iter().any(|node| node.votes.is_some())
+            && self.nodes.iter().all(|node| node.role != Some(RoleKind::Leader))
+    }
+
     /// The scene without the messages of the hidden kinds.
     #[must_use]
     pub fn without(mut self, hidden_kinds: TrafficKinds) -> Self {

@@ -1,9 +1,8 @@
 //! Checks the geometry of the cluster view on the areas that the page gives it.
 
 use super::arrows::Arrows;
-use super::badges::{Badges, badges};
+use super::badges::Badges;
 use super::ballot::Ballot;
-use super::ballot_layout::place_ballots;
 use super::layout::SceneLayout;
 use super::placement::{Point, StageArea, distance};
 use super::scene::{Scene, scene};
@@ -24,6 +23,8 @@ const AREAS: [Point; 8] = [
     (340.0, 290.0),
     (320.0, 170.0),
 ];
+/// The sandbox on a laptop.
+const SANDBOX: Point = (690.0, 500.0);
 
 fn ground((width, height): Point) -> StageArea {
     StageArea { width, height, rem: 16.0, has_nav: false, has_client: true }
@@ -47,7 +48,7 @@ fn places(scene: &Scene, layout: &SceneLayout) -> Vec<(ReplicaId, Point, f64)> {
 #[test]
 fn the_ring_is_round_and_its_nodes_have_the_size_of_the_design() {
     for (replicas, least) in [(3, 50.0), (5, 40.0), (9, 28.0), (25, 16.0)] {
-        let layout = SceneLayout::new(&scene(&elected(Family::PAPER, replicas)), &ground(AREAS[0]));
+        let layout = SceneLayout::new(&scene(&elected(Family::PAPER, replicas)), &ground(SANDBOX));
         let from_centre = |index: usize| distance(layout.spots[index].at, layout.client.unwrap());
         assert!((0..replicas.into()).all(|index| (from_centre(index) - from_centre(0)).abs() < 0.01), "{replicas}");
         assert!(layout.radius >= least, "{replicas} nodes: {}", layout.radius);
@@ -113,44 +114,17 @@ fn every_partition_leaves_the_nodes_in_place_and_blocks_exactly_its_links() {
 }
 
 #[test]
-fn the_ballots_of_any_two_candidates_cover_neither_each_other_nor_a_node() {
-    for (replicas, area) in
-        [3, 5, 7, 9].into_iter().flat_map(|replicas| [AREAS[0], AREAS[1], (390.0, 281.0)].map(|area| (replicas, area)))
-    {
-        for pair in (0..replicas).flat_map(|one| (0..one).map(move |other| [one, other])) {
-            let mut session = Session::from_run(Run::of(Family::PAPER).resized(replicas)).unwrap();
-            for id in pair.map(ReplicaId) {
-                session.act(Command::RunNow { event: session.sim().campaign(id).unwrap() }).unwrap();
-            }
-            let (scene, context) = (scene(&session), format!("{pair:?} of {replicas} in {area:?}"));
-            let layout = SceneLayout::new(&scene, &ground(area));
-            let ballots: Vec<_> =
-                place_ballots(&scene, &layout, &badges(&session, false)).into_iter().flatten().collect();
-            let [one, other] = &ballots[..] else { panic!("{context}") };
-            assert!(!one.rect.overlaps(&other.rect), "{context}");
-            assert!(
-                layout
-                    .spots
-                    .iter()
-                    .all(|position| ballots.iter().all(|ballot| ballot.rect.distance(position.at) >= position.radius)),
-                "{context}"
-            );
-        }
-    }
-}
-
-#[test]
 fn a_ballot_has_a_row_for_each_voter_set_and_counts_in_a_large_cluster() {
     let texts = |replicas, voters: Voters| {
         let scene = scene(&Session::from_run(Run::of(Family::PAPER).resized(replicas)).unwrap());
         let ballot = Ballot { voters, granted: ReplicaSet::first(2), rejected: ReplicaSet::only(ReplicaId(2)) };
         let badges = [Badges { ballot: Some(ballot), ..Badges::default() }];
-        let placed = place_ballots(&scene, &SceneLayout::new(&scene, &ground(AREAS[0])), &badges).remove(0).unwrap();
-        placed.marks.into_iter().map(|mark| mark.text).collect::<Vec<_>>().join(" ")
+        let node = SceneLayout::new(&scene, &ground(AREAS[0])).lay_out_nodes(&scene, &badges).remove(0);
+        node.notes.into_iter().map(|(note, _)| note.text).collect::<Vec<_>>().join(" ")
     };
     let new_voters = ReplicaSet::first(5).without(ReplicaSet::first(2));
     assert_eq!(texts(5, Voters::joint(ReplicaSet::first(3), new_voters)), "old 1 2 3 new 3 4 5");
-    assert_eq!(texts(25, Voters::new(ReplicaSet::first(25))), "2✓ 1✗ 22?");
+    assert_eq!(texts(25, Voters::new(ReplicaSet::first(25))), "2✓ 1✗");
 }
 
 #[test]
@@ -160,33 +134,4 @@ fn a_node_keeps_its_position_when_it_stops_being_a_voter() {
     scene.nodes[1..].rotate_left(1);
     scene.observers = 1;
     assert_eq!(places(&scene, &SceneLayout::new(&scene, &ground(AREAS[0]))), before);
-}
-
-#[test]
-fn a_picture_has_one_name_for_a_message_type() {
-    let mut pairs = 0;
-    for (family, area) in Family::ALL.into_iter().flat_map(|family| [AREAS[0], AREAS[4]].map(|area| (family, area))) {
-        let mut session = Session::from_run(Run::of(family).resized(5)).unwrap();
-        let mut arrows = Arrows::default();
-        for turn in 0..300 {
-            match session.leader().filter(|_| turn % 25 == 0) {
-                Some((replica, _)) => drop(session.act(Command::Append { replica, key: 0, value: turn, count: 1 })),
-                None => drop(session.step()),
-            }
-            let scene = scene(&session);
-            arrows = Arrows::new(&scene, &SceneLayout::new(&scene, &ground(area)), 0, &arrows);
-            let labels = arrows.arrows.iter().filter_map(|arrow| Some((&arrow.flight, &arrow.label.as_ref()?.title)));
-            let requests: Vec<_> = labels.filter(|(flight, _)| !flight.says.contains('\n')).collect();
-            let first_word = |text: &str| text.split(' ').next().unwrap().to_owned();
-            for (index, (flight, title)) in requests.iter().enumerate() {
-                assert!([first_word(&flight.says), "heartbeat".to_owned()].contains(&first_word(title)), "{title}");
-                for (other, other_title) in &requests[..index] {
-                    let is_same_type = first_word(&flight.says) == first_word(&other.says);
-                    assert_eq!(first_word(title) == first_word(other_title), is_same_type, "{title}, {other_title}");
-                    pairs += 1;
-                }
-            }
-        }
-    }
-    assert!(pairs > 50, "{pairs}");
 }

@@ -1,15 +1,21 @@
 //! Decides what the cluster view and the node table emphasise: whether a node gets a [speech
-//! bubble](crate::app::stage::callout), and which log entries get a frame. It also decides what the table hides so as
+//! bubble](crate::app::stage::callout), which messages get words, and which log entries get a frame. It also decides what the table hides so as
 //! not to give away the answer to an open question.
 
 use super::context::RunContext;
 use crate::app::common::view::flights::find_flight;
 use crate::app::common::view::table_parts::Withheld;
 use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::cluster::view::arrows::labels::Attention;
+use crate::app::stage::cluster::view::badges::Badges;
 use crate::lesson::beat::Beat;
 use crate::lesson::{Course, Stage};
 use crate::raft::ReplicaId;
 use crate::session::Session;
+use crate::sim::{FlightName, TraceEventKind};
+
+/// How many of the latest steps are searched for the order in which messages were sent.
+const RECENT_STEPS: usize = 30;
 
 impl<'a> RunContext<'a> {
     /// Whether the user drives the run, rather than a chapter.
@@ -52,6 +58,35 @@ impl<'a> RunContext<'a> {
         });
         let is_at_last_event = session.playhead_us() == session.sim().now_us();
         is_at_last_event && !is_at_lesson_stop && !self.has_open_question()
+    }
+
+    /// What decides which messages get words. `pointed_message` has the focus or is under the pointer.
+    pub(crate) fn attention(&self, pointed_message: Option<FlightName>) -> Attention {
+        let Some(session) = self.session else { return Attention::default() };
+        let mut chosen_messages = Vec::from_iter(pointed_message);
+        if let Some(Selected::Message(message)) = self.protocol_view.selected() {
+            chosen_messages.push(message);
+        }
+        let steps = session.recent().rev().skip_while(|&(step, _)| step > session.begun()).take(RECENT_STEPS);
+        let latest_messages = steps.flat_map(|(_, trace)| trace).filter_map(|event| match event.what {
+            TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number)),
+            _ => None,
+        });
+        let sentence = self.lesson_player.course().map(|course| {
+            let passage = self.lesson_player.passage().and_then(|passage| passage.reached_at(session.position()));
+            let statement = passage.and_then(|passage| passage.sentences().pop()).unwrap_or(&course.words().says);
+            let is_asking = self.has_open_question() && self.lesson_player.unfinished_passage().is_none();
+            if is_asking { format!("{statement} {}", course.words().asks) } else { statement.to_owned() }
+        });
+        Attention { chosen_messages, latest_messages: latest_messages.collect(), sentence }
+    }
+
+    /// Marks the node that the student chose as the answer.
+    pub(crate) fn with_answer(&self, mut badges: Vec<Badges>) -> Vec<Badges> {
+        if let Some(answer) = self.lesson_player.course().and_then(|course| badges.get_mut(course.flag()?.index())) {
+            answer.is_answer = true;
+        }
+        badges
     }
 
     /// The entries to frame in the table, as nodes and offsets: those that the beat names, or else those that the

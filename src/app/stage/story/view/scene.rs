@@ -23,21 +23,15 @@ pub const DRAWN_TIMEOUT_MAX_US: u64 = 60_000_000;
 /// outcome of a response follows a line break.
 fn arrow_text(flight: &Flight, vocabulary: Vocabulary) -> Option<String> {
     let (is_vote, is_rejection) = (flight.kind == Traffic::Votes as usize, flight.is_no);
-    let vote_text =
-        |message_id: &str, id: ReplicaId| label!(message_id, vote = label!("callout-vote"), node = id.to_string());
     let (required_vocabulary, text) = match flight.manner {
-        _ if is_rejection && is_vote => {
-            (Vocabulary::Votes, format!("\n✗ {}", vote_text("arrow-no-vote-for", flight.to)))
-        }
+        _ if is_rejection && is_vote => (Vocabulary::Votes, format!("\n✗ {}", label!("arrow-no-vote"))),
         _ if is_rejection => (Vocabulary::Votes, format!("\n✗ {}", label!("arrow-rejected"))),
         MessageStyle::HEARTBEAT_RESPONSE => return None,
         _ if client_number(flight.from).is_some() => (Vocabulary::Server, label!("story-arrow-write")),
         _ if client_number(flight.to).is_some() => (Vocabulary::Server, format!("\n✓ {}", label!("story-arrow-saved"))),
         MessageStyle::HEARTBEAT => (Vocabulary::Heartbeats, label!("arrow-heartbeat")),
-        MessageStyle::REQUEST if is_vote => (Vocabulary::Votes, vote_text("arrow-vote-request", flight.from)),
-        MessageStyle::RESPONSE if is_vote => {
-            (Vocabulary::Votes, format!("\n✓ {}", vote_text("arrow-vote-for", flight.to)))
-        }
+        MessageStyle::REQUEST if is_vote => (Vocabulary::Votes, label!("arrow-vote-request")),
+        MessageStyle::RESPONSE if is_vote => (Vocabulary::Votes, format!("\n✓ {}", label!("arrow-vote"))),
         MessageStyle::REQUEST => (Vocabulary::Backups, label!("story-arrow-copy")),
         MessageStyle::RESPONSE => (Vocabulary::Confirmations, format!("\n✓ {}", label!("story-arrow-confirmed"))),
     };

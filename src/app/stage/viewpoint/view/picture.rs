@@ -83,7 +83,7 @@ fn other_node(
     }
     (
         Node { word: role_word, ..blank_node(session, id, name) },
-        Badges { last_heard: Some(last_heard), ..Badges::default() },
+        Badges { last_heard: Some(last_heard), name: session.names().get(id.index()).cloned(), ..Badges::default() },
     )
 }
 
@@ -91,7 +91,14 @@ fn own_node(session: &Session, id: ReplicaId) -> (Node, Badges) {
     let is_voter = session.sim().votes(id).is_none_or(|votes| votes.voters.contains(id));
     let mut node = local_node(session, id, is_voter);
     node.name = format!("{}, {}", node.name, label!("viewpoint-you"));
-    (node, Badges { caption: Some(Caption::You), ..Badges::of_ballot(session, Ballot::in_progress(session.sim(), id)) })
+    (
+        node,
+        Badges {
+            caption: Some(Caption::You),
+            name: session.names().get(id.index()).cloned(),
+            ..Badges::of_ballot(session, Ballot::in_progress(session.sim(), id))
+        },
+    )
 }
 
 /// The arrows for the messages in one event, numbered from `arrow_number`. A received message is drawn up to the node.

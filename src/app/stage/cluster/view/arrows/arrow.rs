@@ -6,12 +6,6 @@ use crate::app::stage::cluster::view::placement::{Point, Rect, distance};
 use crate::raft::ReplicaId;
 use std::rc::Rc;
 
-/// The part of its route that an arrow covers when its message is sent, so that it is visible before any time passes.
-pub(super) const INITIAL_PROGRESS: f64 = 0.48;
-
-/// The distance from the tip of an arrowhead to the entries behind it, in units of the arrowhead's size.
-pub const ENTRY_DISTANCE: f64 = 1.1;
-
 /// How far from the tip a click still counts as a hit on the arrowhead, in pixels.
 const HEAD_LENGTH: f64 = 14.0;
 
@@ -24,15 +18,12 @@ pub struct Arrow {
     pub route: Route,
     /// The part of the route at which the arrow stops: 1, unless the message is lost.
     pub max_progress: f64,
-    /// `None` if there is no room along the route.
+    pub mark: Mark,
     pub label: Option<Label>,
     /// Which of the parallel routes between its two nodes it takes.
     pub(super) lane: u8,
-    /// The copies of a broadcast share one label, such as "RequestVote ×4". This is their number at the time when the
-    /// label was last updated.
-    pub(super) broadcast_size: usize,
-    /// Whether its label has to be placed afresh, because the arrow has just appeared or its old label no longer fits.
-    pub(super) needs_label_placement: bool,
+    /// The part of the route that it covers when its message is sent.
+    pub(super) initial_progress: f64,
 }
 
 pub(super) fn key(flight: &Flight) -> ArrowKey {
@@ -45,22 +36,38 @@ impl Arrow {
         key(&self.flight)
     }
 
-    /// The rotation of the label in degrees. Labels are upright.
-    #[must_use]
-    pub const fn label_angle(&self) -> f64 {
-        0.0
+    /// The centre of the mark when it is at a fraction of the route.
+    pub(crate) fn mark_position(&self, fraction: f64) -> Point {
+        self.route.point_at(if self.flight.lost.is_some() { self.max_progress } else { fraction.max(0.0) })
     }
 
-    /// How well a click hits this arrow; the arrow with the lowest rank is selected. A hit on the arrowhead ranks
-    /// first, then one on the label, on the drawn part (by distance), and on the rest of the route. `None` if the route
+    pub(crate) fn mark_area(&self, progress: f64) -> Rect {
+        Rect { centre: self.mark_position(progress - self.mark.setback), half_size: self.mark.half_size }
+    }
+
+    pub(crate) fn label_area(&self, progress: f64) -> Option<Rect> {
+        Some(self.label.as_ref()?.rect.moved_by(self.mark_area(progress).centre))
+    }
+
+    pub(super) fn head_area(&self, progress: f64, head_size: f64) -> Rect {
+        let (x, y) = self.route.direction(progress);
+        Rect::square(self.route.point_at(progress), 0.35 * head_size)
+            .moved_by((-0.55 * head_size * x, -0.55 * head_size * y))
+    }
+
+    /// How well a click hits this arrow; the arrow with the lowest rank is selected. A hit on the mark ranks
+    /// first, then one on the arrowhead, on the label, on the drawn part (by distance), and on the rest of the route. `None` if the route
     /// is further away than `max_distance`.
     pub(crate) fn hit_rank(&self, click: Point, progress: f64, max_distance: f64) -> Option<f64> {
         let (tip, distance_to_route) = (self.route.point_at(progress), self.route.distance(click));
         let is_beyond_tip = distance(self.route.from, click) > distance(self.route.from, tip);
         let distance_to_drawn_part = if is_beyond_tip { distance(click, tip) } else { distance_to_route };
-        if distance(click, tip) <= HEAD_LENGTH && distance_to_drawn_part <= HEAD_LENGTH / 2.0 {
+        let mark_area = self.mark_area(progress);
+        if self.mark.kind.is_some() && distance(click, mark_area.centre) <= mark_area.half_size.1 {
+            Some(distance(click, mark_area.centre) - mark_area.half_size.1 - HEAD_LENGTH)
+        } else if distance(click, tip) <= HEAD_LENGTH && distance_to_drawn_part <= HEAD_LENGTH / 2.0 {
             Some(distance_to_drawn_part - HEAD_LENGTH)
-        } else if self.label.as_ref().is_some_and(|label| label.rect.distance(click) <= 1.0) {
+        } else if self.label_area(progress).is_some_and(|area| area.distance(click) <= 1.0) {
             Some(-1.0)
         } else if distance_to_drawn_part <= max_distance {
             Some(distance_to_drawn_part)
@@ -78,22 +85,39 @@ impl Arrow {
         if is_dropped {
             self.max_progress
         } else {
-            (INITIAL_PROGRESS + (1.0 - INITIAL_PROGRESS) * self.flight.gone(at_us)).min(self.max_progress)
+            (self.initial_progress + (1.0 - self.initial_progress) * self.flight.gone(at_us)).min(self.max_progress)
         }
     }
 }
 
-/// One upright line of text at an arrow.
+/// What the mark on an arrow says about its message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum MarkKind {
+    Request,
+    Heartbeat,
+    Entries,
+    Yes,
+    No,
+    /// The cross at which a lost message ends. Unlike the other marks, it does not travel.
+    Lost,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Mark {
+    /// `None` if it is not drawn. It still gives the label its position.
+    pub kind: Option<MarkKind>,
+    /// The text of its entries, unless the arrow is too short for that.
+    pub text: String,
+    pub half_size: Point,
+    /// How far its centre is behind the tip of the arrow, as a fraction of the route.
+    pub setback: f64,
+}
+
+/// The words that are attached to a mark.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Label {
-    /// The RPC of a request, or the outcome of a response.
-    pub title: String,
-    /// The check mark or cross before the title.
-    pub mark: String,
-    /// The terms of the entries that the message carries.
-    pub entry_terms: Vec<u32>,
+    pub lines: Vec<String>,
     pub font_size: f64,
+    /// Relative to the centre of the mark.
     pub rect: Rect,
-    /// The nearest point of the route.
-    pub anchor: Point,
 }

@@ -1,31 +1,42 @@
-//! Lays out the messages of a [scene](crate::app::stage::cluster::view::scene::Scene) as labelled arrows. Each
+//! Lays out the messages of a [scene](crate::app::stage::cluster::view::scene::Scene) as arrows. Each
 //! direction between two nodes has a few parallel *lanes*, with one message in each.
 //!
-//! Every message gets an arrow or is counted. Routes and labels stay in place while a message is in flight; only the
-//! arrowhead moves.
+//! Every message gets an arrow or is counted. Its route stays in place, and its head, its mark and any words travel along it.
 
 mod arrow;
 mod label_texts;
 pub mod labels;
+mod marks;
 mod route;
 
 pub use super::placement::Rect;
-pub use arrow::{Arrow, ArrowKey, ENTRY_DISTANCE, Label};
+pub use arrow::{Arrow, ArrowKey, Label, Mark, MarkKind};
 pub use route::Route;
 
+use super::carried_entries::CarriedEntriesByMessage;
 use super::layout::SceneLayout;
 use super::messages::Flight;
 use super::placement::Point;
 use super::scene::Scene;
 use crate::raft::ReplicaId;
-use arrow::{INITIAL_PROGRESS, key};
+use arrow::key;
+use labels::Attention;
 use route::LANES;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The largest cluster that is drawn in full detail. With more nodes, the logs are compact rows, and the arrows are
-/// merged into a few SVG paths. Only the selected arrow then has a label, because they lie too close together.
+/// merged into a few SVG paths. They then have no marks, because they lie too close together.
 pub(crate) const DETAILED_NODES_MAX: usize = 12;
+/// The least part of its route that an arrow covers, so that it is visible before any time passes.
+const INITIAL_PROGRESS: f64 = 0.48;
+
+/// What the marks and the labels need to know besides the scene.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct MessageDetails {
+    pub entries: CarriedEntriesByMessage,
+    pub attention: Attention,
+}
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Arrows {
@@ -42,6 +53,16 @@ impl Arrows {
     /// Lays out a scene. Arrows that are also in `previous`, which must have the same node positions, do not move.
     #[must_use]
     pub fn new(scene: &Scene, layout: &SceneLayout, at_us: u64, previous: &Self) -> Self {
+        Self::with_details(scene, layout, &MessageDetails::default(), at_us, previous)
+    }
+
+    pub(crate) fn with_details(
+        scene: &Scene,
+        layout: &SceneLayout,
+        details: &MessageDetails,
+        at_us: u64,
+        previous: &Self,
+    ) -> Self {
         let previous_by_key: BTreeMap<ArrowKey, &Rc<Arrow>> =
             previous.arrows.iter().map(|arrow| (arrow.key(), arrow)).collect();
         let mut flights_by_link: BTreeMap<(usize, usize), Vec<&Rc<Flight>>> = BTreeMap::new();
@@ -69,7 +90,7 @@ impl Arrows {
                 let (x, y) = overflow_route.point_at(0.5);
                 result
                     .overflow_counts
-                    .push(((x, y.min(layout.ground().height - 8.0)), flights.len() - usize::from(LANES)));
+                    .push(((x, y.min(layout.picture_size.1 - 8.0)), flights.len() - usize::from(LANES)));
                 flights.truncate(LANES.into());
             }
             let previous_arrow = |flight: &Flight| previous_by_key.get(&key(flight));
@@ -79,51 +100,35 @@ impl Arrows {
             arrows.extend(flights.iter().filter_map(|&flight| {
                 let lane = previous_arrow(flight).map(|arrow| arrow.lane).or_else(|| free_lanes.next())?;
                 let route = route(lane)?;
-                let end = match flight.lost {
+                // Even a short arrow starts long enough for its head and its mark.
+                let length_min =
+                    layout.head_size() + layout.mark_radius() * if flight.entries.is_empty() { 2.5 } else { 4.0 };
+                let initial_progress = (length_min / route.length().max(1.0)).clamp(INITIAL_PROGRESS, 0.85);
+                let max_progress = match flight.lost {
                     None => 1.0,
                     // The user dropped it at this point.
                     Some(Some(thousandths)) => {
-                        INITIAL_PROGRESS + (1.0 - INITIAL_PROGRESS) * f64::from(thousandths) / 1_000.0
+                        initial_progress + (1.0 - initial_progress) * f64::from(thousandths) / 1_000.0
                     }
                     // The network lost it. At least 15% of the route is drawn, so that the arrow is visible.
                     Some(None) => layout.loss_fraction(route.from, route.to).max(0.15),
                 };
-                let (label, is_new) = previous_arrow(flight).map_or((None, true), |arrow| (arrow.label.clone(), false));
-                let copies = previous_arrow(flight).map_or(1, |arrow| arrow.broadcast_size);
                 Some(Arrow {
                     flight: flight.clone(),
                     route,
-                    max_progress: end,
-                    label,
+                    max_progress,
+                    mark: Mark::default(),
+                    label: None,
                     lane,
-                    broadcast_size: copies,
-                    needs_label_placement: is_new,
+                    initial_progress,
                 })
             }));
         }
         if scene.nodes.len() <= DETAILED_NODES_MAX {
-            labels::place_labels(&mut arrows, scene, layout, at_us);
+            marks::add_marks(&mut arrows, scene, layout, &details.entries, at_us);
         }
+        labels::add_labels(&mut arrows, scene, layout, &details.attention, at_us);
         result.arrows = arrows.into_iter().map(Rc::new).collect();
         result
-    }
-
-    /// The arrows whose labels are drawn. The selected one always has a label, which displaces others if necessary.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn labelled_arrows(
-        &self,
-        scene: &Scene,
-        layout: &SceneLayout,
-        is_selected: &dyn Fn(&Arrow) -> bool,
-    ) -> Vec<Rc<Arrow>> {
-        let mut labelled_arrows: Vec<_> = self.arrows.iter().filter(|arrow| arrow.label.is_some()).cloned().collect();
-        if let Some(selected_index) = self.arrows.iter().position(|arrow| arrow.label.is_none() && is_selected(arrow)) {
-            let mut arrows: Vec<Arrow> = self.arrows.iter().map(|arrow| Arrow::clone(arrow)).collect();
-            let label = labels::place_anywhere(&arrows, selected_index, scene, layout, self.at_us);
-            labelled_arrows.retain(|other| other.label.as_ref().is_some_and(|other| !other.rect.overlaps(&label.rect)));
-            labelled_arrows.push(Rc::new(Arrow { label: Some(label), ..arrows.swap_remove(selected_index) }));
-        }
-        labelled_arrows
     }
 }

@@ -2,8 +2,9 @@
 
 use crate::app::stage::cluster::view::layout::{SceneLayout, clear_distance};
 use crate::app::stage::cluster::view::placement::{
-    CLEAR_LINKS_NODES_MAX, Point, clearance, distance_to_segment, interpolate,
+    CLEAR_LINKS_NODES_MAX, Point, Rect, clearance, distance_to_segment, interpolate,
 };
+use crate::app::stage::cluster::view::ring::SPARSE_NODES_MAX;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::{arrowhead, point, polar_point};
 use crate::raft::ReplicaId;
@@ -15,7 +16,7 @@ pub(super) const LANES: u8 = 3;
 const LENGTH_MIN: f64 = 44.0;
 
 /// A quadratic curve from the sender's edge to the receiver's. The first arrow on a link is straight; further ones
-/// bend outwards, which leaves room for the labels between them.
+/// bend outwards, so that their marks can pass each other.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Route {
     pub from: Point,
@@ -39,13 +40,16 @@ impl Route {
     pub(super) fn new(scene: &Scene, layout: &SceneLayout, from: ReplicaId, to: ReplicaId, lane: u8) -> Option<Self> {
         let ((sender_centre, _), (receiver_centre, _), radius) =
             (layout.endpoint(scene, from)?, layout.endpoint(scene, to)?, layout.radius);
-        // `offset` is the distance in pixels from the line between the centres. Lane 0 is about half a spacing to its
-        // right.
+        // `offset` is the distance in pixels from the line between the centres. In a small cluster, the marks of opposite arrows pass each other without touching.
         let lane_spacing = (radius * 0.22).clamp(8.0, 12.0);
-        let offset = lane_spacing * (f64::from(lane) + 0.55);
+        let first_offset =
+            if layout.spots.len() <= SPARSE_NODES_MAX { layout.mark_radius() } else { 0.55 * lane_spacing };
+        let offset = first_offset + lane_spacing * f64::from(lane);
         if from == to {
             // The loop faces the middle of the picture. Angles are in turns: 0.25 points right, and 0.75 left.
-            let loop_angle = if sender_centre.0 > layout.ground().width / 2.0 + 1.0 { 0.75 } else { 0.25 };
+            let (width, height) = layout.picture_size;
+            let loop_angle =
+                (width / 2.0 - sender_centre.0).atan2(sender_centre.1 - height / 2.0) / std::f64::consts::TAU;
             let point_around_sender = |distance: f64, extra_angle: f64| {
                 (
                     sender_centre.0 + polar_point(distance, loop_angle + extra_angle).0,
@@ -66,6 +70,10 @@ impl Route {
         // The least and the preferred distance of the arrow from the centre of each end. At a node, these are the edge
         // of its body, and a point outside its timer, which is taken to be 1.22 radii away.
         let margins = |id: ReplicaId, direction: Point| match client_number(id) {
+            // A client inside the ring has its name below it.
+            Some(_) if layout.client.is_some() && direction.1 > 0.3 => {
+                (layout.client_radius(), layout.client_radius() + layout.ground().rem)
+            }
             Some(_) => (layout.client_radius(), layout.client_radius() + 5.0),
             None => (radius, clear_distance(direction, 1.22, radius)),
         };
@@ -87,11 +95,17 @@ impl Route {
             )
         };
         let (from, to) = (point_at(start_distance, offset), point_at(end_distance, offset));
-        if lane == 0 {
-            return Some(Self::straight(from, to));
+        let central_route = Self::straight(point_at(start_distance, 0.0), point_at(end_distance, 0.0));
+        // On the outer side of the ring, the lanes stay close together, because the nodes have their notes there.
+        let is_to_the_right =
+            |(x, y): Point| direction_x * (y - sender_centre.1) - direction_y * (x - sender_centre.0) > 1.0;
+        let is_outer = (3..=SPARSE_NODES_MAX).contains(&layout.spots.len())
+            && !layout.spots.iter().any(|node| is_to_the_right(node.at));
+        if lane == 0 || is_outer {
+            return Some(if lane == 2 { central_route } else { Self::straight(from, to) });
         }
         let (bend_per_lane, lane) =
-            ((2.4 * layout.ground().rem).min(0.3 * (end_distance - start_distance)), f64::from(lane));
+            ((1.5 * layout.mark_radius()).min(0.3 * (end_distance - start_distance)), f64::from(lane));
         let bent_route =
             |bend: f64| Self { from, control: point_at(start_distance.midpoint(end_distance), offset + bend), to };
         let is_clear = |route: &Self| {
@@ -104,7 +118,6 @@ impl Route {
         // opposite direction's lanes. If none does, use the line between the centres.
         let swerve_bend =
             -2.0 * (offset + lane_spacing * (f64::from(LANES) + lane)) - bend_per_lane * f64::from(LANES - 1);
-        let central_route = Self::straight(point_at(start_distance, 0.0), point_at(end_distance, 0.0));
         [bent_route(bend_per_lane * lane), Self::straight(from, to), bent_route(swerve_bend)]
             .into_iter()
             .find(is_clear)
@@ -125,6 +138,11 @@ impl Route {
             distance_to_segment(point, segment_start, segment_end)
         };
         (0..segment_count).map(to_segment).fold(f64::INFINITY, f64::min)
+    }
+
+    /// Whether the route touches a rectangle within this fraction of its length.
+    pub(crate) fn crosses(&self, rect: Rect, fraction: f64) -> bool {
+        (0..=48).any(|step| rect.distance(self.point_at(fraction * f64::from(step) / 48.0)) < 2.0)
     }
 
     /// The point at a fraction of the route, from 0 to 1.

@@ -4,7 +4,7 @@ use unicode_width::UnicodeWidthChar;
 
 /// Estimates the width of a text letter by letter, for the page's font and its fallbacks. One average width for all
 /// letters would waste space, which is scarce on a phone.
-pub(super) fn line_width(text: &str) -> f64 {
+pub fn line_width(text: &str) -> f64 {
     let letter_width = |letter: char| match letter {
         ' ' | 'i' | 'j' | 'l' | 'I' | ',' | '.' | ':' | '’' => 0.25,
         'f' | 'r' | 't' | '-' | '(' | ')' => 0.36,
@@ -27,7 +27,7 @@ fn can_start_line(text: &str) -> bool {
 }
 
 /// Fills each line up to `width_max`. A word that is wider gets a line of its own.
-pub(super) fn wrap(text: &str, width_max: f64) -> Vec<String> {
+pub fn wrap(text: &str, width_max: f64) -> Vec<String> {
     let breaks =
         text.char_indices().map(|(byte_index, _)| byte_index).filter(|&byte_index| can_start_line(&text[byte_index..]));
     let (mut lines, mut line_start, mut line_end) = (Vec::new(), 0, 0);

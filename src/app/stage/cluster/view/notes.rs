@@ -1,0 +1,177 @@
+//! Turns a node's [`Badges`] into *notes*: the short texts and the ballot that stand beside it. They are broken into
+//! rows for the width of the node's [reserved place](super::node_layout).
+
+use super::badges::Badges;
+use super::ballot::{Ballot, Response};
+use super::captions::{Caption, LastHeard};
+use super::lines::{line_width, wrap};
+use super::placement::{CLEAR_LINKS_NODES_MAX, Point};
+use super::scene::{Node, Scene};
+use crate::label;
+use crate::raft::ReplicaSet;
+
+/// Sizes in this module are in units of the font size. A voter's digit stands in a circle, with its sign below.
+pub const VOTER_SIZE: Point = (1.55, 2.5);
+const LINE_HEIGHT: f64 = 1.35;
+const FRAME_PADDING: f64 = 0.6;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum NoteKind {
+    /// One voter on a ballot.
+    Voter(Response),
+    /// Any other part of a ballot: the name of a voter set, or a count.
+    Tally,
+    Plain,
+    /// A role that does not fit inside its node.
+    Role,
+    Name,
+    NewVoter,
+    ClockRate,
+    Work,
+    /// A fact that a chapter of the story is about.
+    Fact,
+    /// The node that the student chose.
+    Answer,
+}
+
+impl NoteKind {
+    pub const fn is_on_ballot(self) -> bool {
+        matches!(self, Self::Voter(_) | Self::Tally)
+    }
+
+    pub const fn has_frame(self) -> bool {
+        matches!(self, Self::Name | Self::NewVoter | Self::Work | Self::Answer)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Note {
+    pub kind: NoteKind,
+    pub text: String,
+}
+
+impl Note {
+    pub fn size(&self) -> Point {
+        let text_width = line_width(&self.text);
+        match self.kind {
+            NoteKind::Voter(_) => ((text_width + FRAME_PADDING).max(VOTER_SIZE.0), VOTER_SIZE.1),
+            kind if kind.has_frame() => (text_width + FRAME_PADDING, LINE_HEIGHT),
+            _ => (text_width, LINE_HEIGHT),
+        }
+    }
+}
+
+pub type Row = Vec<Note>;
+
+pub fn row_size(row: &[Note]) -> Point {
+    row.iter()
+        .map(Note::size)
+        .fold((0.0, 0.0), |(row_width, row_height), (width, height)| (row_width + width, height.max(row_height)))
+}
+
+/// What determines the notes of one node.
+pub struct NoteWriter<'a> {
+    pub scene: &'a Scene,
+    pub node: &'a Node,
+    pub badges: &'a Badges,
+    pub width: f64,
+    /// Whether the nodes are too small for words, and so too close together for long notes.
+    pub is_small: bool,
+    pub has_role_inside: bool,
+}
+
+impl NoteWriter<'_> {
+    const fn is_crowded(&self) -> bool {
+        self.scene.nodes.len() > CLEAR_LINKS_NODES_MAX
+    }
+
+    /// Breaks a text at its punctuation first, so that "2.4 s left" stays together.
+    fn lines(&self, kind: NoteKind, text: &str) -> Vec<Row> {
+        let width = self.width - if kind.has_frame() { FRAME_PADDING } else { 0.0 };
+        let is_break = |letter| line_width(text) > width && ":：,，".contains(letter);
+        text.split_inclusive(is_break)
+            .flat_map(|part| wrap(part, width))
+            .map(|text| vec![Note { kind, text }])
+            .collect()
+    }
+
+    /// The voters in one row, or else in two. If that is not enough, they are only counted, as in "3✓ 1✗".
+    fn voter_rows(&self, ballot: Ballot, voters: ReplicaSet) -> Vec<Row> {
+        let voter_note = |id| Note { kind: NoteKind::Voter(ballot.response(id)), text: self.scene.label_of(id) };
+        let notes: Row = voters.iter().map(voter_note).collect();
+        let is_listed = !(self.is_crowded() || self.is_small && self.scene.nodes.len() > 6);
+        let mut choices = [1, 2].into_iter().map(|row_count| notes.chunks(notes.len().div_ceil(row_count).max(1)));
+        if let Some(rows) = choices.find(|rows| is_listed && rows.clone().all(|row| row_size(row).0 <= self.width)) {
+            return rows.map(<[Note]>::to_vec).collect();
+        }
+        let [granted, rejected] = [ballot.granted, ballot.rejected].map(|set| set.intersection(voters).len());
+        self.lines(NoteKind::Tally, &format!("{granted}✓ {rejected}✗"))
+    }
+
+    /// The node's part in an election: its ballot, or the vote that it has cast.
+    pub fn election_rows(&self) -> Vec<Row> {
+        match (self.badges.ballot, self.node.votes, self.badges.voted_for) {
+            (Some(ballot), ..) => {
+                let Some(voter_sets) = ballot.voters.both() else {
+                    return self.voter_rows(ballot, ballot.voters.all());
+                };
+                let named_rows = |(name, voters)| {
+                    let rows = [self.lines(NoteKind::Tally, &label!(name)), self.voter_rows(ballot, voters)].concat();
+                    if row_size(&rows.concat()).0 <= self.width { vec![rows.concat()] } else { rows }
+                };
+                ["ballot-old", "ballot-new"].into_iter().zip(voter_sets).flat_map(named_rows).collect()
+            }
+            // An imported log does not say how each voter responded.
+            (_, Some((granted, needed)), _) => self.lines(NoteKind::Tally, &format!("{granted}/{needed}")),
+            (.., Some(id)) if self.is_crowded() => {
+                self.lines(NoteKind::Plain, &format!("→{}", self.scene.label_of(id)))
+            }
+            (.., Some(id)) => self.lines(NoteKind::Plain, &label!("node-voted-for", node = self.scene.label_of(id))),
+            _ => Vec::new(),
+        }
+    }
+
+    pub fn other_rows(&self) -> Vec<Row> {
+        let Self { node, badges, is_small, has_role_inside, .. } = *self;
+        let name = badges.name.as_ref().filter(|name| !name.is_empty() && **name != node.label);
+        let caption = badges.caption.filter(|&caption| {
+            caption == Caption::You || !(self.is_crowded() || has_role_inside && caption.is_implied_by(node))
+        });
+        let caption_kind = match caption {
+            Some(Caption::NewVoter) => NoteKind::NewVoter,
+            Some(Caption::OldVoter) => NoteKind::Name,
+            _ => NoteKind::Plain,
+        };
+        let needs_role = !(is_small || has_role_inside || node.is_paused || caption.is_some());
+        // Showing no time says the same as "not heard".
+        let last_heard = badges.last_heard.filter(|&heard| !is_small || heard != LastHeard::Never);
+        let texts = [
+            (NoteKind::Name, name.map(|name| shortened(name, &node.label, self.width - FRAME_PADDING))),
+            (caption_kind, caption.map(Caption::text)),
+            (NoteKind::Role, needs_role.then(|| node.word.to_owned())),
+            (NoteKind::Plain, last_heard.map(LastHeard::text)),
+            (NoteKind::Fact, badges.note.clone()),
+            (NoteKind::ClockRate, badges.clock_rate_text.clone()),
+            (NoteKind::Work, badges.work_text.clone()),
+            (NoteKind::Answer, badges.is_answer.then(|| label!("node-your-answer"))),
+        ];
+        texts.into_iter().filter_map(|(kind, text)| Some(self.lines(kind, &text?))).flatten().collect()
+    }
+}
+
+/// As much of a name as fits in a width. Usually the end is cut off. If that would remove the `label` that identifies
+/// the node, the start is cut off instead: `10.0.0.17` with the label `17` becomes `…0.17`.
+fn shortened(name: &str, label: &str, width: f64) -> String {
+    // Remove the invisible Unicode marks that isolate the direction of a text.
+    let name = name.trim_matches(['\u{2068}', '\u{2069}']);
+    let fits = |text: &str| line_width(text) + line_width("…") <= width;
+    if line_width(name) <= width {
+        return name.to_owned();
+    }
+    let end = name.char_indices().map(|(end, _)| end).take_while(|&end| fits(&name[..end])).last().unwrap_or(0);
+    let start = name.char_indices().map(|(start, _)| start).find(|&start| fits(&name[start..])).unwrap_or(name.len());
+    match name.rfind(label) {
+        Some(label_start) if label_start >= start && label_start + label.len() > end => format!("…{}", &name[start..]),
+        _ => format!("{}…", &name[..end]),
+    }
+}

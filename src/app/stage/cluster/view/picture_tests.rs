@@ -1,0 +1,151 @@
+//! Checks the notes, the marks and the words during contested elections, writes and partitions.
+
+use super::arrows::labels::Attention;
+use super::arrows::{Arrows, MessageDetails};
+use super::badges::badges;
+use super::carried_entries::entries_by_message;
+use super::key::{Key, Symbol};
+use super::layout::SceneLayout;
+use super::placement::{Rect, StageArea};
+use super::scene::{Scene, scene};
+use crate::raft::{Family, ReplicaId};
+use crate::scenario::Run;
+use crate::seeds::sample;
+use crate::session::Session;
+use crate::sim::{Command, Groups};
+
+const fn area(width: f64, height: f64, rem: f64) -> StageArea {
+    StageArea { width, height, rem, has_nav: false, has_client: true }
+}
+
+const SANDBOX: StageArea = area(690.0, 500.0, 16.0);
+/// Also a lesson, a projector, and a phone with and without a table.
+const AREAS: [StageArea; 5] =
+    [SANDBOX, area(508.0, 488.0, 16.0), area(600.0, 580.0, 21.4), area(390.0, 250.0, 16.0), area(390.0, 344.0, 16.0)];
+
+fn contested(family: Family, nodes: u8, rivals: [u8; 2]) -> Session {
+    let mut session = Session::from_run(Run::of(family).resized(nodes)).unwrap();
+    for id in rivals.map(ReplicaId) {
+        session.act(Command::RunNow { event: session.sim().campaign(id).unwrap() }).unwrap();
+    }
+    session
+}
+
+fn draw(session: &Session, area: &StageArea, attention: Attention) -> (Scene, SceneLayout, Arrows) {
+    let scene = scene(session);
+    let mut layout = SceneLayout::new(&scene, area);
+    layout.nodes = layout.lay_out_nodes(&scene, &badges(session, true));
+    let details = MessageDetails { entries: entries_by_message(session), attention };
+    let arrows = Arrows::with_details(&scene, &layout, &details, session.playhead_us(), &Arrows::default());
+    (scene, layout, arrows)
+}
+
+fn for_each_moment(sizes: &[u8], mut check: impl FnMut(&Session, &str)) {
+    let rivals = |nodes| (0..nodes).flat_map(move |one| [1, 2].map(|step| (nodes, [one, (one + step) % nodes])));
+    let cases = Family::ALL
+        .into_iter()
+        .flat_map(|family| sizes.iter().copied().flat_map(rivals).map(move |case| (family, case)));
+    for (family, (nodes, rivals)) in sample(cases) {
+        let mut session = contested(family, nodes, rivals);
+        for turn in 0..160 {
+            match session.leader() {
+                Some((replica, _)) if turn % 30 == 0 => {
+                    drop(session.act(Command::Append { replica, key: 0, value: 1, count: 1 }))
+                }
+                Some((leader, _)) if turn == 110 => {
+                    let mut groups = Groups::default();
+                    groups.put(leader, 1);
+                    session.act(Command::Partition { groups }).unwrap();
+                }
+                _ => assert!(session.step()),
+            }
+            if turn % 4 == rivals[0] % 4 {
+                check(&session, &format!("{family:?}, {rivals:?} of {nodes}, turn {turn}"));
+            }
+        }
+    }
+}
+
+/// The part of a note that its letters or its circle can cover.
+fn ink(rect: Rect) -> Rect {
+    Rect { half_size: (rect.half_size.0 - 2.0, rect.half_size.1 - 2.0), ..rect }
+}
+
+#[test]
+fn notes_are_inside_the_picture_and_clear_of_nodes_arrows_and_each_other() {
+    let mut faults = std::collections::BTreeMap::new();
+    for_each_moment(&[3, 4, 5, 7, 9], |session, context| {
+        for area in &AREAS {
+            let (_, layout, arrows) = draw(session, area, Attention::default());
+            let notes: Vec<_> = layout.nodes.iter().flat_map(|node| &node.notes).collect();
+            for (index, (note, rect)) in notes.iter().enumerate() {
+                let rect = ink(*rect);
+                let is_crossed = arrows.arrows.iter().any(|arrow| arrow.route.crosses(rect, 1.0));
+                let checks = [
+                    ("cut", rect.moved_inside(layout.picture_size) != rect),
+                    ("on a node", layout.spots.iter().any(|node| rect.distance(node.at) < node.measures.ring)),
+                    ("on a note", notes[..index].iter().any(|(_, other)| ink(*other).overlaps(&rect))),
+                    ("crossed", layout.nodes.len() <= 5 && is_crossed),
+                ];
+                for (fault, _) in checks.into_iter().filter(|&(_, is_found)| is_found) {
+                    let kind = format!("{fault}, {} nodes in {}x{}", layout.nodes.len(), area.width, area.height);
+                    faults.entry(kind).or_insert_with(|| format!("{} at {:.0?}: {context}", note.text, rect.centre));
+                }
+            }
+        }
+    });
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn one_message_has_words_and_the_key_explains_every_mark() {
+    let (mut pictures, mut labelled) = (0, [0; AREAS.len()]);
+    for_each_moment(&[3, 5], |session, context| {
+        for (area, labelled) in AREAS.iter().zip(&mut labelled) {
+            let (scene, _, arrows) = draw(session, area, Attention::default());
+            let labels = arrows.arrows.iter().filter(|arrow| arrow.label.is_some()).count();
+            assert!(labels <= 1, "{context}");
+            let is_just_sent =
+                arrows.arrows.iter().any(|arrow| arrow.mark.kind.is_some() && arrow.flight.flight_us.0 == arrows.at_us);
+            *labelled += usize::from(is_just_sent) * labels;
+            let key = Key::new(&scene, &arrows).items(false);
+            let mut marks = arrows.arrows.iter().filter_map(|arrow| arrow.mark.kind);
+            pictures += usize::from(*area == SANDBOX && is_just_sent);
+            assert!(marks.all(|kind| key.iter().any(|&(symbol, _)| symbol == Symbol::Mark(kind))), "{context}");
+        }
+    });
+    println!("{labelled:?} of {pictures}");
+    assert!(labelled[0] * 10 > pictures * 9, "{labelled:?} of {pictures}");
+}
+
+fn words(session: &Session, area: &StageArea, attention: Attention) -> Vec<String> {
+    let (.., arrows) = draw(session, area, attention);
+    let labels = arrows.arrows.iter().filter_map(|arrow| Some((arrow.flight.from, arrow.label.as_ref()?)));
+    labels.map(|(from, label)| format!("{from}: {}", label.lines.join(" "))).collect()
+}
+
+#[test]
+fn a_broadcast_is_named_once_and_any_chosen_message_gets_words() {
+    let session = contested(Family::PAPER, 5, [1, 3]);
+    for (flight, area) in scene(&session).flights.iter().flat_map(|flight| AREAS.map(|area| (flight, area))) {
+        let expected = [format!("{}: RequestVote", flight.from)];
+        let as_latest = Attention { latest_messages: vec![flight.id()], ..Attention::default() };
+        assert_eq!(words(&session, &SANDBOX, as_latest), expected);
+        let as_chosen = Attention { chosen_messages: Vec::from_iter(flight.name), ..Attention::default() };
+        assert_eq!(words(&session, &area, as_chosen), expected);
+    }
+}
+
+#[test]
+fn a_lesson_keeps_the_words_of_the_messages_that_it_mentions() {
+    let mut session = contested(Family::PAPER, 5, [1, 3]);
+    while scene(&session).flights.iter().all(|flight| flight.flight_us.0 == 0) {
+        session.step();
+    }
+    let names_request = |sentence: &str| {
+        let attention = Attention { sentence: Some(sentence.to_owned()), ..Attention::default() };
+        words(&session, &SANDBOX, attention).iter().any(|words| words.ends_with("RequestVote"))
+    };
+    assert!(names_request("Both send RequestVote.") && names_request("Both ask for votes."));
+    assert!(!names_request("The logs are empty."));
+}

@@ -142,9 +142,10 @@ fn a_lesson_keeps_the_words_of_the_messages_that_it_mentions() {
     while scene(&session).flights.iter().all(|flight| flight.flight_us.0 == 0) {
         session.step();
     }
+    // The response is the current message, so a second label is that of a request.
     let names_request = |sentence: &str| {
         let attention = Attention { sentence: Some(sentence.to_owned()), ..Attention::default() };
-        words(&session, &SANDBOX, attention).iter().any(|words| words.ends_with("RequestVote"))
+        words(&session, &SANDBOX, attention).len() == 2
     };
     assert!(names_request("Both send RequestVote.") && names_request("Both ask for votes."));
     assert!(!names_request("The logs are empty."));

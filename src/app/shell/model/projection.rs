@@ -8,11 +8,9 @@
 use super::page::Page;
 use super::source::choice::current_source;
 use super::source::interface::{Side, Source};
-use super::table_plan::TablePlan;
 use crate::app::panels::protocol_view::model::url::restore_selection;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::run::model::comparison::ComparedRun;
-use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::Overlay;
 
@@ -40,14 +38,12 @@ impl Page {
         self.scene = main_scene;
         let (callout, has_callouts) = (self.source().callout(), self.source().pauses_at_decisions());
         (self.callout, self.time.callout_pauses.is_enabled) = (callout, has_callouts);
-        // The source decides whether playback merges similar events, and whether the table is sized to its content.
-        let Controls { groups_repeats, has_fitted_table, .. } = self.source().controls();
+        let groups_repeats = self.source().controls().groups_repeats;
         self.time.groups_repeats = groups_repeats;
-        let (generation, _) = self.runs.generation();
-        self.table_plan = match self.session().filter(|_| has_fitted_table) {
-            Some(session) => self.table_plan.updated(generation, session, self.context()),
-            None => TablePlan::default(),
-        };
+        if let Some(session) = self.runs.session() {
+            let (generation, _) = self.runs.generation();
+            self.table_plan.update(generation, session, self.school.course());
+        }
         let redraw_us = self.source().next_change_us();
         self.time.redraw_us = redraw_us;
         if let Some((compared_run, scene)) = self.beside.as_mut().zip(compared_scene) {
@@ -65,6 +61,7 @@ impl Page {
     fn sync_features(&mut self) {
         self.control().go_to_requested_beat();
         self.control().update_question_ending();
+        self.control().notice_leaving_question();
         // A walkthrough that is waiting for its lessons to download does not show the requested run yet.
         let Some(session) = self.runs.session_mut().filter(|_| self.school.awaited_step().is_none()) else { return };
         if let Some(selection_parameter) = self.protocol_view.requested_selection.take() {

@@ -263,7 +263,7 @@ pub fn show_card(
     }
 }
 
-/// The outline of an argument. A small screen shows a folded copy instead, which opens on request.
+/// The outline of an argument. A small screen shows only its current line, and the rest on request.
 pub fn show_outline(lines: &[Line<'_>]) -> Html {
     let list_item = |Line { text, state, is_case }: &Line<'_>| {
         let class = classes!((*state == LineState::Established).then_some("established"), is_case.then_some("case"));
@@ -273,6 +273,8 @@ pub fn show_outline(lines: &[Line<'_>]) -> Html {
             </li>
         }
     };
+    let last_result = || lines.iter().rfind(|line| line.state == LineState::Established);
+    let current_line = lines.iter().rfind(|line| line.state == LineState::Current).or_else(last_result);
     let list = html! {
         <ol class="card">
             { for lines.iter().map(list_item) }
@@ -285,7 +287,11 @@ pub fn show_outline(lines: &[Line<'_>]) -> Html {
         <section class="outline" aria-label={label!("lessons-outline")}>
             { list.clone() }
             <details>
-                <summary>{ label!("lessons-outline-short") }</summary>
+                <summary>
+                    { label!("lessons-outline-short") }
+                    { " " }
+                    <b>{ current_line.map(|line| line.text.to_owned()) }</b>
+                </summary>
                 { list }
             </details>
         </section>

@@ -18,8 +18,9 @@ use crate::app::panels::rules::view::{Rules, applied_rules};
 use crate::app::panels::sequence::view::activity::Activity;
 use crate::app::panels::sequence::view::content::{Sequence, sequence};
 use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::cluster::view::arrows::DETAILED_NODES_MAX;
 use crate::app::stage::node_table::view::columns::LogSpace;
-use crate::app::stage::node_table::view::run::{TableOptions, node_table};
+use crate::app::stage::node_table::view::run::{NARROW_REM, TableOptions, node_table};
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::protocol_view::Pane;
@@ -158,7 +159,7 @@ impl Contents {
                     session,
                     sim_before.filter(|_| !is_playing),
                     widths.table_space,
-                    shows_votes(run),
+                    shows_votes(run, widths.table_space),
                 ))
             }),
             rules: has_rules.then(|| Rc::new(rules(session, last_event.as_ref(), run.withheld()))),
@@ -177,9 +178,14 @@ impl Contents {
 }
 
 /// Whether the table has each node's term and vote. A lesson shows only the variables that its text names, except in a
-/// challenge that lets the user start elections.
-pub fn shows_votes(run: RunContext<'_>) -> bool {
-    run.lesson_player.course().is_none() || run.challenge_attempt().is_some() && run.allows_any(&[Tool::Timeout])
+/// challenge that lets the user start elections. Elsewhere, a narrow table leaves them to the cluster view, unless that
+/// has too many nodes to show them.
+fn shows_votes(run: RunContext<'_>, space: LogSpace) -> bool {
+    if run.lesson_player.course().is_some() {
+        return run.challenge_attempt().is_some() && run.allows_any(&[Tool::Timeout]);
+    }
+    space.width_rem >= NARROW_REM
+        || run.session.is_some_and(|session| usize::from(session.sim().replicas()) > DETAILED_NODES_MAX)
 }
 
 /// The node table, which includes the entries and variables that are selected or that a lesson's text refers to.
@@ -206,7 +212,6 @@ pub fn run_table(
         sim_before,
         has_all_variables: is_protocol_view,
         prefers_logs: run.walkthrough().is_some(),
-        omits_empty_logs: run.is_sandbox() && !is_protocol_view,
         has_votes,
         required_variables: &references.variables,
         unfolded_offsets: &offsets,

@@ -105,7 +105,6 @@ impl Source for NodeSource<'_> {
             has_first_difference_button: self.compared_view.is_none(),
             has_timeline_bar: true,
             // The table keeps its width when the user switches between this node's view and the whole cluster.
-            has_fitted_table: self.run_source.controls().has_fitted_table,
             ..Controls::default()
         }
     }

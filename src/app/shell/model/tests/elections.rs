@@ -3,6 +3,7 @@ use crate::app::shell::model::source::interface::Side;
 use crate::app::stage::node_table::view::width::TableWidth;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
+use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::toolbar::model::election_presets;
@@ -155,10 +156,14 @@ fn each_granted_vote_has_a_step_of_its_own() {
 }
 
 #[test]
-fn the_table_of_the_sandbox_is_narrow_until_a_log_has_an_entry() {
+fn the_table_of_the_sandbox_keeps_its_width_as_the_logs_grow() {
     let mut visit = sandbox(Family::PAPER, 5, 1, true);
     let empty = visit.page.table_plan.width;
-    visit.send(Effect::Toolbar(ToolbarMsg::Use(NodeTool::Write)));
-    (0..3).for_each(|_| _ = step(&mut visit));
-    assert_eq!((empty, visit.page.table_plan.width), (TableWidth::Rem(15), TableWidth::Rem(27)));
+    for _ in 0..8 {
+        visit.send(Effect::Toolbar(ToolbarMsg::Use(NodeTool::Write)));
+        (0..12).for_each(|_| _ = step(&mut visit));
+    }
+    assert_eq!(TableWidth::for_sandbox(session(&visit)), TableWidth::Full);
+    visit.send(Effect::Branches(BranchMsg::Undo));
+    assert_eq!((empty, visit.page.table_plan.width), (TableWidth::Narrow, TableWidth::Narrow));
 }

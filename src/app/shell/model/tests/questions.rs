@@ -68,6 +68,27 @@ fn a_released_question_stops_at_the_win_and_can_be_asked_again_or_continued() {
 }
 
 #[test]
+fn the_controls_wait_until_the_user_continues_or_pauses_and_then_stay() {
+    let mut tab = BrowserTab::open(RIVAL_WRITES);
+    let are_withheld = |tab: &BrowserTab| tab.page().context().withholds_controls();
+    assert!(are_withheld(&tab));
+    tab.play(SEE_WHAT_HAPPENS);
+    assert!(are_withheld(&tab));
+
+    let answer = position(&tab);
+    tab.send(Effect::Playback(TimeMsg::PlayPause));
+    assert!(!are_withheld(&tab));
+    tab.send(Effect::Playback(TimeMsg::GoToStep(answer)));
+    assert!(!are_withheld(&tab));
+
+    tab.send(Effect::BackToQuestion);
+    tab.send(SEE_WHAT_HAPPENS);
+    assert!(are_withheld(&tab));
+    tab.send(Effect::Playback(TimeMsg::PlayPause));
+    assert!(!are_withheld(&tab));
+}
+
+#[test]
 fn a_host_still_plays_past_the_answer() {
     let mut tab = BrowserTab::open(&format!("?embed{TWO_CANDIDATES}"));
     tab.send(PageMsg::HostRequest(r#"[1, "\"play\""]"#.to_owned()));

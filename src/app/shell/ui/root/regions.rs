@@ -15,6 +15,7 @@ use crate::app::panels::share::model::links;
 use crate::app::places::lessons::ui::handout::lesson_sheet;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::ui::footer::footer;
+use crate::app::shell::ui::sidebar::has_drawer;
 use crate::app::stage::callout::ui::callout_annotation;
 use crate::app::stage::cluster::ui::drawing::{Annotation, ClusterView};
 use crate::app::stage::cluster::view::arrows::DETAILED_NODES_MAX;
@@ -179,8 +180,22 @@ impl Root {
             Arrangement::Tabs(_) => "protocol docked tabbed",
             Arrangement::Workspace(_) => "protocol docked workspace",
         };
+        let (page, is_embedded) = (self.app.page(), browser::is_embedded());
+        // An upright page may grow with its text, unless something on it is sized to fill the screen.
+        let is_flowing = self.arrangement == Arrangement::Simple(Some(Pane::State))
+            && !is_embedded
+            && !has_drawer(page)
+            && run.compared_run.is_none()
+            && self.contents.inspection.as_ref().is_none_or(|inspection| !inspection.is_selected);
+        // A low screen puts the table below the text, unless that text is long or large.
+        let has_three_columns = run.lesson_player.course().is_some()
+            || matches!(self.arrangement, Arrangement::Tabs(_))
+            || page.choices.is_projector
+            || run.view_state.question_ending.is_some() && !is_embedded;
         classes!(
             arrangement_classes,
+            is_flowing.then_some("flowing"),
+            has_three_columns.then_some("three-columns"),
             (self.row_count() <= FEW_ROWS).then_some("few-rows"),
             (self.row_count() > DETAILED_NODES_MAX).then_some("dense")
         )

@@ -74,6 +74,7 @@ impl Root {
             page.school.has_task().then_some("with-task"),
             is_lesson_without_task.then_some("with-lesson"),
             page.look.question_ending.map(|_| "with-question"),
+            page.context().withholds_controls().then_some("question-only"),
             page.school.passage().map(|_| "with-beats"),
             // Two runs side by side are "two", and also a "pair" if a lesson has set up the comparison.
             page.beside.as_ref().filter(|compared_run| compared_run.is_from_lesson()).map(|_| "pair"),
@@ -81,8 +82,9 @@ impl Root {
             page.explanation().map(|_| "explaining"),
         );
         let table_width = match page.table_plan.width {
-            TableWidth::Rem(width) => width.to_string(),
-            TableWidth::Full => "full".to_owned(),
+            TableWidth::Narrow => "narrow",
+            TableWidth::Medium => "medium",
+            TableWidth::Full => "full",
         };
         html! {
             // Components cache their text, so a new language remounts them.

@@ -47,6 +47,8 @@ pub struct NarrationPanelProps {
     pub has_question: bool,
     /// Whether the run has stopped at the answer to that question.
     pub is_at_answer: bool,
+    /// Whether the page shows only that question and its answer, without the playback controls.
+    pub withholds_controls: bool,
     /// Whether to say how a message is delivered by hand.
     pub shows_delivery_hint: bool,
     pub has_paused_lesson: bool,
@@ -67,6 +69,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
     };
     // The first safety violation, if there is one. A button leads there from any other position.
     let (violation_step, is_at_violation) = (narration.broken, narration.is_at_break);
+    let offers_lesson = !*is_playing && !props.withholds_controls && !browser::is_embedded();
     let is_headline_long = narration.headline.plain(node_names).len() > LONG_HEADLINE_BYTES;
     html! {
         <>
@@ -125,9 +128,9 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                         { label!("page-back-to-the-question") }
                     </Button>
                 }
-                if props.is_at_answer {
+                if props.is_at_answer || props.withholds_controls {
                     <Button onclick={on_effect.reform(|_| Effect::Playback(TimeMsg::PlayPause))}>
-                        { label!("page-continue") }
+                        { if *is_playing { label!("page-pause") } else { label!("page-continue") } }
                     </Button>
                 }
                 if let Some(undo_label) = &props.undo_label {
@@ -135,7 +138,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                         { undo_label.clone() }
                     </Button>
                 }
-                if let Some(lesson_name) = narration.lesson.filter(|_| !*is_playing && !browser::is_embedded()) {
+                if let Some(lesson_name) = narration.lesson.filter(|_| offers_lesson) {
                     <Button href={address::of_lesson(lesson_name)}>{ label!("lessons-related-lesson") }</Button>
                 }
                 if props.has_paused_lesson {
@@ -198,6 +201,7 @@ pub fn panel(
             {has_paused_lesson}
             has_question={has_buttons && run.can_return_to_question()}
             {is_at_answer}
+            withholds_controls={run.withholds_controls()}
             safeguard={offered_safeguard(run, controls)}
             on_effect={on_effect.clone()}
             on_sentence={on_sentence.clone()}

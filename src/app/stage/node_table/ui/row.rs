@@ -8,16 +8,13 @@ use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::node_table::view::columns::SlotState;
 use crate::app::stage::node_table::view::table::{Cell, CellMark, Row};
-use crate::app::stage::node_table::view::variables::{ABSENT, StateCell};
+use crate::app::stage::node_table::view::variables::{ABSENT, StateCell, fits_change};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::label;
 use crate::raft::ReplicaId;
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// The longest old value that is shown before the new one. A longer one would widen its column for one event.
-const OLD_VALUE_LENGTH_MAX: usize = 4;
 
 /// How the entries of a table are worded.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -52,12 +49,7 @@ fn select_on_click(selected: Selected, on_effect: &Callback<Effect>) -> Callback
 
 /// The cell of a variable. If the last event changed it, it is highlighted, as in `1 → 2`.
 fn variable_cell(cell: &StateCell, class: Classes) -> Html {
-    // The contents of a state machine, such as `x=3`, never show their old value inline.
-    let is_short = |old_value: &&String| {
-        *old_value != ABSENT
-            && old_value.len().max(cell.value.len()) <= OLD_VALUE_LENGTH_MAX
-            && !cell.value.contains('=')
-    };
+    let is_short = |old_value: &&String| *old_value != ABSENT && fits_change(old_value) && fits_change(&cell.value);
     match &cell.old {
         None => html! { <td {class}>{ cell.value.clone() }</td> },
         Some(old_value) => {

@@ -117,11 +117,11 @@ pub fn Table(props: &TableProps) -> Html {
             scroll_into_view(&container_ref, if nodes.is_empty() { "tr.active" } else { "tr.referenced" });
         }
     });
-    let heading = |Heading { key, text }: &Heading| {
+    let heading = |Heading { key, text, widest_change }: &Heading| {
         let class = highlights.variables.contains(key).then_some("referenced");
         let (first_line, second_line) = heading_lines(text);
         html! {
-            <th scope="col" {class} data-variable={*key}>
+            <th scope="col" {class} data-variable={*key} data-widest={widest_change.clone()}>
                 <span>{ first_line.to_owned() }</span>
                 <span>{ second_line.to_owned() }</span>
             </th>

@@ -12,11 +12,13 @@ const FONT_REM: f64 = 0.75;
 const PADDING_REM: f64 = 0.6;
 pub const ENTRY_MIN_REM: f64 = 1.5;
 /// The usual width of an entry with its command.
-pub const ENTRY_REM: f64 = 3.75;
+pub const ENTRY_REM: f64 = 3.25;
 /// How much larger the command of a large entry is than the rest of the table.
 const LARGE_COMMAND_SCALE: f64 = 1.2;
 /// The most entries shown, however wide the table is.
 const COLUMNS_MAX: usize = 64;
+/// Empty columns fill the table up to this many. A longer log is followed by only one.
+const FILLED_COLUMNS: u64 = 4;
 /// How many changes of term are looked for in each log, from its end.
 const TERM_CHANGES_MAX: usize = 6;
 
@@ -164,7 +166,7 @@ pub struct ColumnLayout {
     pub columns: Vec<Column>,
     /// Whether the entries have room for their commands, such as `x=3`, besides their terms.
     pub has_commands: bool,
-    /// How many further entries would fit.
+    /// How many empty columns follow the entries.
     pub spare_columns: usize,
     /// The width of the entries at their usual size.
     pub used_rem: f64,
@@ -255,7 +257,8 @@ pub fn choose_columns(
     space: LogSpace,
 ) -> ColumnLayout {
     let count_spare_columns = |used_rem: f64| {
-        (1..=COLUMNS_MAX).take_while(|&count| used_rem + ENTRY_REM * float(count as u64) <= space.width_rem).count()
+        let counts = 1..=FILLED_COLUMNS.saturating_sub(end).max(1);
+        counts.take_while(|&count| used_rem + ENTRY_REM * float(count) <= space.width_rem).count()
     };
     if end == 0 {
         return ColumnLayout { spare_columns: count_spare_columns(0.0), ..ColumnLayout::default() };

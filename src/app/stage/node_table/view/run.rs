@@ -19,7 +19,7 @@ use crate::sim::{Command, FlightName, Sim, TraceEventKind};
 /// How many entries at the end of a log are compared to find what the last event changed.
 const CHANGES_MAX: u64 = 64;
 /// A narrower table, as on a phone, shows fewer variables and fewer keys of the state machine.
-const NARROW_REM: f64 = 26.0;
+pub const NARROW_REM: f64 = 26.0;
 
 /// The options of the table, and its content besides the logs and the state machines.
 #[derive(Clone, Copy, Debug, Default)]
@@ -34,8 +34,6 @@ pub struct TableOptions<'a> {
     pub has_votes: bool,
     /// Whether the state machine may be omitted to make space for the logs.
     pub prefers_logs: bool,
-    /// Whether empty logs get a statement instead of empty cells.
-    pub omits_empty_logs: bool,
     /// The keys of the variables to show in any case.
     pub required_variables: &'a [&'a str],
     /// The offsets that must not be folded.
@@ -57,7 +55,7 @@ pub fn longest_log_length(session: &Session) -> u64 {
 }
 
 /// Whether a log has an entry, or a client has asked for one.
-pub fn expects_entries(session: &Session) -> bool {
+fn expects_entries(session: &Session) -> bool {
     longest_log_length(session) > 0 || !session.sim().clients().is_empty()
 }
 
@@ -183,7 +181,7 @@ pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
     }
     // The state machine is omitted along with empty logs, and in a narrow table that has two other variables to show.
     let is_about_votes = options.required_variables.contains(&"votedFor") && !options.has_all_variables;
-    let has_logs = !(options.omits_empty_logs || is_about_votes) || expects_entries(session);
+    let has_logs = !is_about_votes || expects_entries(session);
     if is_wanted("machine") || has_logs && (spec.trailing.len() < 2 || !is_narrow) {
         spec.trailing.insert(0, ("machine", reader.state_machine(label!("table-machine"), machine_keys_max)));
     }

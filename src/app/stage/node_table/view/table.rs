@@ -4,14 +4,14 @@
 use super::columns::{
     Column, ColumnLayout, ENTRY_MIN_REM, ENTRY_REM, LogSpace, Logs, Slot, SlotState, choose_columns, float, text_rem,
 };
-use super::variables::{ABSENT, StateCell, Variable};
-use crate::app::common::view::table_parts::TERM_KEYS;
+use super::variables::{ABSENT, StateCell, Variable, fits_change};
+use crate::app::common::view::table_parts::{TERM_KEYS, VOTE_KEYS};
 use crate::app::common::view::wording::term_prefix;
 use crate::raft::ReplicaId;
 use crate::text::Terminology;
 use std::rc::Rc;
 
-const ROLES_REM: f64 = 3.75;
+const ROLES_REM: f64 = 4.5;
 /// The least width of the names of the nodes.
 const NAMES_MIN_REM: f64 = 2.25;
 /// The width kept for the state machine, so that the log does not move when it changes.
@@ -70,6 +70,8 @@ pub struct Heading {
     /// The name by which lessons refer to it, in any language.
     pub key: &'static str,
     pub text: String,
+    /// A text for which the column keeps room, such as `none → 0`.
+    pub widest_change: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -123,8 +125,20 @@ pub fn heading_lines(text: &str) -> (&str, &str) {
     text.split_at(split_index.unwrap_or(text.len()))
 }
 
+/// The widest way in which a change of a vote or of a number is written. All digits are equally wide.
+fn widest_change(key: &str, variable: &Variable) -> Option<String> {
+    if VOTE_KEYS.contains(&key) {
+        // Under its heading for beginners, a vote does not show its changes.
+        return (variable.name == key).then(|| "none → 0".to_owned());
+    }
+    let values = variable.cells.iter().flat_map(|cell| cell.old.iter().chain([&cell.value]));
+    let digits = values.filter(|value| fits_change(value) && value.parse::<u64>().is_ok()).map(String::len).max()?;
+    // A change of one digit is no wider than the heading.
+    (digits > 1).then(|| format!("{0} → {0}", "0".repeat(digits)))
+}
+
 /// The estimated width of a variable's column.
-fn column_rem((key, variable): &(&str, Variable)) -> f64 {
+fn column_rem((key, variable): &(&str, Variable), widest_change: Option<&str>) -> f64 {
     let ((first_line, second_line), min_rem) =
         (heading_lines(&variable.name), if *key == "machine" { MACHINE_REM } else { 0.0 });
     variable
@@ -132,6 +146,7 @@ fn column_rem((key, variable): &(&str, Variable)) -> f64 {
         .iter()
         .map(|cell| &*cell.value)
         .chain([first_line, second_line.trim()])
+        .chain(widest_change)
         .map(text_rem)
         .fold(min_rem, f64::max)
 }
@@ -142,6 +157,9 @@ impl NodeTable {
     pub fn new(terminology: &Terminology, mut spec: TableSpec, logs: &dyn Logs, width_rem: f64) -> Self {
         // A name counts for at most 8 rem. Below, 0.75 rem of the width are held back as a margin.
         let names_rem = spec.nodes.iter().map(|(_, name)| text_rem(name).min(8.0)).fold(NAMES_MIN_REM, f64::max);
+        // A table that scrolls sideways has no room to keep for changes.
+        let kept_text = |(key, variable): &(&str, Variable)| widest_change(key, variable).filter(|_| !spec.may_scroll);
+        let column_rem = |column: &(&str, Variable)| column_rem(column, kept_text(column).as_deref());
         let total_rem = |variables: &[(&str, Variable)]| variables.iter().map(column_rem).sum::<f64>();
         let marked_end = spec.marks.iter().map(|&(_, offset, _)| offset + 1).max().unwrap_or(0);
         let end_offset = logs.end().max(marked_end);
@@ -221,7 +239,14 @@ impl NodeTable {
             })
         };
         let headings = |variables: &[(&'static str, Variable)]| {
-            variables.iter().map(|(key, variable)| Heading { key, text: variable.name.clone() }).collect()
+            variables
+                .iter()
+                .map(|column @ (key, variable)| Heading {
+                    key,
+                    text: variable.name.clone(),
+                    widest_change: kept_text(column),
+                })
+                .collect()
         };
         Self {
             numbering: (terminology.place, terminology.first),

@@ -13,6 +13,12 @@ use crate::sim::Sim;
 /// Shown for a variable that does not exist, such as volatile state after a crash.
 pub const ABSENT: &str = "–";
 
+/// Whether a change from or to this value is written out, as in `1 → 2`. Longer values, and the contents of a state
+/// machine, would make their columns too wide.
+pub fn fits_change(value: &str) -> bool {
+    value.len() <= "none".len() && !value.contains('=')
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StateCell {
     pub value: String,

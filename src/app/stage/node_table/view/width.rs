@@ -1,35 +1,35 @@
 //! How wide the table of the simple view has to be. The cluster view gets the rest.
-//!
-//! There are only a few widths, so that the nodes seldom move as the logs grow.
 
 use super::run::{TableOptions, longest_log_length, node_table};
 use crate::app::stage::cluster::view::arrows::DETAILED_NODES_MAX;
 use crate::session::Session;
 
-/// The widths for which the styles have a rule, including the table's margins, in rem.
-const WIDTHS_REM: [u8; 5] = [15, 18, 21, 24, 27];
-const MARGINS_REM: f64 = 2.0;
-/// Longer logs need the widest table in any case.
-const ENTRIES_MAX: u64 = 8;
+/// The room inside a table of each limited width, in rem. `www/styles/layout.css` adds the margins.
+const ROOM_REM: [(TableWidth, f64); 2] = [(TableWidth::Narrow, 20.875), (TableWidth::Medium, 25.625)];
+/// The longest log that a narrow table shows whole, with its commands.
+const NARROW_ENTRIES_MAX: u64 = 4;
 
-/// One of a few widths, or as wide as the page allows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TableWidth {
-    Rem(u8),
     #[default]
+    Narrow,
+    Medium,
+    /// As wide as the cluster view.
     Full,
 }
 
 impl TableWidth {
-    /// The narrowest width that shows all of a table with these columns.
-    pub fn of(session: &Session, options: TableOptions<'_>) -> Self {
-        // Measuring the table after every event would be too slow for a large cluster.
-        if longest_log_length(session) > ENTRIES_MAX || usize::from(session.sim().replicas()) > DETAILED_NODES_MAX {
-            return Self::Full;
-        }
+    /// The narrowest width that shows the whole logs and these variables.
+    pub fn to_fit(session: &Session, required_variables: &[&str]) -> Self {
         // Build the table with far more room than it can use, and see how much it takes.
-        let needed_rem = node_table(session, &TableOptions { width_rem: 100.0, is_large: true, ..options }).content_rem;
-        let fits = |&width_rem: &u8| f64::from(width_rem) >= needed_rem + MARGINS_REM;
-        WIDTHS_REM.into_iter().find(fits).map_or(Self::Full, Self::Rem)
+        let options = TableOptions { width_rem: 100.0, is_large: true, required_variables, ..TableOptions::default() };
+        let needed_rem = node_table(session, &options).content_rem;
+        ROOM_REM.into_iter().find(|&(_, room_rem)| room_rem >= needed_rem).map_or(Self::Full, |(width, _)| width)
+    }
+
+    /// The width for a run whose future is up to the user.
+    pub fn for_sandbox(session: &Session) -> Self {
+        let has_many_nodes = usize::from(session.sim().replicas()) > DETAILED_NODES_MAX;
+        if has_many_nodes || longest_log_length(session) > NARROW_ENTRIES_MAX { Self::Full } else { Self::Narrow }
     }
 }

@@ -18,8 +18,6 @@ pub struct Controls {
     pub has_timeline_bar: bool,
     /// Whether one step covers consecutive events with the same outcome, such as several rejected votes.
     pub groups_repeats: bool,
-    /// Whether the table takes only the width that the run's logs need.
-    pub has_fitted_table: bool,
     /// Whether the lesson's [card](crate::app::stage::chapter::model::content::Card) has the playback controls, instead
     /// of the footer.
     pub hides_footer: bool,

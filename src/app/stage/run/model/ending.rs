@@ -22,6 +22,8 @@ pub struct Ending {
     pub fate: Option<WriteFate>,
     /// The run for which the ending was computed.
     pub run: RunIdentity,
+    /// Whether the user has left the way from the question to this ending, to explore the run.
+    pub is_exploring: bool,
 }
 
 /// Changes when another run opens, or when an action changes the later events of this one.

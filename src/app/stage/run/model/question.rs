@@ -36,6 +36,14 @@ impl<'a> RunContext<'a> {
             && !self.playback.is_going()
     }
 
+    /// Whether the toolbar and the playback controls wait, so that the question and its answer have the screen. They
+    /// appear when the user continues past the answer, or stops anywhere else.
+    pub(crate) fn withholds_controls(&self) -> bool {
+        let is_on_the_way = self.playback.is_going() && self.question_ending_ahead().is_some();
+        self.view_state.question_ending.is_some_and(|ending| !ending.is_exploring)
+            && (self.question().is_some() || is_on_the_way || self.is_at_question_ending())
+    }
+
     pub(crate) fn can_return_to_question(&self) -> bool {
         self.view_state.question_ending.is_some() && self.question().is_none() && !self.playback.is_going()
     }

@@ -90,6 +90,11 @@ impl References {
     }
 }
 
+/// What each chapter of a lesson refers to.
+pub fn lesson_references(lesson: &str) -> impl Iterator<Item = References> {
+    KEYWORDS_BY_LESSON.get(lesson).into_iter().flatten().map(|keywords| References::parse(keywords))
+}
+
 /// The nodes with these numbers, counted from 1.
 fn node_set(node_numbers: &[u8]) -> ReplicaSet {
     node_numbers.iter().filter_map(|number| number.checked_sub(1)).map(ReplicaId).collect()

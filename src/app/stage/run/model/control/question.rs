@@ -32,7 +32,8 @@ impl RunControl<'_> {
             || (question_position <= session.length()).then(|| Outcomes::of(session, question_position));
         if let Some(position) = linked_position {
             let fate = simulate_outcomes().and_then(|outcomes| outcomes.fate_at(position));
-            self.view_state.question_ending = Some(Ending { position, is_from_link: true, fate, run: run_identity });
+            self.view_state.question_ending =
+                Some(Ending { position, is_from_link: true, fate, run: run_identity, is_exploring: false });
         } else if self.view_state.question_ending.is_none()
             && (is_question_open || self.runs.is_guest())
             && let Some(outcomes) = simulate_outcomes()
@@ -46,7 +47,16 @@ impl RunControl<'_> {
                 is_from_link: false,
                 fate,
                 run: run_identity,
+                is_exploring: false,
             });
+        }
+    }
+
+    /// Once the controls have appeared they stay, even if the user steps back to the answer or the question.
+    pub(crate) fn notice_leaving_question(&mut self) {
+        let is_exploring = !self.context().withholds_controls();
+        if let Some(ending) = &mut self.view_state.question_ending {
+            ending.is_exploring = is_exploring;
         }
     }
 
@@ -71,6 +81,9 @@ impl RunControl<'_> {
             session.set_playhead(playhead_us);
         }
         (self.lesson_player.answer, *self.notice) = (None, None);
+        if let Some(ending) = &mut self.view_state.question_ending {
+            ending.is_exploring = false;
+        }
         self.view_state.close();
     }
 }

@@ -81,7 +81,6 @@ table-check = Consistency check at { $place } { $number }: { $result }
 table-check-pending = { $term } on node { $node }?
 table-check-missing = node { $node } has no entry ✗
 table-legend = Legend
-table-no-entries = All logs are empty.
 table-machine = state machine
 table-empty = empty
 table-snapshot = snapshot

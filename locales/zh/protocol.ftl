@@ -77,7 +77,6 @@ table-check = { $place } { $number } 的一致性检查：{ $result }
 table-check-pending = 节点 { $node } 的条目属于{ $term } 吗？
 table-check-missing = 节点 { $node } 没有该条目 ✗
 table-legend = 图例
-table-no-entries = 所有日志都是空的。
 table-machine = 状态机
 table-empty = 空
 table-snapshot = 快照

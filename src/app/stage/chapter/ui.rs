@@ -6,7 +6,7 @@ use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::{click_handler, segmented_control};
 use crate::app::common::ui::sentence::render_sentence;
 use crate::app::stage::chapter::model::content::{self, BeatText, ButtonStyle, Card, Choice, Verdict};
-use crate::app::stage::chapter::model::outline::{Line, LineState};
+use crate::app::stage::chapter::model::outline::{Line, LineState, current_text};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::PanelContext;
@@ -273,8 +273,6 @@ pub fn show_outline(lines: &[Line<'_>]) -> Html {
             </li>
         }
     };
-    let last_result = || lines.iter().rfind(|line| line.state == LineState::Established);
-    let current_line = lines.iter().rfind(|line| line.state == LineState::Current).or_else(last_result);
     let list = html! {
         <ol class="card">
             { for lines.iter().map(list_item) }
@@ -290,7 +288,7 @@ pub fn show_outline(lines: &[Line<'_>]) -> Html {
                 <summary>
                     { label!("lessons-outline-short") }
                     { " " }
-                    <b>{ current_line.map(|line| line.text.to_owned()) }</b>
+                    <b>{ current_text(lines) }</b>
                 </summary>
                 { list }
             </details>

@@ -187,11 +187,9 @@ impl Root {
             && !has_drawer(page)
             && run.compared_run.is_none()
             && self.contents.inspection.as_ref().is_none_or(|inspection| !inspection.is_selected);
-        // A low screen puts the table below the text, unless that text is long or large.
-        let has_three_columns = run.lesson_player.course().is_some()
-            || matches!(self.arrangement, Arrangement::Tabs(_))
-            || page.choices.is_projector
-            || run.view_state.question_ending.is_some() && !is_embedded;
+        // On a low screen, only a figure with little text has room for the table below that text.
+        let has_three_columns =
+            !is_embedded || run.lesson_player.course().is_some() || matches!(self.arrangement, Arrangement::Tabs(_));
         classes!(
             arrangement_classes,
             is_flowing.then_some("flowing"),

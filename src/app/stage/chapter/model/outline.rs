@@ -20,6 +20,14 @@ pub struct Line<'a> {
     pub is_case: bool,
 }
 
+/// The current line, or else the last result. A case follows the line that it belongs to, which gives it its meaning.
+pub fn current_text(lines: &[Line<'_>]) -> Option<String> {
+    let index = lines.iter().rposition(|line| line.state != LineState::Ahead)?;
+    let Line { text, is_case, .. } = lines[index];
+    let parent = lines[..index].iter().rfind(|line| is_case && !line.is_case);
+    Some(parent.map_or_else(|| text.to_owned(), |parent| format!("{} {text}", parent.text)))
+}
+
 /// Whether the student has seen the result of the chapter and of its exercise, with no text or playback left.
 fn is_chapter_finished(run: RunContext<'_>, course: &Course) -> bool {
     // The question is still open, or the student has answered and the run has yet to show the correct answer.

@@ -179,7 +179,7 @@ pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
         spec.leading.splice(..0, reader.term_and_vote());
         spec.trailing.retain(|(key, _)| spec.leading.iter().all(|(leading_key, _)| key != leading_key));
     }
-    // The state machine is omitted along with empty logs, and in a narrow table that has two other variables to show.
+    // The state machine is omitted while only votes matter, and in a narrow table with two other variables to show.
     let is_about_votes = options.required_variables.contains(&"votedFor") && !options.has_all_variables;
     let has_logs = !is_about_votes || expects_entries(session);
     if is_wanted("machine") || has_logs && (spec.trailing.len() < 2 || !is_narrow) {
@@ -232,12 +232,10 @@ pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
     let logs = RunLogs::new(session).withholding(options.withheld);
     let table = NodeTable::new(wording::words(session), spec, &logs, options.width_rem);
     let check_note = check.map(|check| check_sentence(session, &check));
-    let empty_note = (!has_logs).then(|| label!("table-no-entries"));
     NodeTable {
         // The last event may have happened at a client, which has no row.
         active_node: session.last_step().first().map(|event| event.replica).filter(|id| id.0 < sim.replicas()),
-        notes: joint_consensus_notes(session).into_iter().chain(check_note).chain(empty_note).collect(),
-        spare_columns: if has_logs { table.spare_columns } else { 0 },
+        notes: joint_consensus_notes(session).into_iter().chain(check_note).collect(),
         ..table
     }
 }

@@ -29,14 +29,14 @@ async function drag(page, from, to, target = to) {
 
 test("node 4 is elected by dragging, and its deciding vote is rewound and dropped", async (t) => {
   const page = await withCandidates(t, [4], LAPTOP);
-  const firstColumn = () => page.locator("[data-variable=votedFor]").boundingBox();
+  const firstColumn = () => page.locator(".node-table .position").first().boundingBox();
   const place = await firstColumn();
   await drag(page, 4, 1, 3);
   assert.equal(await position(page), 1, "only the receiver takes a message");
   for (const [from, to] of [[4, 1], [1, 4], [4, 3]]) await drag(page, from, to);
   assert.match(await inspector(page).textContent(), /RequestVote from 4 to 3.*Delivered/);
   assert.deepEqual(await page.locator(".node-notes .caption").allTextContents(), ["voted for 4", "voted for 4"]);
-  assert.deepEqual(await variable(page, "votedFor"), ["4", "none", "4", "4", "none"]);
+  assert.deepEqual(await variable(page, "role"), ["follower", "follower", "follower", "candidate", "follower"]);
   await drag(page, 3, 4);
   assert.match(await headline(page), /^Node 4 is the leader/);
   assert.ok(Math.abs((await firstColumn()).x - place.x) < 1, "the columns hold still");

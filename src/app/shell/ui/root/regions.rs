@@ -40,6 +40,8 @@ const PRINT_WIDTH_REM: f64 = 42.0;
 const TITLE_CHARACTERS_MAX: usize = 80;
 /// A node table with at most this many rows has room to make them taller.
 const FEW_ROWS: usize = 3;
+/// A lower screen cannot stack the narration, a callout and the table.
+const LOW_SCREEN_REM: f64 = 30.0;
 
 impl Root {
     /// An [election by hand](crate::app::stage::election) has no toolbar. While the user sees the run as one node, a
@@ -187,9 +189,11 @@ impl Root {
             && !has_drawer(page)
             && run.compared_run.is_none()
             && self.contents.inspection.as_ref().is_none_or(|inspection| !inspection.is_selected);
-        // On a low screen, only a figure with little text has room for the table below that text.
-        let has_three_columns =
-            !is_embedded || run.lesson_player.course().is_some() || matches!(self.arrangement, Arrangement::Tabs(_));
+        // A small screen on its side has the table below the text, unless the text needs the whole height.
+        let has_three_columns = run.lesson_player.course().is_some()
+            || matches!(self.arrangement, Arrangement::Tabs(_))
+            || page.choices.is_projector
+            || !is_embedded && self.sizes.screen_rem().1 < LOW_SCREEN_REM;
         classes!(
             arrangement_classes,
             is_flowing.then_some("flowing"),

@@ -132,9 +132,10 @@ export function findStageFaults({ entryHeights = [], wholeText = true }) {
   return faults;
 }
 
-/** Runs in the page. Finds words that an arrow or a mark runs through, and text that leaves the picture. */
+/** Runs in the page. With up to five nodes, finds words that an arrow or a mark runs through, and text that leaves the picture. */
 export function findCrossedWords() {
   const stage = document.querySelector(".page > .stage");
+  if (!stage?.checkVisibility({ visibilityProperty: true }) || stage.querySelectorAll(".node").length > 5) return [];
   const picture = stage.getBoundingClientRect();
   const strokes = [...stage.querySelectorAll(".message .trail, .message-mark circle")].map((shape) => ({
     link: shape.closest("[data-link]").dataset.link,

@@ -82,6 +82,7 @@ async function inspect(page, name, viewport, options) {
   const isDesigned = viewport === LAPTOP || viewport === PHONE;
   const entryHeights = viewport === LAPTOP && await page.locator(".page:is(.protocol, .with-outline)").count() === 0 ? ENTRY_HEIGHTS : [];
   const faults = [...await page.evaluate(findFaults, { minSize: 12, ...options }), ...await page.evaluate(findStageFaults, { entryHeights, wholeText: isDesigned })];
+  if (isDesigned) faults.push(...await page.evaluate(findCrossedWords));
   return faults.map((fault) => `${label}: ${fault}`);
 }
 
@@ -222,7 +223,7 @@ for (const [device, [query, minSize, viewport]] of Object.entries(DEVICES)) {
           await pass(page, 140);
           await page.evaluate(() => document.getAnimations().forEach((animation) => animation.finish()));
           const found = await page.evaluate(findFaults, { minSize, inView: [".node .body"] });
-          if (replicas <= 5) found.push(...await page.evaluate(findCrossedWords));
+          found.push(...await page.evaluate(findCrossedWords));
           faults.push(...found.map((fault) => `${phase} ${step}: ${fault}`));
           places.add(JSON.stringify(await page.evaluate(nodePlaces)));
           await page.keyboard.press("ArrowRight");
@@ -236,7 +237,6 @@ for (const [device, [query, minSize, viewport]] of Object.entries(DEVICES)) {
         await page.locator("[data-action=write]").click();
         await checkSteps(`${protocol} write`, 8);
         await act(page, leader, /^Isolate/);
-        await page.keyboard.press("Escape");
         await checkSteps(`${protocol} partition`, 10);
       }
       assert.deepEqual(faults, []);
@@ -266,7 +266,7 @@ test("with forced colours, every label and mark differs from its background", as
       await ask(page, "step");
       await page.evaluate(() => document.getAnimations().forEach((animation) => animation.finish()));
       const signs = await page.locator(".stage :is(text, .mark path, .vote path)").evaluateAll((all) => all.map((sign) => {
-        const shape = !sign.matches(".vote path") && sign.parentElement.querySelector(":scope > :is(rect, .body, circle:not(.target))");
+        const shape = sign.parentElement.querySelector(":scope > :is(rect, .body, circle:not(.target))");
         const background = shape ? getComputedStyle(shape).fill : getComputedStyle(document.body).backgroundColor;
         const colour = getComputedStyle(sign)[sign.matches("text") ? "fill" : "stroke"];
         const [one, other] = [colour, background].map((rgb) => Number(rgb.match(/\d+/g)[1]));

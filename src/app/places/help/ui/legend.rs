@@ -6,7 +6,7 @@ use crate::app::stage::cluster::ui::marks::mark;
 use crate::app::stage::cluster::ui::svg::role_class;
 use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::arrows::{MarkKind, Route};
-use crate::app::stage::cluster::view::shapes::{cross, pause_bars, shape, timer_arc, timer_tip};
+use crate::app::stage::cluster::view::shapes::{cross, pause_bars, shape, timer_arc};
 use crate::app::stage::node_table::ui::legend::appearance;
 use crate::app::stage::node_table::view::columns::SlotState;
 use crate::label;
@@ -75,12 +75,7 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
         // A timer ring (CSS class `fuse`) of radius 38, with 30% of its time left.
         LegendSymbol::ELECTION_TIMEOUT => sample_node(
             Some(RoleKind::Follower),
-            html! {
-                <>
-                    <path class="fuse" data-soon="" d={timer_arc(38.0, RADIUS, 0.3)} />
-                    <path class="timer-tip" data-soon="" transform="translate(-36 11)" d={timer_tip(RADIUS)} />
-                </>
-            },
+            html! { <path class="fuse" data-soon="" d={timer_arc(38.0, RADIUS, 0.3)} /> },
         ),
         LegendSymbol::Unattached => sample_node(Some(RoleKind::Unattached), html! {}),
         LegendSymbol::Prospective => sample_node(Some(RoleKind::Prospective), html! {}),

@@ -104,8 +104,8 @@ impl Root {
         let carried_entries =
             if is_fast_forwarding { CarriedEntriesByMessage::new() } else { source.carried_entries() };
         let attention = self.app.page().context().attention(self.pointed_message);
-        self.main_viewport.details = MessageDetails { entries: carried_entries, attention };
-        self.main_viewport.motion.set_playing(self.app.page().is_moving());
+        self.main_viewport.details =
+            MessageDetails { entries: carried_entries, attention, is_playing: self.app.page().is_moving() };
         self.main_viewport.badges = self.app.page().context().with_answer(source.badges(Side::Main)).into();
         self.compared_viewport.badges = source.badges(Side::Compared).into();
         let work_periods = self.main_viewport.badges.iter().map(|badges| badges.work_span_us).collect();

@@ -36,11 +36,8 @@ pub struct Bubble {
 
 /// The ends of the pointer from a bubble to its node. It starts `inset` inside the bubble, as near to the node as
 /// possible, and ends on the node's edge.
-fn tail(Rect { centre, half_size }: Rect, speaker: &NodePosition, inset: f64) -> [Point; 2] {
-    let clamp_inside = |coordinate: f64, centre: f64, half_length: f64| {
-        coordinate.max(centre - half_length + inset).min(centre + half_length - inset)
-    };
-    let root = (clamp_inside(speaker.at.0, centre.0, half_size.0), clamp_inside(speaker.at.1, centre.1, half_size.1));
+fn tail(rect: Rect, speaker: &NodePosition, inset: f64) -> [Point; 2] {
+    let root = rect.nearest_point(speaker.at, inset);
     [root, interpolate(speaker.at, root, speaker.radius / distance(speaker.at, root))]
 }
 
@@ -58,12 +55,7 @@ fn wrappings(callout: &Callout) -> Vec<(Vec<String>, Vec<String>)> {
 pub fn place_bubble(callout: &Callout, scene: &Scene, layout: &SceneLayout, arrows: &Arrows) -> Option<Bubble> {
     let (rem, node_index) = (layout.ground().rem, scene.nodes.iter().position(|node| node.id == callout.node)?);
     let node_layout = layout.nodes.get(node_index).filter(|_| layout.ground().width >= PICTURE_WIDTH_MIN_REM * rem)?;
-    let (speaker, font_size, mut taken_areas) =
-        (&layout.spots[node_index], FONT_REM * rem, layout.reserved_areas(scene));
-    for arrow in &arrows.arrows {
-        let progress = arrow.progress(arrows.at_us);
-        taken_areas.extend(arrow.label_area(progress).into_iter().chain([arrow.mark_area(progress)]));
-    }
+    let (speaker, font_size, taken_areas) = (&layout.spots[node_index], FONT_REM * rem, layout.reserved_areas(scene));
     let bubbles = wrappings(callout).into_iter().map(|(heading, reason)| {
         let text_width = heading.iter().chain(&reason).map(|line| line_width(line)).fold(0.0, f64::max);
         let text_height = float(heading.len() + reason.len()) * LINE_HEIGHT;
@@ -76,6 +68,6 @@ pub fn place_bubble(callout: &Callout, scene: &Scene, layout: &SceneLayout, arro
         let tail_middle = Rect::square(interpolate(root, tip, 0.5), 2.0);
         layout.is_between_nodes(rect)
             && !taken_areas.iter().any(|area| area.overlaps(&rect) || area.overlaps(&tail_middle))
-            && !arrows.arrows.iter().any(|arrow| arrow.route.crosses(rect, arrow.max_progress))
+            && !arrows.touch(rect)
     })
 }

@@ -16,7 +16,7 @@ use crate::app::stage::cluster::view::key::Key;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::cluster::view::shapes::{polar_point, timer_arc, translation};
+use crate::app::stage::cluster::view::shapes::{timer_arc, translation};
 use crate::sim::FlightName;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -29,7 +29,7 @@ const TIMER_GROW_MS: f64 = 450.0;
 const ARROW_GROW_MS: f64 = 220.0;
 /// How long the nodes may take to make room for another one, in milliseconds.
 const REARRANGE_MS: f64 = 700.0;
-/// The part of the way to its new place on the arrow that a mark covers in one frame.
+/// The part of a change in its nudge that an arrow makes in one frame.
 const GLIDE_PER_FRAME: f64 = 0.25;
 /// Below this remaining fraction, a timer changes colour to show that it is about to expire.
 const EXPIRING_FRACTION: f64 = 0.34;
@@ -41,8 +41,6 @@ pub struct NodeRefs {
     pub node: NodeRef,
     /// The arc of its timer.
     pub timer_arc: NodeRef,
-    /// The marker at the end of the arc.
-    pub timer_tip: NodeRef,
     /// The bar that shows the progress of its slow work, such as a disk sync.
     pub work_bar: NodeRef,
 }
@@ -73,8 +71,8 @@ struct ArrowAnimation {
     refs: FlightRefs,
     since_ms: Option<f64>,
     progress: f64,
-    /// The setback of its mark on screen, which glides to a new value.
-    setback: f64,
+    /// Its nudge on screen, which glides to a new value.
+    nudge: f64,
 }
 
 /// The state that the animation keeps between frames.
@@ -235,15 +233,15 @@ impl Motion {
         state.arrows = Rc::new(Arrows::with_details(scene, layout, details, at_us, &previous_arrows));
         state.details.clone_from(details);
         let previous_key = std::mem::replace(&mut state.key, Key::new(scene, &state.arrows));
-        if state.is_playing {
+        if details.is_playing {
             state.key.keep_marks_of(&previous_key);
         }
         state.nodes.resize_with(scene.nodes.len(), NodeRefs::default);
         state.timers.resize(scene.nodes.len(), TimerAnimation::default());
         let mut old_animations = std::mem::take(&mut state.arrow_animations);
         for arrow in &state.arrows.arrows {
-            let (key, setback) = (arrow.key(), arrow.mark.setback);
-            let new_animation = || ArrowAnimation { since_ms, setback, ..ArrowAnimation::default() };
+            let (key, nudge) = (arrow.key(), arrow.nudge);
+            let new_animation = || ArrowAnimation { since_ms, nudge, ..ArrowAnimation::default() };
             state.arrow_animations.insert(key, old_animations.remove(&key).unwrap_or_else(new_animation));
         }
         // A delivered message has left the scene, but its arrow travels on from where it was last drawn.
@@ -339,21 +337,12 @@ impl Motion {
             }
             timer_animation.drawn_fraction = remaining_fraction;
             set_attribute(&refs.timer_arc, "d", &timer_arc(timer_radius, node_radius, remaining_fraction));
-            set_attribute(
-                &refs.timer_tip,
-                "transform",
-                &translation(polar_point(timer_radius, 1.0 - remaining_fraction)),
-            );
-            for element in [&refs.timer_arc, &refs.timer_tip] {
-                toggle_attribute(element, "data-soon", timer_ring.left(at_us) < EXPIRING_FRACTION);
-            }
+            toggle_attribute(&refs.timer_arc, "data-soon", timer_ring.left(at_us) < EXPIRING_FRACTION);
         }
         is_animating |= state.draw_arrows(layout, at_us, now_ms, has_reduced_motion);
         let AnimationState { arrow_animations, entry_animations, .. } = &mut *state;
         let progress = |key: &ArrowKey| {
-            arrow_animations
-                .get(key)
-                .map(|animation| (animation.progress - animation.setback, animation.since_ms.unwrap_or(now_ms)))
+            arrow_animations.get(key).map(|animation| (animation.progress, animation.since_ms.unwrap_or(now_ms)))
         };
         entry_animations.draw(&self.svg, &progress, now_ms, has_reduced_motion) || is_animating
     }
@@ -363,8 +352,8 @@ impl AnimationState {
     /// Extends each arrow to its message's progress. Returns true while an arrow is still growing or arriving.
     fn draw_arrows(&mut self, layout: &SceneLayout, at_us: u64, now_ms: f64, has_reduced_motion: bool) -> bool {
         let head_size = layout.head_size();
-        let draw = |arrow: &Arrow, refs: &FlightRefs, progress: f64, setback: f64| {
-            let mark_transform = translation(arrow.mark_position(progress - setback));
+        let draw = |arrow: &Arrow, refs: &FlightRefs, progress: f64| {
+            let mark_transform = translation(arrow.mark_position(progress));
             set_attribute(&refs.mark, "transform", &mark_transform);
             set_attribute(&refs.label, "transform", &mark_transform);
             // Travelling words fade before they run into a node.
@@ -385,14 +374,15 @@ impl AnimationState {
             is_animating |= growth < 1.0;
             // With reduced motion, playback moves an arrow only when the scene changes.
             let shown_us = if has_reduced_motion && self.is_playing { self.arrows.at_us } else { at_us };
+            let lag = arrow.nudge - animation.nudge;
+            let is_gliding = !has_reduced_motion && lag.abs() * arrow.route.length() > 0.5;
+            animation.nudge += lag * if is_gliding { GLIDE_PER_FRAME } else { 1.0 };
+            is_animating |= is_gliding;
             // A new arrow starts at a quarter of its length.
-            animation.progress = arrow.progress(shown_us) * (0.25 + 0.75 * growth);
+            animation.progress =
+                (arrow.progress(shown_us) + animation.nudge - arrow.nudge).min(1.0) * (0.25 + 0.75 * growth);
             if animation.refs.trail.get().is_some() {
-                let remaining_setback = arrow.mark.setback - animation.setback;
-                let is_gliding = !has_reduced_motion && remaining_setback.abs() * arrow.route.length() > 0.5;
-                animation.setback += remaining_setback * if is_gliding { GLIDE_PER_FRAME } else { 1.0 };
-                is_animating |= is_gliding;
-                draw(arrow, &animation.refs, animation.progress, animation.setback);
+                draw(arrow, &animation.refs, animation.progress);
             } else {
                 self.bundles.add(arrow, animation.progress, head_size);
             }
@@ -400,12 +390,7 @@ impl AnimationState {
         self.bundles.flush();
         self.arriving_arrows.retain_mut(|(arrow, animation)| {
             let fraction = ((now_ms - *animation.since_ms.get_or_insert(now_ms)) / STEP_MS).clamp(0.0, 1.0);
-            draw(
-                arrow,
-                &animation.refs,
-                animation.progress + (1.0 - animation.progress) * fraction,
-                arrow.mark.setback,
-            );
+            draw(arrow, &animation.refs, animation.progress + (1.0 - animation.progress) * fraction);
             toggle_attribute(&animation.refs.head, "data-arrived", fraction >= 1.0);
             fraction < 1.0
         });

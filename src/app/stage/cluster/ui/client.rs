@@ -72,6 +72,7 @@ pub fn named_client(
     client: &NamedClient,
     client_number: u8,
     layout: &SceneLayout,
+    has_caption: bool,
     is_selected: bool,
     on_press: &Callback<ClusterInput>,
 ) -> Html {
@@ -100,10 +101,16 @@ pub fn named_client(
         >
             <circle class="target" cy={px(-0.1 * radius)} r={px((1.1 * radius).max(22.0))} />
             { figure(radius) }
-            <text class="name" transform={translation(name_position)} font-size={px(font_size)}>
-                { client.name.clone() }
-            </text>
-            <g transform={translation((0.0, receipts_y))}>{ receipt_stack(&client.receipts, font_size) }</g>
+            if has_caption {
+                <text class="name" transform={translation(name_position)} font-size={px(font_size)}>
+                    { client.name.clone() }
+                </text>
+            }
+            <g
+                transform={translation((0.0, receipts_y))}
+            >
+                { receipt_stack(&client.receipts, font_size) }
+            </g>
         </g>
     }
 }
@@ -115,6 +122,7 @@ pub struct ClientProps {
     pub radius: f64,
     /// The root font size in pixels.
     pub rem: f64,
+    pub has_caption: bool,
     pub is_selected: bool,
     pub on_press: Callback<ClusterInput>,
 }
@@ -122,24 +130,20 @@ pub struct ClientProps {
 /// The anonymous client. It shows "…" while it waits, and "?" if the outcome of its last request is unknown.
 #[component]
 pub fn Client(props: &ClientProps) -> Html {
-    let ClientProps { client, at, radius, rem, is_selected, on_press } = props;
+    let ClientProps { client, at, radius, rem, has_caption, is_selected, on_press } = props;
     let onclick = on_press.reform(|event: MouseEvent| {
         event.stop_propagation();
         ClusterInput::Select(Selected::Client(0))
     });
     let status_symbol = if client.is_unsure { Some("?") } else { client.waits.then_some("…") };
+    let caption = format!("{}{}", label!("page-client"), status_symbol.unwrap_or_default());
     html! {
         <g class={classes!("client", is_selected.then_some("chosen"))} transform={translation(*at)}>
             <g class="client-figure" role="button" tabindex="0" aria-label={client.name.clone()} {onclick}>
                 <circle class="target" r={px(radius.max(TARGET_SIZE_MIN / 2.0))} />
                 { figure(*radius) }
-                if *radius >= 0.9 * rem {
-                    <text class="owner-name" y={px(0.7 * radius + 0.75 * rem)}>{ label!("page-client") }</text>
-                }
-                if let Some(status_symbol) = status_symbol {
-                    <text class="client-status" x={px(0.6 * radius + 0.4 * rem)} y={px(-0.3 * radius)}>
-                        { status_symbol }
-                    </text>
+                if *has_caption {
+                    <text class="owner-name" y={px(0.7 * radius + 0.75 * rem)}>{ caption }</text>
                 }
             </g>
         </g>

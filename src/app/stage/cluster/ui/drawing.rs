@@ -135,6 +135,8 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     let arriving_arrows = motion.arriving_arrows().into_iter().map(|(arrow, refs)| {
         html! { <MessageArrow key={arrow_key(&arrow)} {refs} is_arriving=true ..message(&arrow) /> }
     });
+    // The client inside the ring has no outer side, so its name gives way to the arrows.
+    let has_caption = !layout.client_caption_area().is_some_and(|area| arrows.touch(area));
     let highest_term = scene.nodes.iter().map(|node| node.term).max().unwrap_or_default();
     let is_crowded = scene.nodes.len() > DETAILED_NODES_MAX;
     // For speed, a large cluster merges its arrows into a few shared paths, `motion.bundles()`. Only those that the
@@ -168,12 +170,14 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             <g>{ for arriving_arrows }</g>
             <>
                 { for clients.iter().zip(0..).map(|(client, number)| {
-                    named_client(client, number, layout, is_subject_selected(Selected::Client(number)), on_press)
+                    let is_selected = is_subject_selected(Selected::Client(number));
+                    named_client(client, number, layout, has_caption, is_selected, on_press)
                 }) }
             </>
             if let (Some(client), Some(position), true) = (&scene.client, layout.client, clients.is_empty()) {
                 <Client
                     client={client.clone()}
+                    {has_caption}
                     at={position}
                     rem={area.rem}
                     radius={layout.client_radius()}

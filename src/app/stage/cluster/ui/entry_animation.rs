@@ -40,7 +40,7 @@ struct EntryAnimation {
     arrow: Rc<Arrow>,
     entries: CarriedEntries,
     element: NodeRef,
-    /// The part of the route that the entries have travelled.
+    /// The part of the route that the arrow covers.
     progress: f64,
     phase: Phase,
 }
@@ -139,7 +139,7 @@ impl EntryAnimations {
     }
 
     /// Positions all entries for one frame, and removes those that have landed. `look_up_arrow` gives the progress of
-    /// an arrow's mark and the time at which it appeared. With `is_still`, animations are off, and entries stay on their
+    /// an arrow and the time at which it appeared. With `is_still`, animations are off, and entries stay on their
     /// arrows. Returns true while an entry is between the table and an arrow.
     pub fn draw(
         &mut self,
@@ -180,12 +180,7 @@ impl EntryAnimations {
                     let (start_progress, fraction) = (animation.progress, (elapsed_ms / delay_ms.max(1.0)).min(1.0));
                     let (target_cell, transfer_fraction) =
                         (target_cell.as_ref().map(|&(_, at)| at), (elapsed_ms - *delay_ms) / TRANSFER_MS);
-                    let end_progress = 1.0 - animation.arrow.mark.setback;
-                    animation.draw(
-                        start_progress + (end_progress - start_progress) * fraction,
-                        target_cell,
-                        transfer_fraction,
-                    );
+                    animation.draw(start_progress + (1.0 - start_progress) * fraction, target_cell, transfer_fraction);
                     is_moving = true;
                     return true;
                 }

@@ -10,7 +10,7 @@ use crate::app::stage::cluster::view::arrows::labels::LINE_HEIGHT;
 use crate::app::stage::cluster::view::arrows::{Arrow, Label, MarkKind};
 use crate::app::stage::cluster::view::messages::MessageStyle;
 use crate::app::stage::cluster::view::placement::float;
-use crate::app::stage::cluster::view::shapes::translation;
+use crate::app::stage::cluster::view::shapes::{point, translation};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -106,21 +106,23 @@ pub fn MessageHead(props: &MessageProps) -> Html {
 #[component]
 pub fn MessageMark(props: &MessageProps) -> Html {
     let (_, radius) = props.arrow.mark.half_size;
+    let kind = props.arrow.mark.kind.filter(|&kind| kind != MarkKind::Entries);
+    // The group stays even if it is empty, because Yew 0.23 panics when it moves a component without an element.
     html! {
-        if let Some(kind) = props.arrow.mark.kind.filter(|&kind| kind != MarkKind::Entries) {
-            <g class={props.classes("message-mark")} ref={props.refs.mark.clone()} data-link={props.link()}>
-                { mark(kind, radius) }
-            </g>
-        }
+        <g class={props.classes("message-mark")} ref={props.refs.mark.clone()} data-link={props.link()}>
+            { kind.map(|kind| mark(kind, radius)) }
+        </g>
     }
 }
 
 #[component]
 pub fn MessageLabel(props: &MessageProps) -> Html {
     let Some(Label { lines, font_size, rect }) = &props.arrow.label else { return html! {} };
+    let stem_end = rect.nearest_point((0.0, 0.0), 0.4 * font_size);
     let line_y = |index: usize| (float(index) - (float(lines.len()) - 1.0) / 2.0) * LINE_HEIGHT * font_size;
     html! {
         <g class={props.classes("message-label")} ref={props.refs.label.clone()} data-link={props.link()}>
+            <path d={format!("M0 0L{}", point(stem_end))} />
             <g transform={translation(rect.centre)}>
                 { rounded_rect(rect.half_size, 0.45 * font_size) }
                 { for lines.iter().enumerate().map(|(index, line)| text_line(line, line_y(index), *font_size)) }

@@ -14,7 +14,7 @@ use crate::app::stage::cluster::view::layout::NodePosition;
 use crate::app::stage::cluster::view::node_layout::{NodeLayout, Tag};
 use crate::app::stage::cluster::view::placement::TEXT_REM;
 use crate::app::stage::cluster::view::scene;
-use crate::app::stage::cluster::view::shapes::{pause_bars, shape, text_columns, timer_tip, translation};
+use crate::app::stage::cluster::view::shapes::{pause_bars, shape, text_columns, translation};
 use crate::label;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -97,7 +97,6 @@ pub fn Node(props: &NodeProps) -> Html {
             <circle class="target" r={px(measures.outer.max(22.0))} />
             if has_timer {
                 <path class="fuse" ref={refs.timer_arc.clone()} />
-                <path class="timer-tip" ref={refs.timer_tip.clone()} d={timer_tip(radius)} />
             }
             <path
                 class="outline"

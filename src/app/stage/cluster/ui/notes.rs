@@ -5,7 +5,7 @@ use super::svg::{px, rounded_rect, text_line};
 use super::term_colours::term_class;
 use crate::app::stage::cluster::view::ballot::Response;
 use crate::app::stage::cluster::view::node_layout::NodeLayout;
-use crate::app::stage::cluster::view::notes::{Note, NoteKind, VOTER_SIZE};
+use crate::app::stage::cluster::view::notes::{Note, NoteKind};
 use crate::app::stage::cluster::view::placement::{Point, Rect};
 use crate::app::stage::cluster::view::scene::Node;
 use crate::app::stage::cluster::view::shapes::{point, translation};
@@ -27,28 +27,25 @@ const fn note_class(kind: NoteKind) -> &'static str {
     }
 }
 
-/// A voter's label in a circle, and below it the sign of its response.
+/// A card with a voter's label above the sign of its response.
 fn voter(label: &str, response: Response, (half_width, half_height): Point, font_size: f64) -> Html {
-    let radius = VOTER_SIZE.0 * font_size / 2.0 - 1.0;
-    let sign_transform = format!("{} scale({:.2})", translation((0.0, radius + 0.55 * font_size)), font_size / 13.0);
+    let sign_scale = (font_size / 13.0).min(half_width / 9.0);
+    let transform = format!("{} scale({sign_scale:.2})", translation((0.0, 0.45 * half_height)));
     html! {
-        <g transform={translation((0.0, radius - half_height))}>
-            { rounded_rect((half_width - 1.0, radius), radius) }
-            { text_line(label, 0.0, font_size) }
+        <>
+            { rounded_rect((0.86 * half_width, half_height - 1.0), 0.3 * font_size) }
+            { text_line(label, -0.38 * half_height, font_size) }
             if response != Response::NotHeard {
-                <path
-                    transform={sign_transform}
-                    d={if response == Response::Granted { CHECK_PATH } else { CROSS_PATH }}
-                />
+                <path {transform} d={if response == Response::Granted { CHECK_PATH } else { CROSS_PATH }} />
             }
-        </g>
+        </>
     }
 }
 
 /// `work_bar` is the progress bar below the note on the node's work, which the frame loop fills.
 pub fn notes(node: &Node, layout: &NodeLayout, work_bar: Option<NodeRef>) -> Html {
     let font_size = layout.sizes.note_font_size();
-    let draw_note = |(Note { kind, text }, rect): &(Note, Rect)| {
+    let draw_note = |(Note { kind, text, .. }, rect): &(Note, Rect)| {
         html! {
             <g class={note_class(*kind)} transform={translation(rect.centre)}>
                 if let NoteKind::Voter(response) = *kind {

@@ -65,6 +65,7 @@ impl StandaloneCluster {
     fn lay_out(&mut self, props: &StandaloneClusterProps) {
         self.viewport.badges = props.picture.badges.as_slice().into();
         self.viewport.details.entries.clone_from(&props.entries_by_message);
+        self.viewport.details.is_playing = props.on_frame.is_some();
         self.viewport.clients = props.clients.clone();
         self.viewport.lay_out(&props.picture.scene, self.at_us, &[]);
     }

@@ -57,12 +57,16 @@ fn node_centres(
     let radius = (3.2 * font_size).min(0.085 * width).min(0.155 * (bottom_y - clients_y))
         * if node_count > 3 { 0.85 } else { 1.0 };
     let outline = notes_distance(&default_measures(radius, rem));
-    let lowest_y = bottom_y - outline;
+    // In a tall picture, the two lower nodes have their notes below them, and so can stand further apart.
+    let (notes_height, notes_width) = ((BALLOT_HEIGHT_REM + 1.8) * rem, (NOTES_WIDTH_REM + 0.2) * rem);
+    let has_notes_below = node_count == 3
+        && bottom_y - clients_y > 7.0 * radius + notes_height
+        && middle_x - outline - notes_width < 3.0 * radius;
+    let lowest_y = bottom_y - outline - if has_notes_below { notes_height } else { 0.0 };
     // The first node is at the top, between the clients. It is 5.5 radii above the lowest nodes, to give the arrows
     // some length, provided that it stays about level with the clients. Its ballot and its timer's value must fit above it.
-    let top_node_y = (lowest_y - 5.5 * radius)
-        .clamp(clients_y - 0.4 * radius, clients_y + radius)
-        .max(outline + (BALLOT_HEIGHT_REM + 1.8) * rem);
+    let top_node_y =
+        (lowest_y - 5.5 * radius).clamp(clients_y - 0.4 * radius, clients_y + radius).max(outline + notes_height);
     // The others are spread evenly over the lower arc of a unit circle, from right to left. Angles are in turns,
     // clockwise from 12 o'clock: of three nodes, these two are at 0.36 and 0.64, or about 4 and 8 o'clock.
     let arc_start_turn = if node_count == 3 { 0.36 } else { 0.27 };
@@ -74,7 +78,8 @@ fn node_centres(
     // Stretch the circle, so that its top is at the first node, the lowest node is at `lowest_y`, and the ends of the
     // arc are `half_width` from the middle.
     let arc_height = arc_points.iter().map(|&(_, y)| y + 1.0).fold(0.0, f64::max);
-    let half_width = (middle_x - outline - (NOTES_WIDTH_REM + 0.2) * rem).min(float(node_count) * 1.15 * radius);
+    let half_width =
+        (middle_x - outline - if has_notes_below { rem } else { notes_width }).min(float(node_count) * 1.15 * radius);
     let lower_centres = arc_points.iter().map(|(x, y)| {
         (middle_x + half_width * x / arc_points[0].0, top_node_y + (lowest_y - top_node_y) * (y + 1.0) / arc_height)
     });
@@ -108,12 +113,14 @@ impl ClientPlacement {
             (placement.spots[node_index], notes_distance(&default_measures(placement.radius, area.rem)));
         let [(left_x, _), (right_x, _)] = self.client_centres;
         let gap = right_x - left_x - 2.0 * RECEIPTS_HALF_WIDTH * self.font_size;
+        let beside = NotePlace::beside(centre, distance, area.width);
         match node_index {
             _ if placement.spots.len() <= 2 => {
                 NotePlace::towards((0.0, 1.0), centre, 2.1 * placement.radius, 0.4 * area.width)
             }
             0 => NotePlace::towards((0.0, -1.0), centre, distance, gap.max(NOTES_WIDTH_REM * area.rem)),
-            _ => NotePlace::beside(centre, distance, area.width),
+            _ if beside.width >= NOTES_WIDTH_REM * area.rem => beside,
+            _ => NotePlace::towards((0.0, 1.0), centre, distance, 0.4 * area.width),
         }
     }
 

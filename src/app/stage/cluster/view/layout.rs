@@ -14,7 +14,7 @@ use super::partitions::{Group, PartitionLines, SideOutlines};
 use super::placement::{
     Measures, Point, Rect, SMALL_RADIUS, StageArea, TEXT_REM, default_measures, float, interpolate,
 };
-use super::ring::arrange;
+use super::ring::{SPARSE_NODES_MAX, arrange};
 use super::scene::{Link, Scene};
 use crate::raft::ReplicaId;
 use crate::sim::client_number;
@@ -243,6 +243,12 @@ impl SceneLayout {
         self.client_placement.map_or(0.8125 * self.ground().rem, |client_placement| client_placement.font_size)
     }
 
+    /// The area of the name below a client inside the ring.
+    pub(crate) fn client_caption_area(&self) -> Option<Rect> {
+        let ((x, y), rem) = (self.client?, self.ground().rem);
+        Some(Rect { centre: (x, y + 0.7 * self.client_radius() + 0.5 * rem), half_size: (1.35 * rem, 0.35 * rem) })
+    }
+
     /// The centre of a client's figure. Unless two clients are drawn in the corners, all share one.
     pub(crate) fn client_position(&self, client_index: u8) -> Option<Point> {
         self.client_placement.map_or(self.client, |client_placement| {
@@ -267,7 +273,7 @@ impl SceneLayout {
         let mut areas: Vec<_> = self.nodes.iter().flat_map(NodeLayout::text_areas).collect();
         areas.extend(self.client_placement.iter().flat_map(ClientPlacement::areas));
         if let Some((x, y)) = self.client.filter(|_| scene.client.is_some()) {
-            areas.push(Rect::square((x, y + 0.3 * client_radius), 1.25 * client_radius));
+            areas.extend(self.client_caption_area().into_iter().chain([Rect::square((x, y), 0.8 * client_radius)]));
             let centre = (x, y + 0.7 * client_radius + 1.5 * rem);
             areas.extend(self.receipt_half_width.map(|half_width| Rect { centre, half_size: (half_width, rem) }));
         }
@@ -305,6 +311,17 @@ impl SceneLayout {
         let node_index = scene.nodes.iter().position(|node| node.id == id)?;
         // The arc of a running timer (`fuse`) makes the outline larger.
         Some((self.spots[node_index].at, if scene.nodes[node_index].fuse.is_some() { 1.27 } else { 1.05 }))
+    }
+
+    /// Whether the right side of a link is outside the ring. That matters only where notes stand between neighbours.
+    pub(crate) fn is_outer_side(&self, scene: &Scene, from: ReplicaId, to: ReplicaId) -> bool {
+        let is_sparse_ring = (3..=SPARSE_NODES_MAX).contains(&self.spots.len());
+        is_sparse_ring
+            && self.endpoint(scene, from).zip(self.endpoint(scene, to)).is_some_and(|((from, _), (to, _))| {
+                self.spots
+                    .iter()
+                    .all(|node| (to.0 - from.0) * (node.at.1 - from.1) - (to.1 - from.1) * (node.at.0 - from.0) < 1.0)
+            })
     }
 
     /// The path of a message; `None` if an endpoint is not drawn, or if both are at the same position.

@@ -11,11 +11,11 @@ use super::scene::{NO_TERM, Node, Scene};
 use super::shapes::text_width;
 use crate::app::common::view::wording::term_letter;
 
-/// The least width beside a node, which fits "voted for 3" or three voters, and the height of a ballot.
+/// The least width beside a node, which fits "voted for 3" or a tight ballot of five, and the height of a ballot.
 pub const NOTES_WIDTH_REM: f64 = 4.1;
 pub const BALLOT_HEIGHT_REM: f64 = 2.2;
 /// The width of a ballot with five voters, in units of its font size.
-const BALLOT_WIDTH: f64 = 7.8;
+const BALLOT_WIDTH: f64 = 6.4;
 
 /// The distance of the notes from a node's centre. They clear its timer, and the halo that marks a speaker.
 pub fn notes_distance(measures: &Measures) -> f64 {
@@ -64,7 +64,7 @@ impl NotePlace {
             let (half_width, half_height) = half_of(row_size(&row));
             let mut left = middle_x - dx * (half_size.0 - half_width) - half_width;
             for note in row {
-                let half_size = half_of(note.size());
+                let half_size = half_of(note.size);
                 placed_notes.push((note, Rect { centre: (left, top), half_size }.moved_by(half_size)));
                 left += 2.0 * half_size.0;
             }
@@ -95,6 +95,13 @@ impl NodeSizes {
         (0.42 * self.radius).max(0.6 * self.rem)
     }
 
+    /// The area at which arrows end. It is that of a typical term, so that they hold still when the term changes.
+    pub fn term_area(self) -> Rect {
+        let (text, y) =
+            if self.has_words() { ("epoch 1", self.role_y() + 0.8 * self.rem) } else { ("t1", 1.15 * self.rem) };
+        Tag::new(text.to_owned(), TEXT_REM * self.rem, (0.0, y.max(self.radius))).rect
+    }
+
     /// The notes grow with the nodes, as long as five voters fit in a row.
     pub fn note_font_size(self) -> f64 {
         (0.35 * self.radius).min(self.narrowest_place / BALLOT_WIDTH).clamp(TEXT_REM * self.rem, self.rem)
@@ -116,12 +123,9 @@ impl Tag {
     }
 
     fn term(node: &Node, sizes: NodeSizes) -> Self {
-        let (text, y) = if sizes.has_words() {
-            (format!("{} {}", node.term_word, node.term), sizes.role_y() + 0.8 * sizes.rem)
-        } else {
-            (format!("{}{}", term_letter(node.term_word), node.term), 1.15 * sizes.rem)
-        };
-        Self::new(text, TEXT_REM * sizes.rem, (0.0, y.max(sizes.radius)))
+        let prefix =
+            if sizes.has_words() { format!("{} ", node.term_word) } else { term_letter(node.term_word).to_string() };
+        Self::new(format!("{prefix}{}", node.term), TEXT_REM * sizes.rem, sizes.term_area().centre)
     }
 
     /// The stored value lies on the node's lower edge. No link passes below one or two nodes, so it stands there.
@@ -184,7 +188,7 @@ impl NodeLayout {
     pub fn callout_area(&self, half_size: Point, distance: f64) -> Rect {
         let ((x, y), NodeSizes { picture_size: (width, height), rem, .. }) = (self.centre, self.sizes);
         let sign = if x > width / 2.0 + 1.0 { 1.0 } else { -1.0 };
-        let beside = Rect { centre: (x + sign * (distance + half_size.0), y), half_size }
+        let beside = Rect { centre: (x + sign * (distance + half_size.0), y - 0.4 * half_size.1), half_size }
             .moved_inside((width - 0.4 * rem, height));
         let gap = ((beside.centre.0 - x).abs() - half_size.0).max(0.0);
         let node_top = (gap < distance - 1.0).then(|| y - (distance.powi(2) - gap.powi(2)).sqrt());

@@ -6,12 +6,15 @@ use super::ballot::{Ballot, Response};
 use super::captions::{Caption, LastHeard};
 use super::lines::{line_width, wrap};
 use super::placement::{CLEAR_LINKS_NODES_MAX, Point};
+use super::ring::SPARSE_NODES_MAX;
 use super::scene::{Node, Scene};
 use crate::label;
 use crate::raft::ReplicaSet;
 
-/// Sizes in this module are in units of the font size. A voter's digit stands in a circle, with its sign below.
-pub const VOTER_SIZE: Point = (1.55, 2.5);
+/// Sizes in this module are in units of the font size. A voter is a card, with its digit above the sign of its response.
+const VOTER_HEIGHT: f64 = 2.5;
+/// The space beside a voter's digit shrinks in these steps, until the ballot fits.
+const VOTER_PADDINGS: [f64; 3] = [0.95, 0.7, 0.52];
 const LINE_HEIGHT: f64 = 1.35;
 const FRAME_PADDING: f64 = 0.6;
 
@@ -44,28 +47,18 @@ impl NoteKind {
     }
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Note {
     pub kind: NoteKind,
     pub text: String,
-}
-
-impl Note {
-    pub fn size(&self) -> Point {
-        let text_width = line_width(&self.text);
-        match self.kind {
-            NoteKind::Voter(_) => ((text_width + FRAME_PADDING).max(VOTER_SIZE.0), VOTER_SIZE.1),
-            kind if kind.has_frame() => (text_width + FRAME_PADDING, LINE_HEIGHT),
-            _ => (text_width, LINE_HEIGHT),
-        }
-    }
+    pub size: Point,
 }
 
 pub type Row = Vec<Note>;
 
 pub fn row_size(row: &[Note]) -> Point {
     row.iter()
-        .map(Note::size)
+        .map(|note| note.size)
         .fold((0.0, 0.0), |(row_width, row_height), (width, height)| (row_width + width, height.max(row_height)))
 }
 
@@ -87,22 +80,34 @@ impl NoteWriter<'_> {
 
     /// Breaks a text at its punctuation first, so that "2.4 s left" stays together.
     fn lines(&self, kind: NoteKind, text: &str) -> Vec<Row> {
-        let width = self.width - if kind.has_frame() { FRAME_PADDING } else { 0.0 };
+        let padding = if kind.has_frame() { FRAME_PADDING } else { 0.0 };
+        let width = self.width - padding;
         let is_break = |letter| line_width(text) > width && ":：,，".contains(letter);
         text.split_inclusive(is_break)
             .flat_map(|part| wrap(part, width))
-            .map(|text| vec![Note { kind, text }])
+            .map(|text| vec![Note { kind, size: (line_width(&text) + padding, LINE_HEIGHT), text }])
             .collect()
     }
 
     /// The voters in one row, or else in two. If that is not enough, they are only counted, as in "3✓ 1✗".
     fn voter_rows(&self, ballot: Ballot, voters: ReplicaSet) -> Vec<Row> {
-        let voter_note = |id| Note { kind: NoteKind::Voter(ballot.response(id)), text: self.scene.label_of(id) };
-        let notes: Row = voters.iter().map(voter_note).collect();
-        let is_listed = !(self.is_crowded() || self.is_small && self.scene.nodes.len() > 6);
-        let mut choices = [1, 2].into_iter().map(|row_count| notes.chunks(notes.len().div_ceil(row_count).max(1)));
-        if let Some(rows) = choices.find(|rows| is_listed && rows.clone().all(|row| row_size(row).0 <= self.width)) {
-            return rows.map(<[Note]>::to_vec).collect();
+        let rows_with = |row_count: usize, padding: f64| {
+            let card = |id| {
+                let text = self.scene.label_of(id);
+                Note {
+                    kind: NoteKind::Voter(ballot.response(id)),
+                    size: (line_width(&text) + padding, VOTER_HEIGHT),
+                    text,
+                }
+            };
+            let cards: Row = voters.iter().map(card).collect();
+            cards.chunks(cards.len().div_ceil(row_count).max(1)).map(<[Note]>::to_vec).collect::<Vec<_>>()
+        };
+        let is_counted = self.is_crowded() || self.is_small && self.scene.nodes.len() > SPARSE_NODES_MAX;
+        let mut choices =
+            [1, 2].into_iter().flat_map(|row_count| VOTER_PADDINGS.map(|padding| rows_with(row_count, padding)));
+        if !is_counted && let Some(rows) = choices.find(|rows| rows.iter().all(|row| row_size(row).0 <= self.width)) {
+            return rows;
         }
         let [granted, rejected] = [ballot.granted, ballot.rejected].map(|set| set.intersection(voters).len());
         self.lines(NoteKind::Tally, &format!("{granted}✓ {rejected}✗"))

@@ -35,7 +35,7 @@ fn draw(session: &Session, area: &StageArea, attention: Attention) -> (Scene, Sc
     let scene = scene(session);
     let mut layout = SceneLayout::new(&scene, area);
     layout.nodes = layout.lay_out_nodes(&scene, &badges(session, true));
-    let details = MessageDetails { entries: entries_by_message(session), attention };
+    let details = MessageDetails { entries: entries_by_message(session), attention, is_playing: false };
     let arrows = Arrows::with_details(&scene, &layout, &details, session.playhead_us(), &Arrows::default());
     (scene, layout, arrows)
 }

@@ -147,6 +147,14 @@ impl Rect {
         Self { centre: (self.centre.0 + dx, self.centre.1 + dy), ..self }
     }
 
+    /// The nearest point that is at least `inset` inside it.
+    pub(crate) fn nearest_point(self, (x, y): Point, inset: f64) -> Point {
+        let clamp = |value: f64, centre: f64, half_length: f64| {
+            value.max(centre - half_length + inset).min(centre + half_length - inset)
+        };
+        (clamp(x, self.centre.0, self.half_size.0), clamp(y, self.centre.1, self.half_size.1))
+    }
+
     /// The nearest rectangle of this size inside a picture, with a margin for its outline.
     pub(crate) fn moved_inside(self, (width, height): Point) -> Self {
         let clamp =

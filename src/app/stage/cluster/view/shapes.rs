@@ -103,7 +103,7 @@ pub fn timer_arc(ring_radius: f64, node_radius: f64, remaining_fraction: f64) ->
     )
 }
 
-/// The star that marks the moving end of a timer's arc.
+/// A star for the moving end of a timer's arc. It is part of the released API, but the page does not draw it.
 #[must_use]
 pub fn timer_tip(node_radius: f64) -> String {
     let size = (node_radius * 0.1).max(3.2);

@@ -127,9 +127,18 @@ impl TimelineBarProps {
     /// The marks for elections, for the user's actions, and for the first safety violation. An election is the shape of
     /// a candidate with a radius of 4 px, centred in the lane above the bar.
     fn marks(&self) -> Html {
+        // An election is left out if it would touch the flag of an action or the previous election.
+        let mut last_x = f64::MIN;
+        let campaigns = self.timeline.campaigns.iter().filter(|campaign| {
+            let x = self.x(campaign.at_us);
+            let is_on_flag = |&action_us: &u64| (self.x(action_us) + self.scaled(3.5) - x).abs() < self.scaled(9.0);
+            let is_clear = x - last_x >= self.scaled(9.0) && !self.timeline.acts_us.iter().any(is_on_flag);
+            last_x = if is_clear { x } else { last_x };
+            is_clear
+        });
         html! {
             <>
-                { for self.timeline.campaigns.iter().map(|campaign| html! {
+                { for campaigns.map(|campaign| html! {
                     <path
                         class={classes!(
                             "asked",
@@ -196,8 +205,8 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
             on_seek.emit(time_at(&timeline, width, rem, x));
         })
     };
-    // The playhead is a line that overhangs the bar, with a triangle of height `tip_height` below it.
-    let [top, bottom, tip_height] = [BAR_TOP - 3.0, BAR_BOTTOM + 2.0, 4.0].map(|length| px(props.scaled(length)));
+    // The playhead is a line across the bar, with a triangle of height `tip_height` below it.
+    let [top, bottom, tip_height] = [BAR_TOP, BAR_BOTTOM + 2.0, 5.0].map(|length| px(props.scaled(length)));
     let playhead_path =
         format!("M0 {top}V{bottom}m-{tip_height} {tip_height}l{tip_height} -{tip_height}l{tip_height} {tip_height}z");
     html! {
@@ -210,6 +219,11 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
             onpointermove={seek}
         >
             { props.rect(classes!("axis"), (0, timeline.until_us), BAR_TOP, BAR_HEIGHT) }
+            <path class="now" ref={playhead_ref.clone()} d={playhead_path} />
+            // The playhead passes behind the bars, so that it never strikes out their text.
+            <g>
+                { for timeline.reigns.iter().map(|period| props.rect(classes!("backing"), period.span_us, BAR_TOP, BAR_HEIGHT)) }
+            </g>
             <g aria-hidden="true">{ props.leader_bars("ahead") }</g>
             <clipPath id="past">
                 <rect ref={past_clip_ref.clone()} height="100%" />
@@ -218,7 +232,6 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
             <g>{ props.marks() }</g>
             <g>{ props.branch_lines() }</g>
             <g>{ for axis.iter().map(|axis| props.axis_labels(axis)) }</g>
-            <path class="now" ref={playhead_ref.clone()} d={playhead_path} />
         </svg>
     }
 }

@@ -1,11 +1,15 @@
 //! The arrow of one message in the cluster view. It grows along a fixed [`Route`] as the message travels.
 
-use super::route::Route;
+use super::route::{Lane, Route};
+use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::messages::Flight;
 use crate::app::stage::cluster::view::placement::{Point, Rect, distance};
+use crate::app::stage::cluster::view::scene::Scene;
 use crate::raft::ReplicaId;
 use std::rc::Rc;
 
+/// The least part of its route that an arrow covers, so that it is visible before any time passes.
+const INITIAL_PROGRESS: f64 = 0.48;
 /// How far from the tip a click still counts as a hit on the arrowhead, in pixels.
 const HEAD_LENGTH: f64 = 14.0;
 
@@ -21,9 +25,13 @@ pub struct Arrow {
     pub mark: Mark,
     pub label: Option<Label>,
     /// Which of the parallel routes between its two nodes it takes.
-    pub(super) lane: u8,
+    pub(super) lane: Lane,
     /// The part of the route that it covers when its message is sent.
-    pub(super) initial_progress: f64,
+    initial_progress: f64,
+    /// The part of the route by which it is drawn ahead of its message, to be clear of other arrows.
+    pub(crate) nudge: f64,
+    /// Whether it keeps its nudge, as it does during playback, where it would otherwise jerk at each event.
+    pub(super) is_settled: bool,
 }
 
 pub(super) fn key(flight: &Flight) -> ArrowKey {
@@ -31,18 +39,54 @@ pub(super) fn key(flight: &Flight) -> ArrowKey {
 }
 
 impl Arrow {
+    /// An arrow without a mark. `None` if one end is a client that is not drawn.
+    pub(super) fn new(flight: Rc<Flight>, lane: Lane, scene: &Scene, layout: &SceneLayout) -> Option<Self> {
+        let route_between = |from, to| Route::new(scene, layout, from, to, lane.index);
+        let route = if lane.is_left {
+            route_between(flight.to, flight.from)?.reversed()
+        } else {
+            route_between(flight.from, flight.to)?
+        };
+        // Even a short arrow starts long enough for its head and its mark.
+        let length_min = layout.head_size() + layout.mark_radius() * if flight.entries.is_empty() { 3.0 } else { 4.2 };
+        let initial_progress = (length_min / route.length().max(1.0)).clamp(INITIAL_PROGRESS, 0.9);
+        let max_progress = match flight.lost {
+            None => 1.0,
+            // The user dropped it at this point.
+            Some(Some(thousandths)) => initial_progress + (1.0 - initial_progress) * f64::from(thousandths) / 1_000.0,
+            // The network lost it. At least 15% of the route is drawn, so that the arrow is visible.
+            Some(None) => layout.loss_fraction(route.from, route.to).max(0.15),
+        };
+        let mark = Mark::default();
+        Some(Self {
+            flight,
+            route,
+            max_progress,
+            mark,
+            label: None,
+            lane,
+            initial_progress,
+            nudge: 0.0,
+            is_settled: false,
+        })
+    }
+
     #[must_use]
     pub fn key(&self) -> ArrowKey {
         key(&self.flight)
     }
 
-    /// The centre of the mark when it is at a fraction of the route.
+    /// The centre of the mark when the arrow covers a fraction of its route.
     pub(crate) fn mark_position(&self, fraction: f64) -> Point {
-        self.route.point_at(if self.flight.lost.is_some() { self.max_progress } else { fraction.max(0.0) })
+        self.route.point_at(if self.flight.lost.is_some() {
+            self.max_progress
+        } else {
+            (fraction - self.mark.setback).max(0.0)
+        })
     }
 
     pub(crate) fn mark_area(&self, progress: f64) -> Rect {
-        Rect { centre: self.mark_position(progress - self.mark.setback), half_size: self.mark.half_size }
+        Rect { centre: self.mark_position(progress), half_size: self.mark.half_size }
     }
 
     pub(crate) fn label_area(&self, progress: f64) -> Option<Rect> {
@@ -85,7 +129,8 @@ impl Arrow {
         if is_dropped {
             self.max_progress
         } else {
-            (self.initial_progress + (1.0 - self.initial_progress) * self.flight.gone(at_us)).min(self.max_progress)
+            (self.initial_progress + (1.0 - self.initial_progress) * self.flight.gone(at_us) + self.nudge)
+                .min(self.max_progress)
         }
     }
 }
@@ -118,6 +163,6 @@ pub struct Mark {
 pub struct Label {
     pub lines: Vec<String>,
     pub font_size: f64,
-    /// Relative to the centre of the mark.
+    /// Relative to the centre of the mark, to which a short line connects it if they do not touch.
     pub rect: Rect,
 }

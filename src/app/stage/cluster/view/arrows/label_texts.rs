@@ -31,6 +31,8 @@ impl LabelText {
             _ if flight.manner == MessageStyle::HEARTBEAT => label!("arrow-heartbeat"),
             _ => String::new(),
         };
+        // A response to a client belongs to no RPC.
+        let name = if client_number(flight.to).is_some() { "" } else { name };
         let status = flight.held.map(|_| label!("arrow-held")).or_else(|| flight.lost.map(|_| label!("arrow-lost")));
         Self { name: name.to_owned(), detail, status: status.unwrap_or_default() }
     }

@@ -19,6 +19,8 @@ const PADDING: Point = (0.45, 0.25);
 /// The sides of a mark, in order of preference.
 const SIDES: [Point; 8] =
     [(1.0, 0.0), (-1.0, 0.0), (0.0, -1.0), (0.0, 1.0), (1.0, -1.0), (-1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)];
+/// The distances between a mark and its label, in rem. Only a chosen message may use the last.
+const REACHES_REM: [f64; 3] = [0.0, 0.9, 2.4];
 
 /// What the reader is attending to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -51,6 +53,7 @@ enum Hidden {
     OwnLine,
     OtherLine,
     Content,
+    Node,
     /// It would not be inside the picture.
     Itself,
 }
@@ -68,6 +71,9 @@ impl Labeller<'_> {
         if area.moved_inside(self.layout.picture_size) != area {
             return Hidden::Itself;
         }
+        if self.layout.spots.iter().any(|node| area.distance(node.at) < node.measures.ring) {
+            return Hidden::Node;
+        }
         if !self.layout.is_between_nodes(area) || self.taken_areas.iter().any(|taken| taken.overlaps(&area)) {
             return Hidden::Content;
         }
@@ -77,7 +83,8 @@ impl Labeller<'_> {
             let hides_mark = !is_own && arrow.mark.kind.is_some() && arrow.mark_area(progress).overlaps(&area);
             match arrow.route.crosses(area, progress) {
                 _ if hides_mark || area.distance(head.centre) < head.half_size.0 => Hidden::Content,
-                true if is_own => Hidden::OwnLine,
+                // Without the start of its line, an arrow would not show its sender.
+                true if is_own && area.distance(arrow.route.from) > label.font_size => Hidden::OwnLine,
                 true => Hidden::OtherLine,
                 false => Hidden::Nothing,
             }
@@ -89,17 +96,20 @@ impl Labeller<'_> {
     fn attach(&mut self, text: &LabelText, indices: &[usize], tolerated: Hidden) {
         let rem = self.layout.ground().rem;
         let font_size = (0.3 * self.layout.radius).clamp(TEXT_REM * rem, rem);
+        let reaches_rem = if tolerated == Hidden::Itself { &REACHES_REM[..] } else { &REACHES_REM[..2] };
         let mut choices = Vec::new();
         for (lines, is_short) in text.long_and_short().iter().zip([false, true]) {
             for (&index, side) in indices.iter().flat_map(|index| SIDES.map(|side| (index, side))) {
-                let label = label_at(side, lines, self.arrows[index].mark.half_size, font_size);
-                choices.push((self.hidden_by(&label, &self.arrows[index]), is_short, index, label));
+                let arrow = &self.arrows[index];
+                choices.extend(reaches_rem.iter().enumerate().filter_map(|(reach, reach_rem)| {
+                    let mut label = label_at(side, lines, arrow.mark.half_size, font_size);
+                    label.rect = label.rect.moved_by((side.0 * reach_rem * rem, side.1 * reach_rem * rem));
+                    let hidden = Some(self.hidden_by(&label, arrow)).filter(|&hidden| hidden <= tolerated)?;
+                    Some(((hidden.max(Hidden::OwnLine), is_short, hidden, reach), index, label))
+                }));
             }
         }
-        let choices = choices.into_iter().filter(|&(hidden, ..)| hidden <= tolerated);
-        if let Some((.., index, label)) =
-            choices.min_by_key(|&(hidden, is_short, ..)| (hidden.max(Hidden::OwnLine), is_short, hidden))
-        {
+        if let Some((_, index, label)) = choices.into_iter().min_by_key(|&(rank, ..)| rank) {
             let arrow = &mut self.arrows[index];
             arrow.label = Some(label);
             self.taken_areas.extend(arrow.label_area(arrow.progress(self.at_us)));

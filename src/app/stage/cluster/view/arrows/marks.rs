@@ -1,9 +1,8 @@
 //! The *mark* that travels behind each arrowhead, and says what the message is: a request, a yes, a no, or entries.
 //!
-//! A mark never leaves its arrow. Where arrows cross, it falls back along its own until it is clear of the others.
+//! Where arrows cross, they are drawn a little longer or shorter, so that their heads and marks stay apart.
 
 use super::arrow::{Arrow, Mark, MarkKind};
-use super::route::Route;
 use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::lines::line_width;
@@ -15,8 +14,10 @@ use crate::app::stage::cluster::view::scene::Scene;
 const ROUTINE_SCALE: f64 = 0.75;
 /// The distance between an arrowhead and its mark, in pixels.
 const HEAD_GAP: f64 = 2.0;
-/// A mark falls back in steps of this many pixels.
-const SETBACK_STEP: f64 = 4.0;
+/// The changes to the length of an arrow that are tried, in radii of a mark.
+const NUDGES: [f64; 13] = [0.0, 0.6, -0.6, 1.2, -1.2, 1.8, -1.8, 2.5, -2.5, 3.3, -3.3, 4.2, -4.2];
+/// Shapes have round corners, so their rectangles may share this many square pixels.
+const TOLERATED_OVERLAP: f64 = 12.0;
 
 fn mark_kind(flight: &Flight, is_electing: bool) -> Option<MarkKind> {
     Some(match flight.manner {
@@ -59,40 +60,34 @@ fn overlap(one: Rect, other: &Rect) -> f64 {
     width.max(0.0) * height.max(0.0)
 }
 
-/// An arrow as it is drawn at one moment, without its mark.
-struct DrawnLine {
-    route: Route,
-    tip: Point,
+/// What an arrow covers at one moment.
+struct Footprint {
+    line: [Point; 2],
     head: Rect,
+    mark: Rect,
+    /// The faint arrows without a mark matter less.
+    weight: f64,
 }
 
-impl DrawnLine {
-    /// How much a mark hides of this arrow, in square pixels.
-    fn hidden_by(&self, area: Rect) -> f64 {
-        let depth = area.half_size.1 + 2.0 - distance_to_segment(area.centre, self.route.from, self.tip);
-        overlap(area, &self.head) + depth.max(0.0)
-    }
-}
-
-fn hidden_area(area: Rect, taken_areas: &[Rect]) -> f64 {
-    taken_areas.iter().map(|taken| overlap(area, taken)).sum()
-}
-
-/// The least setback of an arrow's mark among those at which it hides the least.
-fn best_setback(arrow: &Arrow, progress: f64, lines: &[DrawnLine], taken_areas: &[Rect]) -> f64 {
-    let (length, half_size) = (arrow.route.length().max(1.0), arrow.mark.half_size);
-    let (mut setback, mut best_setback, mut lowest_cost) = (arrow.mark.setback, arrow.mark.setback, f64::INFINITY);
-    while lowest_cost > 0.0 && (progress - setback) * length >= half_size.1 {
-        let area = Rect { centre: arrow.mark_position(progress - setback), half_size };
-        let other_lines = lines.iter().filter(|line| line.route != arrow.route);
-        // Hiding another mark or a text is much worse than hiding a part of an arrow.
-        let cost = 4.0 * hidden_area(area, taken_areas) + other_lines.map(|line| line.hidden_by(area)).sum::<f64>();
-        if cost < lowest_cost {
-            (best_setback, lowest_cost) = (setback, cost);
+impl Footprint {
+    fn new(arrow: &Arrow, progress: f64, layout: &SceneLayout) -> Self {
+        Self {
+            line: [arrow.route.from, arrow.route.point_at(progress)],
+            head: arrow.head_area(progress, layout.head_size()),
+            mark: arrow.mark_area(progress),
+            weight: if arrow.mark.kind.is_some() { 1.0 } else { 0.1 },
         }
-        setback += SETBACK_STEP / length;
     }
-    best_setback
+
+    /// A measure of how much its head and its mark hide of another arrow. Hiding a mark is the worst.
+    fn hides(&self, other: &Self) -> f64 {
+        let on_line = |part: Rect| {
+            (part.half_size.1 + 3.0 - distance_to_segment(part.centre, other.line[0], other.line[1])).max(0.0)
+        };
+        let on_shapes =
+            2.0 * overlap(self.mark, &other.mark) + overlap(self.mark, &other.head) + overlap(self.head, &other.head);
+        self.weight * other.weight * (on_shapes + on_line(self.mark) + on_line(self.head))
+    }
 }
 
 pub(super) fn add_marks(
@@ -102,35 +97,40 @@ pub(super) fn add_marks(
     entries: &CarriedEntriesByMessage,
     at_us: u64,
 ) {
-    let drawn_line = |arrow: &Arrow| {
-        let progress = arrow.progress(at_us);
-        DrawnLine {
-            route: arrow.route,
-            tip: arrow.route.point_at(progress),
-            head: arrow.head_area(progress, layout.head_size()),
-        }
-    };
-    let lines: Vec<_> = arrows.iter().map(drawn_line).collect();
-    let (mut taken_areas, is_electing) = (layout.reserved_areas(scene), scene.is_electing());
-    // The marks with the least freedom come first.
-    let freedom =
-        |arrow: &Arrow| if arrow.flight.lost.is_some() { 0.0 } else { arrow.progress(at_us) * arrow.route.length() };
-    let mut arrows: Vec<_> = arrows.iter_mut().collect();
-    arrows.sort_by(|one, other| freedom(one).total_cmp(&freedom(other)));
-    for arrow in arrows {
-        let (kind, progress) = (mark_kind(&arrow.flight, is_electing), arrow.progress(at_us));
+    let (text_areas, is_electing) = (layout.reserved_areas(scene), scene.is_electing());
+    let hidden_text = |area| text_areas.iter().map(|text| overlap(area, text)).sum::<f64>();
+    for arrow in arrows.iter_mut() {
+        let kind = mark_kind(&arrow.flight, is_electing);
         let carried = entries.get(&arrow.flight.id()).filter(|_| kind == Some(MarkKind::Entries));
-        // Entries give up their text if it would cover a node or another mark.
-        for text in carried.map(|carried| carried.text.as_str()).into_iter().chain([""]) {
-            arrow.mark = mark(arrow, kind, text, layout);
-            arrow.mark.setback = best_setback(arrow, progress, &lines, &taken_areas);
-            let area = arrow.mark_area(progress);
-            if hidden_area(area, &taken_areas) < 1.0
-                && layout.spots.iter().all(|node| area.distance(node.at) >= node.radius)
-            {
-                break;
-            }
+        arrow.mark = mark(arrow, kind, carried.map_or("", |carried| &carried.text), layout);
+    }
+    let mut footprints: Vec<_> =
+        arrows.iter().map(|arrow| Footprint::new(arrow, arrow.progress(at_us), layout)).collect();
+    let arrow_count = arrows.len();
+    // In the second round, the first arrows respond to the changes of the later ones.
+    for (round, index) in [1, 2].into_iter().flat_map(|round| (0..arrow_count).map(move |index| (round, index))) {
+        let (arrow, others) = (&mut arrows[index], footprints[..index].iter().chain(&footprints[index + 1..]));
+        if !arrow.is_settled && arrow.flight.lost.is_none() {
+            let (progress, radius) =
+                (arrow.progress(at_us) - arrow.nudge, layout.mark_radius() / arrow.route.length().max(1.0));
+            let lengths = (arrow.mark.setback + 1.5 * radius).max(1.0 / 3.0).min(progress)..=progress.max(1.0);
+            let nudges =
+                NUDGES.into_iter().map(|radii| radii * radius).filter(|nudge| lengths.contains(&(progress + nudge)));
+            let costs = nudges.map(|nudge| {
+                let own = Footprint::new(arrow, progress + nudge, layout);
+                let hidden_arrows: f64 = others.clone().map(|other| own.hides(other) + other.hides(&own)).sum();
+                (nudge, hidden_arrows + 4.0 * hidden_text(own.mark))
+            });
+            (arrow.nudge, _) = costs.min_by(|(_, one), (_, other)| one.total_cmp(other)).unwrap_or_default();
         }
-        taken_areas.extend(kind.map(|_| arrow.mark_area(progress)));
+        // Entries give up their text if it still covers something.
+        let area = arrow.mark_area(arrow.progress(at_us));
+        let hidden_area = hidden_text(area) + others.map(|other| overlap(area, &other.mark)).sum::<f64>();
+        if round == 2
+            && (hidden_area > TOLERATED_OVERLAP || layout.spots.iter().any(|node| area.distance(node.at) < node.radius))
+        {
+            arrow.mark = mark(arrow, arrow.mark.kind, "", layout);
+        }
+        footprints[index] = Footprint::new(arrow, arrow.progress(at_us), layout);
     }
 }

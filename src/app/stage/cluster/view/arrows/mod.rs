@@ -10,7 +10,7 @@ mod marks;
 mod route;
 
 pub use super::placement::Rect;
-pub use arrow::{Arrow, ArrowKey, Label, Mark, MarkKind};
+pub use arrow::{Arrow, ArrowKey, Label, MarkKind};
 pub use route::Route;
 
 use super::carried_entries::CarriedEntriesByMessage;
@@ -21,21 +21,20 @@ use super::scene::Scene;
 use crate::raft::ReplicaId;
 use arrow::key;
 use labels::Attention;
-use route::LANES;
-use std::collections::BTreeMap;
+use route::{LANES, Lane};
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// The largest cluster that is drawn in full detail. With more nodes, the logs are compact rows, and the arrows are
 /// merged into a few SVG paths. They then have no marks, because they lie too close together.
 pub(crate) const DETAILED_NODES_MAX: usize = 12;
-/// The least part of its route that an arrow covers, so that it is visible before any time passes.
-const INITIAL_PROGRESS: f64 = 0.48;
 
 /// What the marks and the labels need to know besides the scene.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct MessageDetails {
     pub entries: CarriedEntriesByMessage,
     pub attention: Attention,
+    pub is_playing: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -54,6 +53,19 @@ impl Arrows {
     #[must_use]
     pub fn new(scene: &Scene, layout: &SceneLayout, at_us: u64, previous: &Self) -> Self {
         Self::with_details(scene, layout, &MessageDetails::default(), at_us, previous)
+    }
+
+    /// Whether the route, the mark or the words of any arrow touch an area.
+    pub(crate) fn touch(&self, area: Rect) -> bool {
+        self.arrows.iter().any(|arrow| {
+            let progress = arrow.progress(self.at_us);
+            arrow.route.crosses(area, arrow.max_progress)
+                || arrow
+                    .label_area(progress)
+                    .into_iter()
+                    .chain([arrow.mark_area(progress)])
+                    .any(|part| part.overlaps(&area))
+        })
     }
 
     pub(crate) fn with_details(
@@ -75,12 +87,10 @@ impl Arrows {
             flights_by_link.entry((endpoint_index(flight.from), endpoint_index(flight.to))).or_default().push(flight);
         }
         let mut result = Self { at_us, ..Self::default() };
-        let mut arrows = Vec::new();
-        for mut flights in flights_by_link.into_values() {
-            let first_flight = flights[0];
-            let route = |lane: u8| Route::new(scene, layout, first_flight.from, first_flight.to, lane);
+        let mut drawn_flights = Vec::new();
+        for (link, mut flights) in flights_by_link {
             // The count of surplus messages is written where one more lane would be.
-            let Some(overflow_route) = route(LANES) else {
+            let Some(overflow_route) = Route::new(scene, layout, flights[0].from, flights[0].to, LANES) else {
                 result.unplaced_count += flights.len();
                 continue;
             };
@@ -91,39 +101,30 @@ impl Arrows {
                 result
                     .overflow_counts
                     .push(((x, y.min(layout.picture_size.1 - 8.0)), flights.len() - usize::from(LANES)));
-                flights.truncate(LANES.into());
             }
-            let previous_arrow = |flight: &Flight| previous_by_key.get(&key(flight));
-            let mut free_lanes = (0..LANES).filter(|&lane| {
-                flights.iter().filter_map(|flight| previous_arrow(flight)).all(|arrow| arrow.lane != lane)
-            });
-            arrows.extend(flights.iter().filter_map(|&flight| {
-                let lane = previous_arrow(flight).map(|arrow| arrow.lane).or_else(|| free_lanes.next())?;
-                let route = route(lane)?;
-                // Even a short arrow starts long enough for its head and its mark.
-                let length_min =
-                    layout.head_size() + layout.mark_radius() * if flight.entries.is_empty() { 2.5 } else { 4.0 };
-                let initial_progress = (length_min / route.length().max(1.0)).clamp(INITIAL_PROGRESS, 0.85);
-                let max_progress = match flight.lost {
-                    None => 1.0,
-                    // The user dropped it at this point.
-                    Some(Some(thousandths)) => {
-                        initial_progress + (1.0 - initial_progress) * f64::from(thousandths) / 1_000.0
-                    }
-                    // The network lost it. At least 15% of the route is drawn, so that the arrow is visible.
-                    Some(None) => layout.loss_fraction(route.from, route.to).max(0.15),
-                };
-                Some(Arrow {
-                    flight: flight.clone(),
-                    route,
-                    max_progress,
-                    mark: Mark::default(),
-                    label: None,
-                    lane,
-                    initial_progress,
-                })
-            }));
+            let ranked_flights = (0..LANES).zip(flights);
+            drawn_flights
+                .extend(ranked_flights.map(|(rank, flight)| (rank, link, flight, previous_by_key.get(&key(flight)))));
         }
+        // Arrows keep their lanes. Then each direction gets one before any gets a second.
+        drawn_flights.sort_by_key(|&(rank, .., previous_arrow)| (previous_arrow.is_none(), rank));
+        let mut taken_lanes = BTreeSet::new();
+        let mut arrows: Vec<_> = drawn_flights
+            .into_iter()
+            .filter_map(|(_, (from, to), flight, previous_arrow)| {
+                let is_outer = layout.is_outer_side(scene, flight.from, flight.to);
+                let mut lanes = previous_arrow.map(|arrow| arrow.lane).into_iter().chain(Lane::by_preference(is_outer));
+                let lane = lanes.find(|lane| {
+                    taken_lanes.insert((if lane.is_left { (to, from) } else { (from, to) }, lane.index))
+                })?;
+                let mut arrow = Arrow::new(flight.clone(), lane, scene, layout)?;
+                if let Some(previous_arrow) = previous_arrow.filter(|_| details.is_playing) {
+                    (arrow.nudge, arrow.is_settled) = (previous_arrow.nudge, true);
+                }
+                Some(arrow)
+            })
+            .collect();
+        arrows.sort_by_key(Arrow::key);
         if scene.nodes.len() <= DETAILED_NODES_MAX {
             marks::add_marks(&mut arrows, scene, layout, &details.entries, at_us);
         }

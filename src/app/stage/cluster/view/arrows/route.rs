@@ -1,4 +1,4 @@
-//! The curve along which a message's arrow runs. Arrows keep to the right, so opposite directions never share a line.
+//! The curve along which a message's arrow runs. Each arrow between two nodes has a [`Lane`] of its own.
 
 use crate::app::stage::cluster::view::layout::{SceneLayout, clear_distance};
 use crate::app::stage::cluster::view::placement::{
@@ -15,6 +15,23 @@ pub(super) const LANES: u8 = 3;
 /// A shorter route starts at the nodes' bodies instead of outside their timers.
 const LENGTH_MIN: f64 = 44.0;
 
+/// One of the parallel routes between two nodes. `index` counts outwards from the line between their centres.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Lane {
+    pub index: u8,
+    pub is_left: bool,
+}
+
+impl Lane {
+    /// An arrow keeps to the right. If that lane is taken, it uses the left one, and then prefers the ring's inside.
+    pub fn by_preference(is_right_outside: bool) -> impl Iterator<Item = Self> {
+        (0..LANES).flat_map(move |index| {
+            let prefers_left = index > 0 && is_right_outside;
+            [prefers_left, !prefers_left].map(|is_left| Self { index, is_left })
+        })
+    }
+}
+
 /// A quadratic curve from the sender's edge to the receiver's. The first arrow on a link is straight; further ones
 /// bend outwards, so that their marks can pass each other.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -24,10 +41,26 @@ pub struct Route {
     pub to: Point,
 }
 
+/// How far a line from `origin`, which is relative to a node's centre, runs until it has passed the tag with the term.
+fn distance_past_term(origin: Point, (dx, dy): Point, layout: &SceneLayout) -> f64 {
+    let Some(tag) = layout.nodes.first().map(|node| node.sizes.term_area()).filter(|_| dy > 0.0) else { return 0.0 };
+    let to_height = |y: f64| (y - origin.1) / dy;
+    let to_side = (tag.half_size.0 - origin.0 * dx.signum()) / dx.abs();
+    if to_side < to_height(tag.centre.1 - tag.half_size.1) {
+        0.0
+    } else {
+        to_side.min(to_height(tag.centre.1 + tag.half_size.1)) + 1.0
+    }
+}
+
 impl Route {
     #[must_use]
     pub fn straight(from: Point, to: Point) -> Self {
         Self { from, control: interpolate(from, to, 0.5), to }
+    }
+
+    pub(super) const fn reversed(self) -> Self {
+        Self { from: self.to, to: self.from, ..self }
     }
 
     /// The route with its middle moved to the right by this distance.
@@ -43,13 +76,13 @@ impl Route {
         // `offset` is the distance in pixels from the line between the centres. In a small cluster, the marks of opposite arrows pass each other without touching.
         let lane_spacing = (radius * 0.22).clamp(8.0, 12.0);
         let first_offset =
-            if layout.spots.len() <= SPARSE_NODES_MAX { layout.mark_radius() } else { 0.55 * lane_spacing };
+            if layout.spots.len() <= SPARSE_NODES_MAX { layout.mark_radius() + 0.5 } else { 0.55 * lane_spacing };
         let offset = first_offset + lane_spacing * f64::from(lane);
         if from == to {
-            // The loop faces the middle of the picture. Angles are in turns: 0.25 points right, and 0.75 left.
+            // The loops lie side by side, and face the middle of the picture. Angles are in turns.
             let (width, height) = layout.picture_size;
-            let loop_angle =
-                (width / 2.0 - sender_centre.0).atan2(sender_centre.1 - height / 2.0) / std::f64::consts::TAU;
+            let inward = (width / 2.0 - sender_centre.0).atan2(sender_centre.1 - height / 2.0) / std::f64::consts::TAU;
+            let loop_angle = inward + [0.0, 0.12, -0.12][usize::from(lane % LANES)];
             let point_around_sender = |distance: f64, extra_angle: f64| {
                 (
                     sender_centre.0 + polar_point(distance, loop_angle + extra_angle).0,
@@ -60,7 +93,7 @@ impl Route {
             let edge_distance = radius * 1.38;
             return Some(Self {
                 from: point_around_sender(edge_distance, 0.06),
-                control: point_around_sender(edge_distance + radius + 2.5 * offset, 0.0),
+                control: point_around_sender(edge_distance + radius + 2.5 * first_offset, 0.0),
                 to: point_around_sender(edge_distance, -0.06),
             });
         }
@@ -68,14 +101,18 @@ impl Route {
         let (direction_x, direction_y) =
             ((receiver_centre.0 - sender_centre.0) / length, (receiver_centre.1 - sender_centre.1) / length);
         // The least and the preferred distance of the arrow from the centre of each end. At a node, these are the edge
-        // of its body, and a point outside its timer, which is taken to be 1.22 radii away.
+        // of its body or its term, and a point outside its timer, which is taken to be 1.22 radii away.
         let margins = |id: ReplicaId, direction: Point| match client_number(id) {
             // A client inside the ring has its name below it.
             Some(_) if layout.client.is_some() && direction.1 > 0.3 => {
                 (layout.client_radius(), layout.client_radius() + layout.ground().rem)
             }
             Some(_) => (layout.client_radius(), layout.client_radius() + 5.0),
-            None => (radius, clear_distance(direction, 1.22, radius)),
+            None => {
+                let lane_origin = (-direction_y * offset, direction_x * offset);
+                let least = radius.max(distance_past_term(lane_origin, direction, layout));
+                (least, clear_distance(direction, 1.22, radius).max(least + 1.0))
+            }
         };
         let ((from_margin_min, from_margin_max), (to_margin_min, to_margin_max)) =
             (margins(from, (direction_x, direction_y)), margins(to, (-direction_x, -direction_y)));
@@ -94,18 +131,15 @@ impl Route {
                 sender_centre.1 + direction_x * offset + direction_y * distance,
             )
         };
+        let is_outer = layout.is_outer_side(scene, from, to);
         let (from, to) = (point_at(start_distance, offset), point_at(end_distance, offset));
         let central_route = Self::straight(point_at(start_distance, 0.0), point_at(end_distance, 0.0));
         // On the outer side of the ring, the lanes stay close together, because the nodes have their notes there.
-        let is_to_the_right =
-            |(x, y): Point| direction_x * (y - sender_centre.1) - direction_y * (x - sender_centre.0) > 1.0;
-        let is_outer = (3..=SPARSE_NODES_MAX).contains(&layout.spots.len())
-            && !layout.spots.iter().any(|node| is_to_the_right(node.at));
         if lane == 0 || is_outer {
             return Some(if lane == 2 { central_route } else { Self::straight(from, to) });
         }
         let (bend_per_lane, lane) =
-            ((1.5 * layout.mark_radius()).min(0.3 * (end_distance - start_distance)), f64::from(lane));
+            ((2.4 * layout.mark_radius()).min(0.3 * (end_distance - start_distance)), f64::from(lane));
         let bent_route =
             |bend: f64| Self { from, control: point_at(start_distance.midpoint(end_distance), offset + bend), to };
         let is_clear = |route: &Self| {
@@ -142,7 +176,8 @@ impl Route {
 
     /// Whether the route touches a rectangle within this fraction of its length.
     pub(crate) fn crosses(&self, rect: Rect, fraction: f64) -> bool {
-        (0..=48).any(|step| rect.distance(self.point_at(fraction * f64::from(step) / 48.0)) < 2.0)
+        let is_near = self.distance(rect.centre) < rect.half_size.0 + rect.half_size.1 + 2.0;
+        is_near && (0..=48).any(|step| rect.distance(self.point_at(fraction * f64::from(step) / 48.0)) < 2.0)
     }
 
     /// The point at a fraction of the route, from 0 to 1.

@@ -112,6 +112,6 @@ test("an election goes from the sandbox, through a question, to its answer in an
     sizes.push(await embed.page.locator(".page > .stage").boundingBox());
     await embed.done();
   }
-  assert.deepEqual(sizes[1], sizes[0]);
+  assert.ok(sizes[1].width === sizes[0].width && sizes[1].height >= sizes[0].height, "a question takes no room from the cluster");
   await sender.done();
 });

@@ -41,7 +41,7 @@ const TITLE_CHARACTERS_MAX: usize = 80;
 /// A node table with at most this many rows has room to make them taller.
 const FEW_ROWS: usize = 3;
 /// A lower screen cannot stack the narration, a callout and the table.
-const LOW_SCREEN_REM: f64 = 30.0;
+const LOW_SCREEN_REM: f64 = 25.0;
 
 impl Root {
     /// An [election by hand](crate::app::stage::election) has no toolbar. While the user sees the run as one node, a

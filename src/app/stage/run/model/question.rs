@@ -39,8 +39,11 @@ impl<'a> RunContext<'a> {
     /// Whether the toolbar and the playback controls wait, so that the question and its answer have the screen. They
     /// appear when the user continues past the answer, or stops anywhere else.
     pub(crate) fn withholds_controls(&self) -> bool {
+        // A note is stored in the same way, but has no answer to wait for.
+        let asks = |chapter: &Chapter| !chapter.choices.is_empty() || chapter.text.contains(['?', '？']);
         let is_on_the_way = self.playback.is_going() && self.question_ending_ahead().is_some();
         self.view_state.question_ending.is_some_and(|ending| !ending.is_exploring)
+            && self.session.and_then(question_of).is_some_and(asks)
             && (self.question().is_some() || is_on_the_way || self.is_at_question_ending())
     }
 

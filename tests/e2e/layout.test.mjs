@@ -23,7 +23,7 @@ const CLUSTER = {
   timers: ".node .fuse",
   votes: ".tally",
   partition: ".partition .partition-line",
-  client: ":is(.client .client-figure, .named-client .figure)",
+  client: ":is(.client, .named-client) .figure",
   receipts: ".named-client .figure",
   delay: ".wait",
   clock: ".clock-rate",
@@ -266,7 +266,7 @@ test("with forced colours, every label and mark differs from its background", as
       await ask(page, "step");
       await page.evaluate(() => document.getAnimations().forEach((animation) => animation.finish()));
       const signs = await page.locator(".stage :is(text, .mark path, .vote path)").evaluateAll((all) => all.map((sign) => {
-        const shape = sign.parentElement.querySelector(":scope > :is(rect, .body, circle:not(.target))");
+        const shape = (sign.closest(".callout") ?? sign.parentElement).querySelector(":scope > :is(rect, .body, circle:not(.target))");
         const background = shape ? getComputedStyle(shape).fill : getComputedStyle(document.body).backgroundColor;
         const colour = getComputedStyle(sign)[sign.matches("text") ? "fill" : "stroke"];
         const [one, other] = [colour, background].map((rgb) => Number(rgb.match(/\d+/g)[1]));
@@ -286,19 +286,19 @@ async function ringSize(page) {
   return { width: Math.max(...xs) - Math.min(...xs) + 2 * radius, radius };
 }
 
-test("the ring keeps its size as the table grows, and presentation mode does not shrink it", async (t) => {
+test("the ring and the table keep their sizes as the logs grow, and presentation mode does not shrink the ring", async (t) => {
   for (const viewport of [LAPTOP, { width: 1280, height: 720 }, { width: 1920, height: 1080 }, PHONE]) {
     const widths = [];
     for (const query of viewport === PHONE ? [""] : ["", "?projector"]) {
       const page = await visit(t, query, { viewport, reducedMotion: "reduce" });
       await pass(page, 300);
-      const [empty, narrow] = [await ringSize(page), await page.locator(".dock").boundingBox()];
+      const [empty, before] = [await ringSize(page), await page.locator(".dock").boundingBox()];
       await elect(page);
       await ask(page, { apply: { append: { replica: Number(await page.locator(".node.leader").getAttribute("data-node")), key: 0, value: "7", count: 9 } } });
       await pass(page, 300);
-      const [full, wide] = [await ringSize(page), await page.locator(".dock").boundingBox()];
+      const [full, after] = [await ringSize(page), await page.locator(".dock").boundingBox()];
       assert.ok(Math.abs(full.width - empty.width) <= 1 && full.radius === empty.radius, `${viewport.width}${query}: ${empty.width}, then ${full.width}`);
-      assert.ok(viewport === PHONE || narrow.width < 0.75 * wide.width, `${viewport.width}${query}: ${narrow.width}, then ${wide.width}`);
+      assert.ok(before.width === after.width, `${viewport.width}${query}: ${before.width}, then ${after.width}`);
       widths.push(full.width);
     }
     assert.ok(widths.at(-1) >= widths[0] - 1, `${viewport.width}: ${widths}`);

@@ -26,11 +26,9 @@ async function visibleArrows(page) {
   assert.ok(lengths.every((length) => length > 12), String(lengths));
   assert.deepEqual(await page.evaluate(findFaults, { minSize: 12, inView: [".message-label text"] }), []);
   const labels = await page.locator(".message-label").evaluateAll((all) => all.map((it) => [it.dataset.link, ...[...it.querySelectorAll("text")].map((text) => text.textContent)].join(" ")));
-  // The labels of a broadcast can stand on any of its arrows.
-  const distinct = [...new Set(labels.map((text) => /[✓✗]/.test(text) ? text : text.replace(/→\d+/, "")))].sort();
-  const senders = await page.locator(".arrows > .ask").evaluateAll((all) => all.map((it) => it.ariaLabel.replace(/ to .*/, "")));
-  assert.equal(distinct.length, new Set(senders).size + lengths.length - senders.length, `each broadcast and response has a label: ${labels}`);
-  return distinct;
+  assert.equal(await page.locator(".heads .message-mark:not(.routine)").count(), await page.locator(".message:not(.routine)").count(), "each message has a mark");
+  // The label of a broadcast can stand on any of its arrows.
+  return labels.map((text) => text.replace(/→\d+/, ""));
 }
 
 /** Asserts that the elements exist, and that no scrolling is needed to see all of them. */
@@ -51,7 +49,7 @@ test("a split vote is stepped by hand, seen, and shared [quick]", async () => {
   await fire(page, 1);
   await fire(page, 3);
   await pass(page, 600);
-  assert.match((await visibleArrows(page)).join(), /^1 .*for 1\? ×3,3 .*for 3\? ×3$/);
+  assert.deepEqual(await visibleArrows(page), ["3 RequestVote"]);
   await nextEvent(page, /node 1 to node 2/).click();
   assert.deepEqual(await texts(page, ".inspector tbody td:nth-child(2)"), ["1", "for 1", "none"]);
   await page.keyboard.press("Escape");
@@ -69,10 +67,11 @@ test("a split vote is stepped by hand, seen, and shared [quick]", async () => {
   await action(page, /^Deliver/).click();
   await deliver(page, 1, 2);
   await pass(page, 600);
-  assert.ok((await visibleArrows(page)).some((text) => /^2→1 ✗ (no vote|not) for 1$/.test(text)));
+  assert.match((await visibleArrows(page)).join(), /^2 RequestVote( rejected)?$/);
+  assert.equal(await page.locator('[data-link="2→1"] .mark.no').count(), 1);
   assert.match(await page.locator(".inspector .rule-list li").last().textContent(), /voted for another node.*§5\.2.*votedFor 3, candidateId 1/);
 
-  await label(page, "2→1").click();
+  await label(page, "2→1").locator("rect").click();
   const screen = (it) => texts(it, ".headline, .says, .message-label.chosen, .tab-panel, .inspector, .dock");
   const sent = await screen(page);
   await button(page, "Share").click();
@@ -149,7 +148,7 @@ test("a KRaft election is stepped task by task, in both executor modes", async (
   await button(page, "Drop all").click();
   await fire(page, 1);
   await pass(page, 600);
-  assert.deepEqual(await visibleArrows(page), ["1 PreVote for 1? ×4"]);
+  assert.deepEqual(await visibleArrows(page), ["1 PreVote"]);
   await button(page, "Executor").click();
   const [run, advance] = [button(page, "Run one task"), button(page, "Advance the clock")];
   if (await advance.isEnabled()) await advance.click();
@@ -182,7 +181,7 @@ for (const [width, height, query] of [[1280, 720, ""], [1280, 720, "&projector"]
     await fire(page, 3);
     await deliver(page, 3, 2);
     await pass(page, 600);
-    assert.equal((await visibleArrows(page)).length, 3);
+    assert.equal((await visibleArrows(page)).length, 1);
     // Selecting a row may have scrolled the list.
     await page.locator(".next-events").evaluate((list) => list.scrollTo(0, 0));
     const panels = width > 1000 && !query ? ", .node-table .slot, [data-variable=votedFor], .rule-list li:nth-child(-n+3), .next-events li:nth-child(-n+6)" : ", .next-events li:nth-child(-n+3)";

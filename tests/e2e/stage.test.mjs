@@ -50,10 +50,9 @@ async function film(page, isOver) {
 
 test("an entry leaves the leader's log, travels with its arrow and lands in each follower's", async (t) => {
   const page = await visit(t, "", { viewport: LAPTOP });
+  const atStart = await page.evaluate(nodePlaces);
   const leader = String(await elect(page));
   await button(page, "Write").click();
-  // The first write widens the table.
-  const atStart = await page.evaluate(nodePlaces);
   const paths = await film(page, async () => await page.locator(".slot > .committed").count() > 0 && await page.locator(".cargo:not([data-landed])").count() === 0);
   assert.deepEqual(await page.evaluate(nodePlaces), atStart);
   const landed = paths.filter((path) => path.at(-1).row);
@@ -68,9 +67,9 @@ test("an entry leaves the leader's log, travels with its arrow and lands in each
 test("nothing jumps while a partition heals and a log is repaired", async (t) => {
   const page = await visit(t, "", { viewport: LAPTOP });
   const write = (replica, value) => ask(page, { apply: { append: { replica, key: 0, value, count: 1 } } });
+  const atStart = await page.evaluate(nodePlaces);
   const deposed = await elect(page);
   await write(deposed, "0");
-  const atStart = await page.evaluate(nodePlaces);
   while (await page.locator(".slot > .committed").count() < 5) await ask(page, "step");
   await act(page, deposed, /^Isolate/);
   await write(deposed, "1");

@@ -61,6 +61,7 @@ fn arrows_equal_the_messages_in_flight() {
         arrows = Arrows::new(&scene, layout, session.playhead_us(), &arrows);
         let mut flights: Vec<_> =
             session.sim().flights().map(|(it, _)| (it.from, it.to, it.number, it.is_copy)).collect();
+        flights.retain(|(from, to, ..)| from != to);
         let drawn: Vec<_> = arrows.arrows.iter().filter_map(|arrow| arrow.flight.name).collect();
         for name in &drawn {
             flights.remove(flights.iter().position(|it| it == name).unwrap_or_else(|| panic!("{context}: {name:?}")));
@@ -68,8 +69,12 @@ fn arrows_equal_the_messages_in_flight() {
         for missing in &flights {
             assert_eq!(drawn.iter().filter(|it| (it.0, it.1) == (missing.0, missing.1)).count(), 3, "{context}");
         }
-        let overflow: usize = arrows.overflow_counts.iter().map(|(_, count)| count).sum();
-        assert_eq!(arrows.arrows.len() + overflow, scene.flights.len(), "{context}");
+        let overflow = arrows.unplaced_count;
+        assert_eq!(
+            arrows.arrows.len() + overflow,
+            scene.flights.iter().filter(|it| it.from != it.to).count(),
+            "{context}"
+        );
         assert!(overflow >= flights.len(), "{context}");
         counted += flights.len();
         assert!(arrows.arrows.iter().all(|arrow| arrow.progress(session.playhead_us()) > 0.3), "{context}");

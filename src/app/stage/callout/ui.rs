@@ -4,7 +4,9 @@
 use super::view::content::Callout;
 use super::view::placement::{Bubble, LINE_HEIGHT};
 use crate::app::stage::cluster::ui::drawing::Annotation;
-use crate::app::stage::cluster::ui::svg::{px, rounded_rect};
+use crate::app::stage::cluster::ui::marks::mark;
+use crate::app::stage::cluster::ui::svg::{px, rounded_rect, text_line};
+use crate::app::stage::cluster::view::arrows::MarkKind;
 use crate::app::stage::cluster::view::layout::{NodePosition, SceneLayout};
 use crate::app::stage::cluster::view::placement::{distance, float};
 use crate::app::stage::cluster::view::scene::Scene;
@@ -54,13 +56,8 @@ fn background(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout:
 fn bubble_body(Bubble { rect, font_size, heading: heading_lines, reason: reason_lines, .. }: &Bubble) -> Html {
     let middle_line_index = float(heading_lines.len() + reason_lines.len() - 1) / 2.0;
     let line = |(index, text): (usize, &String)| {
-        // SVG places text by its baseline, which is about 0.35 em below the middle of a line.
-        let y = ((float(index) - middle_line_index) * LINE_HEIGHT + 0.35) * font_size;
-        html! {
-            <text class={(index < heading_lines.len()).then_some("result")} y={px(y)} font-size={px(*font_size)}>
-                { text.clone() }
-            </text>
-        }
+        let y = (float(index) - middle_line_index) * LINE_HEIGHT * font_size;
+        html! { <g class={(index < heading_lines.len()).then_some("result")}>{ text_line(text, y, *font_size) }</g> }
     };
     html! {
         <g class="callout" transform={translation(rect.centre)}>
@@ -73,16 +70,8 @@ fn bubble_body(Bubble { rect, font_size, heading: heading_lines, reason: reason_
 /// The bubble and the check marks of the counted nodes. A screen reader gets the callout from the text column.
 fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout: &SceneLayout) -> Html {
     let check_mark = |&NodePosition { at: (x, y), radius, .. }: &NodePosition| {
-        // The mark sits at the node's upper right. It is drawn for a node radius of 40 px, and shrinks with the node to
-        // no less than 65%.
-        let transform =
-            format!("{} scale({:.2})", translation((x + radius, y - 0.4 * radius)), (radius / 40.0).max(0.65));
-        html! {
-            <g class="counted" {transform}>
-                <circle r="10" />
-                <path d="M-5 0l3.5 4L5 -4" />
-            </g>
-        }
+        let transform = translation((x + 0.85 * radius, y - 0.6 * radius));
+        html! { <g class="counted" {transform}>{ mark(MarkKind::Yes, layout.mark_radius()) }</g> }
     };
     html! {
         <g aria-hidden="true">

@@ -126,7 +126,7 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
         }
         LegendSymbol::Client => {
             html! {
-                <g class="client-figure" transform="translate(0 20)">
+                <g class="figure" transform="translate(0 20)">
                     <circle cy="-31" r="8.5" />
                     <path d="M-16 -3A16 16 0 0 1 16 -3Z" />
                 </g>

@@ -2,15 +2,15 @@
 //! partitions, links, messages, the client and the nodes. Yew creates the elements, and [`Motion`] then moves them in
 //! each frame.
 //!
-//! `layout.ground()` is the drawing area, and `layout.spots` are the positions of the nodes.
+//! `layout.spots` are the positions of the nodes.
 
 use super::animation::Motion;
 use super::bands::bands;
-use super::client::{Client, named_client};
+use super::client::client_figures;
 use super::drag::MessageDrag;
 use super::key::key_line;
 use super::lasso::Lasso;
-use super::message::{MessageArrow, MessageHead, MessageLabel, MessageMark, MessageProps};
+use super::message::{MessageArrow, MessageHead, MessageLabel, MessageProps};
 use super::node::Node;
 use super::notes::notes;
 use super::term_colours::term_class;
@@ -83,7 +83,7 @@ pub struct ClusterViewProps {
 #[component]
 pub fn ClusterView(props: &ClusterViewProps) -> Html {
     let ClusterViewProps { scene, layout, arrows, motion, selected, size, clients, annotation, on_press, .. } = props;
-    let (area, is_interactive) = (layout.ground(), size.is_none());
+    let is_interactive = size.is_none();
     let is_subject_selected = |subject: Selected| *selected == Some(subject);
 
     let draw_node = |(node_index, node): (usize, &Rc<crate::app::stage::cluster::view::scene::Node>)| {
@@ -128,15 +128,12 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         on_press: on_press.clone(),
     };
     let draw_line = |arrow: &Rc<Arrow>| html! { <MessageArrow key={arrow_key(arrow)} ..message(arrow) /> };
-    let draw_head = |arrow: &Rc<Arrow>| html! { <MessageHead key={arrow_key(arrow)} ..message(arrow) /> };
     let draw_label = |arrow: &Rc<Arrow>| html! { <MessageLabel key={arrow_key(arrow)} ..message(arrow) /> };
-    let draw_mark = |arrow: &Rc<Arrow>| html! { <MessageMark key={arrow_key(arrow)} ..message(arrow) /> };
+    let draw_head = |arrow: &Rc<Arrow>| html! { <MessageHead key={arrow_key(arrow)} ..message(arrow) /> };
     // These messages have been delivered, and only finish their animation.
     let arriving_arrows = motion.arriving_arrows().into_iter().map(|(arrow, refs)| {
         html! { <MessageArrow key={arrow_key(&arrow)} {refs} is_arriving=true ..message(&arrow) /> }
     });
-    // The client inside the ring has no outer side, so its name gives way to the arrows.
-    let has_caption = !layout.client_caption_area().is_some_and(|area| arrows.touch(area));
     let highest_term = scene.nodes.iter().map(|node| node.term).max().unwrap_or_default();
     let is_crowded = scene.nodes.len() > DETAILED_NODES_MAX;
     // For speed, a large cluster merges its arrows into a few shared paths, `motion.bundles()`. Only those that the
@@ -168,35 +165,11 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             { motion.bundles() }
             <g class="arrows">{ for separate_arrows.clone().map(draw_line) }</g>
             <g>{ for arriving_arrows }</g>
-            <>
-                { for clients.iter().zip(0..).map(|(client, number)| {
-                    let is_selected = is_subject_selected(Selected::Client(number));
-                    named_client(client, number, layout, has_caption, is_selected, on_press)
-                }) }
-            </>
-            if let (Some(client), Some(position), true) = (&scene.client, layout.client, clients.is_empty()) {
-                <Client
-                    client={client.clone()}
-                    {has_caption}
-                    at={position}
-                    rem={area.rem}
-                    radius={layout.client_radius()}
-                    is_selected={is_subject_selected(Selected::Client(0))}
-                    on_press={on_press.clone()}
-                />
-            }
-            <g
-                class="nodes"
-            >
-                { for scene.nodes.iter().enumerate().map(draw_node) }
-            </g>
+            { client_figures(clients, scene, layout, arrows, *selected, on_press) }
+            <g class="nodes">{ for scene.nodes.iter().enumerate().map(draw_node) }</g>
             <g class="node-notes" aria-hidden="true">{ for all_notes }</g>
-            <g class="heads">{ for separate_arrows.clone().map(draw_head) }</g>
             <g aria-hidden="true">{ for arrows.arrows.iter().filter(|arrow| arrow.label.is_some()).map(draw_label) }</g>
-            <g class="marks">{ for separate_arrows.map(draw_mark) }</g>
-            { for arrows.overflow_counts.iter().map(|&(position, count)| html! {
-                <text class="overflow" transform={translation(position)} y="4">{ format!("+{count}") }</text>
-            }) }
+            <g class="heads">{ for separate_arrows.map(draw_head) }</g>
             { motion.entry_animations() }
             { key_line(&motion.key(), layout, classes!(term_class(highest_term))) }
             { notices(scene, layout, arrows.unplaced_count + props.filtered_count) }

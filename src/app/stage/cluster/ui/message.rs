@@ -1,5 +1,5 @@
-//! Draws a message in flight as components that lie in different layers: its line, its arrowhead, its label and its
-//! mark. The [animation](super::animation) gives them their shapes and positions in each frame.
+//! Draws a message in flight as three components, which lie in different layers: its line, its label and its head. The
+//! [animation](super::animation) gives them their shapes and positions in each frame.
 
 use super::animation::FlightRefs;
 use super::marks::mark;
@@ -7,7 +7,7 @@ use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::{ClusterInput, rounded_rect, text_line};
 use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::arrows::labels::LINE_HEIGHT;
-use crate::app::stage::cluster::view::arrows::{Arrow, Label, MarkKind};
+use crate::app::stage::cluster::view::arrows::{Arrow, Label, Mark, MarkKind};
 use crate::app::stage::cluster::view::messages::MessageStyle;
 use crate::app::stage::cluster::view::placement::float;
 use crate::app::stage::cluster::view::shapes::{point, translation};
@@ -89,28 +89,23 @@ pub fn MessageArrow(props: &MessageProps) -> Html {
             <path class="route" d={route.path(1.0)} />
             <path class="trail" ref={refs.trail.clone()} />
             if props.is_arriving {
-                <path class="arrowhead" ref={refs.head.clone()} />
-                <MessageMark ..props.clone() />
+                <MessageHead ..props.clone() />
             }
         </g>
     }
 }
 
-/// The arrowhead. It is drawn above the nodes, because in a large cluster arrows pass behind those.
+/// The arrowhead and the mark. They lie above the nodes, because in a large cluster arrows pass behind those. Entries
+/// have their [own animation](super::entry_animation), which continues into the table.
 #[component]
 pub fn MessageHead(props: &MessageProps) -> Html {
-    html! { <path class={props.classes("arrowhead")} ref={props.refs.head.clone()} /> }
-}
-
-/// The mark. Entries are drawn by their [own animation](super::entry_animation), which continues into the table.
-#[component]
-pub fn MessageMark(props: &MessageProps) -> Html {
-    let (_, radius) = props.arrow.mark.half_size;
-    let kind = props.arrow.mark.kind.filter(|&kind| kind != MarkKind::Entries);
-    // The group stays even if it is empty, because Yew 0.23 panics when it moves a component without an element.
+    let Mark { kind, half_size: (_, radius), .. } = props.arrow.mark;
     html! {
-        <g class={props.classes("message-mark")} ref={props.refs.mark.clone()} data-link={props.link()}>
-            { kind.map(|kind| mark(kind, radius)) }
+        <g data-link={props.link()}>
+            <path class={props.classes("arrowhead")} ref={props.refs.head.clone()} />
+            if let Some(kind) = kind.filter(|&kind| kind != MarkKind::Entries) {
+                <g class={props.classes("message-mark")} ref={props.refs.mark.clone()}>{ mark(kind, radius) }</g>
+            }
         </g>
     }
 }

@@ -188,7 +188,7 @@ impl NodeLayout {
     pub fn callout_area(&self, half_size: Point, distance: f64) -> Rect {
         let ((x, y), NodeSizes { picture_size: (width, height), rem, .. }) = (self.centre, self.sizes);
         let sign = if x > width / 2.0 + 1.0 { 1.0 } else { -1.0 };
-        let beside = Rect { centre: (x + sign * (distance + half_size.0), y - 0.4 * half_size.1), half_size }
+        let beside = Rect { centre: (x + sign * (distance + half_size.0), y - 0.8 * half_size.1), half_size }
             .moved_inside((width - 0.4 * rem, height));
         let gap = ((beside.centre.0 - x).abs() - half_size.0).max(0.0);
         let node_top = (gap < distance - 1.0).then(|| y - (distance.powi(2) - gap.powi(2)).sqrt());

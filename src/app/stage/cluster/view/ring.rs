@@ -72,6 +72,13 @@ impl Ring {
             points.fold((0.5, 0.0, 0.0), |(max_x, min_y, max_y), (x, y)| (x.max(max_x), y.min(min_y), y.max(max_y)));
         // Up to three nodes stay within 5 radii of the centre. For more, adding `width` lifts that limit.
         let half_width = (free_width / (2.0 * max_x)).min(5.0 * node_radius + if node_count > 3 { width } else { 0.0 });
+        // The two lowest of five nodes always have their notes beside them.
+        let width_for_lowest = (width / 2.0 - outline - (NOTES_WIDTH_REM + 0.2) * rem) / unit_ring.point_at(2.0, 1.0).0;
+        let half_width = if node_count == 5 && width >= SIDE_MARGINS_FROM_REM * rem {
+            half_width.min(width_for_lowest)
+        } else {
+            half_width
+        };
         let half_height = (free_height / (max_y - min_y)).min(half_width);
         let centre = (width / 2.0, top_margin + (free_height - half_height * (max_y + min_y)) / 2.0);
         let half_width = half_width.min(aspect_max * half_height);

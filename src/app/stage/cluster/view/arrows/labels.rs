@@ -9,7 +9,7 @@ use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::cluster::view::messages::Flight;
-use crate::app::stage::cluster::view::placement::{Point, Rect, TEXT_REM, float};
+use crate::app::stage::cluster::view::placement::{Point, Rect, TEXT_REM, float, interpolate};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::sim::FlightName;
 
@@ -67,7 +67,9 @@ struct Labeller<'a> {
 
 impl Labeller<'_> {
     fn hidden_by(&self, label: &Label, own: &Arrow) -> Hidden {
-        let area = label.rect.moved_by(own.mark_area(own.progress(self.at_us)).centre);
+        let mark_centre = own.mark_position(own.progress(self.at_us));
+        let area = label.rect.moved_by(mark_centre);
+        let stem = Rect::square(interpolate(mark_centre, area.nearest_point(mark_centre, 0.0), 0.7), 4.0);
         if area.moved_inside(self.layout.picture_size) != area {
             return Hidden::Itself;
         }
@@ -81,7 +83,7 @@ impl Labeller<'_> {
             let (progress, is_own) = (arrow.progress(self.at_us), arrow.key() == own.key());
             let head = arrow.head_area(progress, self.layout.head_size());
             let hides_mark = !is_own && arrow.mark.kind.is_some() && arrow.mark_area(progress).overlaps(&area);
-            match arrow.route.crosses(area, progress) {
+            match arrow.route.crosses(area, progress) || !is_own && arrow.route.crosses(stem, progress) {
                 _ if hides_mark || area.distance(head.centre) < head.half_size.0 => Hidden::Content,
                 // Without the start of its line, an arrow would not show its sender.
                 true if is_own && area.distance(arrow.route.from) > label.font_size => Hidden::OwnLine,

@@ -73,7 +73,7 @@ impl Footprint {
     fn new(arrow: &Arrow, progress: f64, layout: &SceneLayout) -> Self {
         Self {
             line: [arrow.route.from, arrow.route.point_at(progress)],
-            head: arrow.head_area(progress, layout.head_size()),
+            head: Rect::square(arrow.head_area(progress, layout.head_size()).centre, 0.6 * layout.head_size()),
             mark: arrow.mark_area(progress),
             weight: if arrow.mark.kind.is_some() { 1.0 } else { 0.1 },
         }

@@ -1,7 +1,7 @@
 //! Lays out the messages of a [scene](crate::app::stage::cluster::view::scene::Scene) as arrows. Each
 //! direction between two nodes has a few parallel *lanes*, with one message in each.
 //!
-//! Every message gets an arrow or is counted. Its route stays in place, and its head, its mark and any words travel along it.
+//! Every message on a link gets an arrow or is counted. Its route stays in place, and its head, its mark and any words travel along it.
 
 mod arrow;
 mod label_texts;
@@ -10,13 +10,12 @@ mod marks;
 mod route;
 
 pub use super::placement::Rect;
-pub use arrow::{Arrow, ArrowKey, Label, MarkKind};
+pub use arrow::{Arrow, ArrowKey, Label, Mark, MarkKind};
 pub use route::Route;
 
 use super::carried_entries::CarriedEntriesByMessage;
 use super::layout::SceneLayout;
 use super::messages::Flight;
-use super::placement::Point;
 use super::scene::Scene;
 use crate::raft::ReplicaId;
 use arrow::key;
@@ -40,9 +39,7 @@ pub struct MessageDetails {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Arrows {
     pub arrows: Vec<Rc<Arrow>>,
-    /// For each link with more messages than lanes: where its count is shown, and how many have no arrow.
-    pub overflow_counts: Vec<(Point, usize)>,
-    /// How many messages have no arrow because their client is not drawn.
+    /// How many messages have no arrow, because their link is full or their client is not drawn.
     pub unplaced_count: usize,
     /// The time at which the arrows are drawn when motion is off.
     pub at_us: u64,
@@ -83,25 +80,15 @@ impl Arrows {
         let last_drawn_client = if layout.client_placement.is_some() { 1 } else { 0 };
         let last_endpoint = crate::sim::client_id(last_drawn_client).index();
         let endpoint_index = |id: ReplicaId| id.index().min(last_endpoint);
-        for flight in &scene.flights {
+        // A KRaft node that is looking for the leader may fetch from itself. That crosses no link, so it has no arrow.
+        for flight in scene.flights.iter().filter(|flight| flight.from != flight.to) {
             flights_by_link.entry((endpoint_index(flight.from), endpoint_index(flight.to))).or_default().push(flight);
         }
-        let mut result = Self { at_us, ..Self::default() };
+        let message_count: usize = flights_by_link.values().map(Vec::len).sum();
         let mut drawn_flights = Vec::new();
         for (link, mut flights) in flights_by_link {
-            // The count of surplus messages is written where one more lane would be.
-            let Some(overflow_route) = Route::new(scene, layout, flights[0].from, flights[0].to, LANES) else {
-                result.unplaced_count += flights.len();
-                continue;
-            };
             // If the lanes run out, lost messages are omitted first, and then routine ones such as heartbeats.
             flights.sort_by_key(|flight| (flight.lost.is_some(), flight.is_quiet));
-            if flights.len() > LANES.into() {
-                let (x, y) = overflow_route.point_at(0.5);
-                result
-                    .overflow_counts
-                    .push(((x, y.min(layout.picture_size.1 - 8.0)), flights.len() - usize::from(LANES)));
-            }
             let ranked_flights = (0..LANES).zip(flights);
             drawn_flights
                 .extend(ranked_flights.map(|(rank, flight)| (rank, link, flight, previous_by_key.get(&key(flight)))));
@@ -129,7 +116,6 @@ impl Arrows {
             marks::add_marks(&mut arrows, scene, layout, &details.entries, at_us);
         }
         labels::add_labels(&mut arrows, scene, layout, &details.attention, at_us);
-        result.arrows = arrows.into_iter().map(Rc::new).collect();
-        result
+        Self { unplaced_count: message_count - arrows.len(), arrows: arrows.into_iter().map(Rc::new).collect(), at_us }
     }
 }

@@ -6,7 +6,7 @@ use crate::app::stage::cluster::view::placement::{
 };
 use crate::app::stage::cluster::view::ring::SPARSE_NODES_MAX;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::cluster::view::shapes::{arrowhead, point, polar_point};
+use crate::app::stage::cluster::view::shapes::{arrowhead, point};
 use crate::raft::ReplicaId;
 use crate::sim::client_number;
 
@@ -68,8 +68,8 @@ impl Route {
         Self { control: (self.control.0 + 2.0 * distance, self.control.1), ..self }
     }
 
-    /// The route between two nodes or clients. `lane` counts the parallel routes outwards from 0. A message to the
-    /// sender itself makes a small loop. `None` if one end is a client that is not drawn.
+    /// The route between two nodes or clients. `lane` counts the parallel routes outwards from 0.
+    /// `None` if one end is a client that is not drawn.
     pub(super) fn new(scene: &Scene, layout: &SceneLayout, from: ReplicaId, to: ReplicaId, lane: u8) -> Option<Self> {
         let ((sender_centre, _), (receiver_centre, _), radius) =
             (layout.endpoint(scene, from)?, layout.endpoint(scene, to)?, layout.radius);
@@ -78,25 +78,6 @@ impl Route {
         let first_offset =
             if layout.spots.len() <= SPARSE_NODES_MAX { layout.mark_radius() + 0.5 } else { 0.55 * lane_spacing };
         let offset = first_offset + lane_spacing * f64::from(lane);
-        if from == to {
-            // The loops lie side by side, and face the middle of the picture. Angles are in turns.
-            let (width, height) = layout.picture_size;
-            let inward = (width / 2.0 - sender_centre.0).atan2(sender_centre.1 - height / 2.0) / std::f64::consts::TAU;
-            let loop_angle = inward + [0.0, 0.12, -0.12][usize::from(lane % LANES)];
-            let point_around_sender = |distance: f64, extra_angle: f64| {
-                (
-                    sender_centre.0 + polar_point(distance, loop_angle + extra_angle).0,
-                    sender_centre.1 + polar_point(distance, loop_angle + extra_angle).1,
-                )
-            };
-            // Its ends lie just outside the node's timer, a little to either side of that direction.
-            let edge_distance = radius * 1.38;
-            return Some(Self {
-                from: point_around_sender(edge_distance, 0.06),
-                control: point_around_sender(edge_distance + radius + 2.5 * first_offset, 0.0),
-                to: point_around_sender(edge_distance, -0.06),
-            });
-        }
         let length = (receiver_centre.0 - sender_centre.0).hypot(receiver_centre.1 - sender_centre.1).max(1.0);
         let (direction_x, direction_y) =
             ((receiver_centre.0 - sender_centre.0) / length, (receiver_centre.1 - sender_centre.1) / length);

@@ -3,7 +3,6 @@ use crate::app::shell::model::source::interface::Side;
 use crate::app::stage::node_table::view::width::TableWidth;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
-use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::toolbar::model::election_presets;

@@ -82,7 +82,11 @@ fn the_controls_wait_until_the_user_continues_or_pauses_and_then_stay() {
     assert!(!are_withheld(&tab));
 
     tab.send(Effect::BackToQuestion);
+    let question = position(&tab);
     tab.send(SEE_WHAT_HAPPENS);
+    while position(&tab) == question {
+        tab.send(PageMsg::Tick(50.0));
+    }
     assert!(are_withheld(&tab));
     tab.send(Effect::Playback(TimeMsg::PlayPause));
     assert!(!are_withheld(&tab));

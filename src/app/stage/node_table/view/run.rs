@@ -179,10 +179,11 @@ pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
         spec.leading.splice(..0, reader.term_and_vote());
         spec.trailing.retain(|(key, _)| spec.leading.iter().all(|(leading_key, _)| key != leading_key));
     }
-    // The state machine is omitted while only votes matter, and in a narrow table with two other variables to show.
+    // The state machine is omitted while only votes matter, and in a narrow table that other variables fill.
     let is_about_votes = options.required_variables.contains(&"votedFor") && !options.has_all_variables;
     let has_logs = !is_about_votes || expects_entries(session);
-    if is_wanted("machine") || has_logs && (spec.trailing.len() < 2 || !is_narrow) {
+    let is_crowded = is_narrow && (spec.trailing.len() >= 2 || is_wanted("voters"));
+    if is_wanted("machine") || has_logs && !is_crowded {
         spec.trailing.insert(0, ("machine", reader.state_machine(label!("table-machine"), machine_keys_max)));
     }
     // If space is short, nextIndex loses its column, because a mark in the log shows it too.

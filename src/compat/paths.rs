@@ -180,7 +180,9 @@ pub mod view {
 
     #[doc(hidden)]
     pub mod arrows {
-        pub use crate::app::stage::cluster::view::arrows::{Arrow, ArrowKey, Arrows, Label, MarkKind, Rect, Route};
+        pub use crate::app::stage::cluster::view::arrows::{
+            Arrow, ArrowKey, Arrows, Label, Mark, MarkKind, Rect, Route,
+        };
     }
 
     pub mod costs {

@@ -11,8 +11,12 @@ export function findFaults({ minSize, inView }) {
   const isShown = (element) => element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !element.closest(".spoken") && getComputedStyle(element).clipPath !== "inset(50%)";
 
   /** Whether a box is whole ("whole"), reachable by scrolling ("scrolled") or clipped for good ("cut"). */
-  function clipping(element, box) {
-    for (let parent = element; parent; parent = parent.parentElement) {
+  function clipping(element, box, firstClipper = element) {
+    const callout = element.closest(".callout.block");
+    const isAbsolute = callout && getComputedStyle(callout).position === "absolute";
+    for (let parent = firstClipper; parent; parent = parent.parentElement) {
+      // A scrolling panel does not clip a callout that is positioned against the page.
+      if (parent.matches(".narration") && isAbsolute && callout.offsetParent !== parent) continue;
       const { overflowX, overflowY } = getComputedStyle(parent);
       const isClipping = parent instanceof SVGElement ? parent instanceof SVGSVGElement && overflowX !== "visible" : overflowX !== "visible";
       if (isClipping && !isInside(box, parent.getBoundingClientRect())) return [overflowX, overflowY].includes("auto") ? "scrolled" : "cut";
@@ -74,7 +78,7 @@ export function findFaults({ minSize, inView }) {
   for (const selector of inView) {
     const found = [...document.querySelectorAll(selector)].filter(isShown);
     if (found.length === 0) faults.push(`absent: ${selector}`);
-    if (found.some((element) => clipping(element.parentElement, element.getBoundingClientRect()) !== "whole")) faults.push(`out of view: ${selector}`);
+    if (found.some((element) => clipping(element, element.getBoundingClientRect(), element.parentElement) !== "whole")) faults.push(`out of view: ${selector}`);
   }
   return [...new Set(faults)];
 }

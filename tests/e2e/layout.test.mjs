@@ -98,7 +98,8 @@ for (const lang of ["en", "zh"]) {
         // The executor picture covers the nodes.
         if (await page.locator(".executor-stage").count() > 0) return;
         const places = await page.evaluate(nodePlaces);
-        const key = `${viewport.width} ${Object.keys(places).length} ${await page.locator(".pair").count()}`;
+        // A second run, a second client and the protocol view each need another arrangement.
+        const key = `${viewport.width} ${Object.keys(places).length} ${await page.locator(".pair, .page.protocol, [data-client='1']").count()}`;
         if (!firstPlaces.has(key)) firstPlaces.set(key, places);
         const moved = Object.keys(places).filter((id) => places[id] !== firstPlaces.get(key)[id]);
         faults.push(...moved.map((id) => `${label} ${viewport.width}: node ${id} moved from ${firstPlaces.get(key)[id]} to ${places[id]}`));

@@ -25,8 +25,8 @@ pub struct TablePlan {
 
 /// The largest width that the table needs in any run of a lesson.
 fn lesson_width(course: &Course) -> TableWidth {
-    // A walkthrough can have too many runs to replay them all when it opens, and the story has a layout of its own.
-    if !course.is_lesson() || course.story().is_some() {
+    // A walkthrough can have too many runs to replay them all when it opens, and the story declares no references.
+    if !course.is_lesson() || lesson_references(course.name()).next().is_none() {
         return TableWidth::Full;
     }
     // A diagram or an outline shares the table's column.

@@ -104,7 +104,6 @@ impl Source for NodeSource<'_> {
             // The button that jumps to where two runs first differ needs the whole of the compared run.
             has_first_difference_button: self.compared_view.is_none(),
             has_timeline_bar: true,
-            // The table keeps its width when the user switches between this node's view and the whole cluster.
             ..Controls::default()
         }
     }

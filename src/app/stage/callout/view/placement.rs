@@ -69,5 +69,6 @@ pub fn place_bubble(callout: &Callout, scene: &Scene, layout: &SceneLayout, arro
         layout.is_between_nodes(rect)
             && !taken_areas.iter().any(|area| area.overlaps(&rect) || area.overlaps(&tail_middle))
             && !arrows.touch(rect)
+            && !layout.partition_lines.touch(rect)
     })
 }

@@ -16,7 +16,7 @@ use crate::sim::Command;
 
 /// The width, the height and the root font size: a laptop with a narrow and a wide table, a projector and a phone.
 const AREAS: [(f64, f64, f64); 4] =
-    [(690.0, 500.0, 16.0), (508.0, 488.0, 16.0), (615.0, 560.0, 21.4), (390.0, 281.0, 16.0)];
+    [(660.0, 496.0, 16.0), (508.0, 488.0, 16.0), (615.0, 560.0, 21.4), (390.0, 281.0, 16.0)];
 /// Among the longest in each language.
 const TEXTS: [[&str; 2]; 2] = [
     ["Node 3 gets my pre-vote.", "Its log is as up-to-date as mine: both end at offset 12, epoch 3."],

@@ -83,8 +83,9 @@ pub fn client_figures(
     let (radius, font_size, is_in_corner) =
         (layout.client_radius(), layout.client_font_size(), layout.client.is_none());
     let scene_client = scene.client.as_ref().filter(|_| named_clients.is_empty());
-    // Inside the ring, the name gives way to the arrows.
-    let has_name = !layout.client_caption_area().is_some_and(|area| arrows.touch(area));
+    // Inside the ring, the name gives way to arrows and partitions.
+    let has_name =
+        !layout.client_caption_area().is_some_and(|area| arrows.touch(area) || layout.partition_lines.touch(area));
     let draw_client = |(client, number): (&NamedClient, u8)| {
         let outward_sign = if number == 0 { -1.0 } else { 1.0 };
         let name_x = (0.8 * radius + (text_width(&client.name) / 2.0 + 0.5) * font_size) * outward_sign;

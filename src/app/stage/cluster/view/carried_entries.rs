@@ -1,8 +1,8 @@
 //! The log entries that messages carry. The cluster view draws them as one small box behind each arrowhead, and
 //! animates that box from the sender's log to the receiver's.
 
-use super::arrows::DETAILED_NODES_MAX;
 use super::messages::Flight;
+use super::placement::DETAILED_NODES_MAX;
 use crate::app::common::view::rpc::{MessageId, carried_entries};
 use crate::app::common::view::wording::{self, language};
 use crate::explain::{entry_on, is_same_entry};

@@ -14,7 +14,7 @@
 //! checks that they keep the links and the partition lines clear of the nodes, for two and three nodes at several
 //! screen sizes.
 
-use super::node_layout::{BALLOT_HEIGHT_REM, NOTES_WIDTH_REM, NotePlace, notes_distance};
+use super::note_place::{BALLOT_HEIGHT_REM, NOTES_WIDTH_REM, NotePlace, notes_distance};
 use super::partitions::{PartitionLines, bezier_curve};
 use super::placement::{Placement, Point, Rect, StageArea, default_measures, distance, float, interpolate};
 use super::shapes::polar_point;

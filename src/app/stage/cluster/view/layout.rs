@@ -9,12 +9,13 @@ use super::client_placement::ClientPlacement;
 use super::clients::NamedClient;
 use super::lines::{line_width, wrap};
 use super::messages::Flight;
-use super::node_layout::{NOTES_WIDTH_REM, NodeLayout, NodeSizes, NotePlace, notes_distance};
+use super::node_layout::{NodeLayout, NodeSizes};
+use super::note_place::{NOTES_WIDTH_REM, NotePlace, notes_distance};
 use super::partitions::{Group, PartitionLines, SideOutlines};
 use super::placement::{
     Measures, Point, Rect, SMALL_RADIUS, StageArea, TEXT_REM, default_measures, float, interpolate,
 };
-use super::ring::{SPARSE_NODES_MAX, arrange};
+use super::ring::{SPARSE_NODES_MAX, arrange, has_short_notes};
 use super::scene::{Link, Scene};
 use crate::raft::ReplicaId;
 use crate::sim::client_number;
@@ -200,8 +201,15 @@ impl SceneLayout {
     /// The layout of each node of the scene, for its badges.
     pub(crate) fn lay_out_nodes(&self, scene: &Scene, badges: &[Badges]) -> Vec<NodeLayout> {
         let narrowest_place = self.note_places.iter().map(|place| place.width).fold(f64::INFINITY, f64::min);
-        let sizes =
-            NodeSizes { radius: self.radius, rem: self.ground().rem, picture_size: self.picture_size, narrowest_place };
+        let has_short_notes =
+            has_short_notes(self.spots.len(), &StageArea { height: self.picture_size.1, ..*self.ground() });
+        let sizes = NodeSizes {
+            radius: self.radius,
+            rem: self.ground().rem,
+            picture_size: self.picture_size,
+            narrowest_place,
+            has_short_notes,
+        };
         let no_badges = Badges::default();
         let nodes = scene.nodes.iter().zip(&self.spots).zip(&self.note_places);
         nodes

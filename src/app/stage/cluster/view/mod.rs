@@ -13,6 +13,7 @@ pub mod layout;
 pub mod lines;
 pub mod messages;
 pub mod node_layout;
+pub mod note_place;
 pub mod notes;
 pub mod partitions;
 pub mod picture;

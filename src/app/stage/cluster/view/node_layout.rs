@@ -1,77 +1,38 @@
 //! The places of everything that belongs to one node: its role, its term, its [notes](super::notes) and its callout.
 //! The drawing and whatever must keep clear of a node both read them from a [`NodeLayout`].
-//!
-//! Arrows stay inside the ring, so the notes stand outside it, in a margin that the ring leaves free. Their side
-//! depends only on the node's position, and therefore never changes during a run.
 
 use super::badges::Badges;
+use super::note_place::NotePlace;
 use super::notes::{Note, NoteWriter, Row, row_size};
-use super::placement::{Measures, Point, Rect, TEXT_REM, WORDS_RADIUS_MIN_REM};
+use super::placement::{Point, Rect, TEXT_REM, WORDS_RADIUS_MIN_REM};
 use super::scene::{NO_TERM, Node, Scene};
 use super::shapes::text_width;
 use crate::app::common::view::wording::term_letter;
 
-/// The least width beside a node, which fits "voted for 3" or a tight ballot of five, and the height of a ballot.
-pub const NOTES_WIDTH_REM: f64 = 4.1;
-pub const BALLOT_HEIGHT_REM: f64 = 2.2;
 /// The width of a ballot with five voters, in units of its font size.
 const BALLOT_WIDTH: f64 = 6.4;
 
-/// The distance of the notes from a node's centre. They clear its timer, and the halo that marks a speaker.
-pub fn notes_distance(measures: &Measures) -> f64 {
-    1.08 * measures.outer + 3.0
-}
-
-/// The space that is reserved for a node's notes.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct NotePlace {
-    /// The point of it that is nearest to the node.
-    pub anchor: Point,
-    /// Where the notes extend from there: `(1, 0)` is to the right, and `(1, -1)` to the right and upwards.
-    pub direction: Point,
-    pub width: f64,
-    /// Whether the opposite side of the node is outside the ring too, as it is at the very top.
-    pub has_second_side: bool,
-}
-
-impl NotePlace {
-    pub const fn towards(direction: Point, (x, y): Point, distance: f64, width: f64) -> Self {
-        Self {
-            anchor: (x + direction.0 * distance, y + direction.1 * distance),
-            direction,
-            width,
-            has_second_side: false,
+/// The positions of the notes, with each row aligned towards the node.
+fn arrange_notes(place: NotePlace, rows: Vec<Row>, font_size: f64, picture_size: Point) -> Vec<(Note, Rect)> {
+    let half_of = |(width, height): Point| (width * font_size / 2.0, height * font_size / 2.0);
+    let row_sizes = rows.iter().map(|row| row_size(row));
+    let half_size =
+        half_of(row_sizes.fold((0.0, 0.0), |(widest, total), (width, height)| (width.max(widest), total + height)));
+    let (dx, dy) = place.direction;
+    let block = Rect { centre: place.anchor, half_size }.moved_by((dx * half_size.0, dy * half_size.1));
+    let (middle_x, middle_y) = block.moved_inside(picture_size).centre;
+    let (mut placed_notes, mut top) = (Vec::new(), middle_y - half_size.1);
+    for row in rows {
+        let (half_width, half_height) = half_of(row_size(&row));
+        let mut left = middle_x - dx * (half_size.0 - half_width) - half_width;
+        for note in row {
+            let half_size = half_of(note.size);
+            placed_notes.push((note, Rect { centre: (left, top), half_size }.moved_by(half_size)));
+            left += 2.0 * half_size.0;
         }
+        top += 2.0 * half_height;
     }
-
-    /// The space between a node and the nearer side of the picture.
-    pub fn beside(centre @ (x, _): Point, distance: f64, picture_width: f64) -> Self {
-        let sign = if x < picture_width / 2.0 - 1.0 { -1.0 } else { 1.0 };
-        Self::towards((sign, 0.0), centre, distance, x.min(picture_width - x) - distance - 2.0)
-    }
-
-    /// The positions of the notes, with each row aligned towards the node.
-    fn arrange(self, rows: Vec<Row>, font_size: f64, picture_size: Point) -> Vec<(Note, Rect)> {
-        let half_of = |(width, height): Point| (width * font_size / 2.0, height * font_size / 2.0);
-        let row_sizes = rows.iter().map(|row| row_size(row));
-        let half_size =
-            half_of(row_sizes.fold((0.0, 0.0), |(widest, total), (width, height)| (width.max(widest), total + height)));
-        let (dx, dy) = self.direction;
-        let block = Rect { centre: self.anchor, half_size }.moved_by((dx * half_size.0, dy * half_size.1));
-        let (middle_x, middle_y) = block.moved_inside(picture_size).centre;
-        let (mut placed_notes, mut top) = (Vec::new(), middle_y - half_size.1);
-        for row in rows {
-            let (half_width, half_height) = half_of(row_size(&row));
-            let mut left = middle_x - dx * (half_size.0 - half_width) - half_width;
-            for note in row {
-                let half_size = half_of(note.size);
-                placed_notes.push((note, Rect { centre: (left, top), half_size }.moved_by(half_size)));
-                left += 2.0 * half_size.0;
-            }
-            top += 2.0 * half_height;
-        }
-        placed_notes
-    }
+    placed_notes
 }
 
 /// The sizes that all nodes of a picture share.
@@ -82,6 +43,7 @@ pub struct NodeSizes {
     /// The size of the picture above its key.
     pub picture_size: Point,
     pub narrowest_place: f64,
+    pub has_short_notes: bool,
 }
 
 impl NodeSizes {
@@ -158,10 +120,12 @@ impl NodeLayout {
             badges,
             width: place.width / font_size,
             is_small,
+            is_short: sizes.has_short_notes,
+            is_at_side: place.direction.0.abs() > 0.7,
             has_role_inside: role_width.is_some(),
         };
         let (election_rows, other_rows) = (writer.election_rows(), writer.other_rows());
-        let arrange = |place: NotePlace, rows| place.arrange(rows, font_size, sizes.picture_size);
+        let arrange = |place, rows| arrange_notes(place, rows, font_size, sizes.picture_size);
         let notes = if place.has_second_side && !election_rows.is_empty() {
             let (anchor, direction) = ((2.0 * centre.0 - place.anchor.0, place.anchor.1), (-1.0, place.direction.1));
             [arrange(place, election_rows), arrange(NotePlace { anchor, direction, ..place }, other_rows)].concat()

@@ -5,7 +5,7 @@ use super::badges::Badges;
 use super::ballot::{Ballot, Response};
 use super::captions::{Caption, LastHeard};
 use super::lines::{line_width, wrap};
-use super::placement::{CLEAR_LINKS_NODES_MAX, Point};
+use super::placement::Point;
 use super::ring::SPARSE_NODES_MAX;
 use super::scene::{Node, Scene};
 use crate::label;
@@ -70,14 +70,12 @@ pub struct NoteWriter<'a> {
     pub width: f64,
     /// Whether the nodes are too small for words, and so too close together for long notes.
     pub is_small: bool,
+    pub is_short: bool,
+    pub is_at_side: bool,
     pub has_role_inside: bool,
 }
 
 impl NoteWriter<'_> {
-    const fn is_crowded(&self) -> bool {
-        self.scene.nodes.len() > CLEAR_LINKS_NODES_MAX
-    }
-
     /// Breaks a text at its punctuation first, so that "2.4 s left" stays together.
     fn lines(&self, kind: NoteKind, text: &str) -> Vec<Row> {
         let padding = if kind.has_frame() { FRAME_PADDING } else { 0.0 };
@@ -103,14 +101,17 @@ impl NoteWriter<'_> {
             let cards: Row = voters.iter().map(card).collect();
             cards.chunks(cards.len().div_ceil(row_count).max(1)).map(<[Note]>::to_vec).collect::<Vec<_>>()
         };
-        let is_counted = self.is_crowded() || self.is_small && self.scene.nodes.len() > SPARSE_NODES_MAX;
+        let is_counted = self.is_short || self.is_small && self.scene.nodes.len() > SPARSE_NODES_MAX;
         let mut choices =
             [1, 2].into_iter().flat_map(|row_count| VOTER_PADDINGS.map(|padding| rows_with(row_count, padding)));
         if !is_counted && let Some(rows) = choices.find(|rows| rows.iter().all(|row| row_size(row).0 <= self.width)) {
             return rows;
         }
         let [granted, rejected] = [ballot.granted, ballot.rejected].map(|set| set.intersection(voters).len());
-        self.lines(NoteKind::Tally, &format!("{granted}✓ {rejected}✗"))
+        let counts = [format!("{granted}✓"), format!("{rejected}✗")];
+        // A narrow margin at the side fits only one count per line.
+        let lines = if self.is_short && self.is_at_side { counts.to_vec() } else { vec![counts.join(" ")] };
+        lines.iter().flat_map(|line| self.lines(NoteKind::Tally, line)).collect()
     }
 
     /// The node's part in an election: its ballot, or the vote that it has cast.
@@ -128,9 +129,7 @@ impl NoteWriter<'_> {
             }
             // An imported log does not say how each voter responded.
             (_, Some((granted, needed)), _) => self.lines(NoteKind::Tally, &format!("{granted}/{needed}")),
-            (.., Some(id)) if self.is_crowded() => {
-                self.lines(NoteKind::Plain, &format!("→{}", self.scene.label_of(id)))
-            }
+            (.., Some(id)) if self.is_short => self.lines(NoteKind::Plain, &format!("→{}", self.scene.label_of(id))),
             (.., Some(id)) => self.lines(NoteKind::Plain, &label!("node-voted-for", node = self.scene.label_of(id))),
             _ => Vec::new(),
         }
@@ -140,14 +139,14 @@ impl NoteWriter<'_> {
         let Self { node, badges, is_small, has_role_inside, .. } = *self;
         let name = badges.name.as_ref().filter(|name| !name.is_empty() && **name != node.label);
         let caption = badges.caption.filter(|&caption| {
-            caption == Caption::You || !(self.is_crowded() || has_role_inside && caption.is_implied_by(node))
+            caption == Caption::You || !(self.is_short || has_role_inside && caption.is_implied_by(node))
         });
         let caption_kind = match caption {
             Some(Caption::NewVoter) => NoteKind::NewVoter,
             Some(Caption::OldVoter) => NoteKind::Name,
             _ => NoteKind::Plain,
         };
-        let needs_role = !(is_small || has_role_inside || node.is_paused || caption.is_some());
+        let needs_role = !(is_small || self.is_short || has_role_inside || node.is_paused || caption.is_some());
         // Showing no time says the same as "not heard".
         let last_heard = badges.last_heard.filter(|&heard| !is_small || heard != LastHeard::Never);
         let texts = [

@@ -3,7 +3,7 @@
 //! The nodes keep their places on the ring, and a cut curves around each arc of neighbours that are on the same side.
 //! If one cut is not enough to tell the sides apart, each node also gets the letter of its side.
 
-use super::placement::{Placement, Point, StageArea, float, interpolate};
+use super::placement::{Placement, Point, Rect, StageArea, float, interpolate};
 use super::ring::Ring;
 use super::shapes::{point, polar_point};
 use std::f64::consts::TAU;
@@ -141,6 +141,10 @@ impl PartitionLines {
 
     pub const fn is_empty(&self) -> bool {
         self.lines.is_empty()
+    }
+
+    pub fn touch(&self, area: Rect) -> bool {
+        self.lines.iter().flatten().any(|&vertex| area.distance(vertex) < 6.0)
     }
 
     /// All cuts as one SVG path.

@@ -18,10 +18,16 @@ const fn area(width: f64, height: f64, rem: f64) -> StageArea {
     StageArea { width, height, rem, has_nav: false, has_client: true }
 }
 
-const SANDBOX: StageArea = area(690.0, 500.0, 16.0);
-/// Also a lesson, a projector, and a phone with and without a table.
-const AREAS: [StageArea; 5] =
-    [SANDBOX, area(508.0, 488.0, 16.0), area(600.0, 580.0, 21.4), area(390.0, 250.0, 16.0), area(390.0, 344.0, 16.0)];
+const SANDBOX: StageArea = area(660.0, 496.0, 16.0);
+/// Also a lesson, Protocol, a projector, and a phone with and without a table.
+const AREAS: [StageArea; 6] = [
+    SANDBOX,
+    area(501.0, 496.0, 16.0),
+    area(423.0, 496.0, 16.0),
+    area(535.0, 583.0, 21.4),
+    area(390.0, 250.0, 16.0),
+    area(390.0, 368.0, 16.0),
+];
 
 fn contested(family: Family, nodes: u8, rivals: [u8; 2]) -> Session {
     let mut session = Session::from_run(Run::of(family).resized(nodes)).unwrap();

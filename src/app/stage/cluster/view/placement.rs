@@ -10,6 +10,9 @@ pub(crate) const WORDS_RADIUS_MIN_REM: f64 = 1.5;
 pub(crate) const TEXT_REM: f64 = 0.75;
 /// With up to this many nodes, no link passes through a third node.
 pub(crate) const CLEAR_LINKS_NODES_MAX: usize = 9;
+/// The largest cluster that is drawn in full detail. With more nodes, the logs are compact rows, and the arrows are
+/// merged into a few SVG paths. They then have no marks, because they lie too close together.
+pub(crate) const DETAILED_NODES_MAX: usize = 12;
 
 /// The x and y coordinates of a point in the cluster view.
 pub type Point = (f64, f64);

@@ -3,7 +3,7 @@
 //!
 //! The ring leaves a margin for the [notes](super::node_layout) of every node, whether or not there are any.
 
-use super::node_layout::{BALLOT_HEIGHT_REM, NOTES_WIDTH_REM, NotePlace, notes_distance};
+use super::note_place::{BALLOT_HEIGHT_REM, NOTES_WIDTH_REM, NotePlace, notes_distance};
 use super::placement::{
     CLEAR_LINKS_NODES_MAX, NodesToPlace, Placement, Point, SMALL_RADIUS, StageArea, WORDS_RADIUS_MIN_REM, clearance,
     default_measures, distance, distance_to_segment, float,
@@ -20,11 +20,16 @@ const ROUND_FROM_REM: f64 = 7.0;
 /// With up to this many nodes, notes fit between a node and its neighbours.
 pub(super) const SPARSE_NODES_MAX: usize = 6;
 /// Around a ring with at least this radius, in rem, the corners of the picture are large enough for notes.
-const CORNERS_FROM_REM: f64 = 8.0;
+const CORNERS_FROM_REM: f64 = 7.5;
 /// A narrower picture cannot spare a margin on each side.
 const SIDE_MARGINS_FROM_REM: f64 = 18.0;
-/// The width of notes that stand above or below their node.
+/// The width of notes that stand above their node, next to those of the top node.
 const CORNER_WIDTH_REM: f64 = 6.5;
+
+/// Whether notes are abbreviated, as in "→3". Margins for whole ones would leave the nodes too small.
+pub(super) fn has_short_notes(node_count: usize, area: &StageArea) -> bool {
+    node_count > CLEAR_LINKS_NODES_MAX || node_count > SPARSE_NODES_MAX && area.width < area.height
+}
 
 /// The line on which the centres of the nodes lie.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -50,15 +55,16 @@ impl Ring {
         let notes_rem = if node_radius >= WORDS_RADIUS_MIN_REM * rem { BALLOT_HEIGHT_REM } else { 1.1 };
         let (top_rem, bottom_rem) = match node_count {
             2 if !has_side_margins => (notes_rem + 1.0, 0.0),
-            3 if !has_side_margins => (0.0, notes_rem + 1.0),
+            3 if !has_side_margins => (0.0, notes_rem + 1.7),
+            5 if !has_side_margins && height > width => (0.0, notes_rem),
             ..=SPARSE_NODES_MAX => (0.0, 0.0),
             7 | 9 => (notes_rem, 0.0),
             _ => (notes_rem, notes_rem),
         };
-        let side_rem = match node_count {
-            ..=CLEAR_LINKS_NODES_MAX if has_side_margins => NOTES_WIDTH_REM + 0.2,
-            ..=CLEAR_LINKS_NODES_MAX => 0.3,
-            _ => 1.6,
+        let side_rem = match (has_short_notes(node_count, area), has_side_margins) {
+            (true, _) => 1.6,
+            (_, true) => NOTES_WIDTH_REM + 0.2,
+            _ => 0.3,
         };
         // The margins are measured from a node's centre. `measures.foot` is the lower edge of its term.
         let outline = notes_distance(&measures);
@@ -72,9 +78,9 @@ impl Ring {
             points.fold((0.5, 0.0, 0.0), |(max_x, min_y, max_y), (x, y)| (x.max(max_x), y.min(min_y), y.max(max_y)));
         // Up to three nodes stay within 5 radii of the centre. For more, adding `width` lifts that limit.
         let half_width = (free_width / (2.0 * max_x)).min(5.0 * node_radius + if node_count > 3 { width } else { 0.0 });
-        // The two lowest of five nodes always have their notes beside them.
+        // Unless the picture is tall, the two lowest of five nodes have their notes beside them.
         let width_for_lowest = (width / 2.0 - outline - (NOTES_WIDTH_REM + 0.2) * rem) / unit_ring.point_at(2.0, 1.0).0;
-        let half_width = if node_count == 5 && width >= SIDE_MARGINS_FROM_REM * rem {
+        let half_width = if node_count == 5 && width >= height.max(SIDE_MARGINS_FROM_REM * rem) {
             half_width.min(width_for_lowest)
         } else {
             half_width
@@ -109,19 +115,22 @@ impl Ring {
         let beside = NotePlace::beside(centre, distance, area.width);
         let (vertical, vertical_distance) = if is_low { (1.0, distance.max(measures.foot)) } else { (-1.0, distance) };
         let towards = |direction, width| NotePlace::towards(direction, centre, vertical_distance, width);
-        if self.node_count > CLEAR_LINKS_NODES_MAX {
+        if has_short_notes(self.node_count, area) {
             towards((dx, dy), NOTES_WIDTH_REM * rem)
         } else if is_on_axis && self.node_count > SPARSE_NODES_MAX {
             towards((0.0, vertical), area.width / 2.0)
         } else if dy.abs() > 0.9 {
             // The links of the highest and the lowest nodes leave almost sideways.
             NotePlace { direction: (beside.direction.0, vertical), has_second_side: is_on_axis, ..beside }
-        } else if beside.width >= NOTES_WIDTH_REM * rem || dy > 0.7 {
+        } else if beside.width >= NOTES_WIDTH_REM * rem || dy > 0.7 && area.width >= area.height {
             beside
         } else {
             NotePlace {
                 direction: (0.5 * dx, vertical),
-                ..towards((0.0, vertical), (CORNER_WIDTH_REM * rem).min(0.3 * area.width))
+                ..towards(
+                    (0.0, vertical),
+                    if is_low { 0.3 * area.width } else { (CORNER_WIDTH_REM * rem).min(0.3 * area.width) },
+                )
             }
         }
     }

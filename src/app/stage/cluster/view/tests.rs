@@ -24,7 +24,7 @@ const AREAS: [Point; 8] = [
     (320.0, 170.0),
 ];
 /// The sandbox on a laptop.
-const SANDBOX: Point = (690.0, 500.0);
+const SANDBOX: Point = (660.0, 496.0);
 
 fn ground((width, height): Point) -> StageArea {
     StageArea { width, height, rem: 16.0, has_nav: false, has_client: true }

@@ -10,6 +10,8 @@ use std::rc::Rc;
 
 /// The least part of its route that an arrow covers, so that it is visible before any time passes.
 const INITIAL_PROGRESS: f64 = 0.48;
+/// The eye follows an arrow beyond its tip, so this much more of its route is kept clear.
+pub(super) const LOOKAHEAD: f64 = 0.25;
 /// How far from the tip a click still counts as a hit on the arrowhead, in pixels.
 const HEAD_LENGTH: f64 = 14.0;
 

@@ -42,7 +42,7 @@ impl LabelText {
         let without_empty =
             |parts: [&String; 2]| Vec::from_iter(parts.into_iter().filter(|part| !part.is_empty()).cloned());
         let long = without_empty([&self.name, &without_empty([&self.detail, &self.status]).join(" · ")]);
-        let short = [&self.status, &self.name].into_iter().find(|part| !part.is_empty()).unwrap_or(&self.detail);
+        let short = [&self.status, &self.detail].into_iter().find(|part| !part.is_empty()).unwrap_or(&self.name);
         [long, vec![short.clone()]]
     }
 

@@ -3,7 +3,7 @@
 //! Equal words appear once, so a broadcast has one label. Words that would hide something are left out, unless the
 //! user has asked for them by selecting or pointing at their message.
 
-use super::arrow::{Arrow, Label};
+use super::arrow::{Arrow, LOOKAHEAD, Label};
 use super::label_texts::LabelText;
 use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::view::layout::SceneLayout;
@@ -19,7 +19,7 @@ const PADDING: Point = (0.45, 0.25);
 /// The sides of a mark, in order of preference.
 const SIDES: [Point; 8] =
     [(1.0, 0.0), (-1.0, 0.0), (0.0, -1.0), (0.0, 1.0), (1.0, -1.0), (-1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)];
-/// The distances between a mark and its label, in rem. Only a chosen message may use the last.
+/// The distances between a mark and its label, in rem. The current message's words are not worth the last one.
 const REACHES_REM: [f64; 3] = [0.0, 0.9, 2.4];
 
 /// What the reader is attending to.
@@ -83,7 +83,8 @@ impl Labeller<'_> {
             let (progress, is_own) = (arrow.progress(self.at_us), arrow.key() == own.key());
             let head = arrow.head_area(progress, self.layout.head_size());
             let hides_mark = !is_own && arrow.mark.kind.is_some() && arrow.mark_area(progress).overlaps(&area);
-            match arrow.route.crosses(area, progress) || !is_own && arrow.route.crosses(stem, progress) {
+            let kept_clear = (progress + LOOKAHEAD).min(arrow.max_progress);
+            match arrow.route.crosses(area, kept_clear) || !is_own && arrow.route.crosses(stem, kept_clear) {
                 _ if hides_mark || area.distance(head.centre) < head.half_size.0 => Hidden::Content,
                 // Without the start of its line, an arrow would not show its sender.
                 true if is_own && area.distance(arrow.route.from) > label.font_size => Hidden::OwnLine,
@@ -91,14 +92,15 @@ impl Labeller<'_> {
                 false => Hidden::Nothing,
             }
         };
-        self.arrows.iter().map(hidden_part).max().unwrap_or(Hidden::Nothing)
+        let hidden_cut =
+            self.layout.partition_lines.touch(area).then_some(Hidden::OtherLine).filter(|_| own.flight.lost.is_none());
+        self.arrows.iter().map(hidden_part).chain(hidden_cut).max().unwrap_or(Hidden::Nothing)
     }
 
     /// Gives the words to one of the arrows with these indices, if they hide no more than `tolerated` there.
-    fn attach(&mut self, text: &LabelText, indices: &[usize], tolerated: Hidden) {
+    fn attach(&mut self, text: &LabelText, indices: &[usize], tolerated: Hidden, reaches_rem: &[f64]) {
         let rem = self.layout.ground().rem;
         let font_size = (0.3 * self.layout.radius).clamp(TEXT_REM * rem, rem);
-        let reaches_rem = if tolerated == Hidden::Itself { &REACHES_REM[..] } else { &REACHES_REM[..2] };
         let mut choices = Vec::new();
         for (lines, is_short) in text.long_and_short().iter().zip([false, true]) {
             for (&index, side) in indices.iter().flat_map(|index| SIDES.map(|side| (index, side))) {
@@ -138,14 +140,15 @@ pub(super) fn add_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLayo
         let is_needed = flight.held.is_some()
             || attention.sentence.as_ref().is_some_and(|sentence| text.is_mentioned(flight, sentence));
         if is_chosen(flight) {
-            labeller.attach(text, &[*index], Hidden::Itself);
+            labeller.attach(text, &[*index], Hidden::Itself, &REACHES_REM);
         } else if (is_needed || *index == current_index) && !shown_texts.contains(&text) {
             let copies = messages.iter().filter(|(_, other, other_text)| {
                 other_text == text
                     && (is_needed || (other.from, other.flight_us.0) == (flight.from, flight.flight_us.0))
             });
             let indices: Vec<_> = copies.map(|&(index, ..)| index).collect();
-            labeller.attach(text, &indices, if is_needed { Hidden::OtherLine } else { Hidden::OwnLine });
+            let tolerated = if flight.held.is_some() { Hidden::OtherLine } else { Hidden::OwnLine };
+            labeller.attach(text, &indices, tolerated, if is_needed { &REACHES_REM } else { &REACHES_REM[..2] });
         } else {
             continue;
         }

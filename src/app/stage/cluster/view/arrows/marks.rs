@@ -2,7 +2,7 @@
 //!
 //! Where arrows cross, they are drawn a little longer or shorter, so that their heads and marks stay apart.
 
-use super::arrow::{Arrow, Mark, MarkKind};
+use super::arrow::{Arrow, LOOKAHEAD, Mark, MarkKind};
 use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::lines::line_width;
@@ -72,7 +72,7 @@ struct Footprint {
 impl Footprint {
     fn new(arrow: &Arrow, progress: f64, layout: &SceneLayout) -> Self {
         Self {
-            line: [arrow.route.from, arrow.route.point_at(progress)],
+            line: [arrow.route.from, arrow.route.point_at((progress + LOOKAHEAD).min(arrow.max_progress))],
             head: Rect::square(arrow.head_area(progress, layout.head_size()).centre, 0.6 * layout.head_size()),
             mark: arrow.mark_area(progress),
             weight: if arrow.mark.kind.is_some() { 1.0 } else { 0.1 },

@@ -9,6 +9,7 @@ pub mod labels;
 mod marks;
 mod route;
 
+pub(crate) use super::placement::DETAILED_NODES_MAX;
 pub use super::placement::Rect;
 pub use arrow::{Arrow, ArrowKey, Label, Mark, MarkKind};
 pub use route::Route;
@@ -23,10 +24,6 @@ use labels::Attention;
 use route::{LANES, Lane};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
-
-/// The largest cluster that is drawn in full detail. With more nodes, the logs are compact rows, and the arrows are
-/// merged into a few SVG paths. They then have no marks, because they lie too close together.
-pub(crate) const DETAILED_NODES_MAX: usize = 12;
 
 /// What the marks and the labels need to know besides the scene.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

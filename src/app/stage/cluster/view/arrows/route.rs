@@ -120,9 +120,14 @@ impl Route {
             return Some(if lane == 2 { central_route } else { Self::straight(from, to) });
         }
         let (bend_per_lane, lane) =
-            ((2.4 * layout.mark_radius()).min(0.3 * (end_distance - start_distance)), f64::from(lane));
-        let bent_route =
-            |bend: f64| Self { from, control: point_at(start_distance.midpoint(end_distance), offset + bend), to };
+            ((1.8 * layout.mark_radius()).min(0.3 * (end_distance - start_distance)), f64::from(lane));
+        // The lanes converge at their ends, where the neighbouring links are close.
+        let end_offset = first_offset + 3.0 * lane;
+        let bent_route = |bend: f64| Self {
+            from: point_at(start_distance, end_offset),
+            control: point_at(start_distance.midpoint(end_distance), 2.0 * offset - end_offset + bend),
+            to: point_at(end_distance, end_offset),
+        };
         let is_clear = |route: &Self| {
             let mut other_nodes =
                 layout.spots.iter().filter(|position| position.at != sender_centre && position.at != receiver_centre);

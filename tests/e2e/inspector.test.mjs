@@ -48,7 +48,8 @@ test("node 4 is elected by dragging, and its deciding vote is rewound and droppe
 
 test("a finger reaches each of two overlapping arrows, and drags one", async (t) => {
   const page = await withCandidates(t, [1, 2], PHONE);
-  const [at, titles] = [await onArrow(page, 1, 2, 1), []];
+  const [one, other] = [await onArrow(page, 1, 2, 1), await onArrow(page, 2, 1, 1)];
+  const [at, titles] = [[0, 1].map((axis) => (one[axis] + other[axis]) / 2), []];
   for (let tap = 0; tap < 2; tap += 1) {
     await page.touchscreen.tap(...at);
     titles.push(await title(page));

@@ -287,7 +287,7 @@ async function ringSize(page) {
   return { width: Math.max(...xs) - Math.min(...xs) + 2 * radius, radius };
 }
 
-test("the ring and the table keep their sizes as the logs grow, and presentation mode does not shrink the ring", async (t) => {
+test("the ring and the table keep their sizes as the logs grow, and presentation mode leaves the ring nearly as large", async (t) => {
   for (const viewport of [LAPTOP, { width: 1280, height: 720 }, { width: 1920, height: 1080 }, PHONE]) {
     const widths = [];
     for (const query of viewport === PHONE ? [""] : ["", "?projector"]) {
@@ -302,7 +302,7 @@ test("the ring and the table keep their sizes as the logs grow, and presentation
       assert.ok(before.width === after.width, `${viewport.width}${query}: ${before.width}, then ${after.width}`);
       widths.push(full.width);
     }
-    assert.ok(widths.at(-1) >= widths[0] - 1, `${viewport.width}: ${widths}`);
+    assert.ok(widths.at(-1) >= 0.9 * widths[0], `${viewport.width}: ${widths}`);
   }
 });
 

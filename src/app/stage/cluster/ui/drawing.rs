@@ -195,11 +195,10 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
 fn notices(scene: &Scene, layout: &SceneLayout, hidden_count: usize) -> Html {
     let hidden_notice = if hidden_count > 0 { label!("arrow-hidden", count = hidden_count) } else { String::new() };
     let lines = layout.notice_lines(format!("{}\n{hidden_notice}", scene.altered).trim());
-    // The space keeps the words of two lines apart for a screen reader.
     let drawn_lines = lines.iter().map(|(line, rect)| {
         html! {
             <g transform={translation((rect.centre.0 - rect.half_size.0, rect.centre.1))}>
-                { text_line(&format!("{line} "), 0.0, TEXT_REM * layout.ground().rem) }
+                { text_line(line, 0.0, TEXT_REM * layout.ground().rem) }
             </g>
         }
     });
@@ -231,7 +230,8 @@ fn partition_lines(layout: &SceneLayout, on_press: Option<&Callback<ClusterInput
 /// Draws a slow link with its latency, or a blocked link with a cross.
 fn link_line(scene: &Scene, layout: &SceneLayout, link: &Link) -> Option<Html> {
     let (from, to) = layout.link(scene, link.from, link.to)?;
-    let middle = interpolate(from, to, 0.5);
+    // The cross stops short of the middle, where it would meet that of the other direction.
+    let end = interpolate(from, to, 0.4);
     Some(match &link.takes {
         Some(latency) => html! {
             <g class="link" aria-hidden="true">
@@ -243,8 +243,8 @@ fn link_line(scene: &Scene, layout: &SceneLayout, link: &Link) -> Option<Html> {
         },
         None => html! {
             <g class="link" aria-hidden="true">
-                <path class="link-line" d={format!("M{}L{}", point(from), point(middle))} />
-                <path class="lost" transform={translation(middle)} d={cross(6.0)} />
+                <path class="link-line" d={format!("M{}L{}", point(from), point(end))} />
+                <path class="lost" transform={translation(end)} d={cross(6.0)} />
             </g>
         },
     })

@@ -121,9 +121,9 @@ fn cluster_view_of(event: &Event) -> Option<Element> {
     ancestor(event, ".stage")
 }
 
-/// Whether a line can start here: in a cluster view, and not on a button or a message label.
+/// Whether a line can start here: in a cluster view, and not on a button or a message.
 fn is_on_background(event: &PointerEvent) -> bool {
-    let is_on_control = ancestor(event, "[role=button], .message-label").is_some();
+    let is_on_control = ancestor(event, "[role=button], .message-mark, .message-label").is_some();
     event.is_primary() && event.button() == 0 && !is_on_control && cluster_view_of(event).is_some()
 }
 

@@ -26,7 +26,7 @@ pub fn mark(kind: MarkKind, radius: f64) -> Html {
         MarkKind::Yes => ("yes", disc(CHECK_PATH)),
         MarkKind::No => ("no", disc(CROSS_PATH)),
         MarkKind::Entries => ("data", rounded_rect((9.0, 7.0), 3.0)),
-        MarkKind::Lost => ("loss", html! { <path d={CROSS_PATH} transform="scale(1.8)" /> }),
+        MarkKind::Lost => ("loss", html! { <path d={CROSS_PATH} transform="scale(1.6)" /> }),
     };
     html! { <g class={classes!("mark", class)} transform={format!("scale({:.2})", radius / 10.0)}>{ shape }</g> }
 }

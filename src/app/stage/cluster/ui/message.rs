@@ -102,7 +102,9 @@ pub fn MessageHead(props: &MessageProps) -> Html {
     let Mark { kind, half_size: (_, radius), .. } = props.arrow.mark;
     html! {
         <g data-link={props.link()}>
-            <path class={props.classes("arrowhead")} ref={props.refs.head.clone()} />
+            if kind != Some(MarkKind::Lost) {
+                <path class={props.classes("arrowhead")} ref={props.refs.head.clone()} />
+            }
             if let Some(kind) = kind.filter(|&kind| kind != MarkKind::Entries) {
                 <g class={props.classes("message-mark")} ref={props.refs.mark.clone()}>{ mark(kind, radius) }</g>
             }

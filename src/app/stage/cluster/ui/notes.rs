@@ -1,4 +1,5 @@
-//! Draws a node's [notes](crate::app::stage::cluster::view::notes), including its ballot. A screen reader gets them from the node's description.
+//! Draws a node's [notes](crate::app::stage::cluster::view::notes), including its ballot. A screen reader gets them
+//! from the node's description.
 
 use super::marks::{CHECK_PATH, CROSS_PATH};
 use super::svg::{px, rounded_rect, text_line};
@@ -20,7 +21,7 @@ const fn note_class(kind: NoteKind) -> &'static str {
         NoteKind::Role => "caption role-name",
         NoteKind::Fact => "caption fact",
         NoteKind::ClockRate => "caption clock-rate",
-        NoteKind::Name => "nameplate",
+        NoteKind::OldVoter => "nameplate",
         NoteKind::NewVoter => "nameplate inverse",
         NoteKind::Work => "nameplate busy",
         NoteKind::Answer => "nameplate inverse guess-flag",

@@ -64,7 +64,8 @@ fn node_centres(
         && middle_x - outline - notes_width < 3.0 * radius;
     let lowest_y = bottom_y - outline - if has_notes_below { notes_height } else { 0.0 };
     // The first node is at the top, between the clients. It is 5.5 radii above the lowest nodes, to give the arrows
-    // some length, provided that it stays about level with the clients. Its ballot and its timer's value must fit above it.
+    // some length, provided that it stays about level with the clients. Its ballot and its timer's value must fit above
+    // it.
     let top_node_y =
         (lowest_y - 5.5 * radius).clamp(clients_y - 0.4 * radius, clients_y + radius).max(outline + notes_height);
     // The others are spread evenly over the lower arc of a unit circle, from right to left. Angles are in turns,

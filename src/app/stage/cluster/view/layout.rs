@@ -138,7 +138,7 @@ const DIVIDING_LINE_MIN: f64 = 0.35;
 const PATH_OFFSET_MIN: f64 = 6.0;
 /// The height of the [key](super::key) below the nodes, and the least size of a picture that has one.
 const KEY_HEIGHT_REM: f64 = 1.3;
-const KEY_FROM_REM: Point = (19.0, 11.0);
+const KEY_FROM_REM: Point = (17.0, 11.0);
 
 impl SceneLayout {
     pub(crate) fn new(scene: &Scene, area: &StageArea) -> Self {
@@ -233,7 +233,7 @@ impl SceneLayout {
 
     /// The radius of the mark on an arrow.
     pub(crate) fn mark_radius(&self) -> f64 {
-        (0.24 * self.radius).clamp(0.45 * self.ground().rem, 0.8 * self.ground().rem)
+        (0.24 * self.radius).clamp(0.45 * self.ground().rem, 0.8 * self.ground().rem).min((0.33 * self.radius).max(6.0))
     }
 
     /// The length of an arrowhead.

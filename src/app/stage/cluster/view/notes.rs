@@ -11,7 +11,8 @@ use super::scene::{Node, Scene};
 use crate::label;
 use crate::raft::ReplicaSet;
 
-/// Sizes in this module are in units of the font size. A voter is a card, with its digit above the sign of its response.
+/// Sizes in this module are in units of the font size. A voter is a card, with its digit above the sign of its
+/// response.
 const VOTER_HEIGHT: f64 = 2.5;
 /// The space beside a voter's digit shrinks in these steps, until the ballot fits.
 const VOTER_PADDINGS: [f64; 3] = [0.95, 0.7, 0.52];
@@ -27,7 +28,7 @@ pub enum NoteKind {
     Plain,
     /// A role that does not fit inside its node.
     Role,
-    Name,
+    OldVoter,
     NewVoter,
     ClockRate,
     Work,
@@ -43,7 +44,7 @@ impl NoteKind {
     }
 
     pub const fn has_frame(self) -> bool {
-        matches!(self, Self::Name | Self::NewVoter | Self::Work | Self::Answer)
+        matches!(self, Self::OldVoter | Self::NewVoter | Self::Work | Self::Answer)
     }
 }
 
@@ -143,14 +144,14 @@ impl NoteWriter<'_> {
         });
         let caption_kind = match caption {
             Some(Caption::NewVoter) => NoteKind::NewVoter,
-            Some(Caption::OldVoter) => NoteKind::Name,
+            Some(Caption::OldVoter) => NoteKind::OldVoter,
             _ => NoteKind::Plain,
         };
         let needs_role = !(is_small || self.is_short || has_role_inside || node.is_paused || caption.is_some());
         // Showing no time says the same as "not heard".
         let last_heard = badges.last_heard.filter(|&heard| !is_small || heard != LastHeard::Never);
         let texts = [
-            (NoteKind::Name, name.map(|name| shortened(name, &node.label, self.width - FRAME_PADDING))),
+            (NoteKind::Plain, name.map(|name| shortened(name, &node.label, self.width))),
             (caption_kind, caption.map(Caption::text)),
             (NoteKind::Role, needs_role.then(|| node.word.to_owned())),
             (NoteKind::Plain, last_heard.map(LastHeard::text)),

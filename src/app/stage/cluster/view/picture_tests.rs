@@ -56,7 +56,7 @@ fn for_each_moment(sizes: &[u8], mut check: impl FnMut(&Session, &str)) {
         for turn in 0..160 {
             match session.leader() {
                 Some((replica, _)) if turn % 30 == 0 => {
-                    drop(session.act(Command::Append { replica, key: 0, value: 1, count: 1 }))
+                    drop(session.act(Command::Append { replica, key: 0, value: 1, count: 1 }));
                 }
                 Some((leader, _)) if turn == 110 => {
                     let mut groups = Groups::default();

@@ -85,7 +85,10 @@ impl Ring {
         } else {
             half_width
         };
-        let half_height = (free_height / (max_y - min_y)).min(half_width);
+        // A narrow ring is stretched upwards, so that notes fit between its nodes.
+        let stretched =
+            if has_side_margins || height <= width { 0.0 } else { (CORNERS_FROM_REM * rem).min(1.3 * half_width) };
+        let half_height = (free_height / (max_y - min_y)).min(half_width.max(stretched));
         let centre = (width / 2.0, top_margin + (free_height - half_height * (max_y + min_y)) / 2.0);
         let half_width = half_width.min(aspect_max * half_height);
         (half_height > 0.0).then_some(Self { node_count, centre, half_size: (half_width, half_height) })

@@ -1,6 +1,6 @@
 //! Decides what the cluster view and the node table emphasise: whether a node gets a [speech
-//! bubble](crate::app::stage::callout), which messages get words, and which log entries get a frame. It also decides what the table hides so as
-//! not to give away the answer to an open question.
+//! bubble](crate::app::stage::callout), which messages get words, and which log entries get a frame. It also decides
+//! what the table hides so as not to give away the answer to an open question.
 
 use super::context::RunContext;
 use crate::app::common::view::flights::find_flight;

@@ -82,7 +82,8 @@ impl TimelineBarProps {
     }
 
     /// Draws the periods of leadership with an extra CSS class. Each has the full bar until the next leader is elected,
-    /// and a thin strip from then on. They are drawn twice: pale for the whole run, and solid up to the playhead.
+    /// and a thin strip below it from then on. They are drawn twice: pale for the whole run, and solid up to the
+    /// playhead.
     fn leader_bars(&self, extra_class: &'static str) -> Html {
         // A reign is one node's period as leader, and `says` holds its label in several lengths.
         let periods = &self.timeline.reigns;
@@ -106,7 +107,7 @@ impl TimelineBarProps {
         let draw_strip = |(index, period): (usize, &LeaderPeriod)| {
             let (from_us, (_, to_us)) = (replaced_us(index), period.span_us);
             let class = classes!("leadership", "stale", term_class(period.term), extra_class);
-            (from_us < to_us).then(|| self.rect(class, (from_us, to_us), BAR_BOTTOM - STRIP_HEIGHT, STRIP_HEIGHT))
+            (from_us < to_us).then(|| self.rect(class, (from_us, to_us), BAR_BOTTOM - 0.5, STRIP_HEIGHT))
         };
         periods.iter().enumerate().map(draw_bar).chain(periods.iter().enumerate().filter_map(draw_strip)).collect()
     }
@@ -151,7 +152,10 @@ impl TimelineBarProps {
                 }) }
                 <path class="action-flag" d={self.action_flags()} />
                 if let Some(time_us) = self.timeline.broken_us {
-                    <path class="alarm" d={format!("M{} 0V{}", px(self.x(time_us)), px(self.scaled(BAR_BOTTOM)))} />
+                    <path
+                        class="alarm"
+                        d={format!("M{} 0V{}", px(self.x(time_us)), px(self.scaled(BAR_BOTTOM + 6.0)))}
+                    />
                 }
             </>
         }
@@ -219,8 +223,9 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
             onpointermove={seek}
         >
             { props.rect(classes!("axis"), (0, timeline.until_us), BAR_TOP, BAR_HEIGHT) }
+            <g>{ props.marks() }</g>
             <path class="now" ref={playhead_ref.clone()} d={playhead_path} />
-            // The playhead passes behind the bars, so that it never strikes out their text.
+            // The playhead and the line of a violation pass behind the bars, so that they never strike out their text.
             <g>
                 { for timeline.reigns.iter().map(|period| props.rect(classes!("backing"), period.span_us, BAR_TOP, BAR_HEIGHT)) }
             </g>
@@ -229,7 +234,6 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
                 <rect ref={past_clip_ref.clone()} height="100%" />
             </clipPath>
             <g clip-path="url(#past)">{ props.leader_bars("") }</g>
-            <g>{ props.marks() }</g>
             <g>{ props.branch_lines() }</g>
             <g>{ for axis.iter().map(|axis| props.axis_labels(axis)) }</g>
         </svg>

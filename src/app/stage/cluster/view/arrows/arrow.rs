@@ -102,8 +102,8 @@ impl Arrow {
     }
 
     /// How well a click hits this arrow; the arrow with the lowest rank is selected. A hit on the mark ranks
-    /// first, then one on the arrowhead, on the label, on the drawn part (by distance), and on the rest of the route. `None` if the route
-    /// is further away than `max_distance`.
+    /// first, then one on the arrowhead, on the label, on the drawn part (by distance), and on the rest of the route.
+    /// `None` if the route is further away than `max_distance`.
     pub(crate) fn hit_rank(&self, click: Point, progress: f64, max_distance: f64) -> Option<f64> {
         let (tip, distance_to_route) = (self.route.point_at(progress), self.route.distance(click));
         let is_beyond_tip = distance(self.route.from, click) > distance(self.route.from, tip);

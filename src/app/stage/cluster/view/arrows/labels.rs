@@ -9,7 +9,7 @@ use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::cluster::view::messages::Flight;
-use crate::app::stage::cluster::view::placement::{Point, Rect, TEXT_REM, float, interpolate};
+use crate::app::stage::cluster::view::placement::{Point, Rect, TEXT_REM, distance, float, interpolate};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::sim::FlightName;
 
@@ -19,8 +19,8 @@ const PADDING: Point = (0.45, 0.25);
 /// The sides of a mark, in order of preference.
 const SIDES: [Point; 8] =
     [(1.0, 0.0), (-1.0, 0.0), (0.0, -1.0), (0.0, 1.0), (1.0, -1.0), (-1.0, -1.0), (1.0, 1.0), (-1.0, 1.0)];
-/// The distances between a mark and its label, in rem. The current message's words are not worth the last one.
-const REACHES_REM: [f64; 3] = [0.0, 0.9, 2.4];
+/// The distances between a mark and its label, in rem.
+const REACHES_REM: [f64; 3] = [0.0, 0.9, 2.0];
 
 /// What the reader is attending to.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -69,7 +69,8 @@ impl Labeller<'_> {
     fn hidden_by(&self, label: &Label, own: &Arrow) -> Hidden {
         let mark_centre = own.mark_position(own.progress(self.at_us));
         let area = label.rect.moved_by(mark_centre);
-        let stem = Rect::square(interpolate(mark_centre, area.nearest_point(mark_centre, 0.0), 0.7), 4.0);
+        let stem_end = area.nearest_point(mark_centre, 0.0);
+        let stem = Rect::square(interpolate(mark_centre, stem_end, 0.6), 0.35 * distance(mark_centre, stem_end));
         if area.moved_inside(self.layout.picture_size) != area {
             return Hidden::Itself;
         }
@@ -98,14 +99,14 @@ impl Labeller<'_> {
     }
 
     /// Gives the words to one of the arrows with these indices, if they hide no more than `tolerated` there.
-    fn attach(&mut self, text: &LabelText, indices: &[usize], tolerated: Hidden, reaches_rem: &[f64]) {
+    fn attach(&mut self, text: &LabelText, indices: &[usize], tolerated: Hidden) {
         let rem = self.layout.ground().rem;
         let font_size = (0.3 * self.layout.radius).clamp(TEXT_REM * rem, rem);
         let mut choices = Vec::new();
         for (lines, is_short) in text.long_and_short().iter().zip([false, true]) {
             for (&index, side) in indices.iter().flat_map(|index| SIDES.map(|side| (index, side))) {
                 let arrow = &self.arrows[index];
-                choices.extend(reaches_rem.iter().enumerate().filter_map(|(reach, reach_rem)| {
+                choices.extend(REACHES_REM.iter().enumerate().filter_map(|(reach, reach_rem)| {
                     let mut label = label_at(side, lines, arrow.mark.half_size, font_size);
                     label.rect = label.rect.moved_by((side.0 * reach_rem * rem, side.1 * reach_rem * rem));
                     let hidden = Some(self.hidden_by(&label, arrow)).filter(|&hidden| hidden <= tolerated)?;
@@ -140,7 +141,7 @@ pub(super) fn add_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLayo
         let is_needed = flight.held.is_some()
             || attention.sentence.as_ref().is_some_and(|sentence| text.is_mentioned(flight, sentence));
         if is_chosen(flight) {
-            labeller.attach(text, &[*index], Hidden::Itself, &REACHES_REM);
+            labeller.attach(text, &[*index], Hidden::Itself);
         } else if (is_needed || *index == current_index) && !shown_texts.contains(&text) {
             let copies = messages.iter().filter(|(_, other, other_text)| {
                 other_text == text
@@ -148,7 +149,7 @@ pub(super) fn add_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLayo
             });
             let indices: Vec<_> = copies.map(|&(index, ..)| index).collect();
             let tolerated = if flight.held.is_some() { Hidden::OtherLine } else { Hidden::OwnLine };
-            labeller.attach(text, &indices, tolerated, if is_needed { &REACHES_REM } else { &REACHES_REM[..2] });
+            labeller.attach(text, &indices, tolerated);
         } else {
             continue;
         }

@@ -36,7 +36,8 @@ fn mark_kind(flight: &Flight, is_electing: bool) -> Option<MarkKind> {
 
 /// The mark directly behind the arrowhead.
 fn mark(arrow: &Arrow, kind: Option<MarkKind>, text: &str, layout: &SceneLayout) -> Mark {
-    let radius = layout.mark_radius() * if arrow.flight.is_quiet { ROUTINE_SCALE } else { 1.0 };
+    let radius =
+        layout.mark_radius() * if arrow.flight.is_quiet && arrow.flight.lost.is_none() { ROUTINE_SCALE } else { 1.0 };
     let (font_size, (x, y)) = (TEXT_REM * layout.ground().rem, arrow.route.direction(0.5));
     let (half_size, half_length) = if text.is_empty() {
         ((radius, radius), radius)

@@ -1,7 +1,8 @@
 //! Lays out the messages of a [scene](crate::app::stage::cluster::view::scene::Scene) as arrows. Each
 //! direction between two nodes has a few parallel *lanes*, with one message in each.
 //!
-//! Every message on a link gets an arrow or is counted. Its route stays in place, and its head, its mark and any words travel along it.
+//! Every message on a link gets an arrow or is counted. Its route stays in place, and its head, its mark and any words
+//! travel along it.
 
 mod arrow;
 mod label_texts;

@@ -73,7 +73,8 @@ impl Route {
     pub(super) fn new(scene: &Scene, layout: &SceneLayout, from: ReplicaId, to: ReplicaId, lane: u8) -> Option<Self> {
         let ((sender_centre, _), (receiver_centre, _), radius) =
             (layout.endpoint(scene, from)?, layout.endpoint(scene, to)?, layout.radius);
-        // `offset` is the distance in pixels from the line between the centres. In a small cluster, the marks of opposite arrows pass each other without touching.
+        // `offset` is the distance in pixels from the line between the centres. In a small cluster, the marks of
+        // opposite arrows pass each other without touching.
         let lane_spacing = (radius * 0.22).clamp(8.0, 12.0);
         let first_offset =
             if layout.spots.len() <= SPARSE_NODES_MAX { layout.mark_radius() + 0.5 } else { 0.55 * lane_spacing };

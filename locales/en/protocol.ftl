@@ -254,6 +254,7 @@ node-voted-for = voted for { $node }
 table-voted-for = voted for
 client-caption-waiting = waiting
 client-caption-unsure = unsure
+node-delay = delay: { $times }
 node-your-answer = your answer
 # A lesson's sentence that contains this is taken to mention the votes in flight.
 arrow-vote-keyword = vote

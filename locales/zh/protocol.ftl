@@ -239,6 +239,7 @@ node-voted-for = 投给了 { $node }
 table-voted-for = 投给
 client-caption-waiting = 等待中
 client-caption-unsure = 不确定
+node-delay = 延迟：{ $times }
 node-your-answer = 你的答案
 arrow-vote-keyword = 票
 arrow-vote-request = 投我一票？

@@ -16,5 +16,6 @@ mod scene;
 mod side_outlines;
 pub mod situation;
 pub mod text;
+mod track;
 mod variants;
 pub mod worker;

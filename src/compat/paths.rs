@@ -229,7 +229,8 @@ pub mod view {
 
     pub mod layout {
         pub use self::{NodePosition as Spot, SceneLayout as Floor};
-        pub use crate::app::stage::cluster::view::layout::{NodePosition, SceneLayout, Track};
+        pub use crate::app::stage::cluster::view::layout::{NodePosition, SceneLayout};
+        pub use crate::compat::track::Track;
     }
 
     pub mod log_panels {

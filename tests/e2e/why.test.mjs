@@ -68,9 +68,8 @@ test("a link to the outcomes shows their shares, and why a term elects no node",
 });
 
 test("an open question hides the previews and the outcomes", async (t) => {
-  const page = await visit(t, "", { reducedMotion: "reduce" });
+  const page = await visit(t, "?view=protocol", { reducedMotion: "reduce" });
   await openScenario(page, { title: "Example", chapters: [{ position: "0", text: "Who wins?", choices: ["Node 1", "Node 2"], right: 0 }] });
-  await button(page, "Protocol").click();
   await page.locator(".next-events li").first().waitFor();
   assert.equal(await page.locator(".preview", { hasText: /\w/ }).count(), 0);
   await button(page, /Node 1$/).click();

@@ -24,7 +24,7 @@ fn counted_positions<'a>(
     scene: &'a Scene,
     layout: &'a SceneLayout,
 ) -> impl Iterator<Item = &'a NodePosition> {
-    // A candidate's ballot, the row of vote marks beside it, already shows whom it counted.
+    // A candidate's ballot already shows whom it counted.
     let speaker_has_ballot =
         scene.nodes.iter().zip(&layout.nodes).any(|(node, layout)| node.id == callout.node && layout.has_ballot());
     let counted_nodes = if speaker_has_ballot { ReplicaSet::default() } else { callout.reason.counted_nodes };

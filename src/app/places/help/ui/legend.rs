@@ -111,8 +111,8 @@ fn draw_symbol(symbol: LegendSymbol) -> Html {
         LegendSymbol::Slow => {
             html! {
                 <>
-                    <path class="link-line" d="M-50 0H-16M16 0H50" />
-                    <text class="wait" y="4.5">{ "3 s" }</text>
+                    <path class="link-line" d="M-50 0H20" />
+                    <text font-size="13" x="38" y="4.5">{ "3 s" }</text>
                 </>
             }
         }

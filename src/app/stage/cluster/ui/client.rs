@@ -90,7 +90,7 @@ pub fn client_figures(
         let outward_sign = if number == 0 { -1.0 } else { 1.0 };
         let name_x = (0.8 * radius + (text_width(&client.name) / 2.0 + 0.5) * font_size) * outward_sign;
         let name_position = if is_in_corner { (name_x, 0.3 * radius) } else { (0.0, 0.7 * radius + 0.6 * font_size) };
-        let receipts_y = if is_in_corner { -1.1 * radius } else { 0.7 * radius + 3.0 * font_size };
+        let receipts_y = if is_in_corner { -1.1 * radius } else { 0.7 * radius + 2.7 * font_size };
         let onclick = on_press.reform(move |event: MouseEvent| {
             event.stop_propagation();
             ClusterInput::Select(Selected::Client(number))

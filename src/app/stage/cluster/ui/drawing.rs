@@ -227,25 +227,18 @@ fn partition_lines(layout: &SceneLayout, on_press: Option<&Callback<ClusterInput
     }
 }
 
-/// Draws a slow link with its latency, or a blocked link with a cross.
+/// Draws a slow link, whose latency is among its receiver's notes, or a blocked link with a cross.
 fn link_line(scene: &Scene, layout: &SceneLayout, link: &Link) -> Option<Html> {
-    let (from, to) = layout.link(scene, link.from, link.to)?;
+    let (from, to) = layout.link_ends(scene, link)?;
+    let is_blocked = link.takes.is_none();
     // The cross stops short of the middle, where it would meet that of the other direction.
-    let end = interpolate(from, to, 0.4);
-    Some(match &link.takes {
-        Some(latency) => html! {
-            <g class="link" aria-hidden="true">
-                <path class="link-line" d={format!("M{}L{}", point(from), point(to))} />
-                <g transform={translation(layout.latency_label_position(scene, link)?)}>
-                    <text class="wait" y="4.5">{ latency.clone() }</text>
-                </g>
-            </g>
-        },
-        None => html! {
-            <g class="link" aria-hidden="true">
-                <path class="link-line" d={format!("M{}L{}", point(from), point(end))} />
+    let end = if is_blocked { interpolate(from, to, 0.36) } else { to };
+    Some(html! {
+        <g class="link" aria-hidden="true">
+            <path class="link-line" d={format!("M{}L{}", point(from), point(end))} />
+            if is_blocked {
                 <path class="lost" transform={translation(end)} d={cross(6.0)} />
-            </g>
-        },
+            }
+        </g>
     })
 }

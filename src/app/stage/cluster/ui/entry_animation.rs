@@ -107,9 +107,8 @@ impl EntryAnimations {
     ) {
         let mut previous_animations = std::mem::take(&mut self.animations);
         for arrow in arrows.iter().filter(|arrow| arrow.mark.kind == Some(MarkKind::Entries)) {
-            let Some(entries) = CarriedEntries::of(&arrow.flight) else { continue };
             let (arrow, entries) =
-                (arrow.clone(), entries_by_message.get(&arrow.flight.id()).cloned().unwrap_or(entries));
+                (arrow.clone(), entries_by_message.get(&arrow.flight.id()).cloned().unwrap_or_default());
             let previous_index = previous_animations.iter().position(|animation| animation.arrow.key() == arrow.key());
             let animation = match previous_index.map(|index| previous_animations.remove(index)) {
                 Some(mut animation) if matches!(animation.phase, Phase::InFlight { .. }) => {
@@ -195,7 +194,7 @@ impl EntryAnimations {
     pub fn view(&self) -> Html {
         let animation = |animation: &EntryAnimation| {
             let mark = &animation.arrow.mark;
-            let class = classes!("cargo", term_class(animation.entries.term));
+            let class = classes!("cargo", animation.arrow.flight.entries.first().copied().map(term_class));
             html! {
                 <g key={animation.serial} {class} ref={animation.element.clone()}>
                     { rounded_rect(mark.half_size, 3.0) }

@@ -20,6 +20,7 @@ const fn note_class(kind: NoteKind) -> &'static str {
         NoteKind::Tally | NoteKind::Plain => "caption",
         NoteKind::Role => "caption role-name",
         NoteKind::Fact => "caption fact",
+        NoteKind::Delay => "caption wait",
         NoteKind::ClockRate => "caption clock-rate",
         NoteKind::OldVoter => "nameplate",
         NoteKind::NewVoter => "nameplate inverse",

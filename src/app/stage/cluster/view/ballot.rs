@@ -1,4 +1,4 @@
-//! A *ballot* is the row of marks beside a candidate in the cluster view. It shows which voters have granted their
+//! A *ballot* is the row of cards beside a candidate in the cluster view. It shows which voters have granted their
 //! vote, which have rejected the candidate, and which have not been heard.
 //!
 //! A ballot shows only what its candidate knows. A vote that is still in flight appears at the voter and on its arrow.

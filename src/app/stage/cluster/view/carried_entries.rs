@@ -1,7 +1,6 @@
 //! The log entries that messages carry. The cluster view draws them as one small box behind each arrowhead, and
 //! animates that box from the sender's log to the receiver's.
 
-use super::messages::Flight;
 use super::placement::DETAILED_NODES_MAX;
 use crate::app::common::view::rpc::{MessageId, carried_entries};
 use crate::app::common::view::wording::{self, language};
@@ -12,10 +11,8 @@ use crate::session::Session;
 use std::collections::BTreeMap;
 
 /// The box that stands for all entries of one message.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CarriedEntries {
-    /// The term of the first entry, which gives the box its colour.
-    pub term: u32,
     /// The command or the term of a single entry, or else the number of entries.
     pub text: String,
     /// The offset of the first entry in the sender's log, where the animation starts, if that is known.
@@ -25,13 +22,6 @@ pub struct CarriedEntries {
 }
 
 pub type CarriedEntriesByMessage = BTreeMap<MessageId, CarriedEntries>;
-
-impl CarriedEntries {
-    /// A box with only the term of the message's first entry, for when no session is at hand. `None` without entries.
-    pub fn of(flight: &Flight) -> Option<Self> {
-        flight.entries.first().map(|&term| Self { term, text: String::new(), offset: None, first_new_entry: None })
-    }
-}
 
 /// The entries of all messages in flight; none in a large cluster, which has no room for them.
 pub fn entries_by_message(session: &Session) -> CarriedEntriesByMessage {
@@ -63,7 +53,7 @@ pub fn entries_by_message(session: &Session) -> CarriedEntriesByMessage {
         };
         let mut entries = (records.base()..).zip(records.entries().iter().copied());
         let first_new_entry = entries.find(receiver_lacks).map(|(offset, entry)| (offset, entry.epoch));
-        let entry_box = CarriedEntries { term: first_entry.epoch, text, offset: Some(records.base()), first_new_entry };
+        let entry_box = CarriedEntries { text, offset: Some(records.base()), first_new_entry };
         Some(((key.from, key.to, key.number), entry_box))
     });
     boxes_by_message.collect()

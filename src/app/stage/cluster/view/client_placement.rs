@@ -16,7 +16,9 @@
 
 use super::note_place::{BALLOT_HEIGHT_REM, NOTES_WIDTH_REM, NotePlace, notes_distance};
 use super::partitions::{PartitionLines, bezier_curve};
-use super::placement::{Placement, Point, Rect, StageArea, default_measures, distance, float, interpolate};
+use super::placement::{
+    Placement, Point, Rect, StageArea, WORDS_RADIUS_MIN_REM, default_measures, distance, float, interpolate,
+};
 use super::shapes::polar_point;
 
 /// The following lengths are in units of the font size of a receipt.
@@ -53,15 +55,17 @@ fn node_centres(
         let offset_x = if node_count == 1 { 0.0 } else { (0.28 * width).min(2.6 * radius) };
         return ([(middle_x - offset_x, y), (middle_x + offset_x, y)][..node_count].to_vec(), radius);
     }
-    // More nodes have tighter limits, and four or five shrink by another 15%.
-    let radius = (3.2 * font_size).min(0.085 * width).min(0.155 * (bottom_y - clients_y))
+    // More nodes have tighter limits, which give way a little so that the roles fit. Four or five shrink by 15%.
+    let free_height = bottom_y - clients_y;
+    let radius = (3.2 * font_size)
+        .min(0.085 * width)
+        .min((0.155 * free_height).max(WORDS_RADIUS_MIN_REM * rem).min(0.17 * free_height))
         * if node_count > 3 { 0.85 } else { 1.0 };
     let outline = notes_distance(&default_measures(radius, rem));
     // In a tall picture, the two lower nodes have their notes below them, and so can stand further apart.
     let (notes_height, notes_width) = ((BALLOT_HEIGHT_REM + 1.8) * rem, (NOTES_WIDTH_REM + 0.2) * rem);
-    let has_notes_below = node_count == 3
-        && bottom_y - clients_y > 7.0 * radius + notes_height
-        && middle_x - outline - notes_width < 3.0 * radius;
+    let has_notes_below =
+        node_count == 3 && free_height > 7.0 * radius + notes_height && middle_x - outline - notes_width < 3.0 * radius;
     let lowest_y = bottom_y - outline - if has_notes_below { notes_height } else { 0.0 };
     // The first node is at the top, between the clients. It is 5.5 radii above the lowest nodes, to give the arrows
     // some length, provided that it stays about level with the clients. Its ballot and its timer's value must fit above
@@ -171,7 +175,11 @@ impl ClientPlacement {
         let isolated_nodes: Vec<_> =
             placement.spots.iter().zip(node_sides).filter(|&(_, &side)| has_one_node(side)).collect();
         let middle = centroid(&placement.spots);
-        let junction = if let [(&node, _)] = isolated_nodes[..] { interpolate(node, middle, 0.5) } else { middle };
+        let junction = if let [(&node, _)] = isolated_nodes[..] {
+            interpolate(node, middle, (1.7 * placement.radius / distance(node, middle)).max(0.5))
+        } else {
+            middle
+        };
         let edges = corners.iter().zip(corners.iter().cycle().skip(1));
         // For each edge that is cut, find two points: where the cut ends outside the polygon, and where it crosses the
         // edge.
@@ -212,7 +220,9 @@ mod tests {
     fn a_cut_crosses_exactly_the_links_between_its_sides_and_stays_clear_of_the_nodes() {
         let partitions: [(&[usize], _); 4] =
             [(&[0, 1], [0, 1]), (&[0, 1, 1], [0, 1]), (&[0, 1, 0], [0, 1]), (&[1, 1, 0], [0, 1])];
-        for (width, height) in [(1_016.0, 545.0), (590.0, 600.0), (390.0, 380.0), (390.0, 270.0), (310.0, 340.0)] {
+        for (width, height) in
+            [(1_016.0, 545.0), (590.0, 600.0), (390.0, 380.0), (390.0, 270.0), (390.0, 231.0), (310.0, 340.0)]
+        {
             let area = StageArea { width, height, rem: 16.0, has_nav: false, has_client: true };
             for (node_sides, client_sides) in partitions {
                 let (client_placement, placement) = ClientPlacement::arrange(node_sides.len(), &area);

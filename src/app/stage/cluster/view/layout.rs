@@ -8,13 +8,10 @@ use super::badges::Badges;
 use super::client_placement::ClientPlacement;
 use super::clients::NamedClient;
 use super::lines::{line_width, wrap};
-use super::messages::Flight;
 use super::node_layout::{NodeLayout, NodeSizes};
 use super::note_place::{NOTES_WIDTH_REM, NotePlace, notes_distance};
 use super::partitions::{Group, PartitionLines, SideOutlines};
-use super::placement::{
-    Measures, Point, Rect, SMALL_RADIUS, StageArea, TEXT_REM, default_measures, float, interpolate,
-};
+use super::placement::{Measures, Point, Rect, StageArea, TEXT_REM, default_measures, distance, float, interpolate};
 use super::ring::{SPARSE_NODES_MAX, arrange, has_short_notes};
 use super::scene::{Link, Scene};
 use crate::raft::ReplicaId;
@@ -32,28 +29,6 @@ pub struct NodePosition {
     pub outward: f64,
     /// Whether a flag on its outer side points to the left.
     pub is_left: bool,
-}
-
-/// The path of a message. It is offset to the right of the line between the two nodes, so that a request and its
-/// response do not overlap.
-#[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Track {
-    /// Where its trail begins.
-    pub from: Point,
-    /// Where its head is when it leaves.
-    pub first: Point,
-    /// Where its head is when it arrives.
-    pub last: Point,
-    /// The fraction of the path at which the message stops: 1 unless it is lost.
-    pub ends: f64,
-}
-
-impl Track {
-    /// The position of the head at a fraction of the path, from 0 to 1.
-    #[must_use]
-    pub fn head(&self, progress: f64) -> Point {
-        interpolate(self.first, self.last, progress.min(self.ends))
-    }
 }
 
 /// Everything on which a layout depends. It can be reused for as long as these stay the same.
@@ -134,8 +109,6 @@ pub(crate) fn clear_distance((x, y): Point, outline_radii: f64, radius: f64) -> 
 /// The least length of a drawn line that partitions the network by passing between nodes, as a fraction of the shorter
 /// side of the cluster view.
 const DIVIDING_LINE_MIN: f64 = 0.35;
-/// The least distance of a message from the straight line between its two nodes.
-const PATH_OFFSET_MIN: f64 = 6.0;
 /// The height of the [key](super::key) below the nodes, and the least size of a picture that has one.
 const KEY_HEIGHT_REM: f64 = 1.3;
 const KEY_FROM_REM: Point = (17.0, 11.0);
@@ -286,10 +259,6 @@ impl SceneLayout {
             areas.extend(self.receipt_half_width.map(|half_width| Rect { centre, half_size: (half_width, rem) }));
         }
         areas.extend(self.notice_lines(&scene.altered).into_iter().map(|(_, rect)| rect));
-        areas.extend(scene.links.iter().filter_map(|link| {
-            let half_size = (0.42 * rem * line_width(link.takes.as_ref()?), 0.45 * rem);
-            Some(Rect { centre: self.latency_label_position(scene, link)?, half_size })
-        }));
         areas
     }
 
@@ -332,40 +301,16 @@ impl SceneLayout {
             })
     }
 
-    /// The path of a message; `None` if an endpoint is not drawn, or if both are at the same position.
-    #[must_use]
-    pub fn track(&self, scene: &Scene, flight: &Flight) -> Option<Track> {
-        let (from, to) = (self.endpoint(scene, flight.from)?, self.endpoint(scene, flight.to)?);
-        let has_label = self.radius >= SMALL_RADIUS && (!flight.says.is_empty() || !flight.entries.is_empty());
-        let track =
-            straight_track(from, to, self.radius, if has_label { self.radius * 0.25 } else { PATH_OFFSET_MIN })?;
-        // A message that the user dropped stops where it was at that time.
-        let end_fraction = match flight.lost {
-            None => 1.0,
-            Some(Some(thousandths)) => f64::from(thousandths) / 1_000.0,
-            Some(None) => self.loss_fraction(track.first, track.last),
-        };
-        Some(Track { ends: end_fraction, ..track })
-    }
-
     /// The fraction of its path at which a lost message disappears: at a partition line, or else just after halfway.
     pub(crate) fn loss_fraction(&self, from: Point, to: Point) -> f64 {
         self.partition_lines.crossings(from, to).reduce(f64::min).unwrap_or(0.6)
     }
 
-    /// The ends of a link between two nodes, just outside their timers.
-    #[must_use]
-    pub fn link(&self, scene: &Scene, from: ReplicaId, to: ReplicaId) -> Option<(Point, Point)> {
-        let track =
-            straight_track((self.endpoint(scene, from)?.0, 1.3), (self.endpoint(scene, to)?.0, 1.3), self.radius, 0.0)?;
-        Some((track.from, track.last))
-    }
-
-    /// Where the delay of a slow link is written. It is nearer to the receiver, so that the labels of the two
-    /// directions do not overlap.
-    pub(crate) fn latency_label_position(&self, scene: &Scene, link: &Link) -> Option<Point> {
-        let (from, to) = self.link(scene, link.from, link.to)?;
-        Some(interpolate(from, to, 0.72))
+    /// The ends of a slow or blocked link, just outside its nodes. It runs between the lanes of the arrows.
+    pub(crate) fn link_ends(&self, scene: &Scene, link: &Link) -> Option<(Point, Point)> {
+        let ((from, _), (to, _)) = (self.endpoint(scene, link.from)?, self.endpoint(scene, link.to)?);
+        let margin = (1.45 * self.radius / distance(from, to)).min(0.4);
+        Some((interpolate(from, to, margin), interpolate(to, from, margin)))
     }
 
     /// The indices of the nodes that a drawn line partitions from the rest, and whether the client is on their side.
@@ -410,30 +355,4 @@ fn is_inside(polygon: &[Point], (x, y): Point) -> bool {
 /// Whether any vertex of a line is within a radius of a point.
 fn touches(line: &[Point], (x, y): Point, radius: f64) -> bool {
     line.iter().any(|&(px, py)| (px - x).hypot(py - y) < radius)
-}
-
-/// The straight path between two ends, each given as a centre and the radius of its outline in node radii.
-/// `head_margin` keeps the message's head that far from both. `None` if the ends are in the same place.
-fn straight_track(
-    (a, a_outline_radii): (Point, f64),
-    (b, b_outline_radii): (Point, f64),
-    radius: f64,
-    head_margin: f64,
-) -> Option<Track> {
-    let ((ax, ay), (bx, by)) = (a, b);
-    let length = (bx - ax).hypot(by - ay);
-    if length < 1.0 {
-        return None;
-    }
-    let (x, y) = ((bx - ax) / length, (by - ay) / length);
-    let sideways_offset = (radius * 0.14).max(PATH_OFFSET_MIN);
-    let start_distance = clear_distance((x, y), a_outline_radii, radius);
-    let end_distance = length - clear_distance((-x, -y), b_outline_radii, radius) - head_margin;
-    let point_at = |distance: f64| (ax - y * sideways_offset + x * distance, ay + x * sideways_offset + y * distance);
-    Some(Track {
-        from: point_at(start_distance),
-        first: point_at(start_distance + head_margin),
-        last: point_at(end_distance.max(start_distance + head_margin)),
-        ends: 1.0,
-    })
 }

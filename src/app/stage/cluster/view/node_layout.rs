@@ -90,10 +90,12 @@ impl Tag {
         Self::new(format!("{prefix}{}", node.term), TEXT_REM * sizes.rem, sizes.term_area().centre)
     }
 
-    /// The stored value lies on the node's lower edge. No link passes below one or two nodes, so it stands there.
-    fn value(value: String, NodeSizes { radius, rem, .. }: NodeSizes, node_count: usize) -> Self {
+    /// The stored value lies on the node's lower edge, inside its timer if possible. No link passes below one or two
+    /// nodes, so it stands there.
+    fn value(value: String, sizes @ NodeSizes { radius, rem, .. }: NodeSizes, node_count: usize) -> Self {
         let font_size = (0.36 * radius).max(0.8125 * rem);
-        let y = if node_count <= 2 { 1.4 * radius + font_size } else { radius + 0.2 * font_size };
+        let y =
+            if node_count <= 2 { 1.4 * radius + font_size } else { (0.85 * radius).max(sizes.role_y() + font_size) };
         Self::new(value, font_size, (0.0, y))
     }
 }

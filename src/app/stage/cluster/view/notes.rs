@@ -10,6 +10,7 @@ use super::ring::SPARSE_NODES_MAX;
 use super::scene::{Node, Scene};
 use crate::label;
 use crate::raft::ReplicaSet;
+use std::collections::BTreeSet;
 
 /// Sizes in this module are in units of the font size. A voter is a card, with its digit above the sign of its
 /// response.
@@ -31,6 +32,8 @@ pub enum NoteKind {
     OldVoter,
     NewVoter,
     ClockRate,
+    /// The latency of the slow links that lead to it.
+    Delay,
     Work,
     /// A fact that a chapter of the story is about.
     Fact,
@@ -150,6 +153,8 @@ impl NoteWriter<'_> {
         let needs_role = !(is_small || self.is_short || has_role_inside || node.is_paused || caption.is_some());
         // Showing no time says the same as "not heard".
         let last_heard = badges.last_heard.filter(|&heard| !is_small || heard != LastHeard::Never);
+        let links = self.scene.links.iter().filter(|link| link.to == node.id && !self.is_short);
+        let latencies = Vec::from_iter(links.filter_map(|link| link.takes.as_deref()).collect::<BTreeSet<_>>());
         let texts = [
             (NoteKind::Plain, name.map(|name| shortened(name, &node.label, self.width))),
             (caption_kind, caption.map(Caption::text)),
@@ -157,6 +162,7 @@ impl NoteWriter<'_> {
             (NoteKind::Plain, last_heard.map(LastHeard::text)),
             (NoteKind::Fact, badges.note.clone()),
             (NoteKind::ClockRate, badges.clock_rate_text.clone()),
+            (NoteKind::Delay, (!latencies.is_empty()).then(|| label!("node-delay", times = latencies.join(", ")))),
             (NoteKind::Work, badges.work_text.clone()),
             (NoteKind::Answer, badges.is_answer.then(|| label!("node-your-answer"))),
         ];

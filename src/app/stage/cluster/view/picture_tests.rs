@@ -19,13 +19,14 @@ const fn area(width: f64, height: f64, rem: f64) -> StageArea {
 }
 
 const SANDBOX: StageArea = area(660.0, 496.0, 16.0);
-/// Also a lesson, Protocol, a projector, and a phone with and without a table.
-const AREAS: [StageArea; 6] = [
+/// Also a lesson, Protocol, a projector, and phones with and without a table.
+const AREAS: [StageArea; 7] = [
     SANDBOX,
     area(501.0, 496.0, 16.0),
     area(423.0, 496.0, 16.0),
     area(535.0, 583.0, 21.4),
     area(390.0, 250.0, 16.0),
+    area(360.0, 241.0, 16.0),
     area(390.0, 368.0, 16.0),
 ];
 

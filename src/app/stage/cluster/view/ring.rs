@@ -21,14 +21,17 @@ const ROUND_FROM_REM: f64 = 7.0;
 pub(super) const SPARSE_NODES_MAX: usize = 6;
 /// Around a ring with at least this radius, in rem, the corners of the picture are large enough for notes.
 const CORNERS_FROM_REM: f64 = 7.5;
-/// A narrower picture cannot spare a margin on each side.
-const SIDE_MARGINS_FROM_REM: f64 = 18.0;
 /// The width of notes that stand above their node, next to those of the top node.
 const CORNER_WIDTH_REM: f64 = 6.5;
 
 /// Whether notes are abbreviated, as in "→3". Margins for whole ones would leave the nodes too small.
 pub(super) fn has_short_notes(node_count: usize, area: &StageArea) -> bool {
     node_count > CLEAR_LINKS_NODES_MAX || node_count > SPARSE_NODES_MAX && area.width < area.height
+}
+
+/// Whether margins at the sides would leave too little for the ring. A higher picture can use its corners instead.
+fn is_narrow(&StageArea { width, height, rem, .. }: &StageArea) -> bool {
+    width < if height < 16.0 * rem { 18.0 } else { 21.0 } * rem
 }
 
 /// The line on which the centres of the nodes lie.
@@ -53,6 +56,7 @@ impl Ring {
         let StageArea { width, height, rem, .. } = *area;
         let measures = default_measures(node_radius, rem);
         let notes_rem = if node_radius >= WORDS_RADIUS_MIN_REM * rem { BALLOT_HEIGHT_REM } else { 1.1 };
+        // Only some rings have notes above their highest node or below their lowest.
         let (top_rem, bottom_rem) = match node_count {
             2 if !has_side_margins => (notes_rem + 1.0, 0.0),
             3 if !has_side_margins => (0.0, notes_rem + 1.7),
@@ -80,14 +84,11 @@ impl Ring {
         let half_width = (free_width / (2.0 * max_x)).min(5.0 * node_radius + if node_count > 3 { width } else { 0.0 });
         // Unless the picture is tall, the two lowest of five nodes have their notes beside them.
         let width_for_lowest = (width / 2.0 - outline - (NOTES_WIDTH_REM + 0.2) * rem) / unit_ring.point_at(2.0, 1.0).0;
-        let half_width = if node_count == 5 && width >= height.max(SIDE_MARGINS_FROM_REM * rem) {
-            half_width.min(width_for_lowest)
-        } else {
-            half_width
-        };
-        // A narrow ring is stretched upwards, so that notes fit between its nodes.
+        let limits_width = node_count == 5 && width >= height && !is_narrow(area);
+        let half_width = if limits_width { half_width.min(width_for_lowest) } else { half_width };
+        // A narrow ring is stretched upwards, so that arrows and notes fit between its nodes.
         let stretched =
-            if has_side_margins || height <= width { 0.0 } else { (CORNERS_FROM_REM * rem).min(1.3 * half_width) };
+            if node_count > SPARSE_NODES_MAX { 0.0 } else { (CORNERS_FROM_REM * rem).min(1.3 * half_width) };
         let half_height = (free_height / (max_y - min_y)).min(half_width.max(stretched));
         let centre = (width / 2.0, top_margin + (free_height - half_height * (max_y + min_y)) / 2.0);
         let half_width = half_width.min(aspect_max * half_height);
@@ -128,13 +129,8 @@ impl Ring {
         } else if beside.width >= NOTES_WIDTH_REM * rem || dy > 0.7 && area.width >= area.height {
             beside
         } else {
-            NotePlace {
-                direction: (0.5 * dx, vertical),
-                ..towards(
-                    (0.0, vertical),
-                    if is_low { 0.3 * area.width } else { (CORNER_WIDTH_REM * rem).min(0.3 * area.width) },
-                )
-            }
+            let width = if is_low { 0.3 * area.width } else { (CORNER_WIDTH_REM * rem).min(0.3 * area.width) };
+            NotePlace { direction: (0.5 * dx, vertical), ..towards((0.0, vertical), width) }
         }
     }
 
@@ -229,12 +225,12 @@ fn largest_ring(node_count: usize, area: &StageArea, aspect_max: f64) -> Option<
     )
     .find_map(|node_radius| {
         let fit = |has_side_margins| Ring::fit(node_count, area, node_radius, aspect_max, has_side_margins);
-        let with_margins = fit(area.width >= SIDE_MARGINS_FROM_REM * area.rem);
+        let with_margins = fit(!is_narrow(area));
         // The notes move into the corners only if that makes the ring clearly larger.
-        let radius_min = with_margins.map_or(0.0, |ring| 1.1 * ring.half_size.1).max(CORNERS_FROM_REM * area.rem);
-        let ring = fit(false)
-            .filter(|ring| node_count <= SPARSE_NODES_MAX && ring.half_size.1 >= radius_min)
-            .or(with_margins)?;
+        let is_larger = |ring: &Ring| with_margins.is_none_or(|other| ring.half_size.0 >= 1.1 * other.half_size.0);
+        let has_corners =
+            |ring: &Ring| node_count <= SPARSE_NODES_MAX && ring.half_size.1 >= CORNERS_FROM_REM * area.rem;
+        let ring = fit(false).filter(is_larger).filter(has_corners).or(with_margins)?;
         has_room(&ring, node_radius, area.rem).then_some((ring, node_radius))
     })
 }

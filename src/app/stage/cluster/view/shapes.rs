@@ -133,8 +133,7 @@ pub fn pause_bars(size: f64) -> String {
 /// A diagonal cross.
 #[must_use]
 pub fn cross(half_width: f64) -> String {
-    let half = px(half_width);
-    format!("M{} {}L{half} {half}M{} {half}L{half} {}", -half, -half, -half, -half)
+    cross_at((0.0, 0.0), half_width)
 }
 
 /// A cross around a point.

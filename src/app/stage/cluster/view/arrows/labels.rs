@@ -80,8 +80,12 @@ impl Labeller<'_> {
         if !self.layout.is_between_nodes(area) || self.taken_areas.iter().any(|taken| taken.overlaps(&area)) {
             return Hidden::Content;
         }
+        let margin = 0.35 * label.font_size;
+        let with_margin = Rect { half_size: (area.half_size.0 + margin, area.half_size.1 + margin), ..area };
         let hidden_part = |arrow: &Arrow| {
             let (progress, is_own) = (arrow.progress(self.at_us), arrow.key() == own.key());
+            // Words that nearly touch another arrow could be taken for its own.
+            let area = if is_own { area } else { with_margin };
             let head = arrow.head_area(progress, self.layout.head_size());
             let hides_mark = !is_own && arrow.mark.kind.is_some() && arrow.mark_area(progress).overlaps(&area);
             let kept_clear = (progress + LOOKAHEAD).min(arrow.max_progress);
@@ -93,8 +97,7 @@ impl Labeller<'_> {
                 false => Hidden::Nothing,
             }
         };
-        let hidden_cut =
-            self.layout.partition_lines.touch(area).then_some(Hidden::OtherLine).filter(|_| own.flight.lost.is_none());
+        let hidden_cut = self.layout.partition_lines.touch(area).then_some(Hidden::OtherLine);
         self.arrows.iter().map(hidden_part).chain(hidden_cut).max().unwrap_or(Hidden::Nothing)
     }
 

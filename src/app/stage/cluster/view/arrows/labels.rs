@@ -88,11 +88,12 @@ impl Labeller<'_> {
             let area = if is_own { area } else { with_margin };
             let head = arrow.head_area(progress, self.layout.head_size());
             let hides_mark = !is_own && arrow.mark.kind.is_some() && arrow.mark_area(progress).overlaps(&area);
+            let ends = [arrow.route.from, arrow.route.point_at(progress)];
             let kept_clear = (progress + LOOKAHEAD).min(arrow.max_progress);
             match arrow.route.crosses(area, kept_clear) || !is_own && arrow.route.crosses(stem, kept_clear) {
                 _ if hides_mark || area.distance(head.centre) < head.half_size.0 => Hidden::Content,
-                // Without the start of its line, an arrow would not show its sender.
-                true if is_own && area.distance(arrow.route.from) > label.font_size => Hidden::OwnLine,
+                // An arrow needs both its ends, to show its sender and its receiver.
+                true if is_own && ends.iter().all(|&end| area.distance(end) > 0.8 * label.font_size) => Hidden::OwnLine,
                 true => Hidden::OtherLine,
                 false => Hidden::Nothing,
             }

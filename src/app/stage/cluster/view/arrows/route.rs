@@ -92,7 +92,8 @@ impl Route {
             Some(_) => (layout.client_radius(), layout.client_radius() + 5.0),
             None => {
                 let lane_origin = (-direction_y * offset, direction_x * offset);
-                let least = radius.max(distance_past_term(lane_origin, direction, layout));
+                // The corners of a leader or a candidate reach beyond the radius.
+                let least = (1.15 * radius).max(distance_past_term(lane_origin, direction, layout));
                 (least, clear_distance(direction, 1.22, radius).max(least + 1.0))
             }
         };

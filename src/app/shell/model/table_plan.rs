@@ -8,7 +8,7 @@ use crate::lesson::Course;
 use crate::session::Session;
 use std::collections::BTreeSet;
 
-/// A run is measured at the ends of this many equal parts. Its end alone would not do, because logs can shrink.
+/// The number of intervals at which a run is sampled. Logs can shrink, so its end is not enough.
 const SAMPLES: u64 = 4;
 
 #[derive(Clone, Debug, PartialEq, Eq)]

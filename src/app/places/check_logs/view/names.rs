@@ -37,7 +37,7 @@ pub(crate) fn heading(names: &[String], name: &str) -> String {
     }
 }
 
-/// The text inside a node in the cluster view, below its name: `1` for `etcd-1.example.org:2380`.
+/// The text inside a node in the cluster view, beside its name: `1` for `etcd-1.example.org:2380`.
 pub(crate) fn label(names: &[String], name: &str) -> String {
     if names.iter().all(|name| name.chars().count() <= LABEL_CHARS_MAX) {
         return name.to_owned();

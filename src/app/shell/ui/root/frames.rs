@@ -116,6 +116,7 @@ impl Root {
         self.bubble = callout
             .and_then(|(callout, layout)| place_bubble(callout, scene, layout, &self.main_viewport.motion.arrows()));
         if let Some(scene) = self.app.page().compared_scene() {
+            self.compared_viewport.details.is_playing = self.main_viewport.details.is_playing;
             self.compared_viewport.lay_out(scene, playhead_us, &[]);
         }
         set_visible_terms(self.terms_on_screen());

@@ -12,7 +12,7 @@ use crate::app::stage::cluster::view::scene::Scene;
 
 pub const LINES_MAX: usize = 3;
 const FONT_REM: f64 = 0.9375;
-/// So few bubbles would fit into a narrower picture that it is calmer without any.
+/// Below this width, bubbles rarely fit, so none are drawn.
 const PICTURE_WIDTH_MIN_REM: f64 = 26.0;
 /// The padding beside and above the text.
 const PADDING_REM: Point = (0.6, 0.4);

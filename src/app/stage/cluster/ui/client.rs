@@ -83,7 +83,7 @@ pub fn client_figures(
     let (radius, font_size, is_in_corner) =
         (layout.client_radius(), layout.client_font_size(), layout.client.is_none());
     let scene_client = scene.client.as_ref().filter(|_| named_clients.is_empty());
-    // Inside the ring, the name gives way to arrows and partitions.
+    // Inside the ring, the name is hidden if an arrow or a partition crosses it.
     let has_name =
         !layout.client_caption_area().is_some_and(|area| arrows.touch(area) || layout.partition_lines.touch(area));
     let draw_client = |(client, number): (&NamedClient, u8)| {

@@ -85,7 +85,7 @@ impl DragProps {
         let nearby_messages = self.motion.messages_at(pointer_position, self.tolerance(pointer));
         // A node's target is larger than its body, and browsers also give it the taps that are merely close. In an
         // election by hand, an arrow therefore wins if it is nearer than every node's body. The distance to an arrow is
-        // negative on its head or label.
+        // negative on its mark, head or label.
         let is_nearer_than_nodes = |&(arrow_distance, _): &(f64, FlightName)| {
             self.layout
                 .spots

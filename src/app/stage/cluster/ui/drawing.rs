@@ -63,7 +63,7 @@ pub struct ClusterViewProps {
     /// How many messages the user has filtered out of the scene.
     #[prop_or_default]
     pub filtered_count: usize,
-    /// The labels around each node, such as its vote, by id.
+    /// The badges of each node, such as its vote, by id.
     #[prop_or_default]
     pub badges: Rc<[Badges]>,
     /// If there are any, they replace the scene's client.

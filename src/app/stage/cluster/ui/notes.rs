@@ -1,5 +1,5 @@
-//! Draws a node's [notes](crate::app::stage::cluster::view::notes), including its ballot. A screen reader gets them
-//! from the node's description.
+//! Draws a node's [notes](crate::app::stage::cluster::view::notes), including its ballot. A screen reader gets the
+//! node's description instead.
 
 use super::marks::{CHECK_PATH, CROSS_PATH};
 use super::svg::{px, rounded_rect, text_line};

@@ -17,7 +17,7 @@ pub struct Viewport {
     pub motion: Motion,
     /// The layout, once the size of the cluster view is known.
     pub layout: Option<Rc<SceneLayout>>,
-    /// The labels around each node, by id.
+    /// The badges of each node, by id.
     pub badges: Rc<[Badges]>,
     pub clients: Rc<[NamedClient]>,
     pub details: MessageDetails,

@@ -46,17 +46,16 @@ fn node_centres(
 ) -> (Vec<Point>, f64) {
     let StageArea { width, rem, .. } = *area;
     let ClientPlacement { client_centres: [(_, clients_y), _], font_size } = *client_placement;
-    let middle_x = width / 2.0;
+    let (middle_x, free_height) = (width / 2.0, (bottom_y - clients_y).max(rem));
     if node_count <= 2 {
         // One or two nodes stand in a row. Their radius is limited by the font size, the width and the free height.
-        let radius = (4.2 * font_size).min(0.115 * width).min(0.2 * (bottom_y - clients_y));
+        let radius = (4.2 * font_size).min(0.115 * width).min(0.2 * free_height);
         // Leave room below each node for its value and its notes, but stay within 4 radii of the clients.
         let y = (bottom_y - 2.1 * radius - 1.3 * rem).min(clients_y + 4.0 * radius);
         let offset_x = if node_count == 1 { 0.0 } else { (0.28 * width).min(2.6 * radius) };
         return ([(middle_x - offset_x, y), (middle_x + offset_x, y)][..node_count].to_vec(), radius);
     }
-    // More nodes have tighter limits, which give way a little so that the roles fit. Four or five shrink by 15%.
-    let free_height = bottom_y - clients_y;
+    // More nodes have tighter limits, relaxed slightly so that the roles fit. Four or five shrink by 15%.
     let radius = (3.2 * font_size)
         .min(0.085 * width)
         .min((0.155 * free_height).max(WORDS_RADIUS_MIN_REM * rem).min(0.17 * free_height))

@@ -27,7 +27,7 @@ pub struct NodePosition {
     pub measures: Measures,
     /// The direction away from the centre of the cluster view, in turns clockwise from 12 o'clock.
     pub outward: f64,
-    /// Whether a flag on its outer side points to the left.
+    /// Whether a flag on its outer side would point to the left. The page uses neither this nor `outward`.
     pub is_left: bool,
 }
 

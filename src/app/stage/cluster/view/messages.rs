@@ -67,7 +67,8 @@ impl Flight {
     /// Whether it requests, grants or refuses a vote or a pre-vote.
     pub(crate) fn is_about_vote(&self) -> bool {
         // The message filter counts a leadership transfer among the votes.
-        self.kind == Traffic::Votes as usize && !self.says.starts_with("TimeoutNow")
+        self.kind == Traffic::Votes as usize
+            && !["TimeoutNow", "TransferLeader"].iter().any(|name| self.says.starts_with(name))
     }
 
     /// The progress of the message at a time, from 0 to 1.

@@ -16,7 +16,7 @@ pub fn notes_distance(measures: &Measures) -> f64 {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct NotePlace {
-    /// The point of it that is nearest to the node.
+    /// The point nearest to the node.
     pub anchor: Point,
     /// Where the notes extend from there: `(1, 0)` is to the right, and `(1, -1)` to the right and upwards.
     pub direction: Point,

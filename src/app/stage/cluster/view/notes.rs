@@ -142,27 +142,30 @@ impl NoteWriter<'_> {
     pub fn other_rows(&self) -> Vec<Row> {
         let Self { node, badges, is_small, has_role_inside, .. } = *self;
         let name = badges.name.as_ref().filter(|name| !name.is_empty() && **name != node.label);
-        let caption = badges.caption.filter(|&caption| {
-            caption == Caption::You || !(self.is_short || has_role_inside && caption.is_implied_by(node))
-        });
-        let caption_kind = match caption {
-            Some(Caption::NewVoter) => NoteKind::NewVoter,
-            Some(Caption::OldVoter) => NoteKind::OldVoter,
-            _ => NoteKind::Plain,
+        let caption = badges.caption.filter(|caption| !(has_role_inside && caption.is_implied_by(node)));
+        let (caption_kind, short_caption) = match caption {
+            Some(Caption::NewVoter) => (NoteKind::NewVoter, Some("ballot-new")),
+            Some(Caption::OldVoter) => (NoteKind::OldVoter, Some("ballot-old")),
+            Some(Caption::You) => (NoteKind::Plain, Some("viewpoint-you")),
+            _ => (NoteKind::Plain, None),
         };
-        let needs_role = !(is_small || self.is_short || has_role_inside || node.is_paused || caption.is_some());
+        let caption_text = if self.is_short { short_caption.map(|id| label!(id)) } else { caption.map(Caption::text) };
+        let needs_role = !(is_small || self.is_short || has_role_inside || node.is_paused || caption_text.is_some());
         // Showing no time says the same as "not heard".
         let last_heard = badges.last_heard.filter(|&heard| !is_small || heard != LastHeard::Never);
-        let links = self.scene.links.iter().filter(|link| link.to == node.id && !self.is_short);
-        let latencies = Vec::from_iter(links.filter_map(|link| link.takes.as_deref()).collect::<BTreeSet<_>>());
+        let links = self.scene.links.iter().filter(|link| link.to == node.id);
+        let times = Vec::from_iter(links.filter_map(|link| link.takes.as_deref()).collect::<BTreeSet<_>>()).join(", ");
         let texts = [
             (NoteKind::Plain, name.map(|name| shortened(name, &node.label, self.width))),
-            (caption_kind, caption.map(Caption::text)),
+            (caption_kind, caption_text),
             (NoteKind::Role, needs_role.then(|| node.word.to_owned())),
             (NoteKind::Plain, last_heard.map(LastHeard::text)),
             (NoteKind::Fact, badges.note.clone()),
             (NoteKind::ClockRate, badges.clock_rate_text.clone()),
-            (NoteKind::Delay, (!latencies.is_empty()).then(|| label!("node-delay", times = latencies.join(", ")))),
+            (
+                NoteKind::Delay,
+                (!times.is_empty()).then(|| if self.is_short { times } else { label!("node-delay", times = times) }),
+            ),
             (NoteKind::Work, badges.work_text.clone()),
             (NoteKind::Answer, badges.is_answer.then(|| label!("node-your-answer"))),
         ];

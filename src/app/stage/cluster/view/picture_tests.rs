@@ -121,7 +121,6 @@ fn one_message_has_words_and_the_key_explains_every_mark() {
             assert!(marks.all(|kind| key.iter().any(|&(symbol, _)| symbol == Symbol::Mark(kind))), "{context}");
         }
     });
-    println!("{labelled:?} of {pictures}");
     assert!(labelled[0] * 10 > pictures * 9, "{labelled:?} of {pictures}");
 }
 

@@ -29,7 +29,8 @@ pub(super) fn has_short_notes(node_count: usize, area: &StageArea) -> bool {
     node_count > CLEAR_LINKS_NODES_MAX || node_count > SPARSE_NODES_MAX && area.width < area.height
 }
 
-/// Whether margins at the sides would leave too little for the ring. A higher picture can use its corners instead.
+/// Whether margins at the sides would leave too little space for the ring. A taller picture can use its corners
+/// instead.
 fn is_narrow(&StageArea { width, height, rem, .. }: &StageArea) -> bool {
     width < if height < 16.0 * rem { 18.0 } else { 21.0 } * rem
 }

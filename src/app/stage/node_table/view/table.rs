@@ -70,7 +70,7 @@ pub struct Heading {
     /// The name by which lessons refer to it, in any language.
     pub key: &'static str,
     pub text: String,
-    /// A text for which the column keeps room, such as `none → 0`.
+    /// The text whose width the column reserves, such as `none → 0`.
     pub widest_change: Option<String>,
 }
 
@@ -157,7 +157,7 @@ impl NodeTable {
     pub fn new(terminology: &Terminology, mut spec: TableSpec, logs: &dyn Logs, width_rem: f64) -> Self {
         // A name counts for at most 8 rem. Below, 0.75 rem of the width are held back as a margin.
         let names_rem = spec.nodes.iter().map(|(_, name)| text_rem(name).min(8.0)).fold(NAMES_MIN_REM, f64::max);
-        // A table that scrolls sideways has no room to keep for changes.
+        // A table that scrolls sideways reserves no width for changes.
         let kept_text = |(key, variable): &(&str, Variable)| widest_change(key, variable).filter(|_| !spec.may_scroll);
         let column_rem = |column: &(&str, Variable)| column_rem(column, kept_text(column).as_deref());
         let total_rem = |variables: &[(&str, Variable)]| variables.iter().map(column_rem).sum::<f64>();

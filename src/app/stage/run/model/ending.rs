@@ -22,7 +22,7 @@ pub struct Ending {
     pub fate: Option<WriteFate>,
     /// The run for which the ending was computed.
     pub run: RunIdentity,
-    /// Whether the user has left the way from the question to this ending, to explore the run.
+    /// Whether the user has paused elsewhere or continued past the answer.
     pub is_exploring: bool,
 }
 

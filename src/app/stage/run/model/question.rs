@@ -36,8 +36,8 @@ impl<'a> RunContext<'a> {
             && !self.playback.is_going()
     }
 
-    /// Whether the toolbar and the playback controls wait, so that the question and its answer have the screen. They
-    /// appear when the user continues past the answer, or stops anywhere else.
+    /// Whether the toolbar and the playback controls are hidden, so that the question and its answer have the screen.
+    /// They appear when the user continues past the answer, or stops anywhere else.
     pub(crate) fn withholds_controls(&self) -> bool {
         // A note is stored in the same way, but has no answer to wait for.
         let asks = |chapter: &Chapter| !chapter.choices.is_empty() || chapter.text.contains(['?', '？']);

@@ -1,7 +1,7 @@
-//! Decides which messages get words, and attaches those to one side of the message's [mark](super::marks).
+//! Decides which messages are labelled, and attaches each label to one side of its message's [mark](super::marks).
 //!
-//! Equal words appear once, so a broadcast has one label. Words that would hide something are left out, unless the
-//! user has asked for them by selecting or pointing at their message.
+//! Equal labels appear once, so a broadcast has only one. A label that would hide something is left out, unless the
+//! user has selected its message or is pointing at it.
 
 use super::arrow::{Arrow, LOOKAHEAD, Label};
 use super::label_texts::LabelText;
@@ -22,7 +22,7 @@ const SIDES: [Point; 8] =
 /// The distances between a mark and its label, in rem.
 const REACHES_REM: [f64; 3] = [0.0, 0.9, 2.0];
 
-/// What the reader is attending to.
+/// The inputs that decide which messages are labelled.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Attention {
     /// The messages that are selected, focused or under the pointer.

@@ -124,7 +124,7 @@ pub(super) fn add_marks(
             });
             (arrow.nudge, _) = costs.min_by(|(_, one), (_, other)| one.total_cmp(other)).unwrap_or_default();
         }
-        // Entries give up their text if it still covers something.
+        // Drop the entries' text if it still overlaps something.
         let area = arrow.mark_area(arrow.progress(at_us));
         let hidden_area = hidden_text(area) + others.map(|other| overlap(area, &other.mark)).sum::<f64>();
         if round == 2

@@ -44,7 +44,7 @@ pub struct Arrows {
 }
 
 impl Arrows {
-    /// Lays out a scene. Arrows that are also in `previous`, which must have the same node positions, do not move.
+    /// Lays out a scene. Arrows that are also in `previous`, which must have the same node positions, keep their lanes.
     #[must_use]
     pub fn new(scene: &Scene, layout: &SceneLayout, at_us: u64, previous: &Self) -> Self {
         Self::with_details(scene, layout, &MessageDetails::default(), at_us, previous)

@@ -52,7 +52,7 @@ impl RunControl<'_> {
         }
     }
 
-    /// Once the controls have appeared they stay, even if the user steps back to the answer or the question.
+    /// Once the controls have appeared, stepping back to the answer or the question does not hide them again.
     pub(crate) fn notice_leaving_question(&mut self) {
         let is_exploring = !self.context().withholds_controls();
         if let Some(ending) = &mut self.view_state.question_ending {

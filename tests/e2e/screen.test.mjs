@@ -300,6 +300,8 @@ test("D09 a message is one target, and D28 what was done to it can be seen", asy
   const message = page.locator(".message-label.ask").first();
   await until(page, "a request in flight", async () => await message.count() > 0);
   await ask(page, "pause");
+  // The label appears once its arrow has grown clear of the sender.
+  await pass(page, 600);
   await message.click();
   await action(page, "More").click();
   await action(page, /^Hold/).click();

@@ -50,7 +50,7 @@ fn node_centres(
     if node_count <= 2 {
         // One or two nodes stand in a row. Their radius is limited by the font size, the width and the free height.
         let radius = (4.2 * font_size).min(0.115 * width).min(0.2 * free_height);
-        // Leave room below each node for its value and its notes, but stay within 4 radii of the clients.
+        // The value and the notes must fit below each node. The limit of 4 radii keeps the arrows to the clients short.
         let y = (bottom_y - 2.1 * radius - 1.3 * rem).min(clients_y + 4.0 * radius);
         let offset_x = if node_count == 1 { 0.0 } else { (0.28 * width).min(2.6 * radius) };
         return ([(middle_x - offset_x, y), (middle_x + offset_x, y)][..node_count].to_vec(), radius);

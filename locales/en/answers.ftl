@@ -5,6 +5,9 @@
 change-observer-does-not-flush = an observer that does not flush its log cannot become a voter
 note-change-uncommitted = { $node } stops waiting for the membership change to be committed and reports an error. The record stays in the node’s log, so the change is in effect but not committed.
 note-fetch-to-self = { $node } sent this Fetch request to itself because leader discovery picks a bootstrap server at random. The response is NOT_LEADER_OR_FOLLOWER.
+note-message-to-self = { $node } sent this Fetch to itself, because it looks for the leader by asking a random bootstrap server.
+note-own-fetch-abandoned = { $node } abandons the Fetch that it sent to itself while looking for the leader.
+note-own-backoff-over = { $node } ends the backoff after a Fetch that it sent to itself while looking for the leader.
 
 ## Fragments
 
@@ -29,6 +32,7 @@ headline-pre-vote = { $count ->
        *[other] { $nodes } are requesting pre-votes.
     }
 brief-pre-vote-starts = { $node } timed out. It requests pre-votes and stays in { $term }.
+brief-resignation-ends = { $node } times out after resigning. It enters { $term } and then requests pre-votes.
 brief-pre-vote-won = { $node } won the pre-vote. It now requests votes in { $term }.
 brief-pre-vote-granted = { $voter } grants { $node } a pre-vote, which is not binding.
 brief-pre-vote-rejected = { $voter } rejects { $node }’s pre-vote request.

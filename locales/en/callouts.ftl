@@ -62,7 +62,18 @@ callout-concede = I end my election.
 callout-step-down = I step down.
 callout-step-down-for = I step down for { $term }.
 callout-resign = I resign.
+callout-time-out = I time out.
+callout-start-election = I start an election for { $term }.
+callout-request-pre-votes = I request pre-votes.
+callout-follow = I follow node { $node } in { $term }.
+callout-enter-term = I enter { $term }.
+callout-then = Then: { $statement }
+callout-more = { $count ->
+        [one] One more decision follows.
+       *[other] { $count } more decisions follow.
+    }
 callout-older-term = The request has { $theirs }, which is older than my { $own }.
+callout-timer-kept = Its { $theirs } is older than my { $own }, so I don’t reset my timer.
 callout-higher-term = I received { $theirs }, which is higher than my old { $own }.
 callout-lost-contact = Only { $have } of { $all } voters stayed in contact, and a majority is { $need }.
 callout-no-fetches = No majority fetched from me before my { $timeout } ms timer fired.

@@ -109,6 +109,13 @@ kraft-pre-vote-expired--forced = { $node } abandons its pre-vote. It becomes una
 kraft-quorum-lost--forced = { $node } resigns as the leader of { $epoch }.
 kraft-request-timed-out--forced = { $node } abandons its request to { $peer } and can retry it.
 kraft-backoff-over--forced = { $node } ends its retry backoff for { $peer }.
+kraft-fetch-timeout--no-pre-votes = { $node }’s fetch timer fires, so it stops following { $leader }.
+kraft-named-successor--no-pre-votes = The leader has resigned, and it is { $node }’s turn to seek election.
+kraft-election-expired--no-pre-votes = { $node }’s election timer fires before it has won.
+kraft-pre-vote-starts--no-pre-votes = { $node }’s election timer has fired, and it has no leader to follow.
+kraft-named-successor--second-role = That leader has resigned, so { $node } becomes prospective and requests pre-votes.
+kraft-pre-vote-starts--second-role = { $node } then becomes prospective and requests pre-votes.
+event-timer-kept--reset-on-any-request = { $rejection }
 kraft-shutdown-expired--forced = { $node } stops without completing its graceful shutdown.
 
 ## What a note does not tell by itself

@@ -5,6 +5,7 @@ event-pre-voted-for-older = { $node } grants a pre-vote to { $candidate }, whose
 event-voted-again = { $node } votes for { $candidate }, although it already voted for { $previous } in { $term }. The one-vote rule is disabled.
 event-pre-vote-rejected = { $node } rejects { $candidate }’s PreVote request because { $reason }.
 event-vote-rejected = { $node } rejects { $candidate }’s vote request because { $reason }.
+event-timer-kept = { $rejection } It does not reset its timer.
 event-vote-counted = { $node } receives a vote from { $voter } and has { $have } of the { $need } votes it needs.
 event-pre-vote-counted = { $node } receives a pre-vote from { $voter } and has { $have } of the { $need } pre-votes it needs.
 event-rejection-counted = { $node } receives a rejection from { $voter } and has { $have } of the { $need } votes it needs.
@@ -24,6 +25,11 @@ event-message-causes-sends = “{ $message }” from { $from } reaches { $to }, 
 event-message-no-effect = “{ $message }” from { $from } reaches { $to } and has no effect.
 event-timer = { $owner }: { $timer }.
 event-task-no-effect = { $node } runs the task “{ $task }”, which has no effect.
+event-task-sends = { $node } runs the task “{ $task }” and sends { $count ->
+        [one] a message
+       *[other] { $count } messages
+    }.
+event-repeated = { $sentence } This happens { $count } times in a row.
 event-task-queued = { $node } has a queued task.
 
 change-not-leader = only the { GLOSSARY("leader", "leader") } can change the membership

@@ -400,6 +400,16 @@ step-damaged = { $node } restarted with a damaged log
 step-seed = The run got a new seed
 step-task-failed = A task on { $node } was made to fail
 step-message = { $node } got { $other }’s { $message }
+step-missed-message = { $node } was down and missed a message
+step-own-fetch = { $node } asked itself while looking for the leader
+step-queued-message = { $node } handled { $other }’s queued message
+step-rejects-request = { $node } rejected { $other }’s request
+step-expired-timer = { $node } handled an expired timer
+step-other-inputs = It also handled { $count ->
+        [one] one other message or timer
+       *[other] { $count } other messages or timers
+    }
+step-both = { $first }. { $second }
 step-response = { $rpc } response
 step-timer = { $node }’s timer fired: { $name }
 step-runs-task = { $node } ran a task: { $name }

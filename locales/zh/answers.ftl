@@ -5,6 +5,9 @@
 change-observer-does-not-flush = 不把日志刷盘的观察者不能成为投票者
 note-change-uncommitted = { $node } 不再等待这次投票者变更，并返回错误。记录仍在它的日志里：变更已经生效，但尚未提交。
 note-fetch-to-self = { $node } 把这个 Fetch 发给了自己：为了找到领导者，它随机询问一台引导服务器，而它自己也是其中之一。响应是 NOT_LEADER_OR_FOLLOWER。
+note-message-to-self = { $node } 把这个 Fetch 发给了自己：为了找到领导者，它随机询问一台引导服务器，而它自己也是其中之一。
+note-own-fetch-abandoned = { $node } 放弃了寻找领导者时发给自己的 Fetch。
+note-own-backoff-over = { $node } 寻找领导者时给自己发过 Fetch，现在结束了随后的退避。
 
 ## Fragments
 
@@ -25,6 +28,7 @@ headline-pre-vote = { $count ->
        *[other] { $nodes } 在请求预投票。
     }
 brief-pre-vote-starts = { $node } 超时了。它请求预投票，仍留在 { $term }。
+brief-resignation-ends = { $node } 退位后超时。它进入{ $term }，然后请求预投票。
 brief-pre-vote-won = { $node } 赢得了预投票，现在请求 { $term } 的正式投票。
 brief-pre-vote-granted = { $voter } 同意{ $node } 的预投票；预投票没有约束力。
 brief-pre-vote-rejected = { $voter } 拒绝{ $node } 的预投票请求。

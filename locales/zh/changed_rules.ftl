@@ -100,6 +100,13 @@ kraft-pre-vote-expired--forced = { $node } 放弃预投票，进入未关联状�
 kraft-quorum-lost--forced = { $node } 从{ $epoch } 退位。
 kraft-request-timed-out--forced = { $node } 放弃发给{ $peer } 的请求，可以重试。
 kraft-backoff-over--forced = { $node } 结束对{ $peer } 的重试退避。
+kraft-fetch-timeout--no-pre-votes = { $node } 的拉取计时器触发，于是不再跟随{ $leader }。
+kraft-named-successor--no-pre-votes = 领导者已退位，轮到{ $node } 参选。
+kraft-election-expired--no-pre-votes = { $node } 还没获胜，选举计时器就触发了。
+kraft-pre-vote-starts--no-pre-votes = { $node } 的选举计时器已触发，而它没有可跟随的领导者。
+kraft-named-successor--second-role = 该领导者已退位，于是{ $node } 成为预候选人并请求预投票。
+kraft-pre-vote-starts--second-role = { $node } 随后成为预候选人并请求预投票。
+event-timer-kept--reset-on-any-request = { $rejection }
 kraft-shutdown-expired--forced = { $node } 未完成优雅关闭，直接停止。
 
 event-election-lost--pre-vote = { $node } 收到的拒绝过多，无法通过预投票。它仍处于{ $term }，并等待{ GLOSSARY("election-timeout", "选举超时") }。

@@ -5,6 +5,7 @@ event-pre-voted-for-older = { $node } 同意{ $candidate } 的预投票，尽管
 event-voted-again = { $node } 投票给{ $candidate }，尽管它在{ $term } 已投给{ $previous }。只投一票的规则已禁用。
 event-pre-vote-rejected = { $node } 拒绝{ $candidate } 的预投票请求，因为{ $reason }。
 event-vote-rejected = { $node } 拒绝{ $candidate } 的投票请求，因为{ $reason }。
+event-timer-kept = { $rejection }它不重置计时器。
 event-vote-counted = { $node } 收到{ $voter } 的选票。它已有 { $have } 票，需要 { $need } 票。
 event-pre-vote-counted = { $node } 收到{ $voter } 的预投票。它已有 { $have } 张预投票，需要 { $need } 张。
 event-rejection-counted = { $node } 被{ $voter } 拒绝。它已有 { $have } 票，需要 { $need } 票。
@@ -21,6 +22,8 @@ event-message-causes-sends = 来自{ $from } 的“{ $message }”到达{ $to }�
 event-message-no-effect = 来自{ $from } 的“{ $message }”到达{ $to }，没有产生影响。
 event-timer = { $owner }：{ $timer }。
 event-task-no-effect = { $node } 运行任务“{ $task }”，没有产生影响。
+event-task-sends = { $node } 运行任务“{ $task }”，发出 { $count } 条消息。
+event-repeated = { $sentence }这种情况连续发生 { $count } 次。
 event-task-queued = { $node } 有一个排队的任务。
 
 change-not-leader = 只有{ GLOSSARY("leader", "领导者") }才能变更成员

@@ -282,7 +282,9 @@ impl Simulation {
         let action = action_from_wire(&from_js("command", &command)?).map_err(|error| input_error(&error))?;
         self.act(action)?;
         let (trace, is_unfinished) = (self.session.last_trace(), self.session.is_open());
-        let explanation = explain_step(trace, is_unfinished);
+        // The node may also have handled, and rejected, a request that was already queued.
+        let own_input = trace.inputs().into_iter().find(|input| input.is_trigger).unwrap_or_default();
+        let explanation = explain_step(own_input.trace(), is_unfinished);
         to_js(&Done {
             text: wording::plain(&self.session, &wording::describe(&self.session, trace, is_unfinished)),
             refused: explanation.refused.map(|(_, why)| rejection_code(&why)),

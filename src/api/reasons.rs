@@ -5,7 +5,7 @@ use super::shapes::Noted;
 use crate::raft::{ReplicaId, RequestError};
 use crate::reports::{code_and_args, wording};
 use crate::session::Session;
-use crate::sim::{StepTrace, TraceEvent, TraceEventKind};
+use crate::sim::{StepTrace, TraceEventKind};
 use serde::Serialize;
 
 /// The reason code for a request that a node rejected.
@@ -25,14 +25,18 @@ fn to_api_note(session: &Session, node: ReplicaId, note: &impl Serialize, senten
 
 /// Returns all notes of a step, in order.
 pub fn notes(session: &Session, trace: StepTrace<'_>) -> Vec<Noted> {
-    let phrases = wording::step_phrases(session, trace.events);
-    let convert_event = |event: &TraceEvent| match event.what {
-        TraceEventKind::Note(note) => {
-            Some(to_api_note(session, event.replica, &note, &phrases.note(event.replica, &note)))
+    let mut notes = Vec::new();
+    for input in trace.inputs() {
+        let phrases = wording::step_phrases(session, &input.events);
+        for event in &input.events {
+            if let TraceEventKind::Note(note) = event.what {
+                notes.push(to_api_note(session, event.replica, &note, &phrases.note(event.replica, &note)));
+            }
         }
-        _ => None,
-    };
-    // Extended notes, such as those on disk work, are stored apart from the events of the trace.
-    let convert_extended_note = |(id, note)| to_api_note(session, id, &note, &phrases.extended_note(id, note));
-    trace.events.iter().filter_map(convert_event).chain(trace.notes().map(convert_extended_note)).collect()
+        // Extended notes, such as those on disk work, are stored apart from the events of the trace.
+        notes.extend(
+            input.trace().notes().map(|(id, note)| to_api_note(session, id, &note, &phrases.extended_note(id, note))),
+        );
+    }
+    notes
 }

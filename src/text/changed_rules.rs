@@ -6,8 +6,8 @@
 //! instead. [`Phrases`](super::Phrases) holds the [`Suffixes`] that apply to a run.
 
 use crate::explain::is_forced_timeout;
-use crate::raft::{ProtocolSettings, QUORUM, StateMachineRequest};
-use crate::sim::{Command, TraceEvent, TraceEventKind};
+use crate::raft::{ProtocolSettings, QUORUM, RoleKind, StateMachineRequest};
+use crate::sim::{Command, TraceEvent, TraceEventKind, notes_of};
 
 /// Defines [`Suffix`]. A line has the variant, its text in message ids, and the changed rules that select it, if any.
 macro_rules! suffixes {
@@ -21,6 +21,10 @@ macro_rules! suffixes {
 }
 
 suffixes! {
+    /// A KRaft node becomes prospective and at once a candidate, so it requests no pre-votes.
+    NoPreVotes = "no-pre-votes";
+    /// A KRaft node has already changed its role, and perhaps its epoch, before it becomes prospective.
+    SecondRole = "second-role";
     /// The user has fired a timer, so no timeout has expired.
     Forced = "forced";
     UnverifiedMatch = "unverified-match" if changed ["match_from_log_end", "use_stale_responses", "check_prev"];
@@ -38,6 +42,7 @@ suffixes! {
     /// suffix is selected unless the rule is disabled.
     LogsCompared = "logs-compared";
     StrictlyNewer = "strictly-newer" if changed ["strictly_newer_log"];
+    ResetOnAnyRequest = "reset-on-any-request" if changed ["reset_on_any_vote_request"];
     NoReset = "no-reset" if changed ["no_reset_on_append"];
     ResetOnAcceptance = "reset-on-acceptance" if changed ["no_reset_on_rejected_append"];
     UnverifiedCommit = "unverified-commit" if changed ["commit_to_log_end", "commit_before_check", "check_prev"];
@@ -78,7 +83,7 @@ impl Suffixes {
         Self(self.0 | (is_selected as u32) << suffix as u32)
     }
 
-    /// Also selects the suffixes for the event with this trace.
+    /// Also selects the suffixes for the input with this trace.
     pub fn in_step(self, trace: &[TraceEvent]) -> Self {
         let any_event = |test: fn(TraceEventKind) -> bool| trace.iter().any(|event| test(event.what));
         let is_read = |kind| match kind {
@@ -91,7 +96,11 @@ impl Suffixes {
             TraceEventKind::Command(command) => !matches!(command, Command::RunNow { .. }),
             other => matches!(other, TraceEventKind::Delivered { .. }),
         };
+        let new_roles = || notes_of(trace).filter_map(|note| Some(note.role_change()?.to));
+        let becomes = |role| new_roles().any(|new_role| new_role == role);
         self.with(Suffix::Forced, is_forced_timeout(trace))
+            .with(Suffix::NoPreVotes, becomes(RoleKind::Prospective) && becomes(RoleKind::Candidate))
+            .with(Suffix::SecondRole, new_roles().skip(1).any(|role| role == RoleKind::Prospective))
             .with(Suffix::PreVote, any_event(|kind| matches!(kind, TraceEventKind::Note(note) if note.is_pre_vote())))
             .with(Suffix::Read, any_event(is_read))
             .with(Suffix::Unscheduled, any_event(is_unscheduled))

@@ -4,7 +4,7 @@
 //! catalogue has the adapted wording. Each method forwards to the language trait's method of the same name, through a
 //! [`Locale`] that carries these suffixes. Called directly, those traits would describe the standard rules.
 
-use super::catalogue::Locale;
+use super::catalogue::{Locale, describe_step};
 use super::language::{Answers, Events};
 use super::page::{ChangeContext, PageTexts};
 use super::phrases::Phrases;
@@ -33,6 +33,11 @@ impl Phrases<'_> {
 
     pub fn step(self, explanation: &Explanation) -> Sentence {
         self.locale().step(self.terminology, explanation)
+    }
+
+    /// Like [`step`](Self::step), with every change of role in the trace of one input.
+    pub(crate) fn input(self, explanation: &Explanation, trace: &[TraceEvent]) -> Sentence {
+        describe_step(self.locale(), self.terminology, explanation, trace)
     }
 
     /// The answer to a question such as “why is this entry not committed?”.

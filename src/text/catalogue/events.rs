@@ -6,48 +6,12 @@ use super::locale::{Locale, Localized, selectable};
 use super::{commands, shared};
 use crate::explain::{Explanation, Trigger};
 use crate::raft::{AnyNote, AppendError, Fault, NoteCategory, ReplicaId, RequestError};
-use crate::sim::{ClientNote, ClientOperation, Command, CommandError, WAITING_MAX};
+use crate::sim::{ClientNote, ClientOperation, Command, CommandError, TraceEvent, WAITING_MAX, notes_of};
 use crate::text::{Events, Labels, Language, Referent, Sentence, Terminology};
 
 impl<L: Localized> Events for L {
-    /// Describes a step in this order: the user's command, the note that gives the step's cause, the first two notes
-    /// about client requests, and the note that gives its effect. A fatal error replaces all of these, and a rejected
-    /// request replaces the notes.
     fn step(&self, terminology: &Terminology, explanation: &Explanation) -> Sentence {
-        let locale = self.locale();
-        if let Some((node, fault)) = explanation.fault {
-            return self.fault(terminology, node, fault);
-        }
-        let command_sentence = match &explanation.trigger {
-            Trigger::Began => return say!(self, "event-began"),
-            // The receiver is down, so nothing else has happened.
-            Trigger::Delivery { is_wasted: true, .. } => return describe_trigger(locale, explanation),
-            Trigger::Command(command) => self.command(command),
-            Trigger::Delivery { .. } | Trigger::Timer { .. } | Trigger::Task { .. } | Trigger::Client { .. } => {
-                Sentence::default()
-            }
-        };
-        let Explanation { why: cause_note, then: effect_note, calls: client_notes, .. } = explanation;
-        if let (Some((node, error)), []) = (explanation.refused, client_notes.as_slice()) {
-            return locale.paragraph([command_sentence, describe_rejection(locale, terminology, node, error)]);
-        }
-        let cause = cause_note.as_ref().map(|(node, note)| self.note(*node, note));
-        let effect = effect_note.as_ref().map(|(node, note)| self.note(*node, note));
-        let citation = effect.as_ref().or(cause.as_ref()).map_or("", |sentence| sentence.reference);
-        // The sentence about the client's request already says that the node accepted the request.
-        let is_acceptance = cause_note.is_some_and(|(_, note)| note.summary().theme == NoteCategory::WRITE_ACCEPTED);
-        let cause = cause.filter(|_| !is_acceptance || client_notes.is_empty());
-        let client_sentences =
-            client_notes.iter().take(2).map(|&(id, note)| describe_client_note(locale, terminology, id, note));
-        let mut text =
-            locale.paragraph([command_sentence].into_iter().chain(cause).chain(client_sentences).chain(effect));
-        if text.is_empty() {
-            text = describe_trigger(locale, explanation);
-        }
-        if explanation.is_open {
-            text = locale.paragraph([text, say!(self, "event-more-tasks")]);
-        }
-        text.by(citation)
+        describe_step(self.locale(), terminology, explanation, &[])
     }
 
     fn note(&self, id: ReplicaId, note: &AnyNote) -> Sentence {
@@ -89,13 +53,66 @@ impl<L: Localized> Events for L {
     }
 }
 
+/// Describes a step in this order: the user's command, the note that gives the step's cause, the first two notes about
+/// client requests, and the note that gives its effect. A fatal error replaces all of these, and a rejected request
+/// replaces the notes.
+pub fn describe_step(
+    locale: Locale,
+    terminology: &Terminology,
+    explanation: &Explanation,
+    trace: &[TraceEvent],
+) -> Sentence {
+    if let Some((node, fault)) = explanation.fault {
+        return locale.fault(terminology, node, fault);
+    }
+    let command_sentence = match &explanation.trigger {
+        Trigger::Began => return say!(locale, "event-began"),
+        // The receiver is down, so nothing else has happened.
+        Trigger::Delivery { is_wasted: true, .. } => return describe_trigger(locale, explanation),
+        Trigger::Command(command) => locale.command(command),
+        Trigger::Delivery { .. } | Trigger::Timer { .. } | Trigger::Task { .. } | Trigger::Client { .. } => {
+            Sentence::default()
+        }
+    };
+    let Explanation { why: cause_note, then: effect_note, calls: client_notes, .. } = explanation;
+    if let (Some((node, error)), []) = (explanation.refused, client_notes.as_slice()) {
+        return locale.paragraph([command_sentence, describe_rejection(locale, terminology, node, error)]);
+    }
+    // An explanation has only the last change of role. The first one gives the trigger, so all of them are told.
+    let describe = |(node, note): (ReplicaId, AnyNote)| {
+        let is_role_change = |note: &AnyNote| note.summary().theme == NoteCategory::Role;
+        let mut earlier_notes = notes_of(trace).filter(|other| is_role_change(&note) && is_role_change(other));
+        earlier_notes.next_back();
+        let last = locale.note(node, &note);
+        let reference = last.reference;
+        locale.paragraph(earlier_notes.map(|earlier| locale.note(node, &earlier)).chain([last])).by(reference)
+    };
+    let (cause, effect) = (cause_note.map(describe), effect_note.map(describe));
+    let citation = effect.as_ref().or(cause.as_ref()).map_or("", |sentence| sentence.reference);
+    // The sentence about the client's request already says that the node accepted the request.
+    let is_acceptance = cause_note.is_some_and(|(_, note)| note.summary().theme == NoteCategory::WRITE_ACCEPTED);
+    let cause = cause.filter(|_| !is_acceptance || client_notes.is_empty());
+    let client_sentences =
+        client_notes.iter().take(2).map(|&(id, note)| describe_client_note(locale, terminology, id, note));
+    let mut text = locale.paragraph([command_sentence].into_iter().chain(cause).chain(client_sentences).chain(effect));
+    if text.is_empty() {
+        text = describe_trigger(locale, explanation);
+    }
+    if explanation.is_open {
+        text = locale.paragraph([text, say!(locale, "event-more-tasks")]);
+    }
+    text.by(citation)
+}
+
 /// Names what triggered a step, for a step in which no node decided anything. A delivery `is_wasted` if its receiver is
 /// down, and a step `is_open` while some of its tasks have not run.
 fn describe_trigger(locale: Locale, explanation: &Explanation) -> Sentence {
     match explanation.trigger {
         Trigger::Delivery { from, to, number, ref summary, is_wasted } => {
             let message = selectable(Referent::Message((from, to, number, false)), locale.message(summary));
-            if is_wasted {
+            if from == to {
+                say!(locale, "note-message-to-self", node = to)
+            } else if is_wasted {
                 say!(locale, "event-receiver-down", message, from, to)
             } else if explanation.is_open {
                 say!(locale, "event-message-queued", message, from, to)
@@ -107,6 +124,9 @@ fn describe_trigger(locale: Locale, explanation: &Explanation) -> Sentence {
         }
         Trigger::Timer { replica, timer } => {
             say!(locale, "event-timer", owner = replica, timer = timer_name(locale, timer))
+        }
+        Trigger::Task { replica: node, kind: Some(kind) } if explanation.sent > 0 => {
+            say!(locale, "event-task-sends", node, task = locale.task(kind), count = explanation.sent)
         }
         Trigger::Task { replica: node, kind: Some(kind) } => {
             say!(locale, "event-task-no-effect", node, task = locale.task(kind))

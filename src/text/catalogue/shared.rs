@@ -63,6 +63,11 @@ pub fn vote_rejected(
     }
 }
 
+/// Adds to the rejection of a stale request that it does not delay an election.
+pub fn timer_kept(locale: Locale, rejection: Sentence) -> Sentence {
+    say!(locale, "event-timer-kept", rejection)
+}
+
 /// The candidate `node` receives a voter's response, and now has `have` of the `need` votes.
 pub fn vote_counted(
     locale: Locale,

@@ -4,10 +4,10 @@ use super::facts::{
     Template, has_role, id, in_standard_terms, is_running, log, named_nodes, status, term, those, voter_sets,
 };
 use super::replicas::Replicas;
-use super::report::Report;
+use super::report::{Exemption, Report};
 use raftwerk::raft::{Payload, Replica, ReplicaId, RoleKind, TaskKind, TimerKind, Verdict};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, EventName, Sim, TraceEvent, TraceEventKind, client_id};
+use raftwerk::sim::{Command, EventName, HandledInput, InputSource, Sim, TraceEvent, TraceEventKind, client_id};
 use raftwerk::text::{Part, Referent};
 use raftwerk::view::narration::{last_notable_change, narration};
 use std::sync::LazyLock;
@@ -18,6 +18,9 @@ struct Claim<'a> {
     sim: &'a Sim,
     trace: &'a [TraceEvent],
     replicas: &'a Replicas,
+    inputs: &'a [HandledInput],
+    /// Whether a message of this event waits for a disk.
+    is_withheld: bool,
     parts: Vec<String>,
     /// The offset that the sentence links to.
     offset: Option<u64>,
@@ -78,9 +81,14 @@ impl Claim<'_> {
     }
 
     fn grants(&self) -> bool {
+        let has_voted = status(self.sim, self.node(0)).is_some_and(|it| it.voted == Some(id(self.node(1))));
+        self.is_withheld && has_voted || self.sends(Verdict::Granted)
+    }
+
+    fn sends(&self, verdict: Verdict) -> bool {
         self.trace.iter().any(|event| match event.what {
             TraceEventKind::Sent { to, summary, .. } => {
-                (event.replica, to, summary.verdict) == (id(self.node(0)), id(self.node(1)), Verdict::Granted)
+                (event.replica, to, summary.verdict) == (id(self.node(0)), id(self.node(1)), verdict)
             }
             _ => false,
         })
@@ -91,7 +99,12 @@ impl Claim<'_> {
             TraceEventKind::Delivered { from, summary, .. } => (from, summary.verdict) == (id(self.node(1)), verdict),
             _ => false,
         });
-        is_delivered && self.trace.iter().any(|event| event.replica == id(self.node(0)))
+        // A response that has waited in the queue shows only in the tally.
+        let is_counted = self.sim.votes(id(self.node(0))).is_some_and(|tally| {
+            if verdict == Verdict::Granted { tally.granted } else { tally.refused }.contains(id(self.node(1)))
+        });
+        let is_handled = self.inputs.iter().any(|input| input.source == InputSource::Message(id(self.node(1))));
+        is_handled && (is_delivered || is_counted) && self.trace.iter().any(|event| event.replica == id(self.node(0)))
     }
 
     fn is_down_with(&self, left: u32) -> bool {
@@ -177,6 +190,17 @@ const BRIEFS: &[(&str, Check)] = &[
         // A node that is shutting down can stop in the same event.
         status(it.sim, it.node(0)).is_none_or(|status| status.role == RoleKind::Prospective) && it.is_in_term(1)
     }),
+    ("{nodes} times out after resigning. It enters term {n} and then requests pre-votes.", |it| {
+        has_role(it.before, it.node(0), RoleKind::Resigned)
+            && it.is_in_term(1)
+            && term(it.before, it.node(0)) + 1 == it.number(1)
+    }),
+    ("{nodes} receives a pre-vote from {nodes}.", |it| it.receives(Verdict::Granted)),
+    ("{nodes} learns that {nodes} rejected the pre-vote request.", |it| it.receives(Verdict::Refused)),
+    ("{nodes} grants {nodes} a pre-vote, which is not binding.", |it| it.is_withheld || it.grants()),
+    ("{nodes} (?:does not vote for|rejects) {nodes}(?:’s pre-vote request)?.", |it| {
+        it.is_withheld || it.sends(Verdict::Refused)
+    }),
     ("{nodes} timed out, so it starts an election for term {n}.", |it| it.campaigns() && it.is_in_term(1)),
     ("{nodes} won the pre-vote. It now requests votes in term {n}.", |it| it.campaigns() && it.is_in_term(1)),
     ("{nodes} receives a vote from {nodes}.", |it| it.receives(Verdict::Granted)),
@@ -223,10 +247,12 @@ const BRIEFS: &[(&str, Check)] = &[
     }),
 ];
 
-/// Sentences without a template are those of the event list, and quote the replica's own reason.
-pub fn audit(session: &Session, before: &Sim, replicas: &Replicas, report: &mut Report) {
+/// These are mostly sentences of the event list, which `decisions` checks.
+const WITHOUT_TEMPLATE: Exemption = Exemption { reason: "a brief that has no template", percent_max: 15 };
+
+pub fn audit(session: &Session, inputs: &[HandledInput], replicas: &Replicas, report: &mut Report) {
     static TEMPLATES: LazyLock<Vec<Template>> = LazyLock::new(|| BRIEFS.iter().map(|it| Template::new(it.0)).collect());
-    if last_notable_change(session).is_none_or(|(step, ..)| step != session.position()) {
+    if last_notable_change(session).is_none_or(|(step, ..)| step != session.begun()) {
         return;
     }
     let (sim, brief) = (session.sim(), narration(session, false).brief);
@@ -236,9 +262,11 @@ pub fn audit(session: &Session, before: &Sim, replicas: &Replicas, report: &mut 
         _ => None,
     });
     let found = TEMPLATES.iter().zip(BRIEFS).find_map(|(template, row)| Some((template.read(&text)?, row)));
+    report.skips(WITHOUT_TEMPLATE, found.is_none());
     let Some((parts, (name, check))) = found else { return };
+    let (before, is_withheld) = (&inputs[0].before, super::disks::withholds(session));
     report.reach(name, || text.clone());
-    if !check(&Claim { before, sim, trace: session.last_step(), replicas, parts, offset }) {
+    if !check(&Claim { before, sim, trace: session.last_step(), inputs, is_withheld, replicas, parts, offset }) {
         report.fault(session, format!("false: {name}"), || format!("{text} {:?}", session.last_step()));
     }
 }

@@ -219,6 +219,14 @@ pub fn is_split_by_work(session: &Session) -> bool {
     })
 }
 
+/// Whether the last event has produced a message that waits for work, and so is missing from its trace.
+pub fn withholds(session: &Session) -> bool {
+    session
+        .last_trace()
+        .notes()
+        .any(|(_, note)| matches!(note, ExtendedNote::MessagesWithheld { .. } | ExtendedNote::QueueFull { .. }))
+}
+
 /// Whether a node has returned to an earlier term, and can repeat an election that others have already seen.
 pub fn has_reverted(session: &Session) -> bool {
     session.sim().disk_losses().iter().any(|loss| matches!(loss.cause, LossCause::Unsynced | LossCause::Backup))

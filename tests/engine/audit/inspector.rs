@@ -1,6 +1,6 @@
 //! Checks the inspector's card for a message against the raw state, and against the effect of delivering the message.
 
-use super::report::Report;
+use super::report::{Exemption, Report};
 use super::{cases, disks, runs};
 use crate::seeds::seeds;
 use raftwerk::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Value, Verdict};
@@ -8,6 +8,8 @@ use raftwerk::reports::inspector::{EventStatus, EventView, event_view};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, NetworkMessage, Sim, TraceEventKind};
 use std::collections::BTreeMap;
+
+const UNKNOWN_ROW: Exemption = Exemption { reason: "a row whose values the audit cannot derive", percent_max: 20 };
 
 fn numbers(text: &str) -> Vec<u64> {
     text.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok()).collect()
@@ -168,9 +170,16 @@ fn audit(
 ) {
     let (view, sim, mut delivered) = (event_view(session, name, false).unwrap(), session.sim(), session.clone());
     delivered.forget_ahead();
+    let has_run = delivered.act(Command::RunNow { event: name }).is_ok();
+    let inputs = if has_run { super::inputs::last(&delivered) } else { Vec::new() };
+    // The card is about this message, and the node may handle other inputs before or after it.
+    let own_input = inputs.iter().find(|input| input.is_trigger);
+    let (before, after) = own_input.map_or((sim, sim), |input| (&input.before, &input.after));
     let mut faults = Vec::new();
     for row in &view.rows {
-        let Some((sent, own, result)) = expected(&row.name, sim, link, message) else { continue };
+        let expected = expected(&row.name, before, link, message);
+        report.skips(UNKNOWN_ROW, expected.is_none());
+        let Some((sent, own, result)) = expected else { continue };
         report.reach(&format!("{} {:?}", row.name, row.passed), || format!("{row:?}"));
         let result = result.filter(|_| sim.settings().protocol.variants().next().is_none());
         if (numbers(&row.message_value), numbers(&row.receiver_value)) != (sent, own)
@@ -179,23 +188,24 @@ fn audit(
             faults.push(format!("the row {}", row.name));
         }
     }
-    let has_run = delivered.act(Command::RunNow { event: name }).is_ok();
     assert_eq!(has_run, view.reaction.is_some(), "{view:?}");
-    if let Some((reaction, was)) = view.reaction.as_ref().zip(sim.replica(to).map(Replica::status)) {
-        let (is, effect) = (delivered.sim().status(to).unwrap(), reaction.effect.plain(&[]));
+    if let Some((reaction, was)) = view.reaction.as_ref().zip(before.replica(to).map(Replica::status)) {
+        let (is, effect) = (after.status(to).unwrap(), reaction.effect.plain(&[]));
         report.reach(view.title.split(" from ").next().unwrap(), || {
             format!("{effect} {:?} {:?}", reaction.changes, reaction.deciding_rule)
         });
         let responds = |verdict| {
-            delivered
-                .last_step()
+            after.last_step()
                 .iter()
                 .any(|it| matches!(it.what, TraceEventKind::Sent { to, summary, .. } if to == from && summary.verdict == verdict))
         };
         let has_failed = view.rows.iter().any(|row| row.passed == Some(false));
         let past =
             event_view(&delivered, name, false).filter(|it| it.event_status == EventStatus::Past(delivered.position()));
-        let has_won = was.role != is.role && is.role == RoleKind::Leader;
+        let has_won = inputs.iter().any(|input| {
+            [&input.before, &input.after].map(|sim| super::facts::has_role(sim, to.0 + 1, RoleKind::Leader))
+                == [false, true]
+        });
         let claims = [
             ("what happened is what was predicted", past.is_some_and(|past| content(&past) == content(&view))),
             (
@@ -217,13 +227,13 @@ fn audit(
             ("all changes are listed", lists_changes(&reaction.changes, [sim, delivered.sim()], to)),
             (
                 "a commit names its replicas",
-                reaction
-                    .commit_evidence
-                    .as_ref()
-                    .is_none_or(|text| counts_replicas(&text.plain(&[]), delivered.sim(), to)),
+                reaction.commit_evidence.as_ref().is_none_or(|text| counts_replicas(&text.plain(&[]), after, to)),
             ),
             ("a victory is stated", has_won == effect.contains("becomes the leader")),
-            ("a granted vote is not called rejected", !(responds(Verdict::Granted) && effect.contains("rejects"))),
+            (
+                "a granted vote is not called rejected",
+                !responds(Verdict::Granted) || effect.matches("rejects").count() < inputs.len(),
+            ),
         ];
         faults.extend(claims.into_iter().filter(|(_, holds)| !holds).map(|(claim, _)| claim.to_owned()));
     }
@@ -237,7 +247,7 @@ fn the_inspector_shows_the_receivers_values_and_the_effect_of_each_message() {
     let mut report = Report::default();
     let random = seeds(100).map(runs::random).chain(seeds(39).map(runs::changed));
     let all = random.chain(runs::demonstrations()).chain(cases::runs());
-    for mut run in all.chain(seeds(20).map(|seed| disks::random(seed, false))) {
+    for mut run in all.chain(seeds(20).map(|seed| disks::random(seed, false))).chain(seeds(20).map(runs::crowded)) {
         let end = run.commands.last().map_or(0, |placed| placed.step + 1).max(run.position);
         run.names.clear();
         let mut session = Session::from_run(run.rewound()).expect("the run opens");
@@ -248,7 +258,12 @@ fn the_inspector_shows_the_receivers_values_and_the_effect_of_each_message() {
                 let summary = flight.message.summary();
                 let count = counts.entry(format!("{:?} {:?}", summary.kind, summary.verdict)).or_default();
                 *count += 1;
-                if count.is_power_of_two() {
+                let has_due_task = session.sim().busy(key.to).is_none()
+                    && session
+                        .sim()
+                        .raft_client(key.to)
+                        .is_some_and(|client| client.next_due_us() <= session.sim().now_us());
+                if count.is_power_of_two() || has_due_task {
                     let name = (key.from, key.to, key.number, key.is_copy).into();
                     audit(&session, name, (key.from, key.to), &flight.message, &mut report);
                 }

@@ -17,6 +17,7 @@ mod facts;
 mod forecasts;
 mod headlines;
 pub mod incidents;
+mod inputs;
 mod inspector;
 mod losses;
 mod moments;
@@ -27,6 +28,7 @@ mod replicas;
 mod report;
 mod reported;
 pub mod runs;
+mod several_inputs;
 mod stalls;
 mod steps;
 mod tables;
@@ -42,7 +44,13 @@ use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::view::protocol::Transition;
 use raftwerk::view::protocol::rules::applied_rules;
-use report::Report;
+use report::{Exemption, Report};
+
+const SPLIT_BY_WORK: Exemption =
+    Exemption { reason: "the rules of an event whose effects wait for a disk", percent_max: 25 };
+const REVERTED: Exemption =
+    Exemption { reason: "an event after a disk has returned to an earlier term", percent_max: 45 };
+const AFTER_VIOLATION: Exemption = Exemption { reason: "an event after a violation", percent_max: 25 };
 
 /// Audits the rules and the headline after every event of a run.
 fn audit_events(run: Run, report: &mut Report) {
@@ -53,33 +61,41 @@ fn audit_events(run: Run, report: &mut Report) {
     let mut replicas = replicas::Replicas::default();
     replicas.observe(session.sim());
     while session.position() < end && session.step_and_look() {
-        let Transition { before, checks, .. } = Transition::last(&session).expect("an event has happened");
-        let rows = applied_rules(&session, &checks);
-        replicas.observe(session.sim());
-        if !session.last_trace().extended.is_empty() {
-            disks::audit_event(&session, &before, report);
+        let inputs = inputs::last(&session);
+        let before = &inputs[0].before;
+        let rows = applied_rules(&session, &Transition::last(&session).expect("an event has happened").checks);
+        replicas.observe(before);
+        inputs.iter().for_each(|input| replicas.observe(&input.after));
+        inputs::audit(&session, &inputs, report);
+        if session.last_trace().action().is_some() || session.last_trace().notes().next().is_some() {
+            disks::audit_event(&session, before, report);
         }
         if !session.base().protocol.changes().is_empty() {
             wording::audit_event(&session, report);
         }
-        // These checks compare a decision with its effects in the same event.
-        let is_comparable = !disks::is_split_by_work(&session) && !disks::has_reverted(&session);
+        let has_reverted = report.skips(REVERTED, disks::has_reverted(&session));
+        // The rules are compared with their effects in the same event.
+        let is_comparable = !report.skips(SPLIT_BY_WORK, disks::is_split_by_work(&session)) && !has_reverted;
         if is_comparable {
-            verdicts::audit(&session, &before, &rows, report);
+            verdicts::audit(&session, before, &rows, report);
         }
         // After a violation, the invariants that the replicas rely on no longer hold.
-        if before.violations().is_empty() && is_comparable {
-            changes::audit(&session, &before, &rows, report);
-            decisions::audit(&session, &before, &replicas, report);
+        if !report.skips(AFTER_VIOLATION, !before.violations().is_empty()) && !has_reverted {
+            if is_comparable {
+                changes::audit(&session, before, &rows, report);
+            }
+            for input in &inputs {
+                decisions::audit(&session, input, &replicas, report);
+            }
         }
         match session.sim().violations().first() {
             None => {
                 headlines::audit(&session, report);
-                if is_comparable {
-                    briefs::audit(&session, &before, &replicas, report);
+                if !has_reverted {
+                    briefs::audit(&session, &inputs, &replicas, report);
                 }
             }
-            Some(violation) if violation.step == session.position() => past.audit(&session, &before, report),
+            Some(violation) if violation.step == session.position() => past.audit(&session, before, report),
             Some(_) => {}
         }
         past.observe(session.sim());
@@ -95,6 +111,15 @@ fn rules_and_headlines_are_true_after_every_event() {
     }
     let sentences = headlines::expected().chain(briefs::expected()).chain(decisions::expected());
     report.finish(verdicts::expected().chain(sentences).chain(violations::expected()));
+}
+
+#[test]
+fn sentences_are_true_if_an_event_has_several_inputs() {
+    let mut report = Report::default();
+    for run in seeds(60).map(runs::crowded) {
+        audit_events(run, &mut report);
+    }
+    report.finish(inputs::expected());
 }
 
 #[test]

@@ -3,10 +3,11 @@
 use super::facts::{Template, has_role, id, log, needed, nodes, status, term, voter_sets};
 use super::report::Report;
 use crate::properties::random::Random;
+use raftwerk::explain::change;
 use raftwerk::raft::{Replica, RoleKind, Status, Verdict};
 use raftwerk::reports::{next_events, previews};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, Sim, TraceEventKind};
+use raftwerk::sim::{Command, HandledInput, InputSource, Sim, TraceEventKind};
 use raftwerk::view::say;
 use std::sync::LazyLock;
 
@@ -14,6 +15,7 @@ use std::sync::LazyLock;
 struct Claim<'a> {
     before: &'a Sim,
     after: &'a Sim,
+    source: InputSource,
     node: u8,
     was: Status,
     is: Status,
@@ -126,13 +128,16 @@ const CLAUSES: &[(&str, Check)] = &[
     }),
     ("resets its timer", |it| it.is_routine() && it.before.campaign(id(it.node)) != it.after.campaign(id(it.node))),
     ("sends {n} messages?", |it| it.is_routine() && it.sent().count() as u64 == it.numbers[0]),
+    ("asked itself while looking for the leader", |it| {
+        it.is_routine() && it.source == InputSource::Message(id(it.node))
+    }),
     ("no log or vote changes", |it| it.is_routine() && !it.has_lost_entries()),
 ];
 
-fn audit_preview(session: &Session, before: &Sim, node: u8, preview: &str, report: &mut Report) {
+fn audit_preview(session: &Session, input: &HandledInput, node: u8, preview: &str, report: &mut Report) {
     static TEMPLATES: LazyLock<Vec<Template>> =
         LazyLock::new(|| CLAUSES.iter().map(|it| Template::new(it.0)).collect());
-    let (after, text) = (session.sim(), preview.replace("epoch", "term"));
+    let (before, after, text) = (&input.before, &input.after, preview.replace("epoch", "term"));
     let detail = || format!("{preview} {:?} {:?}", after.settings().protocol.changes(), after.last_step());
     let violating = text.strip_prefix("safety is violated: node ");
     if violating.is_some() != (after.violations().len() > before.violations().len()) {
@@ -145,7 +150,16 @@ fn audit_preview(session: &Session, before: &Sim, node: u8, preview: &str, repor
         }
         return;
     };
-    let mut claim = Claim { before, after, node, was, is, first: say::words(session).first, numbers: Vec::new() };
+    let mut claim = Claim {
+        before,
+        after,
+        source: input.source,
+        node,
+        was,
+        is,
+        first: say::words(session).first,
+        numbers: Vec::new(),
+    };
     if !text.starts_with(claim.lead()) {
         report.fault(session, format!("a preview does not begin with: {}", claim.lead()), detail);
     }
@@ -167,10 +181,18 @@ pub fn audit(mut session: Session, random: &mut Random, report: &mut Report) {
         let events = next_events(&session, rows).0;
         let index = random.below(events.len().max(1).try_into().expect("few events")) as usize;
         let Some(event) = events.get(index) else { return };
-        let (text, before) = (previews(&session, std::slice::from_ref(event)).remove(0), session.sim().clone());
+        let text = previews(&session, std::slice::from_ref(event)).remove(0);
         session.forget_others();
         if session.act(Command::RunNow { event: event.name }).is_ok() && !text.is_empty() {
-            audit_preview(&session, &before, event.name.place().0 + 1, &text, report);
+            let mut inputs = super::inputs::last(&session);
+            inputs.retain(|input| {
+                input.before.replica(event.name.place()).is_some()
+                    && (input.is_trigger || change(input.after.last_step(), true).is_some())
+            });
+            assert_eq!(text.split("; then ").count(), inputs.len(), "{text}");
+            for (input, clause) in inputs.iter().zip(text.split("; then ")) {
+                audit_preview(&session, input, event.name.place().0 + 1, clause, report);
+            }
             super::wording::audit_event(&session, report);
         }
     }

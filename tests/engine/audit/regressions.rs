@@ -1,26 +1,28 @@
 //! Regression tests for callouts, sentences and chains of causes that are easy to get wrong.
 
+use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, Variant};
 use raftwerk::reports::inspector::past_event;
 use raftwerk::reports::{Callout, causes, wording};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
+use raftwerk::sim::Command;
 use raftwerk::view::narration::narration;
 
-fn open(link: &str) -> Session {
+pub fn open(link: &str) -> Session {
     Session::from_run(Run::from_link(link).unwrap().unwrap()).unwrap()
 }
 
-fn quotation(link: &str) -> String {
+pub fn quotation(link: &str) -> String {
     Callout::for_last_event(&open(link)).unwrap().quotation()
 }
 
-fn sentence(link: &str) -> String {
+pub fn sentence(link: &str) -> String {
     let session = open(link);
     wording::describe(&session, session.last_trace(), false).plain(&[])
 }
 
 #[track_caller]
-fn assert_says(text: &str, parts: &[&str]) {
+pub fn assert_says(text: &str, parts: &[&str]) {
     let positions: Vec<_> = parts.iter().map(|part| text.find(part)).collect();
     assert!(positions.iter().all(Option::is_some) && positions.is_sorted(), "{text}");
 }
@@ -155,5 +157,46 @@ fn an_election_that_ends_in_its_first_event_is_not_announced() {
     ] {
         let brief = narration(&open(link), false).brief.plain(&[]);
         assert!(!brief.is_empty() && !brief.contains("starts an election"), "{brief}");
+    }
+}
+
+/// Node 3 votes for node 1 and restarts. After `events` more events, it gets node 2's request of the same term.
+fn second_vote(variant: Variant, events: u64) -> Session {
+    let mut run = Run::of(Family::PAPER).resized(3);
+    let ProtocolSettings::Classic(raft) = &mut run.protocol else { unreachable!("the run is one of Raft") };
+    raft.off.set_variant(variant, true);
+    let mut session = Session::from_run(run).unwrap();
+    let [first, second, voter] = [0, 1, 2].map(ReplicaId);
+    for candidate in [first, second] {
+        session.act(Command::RunNow { event: session.sim().campaign(candidate).unwrap() }).unwrap();
+    }
+    let number = session.sim().flights().next().map(|(key, _)| key.number).unwrap();
+    let deliver = |from| Command::RunNow { event: (from, voter, number, false).into() };
+    session
+        .act_all(&[
+            Command::SetHeld { from: second, to: voter, number, is_copy: false, is_held: true },
+            deliver(first),
+            Command::Crash { replica: voter, keep_unflushed: false },
+            Command::Restart { replica: voter, is_wiped: false },
+        ])
+        .unwrap();
+    session.seek(session.position() + events);
+    session.act(deliver(second)).unwrap();
+    session
+}
+
+#[test]
+fn a_forgotten_vote_or_term_is_a_changed_rule_however_long_ago_the_restart_was() {
+    for variant in [Variant::VolatileVote, Variant::VolatileTerm] {
+        for events in [0, 5_000] {
+            let session = second_vote(variant, events);
+            // The second callout uses what the first has cached.
+            for _ in 0..2 {
+                assert_says(
+                    &Callout::for_last_event(&session).unwrap().quotation(),
+                    &["Node 2 gets my vote.", "Changed rule"],
+                );
+            }
+        }
     }
 }

@@ -8,7 +8,7 @@ use raftwerk::raft::{
 };
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{ClientOptions, Command, Groups, LinkConditions, PPM, Placed, Sim};
+use raftwerk::sim::{Action, ClientOptions, Command, Groups, LinkConditions, PPM, Placed, Sim};
 use std::collections::BTreeMap;
 
 /// A run that records its commands.
@@ -147,6 +147,56 @@ fn with_contests(scenario: Run, mut random: Random) -> Run {
         }
     }
     run.finish()
+}
+
+/// A run in which events often have several inputs. The user delivers messages just as a timer expires, just after a
+/// disk stall, or between the tasks of another event. Leaders also resign and time out.
+pub fn crowded(seed: u64) -> Run {
+    let mut random = Random::new(seed);
+    let mut session = Session::from_run(settings(seed, &mut random)).expect("valid settings");
+    let ids: Vec<ReplicaId> = session.sim().ids().collect();
+    let perform = |session: &mut Session, action: Action| _ = session.perform_without_undo(action);
+    let run = |session: &mut Session, events| (0..events).for_each(|_| _ = session.step());
+    for _ in 0..16 {
+        run(&mut session, random.below(25));
+        let any = random.pick(&ids);
+        let leader = session.leader().map_or(any, |(leader, _)| leader);
+        let receivers: Vec<_> =
+            session.sim().flights().map(|(key, _)| key.to).filter(|to| ids.contains(to)).chain([any]).collect();
+        let mut replica = random.pick(&receivers);
+        match random.below(8) {
+            0 | 1 => perform(&mut session, Command::SetTimeout { replica, after_us: 0 }.into()),
+            2..=4 => {
+                perform(&mut session, Action::StallDisk { replica, duration_us: 60_000_000 });
+                for value in 0..3 {
+                    perform(&mut session, Command::Append { replica: leader, key: 0, value, count: 1 }.into());
+                    run(&mut session, random.below(12));
+                }
+                perform(&mut session, Action::StallDisk { replica, duration_us: 0 });
+            }
+            5 => {
+                session.step_task();
+                replica = session.sim().open_on().unwrap_or(replica);
+            }
+            6 => {
+                perform(&mut session, Command::Resign { replica: leader }.into());
+                perform(&mut session, Command::SetTimeout { replica: leader, after_us: 0 }.into());
+            }
+            _ => command(session.sim(), &mut random)
+                .into_iter()
+                .for_each(|command| perform(&mut session, command.into())),
+        }
+        let message = session
+            .sim()
+            .flights()
+            .find(|(key, _)| key.to == replica)
+            .map(|(key, _)| (key.from, key.to, key.number, key.is_copy));
+        if let Some(message) = message {
+            perform(&mut session, Command::RunNow { event: message.into() }.into());
+        }
+    }
+    session.step();
+    session.run()
 }
 
 /// A contested run for each change that *What if?* offers: every disabled rule, every variant, and quorum sizes.

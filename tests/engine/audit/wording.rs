@@ -51,9 +51,14 @@ pub fn audit_event(session: &Session, report: &mut Report) {
     if raftwerk::view::narration::last_notable_change(session).is_some_and(|it| it.0 == step) {
         texts.push(("Simple", narration(session, false).brief.plain(&[])));
     }
-    for event in trace.events {
-        let TraceEventKind::Note(note) = event.what else { continue };
-        texts.push(("a note", wording::phrases(session).in_step(trace.events).note(event.replica, &note).plain(&[])));
+    for input in trace.inputs() {
+        for event in &input.events {
+            let TraceEventKind::Note(note) = event.what else { continue };
+            texts.push((
+                "a note",
+                wording::phrases(session).in_step(&input.events).note(event.replica, &note).plain(&[]),
+            ));
+        }
     }
     let is_by_hand = trace.events.iter().any(|it| matches!(it.what, TraceEventKind::Command(Command::RunNow { .. })));
     for (field, text) in texts {

@@ -1,4 +1,4 @@
-//! Works out what a node decided in one event, such as rejecting a vote, and which rule made it do so.
+//! Works out what a node decided about one input, such as rejecting a vote, and which rule made it do so.
 //!
 //! The evidence is the node's [notes](AnyNote), which say what it did, and its [checks](Checks), the rules that it
 //! evaluated. Each `find_*` method recognises one kind of decision. Where two similar rules or values are listed, they
@@ -7,8 +7,8 @@
 use super::checks::{Checks, NamedCheck, is_enforced};
 use super::outcome::Outcome;
 use crate::raft::checks::RuleName;
-use crate::raft::{AnyNote, Replica, ReplicaId, RoleKind, Verdict};
-use crate::sim::{Sim, TraceEventKind};
+use crate::raft::{AnyNote, Ballot, NoteCategory, Replica, ReplicaId, RoleKind};
+use crate::sim::{Sim, TraceEventKind, notes_of};
 
 /// The conditions for a vote, in both protocols.
 const VOTE_RULES: [RuleName; 8] = [
@@ -22,16 +22,21 @@ const VOTE_RULES: [RuleName; 8] = [
     RuleName::UpToDate,
 ];
 
-/// A decision, the check that settled it, and the node whose message prompted it.
+/// A decision, and the check that settled it.
 pub(super) struct Finding<'a> {
     pub outcome: Outcome,
     pub check: &'a NamedCheck,
-    pub peer: Option<ReplicaId>,
 }
 
-/// One event, as seen by the node that acted in it.
+impl<'a> Finding<'a> {
+    const fn new(outcome: Outcome, check: &'a NamedCheck) -> Self {
+        Self { outcome, check }
+    }
+}
+
+/// The handling of one input, as seen by the node that handled it.
 pub(super) struct Event<'a> {
-    /// The cluster after the event.
+    /// The cluster afterwards, with that input's trace.
     sim: &'a Sim,
     checks: &'a Checks,
     pub node: ReplicaId,
@@ -65,30 +70,11 @@ impl<'a> Event<'a> {
     }
 
     fn notes(&self) -> impl Iterator<Item = AnyNote> {
-        self.sim.last_step().iter().filter_map(|event| match event.what {
-            TraceEventKind::Note(note) if event.replica == self.node => Some(note),
-            _ => None,
-        })
+        notes_of(self.sim.last_step())
     }
 
     fn has_left_role(&self, role: RoleKind) -> bool {
         self.notes().filter_map(|note| note.role_change()).any(|change| change.from == Some(role) && change.to != role)
-    }
-
-    /// Completes a finding with its peer: the node that the check names, or else the sender of the event's message.
-    /// Clients, whose ids are higher than those of nodes, are no peers.
-    fn finding(&self, outcome: Outcome, check: &'a NamedCheck) -> Finding<'a> {
-        let sender = self.sim.last_step().iter().find_map(|event| match event.what {
-            TraceEventKind::Delivered { from, .. } if from.0 < self.sim.replicas() => Some(from),
-            _ => None,
-        });
-        // A message that has waited for a disk was delivered in an earlier event.
-        let leader = || self.checks.last(&[RuleName::FollowLeader])?.node(&["leaderId"]);
-        Finding {
-            outcome,
-            check,
-            peer: check.node(&["candidateId", "replicaId", "follower"]).or(sender).or_else(leader),
-        }
     }
 
     fn find_step_down(&self) -> Option<Finding<'a>> {
@@ -103,7 +89,7 @@ impl<'a> Event<'a> {
         // The cause is a condition that failed, or a rule that has no result because it only acts.
         let deciding_check =
             self.checks.of_rules(&step_down_rules).find(|check| check.recorded.passed != Some(true))?;
-        self.has_left_role(RoleKind::Leader).then(|| self.finding(Outcome::StepDown, deciding_check))
+        self.has_left_role(RoleKind::Leader).then(|| Finding::new(Outcome::StepDown, deciding_check))
     }
 
     /// The result of a candidate's count of its votes.
@@ -114,53 +100,39 @@ impl<'a> Event<'a> {
             RuleName::MajorityVotes => Outcome::Win,
             _ => Outcome::WinPreVote,
         };
-        Some(self.finding(outcome, check))
+        Some(Finding::new(outcome, check))
     }
 
     fn find_vote(&self) -> Option<Finding<'a>> {
-        // The node must have answered exactly one vote request: the checks of several could not be told apart.
-        let [ballot_note] = self.notes().filter(|note| note.ballot().is_some()).collect::<Vec<_>>()[..] else {
-            return None;
-        };
-        let (failed_check, (candidate, is_granted)) =
-            (self.checks.last_failed(&VOTE_RULES), ballot_note.vote().unzip());
-        let finding = if is_granted == Some(true) {
+        let failed_check = self.checks.last_failed(&VOTE_RULES);
+        Some(if self.notes().find_map(|note| note.ballot())? == Ballot::Granted {
             // A vote that is granted despite a failed check shows a changed rule, so that check takes precedence.
             let passed_check =
                 || self.checks.last(&[RuleName::UpToDate]).or_else(|| self.checks.last(&[RuleName::RepeatVote]));
-            self.finding(Outcome::GrantVote, failed_check.or_else(passed_check)?)
+            Finding::new(Outcome::GrantVote, failed_check.or_else(passed_check)?)
         } else {
-            self.finding(Outcome::RejectVote, failed_check?)
-        };
-        Some(Finding { peer: candidate.or(finding.peer), ..finding })
+            Finding::new(Outcome::RejectVote, failed_check?)
+        })
     }
 
     fn find_append(&self) -> Option<Finding<'a>> {
         if let Some(check) = self.checks.last(&[RuleName::Conflict, RuleName::Truncate]) {
-            return Some(self.finding(Outcome::Truncate, check));
+            return Some(Finding::new(Outcome::Truncate, check));
         }
         let append_check = self.checks.last(&[RuleName::Append])?;
         // Report the condition that let the entries in, or the failed term check that a changed rule ignored.
         let condition_check =
             self.checks.last_failed(&[RuleName::LeaderTerm]).or_else(|| self.checks.last(&[RuleName::Consistency]));
-        Some(self.finding(Outcome::Append, condition_check.unwrap_or(append_check)))
+        Some(Finding::new(Outcome::Append, condition_check.unwrap_or(append_check)))
     }
 
     fn find_rejection(&self) -> Option<Finding<'a>> {
         let check = self.checks.last_failed(&[RuleName::Consistency, RuleName::LeaderTerm, RuleName::CurrentEpoch])?;
-        let rejected_node = self.sim.last_step().iter().find_map(|event| match event.what {
-            TraceEventKind::Sent { to, summary, .. }
-                if summary.verdict == Verdict::Refused && to.0 < self.sim.replicas() =>
-            {
-                Some(to)
-            }
-            _ => None,
-        });
         // KRaft also checks the epoch of a response, which it then merely ignores.
-        let is_request = check.name != RuleName::CurrentEpoch || rejected_node.is_some();
-        let finding = self.finding(Outcome::RejectRequest, check);
+        let is_request = check.name != RuleName::CurrentEpoch
+            || self.notes().any(|note| note.summary().theme == NoteCategory::Refusal);
         (is_request && is_enforced(&self.sim.settings().protocol, &check.recorded))
-            .then(|| Finding { peer: finding.peer.or(rejected_node), ..finding })
+            .then(|| Finding::new(Outcome::RejectRequest, check))
     }
 
     /// Whether a leader commits after an acknowledgement, and if not, what it waits for.
@@ -172,7 +144,7 @@ impl<'a> Event<'a> {
         if let Some(commit_check) = self.checks.last(&[RuleName::Commit, RuleName::HighWatermark]) {
             // Under the standard rules, a failed check belongs to another attempt in the same event.
             let is_other_attempt = own_term_check?.has_failed() && self.sim.settings().protocol.changes().is_empty();
-            return Some(self.finding(Outcome::Commit, if is_other_attempt { commit_check } else { own_term_check? }));
+            return Some(Finding::new(Outcome::Commit, if is_other_attempt { commit_check } else { own_term_check? }));
         }
         // A new KRaft leader has no high watermark, but what it has applied is committed.
         let leader = self.sim.replica(self.node)?;
@@ -190,12 +162,12 @@ impl<'a> Event<'a> {
         // Raft checks an entry's term only once a majority stores it. KRaft records the majority's offset.
         let has_majority = check.name == RuleName::OwnTerm || check.number(&["majorityOffset"]) > Some(committed_end);
         let outcome = if has_majority { Outcome::RefuseCommit } else { Outcome::AwaitReplicas };
-        (acknowledged_end > committed_end).then(|| self.finding(outcome, check))
+        (acknowledged_end > committed_end).then(|| Finding::new(outcome, check))
     }
 
     /// Reports `outcome` if the node evaluated any of these rules, with the first such check.
     fn outcome_if_checked(&self, outcome: Outcome, rules: &[RuleName]) -> Option<Finding<'a>> {
-        self.checks.of_rules(rules).next().map(|check| self.finding(outcome, check))
+        self.checks.of_rules(rules).next().map(|check| Finding::new(outcome, check))
     }
 
     fn find_follower_update(&self) -> Option<Finding<'a>> {
@@ -205,8 +177,8 @@ impl<'a> Event<'a> {
     }
 
     fn find_other(&self) -> Option<Finding<'a>> {
-        // A node that a resigning KRaft leader prefers as its successor can end one election and start the next in the
-        // same event. It has not conceded.
+        // A node that a resigning KRaft leader prefers as its successor can end one election and start the next because
+        // of one message. It has not conceded.
         let is_candidate = self.sim.status(self.node).is_some_and(|status| status.role == RoleKind::Candidate);
         self.outcome_if_checked(
             Outcome::Concede,

@@ -1,25 +1,28 @@
-//! What a node decided in an event, and which [`Check`] of a protocol rule settled it. For example: node 2 rejected a
-//! vote request, because the candidate's log was not up-to-date.
+//! What a node decided about an [input](crate::sim::Input), and which [`Check`] of a protocol rule settled it. For
+//! example: node 2 rejected a vote request, because the candidate's log was not up-to-date.
 //!
-//! If a node decides several things in one event, the most significant one counts. A node that steps down may then also
-//! grant a vote, for example, which [`Decision::follow_up`] reports. The page puts decisions into words, and the
-//! scripts of the lessons state the ones that they expect.
+//! If one input leads to several results, the most significant one counts. A node that steps down may then also grant a
+//! vote, for example, which [`Decision::follow_up`] reports. The page puts decisions into words, and the scripts of the
+//! lessons state the ones that they expect.
 
 mod checks;
 mod event;
 mod outcome;
 mod reason;
+mod replay;
 mod standard;
+mod twin;
 
 pub use checks::{Checks, Compared, NamedCheck, is_enforced};
 pub use outcome::Outcome;
 pub use reason::{deciding_check, verdict};
+pub use replay::Replay;
 pub use standard::Departure;
 
 use crate::raft::checks::{Check, record};
 use crate::raft::{ChangeError, ReplicaId, RequestError};
 use crate::session::Session;
-use crate::sim::{Sim, TraceEvent, TraceEventKind};
+use crate::sim::{HandledInput, InputSource, Sim, TraceEvent, TraceEventKind};
 use event::{Event, Finding};
 
 /// The leader that has rejected a membership change in the last event, because an earlier one is unfinished. That is
@@ -42,31 +45,42 @@ pub struct Decision {
     pub outcome: Outcome,
     /// The deciding check.
     pub check: NamedCheck,
-    /// All checks of the event.
+    /// All checks for the input.
     pub checks: Checks,
 }
 
 impl Decision {
-    /// The decision in the last event of `sim`, given that event's checks.
-    pub fn of(sim: &Sim, checks: Vec<Check>) -> Option<Self> {
+    pub fn about(input: &HandledInput) -> Option<Self> {
+        Self::of(&input.after, input.source, input.checks.clone())
+    }
+
+    /// The last trace of `sim` must have only one input.
+    fn of(sim: &Sim, source: InputSource, checks: Vec<Check>) -> Option<Self> {
         let checks = Checks::new(checks);
         let event = Event::new(sim, &checks)?;
-        let Finding { outcome, check, peer } = event.most_significant_finding()?;
+        let Finding { outcome, check } = event.most_significant_finding()?;
+        let peer = if let InputSource::Message(sender) = source { Some(sender) } else { None };
         Some(Self { node: event.node, peer, outcome, check: check.clone(), checks })
     }
 
-    /// The event's second result, after the node has stepped down or ended its election. `sim` is the cluster after it.
+    /// The input's second result, after the node has stepped down or ended its election. `sim` is the cluster after it.
     pub fn follow_up(&self, sim: &Sim) -> Option<Self> {
         let event =
             Event::new(sim, &self.checks).filter(|_| matches!(self.outcome, Outcome::StepDown | Outcome::Concede))?;
-        let Finding { outcome, check, peer } = event.finding_after_role_change()?;
-        Some(Self { node: self.node, peer, outcome, check: check.clone(), checks: self.checks.clone() })
+        let Finding { outcome, check } = event.finding_after_role_change()?;
+        Some(Self { outcome, check: check.clone(), ..self.clone() })
     }
 
-    /// Takes a step. Returns whether there was one, and its decision.
+    /// Takes a step. Returns whether there was one, and its decision. Of several, this is the last notable one, or
+    /// else the last.
     pub fn step(session: &mut Session) -> (bool, Option<Self>) {
         let (has_stepped, checks) = record(|| session.step());
-        (has_stepped, Self::of(session.sim(), checks))
+        let decision = match &session.last_trace().inputs()[..] {
+            [input] => Self::of(session.sim(), input.source, checks),
+            _ => Replay::past(session, session.begun())
+                .and_then(|replay| replay.inputs.iter().filter_map(Self::about).max_by_key(Self::is_notable)),
+        };
+        (has_stepped, decision.filter(|_| has_stepped))
     }
 
     /// The decisions after a position and up to the current one, each with the position after its event.
@@ -84,6 +98,13 @@ impl Decision {
     /// Whether the node went ahead although the check failed, because the run changes or disables that rule.
     pub fn ignores_rule(&self) -> bool {
         self.check.has_failed() && matches!(self.outcome, Outcome::GrantVote | Outcome::Append | Outcome::Commit)
+    }
+
+    /// Whether the node has rejected a request from an earlier term, and left its election timer running.
+    pub fn keeps_timer(&self, before: &Sim, after: &Sim) -> bool {
+        let is_stale = self.check.compared(&["term", "epoch"]).is_some_and(|terms| terms.theirs < terms.own);
+        let timeout = before.campaign(self.node);
+        is_stale && self.outcome.is_refusal() && timeout.is_some() && timeout == after.campaign(self.node)
     }
 
     /// Whether the decision is important enough to interrupt playback.

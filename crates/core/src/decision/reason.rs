@@ -6,7 +6,7 @@
 use super::{Decision, is_enforced};
 use crate::raft::checks::{Check, RuleName};
 use crate::raft::{ProtocolSettings, Verdict};
-use crate::sim::{Sim, TraceEventKind};
+use crate::sim::{HandledInput, TraceEventKind};
 
 /// Conditions that a node evaluates while it waits for a quorum. Failing one is not a rejection.
 const QUORUM_CONDITIONS: [RuleName; 11] = [
@@ -42,10 +42,11 @@ pub fn verdict(protocol: &ProtocolSettings, check: &Check) -> Option<bool> {
         .filter(|&passed| is_enforced(protocol, check) && (passed || !QUORUM_CONDITIONS.contains(&check.rule.name)))
 }
 
-/// The check that settled the last event of `sim`. If a node stepped down and then decided about the message, the
+/// The check that settled an input. If a node stepped down and then decided about the message, the
 /// second decision counts. Without a decision, this is the condition that stopped the event, or else its main action.
-pub fn deciding_check(sim: &Sim, checks: &[Check]) -> Option<Check> {
-    if let Some(decision) = Decision::of(sim, checks.to_vec()) {
+pub fn deciding_check(input: &HandledInput) -> Option<Check> {
+    let HandledInput { after: sim, checks, .. } = input;
+    if let Some(decision) = Decision::about(input) {
         return Some(decision.follow_up(sim).unwrap_or(decision).check.recorded);
     }
     let protocol = &sim.settings().protocol;

@@ -4,9 +4,8 @@
 //! A trace has many events. [`explain`] selects those needed to describe the step: its trigger, the note
 //! that gives the reason, and the role change, if there was one.
 //!
-//! # Invariants
-//!
-//! Each step has exactly one explanation.
+//! An explanation describes one decision. The page therefore divides a step by the messages, timers and requests that
+//! it handles, and explains each part.
 
 mod answer;
 mod ask;
@@ -110,6 +109,12 @@ pub fn explain(trace: &[TraceEvent], is_open: bool) -> Explanation {
 #[doc(hidden)]
 pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
     let trace = step.events;
+    let first_task = || {
+        trace.iter().find_map(|event| match event.what {
+            TraceEventKind::Task { kind, .. } => Some(Trigger::Task { replica: event.replica, kind: Some(kind) }),
+            _ => None,
+        })
+    };
     let trigger = trace
         .iter()
         .find_map(|event| match event.what {
@@ -123,15 +128,14 @@ pub fn explain_step(step: StepTrace<'_>, is_open: bool) -> Explanation {
             TraceEventKind::Fired { event: EventName::Client { client, alarm: timer, .. } } => {
                 Some(Trigger::Client { client, alarm: timer })
             }
-            TraceEventKind::Fired { event: EventName::Task { replica, .. } } => Some(Trigger::Task {
-                replica,
-                kind: trace.iter().find_map(|event| match event.what {
-                    TraceEventKind::Task { kind, .. } => Some(kind),
-                    _ => None,
-                }),
-            }),
+            TraceEventKind::Fired { event: EventName::Task { replica, .. } } => {
+                Some(first_task().unwrap_or(Trigger::Task { replica, kind: None }))
+            }
+            TraceEventKind::Began => Some(Trigger::Began),
             _ => None,
         })
+        // An input that was handled in another one's step has no trigger of its own.
+        .or_else(first_task)
         .unwrap_or(Trigger::Began);
     // An action's `place` is the node that it affects.
     let trigger = step.action().map_or(trigger, |action| Trigger::Task { replica: action.place(), kind: None });

@@ -9,8 +9,7 @@
 use super::election::{has_quorum, votes_cast};
 use super::entry::{divergence_offset, voting_holders};
 use crate::raft::{
-    AnyNote, Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RequestError, RoleKind, Status, Verdict,
-    Votes,
+    AnyNote, Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RequestError, RoleKind, Status, Votes,
 };
 use crate::sim::{Command, Property, Sim, TraceEvent, TraceEventKind, Violation};
 
@@ -65,18 +64,10 @@ pub enum Change {
 /// committed entries for the first time. A follower that only learns of a commit makes no change.
 #[must_use]
 pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
-    let delivered_vote = trace.iter().find_map(|event| match event.what {
-        TraceEventKind::Delivered { from, summary, .. } => Some((from, summary.verdict == Verdict::Granted)),
-        _ => None,
-    });
     let has_command =
         || trace.iter().any(|event| matches!(event.what, TraceEventKind::Began | TraceEventKind::Command(_)));
     let change = |event: &TraceEvent| {
         let id = event.replica;
-        // The other node and the result of a vote. The node's note takes precedence, because a message that waited for
-        // a busy node was delivered in an earlier step. Only the changes about votes use these values.
-        let noted_vote = if let TraceEventKind::Note(note) = event.what { note.vote() } else { None };
-        let (sender, is_granted) = noted_vote.or(delivered_vote).unwrap_or((ReplicaId(0), false));
         Some(match event.what {
             TraceEventKind::Failed(..) | TraceEventKind::Ended(_) => Change::Stopped(id),
             TraceEventKind::Command(Command::Crash { replica, .. } | Command::Pause { replica }) => {
@@ -106,9 +97,12 @@ pub fn change(trace: &[TraceEvent], is_commit: bool) -> Option<Change> {
                     }
                     (Some(change), _) if change.from == Some(RoleKind::Leader) => Change::Deposed(id),
                     (Some(_), _) => Change::Role(id),
-                    (None, NoteCategory::Count) => Change::Counted { candidate: id, from: sender, is_yes: is_granted },
-                    (None, NoteCategory::Vote) => Change::Vote { by: id, to: sender, is_yes: true },
-                    (None, NoteCategory::VoteRefused) => Change::Vote { by: id, to: sender, is_yes: false },
+                    (None, NoteCategory::Count) => {
+                        note.vote().map(|(from, is_yes)| Change::Counted { candidate: id, from, is_yes })?
+                    }
+                    (None, NoteCategory::Vote | NoteCategory::VoteRefused) => {
+                        note.vote().map(|(to, is_yes)| Change::Vote { by: id, to, is_yes })?
+                    }
                     (None, NoteCategory::Log | NoteCategory::WRITE_ACCEPTED) => Change::Log(id),
                     (None, NoteCategory::TRUNCATION) => Change::Cut(id),
                     (None, NoteCategory::Voters | NoteCategory::Snapshot) => Change::Noted { by: id, note },

@@ -107,7 +107,7 @@ impl Session {
         self.history.perform(Placed { tasks: tasks_done, ..Placed::manual(step, self.playhead_us, command.into()) })?;
         self.before = None;
         self.playhead_us = self.sim().now_us();
-        self.recent_traces.truncate_after(step + u64::from(tasks_done > 0));
+        self.recent_traces.truncate_after(step);
         self.retain_last_trace();
         Ok(())
     }

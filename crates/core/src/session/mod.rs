@@ -37,6 +37,7 @@ mod recent;
 mod released;
 mod reserve;
 mod saved;
+mod twins;
 mod until;
 
 pub use branch::{ActError, BRANCHES_MAX, BranchView, Edit, Fork};
@@ -48,6 +49,7 @@ pub(crate) use dry_run::{DryRun, just_elected};
 pub use opening::{Difference, Opening};
 #[doc(hidden)]
 pub use saved::SavedBranch;
+pub(crate) use twins::Twin;
 pub use until::{Jump, Search};
 
 use crate::executor::NEVER;
@@ -91,6 +93,7 @@ pub struct Session {
     /// The rest of the last trace: the events for which [`TraceEvent`] has no variant.
     last_extended_events: Vec<ExtendedEvent>,
     recent_traces: RecentTraces,
+    pub(crate) twins: twins::Twins,
     /// The cluster before the last step, for showing what the step changed. `None` while the run plays.
     before: Option<Arc<Sim>>,
     /// The id, the name and the origin of the current branch.
@@ -190,6 +193,7 @@ impl Session {
             last_trace: Vec::new(),
             last_extended_events: Vec::new(),
             recent_traces: RecentTraces::default(),
+            twins: twins::Twins::default(),
             before: None,
             branch_header: branch::BranchHeader::default(),
             other_branches: Vec::new(),
@@ -296,13 +300,18 @@ impl Session {
     /// Like [`recent`](Self::recent), with the [extended events](ExtendedEvent).
     #[doc(hidden)]
     pub fn traces(&self) -> impl DoubleEndedIterator<Item = (u64, StepTrace<'_>)> {
-        self.recent_traces.iter()
+        self.recent_traces.iter().map(|(step, trace)| (step, self.trace_so_far(step).unwrap_or(trace)))
+    }
+
+    /// The trace of an open step. If the user has gone back into it, the retained trace has tasks that are yet to run.
+    fn trace_so_far(&self, step: u64) -> Option<StepTrace<'_>> {
+        (self.is_open() && step == self.begun()).then(|| self.last_trace())
     }
 
     /// The trace of the step that ends at a position, if it is retained.
     #[doc(hidden)]
     pub fn trace_at(&self, step: u64) -> Option<StepTrace<'_>> {
-        self.recent_traces.get(step)
+        self.trace_so_far(step).or_else(|| self.recent_traces.get(step))
     }
 
     /// Like [`last_step`](Self::last_step), with the [extended events](ExtendedEvent).

@@ -22,23 +22,19 @@ impl RecentTraces {
     /// Stores the trace of a step, which may be incomplete. A step before the last stored one is already known, and is
     /// ignored.
     pub(super) fn put(&mut self, step: u64, trace: StepTrace<'_>) {
-        if !trace.extended.is_empty() && self.step_starts.last().is_none_or(|&(last_step, _)| last_step <= step) {
-            self.extended_events.insert(step, trace.extended.to_vec());
+        match self.step_starts.last() {
+            Some(&(last_step, _)) if step < last_step => return,
+            // The user is going through this step task by task, or has interrupted it with an action. The new trace
+            // replaces the stored one, as it does in a replay.
+            Some(&(last_step, first_event_index)) if step == last_step => {
+                self.step_starts.pop();
+                self.events.truncate(first_event_index);
+                self.extended_events.remove(&step);
+            }
+            _ => {}
         }
-        let trace = trace.events;
-        if let Some(&(last_step, first_event_index)) = self.step_starts.last() {
-            if step < last_step {
-                return;
-            }
-            if step == last_step {
-                // The user is going through this step task by task. Its trace normally grows, and replaces the stored
-                // one. If it is shorter, a command has interrupted the step and begun a new trace, which is appended.
-                if trace.len() >= self.events.len() - first_event_index {
-                    self.events.truncate(first_event_index);
-                }
-                self.events.extend_from_slice(trace);
-                return;
-            }
+        if !trace.extended.is_empty() {
+            self.extended_events.insert(step, trace.extended.to_vec());
         }
         if self.events.len() >= 2 * TRACE_EVENTS_MAX {
             let dropped_step_count = self
@@ -57,7 +53,7 @@ impl RecentTraces {
             }
         }
         self.step_starts.push((step, self.events.len()));
-        self.events.extend_from_slice(trace);
+        self.events.extend_from_slice(trace.events);
     }
 
     /// Whether the traces of all steps after `from` and up to `to` are retained.

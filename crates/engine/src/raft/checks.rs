@@ -58,12 +58,17 @@ pub fn record<T>(run: impl FnOnce() -> T) -> (T, Vec<Check>) {
 /// conditions that pass are not recorded, because the first evaluation has already shown them.
 #[inline]
 pub(super) fn reevaluate<T>(run: impl FnOnce() -> T) -> T {
-    let first = is_recording().then(|| CHECKS.with_borrow(Vec::len));
+    let first = is_recording().then(recorded_count);
     let result = run();
     if let Some(first) = first {
         CHECKS.with_borrow_mut(|checks| checks.extract_if(first.., |check| check.passed == Some(true)).for_each(drop));
     }
     result
+}
+
+/// The number of checks that [`record`] has collected so far.
+pub(crate) fn recorded_count() -> usize {
+    CHECKS.with_borrow(Vec::len)
 }
 
 #[inline]

@@ -201,6 +201,30 @@ impl AnyNote {
         }
     }
 
+    /// Whether the note records the reaction to an expired timer. This excludes a timer that a message can make due at
+    /// once, such as that for heartbeats.
+    pub(crate) const fn is_timeout(&self) -> bool {
+        use classic::note::{Cause as RaftCause, ChangeEnd, Note as Raft};
+        use kraft::note::{Cause as KafkaCause, Note as Kafka};
+        matches!(
+            self,
+            Self::Classic(
+                Raft::Became { cause: RaftCause::ElectionTimeout | RaftCause::QuorumLost, .. }
+                    | Raft::NoVote
+                    | Raft::QuorumHeard { .. }
+                    | Raft::KeepsLeading { .. }
+                    | Raft::ChangeEnded { how: ChangeEnd::TimedOut }
+            ) | Self::KRaft(
+                Kafka::Became {
+                    cause: KafkaCause::ElectionTimeout | KafkaCause::FetchTimeout | KafkaCause::QuorumLost,
+                    ..
+                } | Kafka::RequestTimedOut { .. }
+                    | Kafka::BackoffOver { .. }
+                    | Kafka::WaitOver { .. }
+            )
+        )
+    }
+
     /// The note's category and importance.
     #[must_use]
     #[inline]

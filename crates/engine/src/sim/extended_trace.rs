@@ -66,6 +66,23 @@ pub enum Extended {
     /// An action that is not a [`Command`](super::Command).
     Action(Action),
     Note(ExtendedNote),
+    Message(MessageInTask),
+}
+
+/// Locates the handling of a message in the main trace. It is recorded only where that trace is ambiguous, so not for
+/// a message that is handled as soon as it arrives.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct MessageInTask {
+    pub(super) task: u64,
+    pub(super) from: ReplicaId,
+    /// Whether the message arrived in an earlier step.
+    pub(super) has_waited: bool,
+    /// Whether the task began with a state poll that had an effect.
+    pub(super) follows_poll: bool,
+    /// How many of the task's notes belong to that poll.
+    pub(super) earlier_notes: usize,
+    /// How many of the task's messages to nodes were sent after that poll.
+    pub(super) later_sends: usize,
 }
 
 /// One entry of the extended trace, with its global time and its node.
@@ -106,7 +123,7 @@ impl<'a> StepTrace<'a> {
     pub fn action(self) -> Option<Action> {
         self.extended.iter().find_map(|event| match event.kind {
             Extended::Action(action) => Some(action),
-            Extended::Note(_) => None,
+            Extended::Note(_) | Extended::Message(_) => None,
         })
     }
 
@@ -114,7 +131,7 @@ impl<'a> StepTrace<'a> {
     pub fn notes(self) -> impl Iterator<Item = (ReplicaId, ExtendedNote)> {
         self.extended.iter().filter_map(|event| match event.kind {
             Extended::Note(note) => Some((event.replica, note)),
-            Extended::Action(_) => None,
+            Extended::Action(_) | Extended::Message(_) => None,
         })
     }
 

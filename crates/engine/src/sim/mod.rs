@@ -51,6 +51,7 @@ mod command;
 mod extended_trace;
 mod fate;
 mod history;
+mod inputs;
 mod invariants;
 mod names;
 mod network;
@@ -66,14 +67,16 @@ pub use clients::{
     AppendedAt, CLIENTS_MAX, ClientNote, ClientOperation, ClientOptions, ClientRequest, ClientState, ClientTimer,
     NetworkMessage, Outcome, Reply, ReplyStatus, RequestMessage, Tally, WAITING_MAX, Writes, client_id, client_number,
 };
-#[doc(hidden)]
-pub use cluster::NodeState;
 pub use cluster::{Digests, NextEvent, Sim};
+#[doc(hidden)]
+pub use cluster::{HandledInput, NodeState};
 pub use command::{Command, CommandError, EventName, FlightName, Groups, Placed, Plan};
 #[doc(hidden)]
-pub use extended_trace::{Extended, ExtendedEvent, ExtendedNote, StepTrace};
+pub use extended_trace::{Extended, ExtendedEvent, ExtendedNote, MessageInTask, StepTrace};
 pub use fate::{RequestResult, fate};
 pub use history::History;
+#[doc(hidden)]
+pub use inputs::{Input, InputSource, notes_of};
 pub use invariants::{Property, Violation};
 pub use names::lost_name;
 pub use network::{DeliveryKey, Flight, SendOutcome};

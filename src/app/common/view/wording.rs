@@ -3,6 +3,7 @@
 
 use super::answers::{Answerer, Candidacy};
 use super::commit_chance::Chances;
+use super::inputs::told_inputs;
 use crate::explain::{Explanation, Question, QuestionAnswer, Trigger, ask, entry_at, entry_on, explain_step, reason};
 use crate::raft::{Entry, Fault, QUORUM, ReplicaId, RoleKind, TimerKind, Variant};
 use crate::session::{ActError, BRANCHES_MAX, Session};
@@ -91,10 +92,30 @@ pub(crate) fn action_sentence(session: &Session, action: &Action) -> Sentence {
     increment_sentence(session, action).unwrap_or_else(|| phrases(session).action(action))
 }
 
-/// Says what happened in a step: any action, its effects, and notes on disk work. `is_unfinished` means that only some
-/// of the step's tasks have run.
+/// Says what happened in a step, input by input. `is_unfinished` means that only some of the step's tasks have run.
 #[doc(hidden)]
 pub fn describe(session: &Session, trace: StepTrace<'_>, is_unfinished: bool) -> Sentence {
+    let inputs = told_inputs(trace);
+    let numbered_inputs = (1..).zip(&inputs);
+    in_order(
+        session,
+        numbered_inputs
+            .map(|(number, input)| describe_input(session, input.trace(), is_unfinished && number == inputs.len())),
+    )
+}
+
+/// Joins the sentences about an event's inputs. A backlog of heartbeats would otherwise repeat one sentence many times.
+pub(crate) fn in_order(session: &Session, sentences: impl Iterator<Item = Sentence>) -> Sentence {
+    let sentences: Vec<Sentence> = sentences.collect();
+    phrases(session).join(sentences.chunk_by(Sentence::eq).map(|repeats| match repeats.len() {
+        1 => repeats[0].clone(),
+        count => tr!("event-repeated", sentence = repeats[0].clone(), count = count),
+    }))
+}
+
+/// Says what happened because of one input: any action, its effects, and notes on disk work.
+#[doc(hidden)]
+pub fn describe_input(session: &Session, trace: StepTrace<'_>, is_unfinished: bool) -> Sentence {
     let explanation = explain_step(trace, is_unfinished);
     if let Trigger::Command(command) = explanation.trigger
         && let Some(sentence) =
@@ -114,12 +135,12 @@ pub fn describe(session: &Session, trace: StepTrace<'_>, is_unfinished: bool) ->
         && explanation.refused.is_none();
     let phrases = step_phrases(session, trace.events);
     let is_described_otherwise = trace.action().is_some() || is_described_by_notes;
-    let effects_sentence = (has_effects || !is_described_otherwise).then(|| phrases.step(&explanation));
+    let effects_sentence = (has_effects || !is_described_otherwise).then(|| phrases.input(&explanation, trace.events));
     let notes = trace.notes().map(|(id, note)| phrases.extended_note(id, note));
     phrases.join(trace.action().map(|action| phrases.action(&action)).into_iter().chain(effects_sentence).chain(notes))
 }
 
-/// The phrases for the step with this trace, which depend on whether the user forced a timeout. A busy node handles
+/// The phrases for the input with this trace, which depend on whether the user forced a timeout. A busy node handles
 /// such a timeout in a later step than the command, so the trace of that command is used instead.
 #[doc(hidden)]
 #[must_use]
@@ -156,13 +177,15 @@ pub fn violation(session: &Session, violation: &Violation) -> Sentence {
     phrases.join([phrases.violation(violation), phrases.disk_losses(session.sim(), violation.step)])
 }
 
-/// The standard rule that a step followed. `None` in a run with rule variants or custom quorum sizes, where the step
-/// may have followed a different rule.
+/// The standard rule that a step followed, preferably in handling its trigger. `None` in a run with rule variants or
+/// custom quorum sizes, where the step may have followed a different rule.
 #[doc(hidden)]
 pub fn rule(session: &Session, trace: StepTrace<'_>) -> Option<&'static str> {
     let protocol = &session.base().protocol;
     let is_standard = protocol.variants().next().is_none() && protocol.quorum().is_none();
-    language().rule(&explain_step(trace, false)).filter(|_| is_standard)
+    let mut inputs = trace.inputs();
+    inputs.sort_by_key(|input| !input.is_trigger);
+    inputs.iter().find_map(|input| language().rule(&explain_step(input.trace(), false))).filter(|_| is_standard)
 }
 
 /// The builder of sentences in the selected language, with the terms of the run's protocol.

@@ -150,7 +150,8 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
                 }
                 Refusal::LeaderLives => say!(locale, "rejection-leader-active").by("D §9.6"),
             };
-            shared::vote_rejected(locale, node, to, pre_vote, reason)
+            let rejection = shared::vote_rejected(locale, node, to, pre_vote, reason);
+            if refusal == Refusal::OldTerm { shared::timer_kept(locale, rejection) } else { rejection }
         }
         // A RequestVote is ignored because the node has recently heard from a leader.
         Note::Ignored { from, term } => {

@@ -25,6 +25,7 @@ fn describe_role_change(
         (RoleKind::Prospective, Cause::NamedSuccessor) => {
             say!(locale, "kraft-named-successor", node, epoch).by("KIP-595 · KIP-996")
         }
+        (RoleKind::Prospective, Cause::OnlyVoter) => say!(locale, "kraft-only-voter-starts", node),
         (RoleKind::Prospective, _) if from == Some(RoleKind::Candidate) => {
             say!(locale, "kraft-election-expired", node).by("KIP-996")
         }
@@ -33,6 +34,7 @@ fn describe_role_change(
         (RoleKind::Candidate, Cause::NoPreVote) => {
             say!(locale, "kraft-no-pre-vote", node, epoch).by("KIP-595 · Raft §5.2")
         }
+        (RoleKind::Candidate, Cause::OnlyVoter) => say!(locale, "kraft-only-candidate", node, epoch),
         (RoleKind::Candidate, _) => say!(locale, "raft-pre-vote-won", node, term = epoch).by("KIP-996 · Raft §5.2"),
         (RoleKind::Leader, Cause::OnlyVoter) => say!(locale, "event-only-voter", node, term = epoch),
         (RoleKind::Leader, _) => say!(locale, "kraft-elected", node, epoch).by("KIP-595 · Raft §5.2"),
@@ -62,6 +64,19 @@ fn describe_role_change(
     }
 }
 
+/// Describes a note about a Fetch that a node has sent to itself. The usual sentence would name the node as its own peer.
+fn describe_own_fetch(locale: Locale, node: ReplicaId, note: &Note) -> Option<Sentence> {
+    Some(match *note {
+        Note::NotLeader { from, .. } if from == node => say!(locale, "note-fetch-to-self", node),
+        Note::RequestTimedOut { peer } if peer == node => say!(locale, "note-own-fetch-abandoned", node),
+        Note::BackoffOver { peer } if peer == node => say!(locale, "note-own-backoff-over", node),
+        Note::Fenced { from, .. } | Note::LateAnswer { from } | Note::OldAnswer { from, .. } if from == node => {
+            say!(locale, "note-message-to-self", node)
+        }
+        _ => return None,
+    })
+}
+
 /// Describes a note of `node`. In a vote, `theirs` is the end of the candidate's log, and `ours` that of the voter's. A
 /// sentence without a source of its own cites the protocol's default.
 pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note: &Note) -> Sentence {
@@ -70,6 +85,7 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
     // Describes a log by where it ends.
     let describe_log = |LogEnd { epoch, end }| say!(locale, "kraft-log-end", epoch = epoch_name(epoch), end);
     let sentence = match *note {
+        _ if let Some(sentence) = describe_own_fetch(locale, node, note) => sentence,
         Note::Became { from, to, epoch, cause, leader } => {
             describe_role_change(locale, node, (from, to), epoch_name(epoch), cause, leader)
         }
@@ -109,7 +125,8 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
                 Refusal::NotMeant => say!(locale, "rejection-wrong-voter").by("KIP-853"),
                 Refusal::Invalid => say!(locale, "rejection-invalid"),
             };
-            shared::vote_rejected(locale, node, to, pre_vote, reason)
+            let rejection = shared::vote_rejected(locale, node, to, pre_vote, reason);
+            if refusal == Refusal::OldEpoch { shared::timer_kept(locale, rejection) } else { rejection }
         }
         Note::Counted { from, granted, pre_vote, have, need } => {
             let source = if pre_vote { "KIP-996" } else { "KIP-595 · Raft §5.2" };
@@ -123,9 +140,9 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
             say!(locale, "kraft-stale-response", node, from, epoch = epoch_name(epoch))
         }
         Note::Fenced { from, epoch } => {
-            say!(locale, "kraft-fenced", node, from, epoch = epoch_name(epoch)).by("KIP-595 · Raft §5.1")
+            shared::timer_kept(locale, say!(locale, "kraft-fenced", node, from, epoch = epoch_name(epoch)))
+                .by("KIP-595 · Raft §5.1")
         }
-        Note::NotLeader { from, .. } if from == node => say!(locale, "note-fetch-to-self", node),
         Note::NotLeader { from, leader: Some(leader) } => say!(locale, "kraft-redirect", node, from, leader),
         Note::NotLeader { from, leader: None } => say!(locale, "kraft-not-leader", node, from),
         Note::Served { to, offset, records } => say!(

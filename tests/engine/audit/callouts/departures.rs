@@ -3,7 +3,7 @@
 
 use super::event::{Event, LastEntry, Received, number};
 use crate::audit::facts::{Nodes, log};
-use crate::audit::report::Report;
+use crate::audit::report::{Exemption, Report};
 use raftwerk::decision::Outcome;
 use raftwerk::raft::classic::MessageKind;
 use raftwerk::raft::{AnyKind, Family, Traffic, Verdict};
@@ -16,6 +16,9 @@ const MINORITY_WIN: &str = "a win without a majority of this term";
 const MINORITY_COMMIT: &str = "a commit without a majority's acknowledgement";
 const OLD_COMMIT: &str = "a commit of an earlier term's entry";
 pub const EXPECTED: [&str; 5] = [SECOND_VOTE, OUTDATED_LOG, MINORITY_WIN, MINORITY_COMMIT, OLD_COMMIT];
+
+const UNJUDGED: Exemption =
+    Exemption { reason: "a changed rule in KRaft, on a slow disk or with new voters", percent_max: 25 };
 
 fn is_majority(event: &Event<'_>, nodes: &Nodes) -> bool {
     event.voter_sets().iter().all(|set| 2 * set.intersection(nodes).count() > set.len())
@@ -56,8 +59,8 @@ fn contradiction(session: &Session, event: &Event<'_>) -> Option<&'static str> {
                     LastEntry { term: their_term, length: their_length } < LastEntry { term: term.into(), length }
                 })
             });
-            // A node that has forgotten its term or its disk cannot know that it voted, under any rules.
-            let can_forget = event.after.has_lost_a_disk() || event.changes(&["volatile_term"]);
+            // A node that has lost its disk cannot know that it voted, under any rules.
+            let can_forget = event.after.has_lost_a_disk();
             let is_second = !can_forget && !has_pre_votes(event) && has_voted_for_another(session, event);
             is_behind.then_some(OUTDATED_LOG).or(is_second.then_some(SECOND_VOTE))
         }
@@ -92,7 +95,7 @@ pub fn audit(session: &Session, event: &Event<'_>, report: &mut Report) {
     // judge by.
     let has_same_voters = event.after.votes(callout.node).is_some()
         && event.voter_sets() == Event { configured: event.after, ..*event }.voter_sets();
-    if protocol.family() != Family::PAPER || event.is_delayed || !has_same_voters {
+    if report.skips(UNJUDGED, protocol.family() != Family::PAPER || event.is_delayed || !has_same_voters) {
         return;
     }
     let claim = callout.standard_outcome.as_deref().unwrap_or_default();

@@ -8,19 +8,23 @@ mod results;
 use super::facts::{Template, in_standard_terms, numbers};
 use super::inspector::arguments;
 use super::replicas::Replicas;
-use super::report::Report;
-use super::{cases, disks, runs};
+use super::report::{Exemption, Report};
+use super::{cases, disks, inputs, runs};
 use crate::seeds::{sample, seeds};
 use event::{Claim, Event, Received};
+use raftwerk::decision::Replay;
 use raftwerk::raft::{Replica, RoleKind, Traffic, Verdict};
 use raftwerk::reports::Callout;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, Sim, TraceEventKind};
+use raftwerk::sim::{Command, ExtendedNote, HandledInput, InputSource, Sim, TraceEventKind};
 use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 const WORDS_MAX: usize = 20;
+const SEVERAL: &str = "a callout about several inputs";
+const RELEASES: Exemption =
+    Exemption { reason: "whether an event that sends withheld messages needs a callout", percent_max: 5 };
 /// Random runs rarely produce these.
 const RARE: [&str; 2] = [
     "The previous entry is in my snapshot, so it needs no check.",
@@ -102,6 +106,42 @@ fn visible_decision(before: &Sim, after: &Sim) -> Option<&'static str> {
     change.filter(|_| !is_imposed).or(responds.then_some("a vote"))
 }
 
+/// The callout on screen tells the first inputs in order, and a timeout before the decision that depends on it.
+fn audit_order(session: &Session, replay: &Replay, callouts: &[Option<Callout>], report: &mut Report) {
+    let shown = Callout::for_last_event(session);
+    if let [only] = callouts {
+        return assert_eq!(&shown, only);
+    }
+    let Some(shown) = shown else { return assert!(callouts.iter().all(Option::is_none)) };
+    let statement = |(callout, input): (&Option<Callout>, &HandledInput)| {
+        let [was, is] = [&input.before, &input.after].map(|sim| sim.status(shown.node).expect("the node exists"));
+        match (callout, is.role, is.leader) {
+            (Some(callout), ..) => Some(format!("{} {}", callout.result, callout.reason.text)),
+            _ if (was.role, was.epoch, was.leader) == (is.role, is.epoch, is.leader) => None,
+            (_, RoleKind::Candidate, _) if input.source == InputSource::Timer => {
+                Some(format!("I time out. I start an election for term {}.", is.epoch))
+            }
+            (_, RoleKind::Follower, Some(leader)) => {
+                Some(format!("I follow node {} in term {}.", leader.0 + 1, is.epoch))
+            }
+            _ => Some(String::new()),
+        }
+    };
+    let statements: Vec<_> = callouts
+        .iter()
+        .zip(&replay.inputs)
+        .filter_map(statement)
+        .take(4)
+        .map(|text| text.replace("epoch", "term"))
+        .collect();
+    if statements.len() > 1 {
+        report.reach(SEVERAL, || shown.quotation());
+    }
+    if !inputs::tells_in_order(&shown.quotation().replace("epoch", "term"), &statements) {
+        report.fault(session, "an input is missing".to_owned(), || format!("{} {statements:?}", shown.quotation()));
+    }
+}
+
 fn audit_run(mut run: Run, report: &mut Report) {
     let end = run.commands.last().map_or(0, |placed| placed.step + 1).max(run.position);
     run.names.clear();
@@ -110,8 +150,8 @@ fn audit_run(mut run: Run, report: &mut Report) {
     let mut has_heard_leader = BTreeSet::new();
     replicas.observe(session.sim());
     while session.position() < end && session.sim().violations().is_empty() && session.step_and_look() {
-        let (before, after) = (session.before().expect("it was kept"), session.sim());
-        replicas.observe(after);
+        let replay = Replay::past(&session, session.begun()).expect("an event has happened");
+        let (before, after) = (replay.before(), session.sim());
         let earlier = received.len();
         received.extend(after.last_step().iter().filter_map(|event| {
             let TraceEventKind::Delivered { from, number, summary, .. } = event.what else { return None };
@@ -124,26 +164,37 @@ fn audit_run(mut run: Run, report: &mut Report) {
             requests.filter(|request| matches!(request.summary.kind.rpc(), Some("AppendEntries" | "InstallSnapshot")));
         has_heard_leader.extend(of_leaders.map(|request| request.to));
         has_heard_leader.retain(|&id| after.replica(id).is_some());
-        let is_delayed = disks::is_split_by_work(&session);
-        if let Some(callout) = &Callout::for_last_event(&session) {
-            // A message that has waited for a disk is one of those delivered earlier.
-            let current = &received[if received.len() > earlier { earlier } else { 0 }..];
-            let event = Event {
-                callout,
-                before,
-                after,
-                current,
-                received: &received,
-                replicas: &replicas,
-                is_delayed,
-                has_heard_leader: has_heard_leader.contains(&callout.node),
-                configured: if before.replica(callout.node).is_some() { before } else { after },
-            };
-            audit_callout(&session, &event, report);
-        } else if let Some(decision) =
-            visible_decision(before, after).filter(|_| session.last_trace().extended.is_empty())
-        {
-            report.fault(&session, format!("no callout for {decision}"), || format!("{:?}", after.last_step()));
+        let releases =
+            session.last_trace().notes().any(|(_, note)| matches!(note, ExtendedNote::MessagesReleased { .. }));
+        let callouts = Callout::by_input(&session, &replay);
+        // With changed rules, a second computation of every callout would double the time of this audit.
+        if callouts.len() > 1 || after.settings().protocol.changes().is_empty() {
+            audit_order(&session, &replay, &callouts, report);
+        }
+        for (HandledInput { before, after, .. }, callout) in replay.inputs.iter().zip(&callouts) {
+            replicas.observe(before);
+            replicas.observe(after);
+            if let Some(callout) = callout {
+                // A message that has waited in a queue is one of those delivered earlier.
+                let is_delivered =
+                    after.last_step().iter().any(|line| matches!(line.what, TraceEventKind::Delivered { .. }));
+                let event = Event {
+                    callout,
+                    before,
+                    after,
+                    current: &received[if is_delivered { earlier } else { 0 }..],
+                    received: &received,
+                    replicas: &replicas,
+                    is_delayed: disks::withholds(&session),
+                    has_heard_leader: has_heard_leader.contains(&callout.node),
+                    configured: if before.replica(callout.node).is_some() { before } else { after },
+                };
+                audit_callout(&session, &event, report);
+            } else if !report.skips(RELEASES, releases)
+                && let Some(decision) = visible_decision(before, after)
+            {
+                report.fault(&session, format!("no callout for {decision}"), || format!("{:?}", after.last_step()));
+            }
         }
     }
 }
@@ -154,9 +205,10 @@ fn every_decision_has_a_callout_with_true_values_and_the_right_reason() {
     let random =
         seeds(300).map(runs::random).chain(seeds(156).map(runs::changed)).chain(seeds(1).flat_map(runs::each_change));
     let all = random.chain(runs::demonstrations()).chain(cases::runs());
-    for run in sample(all.chain(seeds(80).map(|seed| disks::random(seed, false)))) {
+    for run in sample(all.chain(seeds(80).map(|seed| disks::random(seed, false)))).chain(seeds(100).map(runs::crowded))
+    {
         audit_run(run, &mut report);
     }
     let sentences = CLAIMS.iter().map(|(template, _)| template.text).filter(|text| !RARE.contains(text));
-    report.finish(sentences.chain(departures::EXPECTED).map(str::to_owned));
+    report.finish(sentences.chain(departures::EXPECTED).chain([SEVERAL]).map(str::to_owned));
 }

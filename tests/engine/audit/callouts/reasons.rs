@@ -2,7 +2,7 @@
 
 use super::event::{Claim, Event, LastEntry, number};
 use crate::audit::facts::log;
-use raftwerk::raft::{ChangeError, Payload, Replica, RequestError, RoleKind, TaskKind, Verdict};
+use raftwerk::raft::{ChangeError, Payload, Replica, RequestError, RoleKind, Verdict};
 use raftwerk::sim::{TraceEvent, TraceEventKind};
 
 /// The standard comparison of logs, with the word that the reason uses for it.
@@ -17,7 +17,7 @@ fn compares(event: &Event<'_>, has_values: impl Fn(LastEntry, LastEntry) -> bool
 
 fn has_voted(event: &Event<'_>, node: u64, term: u64) -> bool {
     let is_repeated = event.callout.peer.map(number) == Some(node);
-    event.is().voted.map(number) == Some(node) && event.has_term(term) && event.follows(is_repeated)
+    event.was().voted.map(number) == Some(node) && event.has_term(term) && event.follows(is_repeated)
 }
 
 fn expects(event: &Event<'_>, index: u64, term: u64, own: Option<u64>) -> bool {
@@ -35,6 +35,21 @@ fn has_cause(event: &Event<'_>, cause: &str) -> bool {
         .last_step()
         .iter()
         .any(|line| matches!(line.what, TraceEventKind::Note(note) if format!("{note:?}").contains(cause)))
+}
+
+fn is_stale(event: &Event<'_>, values: &[u64]) -> bool {
+    event.got(|request| u64::from(request.summary.epoch) == values[0])
+        && event.has_term(values[1])
+        && values[0] < values[1]
+        && event.follows(false)
+}
+
+fn keeps_timer(event: &Event<'_>) -> bool {
+    let [was, is] = [event.before, event.after].map(|sim| {
+        let replica = sim.replica(event.callout.node)?;
+        Some(replica.timers().deadline_us(replica.campaigns_on()?))
+    });
+    was.is_some() && was == is
 }
 
 pub static ALL: &[(&str, Claim)] = &[
@@ -134,10 +149,10 @@ pub static ALL: &[(&str, Claim)] = &[
             && if event.callout.result.contains("commit") { event.marks_replicas() } else { event.marks_voters() }
     }),
     ("The request has term {n}, which is older than my term {n}.", |event, values| {
-        event.got(|request| u64::from(request.summary.epoch) == values[0])
-            && event.has_term(values[1])
-            && values[0] < values[1]
-            && event.follows(false)
+        is_stale(event, values) && !(keeps_timer(event) && event.agrees() == Some(false))
+    }),
+    ("Its term {n} is older than my term {n}, so I don’t reset my timer.", |event, values| {
+        is_stale(event, values) && keeps_timer(event)
     }),
     ("I received term {n}, which is higher than my old term {n}.", |event, values| {
         event.got(|message| u64::from(message.summary.epoch) == values[0])
@@ -202,18 +217,8 @@ pub static ALL: &[(&str, Claim)] = &[
     }),
     ("Node {n} rejected my request, so its nextIndex goes from {n} to {n}.", |event, values| {
         let peers = event.before.replica(event.callout.node).and_then(Replica::peers).unwrap_or_default();
-        // With pipelining, a poll that was due first advances nextIndex.
-        let mut earlier = event
-            .after
-            .last_step()
-            .iter()
-            .take_while(|line| !matches!(line.what, TraceEventKind::Task { kind: TaskKind::Message(_), .. }));
-        let has_sent_first = earlier.any(|line| matches!(line.what, TraceEventKind::Sent { .. }));
         event.got(|response| number(response.from) == values[0] && response.summary.verdict == Verdict::Refused)
-            && peers.iter().any(|peer| {
-                number(peer.id) == values[0]
-                    && (peer.next == Some(values[1] - 1) || has_sent_first && peer.next < Some(values[1]))
-            })
+            && peers.iter().any(|peer| number(peer.id) == values[0] && peer.next == Some(values[1] - 1))
             && values[2] == event.subject()
     }),
     ("It conflicts there: the leader has term {n}, and I had term {n}.", |event, values| {

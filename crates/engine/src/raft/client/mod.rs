@@ -77,6 +77,18 @@ impl Environment<'_> {
     }
 }
 
+/// The message that a queued task has handled. Such a task can poll the state first, and so also handle a timer. The
+/// counts separate the effects of that poll from those of the message.
+#[derive(Clone, Debug)]
+pub(crate) struct HandledMessage {
+    pub from: ReplicaId,
+    pub earlier_notes: usize,
+    pub earlier_sends: usize,
+    /// The replica just before the message, and the number of checks up to then. They are kept only while checks are
+    /// [recorded](super::checks::record), and only if the poll had an effect.
+    pub earlier_state: Option<(Box<AnyReplica>, usize)>,
+}
+
 /// Owns a replica and schedules its work on an executor.
 #[derive(Clone, Debug)]
 pub struct RaftClient<X> {
@@ -105,6 +117,8 @@ pub struct RaftClient<X> {
     forced_timers: Vec<Timer>,
     /// One poll event: whether the replica requested a listener update outside a poll. The next poll performs it.
     must_notify: bool,
+    /// The simulator takes this after each task, to explain the task. It does not affect the run.
+    pub(crate) handled_message: Option<HandledMessage>,
 }
 
 impl<X: EventExecutor<Task>> RaftClient<X> {
@@ -139,6 +153,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
             inbox: VecDeque::new(),
             forced_timers: Vec::new(),
             must_notify: false,
+            handled_message: None,
         };
         // With one poll event, the timers need no tasks yet: the first poll schedules its successor for the earliest
         // deadline.

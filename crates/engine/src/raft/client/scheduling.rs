@@ -11,8 +11,9 @@
 //!
 //! A comment that starts with "Separate events:" or "One poll event:" applies only to that mode.
 
-use super::{Environment, ExecutorMode, RaftClient};
+use super::{Environment, ExecutorMode, HandledMessage, RaftClient};
 use crate::executor::{EventExecutor, MICROS_PER_MILLI, NEVER, Rejected, TaskId};
+use crate::raft::checks::{is_recording, recorded_count};
 use crate::raft::clock::LocalClock;
 use crate::raft::either::AnyMessage;
 use crate::raft::ids::ReplicaId;
@@ -186,7 +187,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
                 if self.needs_poll {
                     while self.replica.poll_state(&mut env.context_at(now_us)) {}
                 }
-                self.replica.handle(from, message, &mut env.context_at(now_us));
+                self.handle_message(from, message, now_us, env);
                 self.needs_poll = true;
                 self.queue_poll_state(env);
             }
@@ -211,6 +212,15 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         }
         self.schedule_effects(env);
         Ok(offset)
+    }
+
+    #[inline]
+    fn handle_message(&mut self, from: ReplicaId, message: AnyMessage, now_us: u64, env: &mut Environment<'_>) {
+        let (earlier_notes, earlier_sends) = (env.effects.notes.len(), env.effects.sends.len());
+        let earlier_state = (earlier_notes + earlier_sends > 0 && is_recording())
+            .then(|| (Box::new(self.replica.clone()), recorded_count()));
+        self.handled_message = Some(HandledMessage { from, earlier_notes, earlier_sends, earlier_state });
+        self.replica.handle(from, message, &mut env.context_at(now_us));
     }
 
     /// Separate events: polls the state, and queues another state poll if the replica asks for one. Returns whether the
@@ -253,7 +263,7 @@ impl<X: EventExecutor<Task>> RaftClient<X> {
         };
         let is_empty_poll = !must_poll_again && env.effects.is_empty();
         if let Some((from, message)) = self.inbox.pop_front() {
-            self.replica.handle(from, message, &mut env.context_at(now_us));
+            self.handle_message(from, message, now_us, env);
             // The state must be polled after each message.
             must_poll_again = true;
         } else {

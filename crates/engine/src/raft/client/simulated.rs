@@ -89,6 +89,12 @@ impl RaftClient<MockEventExecutor<Task>> {
         self.inbox.len()
     }
 
+    /// Whether a message has arrived that the replica has not handled yet.
+    #[inline]
+    pub(crate) fn has_queued_message(&self) -> bool {
+        !self.inbox.is_empty() || self.executor.waiting().any(|(_, _, task)| matches!(task, Task::Message(..)))
+    }
+
     /// Dequeues the earliest task if it is due.
     #[inline]
     pub fn take_due(&mut self, time: &MockTime) -> Option<DequeuedTask<Task>> {

@@ -33,6 +33,9 @@ impl Sim {
         } else {
             self.after_active_task(id, completed);
         }
+        if self.scratch.stages.is_some() {
+            self.keep_stage();
+        }
     }
 
     /// The part of [`after_task`](Self::after_task) for a task that may have changed something.

@@ -10,6 +10,7 @@ mod disks;
 mod durations;
 mod effects;
 mod events;
+mod input_states;
 mod inspect;
 mod messages;
 mod node_work;
@@ -24,6 +25,7 @@ mod withholding;
 mod workload;
 
 pub use digests::Digests;
+pub use input_states::HandledInput;
 pub use standard_rules::NodeState;
 
 use super::clients::{ClientState, PendingRequests};
@@ -115,6 +117,10 @@ struct Scratch {
     run_encoder: Encoder,
     /// The fatal error of the current task, if any.
     failure: Option<Failure>,
+    /// How many of the current task's outgoing messages are its reaction to a message, and are not withheld.
+    later_sends: usize,
+    /// The states within the current step, while [`Sim::replay_by_input`] collects them.
+    stages: Option<Vec<input_states::Stage>>,
 }
 
 impl Clone for Scratch {

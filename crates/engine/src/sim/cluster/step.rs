@@ -157,7 +157,11 @@ impl Sim {
             Some(number) => Some((driver.run_now(number, time, env, failure)?, false)),
         });
         let Some((completed, is_quiet)) = completed.flatten() else { return false };
+        let message = self.locate_message(id, completed);
         self.after_task(id, completed, is_quiet);
+        if let Some(message) = message {
+            self.trace_message(id, message);
+        }
         if self.is_timed() {
             self.refresh_due_time(id);
         }

@@ -81,6 +81,10 @@ impl Sim {
             NetworkMessage::Peer(_) | NetworkMessage::Ask(_) | NetworkMessage::Reply(_) => {}
         }
         let Some(withheld) = self.try_send_withheld(from, withheld) else { return };
+        // The trace will lack this message. A task's reaction to a message is at the end of its outgoing messages.
+        if self.scratch.effects.sends.len() < self.scratch.later_sends {
+            self.scratch.later_sends -= 1;
+        }
         if self.workloads[from.index()].withheld.len() >= QUEUE_MAX as usize {
             return self.note(from, ExtendedNote::QueueFull { limit: QUEUE_MAX });
         }

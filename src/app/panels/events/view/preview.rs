@@ -2,10 +2,12 @@
 //! its node grants a vote or steps down. Each comes from running the event on a copy of the cluster.
 
 use super::rows::NextEvent;
+use crate::app::common::view::inputs::is_notable;
 use crate::app::common::view::wording::{self, language};
+use crate::decision::Replay;
 use crate::raft::{AnyNote, Ballot, NoteCategory, Replica, ReplicaId, RoleKind, Status, Verdict};
 use crate::session::Session;
-use crate::sim::{Command, EventName, ExtendedNote, Placed, Sim, TraceEventKind};
+use crate::sim::{EventName, ExtendedNote, InputSource, Sim, TraceEventKind, notes_of};
 use crate::text::{Phrases, Sentence};
 use crate::tr;
 
@@ -26,10 +28,7 @@ struct NodeChange<'a> {
 impl NodeChange<'_> {
     /// The node's own reports of what it did and decided in the event.
     fn notes(&self) -> impl DoubleEndedIterator<Item = AnyNote> {
-        self.after
-            .last_step()
-            .iter()
-            .filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None })
+        notes_of(self.after.last_step())
     }
 
     /// For each message that the node sent, whether it is a request, an acceptance or a rejection.
@@ -175,7 +174,7 @@ impl NodeChange<'_> {
     }
 }
 
-/// The effects of an event on its node, the most important first.
+/// The effects of one input of an event on its node, the most important first.
 pub fn preview_sentence(phrases: Phrases<'_>, before: &Sim, after: &Sim, event: EventName) -> Option<Sentence> {
     let id = event.place();
     let (old_status, causes_violation) =
@@ -204,13 +203,21 @@ pub fn preview_sentence(phrases: Phrases<'_>, before: &Sim, after: &Sim, event: 
 /// One line for each of the first events. It is empty for an event of a client or of a node that is not running.
 #[must_use]
 pub fn previews(session: &Session, events: &[NextEvent]) -> Vec<String> {
-    let (sim, phrases) = (session.sim(), wording::phrases(session));
+    let phrases = wording::phrases(session);
     let preview = |next_event: &NextEvent| {
-        let mut after = sim.clone();
-        after
-            .apply(Placed::by_hand(sim.steps(), session.playhead_us(), Command::RunNow { event: next_event.name }))
-            .ok()?;
-        Some(wording::plain(session, &preview_sentence(phrases, sim, &after, next_event.name)?))
+        let (replay, id) = (Replay::of_pending_event(session, next_event.name)?, next_event.name.place());
+        let told_inputs = replay.inputs.iter().filter(|input| input.is_trigger || is_notable(input.after.last_trace()));
+        let clauses = told_inputs.filter_map(|input| {
+            if input.source == InputSource::Message(id) && !is_notable(input.after.last_trace()) {
+                Some(tr!("preview-own-fetch", node = language().mark(id)))
+            } else {
+                preview_sentence(phrases, &input.before, &input.after, next_event.name)
+            }
+        });
+        Some(wording::plain(
+            session,
+            &clauses.reduce(|first, second| tr!("preview-then", first = first, second = second))?,
+        ))
     };
     events.iter().take(ROWS_MAX).map(|next_event| preview(next_event).unwrap_or_default()).collect()
 }

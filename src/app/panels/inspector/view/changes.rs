@@ -1,9 +1,9 @@
 //! Lists for the inspector everything that an event changes at its node: variables ("term 1 → 2"), log entries and the
 //! election timer.
 
-use crate::app::common::view::replay::Replay;
 use crate::app::common::view::values::format_value;
 use crate::app::common::view::wording::{self, language};
+use crate::decision::Replay;
 use crate::executor::MICROS_PER_MILLI;
 use crate::label;
 use crate::raft::{AnyReplica, Log, Replica, ReplicaId, TaskKind, Value};
@@ -71,7 +71,8 @@ fn timer_change(session: &Session, old_replica: &AnyReplica, new_replica: &AnyRe
 }
 
 /// One line for each change. `None` unless the node is running before and after the event.
-pub(super) fn changes(session: &Session, Replay { before, after, .. }: &Replay, id: ReplicaId) -> Option<Vec<String>> {
+pub(super) fn changes(session: &Session, replay: &Replay, id: ReplicaId) -> Option<Vec<String>> {
+    let (before, after) = (replay.before(), replay.after());
     let (old_replica, new_replica) = (before.replica(id)?, after.replica(id)?);
     let old_values = variables(session, id, old_replica);
     let variable_changes = variables(session, id, new_replica).into_iter().filter_map(|(name, value)| {

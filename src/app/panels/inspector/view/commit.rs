@@ -1,13 +1,13 @@
 //! The inspector's sentence that justifies a leader's decision on a commit. It gives the index in question (the paper's
 //! N, or an offset in KRaft), and the voters that are known to have that entry.
 
-use crate::app::common::view::replay::Replay;
 use crate::app::common::view::wording;
-use crate::decision::Outcome;
+use crate::decision::{Decision, Outcome};
 use crate::explain::acknowledged;
 use crate::raft::checks::RuleName;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
+use crate::sim::HandledInput;
 use crate::text::Sentence;
 use crate::tr;
 
@@ -15,7 +15,7 @@ use crate::tr;
 /// also changed its role or its voters.
 fn counted_voters_sentence(
     session: &Session,
-    Replay { before, after, .. }: &Replay,
+    HandledInput { before, after, .. }: &HandledInput,
     leader: ReplicaId,
     offset: u64,
 ) -> Option<Sentence> {
@@ -45,11 +45,11 @@ fn counted_voters_sentence(
 }
 
 /// `None` unless the leader commits, or refuses to although a majority has the entry.
-pub(super) fn commit_evidence(session: &Session, replay: &Replay, leader: ReplicaId) -> Option<Sentence> {
-    let decision = replay.decision()?;
+pub(super) fn commit_evidence(session: &Session, input: &HandledInput, leader: ReplicaId) -> Option<Sentence> {
+    let decision = Decision::about(input)?;
     // The offset after the entry in question. Offsets count from 0, so this is also the entry's Raft index.
     let end_offset = match decision.outcome {
-        Outcome::Commit => replay.after.status(leader)?.committed?,
+        Outcome::Commit => input.after.status(leader)?.committed?,
         Outcome::RefuseCommit => decision.checks.last(&[RuleName::MajorityMatch])?.number(&["N"])?,
         _ => return None,
     };
@@ -57,6 +57,6 @@ pub(super) fn commit_evidence(session: &Session, replay: &Replay, leader: Replic
     let is_kraft = wording::words(session).pulls;
     let message_id = if is_kraft { "inspector-commit-offset" } else { "inspector-commit-index" };
     let voters_sentence =
-        end_offset.checked_sub(1).and_then(|offset| counted_voters_sentence(session, replay, leader, offset));
+        end_offset.checked_sub(1).and_then(|offset| counted_voters_sentence(session, input, leader, offset));
     Some(wording::phrases(session).join([tr!(message_id, end = end_offset), voters_sentence.unwrap_or_default()]))
 }

@@ -1,7 +1,6 @@
 //! The inspector's table for a message. Each row sets an argument of the message beside the value that its receiver has
 //! before it arrives: for example, a candidate's last log entry beside the voter's own.
 
-use crate::app::common::view::flights::find_flight;
 use crate::app::common::view::values::format_value;
 use crate::app::common::view::wording::{self, language};
 use crate::label;
@@ -337,8 +336,13 @@ impl Arrival<'_> {
 }
 
 /// The rows for a message that is in flight in `sim`, without the results of any checks.
-pub fn comparisons(session: &Session, sim: &Sim, name @ (from, to, ..): FlightName) -> Vec<Comparison> {
-    let Some(NetworkMessage::Peer(message)) = find_flight(sim, name).map(|flight| &flight.message) else {
+pub fn comparisons(
+    session: &Session,
+    sim: &Sim,
+    (from, to, ..): FlightName,
+    message: &NetworkMessage,
+) -> Vec<Comparison> {
+    let NetworkMessage::Peer(message) = message else {
         return Vec::new();
     };
     let mut arrival = Arrival { session, sim, from, to, summary: message.summary(), fields: Vec::new() };

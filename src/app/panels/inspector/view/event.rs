@@ -6,18 +6,20 @@
 
 use super::changes::changes;
 use super::commit::commit_evidence;
-use super::comparison::{Comparison, Topic, comparisons};
+use super::comparison::{Comparison, comparisons};
 use crate::app::common::view::flights::{find_flight, message_of, triggering_event};
-use crate::app::common::view::replay::Replay;
+use crate::app::common::view::replay::standard_behaviours;
 use crate::app::common::view::rpc::MessageNamer;
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::events::view::pending::event_text;
 use crate::app::panels::events::view::preview::preview_sentence;
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
-use crate::decision::{deciding_check, verdict};
+use crate::decision::{Decision, Replay, deciding_check, verdict};
 use crate::raft::checks::{Check, RuleName};
 use crate::session::Session;
-use crate::sim::{Command, EventName, FlightName, Sim, StepTrace, TraceEventKind, client_number};
+use crate::sim::{
+    Command, EventName, FlightName, HandledInput, InputSource, Sim, StepTrace, TraceEventKind, client_number, notes_of,
+};
 use crate::text::Sentence;
 use crate::{label, tr};
 
@@ -88,19 +90,23 @@ impl EventView {
         let endpoint_name = |id| if involves_client { language().who(id) } else { language().mark(id) };
         view.title = plain_text(tr!(title_id, rpc = rpc.name, from = endpoint_name(from), to = endpoint_name(to)));
         view.headings = [label!(heading_id), plain_text(language().who(to))];
-        view.rows = comparisons(session, sim, message);
+        view.rows = comparisons(session, sim, message, &flight.message);
         view
     }
 
     /// Adds what the node does in `replay`, and marks each row with the result of the node's check.
     fn with_reaction(mut self, session: &Session, replay: &Replay) -> Self {
-        let (protocol, checks) = (&session.base().protocol, &replay.checks);
-        let decisive_check = deciding_check(&replay.after, checks);
+        let input = &replay.inputs[replay.trigger_index()];
+        let (protocol, checks) = (&session.base().protocol, &input.checks);
+        let decisive_check = deciding_check(input);
         let (node, rule) = (self.name.place(), decisive_check.as_ref().map(|check| check.rule.name));
-        // If a task that was already due makes the voter a candidate first, its checks are not about the values shown.
-        let is_outdated = self.rows.iter().any(|row| row.topic == Topic::Vote)
-            && checks.iter().any(|check| check.rule.name == RuleName::StartElection);
-        for row in self.rows.iter_mut().filter(|_| !is_outdated) {
+        // An earlier input may have changed the values with which the node compares the message.
+        if let Some(message) = message_of(self.name)
+            && let Some(flight) = find_flight(replay.before(), message)
+        {
+            self.rows = comparisons(session, &input.before, message, &flight.message);
+        }
+        for row in &mut self.rows {
             let concerns_row = |check: &Check| row.topic.rules().contains(&check.rule.name);
             // The minimum is `false` if any of the checks failed.
             row.passed =
@@ -117,40 +123,60 @@ impl EventView {
         {
             applied_rule.values.clear();
         }
-        let sent_messages = replay.after.last_step().iter().filter_map(|event| match event.what {
-            TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number, false)),
-            _ => None,
-        });
+        let sent_messages =
+            replay.inputs.iter().flat_map(|input| input.after.last_step()).filter_map(|event| match event.what {
+                TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number, false)),
+                _ => None,
+            });
         self.reaction = Some(Reaction {
-            effect: effect_sentence(session, replay, self.name),
+            effect: effects_in_order(session, replay, self.name),
             deciding_rule,
-            standard_behaviour: replay.standard_behaviour(session, node),
-            commit_evidence: commit_evidence(session, replay, node),
+            standard_behaviour: standard_behaviours(session, replay, node).swap_remove(replay.trigger_index()),
+            commit_evidence: commit_evidence(session, input, node),
             changes: changes(session, replay, node).unwrap_or_default(),
-            rules: applied_rules(session, checks),
+            rules: applied_rules(session, &replay.checks()),
             sent_messages: sent_messages.collect(),
         });
         self
     }
 }
 
-/// Says what the event does. It expands the short preview that the *Next events* list shows into a full sentence.
-fn effect_sentence(session: &Session, Replay { before, after, .. }: &Replay, name: EventName) -> Sentence {
+/// Says what the node does with each input of the event.
+fn effects_in_order(session: &Session, replay: &Replay, name: EventName) -> Sentence {
+    let told_inputs =
+        replay.inputs.iter().filter(|input| input.is_trigger || notes_of(input.after.last_step()).next().is_some());
+    wording::in_order(
+        session,
+        told_inputs.map(|input| {
+            if input.is_trigger {
+                effect_sentence(session, input, name)
+            } else {
+                wording::describe_input(session, input.after.last_trace(), false)
+            }
+        }),
+    )
+}
+
+/// Says what the event's own input does. It expands the short preview that the *Next events* list shows into a full sentence.
+fn effect_sentence(session: &Session, input: &HandledInput, name: EventName) -> Sentence {
+    let HandledInput { before, after, source, .. } = input;
     let (id, trace) = (name.place(), after.last_trace());
-    // The preview of a fatal error lacks its reason.
-    let preview =
-        preview_sentence(wording::phrases(session), before, after, name).filter(|_| after.fault(id).is_none());
+    // A preview does not explain a fatal error, or why a node has sent a message to itself.
+    let preview = preview_sentence(wording::phrases(session), before, after, name)
+        .filter(|_| after.fault(id).is_none() && *source != InputSource::Message(id));
     let Some(mut effect) = preview else {
         let command_count =
             trace.events.iter().take_while(|event| matches!(event.what, TraceEventKind::Command(_))).count();
-        return wording::describe(session, StepTrace::new(&trace.events[command_count..], trace.extended), false);
+        return wording::describe_input(session, StepTrace::new(&trace.events[command_count..], trace.extended), false);
     };
     // A preview starts with "3", but a sentence with "Node 3".
     let short_name = language().mark(id).parts;
     if effect.parts.starts_with(&short_name) {
         effect.parts.splice(..short_name.len(), language().who(id).parts);
     }
-    tr!("inspector-effect", effect = effect).capital()
+    let effect = tr!("inspector-effect", effect = effect).capital();
+    let keeps_timer = Decision::about(input).is_some_and(|decision| decision.keeps_timer(before, after));
+    if keeps_timer { tr!("event-timer-kept", rejection = effect) } else { effect }
 }
 
 fn is_pending(sim: &Sim, name: EventName) -> bool {
@@ -165,7 +191,7 @@ fn is_pending(sim: &Sim, name: EventName) -> bool {
 #[must_use]
 pub fn past_event(session: &Session, number: u64) -> Option<EventView> {
     let replay = Replay::past(session, number)?;
-    let Replay { before, after, .. } = &replay;
+    let (before, after) = (replay.before(), &replay.inputs[replay.trigger_index()].after);
     let mut name = triggering_event(after.last_step())?;
     // A trace does not distinguish a message from its duplicate.
     if let EventName::Delivery { from, to, number, ref mut is_copy } = name {

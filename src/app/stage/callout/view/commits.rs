@@ -26,7 +26,7 @@ fn attempted_commit_end(Decision { outcome, checks, .. }: &Decision) -> Option<u
 
 /// The nodes that the leader counts as replicas of an entry.
 fn counted_replicas(speaker: Speaker<'_>, voters: Voters, offset: u64) -> Option<ReplicaSet> {
-    let (Decision { node, checks, .. }, sim) = (speaker.decision, speaker.session.sim());
+    let (Decision { node, checks, .. }, sim) = (speaker.decision, speaker.sim_after);
     let [peers_before, peers_now] = [speaker.sim_before, sim].map(|sim| sim.replica(*node).and_then(Replica::peers));
     let (peers_before, peers_now) = (peers_before.unwrap_or_default(), peers_now?);
     // A run can disable the rule that only voters count, and the rule that a removed leader does not count itself.
@@ -61,7 +61,7 @@ fn is_committed(sim: &Sim, node: ReplicaId, offset: u64) -> bool {
 
 /// A leader has counted the replicas of an entry. Says whether that commits it, and why.
 pub(super) fn leader_commit(speaker: Speaker<'_>) -> Option<Statement> {
-    let (decision, sim) = (speaker.decision, speaker.session.sim());
+    let (decision, sim) = (speaker.decision, speaker.sim_after);
     let offset = attempted_commit_end(decision)?.checked_sub(1)?;
     let count_among =
         |voters| Some((counted_replicas(speaker, voters, offset)?, sim.settings().protocol.committers(voters)));
@@ -116,7 +116,7 @@ pub(super) fn leader_commit(speaker: Speaker<'_>) -> Option<Statement> {
 /// A follower has learned from the leader that an entry is committed.
 pub(super) fn follower_commit(speaker: Speaker<'_>) -> Option<Statement> {
     let Decision { node, check, .. } = speaker.decision;
-    let offset = speaker.session.sim().status(*node)?.committed?.checked_sub(1)?;
+    let offset = speaker.sim_after.status(*node)?.committed?.checked_sub(1)?;
     let leader_commit_offset = check.number(&["leaderCommit", "highWatermark"])?.checked_sub(1)?;
     let reason_text = label!("callout-leader-commit", index = speaker.index_text(leader_commit_offset));
     Some((

@@ -4,12 +4,14 @@
 
 use super::speaker::{Reason, Speaker};
 use super::{commits, elections, logs};
-use crate::app::common::view::replay::Replay;
+use crate::app::common::view::inputs::SHORT_TEXT_INPUTS_MAX;
+use crate::app::common::view::replay::standard_behaviours;
 use crate::app::common::view::wording::{self, language};
-use crate::decision::{Decision, Outcome, leader_rejecting_change};
+use crate::decision::{Decision, Outcome, Replay, leader_rejecting_change};
 use crate::label;
 use crate::raft::ReplicaId;
 use crate::session::Session;
+use crate::sim::HandledInput;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Callout {
@@ -20,7 +22,7 @@ pub struct Callout {
     /// The node whose message it responds to.
     pub peer: Option<ReplicaId>,
     pub outcome: Outcome,
-    /// The change of role that preceded the result in the same event.
+    /// The changes of role that preceded the result in the same event.
     pub role_change: Option<String>,
     /// What it has decided, such as granting a vote.
     pub result: String,
@@ -28,32 +30,64 @@ pub struct Callout {
     /// If the run changes a rule of the protocol: what the standard rules would have decided. `None` if the result or
     /// the reason already mentions the change.
     pub standard_outcome: Option<String>,
+    /// What it says about each later input of the same event.
+    pub later_statements: Vec<String>,
 }
 
 impl Callout {
-    /// The callout for the last event. If the node changed its role and then decided something else, it states both.
+    /// The callout for the last event. Its result is the first decision, and the other inputs are told around that.
     /// `None` if the last event decided nothing.
     pub fn for_last_event(session: &Session) -> Option<Self> {
-        if let Some(leader) = leader_rejecting_change(session.sim()) {
+        let replay = Replay::past(session, session.begun())?;
+        let callouts = Self::by_input(session, &replay);
+        let first_index = callouts.iter().position(Option::is_some)?;
+        let first = callouts[first_index].clone()?;
+        let statement = |index: usize| match &callouts[index] {
+            Some(callout) => {
+                Some(language().both(&callout.with_role_change(callout.result.clone()), &callout.explanation()))
+            }
+            None => elections::new_role(session, &replay.inputs[index], first.node),
+        };
+        let earlier_statements = (0..first_index).filter_map(statement).chain(first.role_change.clone());
+        Some(Self {
+            role_change: earlier_statements.reduce(|text, next| language().both(&text, &next)),
+            later_statements: (first_index + 1..callouts.len()).filter_map(statement).collect(),
+            ..first
+        })
+    }
+
+    /// The callout that each input of an event would have on its own.
+    pub fn by_input(session: &Session, replay: &Replay) -> Vec<Option<Self>> {
+        let mut callouts: Vec<_> = replay.inputs.iter().map(|input| Self::for_input(session, input)).collect();
+        let Some(node) = callouts.iter().flatten().next().map(|callout| callout.node) else { return callouts };
+        let changed_rule_prefix = label!("callout-changed-rule");
+        for (callout, standard_outcome) in callouts.iter_mut().zip(standard_behaviours(session, replay, node)) {
+            if let Some(callout) = callout
+                && !callout.result.starts_with(&changed_rule_prefix)
+                && !callout.reason.text.starts_with(&changed_rule_prefix)
+            {
+                callout.standard_outcome = standard_outcome;
+            }
+        }
+        callouts
+    }
+
+    /// If the node changed its role and then decided something else, it states both.
+    fn for_input(session: &Session, input: &HandledInput) -> Option<Self> {
+        if let Some(leader) = leader_rejecting_change(&input.after) {
             return Some(Self::membership_change_rejection(session, leader));
         }
-        let replay = Replay::past(session, session.begun())?;
-        let decision = replay.decision()?;
-        let follow_up =
-            decision.follow_up(session.sim()).and_then(|follow_up| Self::for_decision(session, &replay, &follow_up));
-        let mut callout = match follow_up {
+        // A KRaft node can reject its own Fetch, but the picture does not show that message.
+        let decision = Decision::about(input)
+            .filter(|decision| decision.outcome != Outcome::RejectRequest || decision.peer != Some(decision.node))?;
+        match decision.follow_up(&input.after).and_then(|follow_up| Self::for_decision(session, input, &follow_up)) {
             Some(follow_up) => {
-                let speaker = Speaker { session, sim_before: &replay.before, decision: &decision };
-                Self { role_change: elections::role_change(speaker), ..follow_up }
+                let speaker =
+                    Speaker { session, sim_before: &input.before, sim_after: &input.after, decision: &decision };
+                Some(Self { role_change: elections::role_change(speaker), ..follow_up })
             }
-            None => Self::for_decision(session, &replay, &decision)?,
-        };
-        // Unless the text already begins with "Changed rule:", add what the standard rules would have done instead.
-        let changed_rule_prefix = label!("callout-changed-rule");
-        if !callout.result.starts_with(&changed_rule_prefix) && !callout.reason.text.starts_with(&changed_rule_prefix) {
-            callout.standard_outcome = replay.standard_behaviour(session, callout.node);
+            None => Self::for_decision(session, input, &decision),
         }
-        Some(callout)
     }
 
     /// The callout of a leader that rejects a membership change, because the previous one is unfinished.
@@ -67,18 +101,19 @@ impl Callout {
             result: label!("callout-reject-change"),
             reason: label!("callout-change-unfinished").into(),
             standard_outcome: None,
+            later_statements: Vec::new(),
         }
     }
 
-    /// Like [`Self::for_last_event`], but only for the event's most significant decision, which it returns too.
+    /// Like [`Self::for_last_event`], but only for the event's last decision, which it returns too.
     pub(crate) fn with_decision(session: &Session) -> Option<(Self, Decision)> {
         let replay = Replay::past(session, session.begun())?;
-        let decision = replay.decision()?;
-        Some((Self::for_decision(session, &replay, &decision)?, decision))
+        let (input, decision) = replay.inputs.iter().rev().find_map(|input| Some((input, Decision::about(input)?)))?;
+        Some((Self::for_decision(session, input, &decision)?, decision))
     }
 
-    fn for_decision(session: &Session, replay: &Replay, decision: &Decision) -> Option<Self> {
-        let speaker = Speaker { session, sim_before: &replay.before, decision };
+    fn for_decision(session: &Session, input: &HandledInput, decision: &Decision) -> Option<Self> {
+        let speaker = Speaker { session, sim_before: &input.before, sim_after: &input.after, decision };
         let (result, reason) = match decision.outcome {
             Outcome::GrantVote | Outcome::RejectVote => elections::vote(speaker),
             Outcome::AwaitVotes | Outcome::WinPreVote | Outcome::Win => elections::tally(speaker),
@@ -93,7 +128,17 @@ impl Callout {
         }?;
         let Decision { node, peer, outcome, .. } = *decision;
         let speaker_name = wording::node(session, node);
-        Some(Self { node, speaker_name, peer, outcome, role_change: None, result, reason, standard_outcome: None })
+        Some(Self {
+            node,
+            speaker_name,
+            peer,
+            outcome,
+            role_change: None,
+            result,
+            reason,
+            standard_outcome: None,
+            later_statements: Vec::new(),
+        })
     }
 
     /// Puts the change of role, if there is one, before `result`.
@@ -112,10 +157,12 @@ impl Callout {
 
     /// The text below the heading.
     pub fn explanation(&self) -> String {
-        let reason = &self.reason.text;
-        self.standard_outcome
-            .as_ref()
-            .map_or_else(|| reason.clone(), |standard_outcome| language().both(reason, standard_outcome))
+        let told = self.later_statements.iter().take(SHORT_TEXT_INPUTS_MAX - 1);
+        let untold_count = self.later_statements.len() - told.len();
+        let told = told.map(|statement| label!("callout-then", statement = statement.as_str()));
+        let untold = (untold_count > 0).then(|| label!("callout-more", count = untold_count));
+        let additions = self.standard_outcome.clone().into_iter().chain(told).chain(untold);
+        additions.fold(self.reason.text.clone(), |text, addition| language().both(&text, &addition))
     }
 
     /// The callout with its speaker, for use outside the picture.

@@ -5,10 +5,14 @@
 
 use super::speaker::{Reason, Speaker, Statement, joint_count_text};
 use crate::app::common::view::table_parts::VOTE_KEYS;
+use crate::app::common::view::wording;
+use crate::app::stage::cluster::view::scene::node_label;
 use crate::decision::{Decision, Outcome};
 use crate::label;
-use crate::raft::RoleKind;
 use crate::raft::checks::RuleName;
+use crate::raft::{ReplicaId, RoleKind};
+use crate::session::Session;
+use crate::sim::{HandledInput, InputSource, notes_of};
 
 /// The comparison of the last entries (§5.4.1).
 fn log_comparison_reason(speaker: Speaker<'_>) -> Option<Reason> {
@@ -64,7 +68,7 @@ fn earlier_vote_reason(speaker: Speaker<'_>) -> Option<Reason> {
 /// The reason that a leader may still be active, so that no election is needed.
 fn active_leader_reason(speaker: Speaker<'_>) -> Option<String> {
     let Decision { node, check, .. } = speaker.decision;
-    let status = speaker.session.sim().status(*node)?;
+    let status = speaker.sim_after.status(*node)?;
     if let Some(elapsed_ms) = check.number(&["sinceRestartMs"]) {
         return Some(label!("callout-recent-restart", elapsed = elapsed_ms));
     }
@@ -113,7 +117,7 @@ pub(super) fn tally(speaker: Speaker<'_>) -> Option<Statement> {
     let Decision { node, outcome, check, .. } = speaker.decision;
     let (granted_by, voters, is_pre_vote) =
         (check.nodes(&["grantedBy"])?, speaker.voters()?, check.name != RuleName::MajorityVotes);
-    let sim = speaker.session.sim();
+    let sim = speaker.sim_after;
     let rejected_by = check.nodes(&["rejectedBy"]).unwrap_or(sim.votes(*node)?.refused).intersection(voters.all());
     let has_given_up = !matches!(sim.status(*node)?.role, RoleKind::Candidate | RoleKind::Prospective);
     let is_lost =
@@ -203,4 +207,21 @@ pub(super) fn role_change(speaker: Speaker<'_>) -> Option<String> {
         (Outcome::StepDown, _) => step_down(speaker).map(|(outcome_text, _)| outcome_text)?,
         _ => label!("callout-concede"),
     })
+}
+
+/// What a node says about an input that changes its role without a decision, such as a timeout. That gets no callout of
+/// its own, but it explains the decisions around it in the same event.
+pub(super) fn new_role(session: &Session, input: &HandledInput, node: ReplicaId) -> Option<String> {
+    let change = notes_of(input.after.last_step()).rev().find_map(|note| note.role_change())?;
+    let term = format!("{} {}", wording::words(session).epoch, change.epoch);
+    let statement = match (change.to, input.after.status(node)?.leader) {
+        (RoleKind::Candidate, _) => Some(label!("callout-start-election", term = term)),
+        (RoleKind::Prospective, _) => Some(label!("callout-request-pre-votes")),
+        (RoleKind::Follower, Some(leader)) => {
+            Some(label!("callout-follow", node = node_label(session, leader), term = term))
+        }
+        _ => (change.epoch > input.before.status(node)?.epoch).then(|| label!("callout-enter-term", term = term)),
+    };
+    let timeout = (input.source == InputSource::Timer).then(|| label!("callout-time-out"));
+    timeout.into_iter().chain(statement).reduce(|first, second| wording::language().both(&first, &second))
 }

@@ -130,7 +130,7 @@ pub(super) fn truncation(speaker: Speaker<'_>) -> Option<Statement> {
 }
 
 pub(super) fn snapshot_installation(speaker: Speaker<'_>) -> Option<Statement> {
-    let (snapshot_id, _) = speaker.session.sim().latest_snapshot(speaker.decision.node)?;
+    let (snapshot_id, _) = speaker.sim_after.latest_snapshot(speaker.decision.node)?;
     let reason_text =
         label!("callout-snapshot-covers", index = speaker.index_text(snapshot_id.end_offset.checked_sub(1)?));
     Some((label!("callout-install-snapshot"), reason_text.into()))

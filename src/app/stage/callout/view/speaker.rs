@@ -37,8 +37,8 @@ pub(super) type Statement = (String, Reason);
 #[derive(Clone, Copy)]
 pub(super) struct Speaker<'a> {
     pub session: &'a Session,
-    /// The cluster before the event.
     pub sim_before: &'a Sim,
+    pub sim_after: &'a Sim,
     pub decision: &'a Decision,
 }
 
@@ -71,7 +71,7 @@ impl Speaker<'_> {
     }
 
     pub fn current_term_text(self) -> Option<String> {
-        Some(self.term_text(self.session.sim().status(self.decision.node)?.epoch.into()))
+        Some(self.term_text(self.sim_after.status(self.decision.node)?.epoch.into()))
     }
 
     /// The position of an entry as the protocol counts it, such as "index 3".
@@ -81,13 +81,13 @@ impl Speaker<'_> {
 
     /// The voters with which it decided. The decision itself can change them.
     pub fn voters(self) -> Option<Voters> {
-        Some(self.sim_before.votes(self.decision.node).or_else(|| self.session.sim().votes(self.decision.node))?.voters)
+        Some(self.sim_before.votes(self.decision.node).or_else(|| self.sim_after.votes(self.decision.node))?.voters)
     }
 
     /// The sender's entry that the message names, unless the sender has replaced it since.
     pub fn peer_entry(self, offset: u64, term: u64) -> Option<(ReplicaId, u64)> {
         let peer = self.decision.peer?;
-        (u64::from(entry_on(self.session.sim(), peer, offset)?.epoch) == term).then_some((peer, offset))
+        (u64::from(entry_on(self.sim_after, peer, offset)?.epoch) == term).then_some((peer, offset))
     }
 
     /// A reason that compares the entries of both nodes at one offset.
@@ -99,14 +99,16 @@ impl Speaker<'_> {
     /// The reason if the message's term differs from the node's.
     pub fn term_mismatch(self) -> Option<Reason> {
         let Compared { theirs, own } = self.decision.check.compared(&["term", "epoch"])?;
-        let text = if theirs < own {
+        let text = if self.decision.keeps_timer(self.sim_before, self.sim_after) {
+            label!("callout-timer-kept", theirs = self.term_text(theirs), own = self.term_text(own))
+        } else if theirs < own {
             label!("callout-older-term", theirs = self.term_text(theirs), own = self.term_text(own))
         } else {
             label!("callout-higher-term", theirs = self.term_text(theirs), own = self.term_text(own))
         };
         // The sender's term is highlighted too, unless it has changed since the message was sent.
         let still_has_term =
-            |&id: &ReplicaId| self.session.sim().status(id).is_some_and(|status| u64::from(status.epoch) == theirs);
+            |&id: &ReplicaId| self.sim_after.status(id).is_some_and(|status| u64::from(status.epoch) == theirs);
         let nodes = [self.decision.node].into_iter().chain(self.decision.peer.filter(still_has_term));
         Some(Reason { variables: nodes.map(|id| (id, &TERM_KEYS[..])).collect(), ..text.into() })
     }

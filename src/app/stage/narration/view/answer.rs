@@ -2,7 +2,7 @@
 //! [ending](crate::app::stage::run::model::ending::Ending). It says that a write was committed or lost, or that an
 //! election was won or lost, and why.
 
-use super::brief::{brief, is_message_arrival};
+use super::brief::brief;
 use super::headline::{Summary, summary};
 use super::lost_write::{LostWrite, linked_name};
 use crate::app::common::view::changes::{change_at, last_notable_change};
@@ -11,7 +11,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::app::common::view::write_fate::WriteFate;
 use crate::explain::{Change, holders};
 use crate::session::Session;
-use crate::sim::TraceEventKind;
+use crate::sim::{InputSource, TraceEventKind};
 use crate::text::Sentence;
 use crate::tr;
 
@@ -78,8 +78,8 @@ impl Answer {
 
 /// Whether a timer alone caused the last event.
 fn is_timeout(session: &Session) -> bool {
-    let events = || session.last_step().iter().map(|event| &event.what);
-    events().any(|kind| matches!(kind, TraceEventKind::Fired { .. })) && !events().any(is_message_arrival)
+    let has_message = session.last_trace().inputs().iter().any(|input| matches!(input.source, InputSource::Message(_)));
+    session.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Fired { .. })) && !has_message
 }
 
 /// Describes the last event, which has decided the election.

@@ -5,11 +5,12 @@
 //! cases in which it would be misleading.
 
 use super::disks;
+use crate::app::common::view::inputs::told_inputs;
 use crate::app::common::view::wording;
 use crate::explain::{Change, Write, is_forced_timeout};
-use crate::raft::{Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RoleKind, TaskKind};
+use crate::raft::{Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
-use crate::sim::{Command, Sim, StepTrace, TraceEvent, TraceEventKind, client_id};
+use crate::sim::{Command, Input, InputSource, Sim, StepTrace, TraceEvent, TraceEventKind, client_id, notes_of};
 use crate::text::{ChangeContext, Sentence};
 use crate::tr;
 
@@ -145,24 +146,13 @@ fn is_first_start(session: &Session, id: ReplicaId) -> bool {
     id.0 >= session.base().replicas && start_commands.count() == 1
 }
 
-/// Whether a node receives a message, or handles one that has waited in its queue.
-pub(super) const fn is_message_arrival(kind: &TraceEventKind) -> bool {
-    matches!(kind, TraceEventKind::Delivered { .. } | TraceEventKind::Task { kind: TaskKind::Message(_), .. })
-}
-
 /// The brief for a change that the general wording would misreport, such as a pre-vote or an election that no timeout
 /// started.
-fn specific_brief(
-    session: &Session,
-    change: Change,
-    trace: &[TraceEvent],
-    context: &ChangeContext,
-) -> Option<Sentence> {
-    let language = wording::language();
+fn specific_brief(session: &Session, change: Change, input: &Input, context: &ChangeContext) -> Option<Sentence> {
+    let (language, trace) = (wording::language(), &input.events[..]);
     let terminology = wording::words(session);
     let phrases = wording::step_phrases(session, trace);
-    let mut notes =
-        trace.iter().filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None });
+    let mut notes = notes_of(trace);
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
     let trace_has = |predicate: fn(&TraceEventKind) -> bool| trace.iter().any(|event| predicate(&event.what));
     // During a membership change, a leader's own configuration and the cluster's can differ, so both are tested.
@@ -174,7 +164,7 @@ fn specific_brief(
     let brief = match change {
         // A node has stopped with an error, so the whole step is described.
         _ if trace_has(|kind| matches!(kind, TraceEventKind::Failed(..))) => {
-            wording::describe(session, StepTrace::new(trace, &[]), false)
+            wording::describe_input(session, input.trace(), false)
         }
         Change::Vote { by, to, is_yes } if is_pre_vote => {
             describe_vote(if is_yes { "brief-pre-vote-granted" } else { "brief-pre-vote-rejected" }, to, by)
@@ -183,14 +173,19 @@ fn specific_brief(
             describe_vote(if is_yes { "brief-pre-vote-counted" } else { "brief-pre-vote-denied" }, candidate, from)
         }
         Change::Campaigns(id) => {
-            let (note, role_change) = notes.rev().find_map(|note| Some((note, note.role_change()?)))?;
+            let role_notes = notes.filter(|note| note.role_change().is_some());
+            let role_change = role_notes.clone().next_back()?.role_change()?;
+            let old_role = role_notes.clone().next()?.role_change()?.from;
             let (node, term) = (language.who(id), phrases.term(role_change.epoch));
             match role_change.to {
                 RoleKind::Candidate if is_pre_vote => tr!("brief-pre-vote-won", node = node, term = term),
-                // A message has started the election, and not a timeout. The node's own note gives the reason.
-                _ if trace_has(is_message_arrival) => phrases.note(id, &note),
-                // A message that has waited for a busy node has ended the election in the same event.
-                RoleKind::Follower | RoleKind::Unattached => phrases.note(id, &note),
+                // A message has started the election, and not a timeout. The node's own notes give the reason.
+                _ if matches!(input.source, InputSource::Message(_)) => {
+                    phrases.join(role_notes.map(|note| phrases.note(id, &note)))
+                }
+                RoleKind::Prospective if old_role == Some(RoleKind::Resigned) => {
+                    tr!("brief-resignation-ends", node = node, term = term)
+                }
                 RoleKind::Prospective => tr!(for phrases, "brief-pre-vote-starts", node = node, term = term),
                 // A follower that fetches has a fetch timeout instead of an election timeout.
                 _ if terminology.pulls && !is_forced_timeout(trace) => tr!("brief-timed-out", node = node, term = term),
@@ -246,9 +241,17 @@ fn specific_brief(
 
 /// Describes the change that the step with this trace made.
 pub(super) fn brief(session: &Session, step: u64, change: Change, trace: &[TraceEvent]) -> Sentence {
-    let context = change_context(session, step, change);
-    let disk_loss = session.trace_at(step).and_then(|trace| disks::describe_loss(wording::phrases(session), trace));
-    disk_loss
-        .or_else(|| specific_brief(session, change, trace, &context))
-        .unwrap_or_else(|| wording::step_phrases(session, trace).brief(change, &context))
+    let trace = session.trace_at(step).unwrap_or(StepTrace::new(trace, &[]));
+    if let Some(disk_loss) = disks::describe_loss(wording::phrases(session), trace) {
+        return disk_loss;
+    }
+    match &told_inputs(trace)[..] {
+        [input] => {
+            let context = change_context(session, step, change);
+            specific_brief(session, change, input, &context)
+                .unwrap_or_else(|| wording::step_phrases(session, &input.events).brief(change, &context))
+        }
+        // A brief draws on the present state, which shows only the result of the last input.
+        _ => wording::describe(session, trace, false),
+    }
 }

@@ -3,7 +3,7 @@
 use crate::app::common::view::wording;
 use crate::raft::NoteCategory;
 use crate::session::Session;
-use crate::sim::{Command, EventName, StepTrace, TraceEventKind};
+use crate::sim::{Command, EventName, StepTrace, TraceEvent, TraceEventKind};
 use crate::text::Sentence;
 use crate::tr;
 
@@ -13,13 +13,13 @@ fn vote_decision(session: &Session) -> Option<(u64, Sentence)> {
         TraceEventKind::Delivered { from, number, .. } => Some((from, event.replica, number)),
         _ => None,
     })?;
-    let (step, trace) = session.recent().rev().find(|(_, trace)| {
-        trace.iter().any(|event| {
-            matches!(event.what, TraceEventKind::Sent { to, number, summary, .. }
-                if (event.replica, to, number) == reply_id && summary.verdict != crate::raft::Verdict::REQUEST)
-        })
-    })?;
-    trace.iter().find_map(|event| match event.what {
+    let is_reply = |event: &TraceEvent| {
+        matches!(event.what, TraceEventKind::Sent { to, number, summary, .. }
+            if (event.replica, to, number) == reply_id && summary.verdict != crate::raft::Verdict::REQUEST)
+    };
+    let (step, trace) = session.traces().rev().find(|(_, trace)| trace.events.iter().any(is_reply))?;
+    let request = trace.inputs().into_iter().find(|input| input.events.iter().any(is_reply))?;
+    request.events.iter().find_map(|event| match event.what {
         TraceEventKind::Note(note)
             if matches!(note.summary().theme, NoteCategory::Vote | NoteCategory::VoteRefused) =>
         {

@@ -30,8 +30,9 @@ fn message_namer(session: &Session) -> MessageNamer {
 pub(crate) fn last_event(session: &Session) -> Option<(u64, String)> {
     let current_position = session.begun();
     let trace = session.trace_at(current_position).filter(|_| current_position > 0)?;
-    let (at_us, change) = (trace.at_us()?, change_at(session, current_position, trace.events));
-    Some((at_us, step_name(session, &message_namer(session), change, trace)))
+    let name =
+        step_name(session, &message_namer(session), trace, |events| change_at(session, current_position, events));
+    Some((trace.at_us()?, name))
 }
 
 /// Whether the user asked for an action. The page adds a client by itself, before the user's first request.
@@ -50,12 +51,7 @@ fn has_user_action(trace: StepTrace<'_>) -> bool {
 fn early_steps(session: &Session, end_position: u64, max_count: usize) -> impl Iterator<Item = ListedStep> {
     let actions =
         session.actions().iter().rev().filter(|action| action.step < end_position && is_by_user(action.command));
-    let actions = actions.filter_map(|action| {
-        // An action is a step of its own. If it was taken in the middle of another step, after some of its executor
-        // tasks, that step ends first and counts too.
-        let position = action.step + if action.tasks > 0 { 2 } else { 1 };
-        Some((position, name_of_action(session, action.command).filter(|_| position <= end_position)?))
-    });
+    let actions = actions.filter_map(|action| Some((action.step + 1, name_of_action(session, action.command)?)));
     let marks = session.marks().iter().rev().filter(|mark| (1..=end_position).contains(&mark.step));
     let wins = marks.filter(|mark| matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. }));
     let wins = wins.map(|mark| (mark.step, name_of_win(session, mark.replica)));
@@ -79,8 +75,10 @@ pub fn listed_steps(session: &Session, filter: StepFilter) -> Vec<ListedStep> {
         let change = change_at(session, position, trace.events);
         let is_listed =
             filter.has_last_event && position == current_position || change.is_some() || has_user_action(trace);
-        (is_listed && trace.at_us().is_some())
-            .then(|| ListedStep { position, name: step_name(session, &namer, change, trace) })
+        (is_listed && trace.at_us().is_some()).then(|| ListedStep {
+            position,
+            name: step_name(session, &namer, trace, |events| change_at(session, position, events)),
+        })
     };
     let early_end = current_position.saturating_sub(SEARCHED_STEPS_MAX);
     let past_traces =

@@ -2,13 +2,15 @@
 //! notable [`Change`], such as a vote; or else the message, timer or task that triggered the step.
 
 use crate::app::common::view::flights::triggering_event;
+use crate::app::common::view::inputs::{SHORT_TEXT_INPUTS_MAX, told_inputs};
 use crate::app::common::view::rpc::MessageNamer;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::Change;
 use crate::raft::{NoteCategory, ReplicaId, RoleKind, StateMachineRequest, TaskKind, Verdict};
 use crate::session::Session;
 use crate::sim::{
-    Action, ClientTimer, Command, EventName, ExtendedNote, StepTrace, TraceEvent, TraceEventKind, WorkKind, client_id,
+    Action, ClientTimer, Command, EventName, ExtendedNote, Input, InputSource, StepTrace, TraceEvent, TraceEventKind,
+    WorkKind, client_id, notes_of,
 };
 use crate::text::Sentence;
 use crate::{label, tr};
@@ -85,25 +87,17 @@ fn action_template(action: Action) -> Option<NameTemplate> {
     Some((label_id, action.place(), action.place()))
 }
 
-/// Whether a node starts a pre-vote in this step, and is not yet a candidate at its end. With pre-vote disabled, a
-/// KRaft node passes through the prospective role within one event.
-fn ends_prospective(trace: &[TraceEvent]) -> bool {
-    let role_change =
-        |event: &TraceEvent| if let TraceEventKind::Note(note) = event.what { note.role_change() } else { None };
-    let mut roles = trace.iter().filter_map(role_change).map(|change| change.to);
-    roles.rfind(|role| matches!(role, RoleKind::Prospective | RoleKind::Candidate)) == Some(RoleKind::Prospective)
-}
-
-fn change_template(change: Change, trace: &[TraceEvent]) -> Option<NameTemplate> {
-    let mut notes =
-        trace.iter().filter_map(|event| if let TraceEventKind::Note(note) = event.what { Some(note) } else { None });
+fn change_template(change: Change, input: &Input) -> Option<NameTemplate> {
+    let mut notes = notes_of(&input.events);
+    let new_role = notes.clone().rev().find_map(|note| Some(note.role_change()?.to));
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
-    let is_timeout = matches!(triggering_event(trace), Some(EventName::Timer { .. }));
+    let is_timeout =
+        input.source == InputSource::Timer || matches!(triggering_event(&input.events), Some(EventName::Timer { .. }));
     let about_node = |label_id, node| (label_id, node, node);
     Some(match change {
         Change::Elected { leader, .. } => about_node("step-wins", leader),
         Change::Campaigns(node) if is_timeout => about_node("step-times-out", node),
-        Change::Campaigns(node) if ends_prospective(trace) => about_node("step-starts-pre-vote", node),
+        Change::Campaigns(node) if new_role == Some(RoleKind::Prospective) => about_node("step-starts-pre-vote", node),
         Change::Campaigns(node) => about_node("step-campaigns", node),
         Change::Vote { by: voter, to: candidate, is_yes: false } => ("step-rejects", voter, candidate),
         Change::Vote { by: voter, to: candidate, .. } if is_pre_vote => ("step-pre-votes", voter, candidate),
@@ -148,6 +142,10 @@ fn trigger_name(session: &Session, namer: &MessageNamer, event: &TraceEvent) -> 
     });
     let task_name = |kind| wording::plain(session, &language().task(kind));
     let timer_name = match event.what {
+        TraceEventKind::Delivered { is_wasted: true, .. } => return Some(tr!("step-missed-message", node = node_name)),
+        TraceEventKind::Delivered { from, .. } if from == event.replica => {
+            return Some(tr!("step-own-fetch", node = node_name));
+        }
         TraceEventKind::Delivered { from, number, summary, .. } => {
             let rpc_name = summary.kind.rpc().map(|_| namer.name_summary((from, event.replica, number), &summary).name);
             let message_name = match (rpc_name, summary.verdict) {
@@ -174,27 +172,61 @@ fn trigger_name(session: &Session, namer: &MessageNamer, event: &TraceEvent) -> 
     Some(tr!("step-timer", node = node_name, name = timer_name))
 }
 
-pub(crate) fn step_name(
-    session: &Session,
-    namer: &MessageNamer,
-    change: Option<Change>,
-    trace: StepTrace<'_>,
-) -> String {
+/// The name of an input that has waited, so that the step's trace has no delivery or timer for it.
+fn queued_input_name(input: &Input) -> Option<Sentence> {
+    let first = input.events.first().filter(|event| {
+        matches!(event.what, TraceEventKind::Task { .. } | TraceEventKind::Fired { event: EventName::Task { .. } })
+    })?;
+    let is_rejected = notes_of(&input.events).any(|note| note.summary().theme == NoteCategory::Refusal)
+        && input.events.iter().any(
+            |event| matches!(event.what, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused),
+        );
+    let node = first.replica;
+    Some(sentence(match input.source {
+        InputSource::Message(from) if from == node => ("step-own-fetch", node, node),
+        InputSource::Message(from) if is_rejected => ("step-rejects-request", node, from),
+        InputSource::Message(from) => ("step-queued-message", node, from),
+        InputSource::Timer => ("step-expired-timer", node, node),
+        InputSource::Request | InputSource::Other => return None,
+    }))
+}
+
+fn input_name(session: &Session, namer: &MessageNamer, change: Option<Change>, input: &Input) -> Sentence {
+    let trace = input.trace();
     let command_action = trace.events.iter().find_map(|event| match event.what {
         TraceEventKind::Command(command) => Some(command.into()),
         _ => None,
     });
     let notable_template =
-        trace.action().or(command_action).and_then(action_template).or_else(|| change_template(change?, trace.events));
-    let trigger_sentence = || trace.events.iter().find_map(|event| trigger_name(session, namer, event));
+        trace.action().or(command_action).and_then(action_template).or_else(|| change_template(change?, input));
+    let trigger_sentence = || {
+        queued_input_name(input).or_else(|| trace.events.iter().find_map(|event| trigger_name(session, namer, event)))
+    };
     let work_sentence = || trace.notes().find_map(work_template).map(sentence);
-    let ends_work = trace.notes().any(|(_, note)| matches!(note, ExtendedNote::WorkFinished { .. }));
+    let ends_work = !matches!(input.source, InputSource::Message(_))
+        && trace.notes().any(|(_, note)| matches!(note, ExtendedNote::WorkFinished { .. }));
     // A routine step is named after its trigger, unless it finishes slow work such as a disk sync.
     let routine_sentence = || if ends_work { work_sentence() } else { trigger_sentence().or_else(work_sentence) };
-    wording::plain(
-        session,
-        &notable_template.map(sentence).or_else(routine_sentence).unwrap_or_else(|| tr!("step-task")).capital(),
-    )
+    notable_template.map(sentence).or_else(routine_sentence).unwrap_or_else(|| tr!("step-task")).capital()
+}
+
+/// Names each input of a step, in order. `change_of` classifies the trace of one input.
+pub(crate) fn step_name(
+    session: &Session,
+    namer: &MessageNamer,
+    trace: StepTrace<'_>,
+    change_of: impl Fn(&[TraceEvent]) -> Option<Change>,
+) -> String {
+    let mut inputs = told_inputs(trace);
+    let input_count = inputs.len();
+    if input_count > SHORT_TEXT_INPUTS_MAX {
+        inputs.retain(|input| input.is_trigger || change_of(&input.events).is_some());
+        inputs.truncate(SHORT_TEXT_INPUTS_MAX);
+    }
+    let names = inputs.iter().map(|input| input_name(session, namer, change_of(&input.events), input));
+    let others = (inputs.len() < input_count).then(|| tr!("step-other-inputs", count = input_count - inputs.len()));
+    let name = names.chain(others).reduce(|first, second| tr!("step-both", first = first, second = second));
+    wording::plain(session, &name.unwrap_or_default())
 }
 
 /// The name of an action, without its trace. `None` if it only ran an event early.

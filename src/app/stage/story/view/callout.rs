@@ -219,6 +219,7 @@ impl Narrator<'_> {
             result: result_text,
             reason,
             standard_outcome: None,
+            later_statements: Vec::new(),
         })
     }
 }

@@ -7,7 +7,7 @@ use crate::explain::{Change, change};
 use crate::raft::{AnyKind, MessageSummary, ReplicaId};
 use crate::scenario::Run;
 use crate::session::Session;
-use crate::sim::{Action, Command, Placed, TraceEvent, TraceEventKind};
+use crate::sim::{Action, Command, Extended, Placed, StepTrace, TraceEvent, TraceEventKind};
 
 /// An event of the node.
 #[derive(Clone, Debug)]
@@ -15,9 +15,6 @@ pub struct Observation {
     /// The position of the run after it. It counts the events of all nodes, so it is never shown.
     pub step: u64,
     pub at_us: u64,
-    /// The part of the trace that the list of steps needs to name the event: its first item, which is the trigger (such
-    /// as a delivery), and the notes of the replica if there is a `change`.
-    pub trace: Vec<TraceEvent>,
     /// What was notable about the event, such as a vote; `None` if it was routine.
     pub change: Option<Change>,
     /// The sender and the content of the message that arrived.
@@ -90,12 +87,25 @@ impl Observations {
 
     /// The node's part of the trace of its last event.
     pub fn last_trace(&self, session: &Session) -> Vec<TraceEvent> {
-        let step = self.events.last().map_or(0, |event| event.step);
-        let mut node_trace = Vec::new();
-        if step > 0 {
-            session.visit(step, step, &mut |_, trace| node_trace = observed_trace(trace, self.node));
+        self.events
+            .last()
+            .map_or_else(Vec::new, |event| event.with_trace(session, self.node, |trace| trace.events.to_vec()))
+    }
+}
+
+impl Observation {
+    /// Passes the node's part of the event's trace to `read`.
+    pub fn with_trace<T: Default>(&self, session: &Session, node: ReplicaId, read: impl Fn(StepTrace<'_>) -> T) -> T {
+        let read_own_part = |trace: StepTrace<'_>| {
+            let mut extended = trace.extended.to_vec();
+            extended.retain(|event| matches!(event.kind, Extended::Message(_)));
+            read(StepTrace::new(&observed_trace(trace.events, node), &extended))
+        };
+        let mut result = session.trace_at(self.step).map(read_own_part);
+        if result.is_none() {
+            session.visit_traces(self.step, self.step, &mut |_, trace| result = Some(read_own_part(trace)));
         }
-        node_trace
+        result.unwrap_or_default()
     }
 }
 
@@ -114,12 +124,9 @@ fn observation(step: u64, trace: &[TraceEvent], node: ReplicaId) -> Option<Obser
     });
     // One node cannot know whether an entry was committed before, so each commit counts as the first.
     let change = change(&node_trace, /* is_commit */ true);
-    let notes =
-        node_trace[1..].iter().filter(|event| change.is_some() && matches!(event.what, TraceEventKind::Note(_)));
     Some(Observation {
         step,
         at_us: node_trace[0].at_us,
-        trace: node_trace[..1].iter().chain(notes).copied().collect(),
         change,
         received_message: received_message.filter(|_| !is_stop),
         is_stop,

@@ -5,7 +5,6 @@ use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::viewpoint::view::observations::Observations;
 use crate::raft::{Replica, ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::StepTrace;
 use crate::text::Sentence;
 use crate::tr;
 
@@ -30,10 +29,11 @@ fn headline(session: &Session, id: ReplicaId) -> Sentence {
 }
 
 pub fn own_narration(session: &Session, observations: &Observations) -> Narration {
-    let trace = observations.last_trace(session);
     let event_sentence = match observations.events() {
         [] => tr!("viewpoint-start"),
-        _ => wording::describe(session, StepTrace::new(&trace, &[]), /* is_unfinished */ false),
+        [.., last] => last.with_trace(session, observations.node, |trace| {
+            wording::describe(session, trace, /* is_unfinished */ false)
+        }),
     };
     Narration {
         headline: headline(session, observations.node).capital(),

@@ -6,9 +6,10 @@ use crate::app::stage::steps::view::list::{ListedStep, STEPS_MAX};
 use crate::app::stage::steps::view::names::step_name;
 use crate::app::stage::timeline::view::leader_timeline::LeaderTimeline;
 use crate::app::stage::viewpoint::view::observations::{Observation, Observations};
+use crate::explain::change;
 use crate::raft::ReplicaId;
 use crate::session::Session;
-use crate::sim::{Mark, MarkKind, StepTrace};
+use crate::sim::{Mark, MarkKind};
 
 /// The node's latest events, oldest first.
 pub fn own_steps(session: &Session, observations: &Observations) -> Vec<ListedStep> {
@@ -16,7 +17,9 @@ pub fn own_steps(session: &Session, observations: &Observations) -> Vec<ListedSt
     let first_index = observations.events().len().saturating_sub(STEPS_MAX).max(observations.forgotten_count());
     let to_listed_step = |observation: &Observation| ListedStep {
         position: observation.step,
-        name: step_name(session, &namer, observation.change, StepTrace::new(&observation.trace, &[])),
+        name: observation.with_trace(session, observations.node, |trace| {
+            step_name(session, &namer, trace, |events| change(events, /* is_commit */ true))
+        }),
     };
     observations.events().iter().skip(first_index).map(to_listed_step).collect()
 }

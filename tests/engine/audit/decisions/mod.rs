@@ -1,17 +1,17 @@
 //! Each sentence about a decision of a Raft node is true under the run's rules, whichever of them are changed.
 //!
-//! A Raft sentence without a template is a fault. Of KRaft's sentences, those that the protocols share are checked.
+//! A Raft sentence without a template is a fault. KRaft's rarer sentences have none, and are counted as skipped.
+
+mod kraft;
 
 use super::facts::{Nodes, Template, id, log, named_nodes, nodes, numbers, status, suffices, term, those, voter_sets};
 use super::replicas::Replicas;
-use super::report::Report;
+use super::report::{Exemption, Report};
+use kraft::KRAFT;
 use raftwerk::explain::{Explanation, Trigger};
-use raftwerk::raft::classic::{Cause, Note};
-use raftwerk::raft::{
-    Either, Family, Payload, PeerView, Replica, RoleKind, Status, TaskKind, Timer, TimerKind, Verdict,
-};
+use raftwerk::raft::{Family, Payload, PeerView, Replica, RoleKind, Status, Timer, TimerKind, Verdict};
 use raftwerk::session::Session;
-use raftwerk::sim::{Sim, TraceEvent, TraceEventKind};
+use raftwerk::sim::{HandledInput, InputSource, Sim, TraceEvent, TraceEventKind};
 use std::sync::LazyLock;
 
 /// A sentence that fits a template, about a node that is running after the event.
@@ -20,6 +20,9 @@ struct Claim<'a> {
     after: &'a Sim,
     trace: &'a [TraceEvent],
     replicas: &'a Replicas,
+    source: InputSource,
+    /// Whether a message of this event waits for a disk.
+    is_withheld: bool,
     node: u8,
     parts: Vec<String>,
 }
@@ -72,14 +75,26 @@ impl Claim<'_> {
         self.is().leader == Some(id(self.other(part)))
     }
 
+    fn is_from(&self, part: usize) -> bool {
+        self.source == InputSource::Message(id(self.other(part)))
+    }
+
     fn sends(&self, part: usize, verdict: Verdict) -> bool {
+        self.is_withheld || self.has_sent(part, verdict)
+    }
+
+    fn keeps_timer(&self) -> bool {
+        self.before.campaign(id(self.node)) == self.after.campaign(id(self.node))
+    }
+
+    fn has_sent(&self, part: usize, verdict: Verdict) -> bool {
         self.trace.iter().any(|event| {
             matches!(event.what, TraceEventKind::Sent { to, summary, .. } if (to, summary.verdict) == (id(self.other(part)), verdict))
         })
     }
 
     fn sends_nothing_to(&self, part: usize) -> bool {
-        ![Verdict::Granted, Verdict::Refused].into_iter().any(|verdict| self.sends(part, verdict))
+        ![Verdict::Granted, Verdict::Refused].into_iter().any(|verdict| self.has_sent(part, verdict))
     }
 
     /// Whether some nodes are a quorum of the node's voters before or after the event.
@@ -118,12 +133,7 @@ impl Claim<'_> {
     }
 
     fn had_voted(&self, voted: u8, part: usize) -> bool {
-        let has_just_voted = self.trace.iter().any(|event| {
-            matches!(event.what, TraceEventKind::Note(note) if note.role_change().is_some_and(|it| it.to == RoleKind::Candidate))
-        });
-        self.is().voted == Some(id(voted))
-            && self.in_term(part)
-            && (self.was().epoch == self.is().epoch || has_just_voted)
+        self.was().voted == Some(id(voted)) && self.in_term(part) && self.was().epoch == self.is().epoch
     }
 
     /// Whether the node has this many votes, or has left the election in the same event.
@@ -283,7 +293,14 @@ const VOTES: &[(&str, Check)] = &[
         |it| it.has("one_vote") && it.was().voted == Some(id(it.other(2))) && it.in_term(3),
     ),
     ("{nodes} rejects {nodes}’s (?:vote|PreVote) request because it has already advanced to term {n}.", |it| {
-        it.sends(1, Verdict::Refused) && it.in_term(2)
+        it.sends(1, Verdict::Refused) && it.in_term(2) && it.has("reset_on_any_vote_request")
+    }),
+    (
+        "{nodes} rejects {nodes}’s {*} request because it has already advanced to term {n}. It does not reset its timer.",
+        |it| it.sends(1, Verdict::Refused) && it.in_term(3) && it.keeps_timer(),
+    ),
+    ("{nodes} rejects {nodes}’s request because term {n} is stale. {*} does not reset its timer.", |it| {
+        it.sends(1, Verdict::Refused) && it.n(2) < it.is().epoch.into() && it.keeps_timer()
     }),
     ("{nodes} rejects {nodes}’s (?:vote|PreVote) request because it already voted for itself in term {n}.", |it| {
         it.had_voted(it.node, 2)
@@ -329,9 +346,6 @@ const REPLICATION: &[(&str, Check)] = &[
     }),
     ("{nodes} sends a heartbeat to {n} nodes?. Heartbeats do not reset election timers.", |it| {
         it.has("no_reset_on_append")
-    }),
-    ("{nodes} rejects {nodes}’s AppendEntries request because term {n} is stale. {*}", |it| {
-        it.sends(1, Verdict::Refused) && it.n(2) < it.is().epoch.into()
     }),
     ("{nodes} rejects the AppendEntries request. {*} has no entry at index {n}.", |it| it.is().end_offset < it.n(2)),
     ("{nodes} rejects the AppendEntries request. {*} entry at index {n} is from term {n}, not term {n}.", |it| {
@@ -505,48 +519,37 @@ pub fn sentence(session: &Session, event: &TraceEvent) -> Option<String> {
     Some(raftwerk::reports::wording::phrases(session).step(&explanation).plain(&[]).replace("epoch", "term"))
 }
 
-/// Whether an event ran several queued inputs. The states around it then do not show what each of them did.
-fn has_several_inputs(trace: &[TraceEvent]) -> bool {
-    let count = |test: fn(&TraceEventKind) -> bool| trace.iter().filter(|event| test(&event.what)).count();
-    let requests = count(|kind| {
-        matches!(
-            kind,
-            TraceEventKind::Task { kind: TaskKind::Message(_) | TaskKind::Arrival(_) | TaskKind::Request, .. }
-        )
-    });
-    let timers = count(
-        |kind| matches!(kind, TraceEventKind::Task { kind: TaskKind::Timer(it), .. } if it.kind != TimerKind::Heartbeat),
-    );
-    // The poll before a message can also find the election timer expired.
-    let timeouts = count(|kind| {
-        matches!(kind, TraceEventKind::Note(Either::Classic(Note::Became { cause: Cause::ElectionTimeout, .. })))
-    });
-    // A single poll can handle both a timer and a message.
-    let deliveries = count(|kind| matches!(kind, TraceEventKind::Delivered { .. }));
-    // A message that has waited for that poll was delivered in an earlier event.
-    let leader_contacts = count(|kind| {
-        matches!(kind, TraceEventKind::Note(Either::Classic(Note::Became { cause: Cause::LeaderSpoke, .. })))
-    });
-    requests.max(deliveries).max(leader_contacts) + timers.max(timeouts) > 1
-}
+const STOPPED: Exemption = Exemption { reason: "a sentence about a node that stops in the same event", percent_max: 1 };
+const WITHOUT_TEMPLATE: Exemption = Exemption { reason: "a KRaft sentence that has no template", percent_max: 20 };
 
-pub fn audit(session: &Session, before: &Sim, replicas: &Replicas, report: &mut Report) {
+pub fn audit(session: &Session, input: &HandledInput, replicas: &Replicas, report: &mut Report) {
     static TEMPLATES: LazyLock<Vec<(Template, Check)>> = LazyLock::new(|| {
-        [VOTES, ELECTIONS, REPLICATION, EXTENSIONS].concat().into_iter().map(|it| (Template::new(it.0), it.1)).collect()
+        [KRAFT, VOTES, ELECTIONS, REPLICATION, EXTENSIONS]
+            .concat()
+            .into_iter()
+            .map(|it| (Template::new(it.0), it.1))
+            .collect()
     });
-    let (after, trace) = (session.sim(), session.last_step());
+    let HandledInput { ref before, ref after, source, .. } = *input;
+    let (trace, is_withheld) = (after.last_step(), super::disks::withholds(session));
     let is_raft = after.settings().protocol.family() == Family::PAPER;
-    let templates = if is_raft { &TEMPLATES[..] } else { &TEMPLATES[..VOTES.len()] };
+    let templates = if is_raft { &TEMPLATES[KRAFT.len()..] } else { &TEMPLATES[..KRAFT.len() + VOTES.len()] };
     for event in trace {
         let node = event.replica.0 + 1;
-        let Some(text) = sentence(session, event).filter(|_| status(after, node).is_some()) else { continue };
+        let Some(text) = sentence(session, event) else { continue };
+        if report.skips(STOPPED, status(after, node).is_none()) {
+            continue;
+        }
         if after.settings().protocol.quorum().is_some() && text.contains("majority") {
             report.fault(session, "a majority under separate quorum sizes".into(), || text.clone());
         }
-        match templates.iter().find_map(|(template, check)| Some((template.read(&text)?, template.text, check))) {
+        let found = templates.iter().find_map(|(template, check)| Some((template.read(&text)?, template.text, check)));
+        let is_about_role = matches!(event.what, TraceEventKind::Note(note) if note.role_change().is_some());
+        report.skips(WITHOUT_TEMPLATE, found.is_none() && !is_about_role);
+        match found {
             Some((parts, name, check)) => {
                 CHANGED.iter().filter(|it| text.contains(**it)).for_each(|it| report.reach(it, || text.clone()));
-                if !has_several_inputs(trace) && !check(&Claim { before, after, trace, replicas, node, parts }) {
+                if !check(&Claim { before, after, trace, replicas, source, is_withheld, node, parts }) {
                     let changes = after.settings().protocol.changes();
                     report.fault(session, format!("false: {name}"), || format!("{changes:?} {text} {trace:?}"));
                 }

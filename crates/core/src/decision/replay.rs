@@ -1,0 +1,114 @@
+//! Runs one event on a copy of the cluster, to recover what a run does not keep: the checks that the node made, and
+//! the states between the event's inputs.
+
+use crate::raft::checks::Check;
+use crate::session::Session;
+use crate::sim::{Action, Command, EventName, HandledInput, Placed, Sim};
+use std::cell::Cell;
+
+/// How to run an event from the state before it. An event consists of tasks on a node's executor, and the user can stop
+/// between them. [`Sim::tasks_into`] counts the tasks of such an unfinished event that have run.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Event {
+    /// Performs a user's action. [`Placed`] adds its moment in the run: the step, and the number of tasks into it.
+    Action(Placed<Action>),
+    /// Runs only this many tasks of the next event.
+    Tasks(u32),
+    /// Runs the whole next event.
+    Next,
+}
+
+impl Event {
+    /// The event that follows a position.
+    pub fn at(session: &Session, position: u64) -> Self {
+        let actions = session.actions();
+        actions
+            .binary_search_by_key(&position, |action| action.step)
+            .map_or(Self::Next, |index| Self::Action(actions[index]))
+    }
+
+    /// If this is an action that interrupted an event, runs the tasks that preceded it.
+    fn catch_up(self, sim: &mut Sim) {
+        if let Self::Action(action) = self {
+            for _ in sim.tasks_into()..action.tasks {
+                sim.step_task();
+            }
+        }
+    }
+
+    /// Returns whether it could run.
+    pub fn run(self, sim: &mut Sim) -> bool {
+        self.catch_up(sim);
+        match self {
+            Self::Action(action) => sim.perform(action).is_ok(),
+            Self::Tasks(count) => (0..count).all(|_| sim.step_task()),
+            Self::Next => sim.step(),
+        }
+    }
+
+    /// `None` if it cannot run.
+    pub fn replay(self, before: &Sim) -> Option<Vec<HandledInput>> {
+        let (mut start, has_run) = (before.clone(), Cell::new(false));
+        self.catch_up(&mut start);
+        let inputs = start.replay_by_input(&|sim| has_run.set(self.run(sim)));
+        has_run.get().then_some(inputs)
+    }
+}
+
+/// One event, divided by input.
+#[derive(Debug)]
+pub struct Replay {
+    /// Unlike [`before`](Self::before), this precedes the tasks that an action has interrupted.
+    pub start: Sim,
+    /// There is at least one.
+    pub inputs: Vec<HandledInput>,
+    pub(super) event: Event,
+}
+
+impl Replay {
+    fn of(before: Sim, event: Event) -> Option<Self> {
+        Some(Self { inputs: event.replay(&before)?, start: before, event })
+    }
+
+    /// What a pending event would do now. `None` if it cannot run.
+    pub fn of_pending_event(session: &Session, event: EventName) -> Option<Self> {
+        let before = session.sim().clone();
+        let command = Placed::by_hand(before.steps(), session.playhead_us(), Command::RunNow { event });
+        let action = Placed { tasks: before.tasks_into(), ..command };
+        Self::of(before, Event::Action(action.into()))
+    }
+
+    /// Replays the event with this number, counted from 1, or the part of it that has run.
+    pub fn past(session: &Session, event_number: u64) -> Option<Self> {
+        let (step, is_unfinished) = (event_number.checked_sub(1)?, event_number > session.position());
+        // The session keeps one earlier state. Any other has to be rebuilt by replaying the run.
+        let cached_sim = session.before().filter(|sim| (sim.steps(), sim.tasks_into()) == (step, 0));
+        let before = cached_sim.cloned().or_else(|| session.after_step(step))?;
+        let event = if is_unfinished { Event::Tasks(session.sim().tasks_into()) } else { Event::at(session, step) };
+        Self::of(before, event)
+    }
+
+    pub fn before(&self) -> &Sim {
+        &self.inputs[0].before
+    }
+
+    /// The cluster after the event. Its trace covers only the last input.
+    pub fn after(&self) -> &Sim {
+        self.inputs.last().map_or(&self.start, |input| &input.after)
+    }
+
+    /// The index of the input after which the event is named.
+    pub fn trigger_index(&self) -> usize {
+        self.inputs.iter().position(|input| input.is_trigger).unwrap_or(0)
+    }
+
+    /// The checks for all inputs, in order.
+    pub fn checks(&self) -> Vec<Check> {
+        self.inputs.iter().flat_map(|input| input.checks.clone()).collect()
+    }
+
+    /// The user's action, if the event is one.
+    pub const fn action(&self) -> Option<Action> {
+        if let Event::Action(action) = self.event { Some(action.command) } else { None }
+    }
+}

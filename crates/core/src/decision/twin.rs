@@ -1,0 +1,110 @@
+//! The state that a node with changed rules would have under the standard ones.
+//!
+//! A changed rule can act long before it matters: a node forgets its vote, and later votes again. So the node's events
+//! are repeated on a *twin*, which follows the standard rules and receives the same messages. Once those messages no
+//! longer fit the twin, it starts again from the node's own state.
+//!
+//! A run can have millions of events, so its older part is repeated in blocks, and the session keeps the result. A
+//! block is skipped if the twin equals the node, and no action or change of role is near.
+
+use super::replay::Event;
+use crate::raft::{Replica, ReplicaId, RoleKind};
+use crate::session::{Session, Twin};
+use crate::sim::{Command, MarkKind, NodeState, Sim, TraceEvent, TraceEventKind};
+use std::collections::BTreeSet;
+use std::ops::Range;
+
+const BLOCK_EVENTS: u64 = 300;
+/// This many whole blocks before a decision are never skipped.
+const RECENT_BLOCKS: u64 = 2;
+
+/// The length of a node's log and the term of its last entry.
+pub(super) fn log_end(sim: &Sim, node: ReplicaId) -> Option<(u64, u32)> {
+    sim.log(node).or_else(|| sim.disk_log(node)).map(|log| (log.end_offset(), log.last_epoch()))
+}
+
+pub(super) fn role_and_term(sim: &Sim, node: ReplicaId) -> Option<(RoleKind, u32)> {
+    sim.replica(node).map(Replica::status).map(|status| (status.role, status.epoch))
+}
+
+fn involves(event: &TraceEvent, node: ReplicaId) -> bool {
+    match event.what {
+        TraceEventKind::Command(Command::Crash { replica, .. }) => replica == node,
+        _ => event.replica == node,
+    }
+}
+
+/// Whether the node's messages still fit its twin. The twin may be in a later term, which the node has forgotten.
+fn still_fits(twin_sim: &Sim, actual_sim: &Sim, node: ReplicaId) -> bool {
+    let [(twin_role, twin_term), (role, term)] = [twin_sim, actual_sim].map(|sim| role_and_term(sim, node).unzip());
+    twin_role == role && twin_term >= term && log_end(twin_sim, node) == log_end(actual_sim, node)
+}
+
+/// Takes the twin from one position to another. `None` stands for the node's actual state.
+fn follow(
+    session: &Session,
+    node: ReplicaId,
+    positions: Range<u64>,
+    mut state: Option<NodeState>,
+) -> Option<NodeState> {
+    let mut node_steps = BTreeSet::new();
+    session.visit_traces(positions.start + 1, positions.end, &mut |step, trace| {
+        let is_acted_on = trace.action().is_some_and(|action| action.place() == node);
+        node_steps.extend((is_acted_on || trace.events.iter().any(|event| involves(event, node))).then_some(step));
+    });
+    let mut standard_sim: Option<Sim> = None;
+    // Before each of the node's events, the twin takes its place in a copy of the cluster and handles that event. The
+    // next visit compares the two results, and keeps the twin's state if it still fits.
+    session.visit_states(positions.start, positions.end, &mut |actual_sim| {
+        if let Some(standard_sim) = standard_sim.take() {
+            state = standard_sim.node_state(node).filter(|_| still_fits(&standard_sim, actual_sim, node));
+        }
+        if node_steps.contains(&(actual_sim.steps() + 1)) {
+            let mut twin_sim = actual_sim.with_standard_rules(node, state.take().as_ref());
+            standard_sim = Event::at(session, actual_sim.steps()).run(&mut twin_sim).then_some(twin_sim);
+        }
+    });
+    state
+}
+
+/// Whether a twin may differ from its node in something that lasts. The disk of a stopped node is not compared.
+fn may_differ(actual_sim: &Sim, node: ReplicaId, state: &NodeState) -> bool {
+    let [twin, actual] = [&actual_sim.with_standard_rules(node, Some(state)), actual_sim]
+        .map(|sim| sim.replica(node).map(|replica| (replica.status(), replica.votes(), replica.peers())));
+    actual.is_none() || twin != actual
+}
+
+/// The numbers of the blocks with an action or a change of role, and of the blocks that follow those.
+fn eventful_blocks(session: &Session) -> BTreeSet<u64> {
+    let marks = session.marks().iter().filter(|mark| !matches!(mark.what, MarkKind::Committed { .. }));
+    let positions =
+        marks.map(|mark| mark.step.saturating_sub(1)).chain(session.actions().iter().map(|action| action.step));
+    positions.flat_map(|position| [position / BLOCK_EVENTS, position / BLOCK_EVENTS + 1]).collect()
+}
+
+/// The twin's state after the first `block_count` blocks.
+fn after_blocks(session: &Session, node: ReplicaId, block_count: u64) -> Option<NodeState> {
+    let sim_after = |blocks| session.after_step(blocks * BLOCK_EVENTS);
+    let is_on_the_way = |twin: &Twin| {
+        twin.block_count <= block_count && sim_after(twin.block_count).is_some_and(|sim| sim.digests() == twin.digests)
+    };
+    let known_twin = session.twins.get(node).filter(is_on_the_way);
+    let (first_block, mut state) = known_twin.map_or((0, None), |twin| (twin.block_count, twin.state));
+    if first_block < block_count {
+        let eventful = eventful_blocks(session);
+        for block in first_block..block_count {
+            if state.is_some() || eventful.contains(&block) {
+                state = follow(session, node, block * BLOCK_EVENTS..(block + 1) * BLOCK_EVENTS, state)
+                    .filter(|state| sim_after(block + 1).is_some_and(|sim| may_differ(&sim, node, state)));
+            }
+        }
+        session.twins.put(node, Twin { block_count, digests: sim_after(block_count)?.digests(), state: state.clone() });
+    }
+    state
+}
+
+/// The state that a node would have at a position under the standard rules. `None` stands for its actual state.
+pub(super) fn twin_state(session: &Session, node: ReplicaId, position: u64) -> Option<NodeState> {
+    let old_blocks = (position / BLOCK_EVENTS).saturating_sub(RECENT_BLOCKS);
+    follow(session, node, old_blocks * BLOCK_EVENTS..position, after_blocks(session, node, old_blocks))
+}

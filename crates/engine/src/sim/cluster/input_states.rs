@@ -1,0 +1,110 @@
+//! Records where each [input](crate::sim::Input) of a step begins, and recovers the states between the inputs.
+//!
+//! A run keeps no state from within a step. To explain a step with several inputs, a caller repeats it on a copy.
+
+use super::{Member, Sim};
+use crate::raft::checks::{Check, record, recorded_count};
+use crate::raft::{CompletedTask, Replica, ReplicaId, TaskKind};
+use crate::sim::extended_trace::{Extended, ExtendedEvent, MessageInTask};
+use crate::sim::inputs::{Input, InputSource};
+use crate::sim::trace::{TraceEvent, TraceEventKind};
+
+/// The cluster after a task, or between the state poll and the message of one task.
+#[derive(Debug)]
+pub(super) struct Stage {
+    sim: Sim,
+    /// The number of checks since the step began.
+    check_count: usize,
+}
+
+/// One input of a step, presented as if it were a step of its own.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct HandledInput {
+    pub source: InputSource,
+    /// See [`Input::is_trigger`].
+    pub is_trigger: bool,
+    pub before: Sim,
+    /// Its [trace](Sim::last_trace) covers only this input.
+    pub after: Sim,
+    pub checks: Vec<Check>,
+}
+
+impl Sim {
+    /// Calls `run_step` on a copy of the cluster, and returns each input of that step with the states around it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn replay_by_input(&self, run_step: &dyn Fn(&mut Self)) -> Vec<HandledInput> {
+        let replay = |stages| {
+            let mut sim = self.clone();
+            sim.scratch.stages = stages;
+            let ((), checks) = record(|| run_step(&mut sim));
+            (sim, checks)
+        };
+        let (after, checks) = replay(None);
+        let inputs = after.last_trace().inputs();
+        // Copying the cluster after each task is costly, so the usual step does without.
+        if let [Input { source, is_trigger, .. }] = inputs[..] {
+            return vec![HandledInput { source, is_trigger, before: self.clone(), after, checks }];
+        }
+        let (with_stages, _) = replay(Some(vec![Stage { sim: self.clone(), check_count: 0 }]));
+        let (stages, end) =
+            (with_stages.scratch.stages.unwrap_or_default(), Stage { sim: after, check_count: checks.len() });
+        let boundaries: Vec<&Stage> = inputs.iter().map(|input| &stages[input.first_stage]).chain([&end]).collect();
+        let with_states = |(input, [start, end]): (Input, &[&Stage; 2])| {
+            let mut after = end.sim.clone();
+            (after.scratch.trace, after.scratch.extended) = (input.events, input.extended);
+            let checks = checks[start.check_count..end.check_count].to_vec();
+            HandledInput {
+                source: input.source,
+                is_trigger: input.is_trigger,
+                before: start.sim.clone(),
+                after,
+                checks,
+            }
+        };
+        inputs.into_iter().zip(boundaries.windows(2).filter_map(<[_]>::first_chunk)).map(with_states).collect()
+    }
+
+    #[cold]
+    pub(super) fn keep_stage(&mut self) {
+        let stage = Stage { sim: self.clone(), check_count: recorded_count() };
+        self.scratch.stages.get_or_insert_default().push(stage);
+    }
+
+    /// Finds the message that a task has handled, unless the trace shows it anyway. The task's effects must still be
+    /// in their buffer.
+    #[inline]
+    pub(super) fn locate_message(&mut self, id: ReplicaId, task: CompletedTask) -> Option<MessageInTask> {
+        let Member::Up(driver) = &mut self.members[id.index()] else { return None };
+        let message = driver.client_mut().handled_message.take()?;
+        let is_arrival =
+            |event: &TraceEvent| matches!(event.what, TraceEventKind::Delivered { from, .. } if from == message.from);
+        // A message that has arrived in this step is the last one in the queue.
+        let has_waited = driver.client().has_queued_message() || !self.scratch.trace.iter().any(is_arrival);
+        let follows_poll = message.earlier_notes + message.earlier_sends > 0;
+        let is_evident = task.kind != TaskKind::Poll || self.scratch.trace.last().is_some_and(is_arrival);
+        if is_evident && !has_waited && !follows_poll {
+            return None;
+        }
+        if let Some((replica, check_count)) = message.earlier_state.filter(|_| self.scratch.stages.is_some()) {
+            let mut sim = self.clone();
+            sim.statuses[id.index()] = replica.status();
+            sim.with_raft_client(id, |client, _| *client.replica_mut().0 = *replica);
+            self.scratch.stages.get_or_insert_default().push(Stage { sim, check_count });
+        }
+        let later_sends = self.scratch.effects.sends.len() - message.earlier_sends;
+        self.scratch.later_sends = later_sends;
+        let (from, earlier_notes) = (message.from, message.earlier_notes);
+        Some(MessageInTask { task: task.number, from, has_waited, follows_poll, earlier_notes, later_sends })
+    }
+
+    /// Adds a located message to the trace, once it is known which of the task's messages are withheld.
+    #[cold]
+    pub(super) fn trace_message(&mut self, id: ReplicaId, message: MessageInTask) {
+        let later_sends = std::mem::take(&mut self.scratch.later_sends);
+        let kind = Extended::Message(MessageInTask { later_sends, ..message });
+        // At the front, it does not separate the notes that `send_or_withhold` merges.
+        self.scratch.extended.insert(0, ExtendedEvent { at_us: self.time.now_us(), replica: id, kind });
+    }
+}

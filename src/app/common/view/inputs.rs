@@ -1,0 +1,29 @@
+//! Selects the [inputs](Input) of an event that a text mentions. Nearly every event has only one.
+
+use crate::explain::change;
+use crate::sim::{Input, InputSource, StepTrace, TraceEventKind};
+
+/// A callout or the name of a step mentions at most this many inputs. The event's full sentence has them all.
+pub const SHORT_TEXT_INPUTS_MAX: usize = 4;
+
+/// Whether an input has changed a role, a vote, a log or a commit index.
+pub fn is_notable(trace: StepTrace<'_>) -> bool {
+    change(trace.events, /* is_commit */ true).is_some()
+}
+
+/// Omits leftover work that has only sent messages, unless the event did nothing else.
+pub fn told_inputs(trace: StepTrace<'_>) -> Vec<Input> {
+    let is_told = |input: &Input| {
+        let mut kinds = input.events.iter().map(|event| event.what);
+        input.source != InputSource::Other
+            || input.trace().action().is_some()
+            || !kinds.all(|kind| {
+                matches!(kind, TraceEventKind::Fired { .. } | TraceEventKind::Task { .. } | TraceEventKind::Sent { .. })
+            })
+    };
+    let mut inputs = trace.inputs();
+    if inputs.len() > 1 {
+        inputs.retain(is_told);
+    }
+    inputs
+}

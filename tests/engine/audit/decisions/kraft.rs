@@ -1,0 +1,58 @@
+//! The checks of KRaft's own sentences. Those about roles are checked in `inputs`.
+
+use super::Check;
+use raftwerk::raft::{RoleKind, Verdict};
+
+/// As elsewhere, the templates say "term" for "epoch".
+pub(super) const KRAFT: &[(&str, Check)] = &[
+    ("{nodes} ignores a late response from {nodes}.", |it| it.is_from(1) && it.node != it.other(1)),
+    ("{nodes} ignores a response from {nodes} because term {n} is stale.", |it| {
+        it.is_from(1) && it.n(2) < it.is().epoch.into()
+    }),
+    ("{nodes} receives an? (?:vote|pre-vote|rejection) from {nodes} and has {n} of the {n} {*} it needs.", |it| {
+        it.is_from(1) && it.counts(2)
+    }),
+    ("{nodes} receives an acknowledgement from {nodes}.", |it| it.is_from(1)),
+    ("{nodes} sent this Fetch {*}", |it| it.is_from(0)),
+    ("{nodes}’s exchange with {nodes} fails {*}", |it| it.is_from(1) || it.sends(1, Verdict::Refused)),
+    ("{nodes}’s (?:request to|retry backoff for) {nodes} (?:timed out and can be retried|has expired).", |it| {
+        it.source == super::InputSource::Timer && it.node != it.other(1)
+    }),
+    ("{nodes} learns that {nodes} is the leader of term {n} and starts fetching from it.", |it| {
+        it.follows(1) && it.in_term(2) || it.is().role == RoleKind::Candidate
+    }),
+    ("{nodes} has pre-votes from a majority. It becomes a candidate in term {n}, {*}", |it| {
+        it.was().role == RoleKind::Prospective && it.starts_election(1)
+    }),
+    ("{nodes} notifies its state machine that term {n} has no known leader.", |it| {
+        !it.in_term(1) || it.is().leader.is_none() || it.is().role == RoleKind::Resigned
+    }),
+    ("{nodes} sees a higher term and adopts term {n}.", |it| it.enters_term(1)),
+    ("{nodes} sends {n} records? to {nodes}, starting at offset {n}. {*}", |it| {
+        it.sends(2, Verdict::Plain) && it.n(3) + it.n(1) <= it.is().end_offset
+    }),
+    ("{nodes} is caught up at offset {n}, so {nodes} holds the Fetch {*}", |it| {
+        it.is_from(0) && it.n(1) == it.was().end_offset
+    }),
+    ("No new records arrived in time, so {nodes} sends {nodes} an empty Fetch response.", |it| {
+        it.sends(1, Verdict::Plain)
+    }),
+    ("{nodes} appends {n} records? from the leader. The follower’s log end offset is now {n}.", |it| {
+        it.is().end_offset == it.n(2) && it.was().end_offset + it.n(1) == it.n(2)
+    }),
+    ("{nodes} truncates its log to offset {n} {*}", |it| it.is().end_offset == it.n(1)),
+    ("{nodes} is caught up with the leader. The follower’s log end offset is {n}.", |it| {
+        [it.was(), it.is()].map(|status| status.end_offset) == [it.n(1); 2]
+    }),
+    ("{nodes}’s high watermark advances to {n}. {*}", |it| it.has_committed(1)),
+    ("{nodes}’s high watermark stays at {n} because only {n} of the {n} {*}", |it| {
+        (it.was().committed..=it.is().committed).contains(&Some(it.n(1))) && it.n(2) < it.n(3)
+    }),
+    ("{nodes} writes a batch of {n} records?, and its log end offset becomes {n}. {*}", |it| {
+        it.was().end_offset + it.n(1) <= it.n(2) && it.n(2) <= it.is().end_offset
+    }),
+    ("{nodes} notifies its state machine that {nodes} is the leader of term {n}.", |it| {
+        !it.in_term(2) || it.follows(1)
+    }),
+    ("{nodes} already knows that {nodes} is the leader of term {n}.", |it| it.in_term(2) && it.follows(1)),
+];

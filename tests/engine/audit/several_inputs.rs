@@ -1,0 +1,69 @@
+//! The texts of particular events that have several inputs or several changes of role.
+
+use super::regressions::{assert_says, open, quotation, sentence};
+use raftwerk::reports::inspector::past_event;
+use raftwerk::reports::{StepFilter, listed_steps};
+use raftwerk::view::narration::narration;
+
+const RESIGNED_LEADER_TIMES_OUT: &str =
+    "1.AAEEAAIA3AsJAQADBwIFAgAbAgCFjVsCAwEAAAEXAQEBAAAAArtBCD4A18q0AwGs-NncCw2Ns3NQ";
+const FETCH_TIMEOUT_WITHOUT_PRE_VOTE: &str =
+    "1.AAEEAAIA3AsJAQEAAAMHAgUCABgCAKXtUgIDAQAAAQABAAAAAAJ0PggcAI6kyAEBg8W77AQEs6kuA";
+const STALE_REQUEST_AND_HEARTBEAT: &str = "1.AR3KoQ3CUBRG4fPf-0pv0jQkGEwV7jkGYAIk2-AwDIBgBEK6ARiWwCKQhKQKTeCl5ogvR67Eo9Flbq96Cl5bFbQuVa7gNGx27yV8-mb4TggXKPvzPKO8BsmsmMkTrRXQWGwsRLfNq7y-L6Jj_ztK_eF60x8imJpXw";
+const TWO_APPENDS: &str = "1.AU3IoRGDQBRF0ff2s9nMJjGZycTgGcqgBSQeQQkUQAkUgGDwKIphAImhB_hguO5cCgXji8PfrA7ijPX4UHOkR7ul0JbuC3ghwFhO4E2QhhLgdoweexxcFvVD4cMSxS-L8iR4hqjqnHPTT3YHWuRkyg";
+const TIMEOUT_AND_VOTE_REQUEST: &str =
+    "1.AAEDAQQA3AsBuBcC6AcPAAADBwIFAgACAgDYimICEwACAQIBAAAAAAK3WwgDANiKYgGIy461BgBDQXAg";
+
+fn brief(link: &str) -> String {
+    narration(&open(link), false).brief.plain(&[])
+}
+
+fn step_name(link: &str) -> String {
+    listed_steps(&open(link), StepFilter { has_last_event: true, has_future: false }).pop().unwrap().name
+}
+
+fn inspected_effect(link: &str) -> String {
+    let session = open(link);
+    past_event(&session, session.position()).unwrap().reaction.unwrap().effect.plain(&[])
+}
+
+#[test]
+fn a_resigned_leader_enters_the_next_epoch_before_its_pre_vote() {
+    for text in [sentence, brief].map(|text_of| text_of(RESIGNED_LEADER_TIMES_OUT)) {
+        assert_says(&text, &["time", "enters epoch 2", "requests pre-votes"]);
+        assert!(!text.contains("stays") && !text.contains("remaining"), "{text}");
+    }
+}
+
+#[test]
+fn an_election_without_a_pre_vote_begins_with_its_trigger() {
+    let text = sentence(FETCH_TIMEOUT_WITHOUT_PRE_VOTE);
+    assert_says(&text, &["fetch timer fires", "PreVote is disabled"]);
+    assert!(!text.contains("pre-votes"), "{text}");
+}
+
+#[test]
+fn each_of_two_messages_is_told_with_its_own_sender() {
+    let link = STALE_REQUEST_AND_HEARTBEAT;
+    assert_says(&quotation(link), &["I reject node 1’s request.", "don’t reset my timer", "I follow node 2"]);
+    for text in [sentence, brief, inspected_effect].map(|text_of| text_of(link)) {
+        assert_says(&text, &["rejects node 1’s request", "does not reset its timer", "node 2"]);
+    }
+    assert_says(&step_name(link), &["rejected node 1’s request", "got node 2’s"]);
+}
+
+#[test]
+fn each_of_two_appends_is_told_with_its_own_count() {
+    assert_eq!(quotation(TWO_APPENDS).matches("I append 1 entry.").count(), 2);
+    assert_eq!(sentence(TWO_APPENDS).matches("appends 1 entry.").count(), 2);
+}
+
+#[test]
+fn a_timeout_is_told_before_the_rejection_that_it_causes() {
+    let link = TIMEOUT_AND_VOTE_REQUEST;
+    assert_says(&quotation(link), &["I time out.", "No vote for node", "voted for myself in term 1"]);
+    for text in [sentence, brief, inspected_effect].map(|text_of| text_of(link)) {
+        assert_says(&text, &["timeout expired", "rejects"]);
+    }
+    assert_says(&step_name(link), &["timed out", "rejected node"]);
+}

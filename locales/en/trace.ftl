@@ -13,6 +13,10 @@ trace-event-pre-vote-tally = { $node } has { $count ->
         [one] one pre-vote
        *[other] { $count } pre-votes
     }.
+trace-event-quorum-size = { $node } needs { $count ->
+        [one] one vote
+       *[other] { $count } votes
+    }.
 trace-event-higher-term = { $node } learns of { $term } from { $peer }.
 trace-event-ignored-vote = { $node } ignores a vote request from { $peer } because it recently heard from a leader.
 trace-event-quorum-lost = { $node } steps down because it has not heard from a majority.

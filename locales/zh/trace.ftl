@@ -7,6 +7,7 @@ trace-event-lost-leader = { $node } 不再认为 { $peer } 是领导者。
 trace-event-steps-down = { $node } 退位。
 trace-event-tally = { $node } 得到 { $count } 票。
 trace-event-pre-vote-tally = { $node } 得到 { $count } 张预投票。
+trace-event-quorum-size = { $node } 需要 { $count } 票。
 trace-event-higher-term = { $node } 从 { $peer } 得知{ $term }。
 trace-event-ignored-vote = { $node } 刚收到过领导者的消息，因此忽略 { $peer } 的投票请求。
 trace-event-quorum-lost = { $node } 没有收到多数节点的消息，因此退位。

@@ -28,6 +28,7 @@ pub(crate) fn describe(language: &dyn Language, term_word: &str, event: &Event) 
             Note::LostLeader(peer) => event!("trace-event-lost-leader", peer = node(peer)),
             Note::Tally(count) => event!("trace-event-tally", count = count),
             Note::PreVoteTally(count) => event!("trace-event-pre-vote-tally", count = count),
+            Note::QuorumSize(count) => event!("trace-event-quorum-size", count = count),
             Note::HigherTerm { from, term } => {
                 event!("trace-event-higher-term", peer = node(from), term = term_name(term))
             }

@@ -131,3 +131,71 @@ fn clusters_are_told_apart_by_their_ids_or_configurations() {
     apart.sort();
     assert_eq!(together, apart);
 }
+
+const TWO_CLUSTERS: [&str; 2] = ["cluster f00d", "cluster beef, restarted without data"];
+
+#[test]
+fn a_member_that_starts_with_a_new_cluster_id_is_in_a_new_cluster() {
+    let log = case("etcd-new-cluster-id.log");
+    let lines: Vec<_> = log.split_inclusive('\n').collect();
+    let rotations = (0..lines.len()).map(|cut| vec![("log", lines[cut..].concat()), ("log.1", lines[..cut].concat())]);
+    let other_forms = [
+        vec![("newest first", lines.iter().rev().copied().collect())],
+        vec![("untimed", lines.iter().map(|line| line.split_once(" | ").unwrap().1).collect())],
+        vec![("log", log.clone()), ("copy", log.clone())],
+    ];
+    for files in rotations.chain(other_forms) {
+        let import = import(&files);
+        assert_eq!(titles(&import), TWO_CLUSTERS, "{files:?}");
+        assert_eq!((leaders(&import).join(", "), fault_lines(&import)), ("4 a, 2 b".into(), vec![]), "{files:?}");
+        assert_eq!(import.sections[0].trace.names, ["a"]);
+    }
+    for end in 2..lines.len() {
+        assert_eq!(fault_lines(&text(lines[..end].concat())), NONE, "{end} lines");
+    }
+}
+
+#[test]
+fn a_foreign_cluster_id_in_a_warning_does_not_excuse_a_lost_disk() {
+    let import = text(case("etcd-new-cluster-id.log").replace("in cluster beef", "in cluster f00d"));
+    assert_eq!((import.sections.len(), fault_lines(&import)), (1, vec![11]));
+}
+
+#[test]
+fn a_violation_under_a_new_cluster_id_is_found() {
+    let log = case("etcd-new-cluster-id.log") + "2025-06-02 08:09:00.000000 I | raft: a became leader at term 2\n";
+    assert_eq!(fault_lines(&text(log)), [14]);
+}
+
+#[test]
+fn real_etcd_logs_that_are_repeated_under_another_id_are_two_clusters() {
+    let cluster_id = regex::Regex::new(r#"(in cluster |"cluster-id":")\w+"#).unwrap();
+    for name in ["etcd-json", "etcd-text", "etcd-3.1", "etcd-3.4"] {
+        let files = cluster(name);
+        let again =
+            |text: &str| cluster_id.replace_all(text, "${1}beef").replace("2026-", "2027-").replace("2026/", "2027/");
+        for count in [1, files.len()] {
+            let later: Vec<_> = files[..count].iter().map(|(file, text)| (file.clone(), again(text))).collect();
+            let mut both = files.clone();
+            both.iter_mut().zip(&later).for_each(|((_, text), (_, later))| text.push_str(later));
+            let both = import(&both);
+            assert_eq!((both.sections.len(), fault_lines(&both)), (2, vec![]), "{name}");
+            let causes =
+                |import| crate::trace::outages::causes::rows(&import).into_iter().map(|row| (row.term, row.cause));
+            assert!(causes(both).eq(causes(import(&files)).chain(causes(import(&later)))), "{name}");
+        }
+    }
+}
+
+#[test]
+fn a_kafka_candidate_is_in_the_cluster_that_its_voter_logs() {
+    let vote = |minute: u32, voter: u32, cluster: &str, epoch: u32| {
+        format!(
+            "[2025-06-02 08:{minute:02}:01,000] INFO [RaftManager id={voter}] Vote request VoteRequestData(\
+             clusterId='{cluster}', candidateEpoch={epoch}, candidateId=1) with epoch {epoch} is granted\n"
+        )
+    };
+    let log = |id| text(kafka(0, 1, "", 7) + &vote(0, 2, "f00d", 8) + &kafka(9, 1, "", 0) + &vote(9, 3, id, 1));
+    assert_eq!(titles(&log("beef")), TWO_CLUSTERS);
+    assert_eq!((fault_lines(&log("beef")), fault_lines(&log("f00d"))), (vec![], vec![4]));
+}

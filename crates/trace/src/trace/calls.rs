@@ -6,7 +6,6 @@
 use super::line::{Event, EventKind, Message, ReportedState};
 use super::numbering::{NumberedRequest, Numbering};
 use serde::{Deserialize, Serialize};
-use std::collections::BTreeMap;
 
 /// What a line says about its call, besides the message itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -66,9 +65,6 @@ pub struct Calls {
     numbering: Numbering,
     /// How long the recording continued after its last line.
     pub(super) silence_us: u64,
-    /// The quorum size that a line states, by line number. It is kept here because the public `Event` cannot gain a
-    /// field.
-    pub(super) quorums: BTreeMap<u32, u32>,
 }
 
 /// The time in which a tester stops all nodes at the end of a test.
@@ -236,16 +232,9 @@ impl Calls {
 
     /// Returns these links, or none if the caller has added or removed events since the import.
     pub fn matching(&self, events: &[Event]) -> &Self {
-        static NONE: Calls = Calls {
-            links: Vec::new(),
-            has_only_messages: false,
-            numbering: Numbering::UNKNOWN,
-            silence_us: 0,
-            quorums: BTreeMap::new(),
-        };
-        // Only etcd and hashicorp/raft log a quorum size. They log no message ids, so `links` is empty and its length
-        // tells us nothing. The sizes are stored by line number, so they remain valid when the events change.
-        if self.links.len() == events.len() || !self.quorums.is_empty() { self } else { &NONE }
+        static NONE: Calls =
+            Calls { links: Vec::new(), has_only_messages: false, numbering: Numbering::UNKNOWN, silence_us: 0 };
+        if self.links.len() == events.len() { self } else { &NONE }
     }
 
     pub(crate) const fn is_empty(&self) -> bool {

@@ -17,13 +17,13 @@ const FIRST_TERM: u32 = 2;
 const RESETS_MAX: usize = 1_000;
 
 /// The time of an event, and its line for a log without times.
-type Moment = (u64, u32);
+pub(super) type Moment = (u64, u32);
 
-const fn moment(event: &Event) -> Moment {
+pub(super) const fn moment(event: &Event) -> Moment {
     (event.at_us, event.line)
 }
 
-const fn distance((at_us, line): Moment, (other_us, other_line): Moment) -> Moment {
+pub(super) const fn distance((at_us, line): Moment, (other_us, other_line): Moment) -> Moment {
     (at_us.abs_diff(other_us), line.abs_diff(other_line))
 }
 
@@ -77,27 +77,27 @@ struct ResetFinder<'a> {
     victories: Vec<LeaderSighting>,
 }
 
-fn is_start(event: &Event) -> bool {
+pub(super) fn is_start(event: &Event) -> bool {
     matches!(event.what, EventKind::Start | EventKind::Note(Note::NewServer))
 }
 
-impl ResetFinder<'_> {
-    /// Moves the offset of a start back over the lines that the process logs while it initializes.
-    fn preamble_start(&self, sequence: &[usize], mut offset: usize) -> usize {
-        let start_us = self.events[sequence[offset]].at_us;
-        while let Some(Event { what: event_kind, now: state, at_us, .. }) =
-            offset.checked_sub(1).map(|previous_offset| &self.events[sequence[previous_offset]])
-        {
-            let is_configuration = *event_kind == EventKind::State && state.voters.is_some() && state.term.is_none();
-            let is_within_a_second = start_us.abs_diff(*at_us) <= 1_000_000;
-            if !(*event_kind == EventKind::Note(Note::Initializing) || is_configuration && is_within_a_second) {
-                break;
-            }
-            offset -= 1;
+/// Moves the offset of a start back over the lines that the process logs while it initializes.
+pub(super) fn preamble_start(events: &[Event], sequence: &[usize], mut offset: usize) -> usize {
+    let start_us = events[sequence[offset]].at_us;
+    while let Some(Event { what: event_kind, now: state, at_us, .. }) =
+        offset.checked_sub(1).map(|previous_offset| &events[sequence[previous_offset]])
+    {
+        let is_configuration = *event_kind == EventKind::State && state.voters.is_some() && state.term.is_none();
+        let is_within_a_second = start_us.abs_diff(*at_us) <= 1_000_000;
+        if !(*event_kind == EventKind::Note(Note::Initializing) || is_configuration && is_within_a_second) {
+            break;
         }
-        offset
+        offset -= 1;
     }
+    offset
+}
 
+impl ResetFinder<'_> {
     /// The resets of one node: restarts without data, with a lower or repeated term, or with a new data directory.
     ///
     /// A restart is judged by the first term that the node states after it. Until then, `restart_offset` is set.
@@ -150,7 +150,7 @@ impl ResetFinder<'_> {
                 let (node, at, offset) = (
                     event.node,
                     moment(&self.events[sequence[start_offset]]),
-                    self.preamble_start(sequence, start_offset),
+                    preamble_start(self.events, sequence, start_offset),
                 );
                 let old_term = highest_leader_term;
                 resets.push(Reset { node, offset, at, reason, old_term, next_leader: None, misses_entries: false });
@@ -264,6 +264,18 @@ fn related_resets(first_reset: &Reset, pending_resets: &[Reset]) -> Vec<Reset> {
         }
     }
     nearest_by_node.into_values().collect()
+}
+
+/// The resets of each etcd or Kafka node, by their offset in its sequence.
+pub(super) fn resets(
+    events: &[Event],
+    sequences: &[Vec<usize>],
+    format: Format,
+    directories: &BTreeMap<usize, String>,
+) -> Vec<BTreeMap<usize, Restart>> {
+    let finder = ResetFinder { events, sequences, format, directories, victories: Vec::new() };
+    let resets_by_node = sequences.iter().map(|sequence| finder.resets(sequence));
+    resets_by_node.map(|resets| resets.iter().map(|reset| (reset.offset, reset.reason)).collect()).collect()
 }
 
 /// Splits the nodes' sequences into histories. A node that was formatted again while the cluster kept running is marked

@@ -278,6 +278,9 @@ pub enum Note<Node = ReplicaId> {
     },
     /// It was the leader until this line, and no earlier line of its process shows that.
     SteppedDown,
+    /// The number of votes that it needs. This event follows the tally of the same line, unless the number is already
+    /// known.
+    QuorumSize(u32),
 }
 
 /// The kind of an event.
@@ -345,6 +348,7 @@ impl EventKind<String> {
                 Note::RequestFailed(peer) => Note::RequestFailed(id_of(&peer)),
                 Note::Tally(votes) => Note::Tally(votes),
                 Note::PreVoteTally(votes) => Note::PreVoteTally(votes),
+                Note::QuorumSize(votes) => Note::QuorumSize(votes),
                 Note::QuorumLost => Note::QuorumLost,
                 Note::Transfer => Note::Transfer,
                 Note::ShuttingDown => Note::ShuttingDown,

@@ -6,11 +6,12 @@
 use super::authors::Authors;
 use super::calls::{CallTag, Calls};
 use super::clock::{Clock, align};
+use super::cluster_ids::{self, ClusterLines};
 use super::clusters::Clusters;
 use super::error::{Limit, ReadError};
 use super::histories::{self, History};
-use super::import::{Format, Import, Section, Trace};
-use super::line::{Event, EventKind, Note};
+use super::import::{Format, Import, Restart, Section, Trace};
+use super::line::{Event, EventKind, Note, ReportedState};
 use super::nodes::Nodes;
 use super::parsed_line::{Identity, ParsedLine};
 use super::problem_reports::ProblemReports;
@@ -23,10 +24,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The spacing of events without a time, in microseconds.
 const UNTIMED_SPACING_US: u64 = 20_000;
+/// Each cluster ID takes another pass over the lines. With more, only [histories] tell the clusters apart.
+const CLUSTER_IDS_MAX: usize = 100;
 
 /// The events of one cluster, in the order of their files and lines.
 struct Cluster {
     title: String,
+    /// The cluster IDs that its lines state.
+    ids: BTreeSet<String>,
+    /// How the nodes that came from another cluster were reset.
+    restart: Option<Restart>,
     nodes: Nodes,
     events: Vec<Event>,
     /// The times of the events, by file.
@@ -98,7 +105,10 @@ fn merge_parts(
     if clusters.count() > usize::from(REPLICAS_MAX) {
         return Err(ReadError::TooManyNodes);
     }
-    let collect = |cluster| Cluster::collect(&parts, &authors, &clusters, cluster);
+    let collect = |index| {
+        let includes = |record: &Record<'_>| clusters.cluster_of(&record.parsed_line.node) == index;
+        Cluster::collect(&parts, &authors, clusters.title(index), clusters.count(), &includes)
+    };
     let clusters: Vec<_> = (0..clusters.count()).map(collect).collect::<Result<_, _>>()?;
     if format == Format::Hashicorp {
         problem_reports
@@ -112,25 +122,26 @@ fn merge_parts(
     let unattributed =
         (unused_line_count > 0).then(|| authors.unattributed_lines()).flatten().into_iter().chain(import.unattributed);
     import.unattributed = unattributed.reduce(|(total, first), (count, line)| (total + count, first.min(line)));
+    let clusters: Vec<_> =
+        clusters.into_iter().map(|cluster| cluster.split_by_id(&parts, &authors)).collect::<Result<_, _>>()?;
     // Free the parsed lines before the sections take more memory.
     drop(authors);
     drop(parts);
-    let sections = clusters.into_iter().flat_map(|cluster| cluster.sections(format));
+    let sections = clusters.into_iter().flatten().flat_map(|cluster| cluster.sections(format));
     import.sections.extend(sections.filter(|section| !section.trace.events.is_empty()));
     Limit::Sections.check(import.sections.len()).map_err(|problem| ReadError::File { name: String::new(), problem })
 }
 
 impl Cluster {
-    /// Numbers the nodes of the cluster with this index, and converts their lines to events.
+    /// Numbers the nodes in the lines that the cluster `includes`, and converts these lines to events.
     fn collect(
         parts: &[SectionPart],
         authors: &Authors<'_>,
-        clusters: &Clusters,
-        cluster_index: usize,
+        title: Option<String>,
+        cluster_count: usize,
+        includes: &dyn Fn(&Record<'_>) -> bool,
     ) -> Result<Self, ReadError> {
-        let records = |file| {
-            authors.records(file).filter(|record| clusters.cluster_of(&record.parsed_line.node) == cluster_index)
-        };
+        let records = |file| authors.records(file).filter(|record| includes(record));
         let (file_count, servers) = (parts.len(), &authors.servers);
         // For JSON lines, the few that first mention a node are enough to find all nodes.
         let nodes = match parts.iter().map(|part| part.first_mentions.clone()).collect::<Option<Vec<_>>>() {
@@ -142,16 +153,15 @@ impl Cluster {
             )?,
         };
         // The estimate assumes that all clusters have equally many lines, and that each node has one gap per file.
-        let capacity = parts.iter().map(|part| part.understood_count).sum::<usize>() / clusters.count()
+        let capacity = parts.iter().map(|part| part.understood_count).sum::<usize>() / cluster_count
             + file_count * nodes.names.len();
-        let titles = Some(parts[0].title.clone())
-            .filter(|title| !title.is_empty())
-            .into_iter()
-            .chain(clusters.title(cluster_index));
+        let titles = Some(parts[0].title.clone()).filter(|title| !title.is_empty()).into_iter().chain(title);
         let outcomes = parts.iter().map(|part| &part.test_outcome);
         let first_lost_line = parts.iter().filter_map(|part| part.lost_line).min();
         let mut cluster = Self {
             title: titles.collect::<Vec<_>>().join(", "),
+            ids: BTreeSet::new(),
+            restart: None,
             events: Vec::with_capacity(capacity),
             timestamps: vec![Vec::new(); file_count],
             call_tags: Vec::new(),
@@ -167,8 +177,9 @@ impl Cluster {
             used_line_count: 0,
             nodes,
         };
-        let Self { nodes, events, timestamps, call_tags, directory_by_event, quorum_by_line, used_line_count, .. } =
-            &mut cluster;
+        let Self {
+            ids, nodes, events, timestamps, call_tags, directory_by_event, quorum_by_line, used_line_count, ..
+        } = &mut cluster;
         for file in 0..file_count {
             for record in records(file) {
                 let (stamp, tag, may_lack_end) =
@@ -177,6 +188,9 @@ impl Cluster {
                     Some(Identity::Directory(id)) => Some((events.len(), id.clone())),
                     _ => None,
                 };
+                if let Some(Identity::Cluster(id) | Identity::ClusterOfVote(id)) = &record.parsed_line.identity {
+                    ids.insert(id.clone());
+                }
                 quorum_by_line.extend(record.parsed_line.quorum.map(|votes| (record.line, votes)));
                 *used_line_count += usize::from(record.parsed_line.counts_as_understood());
                 let Some(event) = nodes.event(record.line, record.parsed_line, servers) else { continue };
@@ -193,21 +207,35 @@ impl Cluster {
         Ok(cluster)
     }
 
-    /// Aligns the clocks, joins each node's files, and interleaves the nodes' events into one section per history.
-    fn sections(self, format: Format) -> Vec<Section> {
-        let Self {
-            title,
-            nodes,
-            mut events,
-            timestamps,
-            mut call_tags,
-            test_outcome,
-            is_recorded,
-            lost_line,
-            directory_by_event,
-            quorum_by_line,
-            ..
-        } = self;
+    /// Divides the cluster if its nodes log several cluster IDs.
+    fn split_by_id(mut self, parts: &[SectionPart], authors: &Authors<'_>) -> Result<Vec<Self>, ReadError> {
+        if !(2..=CLUSTER_IDS_MAX).contains(&self.ids.len()) {
+            return Ok(vec![self]);
+        }
+        let format = parts[0].format;
+        let (_, sequences) = self.sequences(format);
+        let id_by_line = cluster_ids::by_line(|| (0..parts.len()).flat_map(|file| authors.records(file)), &self.ids);
+        let resets = histories::resets(&self.events, &sequences, format, &self.directory_by_event);
+        let clusters = cluster_ids::split(&self.events, &sequences, &resets, &id_by_line);
+        // Each part is collected anew, so that it has only its own nodes.
+        let collect = |title, includes: &dyn Fn(u32) -> bool| {
+            let includes = |record: &Record<'_>| includes(record.line) || record.parsed_line.alias.is_some();
+            Self::collect(parts, authors, title, self.ids.len(), &includes)
+        };
+        // An ID may have no events, as when the log ends at the startup line.
+        if clusters.len() < 2 {
+            let lines: BTreeSet<_> = self.events.iter().map(|event| event.line).collect();
+            return Ok(vec![Self { title: self.title.clone(), ..collect(None, &|line| lines.contains(&line))? }]);
+        }
+        let collect_cluster = |ClusterLines { id, lines, restart }| {
+            Ok(Self { restart, ..collect(Some(format!("cluster {id}")), &|line| lines.contains(&line))? })
+        };
+        clusters.into_iter().map(collect_cluster).collect()
+    }
+
+    /// Aligns the clocks, and joins each node's files into its sequence. This uses up the timestamps.
+    fn sequences(&mut self, format: Format) -> (Option<Clock>, Vec<Vec<usize>>) {
+        let (nodes, events, timestamps) = (&self.nodes, &mut self.events, std::mem::take(&mut self.timestamps));
         let clock = align(&timestamps).map(|(clock, times)| {
             events.iter_mut().zip(times).for_each(|(event, at_us)| event.at_us = at_us);
             clock
@@ -223,12 +251,31 @@ impl Cluster {
         let mut sequences = Vec::new();
         for mut positions_by_file in by_node_and_file {
             if format == Format::Kafka {
-                infer::drop_announcements(&events, &mut positions_by_file);
+                infer::drop_announcements(events, &mut positions_by_file);
             }
-            let sequence = rotation::join_files(&mut events, positions_by_file, clock, format);
-            infer::infer_missing_values(&mut events, &sequence, format);
+            let sequence = rotation::join_files(events, positions_by_file, clock, format);
+            infer::infer_missing_values(events, &sequence, format);
             sequences.push(sequence);
         }
+        (clock, sequences)
+    }
+
+    /// Interleaves the nodes' events into one section per history.
+    fn sections(mut self, format: Format) -> Vec<Section> {
+        let file_count = self.timestamps.len();
+        let (clock, sequences) = self.sequences(format);
+        let Self {
+            title,
+            nodes,
+            mut events,
+            mut call_tags,
+            test_outcome,
+            is_recorded,
+            lost_line,
+            directory_by_event,
+            quorum_by_line,
+            ..
+        } = self;
         let histories = histories::split(&mut events, sequences, format, &directory_by_event);
         let is_single_history = histories.len() == 1;
         let section = |History { restart, mut sequences, reformatted_nodes: reformatted }| {
@@ -246,12 +293,11 @@ impl Cluster {
             calls.silence_us = test_outcome.silence_us;
             let mut moved_count =
                 order::interleave(&mut events, &mut calls, &sequences, format, clock.is_some_and(Clock::is_coarse));
-            calls.quorums =
-                events.iter().filter_map(|event| Some((event.line, *quorum_by_line.get(&event.line)?))).collect();
             if clock.is_none() {
                 events.iter_mut().zip(0..).for_each(|(event, position)| event.at_us = position * UNTIMED_SPACING_US);
                 moved_count = 0;
             }
+            add_quorum_sizes(&mut events, &quorum_by_line);
             let print_mistakes =
                 if format.is_known_system() { Vec::new() } else { print_mistakes::correct_mistakes(&mut events) };
             let trace =
@@ -261,7 +307,7 @@ impl Cluster {
                 trace,
                 clock,
                 omitted_observers: nodes.omitted_observers,
-                restart,
+                restart: restart.or(self.restart),
                 reformatted,
                 test: test_outcome.clone(),
                 troubles: Vec::new(),
@@ -270,6 +316,31 @@ impl Cluster {
             }
         };
         histories.into_iter().map(section).collect()
+    }
+}
+
+/// Adds a [`Note::QuorumSize`] after each tally whose line states a size that the earlier events do not show. The
+/// systems that log one have no RPC ids, so no position in [`Calls`] is affected.
+fn add_quorum_sizes(events: &mut Vec<Event>, quorum_by_line: &BTreeMap<u32, u32>) {
+    if quorum_by_line.is_empty() {
+        return;
+    }
+    let mut known_size = 0;
+    for event in std::mem::take(events) {
+        let mut size_event = None;
+        if let EventKind::Note(Note::Tally(votes) | Note::PreVoteTally(votes)) = event.what {
+            known_size = votes.max(known_size);
+            if let Some(&size) = quorum_by_line.get(&event.line).filter(|&&size| size != known_size) {
+                known_size = size;
+                size_event = Some(Event {
+                    what: EventKind::Note(Note::QuorumSize(size)),
+                    now: ReportedState::default(),
+                    ..event
+                });
+            }
+        }
+        events.push(event);
+        events.extend(size_event);
     }
 }
 

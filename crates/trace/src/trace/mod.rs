@@ -27,7 +27,7 @@
 //! | count problems that cause no election | `problem_reports`, which collects each `problem` |
 //! | attribute lines to nodes | `authors`, with `sources` and `servers`; `nodes` |
 //! | merge files | `merge`, with `rotation`, `infer` and `order` |
-//! | separate clusters, and the histories of one cluster | `clusters`, `histories` |
+//! | separate clusters, and the histories of one cluster | `clusters`, `cluster_ids`, `histories` |
 //! | link the lines of each RPC; correct print mistakes | `calls`, with `numbering`; `print_mistakes` |
 //! | check | `verdict`, with `state_checker` for printed state and `rpc` for messages; `evidence`, `coverage` |
 //! | explain | `activity` and `leaderless` for the end of the log; `elections`, `replay` |
@@ -36,6 +36,7 @@ mod activity;
 mod authors;
 mod calls;
 mod clock;
+mod cluster_ids;
 mod clusters;
 mod coverage;
 mod decode;

@@ -27,6 +27,9 @@ pub(super) struct Alias {
 pub(super) enum Identity {
     /// The node's cluster, from a line that is not an event.
     Cluster(String),
+    /// The cluster of a vote request that a Kafka node has handled. This is its own, because it rejects a request
+    /// from another cluster before it logs the line.
+    ClusterOfVote(String),
     /// The node's data directory.
     Directory(String),
     /// The IDs and addresses of any servers.

@@ -1,7 +1,8 @@
 //! Logs that end early, begin late or lack timestamps never give a false cause or a false name.
 
 use super::causes::{nomad, rows};
-use crate::trace::files::{fault_lines, import, table, text};
+use crate::trace::files::{cluster, fault_lines, import, table, text};
+use raftwerk::trace::{elections, read};
 use raftwerk::view::log_report::{SectionReport, report};
 
 const START: &str = "nomad.raft: initial configuration: index=9 servers=[]";
@@ -36,6 +37,11 @@ fn failed_pre_votes(peers: &[u8], votes_needed: u8) -> String {
     round.extend(peers.iter().copied().map(request_failed));
     round.push(format!("pre-vote campaign failed: term=5 tally=1 refused={votes_needed} votesNeeded={votes_needed}"));
     rqlite(&round.iter().chain(&round).map(String::as_str).collect::<Vec<_>>())
+}
+
+/// Asks the library, which has only the trace.
+fn lacks_quorum(log: &str) -> bool {
+    elections(&read(log, "").expect("a log"))[0].missing_quorum.is_some()
 }
 
 fn only_section(files: &[(&str, String)]) -> SectionReport {
@@ -183,6 +189,7 @@ fn a_missing_quorum_takes_as_many_unreachable_peers_as_a_candidate_needs_votes()
         [(&[2][..], 2, "timeout"), (&[2, 3], 2, "no_quorum"), (&[2, 3], 3, "timeout"), (&[2, 3, 4], 3, "no_quorum")]
     {
         assert_eq!(rows(&text(failed_pre_votes(peers, votes_needed)))[0].cause, cause, "{peers:?}, {votes_needed}");
+        assert_eq!(lacks_quorum(&failed_pre_votes(peers, votes_needed)), cause == "no_quorum");
     }
 }
 
@@ -201,6 +208,7 @@ fn etcds_quorum_size_and_tally_show_voters_that_the_log_does_not_name() {
             "peer c became inactive",
             "a is starting a new election at term 5",
         ]);
+        assert_eq!(lacks_quorum(&log), cause == "no_quorum", "{tally}");
         assert_eq!(rows(&text(log))[0].cause, cause, "{tally}");
     }
 }
@@ -267,5 +275,64 @@ fn hints_quote_the_error_of_json_with_spaces() {
         ));
         let hint = only_section(&[("a.log", format!("{state}\n{failure}\n"))]).hints.remove(0).text;
         assert!(hint.contains("reach 192.0.2.2:8201") && hint.contains("“dial 192.0.2.2:8201: EOF”"), "{hint}");
+    }
+}
+
+#[test]
+fn a_shutdown_is_the_cause_if_a_later_line_shows_that_the_node_was_the_leader() {
+    let signal = "received terminated signal, shutting down...";
+    let start = "newRaft a [peers: [], term: 2, commit: 0, applied: 0, lastindex: 0, lastterm: 0]";
+    let (transfer, successor) = ("a [term 2] starts to transfer leadership to b", "a elected leader b at term 3");
+    assert_eq!(rows(&text(etcd(&[signal, transfer, successor])))[0].cause, "shutdown_transfer");
+    assert_eq!(rows(&text(etcd(&[signal, start, transfer, successor])))[0].cause, "transfer");
+
+    let cause = |first_lines: &[&str]| {
+        let election = ["2 03.000 timeout 192.0.2.1:4647", "2 03.000 Candidate term=5", "2 03.100 Leader"];
+        rows(&text(nomad(&[first_lines, &election].concat())))[0].cause
+    };
+    assert_eq!(cause(&["1 01.000 ==> Caught signal: interrupt", "1 02.000 Follower leader="]), "shutdown");
+    assert_eq!(cause(&["1 01.000 Follower leader=", "1 02.000 ==> Caught signal: interrupt"]), "timeout");
+    assert_eq!(cause(&["3 01.000 ==> Caught signal: interrupt", "3 02.000 Follower leader="]), "timeout");
+}
+
+#[test]
+fn real_logs_show_a_shutdown_wherever_they_begin_before_it() {
+    let clock = regex::Regex::new("[0-9]{2}:[0-9]{2}:[0-9]{2}").expect("valid");
+    for name in [
+        "etcd-json",
+        "etcd-text",
+        "etcd-3.1",
+        "etcd-3.3",
+        "etcd-3.4",
+        "consul",
+        "nomad-json",
+        "nomad-text",
+        "vault-json",
+        "vault-text",
+    ] {
+        let files = cluster(name);
+        let whole = import(&files);
+        let section = &whole.sections[0];
+        let time =
+            |event: usize| section.clock.expect("a clock").time(section.trace.events[event].at_us)[..8].to_owned();
+        let mut shutdowns = elections(&section.trace)
+            .into_iter()
+            .zip(rows(&whole))
+            .filter(|(_, row)| row.cause.starts_with("shutdown"));
+        let (election, row) = shutdowns.next_back().expect(name);
+        let mut cuts: Vec<_> = (0..=election.cause_event.expect("a signal")).map(time).collect();
+        cuts.dedup();
+        for cut in cuts {
+            let excerpt = |text: &str| {
+                let last_omitted = clock.find_iter(text).take_while(|time| time.as_str() < cut.as_str()).last();
+                last_omitted.map_or(text, |time| text[time.end()..].split_once('\n').unwrap_or_default().1).to_owned()
+            };
+            let excerpts: Vec<_> = files.iter().map(|(file, text)| (file, excerpt(text))).collect();
+            let found = rows(&import(&excerpts)).into_iter().find(|other| other.term == row.term);
+            // Without its address, nothing connects the file of Consul's leader with the server that the others lost.
+            let is_anonymous = name == "consul" && !excerpts[2].1.contains("Node at");
+            let expected = if is_anonymous { "timeout" } else { row.cause };
+            assert_eq!(found.map(|row| row.cause), Some(expected), "{name} from {cut}");
+        }
     }
 }

@@ -1,7 +1,7 @@
 //! The durations and causes in the election table.
 
 mod bounds;
-mod causes;
+pub mod causes;
 mod excerpts;
 mod model;
 mod recorded;

@@ -13,7 +13,6 @@ use super::victories::Victory;
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::trace::import::Format;
 use crate::trace::line::{Event, EventKind, Note};
-use std::collections::BTreeMap;
 
 /// How many events a node may log between stepping down and its first vote request.
 const CAMPAIGN_EVENTS: usize = 100;
@@ -128,16 +127,14 @@ pub(super) struct EvidenceCollector<'a> {
     peers: Vec<Peers>,
     /// The leader before the current one.
     predecessor: Option<ReplicaId>,
-    /// The quorum sizes that lines state, by line number.
-    logged_quorums: &'a BTreeMap<u32, u32>,
-    /// The latest of these, or any higher tally since then: a candidate stops counting when it has a majority.
+    /// The last logged quorum size, or any higher tally since then: a candidate stops counting when it has a majority.
     quorum_size: u32,
 }
 
 impl<'a> EvidenceCollector<'a> {
-    pub(super) fn new(trace_index: &'a TraceIndex<'a>, logged_quorums: &'a BTreeMap<u32, u32>) -> Self {
+    pub(super) fn new(trace_index: &'a TraceIndex<'a>) -> Self {
         let peers = vec![Peers::default(); trace_index.nodes.len() as usize];
-        Self { trace_index, peers, predecessor: None, logged_quorums, quorum_size: 0 }
+        Self { trace_index, peers, predecessor: None, quorum_size: 0 }
     }
 
     /// Reads the events from one victory to the next, or from the start or to the end of the log.
@@ -252,9 +249,11 @@ impl<'a> EvidenceCollector<'a> {
     }
 
     fn track_quorum(&mut self, event: &Event) {
-        if let EventKind::Note(Note::Tally(votes) | Note::PreVoteTally(votes)) = event.what {
-            self.quorum_size = self.logged_quorums.get(&event.line).copied().unwrap_or(self.quorum_size.max(votes));
-        }
+        self.quorum_size = match event.what {
+            EventKind::Note(Note::QuorumSize(votes)) => votes,
+            EventKind::Note(Note::Tally(votes) | Note::PreVoteTally(votes)) => self.quorum_size.max(votes),
+            _ => self.quorum_size,
+        };
     }
 
     fn track_peers(&mut self, event: &Event) {
@@ -330,14 +329,11 @@ impl<'a> EvidenceCollector<'a> {
             EventKind::Note(Note::Transfer | Note::Transferred | Note::QuorumLost | Note::NewerTerm(_)) => {
                 (Some(event.node), is_later_term || is_successor(event.node))
             }
-            EventKind::Note(Note::SteppedDown) => {
-                if evidence.leader.is_none() {
-                    evidence.step_down = follower.shut_down_at.map(|shut_down_at| (shut_down_at, Cause::Shutdown));
-                }
-                (Some(event.node), false)
-            }
+            EventKind::Note(Note::SteppedDown) => (Some(event.node), false),
             _ => return,
         };
+        let new_leader = named_leader.filter(|_| named_leader != evidence.leader);
+        let shutdown = new_leader.and_then(|leader| self.shutdown_in_office(evidence, leader, position));
         if is_later_leadership && self.may_have_unlisted_leader(evidence, named_leader, position, next_victory) {
             let first_signs = evidence.followers.iter().filter_map(FollowerEvidence::first_sign);
             let first_sign_at = first_signs.chain(evidence.step_down.map(|(at, _)| at)).min().unwrap_or(position);
@@ -366,6 +362,29 @@ impl<'a> EvidenceCollector<'a> {
         } else {
             evidence.leader = evidence.leader.or(named_leader);
         }
+        if let Some(shut_down_at) = shutdown.filter(|_| evidence.leader == new_leader) {
+            evidence.step_down = Some((shut_down_at, Cause::Shutdown));
+        }
+    }
+
+    /// The shutdown of a node that only the later line at `position` reveals as the leader. An excerpt may lack its
+    /// election, so its lines have been read as a follower's until then.
+    fn shutdown_in_office(&self, evidence: &ElectionEvidence, leader: ReplicaId, position: usize) -> Option<usize> {
+        let (trace_index, signs) = (self.trace_index, evidence.followers[leader.index()]);
+        let shut_down_at = signs.shut_down_at?;
+        let is_recent = trace_index.elapsed_us(shut_down_at, position) <= TIMEOUT_MAX_US;
+        if trace_index.events[position].node == leader {
+            let is_same_process = signs.started_at < signs.shut_down_at
+                && (is_recent || trace_index.covers(leader, shut_down_at, position));
+            return is_same_process.then_some(shut_down_at);
+        }
+        // A follower may name a leader that had already stepped down when it was stopped.
+        let has_left_office = || {
+            let mut earlier_events =
+                trace_index.events_from(leader, evidence.start).take_while(|&(at, _)| at < shut_down_at);
+            earlier_events.any(|(_, event)| event.now.role.is_some())
+        };
+        (is_recent && !has_left_office()).then_some(shut_down_at)
     }
 
     /// Whether a leader without a row can have been in office. A follower that was frozen handles old heartbeats when

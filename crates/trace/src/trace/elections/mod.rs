@@ -105,7 +105,7 @@ fn election_rows(trace: &Trace, calls: &Calls) -> Vec<Election> {
         return messages::elections(trace, calls);
     }
     let trace_index = TraceIndex::new(trace);
-    let mut collector = EvidenceCollector::new(&trace_index, &calls.quorums);
+    let mut collector = EvidenceCollector::new(&trace_index);
     let (mut rows, mut previous_victory) = (Vec::<Election>::new(), None::<Victory>);
     // The final `None` stands for the period from the last victory to the end of the log.
     for victory in victories(trace, &trace_index).into_iter().map(Some).chain([None]) {

@@ -1,5 +1,5 @@
-//! Extracts the IDs that identify a server across restarts: hashicorp/raft's pairs of ID and address, and the ID of
-//! Kafka's data directory.
+//! Extracts the IDs that identify a server across restarts: hashicorp/raft's pairs of ID and address, and the IDs of
+//! Kafka's data directory and cluster.
 
 use crate::trace::import::Format;
 use crate::trace::lazy_regex::LazyRegex;
@@ -9,7 +9,7 @@ use crate::trace::parsed_line::Identity;
 pub(super) fn read(format: Format, line: &str) -> Option<Identity> {
     match format {
         Format::Hashicorp => read_addresses(line),
-        Format::Kafka => read_directory_id(line),
+        Format::Kafka => read_directory_id(line).or_else(|| read_cluster_id(line)),
         _ => None,
     }
 }
@@ -34,4 +34,9 @@ fn read_directory_id(line: &str) -> Option<Identity> {
         r"local(?:DirectoryId=|ReplicaKey=ReplicaKey\(id=\d+, directoryId=)(?:Optional\[)?([\w-]+)[,)\]]",
     );
     DIRECTORY.first_group(line).map(|id| Identity::Directory(id.to_owned()))
+}
+
+fn read_cluster_id(line: &str) -> Option<Identity> {
+    static CLUSTER: LazyRegex = LazyRegex::new(r"Vote request VoteRequestData\(clusterId='([\w-]+)'");
+    CLUSTER.first_group(line).map(|id| Identity::ClusterOfVote(id.to_owned()))
 }

@@ -122,7 +122,7 @@ fn messages(sim: &mut Sim, until_us: u64) -> BTreeMap<(ReplicaId, ReplicaId, u32
 
 #[test]
 fn dropping_one_message_changes_nothing_that_it_does_not_cause() {
-    let mut compared = 0;
+    let mut compared_seeds = BTreeSet::new();
     for seed in seeds(100) {
         let mut run = common::record(seed);
         run.replicas = 5;
@@ -169,11 +169,12 @@ fn dropping_one_message_changes_nothing_that_it_does_not_cause() {
             }
         });
         for (name, one, other) in same_start {
-            compared += 1;
+            compared_seeds.insert(seed);
             assert_eq!(one, other, "seed {seed}, message {name:?}");
         }
     }
-    assert!(compared > 0);
+    let (compared, total) = (compared_seeds.len(), seeds(100).count());
+    assert!(compared * 10 >= total * 9, "only {compared} of {total} seeds had a message to compare");
 }
 
 #[test]

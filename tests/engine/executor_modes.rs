@@ -109,7 +109,8 @@ fn the_protocol_digest_agrees_with_the_recorded_states_and_messages() {
         assert!(told_c == told_a || c.digests().protocol != a.digests().protocol, "seed {seed}");
         different += usize::from(told_c != told_a);
     }
-    assert!(different > 0);
+    let total = seeds(20).count();
+    assert!(different * 10 >= total * 9, "only {different} of {total} seeds had a different run to compare");
 }
 
 /// Tasks of an idle cluster of five, by kind, and messages, over `steps` events once it has a leader.

@@ -13,14 +13,15 @@ mod tests {
     use super::in_order;
 
     #[test]
-    fn every_short_list_is_sorted_as_by_the_standard_library() {
-        for len in 0..=6_u32 {
-            for digits in 0..4_u64.pow(len) {
-                let items: Vec<_> = (0..len).map(|index| (digits >> (2 * index) & 3, index)).collect();
-                let mut expected = items.clone();
-                expected.sort_by_key(|&(key, _)| key);
-                assert_eq!(in_order(items, |&(key, _)| [key, 0, 0]), expected);
-            }
-        }
+    fn earlier_parts_of_a_key_take_precedence() {
+        let keys = vec![[1, 0, 0], [0, 1, 2], [0, 2, 0], [0, 1, 1]];
+        assert_eq!(in_order(keys, |&key| key), [[0, 1, 1], [0, 1, 2], [0, 2, 0], [1, 0, 0]]);
+    }
+
+    #[test]
+    fn items_with_equal_keys_keep_their_order() {
+        // An unstable sort also keeps the order in a short list.
+        let even_then_odd: Vec<u64> = (0..200).step_by(2).chain((1..200).step_by(2)).collect();
+        assert_eq!(in_order((0..200).collect(), |number| [number % 2, 0, 0]), even_then_odd);
     }
 }

@@ -155,6 +155,7 @@ halt-truncation = { $node } stops because it was told to truncate its log to { $
 halt-invalid-request = { $node } stops because a peer rejected its request as invalid.
 halt-snapshot-mismatch = { $node } stops because it received a snapshot that it did not request.
 halt-commit-decreased = { $node } stops because its { $commit_word } would have decreased from { $from } to { $to }.
+halt-exception = { $node } stops because one of its tasks threw an exception.
 halt-executor-full = { $node } stops because its executor queue is full and cannot accept a required task.
 halt-task-loop = { $node } stops because it ran too many tasks at a single instant of simulated time.
 

@@ -238,7 +238,7 @@ argument-own-epoch = A record of an older epoch on a majority can still be trunc
 argument-only-voters = Observers do not vote, so a record that needs their replicas can be missing from the next leader.
 
 action-reseed = The run continues with the random numbers of seed { $seed }.
-action-fail-task = A task on { $node } is made to fail, as if its executor were full.
+action-fail-task = A task on { $node } is made to fail.
 experiment-keep-messages = Keep the messages in flight
 experiment-keep-timers = Keep the timers that you set
 experiment-sweep = Value to sweep

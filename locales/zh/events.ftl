@@ -137,6 +137,7 @@ halt-truncation = { $node } 被要求将日志截断到 { $offset }，低于提�
 halt-invalid-request = { $node } 的请求被对端判为无效，因此停止。
 halt-snapshot-mismatch = { $node } 收到的快照与请求的不符，因此停止。
 halt-commit-decreased = { $node } 的提交位置（{ $commit_word }）将从 { $from } 回退到 { $to }，因此停止。
+halt-exception = { $node } 的一个任务抛出异常，该节点因此停止。
 halt-executor-full = { $node } 的执行器队列已满，无法加入必需的任务，因此停止。
 halt-task-loop = { $node } 在同一时刻运行的任务超过上限，因此停止。
 

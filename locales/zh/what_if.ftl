@@ -235,7 +235,7 @@ argument-own-epoch = 即使较早纪元的记录已在多数节点上，最后�
 argument-only-voters = 观察者不投票，需要算上它们的副本才够数的记录，下一任领导者可能没有。
 
 action-reseed = 运行改用种子 { $seed } 的随机数继续。
-action-fail-task = 让{ $node } 上的一个任务失败，就像它的执行器已满。
+action-fail-task = 让{ $node } 上的一个任务失败。
 experiment-keep-messages = 保留传输中的消息
 experiment-keep-timers = 保留你设定的计时器
 experiment-sweep = 要扫描的值

@@ -59,7 +59,16 @@ pub fn short_node_name(session: &Session, id: ReplicaId) -> String {
 /// One or two sentences for the explanation of a step.
 #[must_use]
 pub fn sentence(session: &Session, explanation: &Explanation) -> Sentence {
-    forgotten_leadership_sentence(session, explanation).unwrap_or_else(|| phrases(session).step(explanation))
+    forgotten_leadership_sentence(session, explanation)
+        .or_else(|| exception_sentence(explanation))
+        .unwrap_or_else(|| phrases(session).step(explanation))
+}
+
+/// Describes a node that halts because the user made a task fail. [`Fault`] cannot gain a variant, so the engine
+/// reports that as a full executor. The two cannot be confused, because a simulated executor has no capacity limit.
+fn exception_sentence(explanation: &Explanation) -> Option<Sentence> {
+    let (node, Fault::ExecutorFull) = explanation.fault? else { return None };
+    Some(tr!("halt-exception", node = language().who(node)).capital())
 }
 
 /// Describes a node that halts because of a contradictory leader in an epoch in which only it was elected. The message
@@ -136,6 +145,7 @@ pub fn describe_input(session: &Session, trace: StepTrace<'_>, is_unfinished: bo
     let phrases = step_phrases(session, trace.events);
     let is_described_otherwise = trace.action().is_some() || is_described_by_notes;
     let effects_sentence = (has_effects || !is_described_otherwise).then(|| phrases.input(&explanation, trace.events));
+    let effects_sentence = exception_sentence(&explanation).or(effects_sentence);
     let notes = trace.notes().map(|(id, note)| phrases.extended_note(id, note));
     phrases.join(trace.action().map(|action| phrases.action(&action)).into_iter().chain(effects_sentence).chain(notes))
 }

@@ -848,7 +848,7 @@ pub enum Command {
     },
     /// Takes all further random numbers from this seed, and draws the arrival of each message in flight again.
     Reseed { seed: u32 },
-    /// Runs a waiting task now, and makes it fail as if the executor were full. The fault handler stops the node.
+    /// Runs a waiting task now, and makes it throw an exception. The fault handler stops the node.
     FailTask { replica: u8, number: u32 },
 }
 

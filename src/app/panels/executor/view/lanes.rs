@@ -223,7 +223,8 @@ impl<'a> LaneReader<'a> {
             Some(ShutdownOutcome::Completed) => Some(label!("executor-shutdown-completed")),
             Some(ShutdownOutcome::TimedOut) => Some(label!("executor-shutdown-timed-out")),
             None => sim.fault(executor.id).map(|failure| {
-                label!(if failure.fault == Fault::ExecutorFull { "executor-fault-full" } else { "executor-fault" })
+                // A simulated executor is never full, so this fault means that the user made a task fail.
+                label!(if failure.fault == Fault::ExecutorFull { "executor-fault-exception" } else { "executor-fault" })
             }),
         };
         let has_message_queue = self.snapshot.mode == ExecutorMode::OnePoll && !executor.is_stopped;

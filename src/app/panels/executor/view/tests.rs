@@ -4,7 +4,10 @@ use super::other_mode::Mirror;
 use super::picture::{Focus, Picture, Subject};
 use super::queues::ExecutorSnapshot;
 use crate::app::common::view::replay::Transition;
-use crate::raft::{ExecutorMode, Family, ProtocolSettings, ReplicaId, ReplicaSet};
+use crate::app::common::view::wording;
+use crate::app::stage::narration::view::summary::narration;
+use crate::explain::explain;
+use crate::raft::{ExecutorMode, Family, Fault, ProtocolSettings, ReplicaId, ReplicaSet};
 use crate::scenario::Run;
 use crate::seeds::{is_quick, sample};
 use crate::session::Session;
@@ -165,10 +168,23 @@ fn any_waiting_task_can_fail_and_its_link_shows_the_stopped_driver() {
             let failed = &after.node_lanes[after.followed_node];
             assert_eq!((failed.id, failed.past_cards.last().unwrap().state), (lane.id, TaskState::Failed), "{context}");
             assert_eq!(failed.waiting_cards().count(), 0, "{context}");
+            assert!(failed.notes[0].starts_with("A task threw an exception."), "{context}");
+            let narration = narration(&reopened, false);
+            let sentence = wording::sentence(&reopened, &explain(reopened.last_step(), false));
+            for text in [narration.brief, narration.full, sentence].map(|sentence| sentence.plain(&[])) {
+                assert!(text.contains("threw an exception") && !text.contains("full"), "{context}: {text}");
+            }
             count.set(count.get() + 1);
         }
     });
     assert!(count.get() > if is_quick() { 20 } else { 100 });
+}
+
+#[test]
+fn a_full_executor_outside_a_simulation_is_still_called_full() {
+    let language = wording::language();
+    let sentence = language.fault(language.words(Family::PAPER), ReplicaId(0), Fault::ExecutorFull);
+    assert!(sentence.plain(&[]).contains("queue is full"));
 }
 
 #[test]

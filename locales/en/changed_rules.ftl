@@ -88,7 +88,7 @@ preview-truncates--always-truncates = { $node } truncates its log
 ## Membership changes and leadership transfer
 
 raft-members--committed-configuration = { $node } appends a configuration entry at { $index }. The entry takes effect only once it is { GLOSSARY("committed", "committed") }. { $members }
-raft-joint-voters--one-majority = { $old } and { $voters } form one voter set, of which any { GLOSSARY("majority", "majority") } decides.
+raft-joint-voters--one-majority = The old voters ({ $old }) and the new ones ({ $voters }) form one set, of which any { GLOSSARY("majority", "majority") } decides.
 raft-transfer-waits--early-transfer = { $node } starts a leadership transfer to { $to } and stops accepting commands. It does not wait for the target to catch up.
 raft-timeout-now-sent--early-transfer = { $node } sends TimeoutNow to { $to }, whether or not that node’s { GLOSSARY("log", "log") } is up to date.
 

@@ -6,7 +6,7 @@ use crate::slow_disks::{Faults, set_durations, stall, write};
 use crate::unsynced::{HOUR_US, crash, restart, set_interval};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, ClientOptions, Command, Durations, ExtendedNote, LossCause, Placed, Sim, TraceEventKind};
+use raftwerk::sim::{Action, ClientOptions, Command, Durations, ExtendedNote, Placed, Sim, TraceEventKind};
 use raftwerk::view::narration::narration;
 use std::sync::LazyLock;
 
@@ -225,11 +225,6 @@ pub fn withholds(session: &Session) -> bool {
         .last_trace()
         .notes()
         .any(|(_, note)| matches!(note, ExtendedNote::MessagesWithheld { .. } | ExtendedNote::QueueFull { .. }))
-}
-
-/// Whether a node has returned to an earlier term, and can repeat an election that others have already seen.
-pub fn has_reverted(session: &Session) -> bool {
-    session.sim().disk_losses().iter().any(|loss| matches!(loss.cause, LossCause::Unsynced | LossCause::Backup))
 }
 
 /// Checks the sentences about the last event.

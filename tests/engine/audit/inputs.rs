@@ -140,7 +140,8 @@ pub fn audit(session: &Session, inputs: &[HandledInput], report: &mut Report) {
         }
         if role_changes > 1 && has_timed_out(input) && status(&input.after, node).is_some() {
             report.reach(TWO_ROLES, || sentence.clone());
-            if sentence.find("time").is_none_or(|timeout| sentence.find("becomes").is_some_and(|role| role < timeout)) {
+            let trigger = sentence.find("runs immediately").or_else(|| sentence.find("time"));
+            if trigger.is_none_or(|timeout| sentence.find("becomes").is_some_and(|role| role < timeout)) {
                 report.fault(session, "the timeout is not told first".into(), || sentence.clone());
             }
         }

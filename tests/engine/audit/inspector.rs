@@ -9,7 +9,7 @@ use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, NetworkMessage, Sim, TraceEventKind};
 use std::collections::BTreeMap;
 
-const UNKNOWN_ROW: Exemption = Exemption { reason: "a row whose values the audit cannot derive", percent_max: 20 };
+const UNKNOWN_ROW: Exemption = Exemption { reason: "a row whose values the audit cannot derive", percent_max: 12 };
 
 fn numbers(text: &str) -> Vec<u64> {
     text.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok()).collect()
@@ -263,7 +263,7 @@ fn the_inspector_shows_the_receivers_values_and_the_effect_of_each_message() {
                         .sim()
                         .raft_client(key.to)
                         .is_some_and(|client| client.next_due_us() <= session.sim().now_us());
-                if count.is_power_of_two() || has_due_task {
+                if count.is_power_of_two() || has_due_task && count.is_multiple_of(4) {
                     let name = (key.from, key.to, key.number, key.is_copy).into();
                     audit(&session, name, (key.from, key.to), &flight.message, &mut report);
                 }

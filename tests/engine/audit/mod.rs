@@ -47,9 +47,7 @@ use raftwerk::view::protocol::rules::applied_rules;
 use report::{Exemption, Report};
 
 const SPLIT_BY_WORK: Exemption =
-    Exemption { reason: "the rules of an event whose effects wait for a disk", percent_max: 25 };
-const REVERTED: Exemption =
-    Exemption { reason: "an event after a disk has returned to an earlier term", percent_max: 45 };
+    Exemption { reason: "the rules of an event whose effects wait for a disk", percent_max: 15 };
 const AFTER_VIOLATION: Exemption = Exemption { reason: "an event after a violation", percent_max: 25 };
 
 /// Audits the rules and the headline after every event of a run.
@@ -73,14 +71,13 @@ fn audit_events(run: Run, report: &mut Report) {
         if !session.base().protocol.changes().is_empty() {
             wording::audit_event(&session, report);
         }
-        let has_reverted = report.skips(REVERTED, disks::has_reverted(&session));
         // The rules are compared with their effects in the same event.
-        let is_comparable = !report.skips(SPLIT_BY_WORK, disks::is_split_by_work(&session)) && !has_reverted;
+        let is_comparable = !report.skips(SPLIT_BY_WORK, disks::is_split_by_work(&session));
         if is_comparable {
             verdicts::audit(&session, before, &rows, report);
         }
         // After a violation, the invariants that the replicas rely on no longer hold.
-        if !report.skips(AFTER_VIOLATION, !before.violations().is_empty()) && !has_reverted {
+        if !report.skips(AFTER_VIOLATION, !before.violations().is_empty()) {
             if is_comparable {
                 changes::audit(&session, before, &rows, report);
             }
@@ -91,9 +88,7 @@ fn audit_events(run: Run, report: &mut Report) {
         match session.sim().violations().first() {
             None => {
                 headlines::audit(&session, report);
-                if !has_reverted {
-                    briefs::audit(&session, &inputs, &replicas, report);
-                }
+                briefs::audit(&session, &inputs, &replicas, report);
             }
             Some(violation) if violation.step == session.position() => past.audit(&session, before, report),
             Some(_) => {}

@@ -168,7 +168,8 @@ pub fn crowded(seed: u64) -> Run {
             0 | 1 => perform(&mut session, Command::SetTimeout { replica, after_us: 0 }.into()),
             2..=4 => {
                 perform(&mut session, Action::StallDisk { replica, duration_us: 60_000_000 });
-                for value in 0..3 {
+                for _ in 0..3 {
+                    let value = session.position();
                     perform(&mut session, Command::Append { replica: leader, key: 0, value, count: 1 }.into());
                     run(&mut session, random.below(12));
                 }

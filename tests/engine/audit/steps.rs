@@ -12,7 +12,7 @@ use raftwerk::sim::{HandledInput, InputSource, TraceEventKind};
 const PAUSED: StepFilter = StepFilter { has_last_event: true, has_future: false };
 
 const UNCHECKED: Exemption =
-    Exemption { reason: "a step's name that has no check, such as that of most actions", percent_max: 45 };
+    Exemption { reason: "a step's name that has no check, such as that of most actions", percent_max: 35 };
 
 /// Whether a name describes an input. `None` if there is no check for it.
 fn describes(name: &str, input: &HandledInput) -> Option<bool> {
@@ -104,7 +104,10 @@ fn an_early_step_keeps_the_name_and_the_position_that_it_had() {
         session.seek(end + 1_000);
         for step in listed_steps(&session, StepFilter::default()).into_iter().filter(|step| step.position <= end) {
             session.seek(step.position);
-            assert_eq!(listed_steps(&session, PAUSED).pop(), Some(step), "seed {seed}");
+            let original = listed_steps(&session, PAUSED).pop().expect("a step");
+            assert_eq!(original.position, step.position, "seed {seed}");
+            // Of an event with several inputs, only the action or the win is kept.
+            assert!(original.name.split(". ").any(|name| name == step.name), "seed {seed}: {original:?}, {step:?}");
             early += 1;
         }
     }

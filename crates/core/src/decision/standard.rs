@@ -3,7 +3,7 @@
 use super::twin::{log_end, role_and_term, twin_state};
 use super::{Decision, Outcome, Replay};
 use crate::raft::{Ballot, Replica, ReplicaId, RoleKind, Verdict};
-use crate::session::Session;
+use crate::session::{Session, TwinKey};
 use crate::sim::{HandledInput, Sim, TraceEventKind, notes_of};
 
 /// The way in which the standard rules would have acted differently.
@@ -73,8 +73,14 @@ impl Departure {
         if before.settings().protocol.changes().is_empty() {
             return vec![None; inputs.len()];
         }
+        let is_for_vote =
+            inputs.iter().flat_map(|input| notes_of(input.after.last_step())).any(|note| note.ballot().is_some());
         // The twin's state is known only between events, not after some of an event's tasks.
-        let state = if before.tasks_into() == 0 { twin_state(session, node, before.steps()) } else { None };
+        let state = if before.tasks_into() == 0 {
+            twin_state(session, TwinKey { node, is_for_vote }, before.steps())
+        } else {
+            None
+        };
         let mut twin_inputs = event.replay(&before.with_standard_rules(node, state.as_ref())).unwrap_or_default();
         let compare = |input: &HandledInput| {
             // The twin gets the same messages, but other timers may expire between them.

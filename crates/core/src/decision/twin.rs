@@ -5,11 +5,11 @@
 //! longer fit the twin, it starts again from the node's own state.
 //!
 //! A run can have millions of events, so its older part is repeated in blocks, and the session keeps the result. A
-//! block is skipped if the twin equals the node, and no action or change of role is near.
+//! block is skipped if the twin equals the node, and neither an action nor a change of its role is near.
 
 use super::replay::Event;
-use crate::raft::{Replica, ReplicaId, RoleKind};
-use crate::session::{Session, Twin};
+use crate::raft::{Replica, ReplicaId, RoleKind, Status};
+use crate::session::{Session, Twin, TwinKey};
 use crate::sim::{Command, MarkKind, NodeState, Sim, TraceEvent, TraceEventKind};
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -17,6 +17,9 @@ use std::ops::Range;
 const BLOCK_EVENTS: u64 = 300;
 /// This many whole blocks before a decision are never skipped.
 const RECENT_BLOCKS: u64 = 2;
+/// In a run with endless elections, no block can be skipped. The twin therefore starts between one and two times this
+/// many changes of role ago.
+const ROLE_CHANGES_MIN: usize = 32;
 
 /// The length of a node's log and the term of its last entry.
 pub(super) fn log_end(sim: &Sim, node: ReplicaId) -> Option<(u64, u32)> {
@@ -68,43 +71,53 @@ fn follow(
 }
 
 /// Whether a twin may differ from its node in something that lasts. The disk of a stopped node is not compared.
-fn may_differ(actual_sim: &Sim, node: ReplicaId, state: &NodeState) -> bool {
-    let [twin, actual] = [&actual_sim.with_standard_rules(node, Some(state)), actual_sim]
-        .map(|sim| sim.replica(node).map(|replica| (replica.status(), replica.votes(), replica.peers())));
+fn may_differ(actual_sim: &Sim, TwinKey { node, is_for_vote }: TwinKey, state: &NodeState) -> bool {
+    let [twin, actual] = [&actual_sim.with_standard_rules(node, Some(state)), actual_sim].map(|sim| {
+        let replica = sim.replica(node)?;
+        let status = replica.status();
+        Some((Status { voted: status.voted.filter(|_| is_for_vote), ..status }, replica.votes(), replica.peers()))
+    });
     actual.is_none() || twin != actual
 }
 
-/// The numbers of the blocks with an action or a change of role, and of the blocks that follow those.
-fn eventful_blocks(session: &Session) -> BTreeSet<u64> {
-    let marks = session.marks().iter().filter(|mark| !matches!(mark.what, MarkKind::Committed { .. }));
-    let positions =
-        marks.map(|mark| mark.step.saturating_sub(1)).chain(session.actions().iter().map(|action| action.step));
-    positions.flat_map(|position| [position / BLOCK_EVENTS, position / BLOCK_EVENTS + 1]).collect()
-}
-
 /// The twin's state after the first `block_count` blocks.
-fn after_blocks(session: &Session, node: ReplicaId, block_count: u64) -> Option<NodeState> {
+fn after_blocks(session: &Session, key: TwinKey, block_count: u64) -> Option<NodeState> {
+    let own_marks = session
+        .marks()
+        .iter()
+        .filter(|mark| mark.replica == key.node && matches!(mark.what, MarkKind::Became { .. } | MarkKind::Stopped));
+    let role_blocks: Vec<u64> = own_marks
+        .map(|mark| mark.step.saturating_sub(1) / BLOCK_EVENTS)
+        .take_while(|&block| block < block_count)
+        .collect();
+    let first_block = role_blocks.chunks(ROLE_CHANGES_MIN).skip(1).nth_back(1).map_or(0, |blocks| blocks[0]);
     let sim_after = |blocks| session.after_step(blocks * BLOCK_EVENTS);
     let is_on_the_way = |twin: &Twin| {
-        twin.block_count <= block_count && sim_after(twin.block_count).is_some_and(|sim| sim.digests() == twin.digests)
+        twin.blocks.start == first_block
+            && twin.blocks.end <= block_count
+            && sim_after(twin.blocks.end).is_some_and(|sim| sim.digests() == twin.digests)
     };
-    let known_twin = session.twins.get(node).filter(is_on_the_way);
-    let (first_block, mut state) = known_twin.map_or((0, None), |twin| (twin.block_count, twin.state));
-    if first_block < block_count {
-        let eventful = eventful_blocks(session);
-        for block in first_block..block_count {
+    let known_twin = session.twins.get(key).filter(is_on_the_way);
+    let (next_block, mut state) = known_twin.map_or((first_block, None), |twin| (twin.blocks.end, twin.state));
+    if next_block < block_count {
+        let action_blocks = session.actions().iter().map(|action| action.step / BLOCK_EVENTS);
+        let eventful: BTreeSet<u64> = action_blocks.chain(role_blocks).flat_map(|block| [block, block + 1]).collect();
+        for block in next_block..block_count {
             if state.is_some() || eventful.contains(&block) {
-                state = follow(session, node, block * BLOCK_EVENTS..(block + 1) * BLOCK_EVENTS, state)
-                    .filter(|state| sim_after(block + 1).is_some_and(|sim| may_differ(&sim, node, state)));
+                state = follow(session, key.node, block * BLOCK_EVENTS..(block + 1) * BLOCK_EVENTS, state)
+                    .filter(|state| sim_after(block + 1).is_some_and(|sim| may_differ(&sim, key, state)));
             }
         }
-        session.twins.put(node, Twin { block_count, digests: sim_after(block_count)?.digests(), state: state.clone() });
+        session.twins.put(
+            key,
+            Twin { blocks: first_block..block_count, digests: sim_after(block_count)?.digests(), state: state.clone() },
+        );
     }
     state
 }
 
 /// The state that a node would have at a position under the standard rules. `None` stands for its actual state.
-pub(super) fn twin_state(session: &Session, node: ReplicaId, position: u64) -> Option<NodeState> {
+pub(super) fn twin_state(session: &Session, key: TwinKey, position: u64) -> Option<NodeState> {
     let old_blocks = (position / BLOCK_EVENTS).saturating_sub(RECENT_BLOCKS);
-    follow(session, node, old_blocks * BLOCK_EVENTS..position, after_blocks(session, node, old_blocks))
+    follow(session, key.node, old_blocks * BLOCK_EVENTS..position, after_blocks(session, key, old_blocks))
 }

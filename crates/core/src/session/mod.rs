@@ -49,7 +49,7 @@ pub(crate) use dry_run::{DryRun, just_elected};
 pub use opening::{Difference, Opening};
 #[doc(hidden)]
 pub use saved::SavedBranch;
-pub(crate) use twins::Twin;
+pub(crate) use twins::{Twin, TwinKey};
 pub use until::{Jump, Search};
 
 use crate::executor::NEVER;

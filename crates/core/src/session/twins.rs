@@ -3,29 +3,37 @@
 use crate::raft::ReplicaId;
 use crate::sim::{Digests, NodeState};
 use std::collections::BTreeMap;
+use std::ops::Range;
 use std::sync::{Arc, Mutex};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct TwinKey {
+    pub node: ReplicaId,
+    /// Whether the twin has to answer a vote request. Only then is it worth following for a vote that the node forgot.
+    pub is_for_vote: bool,
+}
 
 #[derive(Clone, Debug)]
 pub(crate) struct Twin {
-    /// How many blocks of events the twin has followed.
-    pub block_count: u64,
-    /// The run's digests at that point, which tell whether the twin belongs to the current branch.
+    /// The blocks of events that the twin has followed.
+    pub blocks: Range<u64>,
+    /// The run's digests after them, which tell whether the twin belongs to the current branch.
     pub digests: Digests,
     pub state: Option<NodeState>,
 }
 
 /// Unlike a `RefCell`, a `Mutex` lets the released `Session` stay unwind-safe.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Twins(Arc<Mutex<BTreeMap<ReplicaId, Twin>>>);
+pub(crate) struct Twins(Arc<Mutex<BTreeMap<TwinKey, Twin>>>);
 
 impl Twins {
-    pub fn get(&self, node: ReplicaId) -> Option<Twin> {
-        self.0.lock().ok()?.get(&node).cloned()
+    pub fn get(&self, key: TwinKey) -> Option<Twin> {
+        self.0.lock().ok()?.get(&key).cloned()
     }
 
-    pub fn put(&self, node: ReplicaId, twin: Twin) {
+    pub fn put(&self, key: TwinKey, twin: Twin) {
         if let Ok(mut twins) = self.0.lock() {
-            twins.insert(node, twin);
+            twins.insert(key, twin);
         }
     }
 }

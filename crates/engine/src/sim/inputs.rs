@@ -116,7 +116,9 @@ impl Grouping {
 
     /// A poll continues the current input, unless it finds an expired timer.
     fn add_poll(&mut self, task: TraceEvent, effects: &[TraceEvent]) {
-        let is_timer_task = matches!(task.what, TraceEventKind::Task { kind: TaskKind::Timer(_), .. });
+        // A timer without a delay only continues the work of the input that armed it.
+        let is_timer_task =
+            matches!(task.what, TraceEventKind::Task { kind: TaskKind::Timer(_), queued_for_us: 1.., .. });
         let is_timeout = notes_of(effects).any(|note| is_timer_task || note.is_timeout());
         if is_timeout && self.current.source != InputSource::Timer {
             self.begin(InputSource::Timer, false);

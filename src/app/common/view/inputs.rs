@@ -1,7 +1,7 @@
 //! Selects the [inputs](Input) of an event that a text mentions. Nearly every event has only one.
 
 use crate::explain::change;
-use crate::sim::{Input, InputSource, StepTrace, TraceEventKind};
+use crate::sim::{Command, EventName, Input, InputSource, StepTrace, TraceEventKind};
 
 /// A callout or the name of a step mentions at most this many inputs. The event's full sentence has them all.
 pub const SHORT_TEXT_INPUTS_MAX: usize = 4;
@@ -26,4 +26,16 @@ pub fn told_inputs(trace: StepTrace<'_>) -> Vec<Input> {
         inputs.retain(is_told);
     }
     inputs
+}
+
+/// Omits the user's command to deliver a message, so that the delivery reads like any other.
+pub fn as_if_scheduled(trace: StepTrace<'_>) -> StepTrace<'_> {
+    match trace.events.split_first() {
+        Some((first, rest))
+            if matches!(first.what, TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } })) =>
+        {
+            StepTrace::new(rest, trace.extended)
+        }
+        _ => trace,
+    }
 }

@@ -8,7 +8,7 @@ use raftwerk::decision::Outcome;
 use raftwerk::raft::classic::MessageKind;
 use raftwerk::raft::{AnyKind, Family, Traffic, Verdict};
 use raftwerk::session::Session;
-use raftwerk::sim::TraceEventKind;
+use raftwerk::sim::{Sim, TraceEventKind};
 
 const SECOND_VOTE: &str = "a second vote in one term";
 const OUTDATED_LOG: &str = "a vote for an outdated log";
@@ -18,7 +18,7 @@ const OLD_COMMIT: &str = "a commit of an earlier term's entry";
 pub const EXPECTED: [&str; 5] = [SECOND_VOTE, OUTDATED_LOG, MINORITY_WIN, MINORITY_COMMIT, OLD_COMMIT];
 
 const UNJUDGED: Exemption =
-    Exemption { reason: "a changed rule in KRaft, on a slow disk or with new voters", percent_max: 25 };
+    Exemption { reason: "a changed rule in KRaft, on a slow disk or with new voters", percent_max: 20 };
 
 fn is_majority(event: &Event<'_>, nodes: &Nodes) -> bool {
     event.voter_sets().iter().all(|set| 2 * set.intersection(nodes).count() > set.len())
@@ -29,14 +29,18 @@ fn has_pre_votes(event: &Event<'_>) -> bool {
     event.received.iter().any(|message| message.summary.kind == AnyKind::Classic(MessageKind::PreVote))
 }
 
-/// Whether the voter has granted its vote in this term to another candidate, in an earlier event.
+/// Whether the voter's first vote in this term was for another candidate. Any node may repeat its first vote.
 fn has_voted_for_another(session: &Session, event: &Event<'_>) -> bool {
     let (node, term) = (event.callout.node, event.is().epoch);
-    session.sent().any(|line| {
-        matches!(line.what, TraceEventKind::Sent { to, summary, .. }
-            if line.replica == node && Some(to) != event.callout.peer && summary.kind.rpc() == Some("RequestVote")
-                && (summary.verdict, summary.epoch) == (Verdict::Granted, term))
-    })
+    let first_vote = session.sent().find_map(|line| match line.what {
+        TraceEventKind::Sent { to, summary, .. }
+            if line.replica == node && summary.kind.rpc() == Some("RequestVote") =>
+        {
+            ((summary.verdict, summary.epoch) == (Verdict::Granted, term)).then_some(to)
+        }
+        _ => None,
+    });
+    first_vote.is_some() && first_vote != event.callout.peer
 }
 
 /// The node itself, and those from which it has a positive response of its term.
@@ -100,7 +104,12 @@ pub fn audit(session: &Session, event: &Event<'_>, report: &mut Report) {
     }
     let claim = callout.standard_outcome.as_deref().unwrap_or_default();
     // Under these changes, a standard node may have other voters.
-    let can_judge_win = !has_pre_votes(event) && !event.changes(&["config_rolls_back", "config_from_log"]);
+    let is_joint = |sim: &Sim| {
+        sim.replica(callout.node).and_then(|it| it.classic()).is_some_and(|it| it.members().latest().1.is_joint())
+    };
+    let can_judge_win = !(event.changes(&["both_majorities"]) && is_joint(event.before))
+        && !has_pre_votes(event)
+        && !event.changes(&["config_rolls_back", "config_from_log"]);
     match contradiction(session, event) {
         Some(kind) if says_changed => report.reach(kind, detail),
         Some(kind) => report.fault(session, format!("{kind} is given as standard"), detail),

@@ -24,9 +24,11 @@ use std::sync::LazyLock;
 const WORDS_MAX: usize = 20;
 const SEVERAL: &str = "a callout about several inputs";
 const RELEASES: Exemption =
-    Exemption { reason: "whether an event that sends withheld messages needs a callout", percent_max: 5 };
+    Exemption { reason: "whether an event that sends withheld messages needs a callout", percent_max: 2 };
 /// Random runs rarely produce these.
-const RARE: [&str; 2] = [
+const RARE: [&str; 4] = [
+    "I was still the leader in term {n}.",
+    "I win, but step down at once.",
     "The previous entry is in my snapshot, so it needs no check.",
     "In term {n}, I already voted for it under another directory ID.",
 ];
@@ -56,7 +58,10 @@ fn hides_second_result(event: &Event<'_>) -> bool {
         .last_step()
         .iter()
         .filter(|line| matches!(line.what, TraceEventKind::Note(note) if note.ballot().is_some()));
-    let has_changed_log = event.is().role == RoleKind::Follower && event.is().end_offset != event.was().end_offset;
+    // A leader that removes itself has no leader afterwards, and has appended its own entries.
+    let has_changed_log = event.is().role == RoleKind::Follower
+        && event.is().leader.is_some()
+        && event.is().end_offset != event.was().end_offset;
     ["I step down.", "I end my election."].contains(&event.callout.result.as_str())
         && (votes.count() == 1 || has_changed_log)
 }

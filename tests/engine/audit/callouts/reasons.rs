@@ -105,6 +105,9 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I am still the leader in term {n}.", |event, values| {
         event.is().role == RoleKind::Leader && event.has_term(values[0]) && event.follows(false)
     }),
+    ("I was still the leader in term {n}.", |event, values| {
+        event.has_left(RoleKind::Leader) && u64::from(event.was().epoch) == values[0] && event.follows(false)
+    }),
     ("I heard from a leader {n} ms ago, within the {n} ms timeout.", |event, values| {
         let raftwerk::raft::ProtocolSettings::Classic(raft) = &event.after.settings().protocol else { return false };
         values[0] < values[1]

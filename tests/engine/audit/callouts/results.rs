@@ -3,7 +3,7 @@
 use super::event::{Claim, Event, number};
 use crate::audit::facts::{Nodes, needed};
 use raftwerk::raft::{Replica, RoleKind, Verdict};
-use raftwerk::sim::{Sim, TraceEvent, TraceEventKind};
+use raftwerk::sim::{Sim, TraceEvent, TraceEventKind, notes_of};
 
 fn is_asked(event: &Event<'_>, is_pre_vote: bool) -> bool {
     event.got(|request| {
@@ -85,9 +85,11 @@ pub static ALL: &[(&str, Claim)] = &[
     }),
     ("I end my election.", |event, _| event.has_left(RoleKind::Candidate) && event.is().role != RoleKind::Leader),
     ("I step down.", |event, _| event.has_left(RoleKind::Leader)),
-    // A candidate that is shutting down resigns as soon as it wins.
-    ("I resign.", |event, _| {
-        event.has_left(RoleKind::Leader) || event.has_left(RoleKind::Candidate) && event.is().role == RoleKind::Resigned
+    ("I resign.", |event, _| event.has_left(RoleKind::Leader)),
+    ("I win, but step down at once.", |event, _| {
+        let has_won = notes_of(event.after.last_step())
+            .any(|note| note.role_change().is_some_and(|change| change.to == RoleKind::Leader));
+        has_won && event.is().role != RoleKind::Leader
     }),
     ("I append {n} entry.", |event, values| event.is().end_offset == event.was().end_offset + values[0]),
     ("Changed rule: I append anyway.", |event, _| {

@@ -1,7 +1,9 @@
 //! The checks of KRaft's own sentences. Those about roles are checked in `inputs`.
 
 use super::Check;
+use crate::audit::facts::id;
 use raftwerk::raft::{RoleKind, Verdict};
+use raftwerk::sim::InputSource;
 
 /// As elsewhere, the templates say "term" for "epoch".
 pub(super) const KRAFT: &[(&str, Check)] = &[
@@ -16,7 +18,7 @@ pub(super) const KRAFT: &[(&str, Check)] = &[
     ("{nodes} sent this Fetch {*}", |it| it.is_from(0)),
     ("{nodes}’s exchange with {nodes} fails {*}", |it| it.is_from(1) || it.sends(1, Verdict::Refused)),
     ("{nodes}’s (?:request to|retry backoff for) {nodes} (?:timed out and can be retried|has expired).", |it| {
-        it.source == super::InputSource::Timer && it.node != it.other(1)
+        it.source == InputSource::Timer && it.node != it.other(1)
     }),
     ("{nodes} learns that {nodes} is the leader of term {n} and starts fetching from it.", |it| {
         it.follows(1) && it.in_term(2) || it.is().role == RoleKind::Candidate
@@ -31,8 +33,9 @@ pub(super) const KRAFT: &[(&str, Check)] = &[
     ("{nodes} sends {n} records? to {nodes}, starting at offset {n}. {*}", |it| {
         it.sends(2, Verdict::Plain) && it.n(3) + it.n(1) <= it.is().end_offset
     }),
-    ("{nodes} is caught up at offset {n}, so {nodes} holds the Fetch {*}", |it| {
-        it.is_from(0) && it.n(1) == it.was().end_offset
+    ("{nodes} has no record ready for {nodes} at offset {n}, so it holds the Fetch {*}", |it| {
+        let unsynced = it.before.first_unsynced(id(it.node), it.before.now_us());
+        it.is_from(1) && (unsynced.unwrap_or(it.was().end_offset)..=it.was().end_offset).contains(&it.n(2))
     }),
     ("No new records arrived in time, so {nodes} sends {nodes} an empty Fetch response.", |it| {
         it.sends(1, Verdict::Plain)

@@ -148,7 +148,8 @@ impl Claim<'_> {
     }
 
     fn has_committed(&self, part: usize) -> bool {
-        self.is().committed >= Some(self.n(part)) && self.was().committed < Some(self.n(part))
+        self.is().committed >= Some(self.n(part))
+            && status(self.before, self.node).and_then(|was| was.committed) < Some(self.n(part))
     }
 
     fn commits(&self, part: usize) -> bool {
@@ -520,7 +521,7 @@ pub fn sentence(session: &Session, event: &TraceEvent) -> Option<String> {
 }
 
 const STOPPED: Exemption = Exemption { reason: "a sentence about a node that stops in the same event", percent_max: 1 };
-const WITHOUT_TEMPLATE: Exemption = Exemption { reason: "a KRaft sentence that has no template", percent_max: 20 };
+const WITHOUT_TEMPLATE: Exemption = Exemption { reason: "a KRaft sentence that has no template", percent_max: 12 };
 
 pub fn audit(session: &Session, input: &HandledInput, replicas: &Replicas, report: &mut Report) {
     static TEMPLATES: LazyLock<Vec<(Template, Check)>> = LazyLock::new(|| {

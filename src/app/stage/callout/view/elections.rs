@@ -68,12 +68,15 @@ fn earlier_vote_reason(speaker: Speaker<'_>) -> Option<Reason> {
 /// The reason that a leader may still be active, so that no election is needed.
 fn active_leader_reason(speaker: Speaker<'_>) -> Option<String> {
     let Decision { node, check, .. } = speaker.decision;
-    let status = speaker.sim_after.status(*node)?;
+    let (old_status, status) = (speaker.sim_before.status(*node)?, speaker.sim_after.status(*node)?);
     if let Some(elapsed_ms) = check.number(&["sinceRestartMs"]) {
         return Some(label!("callout-recent-restart", elapsed = elapsed_ms));
     }
     Some(match check.number(&["sinceContactMs"]).zip(check.number(&["minTimeoutMs"])) {
         _ if status.role == RoleKind::Leader => label!("callout-still-leader", term = speaker.current_term_text()?),
+        _ if old_status.role == RoleKind::Leader => {
+            label!("callout-was-leader", term = speaker.term_text(old_status.epoch.into()))
+        }
         Some((elapsed_ms, timeout_ms)) => label!("callout-recent-leader", elapsed = elapsed_ms, timeout = timeout_ms),
         None => label!("callout-fetching", node = speaker.node_name(status.leader?)),
     })
@@ -180,7 +183,7 @@ fn lost_quorum_reason(speaker: Speaker<'_>) -> Option<Reason> {
 
 /// A leader steps down, or a candidate gives up.
 pub(super) fn step_down(speaker: Speaker<'_>) -> Option<Statement> {
-    let Decision { outcome, check, checks, .. } = speaker.decision;
+    let Decision { node, outcome, check, checks, .. } = speaker.decision;
     let reason = match check.name {
         RuleName::HigherTerm | RuleName::HigherEpoch => speaker.term_mismatch()?,
         RuleName::FollowLeader => known_leader_reason(speaker)?.into(),
@@ -190,6 +193,8 @@ pub(super) fn step_down(speaker: Speaker<'_>) -> Option<Statement> {
     };
     let outcome_text = match outcome {
         Outcome::Concede => label!("callout-concede"),
+        // A candidate that is shutting down or is no voter can leave office as soon as it has won.
+        _ if speaker.sim_before.status(*node)?.role != RoleKind::Leader => label!("callout-win-and-step-down"),
         _ if checks.last(&[RuleName::Resign]).is_some() => label!("callout-resign"),
         _ => label!("callout-step-down"),
     };

@@ -5,7 +5,7 @@
 //! cases in which it would be misleading.
 
 use super::disks;
-use crate::app::common::view::inputs::told_inputs;
+use crate::app::common::view::inputs::{as_if_scheduled, told_inputs};
 use crate::app::common::view::wording;
 use crate::explain::{Change, Write, is_forced_timeout};
 use crate::raft::{Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RoleKind};
@@ -252,6 +252,6 @@ pub(super) fn brief(session: &Session, step: u64, change: Change, trace: &[Trace
                 .unwrap_or_else(|| wording::step_phrases(session, &input.events).brief(change, &context))
         }
         // A brief draws on the present state, which shows only the result of the last input.
-        _ => wording::describe(session, trace, false),
+        _ => wording::describe(session, as_if_scheduled(trace), false),
     }
 }

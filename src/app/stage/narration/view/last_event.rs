@@ -1,9 +1,10 @@
 //! The description of the last event in the protocol view.
 
+use crate::app::common::view::inputs::as_if_scheduled;
 use crate::app::common::view::wording;
 use crate::raft::NoteCategory;
 use crate::session::Session;
-use crate::sim::{Command, EventName, StepTrace, TraceEvent, TraceEventKind};
+use crate::sim::{TraceEvent, TraceEventKind};
 use crate::text::Sentence;
 use crate::tr;
 
@@ -33,20 +34,7 @@ fn vote_decision(session: &Session) -> Option<(u64, Sentence)> {
 /// with the voter's reason.
 #[must_use]
 pub fn describe_last_event(session: &Session) -> Sentence {
-    // Omit the user's command to deliver the message, which precedes the delivery itself.
-    let trace = match session.last_step() {
-        [first_event, rest @ ..]
-            if matches!(
-                first_event.what,
-                TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } })
-            ) =>
-        {
-            rest
-        }
-        trace => trace,
-    };
-    let is_unfinished = session.is_open();
-    let sentence = wording::describe(session, StepTrace::new(trace, session.last_trace().extended), is_unfinished);
+    let sentence = wording::describe(session, as_if_scheduled(session.last_trace()), session.is_open());
     match vote_decision(session) {
         Some((step, reason)) => tr!("narration-vote", now = sentence, event = step, reason = reason),
         None => sentence,

@@ -293,5 +293,9 @@ const EVENTS: [&str; 5] = [
 ];
 
 pub fn expected() -> impl Iterator<Item = String> {
-    SLOWNESS.into_iter().chain(LOSSES).map(|(name, _)| name).chain(EVENTS).map(str::to_owned)
+    LOSSES.into_iter().map(|(name, _)| name).chain(EVENTS).map(str::to_owned)
+}
+
+pub fn expected_slowness() -> impl Iterator<Item = String> {
+    SLOWNESS.into_iter().map(|(name, _)| name.to_owned())
 }

@@ -187,10 +187,16 @@ fn sentences_are_true_with_slow_and_lossy_disks() {
     for seed in sample(seeds(200)) {
         audit_events(disks::random(seed, seed % 8 >= 4), &mut report);
     }
+    report.finish(disks::expected());
+}
+
+#[test]
+fn the_advice_on_slow_work_ends_the_stall() {
+    let mut report = Report::default();
     for seed in sample(seeds(200)) {
         stalls::audit(disks::troubled(seed), &mut report);
     }
-    report.finish(disks::expected());
+    report.finish(disks::expected_slowness());
 }
 
 #[test]

@@ -154,14 +154,19 @@ fn simulate_election_after_timeouts(sim: &Sim, now_us: u64, id: ReplicaId, candi
 fn simulate_election(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyReplica, timed_out: ReplicaSet) -> Prospect {
     let (status, tally) = (candidate.status(), candidate.votes());
     let (voters, reachable_voters) = (tally.voters, reach(sim, id, tally.voters));
-    let win_if_in_time =
-        |votes| Prospect::new(timing_obstacle(sim, now_us, id, votes).unwrap_or(QuestionAnswer::Nothing), votes);
+    let win_if_in_time = |trial: &TrialElection<'_>| {
+        // A voter that rejected only the term can take the place of a slow one in a later round.
+        let is_not_ahead = |&voter: &ReplicaId| sim.log(voter).is_some_and(|log| log.last() <= candidate.log().last());
+        let later_votes = trial.voters_with_ballot(Ballot::TermTaken).iter().filter(is_not_ahead).collect();
+        let obstacle = timing_obstacle(sim, now_us, id, trial.supporters().union(later_votes));
+        Prospect::new(obstacle.unwrap_or(QuestionAnswer::Nothing), trial.supporters())
+    };
     let mut trial = TrialElection::new(sim, now_us, id, candidate, reachable_voters);
     trial.let_time_out(timed_out);
     if timed_out.is_empty() && matches!(status.role, RoleKind::Candidate | RoleKind::Prospective) {
         trial.finish_current_round();
         if trial.is_won() {
-            return win_if_in_time(trial.supporters());
+            return win_if_in_time(&trial);
         }
     }
     // `lacking` returns the voter set in which these nodes are not a majority. A joint configuration has two sets.
@@ -192,7 +197,7 @@ fn simulate_election(sim: &Sim, now_us: u64, id: ReplicaId, candidate: &AnyRepli
     // The node wins eventually. If it is a candidate now, its current term may still be lost to other candidates.
     let voted_for_others = votes_cast(sim, status.epoch, |other| other != id).intersection(voters.all());
     let remaining_votes = votes.without(voted_for_others).union(tally.granted);
-    match (win_if_in_time(votes), voters.lacking(remaining_votes)) {
+    match (win_if_in_time(&trial), voters.lacking(remaining_votes)) {
         (Prospect { because: QuestionAnswer::Nothing, .. }, Some(unmet_quorum))
             if status.role == RoleKind::Candidate =>
         {

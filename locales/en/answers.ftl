@@ -22,6 +22,12 @@ answer-about = { $count ->
         [one] { $nodes }: { $answer }
        *[other] For each of { $nodes }: { $answer }
     }
+pause-clause = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } paused
+pause-remark = { $pause }.
+pause-condition = This is the case while { $pause }.
 answer-unknown = No cause is known.
 
 ## Headlines and narration
@@ -47,6 +53,9 @@ brief-wiped = { $nodes } restarted with an empty disk.
 reason-pre-votes = This node has { $votes } of the { $need } pre-votes it needs to start an election.
 reason-new-disk = This node is an observer because its new directory ID is not in the voter set.
 reason-lacks-majority = This leader cannot contact a majority of { $nodes }.
+reason-pause-blocks-commit = This leader cannot commit a new write while { $pause }.
+reason-leader-paused = This node’s leader, { $nodes }, is paused. If this node times out first, it will start an election.
+answer-pause-blocks-votes = This node cannot get enough votes while { $pause }.
 answer-can-win = This node can win with the { $count ->
         [one] vote
        *[other] votes
@@ -68,6 +77,7 @@ answer-unaware-voters = { $count ->
 answer-can-win-if = { $nodes } can win an election, provided that the votes arrive in time.
 answer-shutting-down = This node is shutting down and will make no new attempt to be elected.
 answer-no-winner = No node can be elected now.
+answer-no-winner-paused = No node can be elected while { $pause }.
 answer-needs-votes = This node needs { $need } { $need ->
         [one] vote
        *[other] votes

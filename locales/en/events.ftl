@@ -2,6 +2,7 @@
 
 event-voted-for-older = { $node } votes for { $candidate }, whose { GLOSSARY("log", "log") } ({ $theirs }) is less up-to-date than the voter’s ({ $ours }). The election restriction is disabled.
 event-pre-voted-for-older = { $node } grants a pre-vote to { $candidate }, whose { GLOSSARY("log", "log") } ({ $theirs }) is less up-to-date than the voter’s ({ $ours }). The election restriction is disabled.
+event-voted-after-own-vote = { $node } votes for { $candidate }, although it already voted for itself in { $term }. The one-vote rule is disabled.
 event-voted-again = { $node } votes for { $candidate }, although it already voted for { $previous } in { $term }. The one-vote rule is disabled.
 event-pre-vote-rejected = { $node } rejects { $candidate }’s PreVote request because { $reason }.
 event-vote-rejected = { $node } rejects { $candidate }’s vote request because { $reason }.

@@ -48,11 +48,17 @@ election-requests-pre-votes = { $nodes } { $count ->
     } requesting pre-votes.
 election-cannot-win = { $node } cannot win { $term }: { $reasons }.
 election-cannot-win-pre-vote = { $node } cannot win this pre-vote: { $reasons }.
+election-paused = { $nodes } cannot win while { $pause }.
+election-paused-and = { $node } cannot win { $term } while { $pause }: { $reasons }.
 election-logs-behind = { $nodes } cannot win: their logs are behind.
 election-too-few-left = { $nodes } cannot win: too few votes are left for them.
 election-and = { $first }, and { $second }
 election-log-behind = its log is behind
 election-voted-for = { $nodes } voted for { $rival }
+election-voted-for-self = { $nodes } voted for { $count ->
+        [one] itself
+       *[other] themselves
+    }
 election-voted-for-others = { $nodes } voted for others
 election-logs-ahead = { $nodes } { $count ->
         [one] has a newer log
@@ -75,6 +81,10 @@ election-unreachable = { $nodes } { $count ->
         [one] is
        *[other] are
     } unreachable
+election-paused-without-link = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } paused and disconnected
 election-silent = no vote is coming from { $nodes }
 repeats-pre-votes-granted = The last { $count } outcomes were pre-votes from { $nodes }.
 repeats-rejections-sent = The last { $count } outcomes were rejections by { $nodes }.
@@ -184,6 +194,7 @@ stall-cannot-commit = No new write can commit
 stall-no-leader = No leader is being elected
 stall-unstable-leader = No leader lasts
 stall-no-commits = Writes are not committing
+stall-while-paused = { $symptom } while { $pause }
 stall-read = The read also needs a majority, and blocks its client.
 stall-lease-read = The read needs a majority or a lease, and blocks its client.
 
@@ -214,6 +225,7 @@ stall-partitioned = no side of the partition has enough running voters for a maj
 stall-disconnected = no voter can exchange messages with a majority in both directions
 stall-isolated-leader = { $node } remains the leader, but cannot exchange messages with a majority
 stall-no-successor = { $node } is isolated from a majority, whose elections have not produced a new leader yet
+stall-paused-leader = no other node has taken over as the leader
 stall-outdated-log = { $node } can reach a majority, but its log is less up-to-date than that of { $nodes }
 stall-unaware-voters = { $nodes } { $count ->
         [one] has not learned of becoming a voter, and rejects

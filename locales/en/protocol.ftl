@@ -251,6 +251,7 @@ task-shutdown = shutdown request
 ## Votes and entries in the cluster view
 
 node-voted-for = voted for { $node }
+node-voted-for-self = voted for itself
 table-voted-for = voted for
 client-caption-waiting = waiting
 client-caption-unsure = unsure

@@ -365,6 +365,7 @@ outcome-unreachable = { $nodes } { $count ->
        *[other] request
     } votes, but cannot reach enough voters.
 outcome-any-unreachable = No candidate can reach enough voters.
+outcome-pause-blocks-votes = No candidate gets enough votes while { $pause }.
 outcome-log-rejected = { $nodes } { $count ->
         [one] requests votes, but is rejected for its log
        *[other] request votes, but are rejected for their logs

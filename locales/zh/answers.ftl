@@ -18,6 +18,9 @@ answer-nodes = { $count ->
     }
 answer-join = { $first }{ $second }
 answer-about = { $nodes }：{ $answer }
+pause-clause = { $nodes } 暂停
+pause-remark = 目前{ $pause }运行。
+pause-condition = { $pause }期间都是如此。
 answer-unknown = 原因不明。
 
 ## Headlines and narration
@@ -43,6 +46,9 @@ brief-wiped = { $nodes } 以空磁盘重启。
 reason-pre-votes = 它在发起选举前先请求预投票：有 { $votes } 票，需要 { $need } 票。
 reason-new-disk = 它是观察者：它的新磁盘的目录 ID 不在投票者集合中。
 reason-lacks-majority = 它在领导，但联系不到{ $nodes } 中的多数派。
+reason-pause-blocks-commit = { $pause }期间，该领导者无法提交新的写入。
+reason-leader-paused = 该节点的领导者（{ $nodes }）已暂停。若计时器先到期，该节点将发起选举。
+answer-pause-blocks-votes = { $pause }期间，该节点得不到足够的选票。
 answer-can-win = 它可以凭{ $nodes } 的选票当选。
 answer-can-win-after = 等{ $after } 对前任领导者超时之后，它可以凭{ $nodes } 的选票当选。
 answer-timer-suppressed = 但只要还能收到{ $leader } 的消息，它就不会超时，而该领导者无法提交。
@@ -55,6 +61,7 @@ answer-unaware-voters = { $nodes } 还不知道自己已是投票者，不会对
 answer-can-win-if = { $nodes } 只要选票及时到达，就能当选。
 answer-shutting-down = 它正在关闭，不会再发起新的竞选。
 answer-no-winner = 现在没有节点能当选。
+answer-no-winner-paused = { $pause }期间，没有节点能当选。
 answer-needs-votes = 它需要 { $need } 票。
 answer-only-votes = 它需要 { $need } 票，只能得到 { $count } 票。
 answer-last-term-lower = 它无法当选：其最后一个条目的{ $word }为 { $term }，低于{ $nodes }。

@@ -2,6 +2,7 @@
 
 event-voted-for-older = { $node } 投票给{ $candidate }，尽管对方的{ GLOSSARY("log", "日志") }（{ $theirs }）不如自己的（{ $ours }）新。选举限制已禁用。
 event-pre-voted-for-older = { $node } 同意{ $candidate } 的预投票，尽管对方的{ GLOSSARY("log", "日志") }（{ $theirs }）不如自己的（{ $ours }）新。选举限制已禁用。
+event-voted-after-own-vote = { $node } 投票给{ $candidate }，尽管它在{ $term } 已投给自己。只投一票的规则已禁用。
 event-voted-again = { $node } 投票给{ $candidate }，尽管它在{ $term } 已投给{ $previous }。只投一票的规则已禁用。
 event-pre-vote-rejected = { $node } 拒绝{ $candidate } 的预投票请求，因为{ $reason }。
 event-vote-rejected = { $node } 拒绝{ $candidate } 的投票请求，因为{ $reason }。

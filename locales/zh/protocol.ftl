@@ -236,6 +236,7 @@ task-shutdown = 关闭请求
 ## Votes and entries in the cluster view
 
 node-voted-for = 投给了 { $node }
+node-voted-for-self = 投给了自己
 table-voted-for = 投给
 client-caption-waiting = 等待中
 client-caption-unsure = 不确定

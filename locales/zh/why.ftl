@@ -286,6 +286,7 @@ outcome-votes-divided = { $nodes } 瓜分选票，谁都得不到足够的票。
 outcome-any-votes-divided = 多个候选人瓜分选票，谁都得不到足够的票。
 outcome-unreachable = { $nodes } 请求选票，但联系不到足够的投票者。
 outcome-any-unreachable = 没有候选人能联系到足够的投票者。
+outcome-pause-blocks-votes = { $pause }期间，没有候选人能得到足够的选票。
 outcome-log-rejected = { $nodes } 请求选票，但因日志而被拒绝。
 outcome-any-log-rejected = 候选人因日志而被拒绝。
 outcome-ignored = 仍能收到领导者消息的投票者忽略{ $nodes }。

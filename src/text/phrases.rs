@@ -70,6 +70,20 @@ impl<'a> Phrases<'a> {
         tr!(for self, message_id, nodes = self.nodes(nodes), count = nodes.len()).capital()
     }
 
+    /// The clause "node 3 is paused".
+    pub(crate) fn pause(self, nodes: ReplicaSet) -> Sentence {
+        tr!(for self, "pause-clause", nodes = self.nodes_with_and(nodes), count = nodes.len())
+    }
+
+    /// A message whose only argument is the [`$pause`](Self::pause) of some nodes. Empty if there are none.
+    pub(crate) fn about_pause(self, message_id: &str, nodes: ReplicaSet) -> Sentence {
+        if nodes.is_empty() {
+            Sentence::default()
+        } else {
+            tr!(for self, message_id, pause = self.pause(nodes)).capital()
+        }
+    }
+
     /// Joins sentences into a paragraph, and skips empty ones.
     pub fn join(self, sentences: impl IntoIterator<Item = Sentence>) -> Sentence {
         let non_empty_sentences = sentences.into_iter().filter(|sentence| !sentence.is_empty());

@@ -61,7 +61,7 @@ fn the_headline_names_both_candidates_when_one_is_ahead() {
     while [1, 2].iter().all(|&it| session.sim().votes(id(it)).unwrap().granted.len() == 1) && session.step() {}
     assert_eq!(
         narration(&session, false).headline.plain(&[]),
-        "Node 1 can still win. Node 2 cannot win term 1: nodes 1, 3, 4 and 5 voted for node 1."
+        "Node 1 can still win. Node 2 cannot win term 1: node 1 voted for itself, and nodes 3, 4 and 5 voted for node 1."
     );
 }
 

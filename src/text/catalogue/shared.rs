@@ -46,7 +46,11 @@ pub fn voted_again(
     previous: ReplicaId,
     term: Sentence,
 ) -> Sentence {
-    say!(locale, "event-voted-again", node, candidate, previous, term)
+    if previous == node {
+        say!(locale, "event-voted-after-own-vote", node, candidate, term)
+    } else {
+        say!(locale, "event-voted-again", node, candidate, previous, term)
+    }
 }
 
 pub fn vote_rejected(

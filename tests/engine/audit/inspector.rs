@@ -63,7 +63,10 @@ fn expected(
         }
         "vote" if summary.verdict == Verdict::REQUEST => {
             let is_new = summary.epoch > own.epoch;
-            let shown = own.voted.map(|id| if is_new { summary.epoch.into() } else { number(id) });
+            let shown = own
+                .voted
+                .filter(|&id| is_new || id != to)
+                .map(|id| if is_new { summary.epoch.into() } else { number(id) });
             // In KRaft, a repeated request can be from another disk.
             let is_free = (own.voted != Some(from)).then_some(is_new || own.voted.is_none());
             (vec![number(from)], shown.into_iter().collect(), is_free)

@@ -16,6 +16,8 @@ pub mod durability;
 mod election;
 mod entry;
 mod moment;
+#[doc(hidden)]
+pub mod pause;
 mod reason;
 #[doc(hidden)]
 pub mod slow_work;

@@ -5,7 +5,7 @@
 
 use super::obstacle::{Obstacle, Proofs};
 use super::script::{PHASE_BUDGET, deliver_vote_messages};
-use crate::explain::{is_running, reach};
+use crate::explain::{delivers, is_running};
 use crate::raft::{Log, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::session::{Driver, DryRun, Session};
 use crate::sim::Sim;
@@ -23,8 +23,10 @@ pub enum VoteObstacle {
     /// It has rejected the request for a reason that its state no longer shows.
     Rejected,
     Down,
-    /// It is paused, or a link to it is blocked.
+    /// A link to it or from it delivers nothing.
     Unreachable,
+    /// It is paused, but a resume would not help, because of such a link.
+    PausedWithoutLink,
     /// The request or the response was lost or ignored.
     Silent,
 }
@@ -36,6 +38,11 @@ pub enum CandidateStatus {
     LogBehind,
     /// These voters together are enough to defeat it.
     TooFewVotes(Vec<(VoteObstacle, ReplicaSet)>),
+    /// Its defeat is certain only while these nodes are paused. `reasons` has the other voters that it takes, if any.
+    WhilePaused {
+        paused: ReplicaSet,
+        reasons: Vec<(VoteObstacle, ReplicaSet)>,
+    },
     Unknown,
 }
 
@@ -80,23 +87,32 @@ fn vote_obstacle(session: &Session, candidate: ReplicaId, voter: ReplicaId) -> O
         true if is_pre_vote && has_leader() => VoteObstacle::HasLeader,
         true => VoteObstacle::Rejected,
         false if sim.replica(voter).is_none() => VoteObstacle::Down,
-        false if !reach(sim, candidate, tally.voters).contains(voter) => VoteObstacle::Unreachable,
-        false => VoteObstacle::Silent,
+        false if delivers(sim, candidate, voter) && delivers(sim, voter, candidate) => VoteObstacle::Silent,
+        false if sim.is_paused(voter) => VoteObstacle::PausedWithoutLink,
+        false => VoteObstacle::Unreachable,
     })
 }
 
-/// Names the most lasting reasons that together defeat a node, given the voters that will not vote for it.
-fn explain_defeat(session: &Session, id: ReplicaId, unavailable_voters: ReplicaSet) -> CandidateStatus {
+/// Names the most lasting reasons that together defeat a node, given the voters that will not vote for it while
+/// the nodes in `paused` stay paused.
+fn explain_defeat(
+    session: &Session,
+    id: ReplicaId,
+    unavailable_voters: ReplicaSet,
+    paused: ReplicaSet,
+) -> CandidateStatus {
     let voters = session.sim().votes(id).unwrap_or_default().voters;
     let mut voters_by_obstacle = std::collections::BTreeMap::<VoteObstacle, ReplicaSet>::new();
-    for voter in unavailable_voters.iter() {
+    for voter in unavailable_voters.intersection(voters.all()).without(paused).iter() {
         voters_by_obstacle
             .entry(vote_obstacle(session, id, voter).unwrap_or(VoteObstacle::Down))
             .or_default()
             .insert(voter);
     }
     let denies_majority = |lost_votes: ReplicaSet| !voters.is_majority(voters.all().without(lost_votes));
-    if voters_by_obstacle.get(&VoteObstacle::LogAhead).is_some_and(|&voters_ahead| denies_majority(voters_ahead)) {
+    if paused.is_empty()
+        && voters_by_obstacle.get(&VoteObstacle::LogAhead).is_some_and(|&voters_ahead| denies_majority(voters_ahead))
+    {
         return CandidateStatus::LogBehind;
     }
     // Leaves out each reason without which the others still suffice, starting with the least lasting.
@@ -108,7 +124,11 @@ fn explain_defeat(session: &Session, id: ReplicaId, unavailable_voters: ReplicaS
         is_needed
     });
     reasons.reverse();
-    CandidateStatus::TooFewVotes(reasons)
+    if paused.is_empty() {
+        CandidateStatus::TooFewVotes(reasons)
+    } else {
+        CandidateStatus::WhilePaused { paused, reasons }
+    }
 }
 
 /// Whether a candidate wins if its requests arrive first, and then the votes for it.
@@ -130,18 +150,34 @@ pub fn candidate_status(session: &Session, id: ReplicaId) -> CandidateStatus {
         return CandidateStatus::Unknown;
     };
     let is_candidate = status.role == RoleKind::Candidate;
-    let mut unavailable_voters = final_rejections(sim, id);
-    if is_candidate {
-        let proofs = Proofs::new(session, status.epoch);
-        if matches!(proofs.obstacle(id), Some(Obstacle::TooFewVotes { .. } | Obstacle::LogBehind { .. })) {
-            unavailable_voters = proofs.unavailable_votes(id).union(proofs.voters_ahead(id));
+    let lost_votes = |proofs: Option<Proofs<'_>>| match proofs {
+        Some(proofs)
+            if matches!(proofs.obstacle(id), Some(Obstacle::TooFewVotes { .. } | Obstacle::LogBehind { .. })) =>
+        {
+            proofs.unavailable_votes(id).union(proofs.voters_ahead(id))
         }
+        _ => final_rejections(sim, id),
+    };
+    let leaves_majority = |lost_votes| tally.voters.is_majority(tally.voters.all().without(lost_votes));
+    let proofs = is_candidate.then(|| Proofs::new(session, status.epoch));
+    let lost_now = lost_votes(proofs);
+    if leaves_majority(lost_now) {
+        let can_win = is_candidate && wins_by_delivery(session, id);
+        return if can_win { CandidateStatus::CanWin } else { CandidateStatus::Unknown };
     }
-    if !tally.voters.is_majority(tally.voters.all().without(unavailable_voters)) {
-        explain_defeat(session, id, unavailable_voters.intersection(tally.voters.all()))
-    } else if is_candidate && wins_by_delivery(session, id) {
-        CandidateStatus::CanWin
-    } else {
-        CandidateStatus::Unknown
+    let lost_for_good = lost_votes(proofs.map(Proofs::despite_resume));
+    match proofs {
+        Some(proofs) if leaves_majority(lost_for_good) => {
+            explain_defeat(session, id, lost_now, proofs.relevant_pauses(id))
+        }
+        _ => explain_defeat(session, id, lost_for_good, ReplicaSet::default()),
     }
+}
+
+/// The nodes that must stay paused for the proof that a node cannot win a term. Empty if a resume changes nothing.
+#[must_use]
+pub fn pauses_behind_defeat(session: &Session, id: ReplicaId, term: u32) -> ReplicaSet {
+    let proofs = Proofs::new(session, term);
+    let needs_pause = proofs.obstacle(id).is_some() && proofs.despite_resume().obstacle(id).is_none();
+    if needs_pause { proofs.relevant_pauses(id) } else { ReplicaSet::default() }
 }

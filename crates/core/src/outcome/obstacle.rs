@@ -4,6 +4,7 @@
 //! The proofs are cautious: any vote or entry that might still arrive is assumed to arrive.
 
 use crate::explain::durability::has_guarantees;
+use crate::explain::pause::paused_nodes;
 use crate::explain::{QuestionAnswer, delivers, is_running};
 use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Status, Traffic, Verdict};
 use crate::session::Session;
@@ -41,6 +42,7 @@ pub enum Obstacle {
 }
 
 /// The facts that the proofs about one term share.
+#[derive(Clone, Copy)]
 pub(super) struct Proofs<'a> {
     sim: &'a Sim,
     term: u32,
@@ -48,6 +50,8 @@ pub(super) struct Proofs<'a> {
     is_classic_raft: bool,
     /// Whether no node's voter set can change.
     are_voters_fixed: bool,
+    /// The nodes that are assumed to handle messages.
+    active_nodes: ReplicaSet,
     /// The nodes that have received messages and not handled them yet.
     queueing_nodes: ReplicaSet,
     /// The nodes whose messages wait for their disks.
@@ -73,12 +77,20 @@ impl<'a> Proofs<'a> {
             is_classic_raft,
             are_voters_fixed: !sim.settings().protocol.changes_voters()
                 || agree_on_voters && !has_changed_members && !can_join,
+            active_nodes: sim.ids().filter(|&id| is_running(sim, id)).collect(),
             queueing_nodes: sim.ids().filter(|&id| work_of(id).inbox > 0 || !work_of(id).ready.is_empty()).collect(),
             withholding_nodes: sim.ids().filter(|&id| work_of(id).withheld > 0).collect(),
             nodes_with_changing_logs: ReplicaSet::default(),
         };
         proofs.nodes_with_changing_logs = proofs.find_changing_logs();
         proofs
+    }
+
+    /// The proofs that also hold if the paused nodes resume.
+    pub fn despite_resume(mut self) -> Self {
+        self.active_nodes = self.active_nodes.union(paused_nodes(self.sim));
+        self.nodes_with_changing_logs = self.find_changing_logs();
+        self
     }
 
     fn status_satisfies(&self, id: ReplicaId, predicate: impl FnOnce(Status) -> bool) -> bool {
@@ -97,7 +109,7 @@ impl<'a> Proofs<'a> {
         let possible_senders: ReplicaSet = sim
             .ids()
             .filter(|&id| {
-                is_running(sim, id)
+                self.active_nodes.contains(id)
                     && (self.status_satisfies(id, may_lead_earlier) || self.withholding_nodes.contains(id))
             })
             .collect();
@@ -135,7 +147,8 @@ impl<'a> Proofs<'a> {
         let (sim, tally) = (self.sim, self.sim.votes(id).unwrap_or_default());
         // A KRaft voter responds to a pre-vote with its own epoch, which the prospective node then adopts.
         let may_grant_pre_vote = |&voter: &ReplicaId| {
-            is_running(sim, voter) && self.status_satisfies(voter, |voter_status| voter_status.epoch < self.term)
+            self.active_nodes.contains(voter)
+                && self.status_satisfies(voter, |voter_status| voter_status.epoch < self.term)
                 || status.role == RoleKind::Prospective
                     && (tally.granted.contains(voter)
                         || self.is_vote_message_pending(voter, id, Verdict::Granted, status.epoch))
@@ -186,7 +199,7 @@ impl<'a> Proofs<'a> {
         // A Raft candidate sends each request once.
         let can_send_request = !is_candidate || !self.is_classic_raft;
         let can_still_grant = |voter| {
-            is_running(sim, voter)
+            self.active_nodes.contains(voter)
                 && self.status_satisfies(voter, |status| {
                     status.epoch < term || status.epoch == term && status.voted.is_none_or(|node| node == candidate)
                 })
@@ -206,11 +219,18 @@ impl<'a> Proofs<'a> {
             .collect()
     }
 
+    /// The paused voters whose votes a resume makes available to a node. If there are none, any paused node may matter,
+    /// because it can send entries.
+    pub fn relevant_pauses(&self, candidate: ReplicaId) -> ReplicaSet {
+        let voters = self.unavailable_votes(candidate).without(self.despite_resume().unavailable_votes(candidate));
+        if voters.is_empty() { paused_nodes(self.sim) } else { voters }
+    }
+
     /// The proven reason why a node cannot win the term. `None` does not mean that it can.
     pub fn obstacle(&self, id: ReplicaId) -> Option<Obstacle> {
         let Self { sim, term, .. } = *self;
         let Some(replica) = sim.replica(id) else { return Some(Obstacle::Down) };
-        if sim.is_paused(id) {
+        if !self.active_nodes.contains(id) {
             return Some(Obstacle::Paused);
         }
         let (status, tally) = (replica.status(), replica.votes());

@@ -6,11 +6,12 @@
 
 use super::commit_chance::Chance;
 use crate::explain::durability::has_guarantees;
+use crate::explain::pause::{pause_denies_quorum, paused_nodes, paused_voters, resume_removes};
 use crate::explain::slow_work::{Slowness, slowness};
 use crate::explain::{
     Prospect, Question, QuestionAnswer, Reason, acknowledged, commit_status, commits_older_by_count, deposing_voters,
-    has_active_leader, holders, is_superseded, is_timer_cancelled, prospect, suppressing_leader, unaware_voters,
-    wiped_voters,
+    has_active_leader, holders, is_superseded, is_timer_cancelled, prospect, reason, suppressing_leader,
+    unaware_voters, wiped_voters,
 };
 use crate::raft::{Entry, ReplicaId, ReplicaSet, RoleKind, TimerKind, Voters};
 use crate::sim::{Sim, WorkKind};
@@ -27,6 +28,14 @@ pub struct Candidacy {
     pub can_win: bool,
     /// The votes that the node would receive, or the reason why it cannot win. The sentence calls the node "it".
     pub says: Sentence,
+}
+
+/// Whether the sentence for an obstacle compares the votes that a node can get with those that it needs.
+const fn counts_votes(obstacle: QuestionAnswer) -> bool {
+    matches!(
+        obstacle,
+        QuestionAnswer::TooFewInReach { .. } | QuestionAnswer::LogBehind { .. } | QuestionAnswer::VotesAreGone { .. }
+    )
 }
 
 /// Answers questions about one moment.
@@ -114,13 +123,8 @@ impl<'a> Answerer<'a> {
             }
             _ => self.phrases.because(Question::WhyNotElected { replica: id }, &answer),
         };
-        let joint_note = match (answer, sim.votes(id)) {
-            (
-                QuestionAnswer::TooFewInReach { .. }
-                | QuestionAnswer::LogBehind { .. }
-                | QuestionAnswer::VotesAreGone { .. },
-                Some(tally),
-            ) => self.missing_majority(tally.voters, votes),
+        let joint_note = match sim.votes(id) {
+            Some(tally) if counts_votes(answer) => self.missing_majority(tally.voters, votes),
             _ => Sentence::default(),
         };
         let can_be_elected = answer == QuestionAnswer::Nothing && !has_cancelled_timer;
@@ -139,11 +143,81 @@ impl<'a> Answerer<'a> {
             ("answer-stalled-disks", candidate_and_voters().filter(|node| can_be_elected && is_stalled(node)).collect())
         };
         let disk_note = (!slow_disks.is_empty()).then(|| self.phrases.about_nodes(disk_message_id, slow_disks));
+        let explanation = self.with_pause(id, answer, self.phrases.join([joint_note, explanation]));
         Candidacy {
             id,
             can_win: can_be_elected
                 || answer == QuestionAnswer::Leads && !is_stale_leader && later_term_voters.is_none(),
-            says: self.phrases.join([joint_note, explanation].into_iter().chain(disk_note).chain(suppression_note)),
+            says: self.phrases.join(std::iter::once(explanation).chain(disk_note).chain(suppression_note)),
+        }
+    }
+
+    /// Adapts the explanation of a node's `obstacle` to the paused voters, which that code counts as unreachable.
+    fn with_pause(&self, id: ReplicaId, obstacle: QuestionAnswer, explanation: Sentence) -> Sentence {
+        let (sim, paused) = (self.sim, paused_voters(self.sim, id));
+        let note_id = match obstacle {
+            QuestionAnswer::IsPaused => return explanation,
+            QuestionAnswer::TooFewInReach { .. } if pause_denies_quorum(sim, id) => {
+                return self.phrases.about_pause("answer-pause-blocks-votes", paused).by("Raft §5.2");
+            }
+            _ if resume_removes(sim, self.now_us, id, obstacle) => "pause-condition",
+            // The count leaves out the paused voters.
+            _ if counts_votes(obstacle) || matches!(obstacle, QuestionAnswer::DisksReplaced { .. }) => "pause-remark",
+            _ => return explanation,
+        };
+        self.phrases.join([explanation, self.phrases.about_pause(note_id, paused)])
+    }
+
+    /// Says which of these nodes have stalled disks. Empty if none has.
+    pub(crate) fn stalled_disks(&self, nodes: ReplicaSet) -> Sentence {
+        let is_stalled =
+            |&id: &ReplicaId| nodes.contains(id) && slowness(self.sim, self.now_us, id) == Some(Slowness::Stalled);
+        let stalled_nodes: ReplicaSet = self.sim.ids().filter(is_stalled).collect();
+        if stalled_nodes.is_empty() {
+            return Sentence::default();
+        }
+        tr!(for self.phrases, "slow-remark", cause = self.phrases.about_nodes("slow-stalled", stalled_nodes))
+    }
+
+    /// Says which of these nodes keep the others waiting because they are paused or their disks are stalled.
+    pub(crate) fn delays(&self, nodes: ReplicaSet) -> Sentence {
+        let paused = paused_nodes(self.sim).intersection(nodes);
+        self.phrases.join([self.phrases.about_pause("pause-remark", paused), self.stalled_disks(nodes)])
+    }
+
+    /// Explains why a node is in its current state.
+    pub(crate) fn node_reason(&self, id: ReplicaId) -> Sentence {
+        let (sim, phrases, reason) = (self.sim, self.phrases, reason(self.sim, id));
+        let (explanation, paused) = (phrases.reason(reason), paused_voters(sim, id));
+        match reason {
+            Reason::LeadsInVain { .. } | Reason::LacksMajorityOf(_) if pause_denies_quorum(sim, id) => {
+                phrases.about_pause("reason-pause-blocks-commit", paused)
+            }
+            Reason::LeadsInVain { .. } | Reason::LacksMajorityOf(_) => {
+                phrases.join([explanation, phrases.about_pause("pause-remark", paused)])
+            }
+            Reason::CannotWin | Reason::WouldLose { .. } | Reason::LogBehind { .. } if !paused.is_empty() => {
+                self.with_pause(id, prospect(sim, sim.now_us(), id).because, explanation)
+            }
+            Reason::Waits
+                if let Some(leader) = sim.status(id).and_then(|status| status.leader)
+                    && sim.is_paused(leader) =>
+            {
+                phrases.about_nodes("reason-leader-paused", ReplicaSet::only(leader))
+            }
+            _ => explanation,
+        }
+    }
+
+    /// Says that no node can be elected.
+    fn no_winner(&self) -> Sentence {
+        let Self { sim, now_us, phrases, .. } = *self;
+        let paused = paused_nodes(sim);
+        if !paused.is_empty() && sim.ids().any(|id| resume_removes(sim, now_us, id, prospect(sim, now_us, id).because))
+        {
+            phrases.about_pause("answer-no-winner-paused", paused)
+        } else {
+            tr!(for phrases, "answer-no-winner")
         }
     }
 
@@ -162,7 +236,7 @@ impl<'a> Answerer<'a> {
         }
         let summary = match self.sim.leader() {
             _ if !possible_winners.is_empty() => self.phrases.about_nodes("answer-can-win-if", possible_winners),
-            None => tr!(for self.phrases, "answer-no-winner"),
+            None => self.no_winner(),
             Some(_) => Sentence::default(),
         };
         let group_sentence = |(nodes, explanation): (ReplicaSet, Sentence)| {
@@ -216,11 +290,20 @@ impl<'a> Answerer<'a> {
             }
             _ => general_reason(),
         };
+        let awaited_nodes = match (answer, sim.leader(), chance) {
+            (_, _, None | Some(Chance::Never(_))) => ReplicaSet::default(),
+            (QuestionAnswer::TooFewHaveIt { .. }, Some((leader, _)), _) => {
+                sim.voters().all().without(acknowledged(sim, leader, offset)).union(ReplicaSet::only(leader))
+            }
+            (QuestionAnswer::OfAnOlderEpoch { leader, .. }, ..) => sim.voters().all().union(ReplicaSet::only(leader)),
+            _ => ReplicaSet::default(),
+        };
         let chance_sentence = chance.map(|chance| chance.describe(phrases, 1)).unwrap_or_default();
         let (entry_name, term, node_names) = (phrases.entry(offset), phrases.term(entry.epoch), phrases.nodes(holders));
         phrases.join([
             tr!(for self.phrases, "answer-entry-on", entry = entry_name, term = term, nodes = node_names).capital(),
             status_sentence,
+            self.delays(awaited_nodes),
             chance_sentence,
         ])
     }
@@ -235,7 +318,7 @@ impl<'a> Answerer<'a> {
         };
         let possible_winners = *self.possible_winners.get_or_init(|| self.sim.ids().filter(can_win).collect());
         match possible_winners.without(holders) {
-            _ if possible_winners.is_empty() => tr!(for self.phrases, "answer-no-winner"),
+            _ if possible_winners.is_empty() => self.no_winner(),
             winners_without_entry if winners_without_entry.is_empty() => {
                 tr!(for self.phrases, "answer-entry-on-winners")
             }

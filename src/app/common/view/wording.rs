@@ -4,7 +4,7 @@
 use super::answers::{Answerer, Candidacy};
 use super::commit_chance::Chances;
 use super::inputs::told_inputs;
-use crate::explain::{Explanation, Question, QuestionAnswer, Trigger, ask, entry_at, entry_on, explain_step, reason};
+use crate::explain::{Explanation, Question, QuestionAnswer, Trigger, ask, entry_at, entry_on, explain_step};
 use crate::raft::{Entry, Fault, QUORUM, ReplicaId, RoleKind, TimerKind, Variant};
 use crate::session::{ActError, BRANCHES_MAX, Session};
 use crate::sim::{
@@ -255,7 +255,7 @@ pub fn answer(session: &Session, question: Question) -> Sentence {
 #[doc(hidden)]
 #[must_use]
 pub fn node_reason(session: &Session, id: ReplicaId) -> Sentence {
-    phrases(session).reason(reason(session.sim(), id))
+    answerer(session).node_reason(id)
 }
 
 /// Describes the entry that a node holds at an offset: which nodes have it, why it is or is not committed, and whether
@@ -277,7 +277,7 @@ fn entry_answer(session: &Session, offset: u64, entry: Entry) -> Sentence {
     answerer(session).describe_entry(offset, entry, Chances::new(session).of(offset, entry))
 }
 
-fn answerer(session: &Session) -> Answerer<'_> {
+pub(crate) fn answerer(session: &Session) -> Answerer<'_> {
     Answerer::new(language(), session.sim(), session.playhead_us())
 }
 

@@ -109,6 +109,9 @@ pub fn describe(locale: Locale, terminology: &Terminology, node: ReplicaId, note
                     say!(locale, "rejection-log-behind", theirs = describe_log(theirs), ours = describe_log(ours))
                         .by("KIP-595 · Raft §5.4.1")
                 }
+                Refusal::VotedFor(other) if other == node => {
+                    say!(locale, "rejection-own-vote", term = epoch_name(term)).by("KIP-595 · Raft §5.2")
+                }
                 Refusal::VotedFor(other) => {
                     say!(locale, "rejection-voted", other, term = epoch_name(term)).by("KIP-595 · Raft §5.2")
                 }

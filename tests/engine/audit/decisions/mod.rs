@@ -290,8 +290,14 @@ const VOTES: &[(&str, Check)] = &[
         it.sends(1, Verdict::Granted) && it.was().voted == Some(id(it.other(1))) && it.was().epoch == it.is().epoch
     }),
     (
-        "{nodes} votes for {nodes}, although it already voted for {nodes} in term {n}. The one-vote rule is disabled.",
-        |it| it.has("one_vote") && it.was().voted == Some(id(it.other(2))) && it.in_term(3),
+        "{nodes} votes for {nodes}, although it already voted for (itself|node [0-9]+) in term {n}. The one-vote rule is disabled.",
+        |it| {
+            let other = named_nodes(&it.parts[2]).pop_first();
+            it.has("one_vote")
+                && other != Some(it.node)
+                && it.was().voted == Some(id(other.unwrap_or(it.node)))
+                && it.in_term(3)
+        },
     ),
     ("{nodes} rejects {nodes}’s (?:vote|PreVote) request because it has already advanced to term {n}.", |it| {
         it.sends(1, Verdict::Refused) && it.in_term(2) && it.has("reset_on_any_vote_request")
@@ -307,7 +313,7 @@ const VOTES: &[(&str, Check)] = &[
         it.had_voted(it.node, 2)
     }),
     ("{nodes} rejects {nodes}’s (?:vote|PreVote) request because it already voted for {nodes} in term {n}.", |it| {
-        it.had_voted(it.other(2), 3)
+        it.other(2) != it.node && it.had_voted(it.other(2), 3)
     }),
     (
         "{nodes} rejects {nodes}’s (?:vote|PreVote) request because its votedFor names {*}, and a new term does not clear it.",

@@ -9,6 +9,8 @@ mod protocol;
 mod symptom;
 mod timing;
 
+use super::pause::{paused_nodes, resumed};
+use crate::raft::ReplicaSet;
 use crate::sim::Sim;
 pub(crate) use connectivity::abandoned_leader;
 pub use diagnosis::{Cause, JointSet, Past, Repair, Stall, Symptom};
@@ -36,4 +38,27 @@ pub fn diagnose(sim: &Sim, past: Past<'_>) -> Option<Stall> {
     let cause =
         connectivity::cause(sim).or_else(|| protocol::cause(sim, past, symptom).filter(|_| has_standard_rules))?;
     Some(Stall { symptom, cause })
+}
+
+/// The paused nodes that a cause depends on: the leader that it names, or else those whose resume removes it.
+pub fn pauses_behind(sim: &Sim, now_us: u64, cause: Cause) -> ReplicaSet {
+    let after_resume = |test: &dyn Fn(&Sim) -> bool| resumed(sim, now_us).is_some_and(|resumed| test(&resumed));
+    let is_removed = match cause {
+        Cause::IsolatedLeader { leader, .. } | Cause::NoSuccessor { leader, .. } => {
+            if sim.is_paused(leader) {
+                return ReplicaSet::only(leader);
+            }
+            after_resume(&|sim| connectivity::is_connected(sim, leader))
+        }
+        Cause::TooFewRunning { .. } | Cause::Partitioned | Cause::Disconnected(_) => {
+            after_resume(&|sim| connectivity::cause(sim).is_none())
+        }
+        Cause::OutdatedLog { .. } | Cause::UnawareVoters(_) => {
+            after_resume(&|sim| protocol::candidate_cause(sim, now_us).is_none())
+        }
+        _ => false,
+    };
+    let paused = if is_removed { paused_nodes(sim) } else { ReplicaSet::default() };
+    // A node that is being removed can still matter, as the leader or as a voter of an outdated configuration.
+    Some(paused.intersection(sim.voters().all())).filter(|voters| !voters.is_empty()).unwrap_or(paused)
 }

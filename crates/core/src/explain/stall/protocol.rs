@@ -9,7 +9,7 @@ use super::symptom::is_election;
 use super::timing::{self, has_cancelled_timer, links, running_nodes_where};
 use crate::explain::answer::QuestionAnswer;
 use crate::explain::durability::committed_end;
-use crate::explain::election::{is_running, prospect, unaware_voters};
+use crate::explain::election::{deposing_voters, is_running, prospect, unaware_voters};
 use crate::raft::{Family, Log, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::sim::{MarkKind, Sim, client_id};
 
@@ -61,6 +61,9 @@ fn leader_cause(sim: &Sim) -> Option<Cause> {
         })
     } else if has_cancelled_timer(sim, leader) {
         Some(Cause::CancelledTimers(ReplicaSet::only(leader)))
+    } else if deposing_voters(sim, leader).is_some() {
+        // A busy leader can be long in learning of a later term. Neither a client nor a new write would let it commit.
+        None
     } else if client_cause.is_some() && !has_uncommitted {
         client_cause
     } else if has_uncommitted && replica.log().last_epoch() < term {
@@ -73,7 +76,7 @@ fn leader_cause(sim: &Sim) -> Option<Cause> {
 }
 
 /// Why none of the nodes that are connected to a majority can win an election.
-fn candidate_cause(sim: &Sim, now_us: u64) -> Option<Cause> {
+pub(super) fn candidate_cause(sim: &Sim, now_us: u64) -> Option<Cause> {
     let mut cause = None;
     for node in running_nodes_where(sim, |id| is_connected(sim, id))?.iter() {
         match prospect(sim, now_us, node).because {

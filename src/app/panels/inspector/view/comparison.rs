@@ -182,6 +182,7 @@ impl Arrival<'_> {
                 let term = wording::phrases(self.session).term(self.summary.epoch);
                 label!("inspector-no-vote-in", term = wording::plain(self.session, &term))
             }
+            Some(id) if id == self.to => label!("node-voted-for-self"),
             Some(id) => label!("node-voted-for", node = node_name(id)),
         });
         row(

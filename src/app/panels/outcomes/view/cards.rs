@@ -79,19 +79,23 @@ fn outcome_cards(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>, 
 fn excluded_node_cards(session: &Session, outcomes: &Outcomes, reasons: &Reasons<'_>) -> Vec<Card> {
     let phrases = wording::phrases(session);
     let card = |&(id, obstacle): &(ReplicaId, Obstacle)| {
+        let paused = reasons.pauses_behind(id, obstacle);
         // `outcomes.term` is the term of the election in progress, if there is one.
-        let nodes_with_obstacle = outcomes
-            .excluded
-            .iter()
-            .filter(|&&(node, other_obstacle)| node == id || outcomes.term.is_some() && other_obstacle == obstacle);
+        let nodes_with_obstacle = outcomes.excluded.iter().filter(|&&(node, other_obstacle)| {
+            node == id
+                || outcomes.term.is_some()
+                    && other_obstacle == obstacle
+                    && reasons.pauses_behind(node, obstacle) == paused
+        });
         let nodes: ReplicaSet = nodes_with_obstacle.map(|&(node, _)| node).collect();
         // Only the first node of a group produces its card.
         nodes.iter().next().filter(|&first| first == id)?;
         let title = match obstacle {
             // `Now` is an obstacle that may pass, and occurs only between elections.
             Obstacle::Now(QuestionAnswer::Leads) => tr!("outcome-leads", node = language().who(id)),
-            Obstacle::Now(_) => phrases.about_nodes("outcome-cannot-win-now", nodes),
+            Obstacle::Now(_) | Obstacle::Paused => phrases.about_nodes("outcome-cannot-win-now", nodes),
             Obstacle::NotFound => phrases.about_nodes("outcome-undetermined", nodes),
+            _ if !paused.is_empty() => phrases.about_nodes("outcome-cannot-win-now", nodes),
             _ => phrases.about_nodes("outcome-cannot-win", nodes),
         };
         let (reason, lost_election) = reasons.of_excluded_node(id, obstacle);

@@ -4,7 +4,9 @@
 use super::percent::percentages;
 use super::{Forecast, election_forecasts};
 use crate::app::common::view::wording::{self, language};
+use crate::explain::pause::{pause_denies_quorum, paused_voters};
 use crate::explain::{QuestionAnswer, prospect};
+use crate::outcome::candidate_status::pauses_behind_defeat;
 use crate::outcome::{Defeat, Example, Obstacle, Outcome, Outcomes, Possibility, Share, election_wait_limit_us};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::{Demonstration, Session};
@@ -50,6 +52,8 @@ pub(super) fn next_leaders(share: &Share) -> Vec<(ReplicaId, u32)> {
 pub(super) struct Reasons<'a> {
     session: &'a Session,
     phrases: Phrases<'a>,
+    /// The term of the election in progress.
+    term: Option<u32>,
     /// For each node, whether it would win an election that it started now. Empty while an election is in progress.
     forecasts: Vec<Forecast>,
 }
@@ -57,7 +61,7 @@ pub(super) struct Reasons<'a> {
 impl<'a> Reasons<'a> {
     pub fn new(session: &'a Session, outcomes: &Outcomes) -> Self {
         let forecasts = if outcomes.term.is_none() { election_forecasts(session) } else { Vec::new() };
-        Self { session, phrases: wording::phrases(session), forecasts }
+        Self { session, phrases: wording::phrases(session), term: outcomes.term, forecasts }
     }
 
     /// Says who is elected after a term without a winner, as in "Next leader: node 2 (60%), node 3 (40%)."
@@ -81,12 +85,36 @@ impl<'a> Reasons<'a> {
         tr!("outcome-next-leader", list = list.unwrap_or_default())
     }
 
+    /// Says why these candidates lose, and which of their voters keep them waiting. Unless they `are_named`, they are
+    /// only an example.
+    fn of_defeat(&self, defeat: Defeat, candidates: ReplicaSet, are_named: bool) -> Sentence {
+        let (sim, phrases) = (self.session.sim(), self.phrases);
+        let paused: ReplicaSet = candidates.iter().flat_map(|id| paused_voters(sim, id).iter()).collect();
+        if defeat == Defeat::Unreachable
+            && candidates.iter().any(|id| sim.is_paused(id) || pause_denies_quorum(sim, id))
+        {
+            return phrases.about_pause("outcome-pause-blocks-votes", paused);
+        }
+        phrases.join([
+            no_winner_sentence(phrases, defeat, are_named.then_some(candidates)),
+            wording::answerer(self.session).delays(sim.voters().all().union(paused)),
+        ])
+    }
+
+    /// The other nodes whose pause keeps a node from winning the election in progress.
+    pub fn pauses_behind(&self, id: ReplicaId, obstacle: Obstacle) -> ReplicaSet {
+        match obstacle {
+            Obstacle::Paused => ReplicaSet::default(),
+            _ => self.term.map(|term| pauses_behind_defeat(self.session, id, term)).unwrap_or_default(),
+        }
+    }
+
     /// Says how an outcome comes about. `nodes` are those that vote for the winner, or else the failed candidates.
     pub fn of_outcome(&self, Possibility { outcome, nodes, example }: Possibility, share: Option<&Share>) -> String {
         let phrases = self.phrases;
         let text = match (outcome, example) {
             (Outcome::NoWinner(defeat), _) => phrases.join([
-                no_winner_sentence(phrases, defeat, share.is_none_or(|share| share.has_same_nodes).then_some(nodes)),
+                self.of_defeat(defeat, nodes, share.is_none_or(|share| share.has_same_nodes)),
                 share.map(|share| self.next_leader_sentence(share)).unwrap_or_default(),
             ]),
             // The node wins simply by timing out first, which is the case that `forecasts` explains.
@@ -114,7 +142,12 @@ impl<'a> Reasons<'a> {
     pub fn of_excluded_node(&self, id: ReplicaId, obstacle: Obstacle) -> (String, Option<Demonstration>) {
         match self.forecasts.get(id.index()) {
             Some(forecast) if obstacle != Obstacle::NotFound => (forecast.reason.clone(), forecast.demonstration),
-            _ => (wording::plain(self.session, &obstacle_sentence(self.phrases, obstacle)), None),
+            _ => {
+                let paused = self.pauses_behind(id, obstacle);
+                let sentences =
+                    [obstacle_sentence(self.phrases, obstacle), self.phrases.about_pause("pause-condition", paused)];
+                (wording::plain(self.session, &self.phrases.join(sentences)), None)
+            }
         }
     }
 }

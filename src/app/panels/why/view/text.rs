@@ -358,7 +358,7 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             _ => first_violation(session.sim(), phrases).map(to_clause).unwrap_or_default(),
         },
         Event::Stalled => {
-            inquiry.stall().map(|stall| to_clause(stall::describe_without_advice(phrases, stall))).unwrap_or_default()
+            inquiry.stall().map(|stall| to_clause(stall::describe_without_advice(session, stall))).unwrap_or_default()
         }
         Event::Other => describe(session, chain_link.step),
     }

@@ -30,7 +30,11 @@ pub fn delivery_card(
         match (row.topic, receiver_status.voted) {
             // The inspector's own text would give away that an earlier vote no longer counts.
             (Topic::Vote, Some(candidate)) => {
-                row.receiver_value = label!("node-voted-for", node = candidate.to_string());
+                row.receiver_value = if candidate == event_name.place() {
+                    label!("practice-voted-for-self")
+                } else {
+                    label!("node-voted-for", node = candidate.to_string())
+                };
             }
             // A leader has this value for every follower, so the text says which one is meant.
             (Topic::Progress, _) => {

@@ -77,10 +77,13 @@ fn delivery_reason(Delivery { message, before, correct, case, .. }: &Delivery) -
     match *message {
         Message::RequestVote { term, last_term, last_index } => {
             let voted_for = before.voted_for.map_or(0, |id| id.0 + 1);
+            let is_own_vote = before.voted_for == Some(before.id);
             match case {
                 Case::StaleCandidate => label!("practice-why-stale", term = term, own = before.term),
+                Case::AlreadyVoted if is_own_vote => label!("practice-why-own-vote", term = term),
                 Case::AlreadyVoted => label!("practice-why-voted", voted = voted_for, term = term),
                 Case::RepeatedRequest => label!("practice-why-repeated", voted = voted_for, term = term),
+                Case::VoteInNewTerm if is_own_vote => label!("practice-why-old-own-vote", own = before.term),
                 Case::VoteInNewTerm => label!("practice-why-new-term", voted = voted_for, own = before.term),
                 Case::OlderLastTerm => label!("practice-why-older", term = last_term, own = own_last_term),
                 Case::NewerLastTerm => label!("practice-why-newer", term = last_term, own = own_last_term),

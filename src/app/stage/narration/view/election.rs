@@ -3,6 +3,7 @@
 //! pre-vote.
 
 use crate::app::common::view::wording::{self, language};
+use crate::explain::pause::paused_nodes;
 use crate::outcome::candidate_status::{CandidateStatus, VoteObstacle, candidate_status};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
@@ -19,16 +20,25 @@ fn describe_nodes(phrases: Phrases<'_>, message_id: &str, nodes: ReplicaSet) -> 
 
 /// A clause that says why these voters will not vote for a candidate.
 fn obstacle_clause(session: &Session, obstacle: VoteObstacle, voters: ReplicaSet) -> Sentence {
-    let (phrases, count) = (wording::phrases(session), voters.len());
-    let voter_names = if count <= NAMED_VOTERS_MAX {
-        phrases.nodes_with_and(voters)
-    } else {
-        tr!("headline-voter-count", count = count)
+    let phrases = wording::phrases(session);
+    let names = |voters: ReplicaSet| match voters.len() {
+        ..=NAMED_VOTERS_MAX => phrases.nodes_with_and(voters),
+        count => tr!("headline-voter-count", count = count),
     };
-    let rivals: ReplicaSet = voters.iter().filter_map(|voter| session.sim().status(voter)?.voted).collect();
+    let vote_of = |voter| session.sim().status(voter)?.voted;
+    let rivals: ReplicaSet = voters.iter().filter_map(vote_of).collect();
     let message_id = match obstacle {
+        VoteObstacle::VotedForRival if voters.iter().all(|voter| vote_of(voter) == Some(voter)) => {
+            "election-voted-for-self"
+        }
         VoteObstacle::VotedForRival if rivals.len() == 1 => {
-            return tr!("election-voted-for", nodes = voter_names, rival = phrases.nodes(rivals));
+            let supporters = voters.without(rivals);
+            let support = tr!("election-voted-for", nodes = names(supporters), rival = phrases.nodes(rivals));
+            return if supporters == voters {
+                support
+            } else {
+                tr!("election-and", first = obstacle_clause(session, obstacle, rivals), second = support)
+            };
         }
         VoteObstacle::VotedForRival => "election-voted-for-others",
         VoteObstacle::LogAhead => "election-logs-ahead",
@@ -37,23 +47,33 @@ fn obstacle_clause(session: &Session, obstacle: VoteObstacle, voters: ReplicaSet
         VoteObstacle::Rejected => "election-rejected",
         VoteObstacle::Down => "election-down",
         VoteObstacle::Unreachable => "election-unreachable",
+        VoteObstacle::PausedWithoutLink => "election-paused-without-link",
         VoteObstacle::Silent => "election-silent",
     };
-    tr!(message_id, nodes = voter_names, count = count, term_word = phrases.terminology.epoch)
+    tr!(message_id, nodes = names(voters), count = voters.len(), term_word = phrases.terminology.epoch)
 }
 
 /// Says that a candidate cannot win, with all the reasons.
 fn describe_defeat(session: &Session, role: RoleKind, id: ReplicaId, status: &CandidateStatus) -> Sentence {
     let reasons = match status {
-        CandidateStatus::TooFewVotes(reasons) => {
+        CandidateStatus::TooFewVotes(reasons) | CandidateStatus::WhilePaused { reasons, .. } => {
             let clauses = reasons.iter().map(|&(obstacle, voters)| obstacle_clause(session, obstacle, voters));
             clauses.reduce(|first, second| tr!("election-and", first = first, second = second)).unwrap_or_default()
         }
         _ => tr!("election-log-behind"),
     };
-    let term = wording::phrases(session).term(session.sim().status(id).map_or(0, |status| status.epoch));
+    let (phrases, node) = (wording::phrases(session), language().who(id));
+    let term = phrases.term(session.sim().status(id).map_or(0, |status| status.epoch));
+    if let CandidateStatus::WhilePaused { paused, .. } = *status {
+        let pause = phrases.pause(paused);
+        return if reasons.is_empty() {
+            tr!("election-paused", nodes = node, pause = pause).capital()
+        } else {
+            tr!("election-paused-and", node = node, term = term, pause = pause, reasons = reasons).capital()
+        };
+    }
     let message_id = if role == RoleKind::Candidate { "election-cannot-win" } else { "election-cannot-win-pre-vote" };
-    tr!(message_id, node = language().who(id), term = term, reasons = reasons).capital()
+    tr!(message_id, node = node, term = term, reasons = reasons).capital()
 }
 
 /// Says that these candidates cannot win. Only a single one gets detailed reasons.
@@ -61,9 +81,17 @@ fn describe_defeats(session: &Session, role: RoleKind, losers: &[(ReplicaId, Can
     if let [(id, status)] = losers {
         return describe_defeat(session, role, *id, status);
     }
+    let (phrases, nodes) = (wording::phrases(session), losers.iter().map(|&(id, _)| id).collect());
+    let pauses = losers.iter().filter_map(|(_, status)| match status {
+        CandidateStatus::WhilePaused { paused, .. } => Some(*paused),
+        _ => None,
+    });
+    if let Some(paused) = pauses.reduce(ReplicaSet::union) {
+        return tr!("election-paused", nodes = phrases.nodes_with_and(nodes), pause = phrases.pause(paused)).capital();
+    }
     let are_behind = losers.iter().all(|(_, status)| *status == CandidateStatus::LogBehind);
     let message_id = if are_behind { "election-logs-behind" } else { "election-too-few-left" };
-    describe_nodes(wording::phrases(session), message_id, losers.iter().map(|&(id, _)| id).collect())
+    describe_nodes(phrases, message_id, nodes)
 }
 
 /// Says how many votes each candidate needs. `None` if their configurations differ or are joint, so that no single
@@ -105,5 +133,10 @@ pub(super) fn election_headline(session: &Session, role: RoleKind) -> Option<Sen
         ]),
         losers => describe_defeats(session, role, losers),
     };
-    Some(phrases.join([describe_prospects(phrases, role, remaining_candidates, can_all_win), details]))
+    let paused_candidates = remaining_candidates.intersection(paused_nodes(sim));
+    Some(phrases.join([
+        describe_prospects(phrases, role, remaining_candidates.without(paused_candidates), can_all_win),
+        phrases.about_pause("pause-remark", paused_candidates),
+        details,
+    ]))
 }

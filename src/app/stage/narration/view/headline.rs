@@ -223,7 +223,7 @@ pub(super) fn summary(session: &Session, last_change: Option<Change>) -> Summary
     };
     if let Some(stall) = stall {
         let waiting_read = stall::waiting_read(session, stall).unwrap_or_default();
-        let text = phrases.join([stall::describe(phrases, stall), waiting_read]);
+        let text = phrases.join([stall::describe(session, stall), waiting_read]);
         return Summary { text, lesson_id: lesson_for(stall), loss_explanation: None, stall: Some(stall) };
     }
     let has_nothing_pending = matches!(headline, Headline::Leads { .. } | Headline::Leaders(_) | Headline::Done(_));
@@ -242,9 +242,16 @@ pub(super) fn summary(session: &Session, last_change: Option<Change>) -> Summary
         Headline::PreVote { .. } => election_headline(session, RoleKind::Prospective),
         _ => None,
     };
+    // A verdict counts on votes that a stalled disk will hold up, even if no request has reached that node yet.
+    let remark = match disks::remark(sim, phrases, past.now_us) {
+        remark if remark.is_empty() && election_text.is_some() => {
+            wording::answerer(session).stalled_disks(sim.voters().all())
+        }
+        remark => remark,
+    };
     let text = election_text
         .or_else(|| specific_headline(sim, phrases, &headline))
         .unwrap_or_else(|| phrases.headline(&headline));
-    let text = phrases.join([text, disks::remark(sim, phrases, past.now_us)]);
+    let text = phrases.join([text, remark]);
     Summary { text, lesson_id: headline.lesson(), loss_explanation: None, stall: None }
 }

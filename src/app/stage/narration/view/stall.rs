@@ -2,7 +2,8 @@
 //! leader, say), its cause (too few nodes are running), and advice (restart one).
 
 use super::disks;
-use crate::explain::stall::{Cause, JointSet, Repair, Stall, Symptom};
+use crate::app::common::view::wording;
+use crate::explain::stall::{Cause, JointSet, Repair, Stall, Symptom, pauses_behind};
 use crate::raft::ReplicaSet;
 use crate::session::Session;
 use crate::sim::{ClientOperation, ClientRequest, Outcome};
@@ -135,10 +136,28 @@ fn symptom(symptom: Symptom) -> Sentence {
     }
 }
 
-/// The whole headline: symptom, cause and advice.
-pub(super) fn describe(phrases: Phrases<'_>, stall: Stall) -> Sentence {
+/// The symptom, the cause and the advice. If the cause depends on a pause, the advice is to end that.
+fn parts(session: &Session, stall: Stall) -> [Sentence; 3] {
+    let (phrases, paused) =
+        (wording::phrases(session), pauses_behind(session.sim(), session.playhead_us(), stall.cause));
     let (cause, advice) = explanation(phrases, stall.cause);
-    tr!("stall", symptom = symptom(stall.symptom), cause = cause, advice = advice)
+    if paused.is_empty() {
+        return [symptom(stall.symptom), cause, advice];
+    }
+    let cause = match stall.cause {
+        Cause::IsolatedLeader { leader, .. } | Cause::NoSuccessor { leader, .. } if paused.contains(leader) => {
+            tr!("stall-paused-leader")
+        }
+        _ => cause,
+    };
+    let symptom = tr!("stall-while-paused", symptom = symptom(stall.symptom), pause = phrases.pause(paused));
+    [symptom, cause, tr!("stall-resume", nodes = phrases.nodes_with_and(paused))]
+}
+
+/// The whole headline: symptom, cause and advice.
+pub(super) fn describe(session: &Session, stall: Stall) -> Sentence {
+    let [symptom, cause, advice] = parts(session, stall);
+    tr!("stall", symptom = symptom, cause = cause, advice = advice)
 }
 
 /// Says that the lack of a majority also holds up a client's read, and with it that client's queue.
@@ -154,7 +173,7 @@ pub(super) fn waiting_read(session: &Session, stall: Stall) -> Option<Sentence> 
 }
 
 /// The symptom and the cause, without the advice.
-pub(crate) fn describe_without_advice(phrases: Phrases<'_>, stall: Stall) -> Sentence {
-    let (cause, _advice) = explanation(phrases, stall.cause);
-    tr!("cause-stalled", symptom = symptom(stall.symptom), cause = cause)
+pub(crate) fn describe_without_advice(session: &Session, stall: Stall) -> Sentence {
+    let [symptom, cause, _advice] = parts(session, stall);
+    tr!("cause-stalled", symptom = symptom, cause = cause)
 }

@@ -5,6 +5,7 @@
 //! `None` if the skip was waiting for a node to apply a rule.
 
 use crate::executor::NEVER;
+use crate::explain::pause::{pause_denies_quorum, paused_voters};
 use crate::explain::{is_running, reach};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
 use crate::session::{Condition, Jump, Session};
@@ -25,6 +26,8 @@ pub(super) enum Obstacle {
     },
     /// A client keeps writing, so the cluster never becomes idle.
     PeriodicWrites,
+    /// Only the pause of these nodes prevents a majority.
+    Paused(ReplicaSet),
     NoMajority,
     /// The node that should commit cannot reach a majority.
     InMinority(ReplicaId),
@@ -67,9 +70,13 @@ fn cut_off(sim: &Sim) -> Option<Obstacle> {
     (!cut_off_voters.is_empty()).then_some(Obstacle::CutOff(cut_off_voters))
 }
 
+fn pause(sim: &Sim, node: ReplicaId) -> Option<Obstacle> {
+    pause_denies_quorum(sim, node).then(|| Obstacle::Paused(paused_voters(sim, node)))
+}
+
 fn in_minority(sim: &Sim, node: ReplicaId) -> Option<Obstacle> {
     let has_majority = is_running(sim, node) && sim.voters().is_majority(reach(sim, node, sim.voters()));
-    (!has_majority).then_some(Obstacle::InMinority(node))
+    (!has_majority).then(|| pause(sim, node).unwrap_or(Obstacle::InMinority(node)))
 }
 
 fn has_periodic_writes(sim: &Sim) -> bool {
@@ -82,7 +89,9 @@ impl Obstacle {
         let sim = session.sim();
         let known_cause = match target {
             Some(Condition::Idle) if has_periodic_writes(sim) => Some(Self::PeriodicWrites),
-            _ if session.holds(Condition::NoMajority, start_position) => Some(Self::NoMajority),
+            _ if session.holds(Condition::NoMajority, start_position) => {
+                sim.ids().find_map(|id| pause(sim, id)).or(Some(Self::NoMajority))
+            }
             // The skip waited for several leaders at once, but one may merely have followed the other.
             Some(Condition::Leaders(2..)) => succession(session, start_position),
             Some(Condition::Idle | Condition::Leaders(1)) => cut_off(sim),
@@ -111,6 +120,7 @@ impl Obstacle {
             }
             Self::Succession { old, new } => tr!("skip-stepped-down", old = node_name(old), new = node_name(new)),
             Self::PeriodicWrites => tr!("skip-periodic-writes"),
+            Self::Paused(nodes) => phrases.about_pause("pause-remark", nodes),
             Self::NoMajority => tr!("skip-no-majority"),
             Self::InMinority(node) => tr!("skip-in-minority", node = node_name(node)),
             Self::CutOff(nodes) => tr!("skip-cut-off", nodes = phrases.nodes_with_and(nodes)),
@@ -153,7 +163,7 @@ pub(super) fn can_waiting_help(session: &Session, target: Option<Condition>, obs
         _ if session.next_due_us() == NEVER => false,
         Obstacle::PeriodicWrites => false,
         _ if !has_settled(session) => true,
-        Obstacle::NoMajority | Obstacle::InMinority(_) | Obstacle::CutOff(_) => false,
+        Obstacle::Paused(_) | Obstacle::NoMajority | Obstacle::InMinority(_) | Obstacle::CutOff(_) => false,
         Obstacle::NoLeader => true,
         Obstacle::Succession { .. } | Obstacle::SameLeader(_) | Obstacle::NewLeader(_) => {
             // Under a stable leader, only random loss or new writes change anything, and writes cause no election.

@@ -1,7 +1,7 @@
 //! An uncommitted entry that "can still be committed" is committed in some run, and one that "can never be" in none.
 
 use super::facts::{holders, id, is_same, log, named_nodes, newest_leader, status, term};
-use super::report::Report;
+use super::report::{Exemption, Report};
 use crate::properties::random::{Random, try_apply};
 use raftwerk::raft::Entry;
 use raftwerk::session::Session;
@@ -12,13 +12,17 @@ use std::collections::BTreeSet;
 const VERDICTS: [&str; 4] =
     ["can still be committed", "no node can be elected with", "none is ruled out", "conflicts with"];
 
+const OPEN_SEARCH: Exemption =
+    Exemption { reason: "no attempt to commit a hopeless entry decides its fate", percent_max: 76 };
+
 fn is_committed(sim: &Sim, offset: u64, entry: Entry) -> bool {
     is_same(sim.ever_committed(offset), Some(entry))
         || holders(sim, offset, entry).iter().any(|&node| status(sim, node).and_then(|it| it.committed) > Some(offset))
 }
 
-/// Shields the holders from the other leaders, interrupts those, and lets the holders campaign.
-fn can_be_committed(sim: &Sim, offset: u64, entry: Entry, random: &mut Random) -> bool {
+/// Shields the holders from the other leaders, interrupts those, and lets the holders campaign. `None` if the search
+/// ends before the entry is committed or lost.
+fn can_be_committed(sim: &Sim, offset: u64, entry: Entry, random: &mut Random) -> Option<bool> {
     let (mut sim, ids): (Sim, Vec<_>) = (sim.clone(), sim.ids().collect());
     let repairs =
         ids.iter().flat_map(|&replica| [Command::Resume { replica }, Command::Restart { replica, is_wiped: false }]);
@@ -26,7 +30,7 @@ fn can_be_committed(sim: &Sim, offset: u64, entry: Entry, random: &mut Random) -
     for _ in 0..300 {
         let holding: Vec<_> = holders(&sim, offset, entry).into_iter().map(id).collect();
         if holding.is_empty() || sim.ever_committed(offset).is_some() {
-            break;
+            return Some(is_committed(&sim, offset, entry));
         }
         let (leader, next) = (newest_leader(&sim).map(id), sim.next_event().map(|it| it.name));
         let commands = match (leader, next, random.below(10)) {
@@ -48,7 +52,14 @@ fn can_be_committed(sim: &Sim, offset: u64, entry: Entry, random: &mut Random) -
             sim.step();
         }
     }
-    is_committed(&sim, offset, entry)
+    is_committed(&sim, offset, entry).then_some(true)
+}
+
+/// Whether another entry is committed at the offset, or one of a later term before it.
+fn conflicts(sim: &Sim, offset: u64, entry: Entry) -> bool {
+    let copies = (1..=sim.replicas()).filter_map(|node| log(sim, node).get(offset));
+    copies.chain(sim.ever_committed(offset)).any(|it| !is_same(Some(it), Some(entry)) && is_committed(sim, offset, it))
+        || (0..offset).filter_map(|it| sim.ever_committed(it)).any(|it| it.epoch > entry.epoch)
 }
 
 /// Checks the last two entries of each log.
@@ -61,6 +72,7 @@ pub fn audit(session: &Session, random: &mut Random, report: &mut Report) {
         let Some(entry) = entry else { continue };
         let text = say::entry(session, id(node), offset).expect("the node has it").plain(&[]);
         super::wording::audit_text(session, "an entry", &text, report);
+        super::pauses::audit_text(session, &text, report);
         let verdict = VERDICTS.into_iter().position(|it| text.contains(it));
         let is_true = match verdict {
             Some(0) => {
@@ -69,9 +81,13 @@ pub fn audit(session: &Session, random: &mut Random, report: &mut Report) {
                     .and_then(|it| session.commit_log_of(id(it)))
                     .is_some_and(|it| is_committed(it.sim(), offset, entry))
             }
-            Some(1) => !(0..10).any(|_| can_be_committed(sim, offset, entry, random)),
-            // `forecasts` checks conflicts with the committed log.
-            Some(_) => true,
+            Some(1) => {
+                let attempts: Vec<_> = (0..10).filter_map(|_| can_be_committed(sim, offset, entry, random)).collect();
+                report.skips(OPEN_SEARCH, attempts.is_empty()) || !attempts.contains(&true)
+            }
+            // This verdict claims nothing.
+            Some(2) => true,
+            Some(_) => conflicts(sim, offset, entry),
             None => !sim.violations().is_empty(),
         };
         let name = verdict.map_or("no verdict", |it| VERDICTS[it]);
@@ -96,6 +112,6 @@ fn an_entry_that_an_interrupted_repair_can_save_is_not_ruled_out() {
     raft.batch = 1;
     let (session, mut random) = (Session::from_run(run).unwrap(), Random::new(0));
     let entry = log(session.sim(), 3).get(1).unwrap();
-    assert!((0..2_000).any(|_| can_be_committed(session.sim(), 1, entry, &mut random)));
+    assert!((0..2_000).any(|_| can_be_committed(session.sim(), 1, entry, &mut random) == Some(true)));
     assert!(!say::entry(&session, id(3), 1).unwrap().plain(&[]).contains("never"));
 }

@@ -1,10 +1,11 @@
 //! Checks each ballot against the responses that were delivered, and each verdict on a candidate by playing on.
 
 use super::facts::{
-    Nodes, has_role, headline, id, is_running, log, named_nodes, nodes, status, suffices, term, those, voter_sets,
+    Nodes, delivers, has_role, headline, id, is_running, log, named_nodes, nodes, status, suffices, term, those,
+    voter_sets,
 };
-use super::report::Report;
-use super::{disks, runs};
+use super::report::{Exemption, Report};
+use super::{disks, pauses, runs};
 use crate::properties::random::{Random, try_apply};
 use crate::seeds::{sample, seeds};
 use raftwerk::raft::{Family, RoleKind, TimerKind, Traffic, Verdict};
@@ -18,6 +19,16 @@ use std::sync::LazyLock;
 
 const EVENTS_MAX: usize = 400;
 const RANDOM_ORDERS: u64 = 2;
+const TIE_ORDERS: u64 = 64;
+/// A voter is not asked again while this many of its rejections are in flight.
+const REJECTIONS_MAX: usize = 2;
+
+const LONG_ROUND: Exemption = Exemption { reason: "a lost round outlasts the events that are played", percent_max: 4 };
+const BALLOT_DURING_WORK: Exemption =
+    Exemption { reason: "a ballot in an event that waits for a disk", percent_max: 5 };
+const UNCOUNTED_VOTES: Exemption =
+    Exemption { reason: "a ballot omits a grant that may have come too late", percent_max: 15 };
+const AFTER_VIOLATION: Exemption = Exemption { reason: "the ballots of a run after its violation", percent_max: 15 };
 
 /// Whether a reason is true of a voter, given the candidate and the text of the reason.
 type Fact = fn(&Sim, u8, u8, &str) -> bool;
@@ -31,15 +42,22 @@ fn rival_vote(sim: &Sim, voter: u8, candidate: u8) -> Option<u8> {
     (term(sim, voter) == term(sim, candidate) && voted != candidate).then_some(voted)
 }
 
+fn is_linked(sim: &Sim, voter: u8, candidate: u8) -> bool {
+    delivers(sim, voter, candidate) && delivers(sim, candidate, voter)
+}
+
 fn has_rejected(sim: &Sim, voter: u8, candidate: u8) -> bool {
     sim.votes(id(candidate)).is_some_and(|tally| tally.refused.contains(id(voter)))
 }
 
 /// The words that identify each reason, and its meaning.
-const REASONS: [(&str, Fact); 9] = [
+const REASONS: [(&str, Fact); 12] = [
+    ("voted for itself", |sim, voter, candidate, _| rival_vote(sim, voter, candidate) == Some(voter)),
+    ("voted for themselves", |sim, voter, candidate, _| rival_vote(sim, voter, candidate) == Some(voter)),
     ("voted for others", |sim, voter, candidate, _| rival_vote(sim, voter, candidate).is_some()),
     ("voted for node", |sim, voter, candidate, text| {
-        rival_vote(sim, voter, candidate).is_some_and(|rival| text.ends_with(&format!("for node {rival}")))
+        rival_vote(sim, voter, candidate)
+            .is_some_and(|rival| rival != voter && text.ends_with(&format!("for node {rival}")))
     }),
     ("newer log", |sim, voter, candidate, _| is_ahead(sim, voter, candidate)),
     ("in a later term", |sim, voter, candidate, _| term(sim, voter) > term(sim, candidate)),
@@ -48,9 +66,9 @@ const REASONS: [(&str, Fact); 9] = [
     }),
     ("rejected it", |sim, voter, candidate, _| has_rejected(sim, voter, candidate)),
     (" down", |sim, voter, _, _| status(sim, voter).is_none()),
-    ("unreachable", |sim, voter, candidate, _| {
-        let delivers = super::facts::delivers;
-        !(is_running(sim, voter) && delivers(sim, voter, candidate) && delivers(sim, candidate, voter))
+    ("unreachable", |sim, voter, candidate, _| is_running(sim, voter) && !is_linked(sim, voter, candidate)),
+    ("paused and disconnected", |sim, voter, candidate, _| {
+        sim.is_paused(id(voter)) && !is_linked(sim, voter, candidate)
     }),
     ("no vote is coming", |sim, voter, candidate, _| {
         // A late pre-vote looks like a vote, but its sender has not voted in this term.
@@ -67,14 +85,14 @@ fn leaves_no_majority(sim: &Sim, candidate: u8, lost: &Nodes) -> bool {
     !suffices(sim, &those(sim, |node| !lost.contains(&node)), &voter_sets(sim, candidate), false)
 }
 
-/// Whether the reasons are true, and enough to defeat the candidate.
-fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, report: &mut Report) -> bool {
+/// Whether the reasons are true, and enough to defeat the candidate without the votes of `paused`.
+fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, paused: &Nodes, report: &mut Report) -> bool {
     static SUBJECT: LazyLock<Regex> =
         LazyLock::new(|| Regex::new(r"nodes? [0-9]+(?:(?:, | and )[0-9]+)*|([0-9]+) voters").unwrap());
     if reasons == "its log is behind" {
         return leaves_no_majority(sim, candidate, &those(sim, |voter| is_ahead(sim, voter, candidate)));
     }
-    let mut lost = Nodes::new();
+    let mut lost = paused.clone();
     for clause in reasons.split(", and ") {
         let reason = REASONS.iter().find(|(words, _)| clause.contains(words));
         let Some(((words, fact), subject)) = reason.zip(SUBJECT.captures(clause)) else { return false };
@@ -91,26 +109,67 @@ fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, report: &mut Report)
     leaves_no_majority(sim, candidate, &lost)
 }
 
+/// The order in which a candidate's requests and the grants for it arrive. It matters on a lossy link, where each
+/// response takes the next random draw.
+#[derive(Clone, Copy, PartialEq)]
+enum Order {
+    /// All queued work, the requests and then the grants, each as they are due. This order defines "can still win".
+    RequestsFirst,
+    /// The same, but messages that are due at the same time arrive in the random order of this seed.
+    ShuffledTies(u64),
+    Stored,
+    /// Messages of earlier terms stay in flight.
+    CurrentOnly,
+}
+
+const ORDERS: [Order; 3] = [Order::RequestsFirst, Order::Stored, Order::CurrentOnly];
+
+/// Whether another request can change anything. Retries take no time, so futile ones would use up all the events.
+fn is_worth_asking(sim: &Sim, voter: u8, candidate: u8) -> bool {
+    let rejections =
+        sim.flights().filter(|(key, _)| (key.from, key.to) == (id(voter), id(candidate))).filter(|(_, flight)| {
+            let summary = flight.message.summary();
+            summary.verdict == Verdict::Refused && summary.epoch >= term(sim, candidate)
+        });
+    is_running(sim, voter) && is_linked(sim, voter, candidate) && rejections.count() < REJECTIONS_MAX
+}
+
 /// The next event that helps a candidate: work in progress, one of its requests, a grant, or a retry.
-/// Messages of terms before `first_term` are left in flight.
-fn favourable_event(sim: &Sim, candidate: u8, first_term: u32) -> Option<EventName> {
+fn favourable_event(sim: &Sim, candidate: u8, order: Order) -> Option<EventName> {
     let helps = |from, to, traffic, verdict| {
         traffic == Traffic::Votes
             && (verdict == Verdict::REQUEST && from == id(candidate)
                 || verdict == Verdict::Granted && to == id(candidate))
     };
-    let message = sim.flights().find_map(|(key, flight)| {
+    let first_term = if order == Order::CurrentOnly { term(sim, candidate) } else { 0 };
+    let mut messages = sim.flights().filter(|(key, flight)| {
         let summary = flight.message.summary();
-        let is_open = !sim.is_paused(key.to) && summary.epoch >= first_term;
-        (is_open && helps(key.from, key.to, summary.traffic(), summary.verdict))
-            .then(|| (key.from, key.to, key.number, key.is_copy).into())
+        !sim.is_paused(key.to)
+            && summary.epoch >= first_term
+            && helps(key.from, key.to, summary.traffic(), summary.verdict)
     });
+    let message = match order {
+        Order::RequestsFirst => messages.min_by_key(|(key, _)| (key.to == id(candidate), key.at_us)),
+        Order::ShuffledTies(seed) => {
+            let mut random = Random::new((seed << 32) + sim.steps());
+            messages.min_by_key(|(key, _)| (key.to == id(candidate), key.at_us, random.below(1_000)))
+        }
+        _ => messages.next(),
+    };
+    let message = message.map(|(key, _)| (key.from, key.to, key.number, key.is_copy).into());
     let mut working = sim.ids().filter(|&node| sim.has_unfinished_work(node) && !sim.is_paused(node));
+    // A retry would abandon a request that is still in a voter's queue. Tasks that are due run as the next event.
+    if matches!(order, Order::RequestsFirst | Order::ShuffledTies(_))
+        && let Some(node) = working.next()
+    {
+        return sim.work_event(node);
+    }
     let retry = || {
         let mut timers: Vec<_> = sim.pending().into_iter().map(|next| next.name).collect();
         timers.retain(|name| {
             matches!(name, EventName::Timer { replica, timer, .. }
-                if *replica == id(candidate) && matches!(timer.kind, TimerKind::RetryBackoff | TimerKind::Request))
+                if *replica == id(candidate) && matches!(timer.kind, TimerKind::RetryBackoff | TimerKind::Request)
+                    && timer.peer.is_none_or(|peer| is_worth_asking(sim, peer.0 + 1, candidate)))
         });
         (!timers.is_empty()).then(|| Random::new(sim.steps()).pick(&timers))
     };
@@ -118,7 +177,8 @@ fn favourable_event(sim: &Sim, candidate: u8, first_term: u32) -> Option<EventNa
 }
 
 /// Whether a node wins its current round, if `choose` picks the events. Without a pick, the next event happens.
-fn wins(sim: &Sim, candidate: u8, mut choose: impl FnMut(&Sim) -> Option<EventName>) -> bool {
+/// `None` if the round outlasts [`EVENTS_MAX`].
+fn wins(sim: &Sim, candidate: u8, mut choose: impl FnMut(&Sim) -> Option<EventName>) -> Option<bool> {
     let state = |sim: &Sim| status(sim, candidate).map(|it| (it.role, it.epoch));
     let (mut sim, start) = (sim.clone(), state(sim));
     let round_timer = sim.campaign(id(candidate));
@@ -130,26 +190,26 @@ fn wins(sim: &Sim, candidate: u8, mut choose: impl FnMut(&Sim) -> Option<EventNa
                 .last_step()
                 .iter()
                 .any(|event| matches!(event.what, TraceEventKind::Note(note) if note.is_pre_vote()));
-            return has_role(&sim, candidate, RoleKind::Leader)
-                || is_pre_vote && has_counted && has_role(&sim, candidate, RoleKind::Candidate);
+            return Some(
+                has_role(&sim, candidate, RoleKind::Leader)
+                    || is_pre_vote && has_counted && has_role(&sim, candidate, RoleKind::Candidate),
+            );
         }
         // A new round of pre-votes changes neither the role nor the term.
         if !has_moved || has_role(&sim, candidate, RoleKind::Prospective) && sim.campaign(id(candidate)) != round_timer
         {
-            break;
+            return Some(false);
         }
     }
-    false
+    None
 }
 
 fn wins_with_help(sim: &Sim, candidate: u8) -> bool {
-    // A response to a stale request takes a random draw of its link, which can decide whether the vote is lost.
-    [0, term(sim, candidate)]
-        .into_iter()
-        .any(|first_term| wins(sim, candidate, |sim| favourable_event(sim, candidate, first_term)))
+    let mut orders = ORDERS.into_iter().chain((0..TIE_ORDERS).map(Order::ShuffledTies));
+    orders.any(|order| wins(sim, candidate, |sim| favourable_event(sim, candidate, order)) == Some(true))
 }
 
-fn wins_in_some_order(sim: &Sim, candidate: u8) -> bool {
+fn wins_in_some_order(sim: &Sim, candidate: u8, report: &mut Report) -> bool {
     let wins_at_random = |seed| {
         let mut random = Random::new(seed + sim.steps());
         wins(sim, candidate, |sim| {
@@ -158,7 +218,10 @@ fn wins_in_some_order(sim: &Sim, candidate: u8) -> bool {
             (!messages.is_empty()).then(|| random.pick(&messages))
         })
     };
-    wins_with_help(sim, candidate) || wins(sim, candidate, |_| None) || (0..RANDOM_ORDERS).any(wins_at_random)
+    let helped = ORDERS.map(|order| wins(sim, candidate, |sim| favourable_event(sim, candidate, order)));
+    let mut results =
+        helped.into_iter().chain([wins(sim, candidate, |_| None)]).chain((0..RANDOM_ORDERS).map(wins_at_random));
+    results.any(|result| !report.skips(LONG_ROUND, result.is_none()) && result == Some(true))
 }
 
 fn is_asking(sim: &Sim, node: u8) -> bool {
@@ -168,34 +231,44 @@ fn is_asking(sim: &Sim, node: u8) -> bool {
 /// The kind of a sentence about the nodes, and whether it is true.
 fn judge(sim: &Sim, named: &Nodes, predicate: &str, report: &mut Report) -> Option<(&'static str, bool)> {
     let all = |test: &dyn Fn(u8) -> bool| named.iter().all(|&node| is_asking(sim, node) && test(node));
-    let has_lost = |node| !wins_in_some_order(sim, node);
-    Some(match predicate.split_once(": ") {
-        None if predicate == "can still win" => (KINDS[0], all(&|node| wins_with_help(sim, node))),
-        None if predicate.ends_with("requesting votes") => {
-            (KINDS[1], all(&|node| has_role(sim, node, RoleKind::Candidate)))
+    let all_run_as = |role| all(&|node| has_role(sim, node, role) && is_running(sim, node));
+    if !predicate.starts_with("cannot win") {
+        return match predicate.trim_start_matches("is ").trim_start_matches("are ") {
+            "can still win" => Some((KINDS[0], all(&|node| wins_with_help(sim, node)))),
+            "requesting votes" => Some((KINDS[1], all_run_as(RoleKind::Candidate))),
+            "requesting pre-votes" => Some((KINDS[2], all_run_as(RoleKind::Prospective))),
+            "paused" => Some((KINDS[7], all(&|node| sim.is_paused(id(node))))),
+            _ => None,
+        };
+    }
+    let (verdict, reasons) = predicate.split_once(": ").unwrap_or((predicate, ""));
+    let (verdict, paused) = pauses::split_condition(verdict);
+    // The verdict has to survive the resume of any node that it does not name.
+    let resumed = pauses::resume_others(sim, &paused);
+    let have_lost = all(&|_| true)
+        && paused.is_subset(&pauses::paused(sim))
+        && [sim]
+            .into_iter()
+            .chain(&resumed)
+            .all(|sim| !named.iter().any(|&node| wins_in_some_order(sim, node, report)));
+    let (node, is_conditional) = (*named.first()?, !paused.is_empty());
+    let mut explains = |node, reasons| explains_defeat(sim, node, reasons, &paused, report);
+    let (kind, is_explained) = match (verdict, reasons) {
+        ("cannot win", "their logs are behind") => (3, named.iter().all(|&node| explains(node, "its log is behind"))),
+        ("cannot win", "too few votes are left for them") => (4, true),
+        ("cannot win", "") => (8, is_conditional && (named.len() > 1 || leaves_no_majority(sim, node, &paused))),
+        _ if has_role(sim, node, RoleKind::Prospective) => {
+            (5, verdict == "cannot win this pre-vote" && explains(node, reasons))
         }
-        None if predicate.ends_with("requesting pre-votes") => {
-            (KINDS[2], all(&|node| has_role(sim, node, RoleKind::Prospective)))
-        }
-        Some(("cannot win", "their logs are behind")) => (
-            KINDS[3],
-            all(&has_lost) && named.iter().all(|&node| explains_defeat(sim, node, "its log is behind", report)),
+        _ => (
+            if is_conditional { 8 } else { 6 },
+            verdict == format!("cannot win term {}", term(sim, node)) && explains(node, reasons),
         ),
-        Some(("cannot win", "too few votes are left for them")) => (KINDS[4], all(&has_lost)),
-        Some((round, reasons)) => {
-            let node = *named.first()?;
-            let is_pre_vote = has_role(sim, node, RoleKind::Prospective);
-            let expected = if is_pre_vote { "this pre-vote".to_owned() } else { format!("term {}", term(sim, node)) };
-            let is_true = round == format!("cannot win {expected}")
-                && all(&has_lost)
-                && explains_defeat(sim, node, reasons, report);
-            (KINDS[if is_pre_vote { 5 } else { 6 }], is_true)
-        }
-        None => return None,
-    })
+    };
+    Some((KINDS[kind], have_lost && is_explained))
 }
 
-const KINDS: [&str; 7] = [
+const KINDS: [&str; 9] = [
     "can still win",
     "requests votes",
     "requests pre-votes",
@@ -203,6 +276,8 @@ const KINDS: [&str; 7] = [
     "several have too few votes",
     "has lost a pre-vote",
     "has lost a term",
+    "is paused",
+    "cannot win during a pause",
 ];
 
 /// Checks a headline that says who can win. Returns false for any other headline.
@@ -250,6 +325,19 @@ struct Responses {
 
 fn audit_ballot(session: &Session, node: u8, received: &Responses, report: &mut Report) {
     let (sim, ballot) = (session.sim(), Ballot::of(session, id(node), false));
+    // A response that waits for a disk can have been delivered before the round began.
+    let is_during_work = ballot.is_some() && report.skips(BALLOT_DURING_WORK, disks::is_split_by_work(session));
+    // KRaft drops a response whose request has timed out, and a late pre-vote looks like a vote.
+    let protocol = &sim.settings().protocol;
+    let may_omit = || {
+        protocol.family() != Family::PAPER
+            || protocol.has_pre_vote()
+            || protocol.changes().contains(&"count_stale_votes")
+    };
+    let lacks_vote = ballot.is_some_and(|ballot| {
+        let omits = !(&received.granted & &nodes(ballot.voters.all())).is_subset(&nodes(ballot.granted));
+        !report.skips(UNCOUNTED_VOTES, omits && may_omit()) && omits
+    });
     let mut check = |is_true: bool, fault: &str| {
         if !is_true {
             report.fault(session, fault.to_owned(), || format!("node {node}: {ballot:?}"));
@@ -264,20 +352,12 @@ fn audit_ballot(session: &Session, node: u8, received: &Responses, report: &mut 
         is_asking(sim, node) || suffices(sim, &nodes(ballot.granted), &voter_sets(sim, node), false),
         "a winner's ballot has no majority",
     );
-    // A response that waits for a disk can have been delivered before the round began.
-    if disks::is_split_by_work(session) {
+    if is_during_work {
         return;
     }
     check(granted.is_subset(&received.granted), "a ballot has a vote that did not arrive");
     check(refused.is_subset(&received.refused), "a ballot has a rejection that did not arrive");
-    // KRaft drops a response whose request has timed out, and a late pre-vote looks like a vote.
-    let protocol = &sim.settings().protocol;
-    if protocol.family() == Family::PAPER
-        && !protocol.has_pre_vote()
-        && !protocol.changes().contains(&"count_stale_votes")
-    {
-        check((&received.granted & &voters).is_subset(&granted), "a ballot lacks a vote");
-    }
+    check(!lacks_vote, "a ballot lacks a vote");
 }
 
 /// A lone candidate that a majority has rejected, and for which nothing is pending, must not be shown as counting votes.
@@ -329,6 +409,7 @@ fn audit_run(run: Run, report: &mut Report) {
             audit_finality(&session, &text, report);
         }
     }
+    report.skips(AFTER_VIOLATION, !session.sim().violations().is_empty());
 }
 
 #[test]
@@ -338,5 +419,9 @@ fn ballots_and_verdicts_are_true_under_every_change() {
     for run in sample(all.chain(seeds(30).map(|seed| disks::random(seed, false)))) {
         audit_run(run, &mut report);
     }
+    // Here, the order decides whether a candidate wins: because of a lossy link, and of a long queue at a voter.
+    audit_run(runs::changed(321), &mut report);
+    audit_run(disks::random(746, false), &mut report);
+    audit_run(pauses::paused_rival().run(), &mut report);
     report.finish(KINDS.into_iter().chain(REASONS.map(|(words, _)| words)).map(str::to_owned));
 }

@@ -5,7 +5,7 @@ use super::facts::{
     delivers, has_role, holders, id, is_running, is_same, leaders, log, named_nodes, numbers, status, suffices, term,
     those, voter_sets,
 };
-use super::report::Report;
+use super::report::{Exemption, Report};
 use crate::properties::random::{Random, try_apply};
 use crate::properties::script::Script;
 use crate::properties::tables::disturb;
@@ -14,6 +14,14 @@ use raftwerk::session::Session;
 use raftwerk::sim::{Command, Property, Sim, TraceEventKind};
 use raftwerk::view::protocol::forecast::{Forecast, election_forecasts, entry_forecasts};
 use raftwerk::view::say;
+
+const MISCOUNTING_LEADER: Exemption = Exemption { reason: "a deposed leader may count copies wrongly", percent_max: 1 };
+const LAST_ATTEMPT: Exemption = Exemption { reason: "a node that shuts down is still campaigning", percent_max: 1 };
+const ACTIVE_LEADER: Exemption =
+    Exemption { reason: "a verdict that lasts only as long as a leader is not played", percent_max: 40 };
+const OPEN_CONTINUATION: Exemption =
+    Exemption { reason: "a log changes or the events run out before any election", percent_max: 34 };
+const UNKNOWN_ENTRY: Exemption = Exemption { reason: "a row does not identify its entry", percent_max: 2 };
 
 /// A phrase of each verdict.
 const ELECTION_VERDICTS: [&str; 19] = [
@@ -47,8 +55,9 @@ const ENTRY_VERDICTS: [&str; 7] = [
     "undetermined",
 ];
 
-/// The first election in a continuation without commands, if no log or running node changes before it.
-fn next_winner(sim: &Sim, first: Option<u8>) -> Option<(u8, u32)> {
+/// The first election in a continuation without commands. An error if a log or a running node changes before it, or
+/// the events run out.
+fn next_winner(sim: &Sim, first: Option<u8>) -> Result<Option<(u8, u32)>, ()> {
     let logs = |sim: &Sim| {
         (1..=sim.replicas()).map(|node| (log(sim, node).last(), status(sim, node).is_some())).collect::<Vec<_>>()
     };
@@ -65,10 +74,13 @@ fn next_winner(sim: &Sim, first: Option<u8>) -> Option<(u8, u32)> {
             _ => None,
         });
         if elected.is_some() && run.steps() > sim.steps() {
-            return elected;
+            return Ok(elected);
         }
-        if logs(&run) != start || run.now_us() > end_us || run.steps() > sim.steps() + 600 || !run.step() {
-            return None;
+        if logs(&run) != start || run.steps() > sim.steps() + 600 {
+            return Err(());
+        }
+        if run.now_us() > end_us || !run.step() {
+            return Ok(None);
         }
     }
 }
@@ -102,7 +114,7 @@ fn commits_again(session: &Session, leader: u8) -> bool {
     })
 }
 
-fn election_fault(session: &Session, node: u8, row: &Forecast) -> Option<&'static str> {
+fn election_fault(session: &Session, node: u8, row: &Forecast, report: &mut Report) -> Option<&'static str> {
     let (sim, reason) = (session.sim(), &row.reason);
     if row.subject.starts_with('✓') {
         if has_role(sim, node, RoleKind::Leader) {
@@ -110,7 +122,7 @@ fn election_fault(session: &Session, node: u8, row: &Forecast) -> Option<&'stati
             return (has_successor || is_deposed(sim, node)).then_some("✓ for a deposed leader");
         }
         if let Some((_, leader)) = reason.split_once("while it hears from") {
-            let leader = *named_nodes(leader).first()?;
+            let leader = *named_nodes(leader).first().expect("a leader");
             let peers = those(sim, |peer| {
                 is_running(sim, peer) && delivers(sim, peer, leader) && delivers(sim, leader, peer) || peer == leader
             });
@@ -118,7 +130,7 @@ fn election_fault(session: &Session, node: u8, row: &Forecast) -> Option<&'stati
                 return Some("no leader without a quorum suppresses the timer");
             }
         }
-        if is_hopelessly_slow(sim, node) && next_winner(sim, None).is_none() {
+        if is_hopelessly_slow(sim, node) && next_winner(sim, None).unwrap_or_default().is_none() {
             return Some("✓ although no vote can arrive in time");
         }
         let played = row.demonstration.and_then(|it| session.demonstrate(it));
@@ -135,21 +147,26 @@ fn election_fault(session: &Session, node: u8, row: &Forecast) -> Option<&'stati
         let has_work = reason.contains("Work in progress") && sim.ids().any(|id| sim.has_unfinished_work(id));
         return (sim.violations().is_empty() && !has_work).then_some("undetermined without a violation");
     }
+    // A node that counts copies wrongly can commit anything.
+    let counts_correctly = sim.settings().protocol.protects_log(sim.replicas());
+    report.skips(MISCOUNTING_LEADER, reason.contains("is deposed") && !counts_correctly);
+    report.skips(
+        ACTIVE_LEADER,
+        ["is the leader, and", "recently heard", "may still be active"].iter().any(|it| reason.contains(it)),
+    );
     if reason.contains("is deposed") {
-        // A node that counts copies wrongly can commit anything.
-        let counts_correctly = sim.settings().protocol.protects_log(sim.replicas());
         return (!is_deposed(sim, node) || counts_correctly && commits_again(session, node))
             .then_some("a leader is not deposed");
     }
     if let Some((_, reached)) = reason.split_once("messages only with") {
-        if named_nodes(reached).iter().all(|&other| other == node) {
+        if named_nodes(reached.split('.').next()?).iter().all(|&other| other == node) {
             return Some("a node reaches only itself");
         }
     } else if let Some((leader, _)) = reason.split_once("is the leader, and") {
-        return (!has_role(sim, *named_nodes(leader).first()?, RoleKind::Leader))
+        return (!has_role(sim, *named_nodes(leader).first().expect("a leader"), RoleKind::Leader))
             .then_some("blames a leader that is gone");
     } else if let Some((voters, leader)) = reason.split_once("recently heard") {
-        let leader = *named_nodes(leader.split('.').next()?).first()?;
+        let leader = *named_nodes(leader.split('.').next()?).first().expect("a leader");
         let is_in_touch = |&voter: &u8| delivers(sim, leader, voter);
         if named_nodes(voters).contains(&leader) {
             return Some("a leader hears from itself");
@@ -170,17 +187,15 @@ fn election_fault(session: &Session, node: u8, row: &Forecast) -> Option<&'stati
     if reason.contains("is stale") || reason.contains("may still be active") {
         return leaders(sim).is_empty().then_some("blames a leader that is gone");
     }
-    if reason.contains("no new attempt")
-        && status(sim, node).is_some_and(|it| matches!(it.role, RoleKind::Prospective | RoleKind::Candidate))
-    {
+    let is_campaigning = has_role(sim, node, RoleKind::Prospective) || has_role(sim, node, RoleKind::Candidate);
+    if report.skips(LAST_ATTEMPT, reason.contains("no new attempt") && is_campaigning) {
         return None;
     }
     let is_about_term = reason.contains("already voted");
-    let refutes = |first| {
-        next_winner(sim, first)
-            .is_some_and(|(winner, won)| winner == node && (!is_about_term || won == term(sim, node)))
-    };
-    (refutes(None) || refutes(Some(node))).then_some("✗ but the node wins")
+    let winners = [None, Some(node)].map(|first| next_winner(sim, first));
+    report.skips(OPEN_CONTINUATION, winners.iter().all(Result::is_err));
+    let refutes = |(winner, won)| winner == node && (!is_about_term || won == term(sim, node));
+    winners.into_iter().flatten().flatten().any(refutes).then_some("✗ but the node wins")
 }
 
 /// Checks the claims of a node's menu that depend on the rules.
@@ -234,21 +249,26 @@ fn continuations(session: &Session, random: &mut Random) -> Vec<Sim> {
     states
 }
 
-fn entry_fault(session: &Session, row: &Forecast, text: &str, later: &[Sim]) -> Option<&'static str> {
+fn entry_fault(
+    session: &Session,
+    row: &Forecast,
+    text: &str,
+    later: &[Sim],
+    report: &mut Report,
+) -> Option<&'static str> {
     let sim = session.sim();
     // A row names its entry by position and term, which identify it only while Log Matching holds.
-    if sim.violations().iter().any(|it| it.property == Property::LogMatching) {
-        return None;
-    }
+    let named =
+        last_entry(session, row).filter(|_| sim.violations().iter().all(|it| it.property != Property::LogMatching));
+    report.skips(UNKNOWN_ENTRY, named.is_none());
+    let (offset, entry) = named?;
     if text.contains("can be overwritten") {
-        let (offset, entry) = last_entry(session, row)?;
         let is_gone = |session: Session| {
             holders(session.sim(), offset, entry).iter().all(|&node| !session.sim().voters().contains(id(node)))
         };
         return (!row.demonstration.and_then(|it| session.demonstrate(it)).is_some_and(is_gone))
             .then_some("an overwrite cannot be played");
     }
-    let (offset, entry) = last_entry(session, row)?;
     let has_copy = !those(sim, |node| has_entry(sim, node, (offset, entry))).is_empty();
     if text.contains("No copy remains") {
         return has_copy.then_some("a copy remains");
@@ -270,9 +290,10 @@ fn entry_fault(session: &Session, row: &Forecast, text: &str, later: &[Sim]) -> 
 }
 
 pub fn audit(session: &Session, random: &mut Random, report: &mut Report) {
-    let mut note = |row: &Forecast, verdicts: &[&str], fault: Option<&str>| {
+    let note = |row: &Forecast, verdicts: &[&str], fault: Option<&str>, report: &mut Report| {
         let text = format!("{} · {}", row.subject, row.reason);
         verdicts.iter().filter(|it| text.contains(**it)).for_each(|it| report.reach(it, || text.clone()));
+        super::pauses::audit_text(session, &row.reason, report);
         let has_quorum_sizes = session.base().protocol.quorum().is_some();
         let majority =
             (has_quorum_sizes && text.contains("majority")).then_some("a majority under separate quorum sizes");
@@ -281,18 +302,18 @@ pub fn audit(session: &Session, random: &mut Random, report: &mut Report) {
         }
     };
     for (node, row) in (1..).zip(election_forecasts(session)) {
-        note(&row, &ELECTION_VERDICTS, election_fault(session, node, &row));
+        note(&row, &ELECTION_VERDICTS, election_fault(session, node, &row, report), report);
     }
     for node in 1..=session.sim().replicas() {
         let reason = say::node_reason(session, id(node)).plain(&[]);
         let row = Forecast { subject: format!("Node {node}"), reason, demonstration: None };
-        note(&row, &[], reason_fault(session.sim(), node, &row.reason));
+        note(&row, &[], reason_fault(session.sim(), node, &row.reason), report);
     }
     let rows = entry_forecasts(session);
     let later = if rows.is_empty() { Vec::new() } else { continuations(session, random) };
     for row in rows {
-        let fault = entry_fault(session, &row, &format!("{} · {}", row.subject, row.reason), &later);
-        note(&row, &ENTRY_VERDICTS, fault);
+        let fault = entry_fault(session, &row, &format!("{} · {}", row.subject, row.reason), &later, report);
+        note(&row, &ENTRY_VERDICTS, fault, report);
     }
 }
 

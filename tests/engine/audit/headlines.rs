@@ -238,7 +238,10 @@ fn brief_is_true(sim: &Sim, brief: &str) -> bool {
     let is_joint = sim.voters().both().is_some();
     if let Some(quorum) = sim.settings().protocol.quorum() {
         let size = if brief.contains("won") { quorum.election } else { quorum.commit };
-        return MAJORITY.read(brief).is_none_or(|parts| parts[1] == size.to_string());
+        return MAJORITY.read(brief).is_none_or(|parts| parts[1] == size.to_string())
+            && QUORUM
+                .read(brief)
+                .is_none_or(|parts| [quorum.election, quorum.commit].iter().any(|it| parts[1] == it.to_string()));
     }
     MAJORITY.read(brief).is_none_or(|parts| !is_joint && numbers(&parts[1])[0] == numbers(&parts[2])[0] / 2 + 1)
         && QUORUM

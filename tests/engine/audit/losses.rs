@@ -1,7 +1,7 @@
 //! A write that a headline calls lost never commits, even after every fault is repaired.
 
 use super::facts::{Template, id, log, newest_leader, status, those};
-use super::report::Report;
+use super::report::{Exemption, Report};
 use raftwerk::raft::{Entry, Family, Payload, ReplicaId, ReplicaSet};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -13,6 +13,12 @@ const REPLACED: &str =
     "It was appended in term {n} but never committed. The cluster has since committed {*} at the same {*}.";
 /// The number of events that follow the repair.
 const FUTURE: u32 = 600;
+
+const OTHER_KEY: Exemption = Exemption { reason: "a lost write has another key than x", percent_max: 2 };
+const UNPLAYED_FUTURE: Exemption =
+    Exemption { reason: "the future of a lost write is played at another event", percent_max: 90 };
+const UNSEARCHED_PAST: Exemption =
+    Exemption { reason: "the past of a lost write is searched at another event", percent_max: 96 };
 
 fn is_write(entry: Entry, name: &str) -> bool {
     matches!(entry.payload, Payload::Set { key: 0, value } if name == format!("x = {value}"))
@@ -54,7 +60,7 @@ pub fn audit(session: &Session, headline: &str, brief: &str, report: &mut Report
     };
     let (sim, name) = (session.sim(), parts[0].as_str());
     report.reach(HEADLINES[kind], || headline.to_owned());
-    if !name.starts_with("x = ") {
+    if report.skips(OTHER_KEY, !name.starts_with("x = ")) {
         return true;
     }
     let holds = |node| status(sim, node).is_some() && sim.is_voter(id(node)) && !copies(sim, node, name).is_empty();
@@ -70,13 +76,16 @@ pub fn audit(session: &Session, headline: &str, brief: &str, report: &mut Report
     let is_true_now = match kind {
         0 => holders.iter().any(is_apart),
         1 => !holders.iter().all(is_apart),
-        _ => holders.is_empty() && (!session.position().is_multiple_of(16) || was_held()),
+        _ => {
+            holders.is_empty() && (report.skips(UNSEARCHED_PAST, !session.position().is_multiple_of(16)) || was_held())
+        }
     };
     let commits = |sim: &Sim| {
         (0..sim.committed_log().end_offset()).filter_map(|it| sim.ever_committed(it)).any(|it| is_write(it, name))
     };
     // The future is the expensive part, and changes little from one event to the next.
-    if !is_true_now || commits(sim) || session.position().is_multiple_of(8) && commits(repaired(session).sim()) {
+    let is_played = !report.skips(UNPLAYED_FUTURE, !session.position().is_multiple_of(8));
+    if !is_true_now || commits(sim) || is_played && commits(repaired(session).sim()) {
         report.fault(session, format!("false: {}", HEADLINES[kind]), || headline.to_owned());
     }
     if let Some(parts) = EXPLANATION.read(&brief.replace("epoch", "term")) {

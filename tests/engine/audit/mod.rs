@@ -22,6 +22,7 @@ mod inspector;
 mod losses;
 mod moments;
 mod outcomes;
+mod pauses;
 mod previews;
 mod regressions;
 mod replicas;
@@ -178,6 +179,7 @@ fn every_stall_has_a_cause_whose_remedy_ends_it() {
         stalls::audit(Session::from_run(run).expect("the run opens"), &mut report);
     }
     stalls::audit(crate::properties::script::open_link(cases::FAILED_SUCCESSION), &mut report);
+    stalls::audit(pauses::leader_without_successor(), &mut report);
     report.finish(stalls::expected());
 }
 
@@ -193,7 +195,9 @@ fn sentences_are_true_with_slow_and_lossy_disks() {
 #[test]
 fn the_advice_on_slow_work_ends_the_stall() {
     let mut report = Report::default();
-    for seed in sample(seeds(200)) {
+    // In these runs, a deposed leader is too busy to step down while a client searches for its successor.
+    let busy_leaders = [317, 1_478];
+    for seed in sample(seeds(200)).chain(busy_leaders) {
         stalls::audit(disks::troubled(seed), &mut report);
     }
     report.finish(disks::expected_slowness());

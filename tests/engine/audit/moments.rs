@@ -10,7 +10,7 @@ use raftwerk::session::Session;
 use raftwerk::sim::MarkKind;
 
 /// A moment of a run with any faults, rules and disks, usually soon after a node has become a candidate.
-fn moment(seed: u64, random: &mut Random) -> Session {
+pub fn moment(seed: u64, random: &mut Random) -> Session {
     let mut session = match seed % 5 {
         0 => crate::histories::reached(seed / 5),
         1 => crate::outcomes::ordinary_election(seed / 5),

@@ -4,8 +4,8 @@
 use super::facts::{
     Nodes, delivers, has_role, id, is_running, log, named_nodes, numbers, status, suffices, term, those, voter_sets,
 };
-use super::report::Report;
-use super::wording;
+use super::report::{Exemption, Report};
+use super::{pauses, wording};
 use crate::properties::random::{Random, try_apply};
 use raftwerk::outcome::{outcomes, shares};
 use raftwerk::raft::RoleKind;
@@ -17,6 +17,14 @@ use serde_json::Value;
 use std::collections::BTreeMap;
 
 const RUNS: u32 = 4;
+
+const OPAQUE_VOTES: Exemption = Exemption { reason: "the states do not show the votes of an outcome", percent_max: 18 };
+const NEXT_VOTERS: Exemption =
+    Exemption { reason: "the voters of a future election differ from those in its run", percent_max: 1 };
+const NEXT_ELECTION: Exemption =
+    Exemption { reason: "an obstacle without an election is left to the audit of forecasts", percent_max: 45 };
+const LONG_TERM: Exemption =
+    Exemption { reason: "no attempt to elect an excluded node reaches the end of the term", percent_max: 28 };
 
 /// The node that the last event has elected, and its term.
 fn elected(sim: &Sim) -> Option<(u8, u32)> {
@@ -119,7 +127,7 @@ fn replay(session: &Session, fragment: &str) -> Option<BTreeMap<u32, Term>> {
     }
 }
 
-fn is_shown(session: &Session, asked: Option<u32>, row: &Value, kind: &str) -> Option<bool> {
+fn is_shown(session: &Session, asked: Option<u32>, row: &Value, kind: &str, report: &mut Report) -> Option<bool> {
     let (sim, terms) = (session.sim(), replay(session, row["fragment"].as_str()?)?);
     let mut terms = terms.iter().filter(|(term, _)| asked.is_none_or(|it| it == **term)).map(|it| it.1);
     // Under these changes, the states do not show who voted for whom, or whose log is rejected.
@@ -128,18 +136,21 @@ fn is_shown(session: &Session, asked: Option<u32>, row: &Value, kind: &str) -> O
         || protocol.changes().iter().any(|it| it.contains("vote") && !it.contains("reset") || *it == "volatile_term")
         // A candidate that accepts entries from an old leader no longer has the log that it advertised.
         || (protocol.changes_log_comparison() || protocol.changes().contains(&"refuse_old_term")) && kind == "log_rejected";
+    report.skips(OPAQUE_VOTES, is_opaque);
     if let Some(node) = read::<Option<u8>>(&row["node"]) {
         let (won, voters) = (terms.find(|it| it.winners.contains(&node))?, read::<Nodes>(&row["nodes"]));
         let are_own = voters.iter().all(|it| won.votes.get(it).is_none_or(|&it| it == node));
         let suffice = won.candidates.get(&node).is_none_or(|sim| suffices(sim, &voters, &voter_sets(sim, node), false));
-        return Some(asked.is_none() || suffice && (is_opaque || are_own));
+        let agree = suffice && (is_opaque || are_own);
+        return Some(report.skips(NEXT_VOTERS, asked.is_none() && !agree) || agree);
     }
-    let named = named_nodes(row["text"].as_str()?.split('.').next()?);
+    let named = named_nodes(pauses::split_condition(row["text"].as_str()?.split('.').next()?).0);
     Some(terms.any(|it| it.winners.is_empty() && !it.candidates.is_empty() && (is_opaque || it.shows(kind, &named))))
 }
 
-/// Delivers, drops and fires in a random order that favours a node. Returns whether that node wins the term.
-fn can_be_elected(sim: &Sim, node: u8, goal: u32, random: &mut Random) -> bool {
+/// Delivers, drops and fires in a random order that favours a node. Returns whether that node wins the term, or
+/// `None` if the search ends first.
+fn can_be_elected(sim: &Sim, node: u8, goal: u32, random: &mut Random) -> Option<bool> {
     let (mut sim, bias) = (sim.clone(), random.pick(&[1, 4, 30]));
     for _ in 0..80 {
         let all: Vec<EventName> = sim.pending().into_iter().map(|next| next.name).collect();
@@ -150,7 +161,7 @@ fn can_be_elected(sim: &Sim, node: u8, goal: u32, random: &mut Random) -> bool {
         };
         let helpful: Vec<EventName> = all.iter().copied().filter(helps).collect();
         if all.is_empty() || term(&sim, node) > goal {
-            break;
+            return Some(false);
         }
         let events = if helpful.is_empty() || random.below(bias) == 0 { all } else { helpful };
         let has_moved = match random.pick(&events) {
@@ -161,10 +172,10 @@ fn can_be_elected(sim: &Sim, node: u8, goal: u32, random: &mut Random) -> bool {
             event => try_apply(&mut sim, Command::RunNow { event }),
         };
         if has_moved && elected(&sim) == Some((node, goal)) {
-            return true;
+            return Some(true);
         }
     }
-    false
+    None
 }
 
 /// Whether the counts agree with the first election of each random run.
@@ -204,15 +215,29 @@ pub fn audit(session: &Session, random: &mut Random, report: &mut Report) {
     for row in &rows {
         let kind = row["reason"].as_str().or_else(|| row["code"].as_str()).expect("a code");
         report.reach(kind, || row["text"].to_string());
-        if is_shown(session, asked, row, kind) != Some(true) {
+        if is_shown(session, asked, row, kind, report) != Some(true) {
             report.fault(session, format!("the run does not show {kind}"), || format!("{asked:?} {row}"));
         }
     }
     for row in &excluded {
         let (node, code): (u8, String) = (read(&row["node"]), read(&row["code"]));
-        let Some(goal) = asked.filter(|_| code != "not_found" && status(sim, node).is_some()) else { continue };
+        if (code == "down") != status(sim, node).is_none() || (code == "paused") != sim.is_paused(id(node)) {
+            report.fault(session, format!("{code} is not the node's state"), || row.to_string());
+        }
+        if code == "not_found" || code == "down" {
+            continue;
+        }
+        report.skips(NEXT_ELECTION, asked.is_none());
+        let Some(goal) = asked else { continue };
         report.reach(&code, || row["text"].to_string());
-        if (0..8).any(|_| can_be_elected(sim, node, goal, random)) {
+        let mut attempts: Vec<_> = (0..8).filter_map(|_| can_be_elected(sim, node, goal, random)).collect();
+        if code != "paused" {
+            report.skips(LONG_TERM, attempts.is_empty());
+            let (_, paused) = pauses::split_condition(row["text"].as_str().expect("a text"));
+            let resumed = pauses::resume_others(sim, &paused);
+            attempts.extend((0..8).filter_map(|_| can_be_elected(resumed.as_ref()?, node, goal, random)));
+        }
+        if attempts.contains(&true) {
             report.fault(session, format!("{code} is refuted"), || row.to_string());
         }
     }
@@ -232,6 +257,7 @@ pub fn audit(session: &Session, random: &mut Random, report: &mut Report) {
         report.fault(session, "the shares do not add up".into(), || format!("{cards:?}"));
     }
     for row in rows.iter().chain(&excluded) {
+        pauses::audit_text(session, &read::<String>(&row["text"]), report);
         wording::audit_text(session, "outcomes", &read::<String>(&row["text"]), report);
     }
 }

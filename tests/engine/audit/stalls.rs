@@ -1,11 +1,11 @@
 //! A stalled run has a headline with a true cause, and following its advice ends the stall.
 
-use super::disks;
 use super::facts::{
     Nodes, Template, delivers, has_role, headline, id, is_running, leaders, log, named_nodes, needed, newest_leader,
     nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
 };
-use super::report::Report;
+use super::report::{Exemption, Report};
+use super::{disks, pauses};
 use crate::properties::script::Script;
 use raftwerk::raft::{ProtocolSettings, Replica, RoleKind};
 use raftwerk::session::Session;
@@ -18,6 +18,10 @@ pub const SYMPTOMS: [&str; 4] =
 
 /// A run has stalled if it makes no progress for this many of its longest timeouts.
 const STALL_TIMEOUTS: u64 = 10;
+
+const BROKEN_RUN: Exemption =
+    Exemption { reason: "a violation or a fatal error interrupts the advice", percent_max: 6 };
+const NO_REPAIR: Exemption = Exemption { reason: "no repair is known after a lost disk", percent_max: 1 };
 
 type Check = fn(&Sim, &[String]) -> bool;
 
@@ -68,7 +72,8 @@ fn too_few_run(sim: &Sim, parts: &[String], set: Option<usize>) -> bool {
     numbers(&parts.join(" ")) == [running, need] && running < need
 }
 
-const CAUSES: [(&str, Check); 25] = [
+const CAUSES: [(&str, Check); 26] = [
+    ("no other node has taken over as the leader", |sim, _| newest_leader(sim).is_some_and(|it| sim.is_paused(id(it)))),
     ("no voter is running", |sim, _| those(sim, |node| is_running(sim, node) && is_voter(sim, node)).is_empty()),
     ("only {n} voters? (?:is|are) running, and {n} are needed", |sim, parts| too_few_run(sim, parts, None)),
     ("{n} of the old voters (?:is|are) running, and {n} (?:is|are) needed", |sim, parts| {
@@ -88,12 +93,14 @@ const CAUSES: [(&str, Check); 25] = [
     }),
     ("{nodes} remains the leader, but cannot exchange messages with a majority", |sim, parts| {
         has_role(sim, node(&parts[0]), RoleKind::Leader)
+            && is_running(sim, node(&parts[0]))
             && !has_quorum(sim, node(&parts[0]), |from, to| delivers(sim, from, to))
             && !can_replace(sim, node(&parts[0]))
     }),
     ("{nodes} is isolated from a majority, whose elections have not produced a new leader yet", |sim, parts| {
         let leader = node(&parts[0]);
         newest_leader(sim) == Some(leader)
+            && is_running(sim, leader)
             && !has_quorum(sim, leader, |from, to| delivers(sim, from, to))
             && can_replace(sim, leader)
     }),
@@ -179,6 +186,7 @@ struct Diagnosis<'a> {
 
 fn diagnosis(headline: &str) -> Option<Diagnosis<'_>> {
     let (symptom, rest) = headline.split_once(": ")?;
+    let (symptom, _) = pauses::split_condition(symptom);
     let (cause, advice) = rest.split_once(". ")?;
     Some(Diagnosis { symptom: SYMPTOMS.into_iter().find(|it| *it == symptom)?, cause, advice })
 }
@@ -188,6 +196,7 @@ pub fn audit_facts(session: &Session, headline: &str, report: &mut Report) -> bo
     static TEMPLATES: LazyLock<[Template; CAUSES.len()]> = LazyLock::new(|| CAUSES.map(|it| Template::new(it.0)));
     let Some(Diagnosis { symptom, cause, .. }) = diagnosis(headline) else { return false };
     report.reach(symptom, || headline.to_owned());
+    pauses::audit_text(session, headline, report);
     if disks::audit_clause(session, cause, report) {
         return true;
     }
@@ -257,7 +266,7 @@ fn is_leaderless_since(session: &Session) -> bool {
 }
 
 /// Whether a write that is submitted now, to any present or future leader, commits.
-fn new_write_commits(session: &Session) -> bool {
+pub fn new_write_commits(session: &Session) -> bool {
     const MARKER: u64 = u64::MAX;
     let mut session = session.clone();
     for _ in 0..4 {
@@ -350,7 +359,7 @@ pub fn audit(mut session: Session, report: &mut Report) {
         let text = headline(&session).replace("epoch", "term");
         // A node that has lost its disk can stop with a fatal error each time it restarts.
         let has_failed_again = !followed.is_empty() && session.sim().ids().any(|id| session.sim().fault(id).is_some());
-        if !session.sim().violations().is_empty() || has_failed_again {
+        if report.skips(BROKEN_RUN, !session.sim().violations().is_empty() || has_failed_again) {
             return;
         }
         audit_facts(&session, &text, report);
@@ -371,7 +380,7 @@ pub fn audit(mut session: Session, report: &mut Report) {
             _ => !new_write_commits(&session),
         };
         // A lost disk can leave a cluster in a state from which the protocol has no way out.
-        if is_true && advice == "No repair is known." && session.sim().has_lost_a_disk() {
+        if report.skips(NO_REPAIR, is_true && advice == "No repair is known." && session.sim().has_lost_a_disk()) {
             return;
         }
         // A write helps only the leader that receives it, so that advice may be repeated for its successor.

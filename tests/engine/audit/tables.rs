@@ -1,11 +1,14 @@
 //! The state editor flags impossible elections, and accepts every state of a correct run.
 
+use super::report::{Exemption, Report};
 use super::runs;
 use crate::properties::random::Random;
 use crate::properties::tables::table;
 use crate::seeds::seeds;
 use raftwerk::session::Session;
 use raftwerk::setup::{Problem, Table, evaluate};
+
+const INCORRECT_RUN: Exemption = Exemption { reason: "a run has a disabled rule or a violation", percent_max: 40 };
 
 #[test]
 fn a_term_that_no_majority_could_have_elected_is_flagged() {
@@ -21,20 +24,22 @@ fn a_term_that_no_majority_could_have_elected_is_flagged() {
 
 #[test]
 fn no_state_of_a_correct_run_is_flagged() {
-    let mut flagged = Vec::new();
+    let mut report = Report::default();
     for seed in seeds(150) {
         let (mut random, mut session) =
             (Random::new(seed), Session::from_run(runs::random(seed)).expect("the run opens"));
-        if !session.base().protocol.switched_off().is_empty() || !session.sim().violations().is_empty() {
+        let is_correct = session.base().protocol.switched_off().is_empty() && session.sim().violations().is_empty();
+        if report.skips(INCORRECT_RUN, !is_correct) {
             continue;
         }
         let end = u32::try_from(session.position()).expect("a short run");
         for _ in 0..8 {
             session.seek(random.below(end).into());
             let table = Table::at_moment(&session);
-            let findings = evaluate(&table).findings;
-            flagged.extend(findings.first().map(|it| format!("seed {seed} at {}: {it:?}", session.position())));
+            if let Some(finding) = evaluate(&table).findings.first() {
+                report.fault(&session, "a correct state is flagged".into(), || format!("{finding:?}"));
+            }
         }
     }
-    assert!(flagged.is_empty(), "{}", flagged.join("\n"));
+    report.finish(std::iter::empty());
 }

@@ -4,13 +4,16 @@ use super::disks;
 use super::facts::{
     Template, headline, id, is_same, leaders, log, named_nodes, numbers, status, suffices, term, those, voter_sets,
 };
-use super::report::Report;
+use super::report::{Exemption, Report};
 use raftwerk::raft::{Encoder, Entry, Replica, RoleKind};
 use raftwerk::session::Session;
 use raftwerk::sim::{Sim, TraceEventKind};
 use raftwerk::view::say;
 use serde_json::json;
 use std::collections::{BTreeMap, BTreeSet};
+
+const UNSEEN_EVIDENCE: Exemption =
+    Exemption { reason: "the evidence of a violation was compacted or never seen", percent_max: 3 };
 
 /// What the audit has seen before the current event.
 #[derive(Default)]
@@ -33,6 +36,8 @@ struct Event<'a> {
     /// The node that the violation names.
     node: u8,
     parts: Vec<String>,
+    /// Whether a claim passes if its evidence is out of sight.
+    trusts_unseen: bool,
 }
 
 fn commit(sim: &Sim, node: u8) -> u64 {
@@ -66,7 +71,7 @@ impl Event<'_> {
                 && (!self.past.committed.contains_key(&offset) || entry_at(offset).is_none())
         };
         let (start, end) = (commit(self.before, self.node), commit(self.after, self.node));
-        self.past.committed.range(..end).any(differs) || (start..end).any(is_unseen)
+        self.past.committed.range(..end).any(differs) || self.trusts_unseen && (start..end).any(is_unseen)
     }
 
     fn breaks_log_matching(&self) -> bool {
@@ -77,7 +82,10 @@ impl Event<'_> {
             let has_same_term =
                 |offset: &u64| own.get(*offset).zip(theirs.get(*offset)).is_some_and(|(a, b)| a.epoch == b.epoch);
             let last = (start..own.end_offset()).rfind(has_same_term);
-            last.is_some_and(|last| start > 0 || (0..=last).any(|offset| !is_same(own.get(offset), theirs.get(offset))))
+            last.is_some_and(|last| {
+                self.trusts_unseen && start > 0
+                    || (start..=last).any(|offset| !is_same(own.get(offset), theirs.get(offset)))
+            })
         };
         !those(self.after, |other| other != self.node && breaks(other)).is_empty()
     }
@@ -136,7 +144,7 @@ const VIOLATIONS: [(&str, Check); 14] = [
     ("Different entries were committed at the same {*}.", |it| it.commits_another_entry()),
     ("Two state machines differ after applying the same number of entries.", |it| {
         let (applied, state) = machine(it.after, it.node).expect("the node is up");
-        it.past.machines.get(&applied).is_none_or(|known| *known != state)
+        it.past.machines.get(&applied).map_or(it.trusts_unseen, |known| *known != state)
     }),
     ("A node’s term decreased.", |it| {
         term(it.after, it.node) < it.past.highest_terms[&it.node] || it.past.lost_terms.contains(&it.node)
@@ -184,7 +192,11 @@ impl Past {
         match found {
             Some((parts, name, check)) => {
                 report.reach(name, || text.clone());
-                if !check(&Event { past: self, before, after, node, parts }) {
+                let holds = |trusts_unseen| {
+                    check(&Event { past: self, before, after, node, parts: parts.clone(), trusts_unseen })
+                };
+                report.skips(UNSEEN_EVIDENCE, !holds(false));
+                if !holds(true) {
                     report.fault(session, format!("false: {name}"), || text);
                 }
             }

@@ -16,7 +16,7 @@ export interface RaftwerkError extends Error {
   path: string;
 }
 
-export type Topic = "violation" | "stall" | "loss" | "read" | "commit" | "step_down" | "leader" | "event" | "uncommitted" | "election";
+export type Topic = "violation" | "stall" | "loss" | "read" | "commit" | "step_down" | "leader" | "event" | "uncommitted" | "election" | "defeat";
 
 export interface CauseLink {
   /** The position after the event. */

@@ -98,12 +98,12 @@ test("the message count of 1.0 is readable under both keys and is counted once [
   assert.ok(!("entries and answers" in actual["kraft costs"][0].sent));
 });
 
-test("every listed topic has a chain, the first is the default, and those of 1.4 come last", () => {
+test("every listed topic has a chain, the first is the default, and those added since 1.4 come last", () => {
   for (const [name, run] of Object.entries(sequels(Simulation))) {
     const chain = run.causes();
     const chains = chain.topics.map((topic) => run.causes(topic));
     assert.deepEqual([chains.map((it) => it?.about), chains[0]], [chain.topics, chain], name);
-    const added = chain.topics.filter((topic) => ["uncommitted", "election"].includes(topic));
+    const added = chain.topics.filter((topic) => ["uncommitted", "election", "defeat"].includes(topic));
     assert.deepEqual(chain.topics.slice(chain.topics.length - added.length), added, name);
   }
 });

@@ -1,10 +1,10 @@
 //! Checks a chain's verdict on causes with replays of its own, under random numbers that the product has not used.
 
 use super::facts::{delivers, headline, is_running};
-use super::report::Report;
+use super::report::{Exemption, Report};
 use super::stalls::{SYMPTOMS, none_has_quorum};
 use raftwerk::raft::classic::Reads;
-use raftwerk::raft::{Entry, Log, ProtocolSettings, ReplicaId, RoleKind, TimerKind};
+use raftwerk::raft::{Entry, Log, ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, TimerKind};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Action, Command, EventName, Groups, MarkKind, PPM, Property, Sim};
@@ -14,6 +14,7 @@ use serde_json::Value;
 /// before `CONFIRMATIONS` more agree than differ.
 const REFUTATIONS: u32 = 8;
 const CONFIRMATIONS: u32 = 3;
+const CUT_SHORT: Exemption = Exemption { reason: "a replay reaches its limit of events", percent_max: 2 };
 
 /// Whether a replay omits the factor with a code, of the action that ends at a position.
 type Omits<'a> = &'a dyn Fn(u64, &str) -> bool;
@@ -97,6 +98,18 @@ fn harmless(run: &Run, mut action: Action, omits: &dyn Fn(&str) -> bool) -> Opti
     Some(action)
 }
 
+pub fn is_fault(run: &Run, action: Action) -> bool {
+    harmless(run, action, &|_| true) != Some(action)
+}
+
+/// Repeats an action if it is still possible. A forced timeout applies to the node's present timer.
+pub fn repeat(session: &mut Session, action: Action) {
+    if session.perform_without_undo(action).is_err() && is_forced_timeout(action) {
+        let event = session.sim().campaign(action.place());
+        let _ = event.map(|event| session.perform_without_undo(Command::RunNow { event }));
+    }
+}
+
 /// Whether the action or the setting at a position is a factor of this kind.
 pub fn has_factor(session: &Session, step: u64, code: &str) -> bool {
     let (run, timing) = (session.base(), session.base().protocol.timing());
@@ -114,11 +127,12 @@ pub fn has_factor(session: &Session, step: u64, code: &str) -> bool {
     }
 }
 
-/// Whether all voters run and reach each other. That is enough even if none of them knows the newest configuration.
+/// Whether the running voters are a quorum, and reach each other. That is enough even if none of them knows the newest
+/// configuration, as when the leader has just removed itself.
 fn has_healthy_voters(sim: &Sim) -> bool {
-    let voters = sim.voters().all();
-    let reaches_all = |id: ReplicaId| voters.iter().all(|to| to == id || delivers(sim, id.0 + 1, to.0 + 1));
-    voters.iter().all(|id| sim.is_voter(id) && is_running(sim, id.0 + 1) && reaches_all(id))
+    let running: ReplicaSet = sim.ids().filter(|&id| sim.is_voter(id) && is_running(sim, id.0 + 1)).collect();
+    let reaches_all = |id: ReplicaId| running.iter().all(|to| to == id || delivers(sim, id.0 + 1, to.0 + 1));
+    sim.voters().is_majority(running) && sim.committers().is_majority(running) && running.iter().all(reaches_all)
 }
 
 struct Experiment<'a> {
@@ -207,7 +221,7 @@ impl Experiment<'_> {
         }
     }
 
-    fn replay(&self, omits: Omits<'_>, seed: u32) -> bool {
+    fn replay(&self, omits: Omits<'_>, seed: u32, report: &mut Report) -> bool {
         let (mut session, base, end_us) = (self.start.clone(), self.session.base(), number(&self.blame["end_us"]));
         session.perform_without_undo(Action::Reseed { seed }).unwrap();
         self.undo(&mut session, omits);
@@ -229,18 +243,12 @@ impl Experiment<'_> {
             if self.skipped.contains(&last) {
                 continue;
             }
-            let is_late_fault = last > self.end && harmless(base, placed.command, &|_| true) != Some(placed.command);
+            let is_late_fault = last > self.end && is_fault(base, placed.command);
             let Some(action) = harmless(base, placed.command, &|code| omits(last, code)).filter(|_| !is_late_fault)
             else {
                 continue;
             };
-            let replica = action.place();
-            if session.perform_without_undo(action).is_err() && is_forced_timeout(action) {
-                let _ = session
-                    .sim()
-                    .campaign(replica)
-                    .map(|event| session.perform_without_undo(Command::RunNow { event }));
-            }
+            repeat(&mut session, action);
         }
         if self.blame["effect"]["code"] == "stall" {
             run_to(&mut session, self.session.playhead_us(), 100);
@@ -249,13 +257,14 @@ impl Experiment<'_> {
             }
         }
         run_to(&mut session, end_us, 100);
+        report.skips(CUT_SHORT, session.position() >= limit);
         self.has_effect(&session)
     }
 
-    fn confirms(&self, omits: Omits<'_>, expected: bool) -> bool {
+    fn confirms(&self, omits: Omits<'_>, expected: bool, report: &mut Report) -> bool {
         let (mut agreed, mut differed) = (0, 0);
         while differed < REFUTATIONS && agreed < differed + CONFIRMATIONS {
-            let is_expected = self.replay(omits, agreed + differed) == expected;
+            let is_expected = self.replay(omits, agreed + differed, report) == expected;
             *(if is_expected { &mut agreed } else { &mut differed }) += 1;
         }
         differed < REFUTATIONS
@@ -323,13 +332,13 @@ pub fn audit(session: &Session, states: &[&Sim], chain: &Value, report: &mut Rep
     // "Without this" must also hold if the action never happens. Without a loss of data, the node still restarts.
     if remarks.contains("Without this") && causes[0]["steps"][0] != "0" && causes[0]["code"] != "data_loss" {
         experiment.skipped = causes[0]["steps"].as_array().unwrap().iter().map(number).collect();
-        require(experiment.confirms(&|_, _| false, false), "it also happens if the action is skipped")?;
+        require(experiment.confirms(&|_, _| false, false, report), "it also happens if the action is skipped")?;
         experiment.skipped.clear();
     }
     let remedies = causes.chunks(if code == "each_needed" { 1 } else { causes.len() }).filter(|_| code != "sufficient");
     for (index, remedy) in remedies.enumerate() {
         require(
-            experiment.confirms(&|step, code| includes(remedy, step, code), false),
+            experiment.confirms(&|step, code| includes(remedy, step, code), false, report),
             "it also happens without the cause",
         )?;
         let offered =
@@ -346,7 +355,7 @@ pub fn audit(session: &Session, states: &[&Sim], chain: &Value, report: &mut Rep
         let omits = |step, code: &str| {
             !includes(&kept, step, code) && (code != "membership_change" || includes(&causes, step, code))
         };
-        require(experiment.confirms(&omits, true), "the causes do not suffice alone")?;
+        require(experiment.confirms(&omits, true, report), "the causes do not suffice alone")?;
     }
     Ok(())
 }

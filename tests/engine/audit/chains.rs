@@ -1,16 +1,28 @@
 //! Checks each link of a chain of causes against the states and the messages of the run.
 
 use super::blame::{self, node, number};
-use super::report::Report;
+use super::facts::numbers;
+use super::omissions;
+use super::report::{Exemption, Report};
 use raftwerk::cause::Topic;
 use raftwerk::raft::{Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use raftwerk::reports::causes;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, SendOutcome, Sim, TraceEvent, TraceEventKind, WorkKind};
+use raftwerk::sim::{Command, Property, SendOutcome, Sim, TraceEvent, TraceEventKind, WorkKind};
+use raftwerk::view::narration::narration;
 use serde_json::Value;
 
+const NAMESAKES: Exemption =
+    Exemption { reason: "a link's entry shares its offset and term with another", percent_max: 2 };
+const HIDDEN_STALLS: Exemption = Exemption { reason: "a violation hides the headline of a stall", percent_max: 25 };
+const PLAIN_EVENTS: Exemption =
+    Exemption { reason: "a link repeats a sentence that the audit of events checks", percent_max: 40 };
+const COMPACTED: Exemption = Exemption { reason: "a snapshot has replaced a link's entry", percent_max: 5 };
+const DIVERGED_READS: Exemption =
+    Exemption { reason: "a read's entries are in a snapshot, and the logs have diverged", percent_max: 10 };
+
 /// The state and the trace after each step.
-struct Past(Vec<(Sim, Vec<TraceEvent>)>);
+pub struct Past(pub Vec<(Sim, Vec<TraceEvent>)>);
 
 fn nodes(value: &Value) -> ReplicaSet {
     value.as_array().unwrap().iter().map(node).collect()
@@ -32,8 +44,29 @@ fn commit(sim: &Sim, id: ReplicaId) -> u64 {
     sim.replica(id).and_then(|_| sim.status(id)?.committed).unwrap_or(0)
 }
 
+/// Whether a node wins its present election or pre-vote if the run just continues.
+fn wins_if_played(sim: &Sim, id: ReplicaId) -> bool {
+    let mut sim = sim.clone();
+    for _ in 0..300 {
+        if !sim.step() {
+            break;
+        }
+        for event in sim.last_step().iter().filter(|it| it.replica == id) {
+            if let TraceEventKind::Note(note) = event.what
+                && let Some(change) = note.role_change()
+            {
+                return matches!(
+                    (change.from, change.to),
+                    (_, RoleKind::Leader) | (Some(RoleKind::Prospective), RoleKind::Candidate)
+                ) && serde_json::json!(note)["became"]["cause"] != "told";
+            }
+        }
+    }
+    false
+}
+
 impl Past {
-    fn of(session: &Session) -> Self {
+    pub fn of(session: &Session) -> Self {
         let mut run = Session::from_run(session.run().rewound()).unwrap();
         let mut all = vec![(run.sim().clone(), Vec::new())];
         while run.position() < session.position() && run.step() {
@@ -90,12 +123,22 @@ impl Past {
             "applying" => works(WorkKind::Apply),
             "writing_snapshot" => works(WorkKind::Snapshot),
             "unsynced" => each(&|sim, id| sim.node_work(id, sim.now_us()).background_sync.is_some()),
-            "partitioned" => lost(SendOutcome::Cut) && to.iter().all(|to| each(&|sim, id| sim.groups().are_apart(id, to))),
+            "partitioned" => {
+                lost(SendOutcome::Cut) && to.iter().all(|to| each(&|sim, id| sim.groups().are_apart(id, to)))
+            }
             "blocked" => lost(SendOutcome::Cut) && to.iter().all(|to| each(&|sim, id| sim.is_cut(id, to))),
             "lost" => lost(SendOutcome::Lost) && number(&args["messages"]) > 0,
-"unsent" => !period[1..].iter().flat_map(|it| &it.1).any(|event| matches!(event.what, TraceEventKind::Sent { to: end, .. } if from.iter().eq([event.replica]) && to.iter().eq([end]))),
+            "unsent" => {
+                let is_sent = |event: &TraceEvent| {
+                    matches!(event.what, TraceEventKind::Sent { to: end, .. }
+                        if from.iter().eq([event.replica]) && to.iter().eq([end]))
+                };
+                !period[1..].iter().flat_map(|it| &it.1).any(is_sent) && !from.iter().any(|id| sim.is_paused(id))
+            }
             "in_flight" => {
                 from.iter().all(|id| to.iter().all(|to| sim.flights().any(|(it, _)| (it.from, it.to) == (id, to))))
+                    && !to.is_empty()
+                    && !to.iter().any(|id| sim.is_paused(id))
             }
             other => panic!("{other} has no check"),
         }
@@ -121,7 +164,48 @@ impl Past {
         is_action(link) && end.is_some_and(|end| !links.iter().any(|link| step_of(link) == end && is_action(link)))
     }
 
-    fn check_link(&self, link: &Value, session: &Session) -> bool {
+    /// Whether different entries have had this offset and term, which takes a changed rule or a loss of data.
+    fn has_namesake(&self, entry: &Value) -> bool {
+        let logs = self.0.iter().flat_map(|(sim, _)| sim.ids().filter_map(|id| sim.log(id)));
+        let mut entries =
+            logs.filter_map(|log| log.get(number(&entry["offset"]))).filter(|it| entry["term"] == it.epoch);
+        entries.next().is_some_and(|first| entries.any(|it| it.payload != first.payload))
+    }
+
+    /// Whether a node has had a message of this kind from `from` by a step.
+    fn has_received(
+        &self,
+        id: ReplicaId,
+        from: ReplicaId,
+        step: usize,
+        test: impl Fn(Traffic, Verdict, u64) -> bool,
+    ) -> bool {
+        self.events(step).filter(|it| it.replica == id).any(|it| {
+            matches!(it.what, TraceEventKind::Delivered { from: sender, summary, .. }
+                if sender == from && test(summary.traffic(), summary.verdict, summary.epoch.into()))
+        })
+    }
+
+    /// Checks why a node turns a candidate away, or would under the standard rules, if the reason is a leader.
+    fn check_loyalty(&self, link: &Value, links: &[Value]) -> bool {
+        let says =
+            |phrase| ["text", "remark"].iter().any(|key| link[key].as_str().is_some_and(|it| it.contains(phrase)));
+        let reasons =
+            ["because it is the leader.", "because it has just restarted", "because it has heard from a leader"];
+        let Some(reason) = reasons.into_iter().position(says) else { return true };
+        let (id, step) = (node(&link["node"]), usize::try_from(number(&link["step"])).unwrap());
+        let start = (0..step).rfind(|&at| self.0[at].0.replica(id).is_none()).map_or(0, |at| at + 1);
+        let leader_at = |at: usize| self.0[at].0.status(id).and_then(|it| it.leader);
+        let has_heard = (start..=step).any(|at| leader_at(at).is_some());
+        match reason {
+            0 => leader_at(step - 1) == Some(id) || leader_at(step) == Some(id),
+            1 => !has_heard && links.iter().any(|it| number(&it["step"]) == start as u64),
+            _ => has_heard && (leader_at(step - 1) != Some(id) || leader_at(step) != Some(id)),
+        }
+    }
+
+    /// `None` if the link only repeats the sentence of its event.
+    fn check_link(&self, link: &Value, session: &Session, report: &mut Report) -> Option<bool> {
         let (step, args) = (usize::try_from(number(&link["step"])).unwrap(), &link["args"]);
         let ((before, _), (after, trace)) = (&self.0[step.saturating_sub(1)], &self.0[step]);
         let (id, term, entry) = (|| node(&link["node"]), || number(&args["term"]), &args["entry"]);
@@ -134,20 +218,35 @@ impl Past {
         let last =
             |sim: &Sim, id| sim.log(id).map(|log| serde_json::json!({ "epoch": log.last().0, "end": log.last().1 }));
         let states = || self.0[..step].iter().map(|(sim, _)| sim);
-        // With a changed rule, two entries can have the same offset and term.
-        let is_ambiguous =
-            !session.base().protocol.changes().is_empty() || !after.violations().is_empty() || after.has_lost_a_disk();
+        let named_entry = [entry, &args["lacks"]].into_iter().find(|it| !it.is_null());
+        let is_ambiguous = named_entry.is_some_and(|it| {
+            report.skips(COMPACTED, holds(after, id(), it).is_none());
+            report.skips(NAMESAKES, self.has_namesake(it))
+        });
         let has_received = |response: &Value| {
-            let expected = (node(&response["from"]), number(&response["term"]));
-            let is_it = |kind| matches!(kind, TraceEventKind::Delivered { from, summary, .. } if (from, summary.epoch.into()) == expected);
-            self.events(step).any(|it| it.replica == id() && is_it(it.what))
+            self.has_received(id(), node(&response["from"]), step, |_, _, term| term == number(&response["term"]))
         };
         let has_sent = |test: &dyn Fn(ReplicaId, Verdict, u8) -> bool| {
             let is_it = |kind| matches!(kind, TraceEventKind::Sent { to, summary, .. } if test(to, summary.verdict, summary.entries));
             trace.iter().any(|it| it.replica == id() && is_it(it.what))
         };
         let says = |phrase| link["text"].as_str().unwrap().contains(phrase);
-        match link["code"].as_str().unwrap() {
+        // Only replication from the leader of a term that is not over can change a follower's log.
+        let is_from_leader = |sender: &Value| {
+            let message = &link["messages"][0];
+            let accepts_old_terms = session.base().protocol.changes().contains(&"refuse_old_term");
+            let delivery = &self.0[usize::try_from(number(&message["delivered"])).unwrap()].1;
+            message["from"] == *sender
+                && delivery.iter().any(|it| {
+                    matches!(it.what, TraceEventKind::Delivered { summary, .. } if summary.traffic() != Traffic::Votes
+                    && (accepts_old_terms || before.status(id()).is_some_and(|it| it.epoch <= summary.epoch))
+                    && states().any(|sim| has_role(sim, node(sender), RoleKind::Leader, summary.epoch.into())))
+                })
+        };
+        let seeks_votes = |sim: &Sim| {
+            sim.status(id()).is_some_and(|it| matches!(it.role, RoleKind::Prospective | RoleKind::Candidate))
+        };
+        let is_true = match link["code"].as_str().unwrap() {
             "sent" => {
                 let expected = (node(&args["to"]), Verdict::REQUEST, number(&args["entries"]));
                 let end = number(&args["prev_log_index"]) + expected.2;
@@ -190,9 +289,7 @@ impl Past {
                 became(RoleKind::Leader)
                     && (stale.is_null() || number(&stale["term"]) < term() && has_received(stale))
                     && voters.iter().all(|voter| voter == id() || has_granted(voter))
-                    && (is_ambiguous
-                        || voters.is_empty()
-                        || after.votes(id()).is_none_or(|it| it.voters.is_majority(voters)))
+                    && (voters.is_empty() || after.votes(id()).is_none_or(|it| it.voters.is_majority(voters)))
                     && (args["lacks"].is_null() || is_ambiguous || holds(after, id(), &args["lacks"]) != Some(true))
             }
             "stepped_down" => {
@@ -200,7 +297,7 @@ impl Past {
                     && after.status(id()).is_some_and(|it| {
                         it.role != RoleKind::Leader && u64::from(it.epoch) >= number(&args["later_term"])
                     })
-                    && self.0[step].0.status(node(&args["from"])).is_some()
+                    && self.has_received(id(), node(&args["from"]), step, |_, _, term| term == number(&args["later_term"]))
             }
             "appended" => {
                 let entry_term = number(&entry["term"]);
@@ -212,7 +309,9 @@ impl Past {
                     })
             }
             "stored" => {
-                (is_ambiguous || holds(before, id(), entry) != Some(true)) && holds(after, id(), entry) != Some(false)
+                (is_ambiguous || holds(before, id(), entry) != Some(true))
+                    && holds(after, id(), entry) != Some(false)
+                    && is_from_leader(&args["from"])
             }
             code @ ("committed" | "learned_commit") => {
                 let offset = number(&entry["offset"]);
@@ -231,10 +330,15 @@ impl Past {
                     && after.ids().all(is_listed)
             }
             "lost" => {
-                holds(before, id(), entry) != Some(false) && (is_ambiguous || holds(after, id(), entry) != Some(true))
+                holds(before, id(), entry) != Some(false)
+                    && (is_ambiguous || holds(after, id(), entry) != Some(true))
+                    && args["how"].get("truncated").is_none_or(is_from_leader)
             }
             "read" => {
-                let log = after.committed_log();
+                let own_log = after.log(id()).filter(|log| log.start().end_offset == 0);
+                let has_diverged = after.violations().iter().any(|it| it.property != Property::LinearizableReads);
+                let is_ambiguous = report.skips(DIVERGED_READS, own_log.is_none() && has_diverged);
+                let log = own_log.unwrap_or_else(|| after.committed_log());
                 let is_key = |it: &Payload| matches!(*it, Payload::Set { key, .. } | Payload::Add { key, .. } if u64::from(key) == number(&args["key"]));
                 match (0..number(&args["applied"])).rev().filter_map(|at| Some(log.get(at)?.payload)).find(is_key) {
                     Some(Payload::Set { value, .. }) => is_ambiguous || number(&args["value"]) == value,
@@ -266,15 +370,46 @@ impl Past {
             "voters" => nodes(&args["voters"]) == after.voters().all(),
             "violated" => after.violations().first().is_some_and(|it| it.step == step as u64),
             "other" if says("no record of being elected") => {
-                after.fault(id()).is_some() && states().any(|sim| sim.status(id()).is_some_and(|status| status.leader == Some(id())))
-                    && before.status(id()).is_some_and(|status| status.leader != Some(id()))
+                // The node may still remember that it led an earlier epoch.
+                let epoch = numbers(link["text"].as_str().unwrap())[1];
+                let has_led = |sim: &Sim| sim.status(id()).is_some_and(|it| (it.leader, it.epoch as usize) == (Some(id()), epoch));
+                after.fault(id()).is_some() && states().any(has_led) && !has_led(before)
             }
             "other" if says("no longer blocked") => {
                 matches!(trace[0].what, TraceEventKind::Command(Command::SetCut { from, to, .. }) if !after.is_cut(from, to))
             }
-            "stalled" | "other" => true,
+            "other" if !args["candidate"].is_null() => {
+                let candidate = node(&args["candidate"]);
+                let is_vote_request = |traffic, verdict, _| (traffic, verdict) == (Traffic::Votes, Verdict::REQUEST);
+                let is_refusal = |kind| matches!(kind, TraceEventKind::Note(note)
+                    if note.ballot().is_some() && note.vote().is_none_or(|it| it == (candidate, false)));
+                link["messages"][0]["from"] == args["candidate"]
+                    && self.has_received(id(), candidate, step, is_vote_request)
+                    && trace.iter().any(|it| it.replica == id() && is_refusal(it.what))
+            }
+            "other" if says("receives its own") => link["messages"][0]["from"] == link["node"],
+            "conceded" => {
+                let gives_up = |kind| matches!(kind, TraceEventKind::Note(note) if note.role_change()
+                    .is_some_and(|it| matches!(it.from, Some(RoleKind::Prospective | RoleKind::Candidate))));
+                !seeks_votes(after) && !has_role(after, id(), RoleKind::Leader, after.status(id()).unwrap().epoch.into())
+                    && trace.iter().any(|it| it.replica == id() && gives_up(it.what))
+            }
+            "defeated" => {
+                let role = if args["is_pre_vote"] == true { RoleKind::Prospective } else { RoleKind::Candidate };
+                has_role(after, id(), role, term()) && !wins_if_played(after, id())
+            }
+            // The audit of stalls checks the headline.
+            "stalled" => {
+                let words = |text: &str| text.to_lowercase().replace(['.', ';'], "");
+                let headline = narration(session, false).headline.plain(&[]);
+                report.skips(HIDDEN_STALLS, !after.violations().is_empty())
+                    || words(&headline).contains(&words(link["text"].as_str().unwrap()))
+            }
+            "other" if says("restarts from its persistent state") => before.replica(id()).is_none(),
+            "other" => return None,
             code => panic!("{code} has no check"),
-        }
+        };
+        Some(is_true)
     }
 }
 
@@ -301,44 +436,54 @@ pub fn audit(session: &Session, report: &mut Report) -> Vec<Value> {
             None => report.fault(session, format!("{topic} has no chain"), String::new),
         }
     }
+    chains.iter().for_each(|chain| audit_chain(session, &past, chain, report));
+    chains
+}
+
+pub fn audit_chain(session: &Session, past: &Past, chain: &Value, report: &mut Report) {
     let states: Vec<&Sim> = past.0.iter().map(|(sim, _)| sim).collect();
-    for chain in &chains {
-        let links = chain["links"].as_array().unwrap();
-        let mut texts = links.iter().flat_map(|link| [&link["text"], &link["remark"]]).filter_map(Value::as_str);
-        let is_one_sentence =
-            |text: &str| text.len() > 10 && !text.contains(". ") && !text.contains("othing has happened");
-        let is_event = |link: &&Value| {
-            !["fault", "request", "setting", "unheard", "lost"].contains(&link["code"].as_str().unwrap())
-                && (link["code"] != "other"
-                    || session.actions().iter().all(|placed| placed.step + 1 != number(&link["step"])))
-        };
-        if links.iter().filter(is_event).count() > 8
-            || (1..links.len()).any(|index| links[..index].contains(&links[index]))
-            || !texts.all(is_one_sentence)
-            || !links.is_sorted_by_key(|link| number(&link["step"]))
-        {
-            report.fault(session, "a malformed chain".into(), || text(chain));
+    let links = chain["links"].as_array().unwrap();
+    let mut texts = links.iter().flat_map(|link| [&link["text"], &link["remark"]]).filter_map(Value::as_str);
+    let is_one_sentence = |text: &str| text.len() > 10 && !text.contains(". ") && !text.contains("othing has happened");
+    let is_event = |link: &&Value| {
+        !["fault", "request", "setting", "unheard", "lost"].contains(&link["code"].as_str().unwrap())
+            && (link["code"] != "other"
+                || session.actions().iter().all(|placed| placed.step + 1 != number(&link["step"])))
+    };
+    if links.iter().filter(is_event).count() > 8
+        || (1..links.len()).any(|index| links[..index].contains(&links[index]))
+        || !texts.all(is_one_sentence)
+        || !links.is_sorted_by_key(|link| number(&link["step"]))
+    {
+        report.fault(session, "a malformed chain".into(), || text(chain));
+    }
+    for link in links {
+        let (step, code) = (usize::try_from(number(&link["step"])).unwrap(), link["code"].as_str().unwrap());
+        let has_true_messages = link["messages"].as_array().unwrap().iter().all(|it| past.check_message(it, step));
+        report.reach(code, || link["text"].to_string());
+        if past.hides_end(link, links) {
+            report.fault(session, "a fault seems to last".into(), || format!("{link}\n{}", text(chain)));
         }
-        for link in links {
-            let (step, code) = (usize::try_from(number(&link["step"])).unwrap(), link["code"].as_str().unwrap());
-            let has_true_messages = link["messages"].as_array().unwrap().iter().all(|it| past.check_message(it, step));
-            report.reach(code, || link["text"].to_string());
-            if past.hides_end(link, links) {
-                report.fault(session, "a fault seems to last".into(), || format!("{link}\n{}", text(chain)));
-            }
-            if !has_true_messages || !past.check_link(link, session) {
-                report.fault(session, format!("a false link: {code}"), || format!("{link}\n{}", text(chain)));
-            }
+        let is_to_itself = link["messages"].as_array().unwrap().iter().any(|it| it["from"] == it["to"]);
+        if is_to_itself && !link["text"].as_str().unwrap().contains("bootstrap server") {
+            report.fault(session, "an unexplained message to itself".into(), || text(chain));
         }
-        if let Err(fault) = blame::audit(session, &states, chain, report) {
-            report.fault(session, fault, || text(chain));
+        let verdict = past.check_link(link, session, report);
+        report.skips(PLAIN_EVENTS, verdict.is_none());
+        if !has_true_messages || verdict == Some(false) || !past.check_loyalty(link, links) {
+            report.fault(session, format!("a false link: {code}"), || format!("{link}\n{}", text(chain)));
         }
     }
-    chains
+    if let Err(fault) = omissions::audit(session, past, chain, report) {
+        report.fault(session, fault.into(), || text(chain));
+    }
+    if let Err(fault) = blame::audit(session, &states, chain, report) {
+        report.fault(session, fault, || text(chain));
+    }
 }
 
 pub fn expected() -> impl Iterator<Item = String> {
     let codes = "started_election requested_pre_votes voted elected stepped_down appended sent stored committed learned_commit \
-        lost read unheard waiting leaderless voters fault request setting violated stalled other";
+        lost read unheard waiting leaderless voters defeated conceded fault request setting violated stalled other";
     codes.split(' ').map(str::to_owned)
 }

@@ -3,7 +3,7 @@
 use super::blame::number;
 use super::chains;
 use super::facts::headline;
-use super::report::Report;
+use super::report::{Exemption, Report};
 use super::stalls::SYMPTOMS;
 use crate::common::new_run;
 use crate::properties::random::Random;
@@ -147,9 +147,14 @@ const NAMED: [(&str, &[&str]); 7] = [
     ("are needed", &["crash", "pause", "shutdown"]),
 ];
 
+const UNNAMED: Exemption = Exemption { reason: "a stall's headline names no kind of fault", percent_max: 30 };
+
 pub fn audit(seed: u64, report: &mut Report) {
     let (session, harmless) = incident(seed);
     let (all, headline) = (chains::audit(&session, report), headline(&session));
+    if all[0]["about"] == "stall" && !all[0]["blame"].is_null() {
+        report.skips(UNNAMED, !NAMED.iter().any(|it| headline.contains(it.0)));
+    }
     let mut fault =
         |kind: &str, chain| report.fault(&session, kind.into(), || format!("{headline}\n{}", chains::text(chain)));
     let question = all[0]["question"].as_str().unwrap();

@@ -21,6 +21,7 @@ mod inputs;
 mod inspector;
 mod losses;
 mod moments;
+mod omissions;
 mod outcomes;
 mod pauses;
 mod previews;

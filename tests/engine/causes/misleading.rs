@@ -4,15 +4,22 @@ use super::{LEADER, text, write};
 use crate::audit::incidents::incident;
 use crate::common::new_run;
 use crate::properties::script::Script;
+use raftwerk::cause::Topic;
 use raftwerk::raft::{Family, ReplicaId, RoleKind};
 use raftwerk::reports::{causes, wording};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Action, Command};
 
+/// Checks the first chain other than that of a lost election.
 #[track_caller]
 fn check(seed: u64, present: &[&str], absent: &[&str]) {
-    let text = text(&causes(&incident(seed).0, None).unwrap());
+    let session = incident(seed).0;
+    let mut chain = causes(&session, None).unwrap();
+    if chain["about"] == "defeat" {
+        chain = causes(&session, Topic::named(chain["topics"][1].as_str().unwrap())).unwrap();
+    }
+    let text = text(&chain);
     assert!(present.iter().all(|it| text.contains(it)) && !absent.iter().any(|it| text.contains(it)), "{text}");
 }
 

@@ -1,5 +1,6 @@
 //! Chains of causes name the decisive fault, and explain every counterexample.
 
+mod defeats;
 mod misleading;
 mod reported;
 
@@ -79,7 +80,12 @@ fn outcome(topic: Topic, session: &Session) -> Option<String> {
     };
     let mut roles = session.marks().iter().filter(|it| it.replica == LEADER && it.at_us > 2_000_000);
     match topic {
-        Topic::Leader => sim.leader().filter(|it| it.0 != LEADER).map(|it| it.0.to_string()),
+        // A disturbance is not harmless if it causes another election, even if the same node wins again.
+        Topic::Leader => {
+            let wins =
+                session.marks().iter().filter(|it| matches!(it.what, MarkKind::Became { role: RoleKind::Leader, .. }));
+            sim.leader().filter(|it| it.0 != LEADER).map(|it| format!("{} after {} wins", it.0, wins.count()))
+        }
         Topic::Loss => (!has(1) && has(2)).then(String::new),
         Topic::StepDown => roles
             .any(|it| matches!(it.what, MarkKind::Became { role, .. } if role != RoleKind::Leader))

@@ -6,7 +6,7 @@
 
 use super::chain::{EntryId, Event, Hop, Link, Premise};
 use super::factor::{Clue, FactorKind, node_of};
-use super::journal::{Change, Fact, Journal};
+use super::journal::{Change, Fact, Journal, is_replication};
 use crate::raft::{ReplicaId, Traffic, Value, Verdict};
 use crate::session::Session;
 use crate::sim::{Action, NetworkMessage, Sim, StepTrace, TraceEventKind};
@@ -90,19 +90,23 @@ impl<'a> Builder<'a> {
         self.add_fact_with_hops(fact, event, weight, hop);
     }
 
-    /// Adds the link of a fact, with the given messages as those that it depends on.
+    /// Adds the link of a fact, with the given messages as those that it depends on. No fact depends on a node's
+    /// message to itself.
     pub fn add_fact_with_hops(&mut self, fact: &Fact, event: Event, weight: u8, hops: impl IntoIterator<Item = Hop>) {
-        self.add_link(fact.step, Some(fact.node), event, weight).hops = hops.into_iter().collect();
+        self.add_link(fact.step, Some(fact.node), event, weight).hops =
+            hops.into_iter().filter(|hop| hop.from != hop.to).collect();
     }
 
-    /// Adds the link of a campaign, a vote or a change of a log, if the step is one.
+    /// Adds the link of a campaign, a vote, a rejection or a change of a log, if the step is one.
     pub fn add_fact_at(&mut self, step: u64, weight: u8) {
         let journal = self.journal;
         let facts = &journal.facts[journal.facts.partition_point(|fact| fact.step < step)..];
-        let facts = &facts[..facts.partition_point(|fact| fact.step == step)];
-        match facts {
+        let facts = facts.iter().take_while(|fact| fact.step == step);
+        let facts: Vec<&Fact> = facts.filter(|fact| !matches!(fact.change, Change::Conceded { .. })).collect();
+        match facts[..] {
             _ if self.links.iter().any(|link| link.step == step) => {}
             [fact @ Fact { change: Change::Campaigned { .. }, .. }] => self.add_campaign(fact, weight),
+            [fact @ Fact { change: Change::Rejected { .. }, .. }] => self.add_rejection(fact, weight),
             [fact @ Fact { change: Change::Voted { candidate, term, .. }, .. }]
                 if self.campaign(Some(*candidate), *term, step).is_some() =>
             {
@@ -134,8 +138,20 @@ impl<'a> Builder<'a> {
         self.add_fact_at(step, weight);
         let hop = self.journal.handled_message(step, None);
         let mut node = hop.map(|hop| hop.to);
-        self.session.visit_traces(step, step, &mut |_, trace| node = node.or_else(|| event_node(trace)));
-        let link = self.add_link(step, node, Event::Other, weight);
+        let mut is_routine = self.links.iter().all(|link| link.step != step);
+        self.session.visit_traces(step, step, &mut |_, trace| {
+            node = node.or_else(|| event_node(trace));
+            is_routine &= !trace.events.iter().any(|event| match event.what {
+                TraceEventKind::Note(note) => note.role_change().is_some(),
+                other => matches!(other, TraceEventKind::Failed(..)),
+            });
+        });
+        // A node's message to itself gets a sentence that explains it, unless the step has something more important.
+        let hop = hop.filter(|hop| hop.from != hop.to || is_routine && is_replication(hop.summary));
+        let event = hop.filter(|hop| hop.from == hop.to).map_or(Event::Other, |hop| Event::FetchedFromItself {
+            is_request: hop.summary.verdict == Verdict::REQUEST,
+        });
+        let link = self.add_link(step, node, event, weight);
         if link.hops.is_empty() {
             link.hops.extend(hop);
         }

@@ -32,10 +32,12 @@ pub enum Topic {
     Uncommitted,
     /// The election in progress, or the lack of a leader.
     Election,
+    /// An election or a pre-vote that a node cannot win, or has just given up.
+    Defeat,
 }
 
 impl Topic {
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 11] = [
         Self::Violation,
         Self::Stall,
         Self::Loss,
@@ -46,13 +48,25 @@ impl Topic {
         Self::Event,
         Self::Uncommitted,
         Self::Election,
+        Self::Defeat,
     ];
 
     /// Its name in URLs, in the package and on the command line.
     #[must_use]
     pub const fn name(self) -> &'static str {
-        ["violation", "stall", "loss", "read", "commit", "step_down", "leader", "event", "uncommitted", "election"]
-            [self as usize]
+        [
+            "violation",
+            "stall",
+            "loss",
+            "read",
+            "commit",
+            "step_down",
+            "leader",
+            "event",
+            "uncommitted",
+            "election",
+            "defeat",
+        ][self as usize]
     }
 
     #[must_use]
@@ -138,6 +152,14 @@ pub enum Premise {
     ChangedRules,
 }
 
+/// Why a Raft node turns a candidate away although it has not heard from a leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Loyalty {
+    IsLeader,
+    /// It may have supported a lease before it restarted.
+    HasRestarted,
+}
+
 /// The event at a link's node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -204,6 +226,32 @@ pub enum Event {
         voters: ReplicaSet,
         lacks: Option<EntryId>,
         stale_vote: Option<Response>,
+    },
+    /// The node rejected or ignored a request for its vote or pre-vote. It is serialised as `other`.
+    #[serde(rename = "other")]
+    Rejected {
+        candidate: ReplicaId,
+        #[serde(skip)]
+        note: AnyNote,
+        #[serde(skip)]
+        loyalty: Option<Loyalty>,
+    },
+    /// The node, which is in `term`, cannot win. `is_split` says that its rivals cannot win either.
+    Defeated {
+        term: u32,
+        is_pre_vote: bool,
+        is_split: bool,
+    },
+    /// The node gave up an election or a pre-vote that it had lost.
+    Conceded {
+        #[serde(skip)]
+        note: AnyNote,
+    },
+    /// A KRaft node handled its own Fetch request, or its own response to it. It is serialised as `other`.
+    #[serde(rename = "other")]
+    FetchedFromItself {
+        #[serde(skip)]
+        is_request: bool,
     },
     /// A leader learned of a later term.
     SteppedDown {

@@ -3,6 +3,7 @@
 //! The user can change rules, for example by turning off the log comparison in elections. This file replays such a run
 //! under the standard rules, and compares the *standard* and the *actual* cluster after each step.
 
+use super::chain::Loyalty;
 use crate::explain::stored_log;
 use crate::raft::{AnyNote, Log, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet};
 use crate::session::Session;
@@ -39,6 +40,8 @@ impl Variable {
 pub enum Difference {
     /// Under the standard rules, the node makes this decision.
     Decision(ReplicaId, AnyNote),
+    /// Under the standard rules, the node turns a candidate away, for a reason that its note does not tell.
+    Loyalty(ReplicaId, AnyNote, Loyalty),
     /// Under the standard rules, a node rejects a request.
     Rejection(TraceEvent),
     /// Under the standard rules, the node does not answer a client yet.

@@ -40,6 +40,12 @@ fn mentions(chain_link: &Link, kind: FactorKind, part: &Part) -> bool {
     }
 }
 
+/// Whether a link describes the action that began a fault, or the restart after it.
+pub(super) fn mentions_action(chain_link: &Link, fault: &Factor) -> bool {
+    let is_restart = fault.kind == FactorKind::Crash && chain_link.step == fault.parts[0].end_step;
+    describes_action(chain_link) && (chain_link.step == fault.step() || is_restart)
+}
+
 /// Adds the end of one part of a fault that covers several network links or nodes. Consecutive repairs share one link
 /// of the chain.
 fn add_repair(added_links: &mut Vec<Link>, kind: FactorKind, part: Part) {

@@ -7,7 +7,7 @@
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
 use super::chain::{EntryId, Event, Hop, Loss, Obstacle, Premise, Response};
-use super::factor::FactorKind;
+use super::factor::{Clue, FactorKind};
 use super::journal::{Change, Fact, writes_key};
 use super::obstacles::awaits_sync;
 use crate::explain::{entry_on, holders};
@@ -163,13 +163,19 @@ impl<'a> Builder<'a> {
                 if loss == Loss::Unsynced { &[FactorKind::SyncInterval] } else { &[FactorKind::DataLoss] };
             self.add_clue(kinds, [fact.node; 2], fact.step - 1..fact.step);
         }
+        if loss == Loss::Unsynced {
+            let (nodes, steps) = (Some([fact.node; 2]), fact.step - 1..fact.step);
+            self.circumstances.push(Clue { kinds: &[FactorKind::DiskStall], nodes, steps });
+        }
         self.add_fact(fact, Event::Lost { entry, how: loss }, weight);
     }
 
     /// Explains the commit in `fact`: the leader appended the entry, and enough followers stored it.
     pub fn explain_commit(&mut self, fact: &Fact, entry: EntryId) {
         self.entry = Some(entry);
-        self.add_append(entry, ESSENTIAL);
+        if let Some(append_fact) = self.add_append(entry, ESSENTIAL) {
+            self.add_needed_restarts(fact, append_fact.step);
+        }
         let sim = self.sim_after(fact.step);
         let (term, last_hop) =
             (sim.status(fact.node).map_or(0, |status| status.epoch), self.journal.handled_message(fact.step, None));
@@ -222,8 +228,8 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Adds what kept an entry from the next leader, which need not be what caused the election.
-    fn add_failed_replication(&mut self, entry: EntryId, append_fact: &Fact, election_fact: &Fact) {
+    /// Adds what kept an entry from a later candidate or leader, which need not be what caused the election.
+    pub fn add_failed_replication(&mut self, entry: EntryId, append_fact: &Fact, election_fact: &Fact) {
         let ends_replication = |fact: &Fact| {
             fact.step > append_fact.step
                 && (fact.node == append_fact.node

@@ -6,13 +6,14 @@
 
 use super::builder::{Builder, DETAIL, ESSENTIAL};
 use super::chain::{Effect, EntryId, Event, Link, Premise, Remark, Topic};
-use super::deviation;
+use super::defeats::{LostElection, seeks_votes};
+use super::deviation::{self, Difference};
 use super::investigation::Investigation;
 use super::journal::{ANY_STEP, Change, EVENTS_MAX, Fact, Journal};
 use super::succession::starts_campaign;
 use crate::explain::stall::{Past, Stall, diagnose, without_quorum};
 use crate::explain::{Headline, headline, is_superseded, stored_log};
-use crate::raft::{NoteCategory, ReplicaId, RoleKind};
+use crate::raft::{NoteCategory, ReplicaId};
 use crate::session::Session;
 use crate::sim::{TraceEvent, TraceEventKind};
 
@@ -36,6 +37,7 @@ pub struct Inquiry {
     session: Session,
     journal: Journal,
     focus: Focus,
+    lost_election: Option<LostElection>,
 }
 
 /// The first write among some entries, or else the first entry.
@@ -56,7 +58,8 @@ impl Inquiry {
     #[must_use]
     pub fn new(session: &Session, focus: Focus) -> Self {
         let session = session.ending_at(session.position());
-        Self { journal: Journal::of(&session), session, focus }
+        let journal = Journal::of(&session);
+        Self { lost_election: LostElection::latest(&session, &journal), journal, session, focus }
     }
 
     /// The run, which ends at the moment.
@@ -92,17 +95,35 @@ impl Inquiry {
         entries.find(|entry| entry.is_write() && self.matches_focus(Topic::Uncommitted, *entry))
     }
 
-    fn seeks_votes(&self, id: ReplicaId) -> bool {
-        let sim = self.session.sim();
-        sim.replica(id)
-            .and(sim.status(id))
-            .is_some_and(|status| matches!(status.role, RoleKind::Prospective | RoleKind::Candidate))
+    /// Whether a lost election is what the moment is about: it has just ended, or nothing has overtaken it.
+    fn is_defeat_current(&self) -> bool {
+        let Some(LostElection { campaign, concession }) = &self.lost_election else { return false };
+        let is_later_win = |fact: &Fact| match (&fact.change, &campaign.change) {
+            (Change::Elected { term }, Change::Campaigned { term: lost_term, .. }) => term >= lost_term,
+            (Change::Elected { .. }, _) => fact.step > campaign.step,
+            _ => false,
+        };
+        match (self.focus.topic, concession) {
+            (Topic::Election | Topic::Leader, Some(fact)) if fact.step == self.session.position() => true,
+            (Topic::Election, None) => true,
+            // With a node in focus, the headline is about that node's campaign.
+            (Topic::Election | Topic::Leader, _) => {
+                self.focus.node.is_none() && self.journal.first_fact(&is_later_win).is_none()
+            }
+            _ => false,
+        }
+    }
+
+    /// Whether the lost election of [`Topic::Defeat`] is a pre-vote.
+    #[must_use]
+    pub fn is_pre_vote_lost(&self) -> bool {
+        self.fact_for(Topic::Defeat).is_some_and(|fact| matches!(fact.change, Change::RequestedPreVotes { .. }))
     }
 
     /// Whether the run has begun, and has neither a leader nor a node that seeks votes.
     fn has_no_leader_or_candidate(&self) -> bool {
         let sim = self.session.sim();
-        self.session.position() > 0 && sim.leader().is_none() && !sim.ids().any(|id| self.seeks_votes(id))
+        self.session.position() > 0 && sim.leader().is_none() && !sim.ids().any(|id| seeks_votes(sim, id))
     }
 
     /// A write that a running voter still holds, although it conflicts with the committed log.
@@ -131,8 +152,11 @@ impl Inquiry {
         if topic == Topic::Commit {
             return self.committed_write().map(|(fact, _)| fact);
         }
+        if topic == Topic::Defeat {
+            return self.lost_election.as_ref().map(|lost| &lost.campaign);
+        }
         if topic == Topic::Election {
-            let is_in_focus = |id| self.focus.node.is_none_or(|node| node == id) && self.seeks_votes(id);
+            let is_in_focus = |id| self.focus.node.is_none_or(|node| node == id) && seeks_votes(self.session.sim(), id);
             return self.journal.last_fact(ANY_STEP, &|fact| starts_campaign(fact) && is_in_focus(fact.node));
         }
         if topic == Topic::Leader && self.focus.topic == topic {
@@ -169,6 +193,7 @@ impl Inquiry {
             Topic::Loss if self.superseded_write().is_some() => Some(position.saturating_sub(1)),
             Topic::Uncommitted => self.uncommitted_write().map(|_| position),
             Topic::Election if self.has_no_leader_or_candidate() => Some(position),
+            Topic::Defeat => self.lost_election.as_ref().map(LostElection::step),
             Topic::Event if self.session.last_step().iter().any(is_vote) => Some(position),
             Topic::Event => (position > 0).then_some(0),
             _ => self.fact_for(topic).map(|fact| fact.step),
@@ -182,8 +207,8 @@ impl Inquiry {
     }
 
     /// The topics that apply, in an order for machine-readable output: current problems first, then the most recent
-    /// topics. Scripts rely on the first topic staying the same between releases, so `Uncommitted` and `Election` get
-    /// the lowest priority.
+    /// topics. Scripts rely on the first topic staying the same between releases, so `Uncommitted`, `Election` and
+    /// `Defeat` get the lowest priority.
     #[must_use]
     pub fn stable_topics(&self) -> Vec<Topic> {
         ranked_topics(|topic| {
@@ -199,7 +224,7 @@ impl Inquiry {
                 | Topic::StepDown
                 | Topic::Leader
                 | Topic::Event => step,
-                Topic::Uncommitted | Topic::Election => 0,
+                Topic::Uncommitted | Topic::Election | Topic::Defeat => 0,
             })
         })
     }
@@ -207,15 +232,16 @@ impl Inquiry {
     /// The topics that have a chain, in the page's order: that of the headline, then the most recent.
     #[must_use]
     pub fn topics(&self) -> Vec<Topic> {
-        let position = self.session.position();
+        let (position, is_defeat_current) = (self.session.position(), self.is_defeat_current());
         let priority = |topic| {
             let step = self.recency(topic)?;
             // While the headline only names the leader, what has just happened is of more interest.
             let has_just_happened = self.focus.topic == Topic::Leader
                 && step == position
-                && !matches!(topic, Topic::Uncommitted | Topic::Commit);
+                && !matches!(topic, Topic::Uncommitted | Topic::Commit)
+                && !(is_defeat_current && matches!(topic, Topic::Event | Topic::Election));
             // No step exceeds `position`, so these two priorities outrank everything but a violation or a stall.
-            Some(step.max(if has_just_happened {
+            Some(step.max(if has_just_happened || topic == Topic::Defeat && is_defeat_current {
                 position + 2
             } else if topic == self.focus.topic {
                 position + 1
@@ -267,6 +293,7 @@ impl Inquiry {
             Topic::Uncommitted => return builder.explain_uncommitted(self.uncommitted_write()?),
             Topic::Election if self.has_no_leader_or_candidate() => return builder.explain_no_leader(),
             Topic::Election => return builder.explain_campaign(fact?),
+            Topic::Defeat => builder.explain_defeat(self.lost_election.as_ref()?)?,
             Topic::Read => builder.explain_read(fact?, None),
             Topic::Commit => builder.explain_commit(fact?, self.committed_write().map(|(_, entry)| entry)?),
             Topic::Event => {
@@ -282,8 +309,13 @@ impl Inquiry {
 
     /// Marks the first event in which the standard rules act differently.
     fn add_deviation(&self, builder: &mut Builder<'_>, last_step: u64) -> Option<()> {
-        let (step, difference) =
+        let (step, mut difference) =
             (last_step <= EVENTS_MAX).then(|| deviation::first_difference(&self.session, last_step))??;
+        if let Difference::Decision(node, note) = difference
+            && let Some(loyalty) = builder.add_loyalty(node, note, step)
+        {
+            difference = Difference::Loyalty(node, note, loyalty);
+        }
         builder.add_with_origins(step, ESSENTIAL, 0);
         let links = builder.links.iter_mut().filter(|link| link.step == step);
         // Prefer the link that says what the node did to the one that only reports the violation.
@@ -324,9 +356,12 @@ impl Inquiry {
         let shows_deviation = has_changed_rules
             && effect == Some(Effect::Violation)
             && self.add_deviation(&mut builder, last_step).is_some();
+        // A deviation comes with a closing reason about the rule, but only if nothing else can be at fault.
+        let explains_rule =
+            shows_deviation && session.base().protocol.changes().len() == 1 && session.sim().disk_losses().is_empty();
         // Once a changed rule has acted, a reader must not take the events for those of the standard protocol.
         if has_changed_rules
-            && !shows_deviation
+            && !explains_rule
             && (last_step > COMPARED_EVENTS_MAX || deviation::first_difference(session, last_step).is_some())
         {
             builder.add_premise(Premise::ChangedRules, false);

@@ -10,6 +10,7 @@ use super::builder::{Builder, CONTEXT, ESSENTIAL};
 use super::chain::{Blame, Chain, Effect, Event, Link, Obstacle, Remark, SENTENCES_MAX, Topic};
 use super::endings::Endings;
 use super::factor::{Factor, FactorKind};
+use super::interruptions::InterruptionSearch;
 use super::replay::Replay;
 use crate::session::Session;
 
@@ -23,17 +24,23 @@ pub struct Investigation {
     links: Vec<Link>,
     endings: Endings,
     search: Option<CauseSearch>,
-    is_finished: bool,
+    is_testing_causes: bool,
+    /// It runs after the search for causes, and is `None` once it has finished.
+    interruption_search: Option<InterruptionSearch>,
 }
 
 /// The link that shows a factor, which is added if there is none. Links that say the same less precisely are removed.
 fn find_or_add_link<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Link {
     let (kind, step, nodes) = (factor.kind, factor.step(), factor.nodes());
+    let mut weight = CONTEXT;
     for link in links.iter_mut() {
         // "Node 1 crashes" says more than "node 1 is down".
         if let Event::Unheard { obstacle, nodes: unheard_nodes, .. } = &mut link.event
             && matches!((*obstacle, kind), (Obstacle::Down, FactorKind::Crash) | (Obstacle::Paused, FactorKind::Pause))
         {
+            if !unheard_nodes.intersection(nodes).is_empty() {
+                weight = link.weight;
+            }
             *unheard_nodes = unheard_nodes.without(nodes);
             link.node = unheard_nodes.iter().next();
         }
@@ -57,7 +64,7 @@ fn find_or_add_link<'a>(links: &'a mut Vec<Link>, factor: &Factor) -> &'a mut Li
         links.retain(|link| (link.step, link.event) != (step, Event::Other));
         // A factor precedes the other links of its step.
         let index = links.iter().take_while(|link| link.factor.is_some()).count();
-        links.insert(index, Link::of_factor(factor, CONTEXT));
+        links.insert(index, Link::of_factor(factor, weight));
         index
     });
     &mut links[index]
@@ -88,10 +95,17 @@ fn shorten(links: Vec<Link>, endings: &Endings) -> Vec<Link> {
         let Some((index, _)) = optional_links.min_by_key(|(_, link)| link.weight) else { break };
         links.remove(index);
     }
-    for ending in endings.missing_from(&links) {
-        links.insert(links.partition_point(|link| link.step < ending.step), ending);
-    }
+    let missing_endings = endings.missing_from(&links);
+    insert_in_order(&mut links, missing_endings);
     links
+}
+
+fn insert_in_order(links: &mut Vec<Link>, new_links: Vec<Link>) {
+    for new_link in new_links {
+        if !links.contains(&new_link) {
+            links.insert(links.partition_point(|link| link.step < new_link.step), new_link);
+        }
+    }
 }
 
 impl Investigation {
@@ -141,12 +155,14 @@ impl Investigation {
             blame: None,
             has_untested_faults: false,
         };
-        Self { chain, links, endings, is_finished: search.is_none(), search }
+        let interruption_search =
+            (topic == Topic::Violation).then(|| InterruptionSearch::new(&builder, end_position)).flatten();
+        Self { chain, links, endings, is_testing_causes: search.is_some(), search, interruption_search }
     }
 
     #[must_use]
     pub const fn is_finished(&self) -> bool {
-        self.is_finished
+        !self.is_testing_causes && self.interruption_search.is_none()
     }
 
     /// Replaces the provisional chain with one that shows the established causes.
@@ -164,13 +180,21 @@ impl Investigation {
 
     /// Continues the replays for about this many events.
     pub fn advance(&mut self, event_count: u64) {
-        match self.search.as_mut().filter(|_| !self.is_finished).map(|search| search.advance(event_count)) {
+        match self.search.as_mut().filter(|_| self.is_testing_causes).map(|search| search.advance(event_count)) {
             Some(Progress::Unfinished) => return,
             Some(Progress::Abandoned) => self.chain.has_untested_faults = true,
             Some(Progress::Finished(Some(blame))) => self.mark_causes(blame),
             Some(Progress::Finished(None)) | None => {}
         }
-        self.is_finished = true;
+        self.is_testing_causes = false;
+        let links = &mut self.chain.links;
+        if let Some(factors) = self.interruption_search.as_mut().and_then(|search| search.advance(event_count, links)) {
+            // They are added after the chain is shortened, so that they displace none of its events.
+            insert_in_order(links, factors.iter().map(|factor| Link::of_factor(factor, ESSENTIAL)).collect());
+            let missing_endings = self.endings.missing_from(links);
+            insert_in_order(links, missing_endings);
+            self.interruption_search = None;
+        }
     }
 
     #[must_use]

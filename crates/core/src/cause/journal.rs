@@ -10,8 +10,8 @@
 use super::chain::{EntryId, Hop};
 use crate::explain::{entry_on, is_same_entry, stored_log};
 use crate::raft::{
-    AnyKind, AnyNote, ClientResponse, Entry, Log, LogEnd, MessageSummary, NoteCategory, Payload, ReplicaId, ReplicaSet,
-    RoleKind, StateMachineRequest, TaskKind, TimerKind, Traffic, Verdict,
+    AnyKind, AnyNote, Ballot, ClientResponse, Entry, Log, LogEnd, MessageSummary, NoteCategory, Payload, ReplicaId,
+    ReplicaSet, RoleKind, StateMachineRequest, TaskKind, TimerKind, Traffic, Verdict,
 };
 use crate::session::Session;
 use crate::sim::{Command, EventName, ExtendedNote, Sim, TraceEventKind};
@@ -63,6 +63,15 @@ pub(super) enum Change {
         candidate: ReplicaId,
         term: u32,
         log: LogEnd,
+    },
+    /// The node rejected or ignored a request for its vote or pre-vote.
+    Rejected {
+        request: Hop,
+        note: AnyNote,
+    },
+    /// The node gave up an election or a pre-vote that it had lost.
+    Conceded {
+        note: AnyNote,
     },
     /// The candidate counted a vote in its favour.
     Counted {
@@ -160,6 +169,11 @@ pub(super) fn is_replication(message: MessageSummary<AnyKind>) -> bool {
     matches!(message.traffic(), Traffic::Entries | Traffic::HEARTBEATS)
 }
 
+/// Whether a message refuses a vote or a pre-vote.
+pub(super) fn is_rejection(message: MessageSummary<AnyKind>) -> bool {
+    (message.traffic(), message.verdict) == (Traffic::Votes, Verdict::Refused)
+}
+
 fn is_resignation(hop: &Hop) -> bool {
     (hop.summary.traffic(), hop.summary.verdict) == (Traffic::RESIGNATION, Verdict::REQUEST)
 }
@@ -167,6 +181,20 @@ fn is_resignation(hop: &Hop) -> bool {
 /// The stable code of the reason for a change of role, in either protocol.
 pub(super) fn reason_code(note: AnyNote) -> String {
     serde_json::json!(note)["became"]["cause"].as_str().unwrap_or_default().to_owned()
+}
+
+/// Whether a node that stops seeking votes on this message has lost, and is not merely overtaken by a later election.
+fn is_concession(note: AnyNote, old_term: u32, message: Option<Hop>) -> bool {
+    let Some(change) = note.role_change() else { return false };
+
+    matches!(change.from, Some(RoleKind::Prospective | RoleKind::Candidate))
+        && match reason_code(note).as_str() {
+            "majority_refused" | "election_timeout" => true,
+            "leader_spoke" | "leader_named" if (change.from, change.epoch) == (Some(RoleKind::Candidate), old_term) => {
+                true
+            }
+            _ => message.is_some_and(|hop| is_rejection(hop.summary)),
+        }
 }
 
 impl Recorder {
@@ -290,7 +318,14 @@ impl Recorder {
                     self.nodes[id.index()].trigger = Trigger::default();
                     self.push_fact(sim, id, Change::Elected { term: role_change.epoch });
                 }
+                _ if is_concession(note, term, self.journal.handled_message(sim.steps(), None)) => {
+                    self.push_fact(sim, id, Change::Conceded { note });
+                }
                 _ => {}
+            }
+        } else if note.ballot().is_some_and(|ballot| ballot != Ballot::Granted) {
+            if let Some(request) = self.journal.handled_message(sim.steps(), note.vote().map(|(peer, _)| peer)) {
+                self.push_fact(sim, id, Change::Rejected { request, note });
             }
         } else if let Some((peer, true)) = note.vote().filter(|_| !note.is_pre_vote()) {
             // A granted vote is noted twice: by the voter, and by the candidate that counts it.

@@ -10,23 +10,26 @@
 //! |---|---|
 //! | `journal` | Replays the run, and records which event supplied each vote, entry and commit |
 //! | `builder` | Collects the links of a chain, and the clues to its causes |
-//! | `elections`, `succession`, `entries`, `violations`, `waiting` | Follow the journal backwards for one topic |
+//! | `elections`, `defeats`, `succession`, `entries`, `violations`, `waiting` | Follow the journal back for one topic |
 //! | `obstacles` | Finds out why a message did not arrive |
 //! | `factor`, `lifetime`, `repair` | List the possible causes (faults, requests and settings), and omit one |
 //! | `endings` | Adds the end of each fault that a chain shows |
 //! | `blame`, `replay`, `verdict` | Choose the suspects, replay the run without them, and decide |
+//! | `interruptions` | Finds the crashes, pauses and disk stalls that a violation needed |
 //! | `deviation` | Replays the run under the standard rules until it differs |
 //! | `inquiry`, `investigation` | List the questions that can be asked at a position, and answer one |
 
 mod blame;
 mod builder;
 mod chain;
+mod defeats;
 mod deviation;
 mod elections;
 mod endings;
 mod entries;
 mod factor;
 mod inquiry;
+mod interruptions;
 mod investigation;
 mod journal;
 mod lifetime;
@@ -40,8 +43,8 @@ mod waiting;
 
 pub use blame::REPLAYED_EVENTS_MAX;
 pub use chain::{
-    Blame, Chain, Claim, Effect, EntryId, Event, Hop, Link, Loss, Obstacle, Premise, Remark, Response, SENTENCES_MAX,
-    Topic,
+    Blame, Chain, Claim, Effect, EntryId, Event, Hop, Link, Loss, Loyalty, Obstacle, Premise, Remark, Response,
+    SENTENCES_MAX, Topic,
 };
 pub use deviation::{Difference, Variable};
 pub use factor::{Factor, FactorKind, Part};

@@ -128,6 +128,16 @@ impl Period {
         Some(Finding { obstacle: node_obstacle(&self.sim_at_end, id)?, endpoints: [id; 2], step: self.steps.end })
     }
 
+    /// The finding that a node is down or paused at the end of the period.
+    pub fn final_stop(&self, id: ReplicaId) -> Option<Finding> {
+        self.final_outage(id).filter(|finding| matches!(finding.obstacle, Obstacle::Down | Obstacle::Paused))
+    }
+
+    /// The finding that a node is paused at the end of the period.
+    pub fn final_pause(&self, id: ReplicaId) -> Option<Finding> {
+        self.final_outage(id).filter(|finding| finding.obstacle == Obstacle::Paused)
+    }
+
     /// The finding that the leader has sent a peer nothing.
     pub fn silence(&self, peer: ReplicaId) -> Option<Finding> {
         let endpoints = [self.leader, peer];
@@ -140,6 +150,10 @@ impl Period {
     /// tried from the most convincing to the least.
     pub fn main_obstacle(&self, peer: ReplicaId, awaited: AwaitedMessage) -> Option<Finding> {
         let (leader, end_step) = (self.leader, self.steps.end);
+        // A KRaft node can send messages to itself, but never depends on them.
+        if peer == leader {
+            return self.final_outage(leader);
+        }
         // A heartbeat travels only from the leader to the peer.
         let directions = &[[leader, peer], [peer, leader]][..if awaited == AwaitedMessage::Heartbeat { 1 } else { 2 }];
         let finding_at_end = |endpoints, obstacle| Finding { obstacle, endpoints, step: end_step };
@@ -176,7 +190,8 @@ impl Period {
             let flights = self.sim_at_end.flights().filter(|(key, _)| directions.contains(&[key.from, key.to]));
             // The oldest message, preferably from that sender.
             let (key, _) = flights.min_by_key(|(key, flight)| (Some(key.from) != sender, flight.sent_us))?;
-            Some(finding_at_end([key.from, key.to], Obstacle::InFlight))
+            // Messages to a paused node stay in flight until it resumes.
+            self.final_pause(key.to).or(Some(finding_at_end([key.from, key.to], Obstacle::InFlight)))
         };
         // On a link that is too slow, a message that was lost would have been late anyway.
         let is_slow =
@@ -193,7 +208,7 @@ impl Period {
             let final_outage = |id| self.final_outage(id);
             let stopped_peer = final_outage(peer).filter(|finding| finding.obstacle == Obstacle::Down);
             if awaited == AwaitedMessage::LeaderSync {
-                return stopped_peer.or_else(blocked_link);
+                return stopped_peer.or_else(blocked_link).or_else(|| self.final_pause(peer));
             }
             let leader_outage = || final_outage(leader).filter(|finding| finding.obstacle != Obstacle::Unsynced);
             return stopped_peer
@@ -221,13 +236,16 @@ impl Period {
                 self.outages.iter().filter(is_relevant).filter(is_long).max_by_key(|outage| outage.total_us)?;
             Some(Finding { obstacle: outage.obstacle, endpoints: [outage.node; 2], step: outage.step })
         };
-        let late_message = || message_in_flight().filter(|finding| is_slow(finding.endpoints));
+        let late_message = || {
+            message_in_flight().filter(|finding| finding.obstacle == Obstacle::InFlight && is_slow(finding.endpoints))
+        };
         longest_outage(2)
             .or_else(message_loss)
             .or_else(late_message)
             .or_else(blocked_link)
             .or_else(|| longest_outage(4))
             .or_else(message_in_flight)
+            .or_else(|| self.final_pause(leader))
     }
 }
 

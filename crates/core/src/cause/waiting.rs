@@ -22,7 +22,7 @@ use crate::raft::{ReplicaSet, RoleKind, Traffic, Verdict};
 use crate::sim::WorkKind;
 
 const STOPPING_FAULTS: &[FactorKind] = &[FactorKind::Crash, FactorKind::Shutdown, FactorKind::Pause];
-const SLOWING_FAULTS: &[FactorKind] = &[FactorKind::SyncTime, FactorKind::Latency];
+pub(super) const SLOWING_FAULTS: &[FactorKind] = &[FactorKind::SyncTime, FactorKind::Latency];
 /// How many competing candidates a chain shows.
 const RIVALS_SHOWN: usize = 2;
 
@@ -167,7 +167,7 @@ impl Builder<'_> {
         let peers = sim.ids().filter(|&id| {
             pending_voters.contains(id) && (own_term_offset.is_some() || !sim.committers().is_majority(holders))
         });
-        let leader_outage = period.final_outage(leader).filter(|_| is_unsynced);
+        let leader_outage = period.final_outage(leader).filter(|_| is_unsynced).or_else(|| period.final_pause(leader));
         // Until the leader has an entry of its own term, no message in flight can lead to a commit (§5.4.2).
         let can_commit = own_term_offset.is_some() || commits_older_by_count(sim);
         let findings = peers
@@ -190,8 +190,8 @@ impl Builder<'_> {
         Some(Effect::Wait { entry })
     }
 
-    /// If the node that campaigns in `fact` has already tried after `start_step` and got too few responses, adds
-    /// that attempt and what kept the responses from arriving.
+    /// If the node that campaigns in `fact` has already tried after `start_step` and got too few votes, adds that
+    /// attempt, with the refusals or with what kept the responses from arriving.
     fn add_failed_attempt(&mut self, fact: &Fact, start_step: u64) -> Option<()> {
         // An earlier election has always failed. An earlier pre-vote has failed only if `fact` is a pre-vote again.
         let is_election = |other_fact: &Fact| matches!(other_fact.change, Change::Campaigned { .. });
@@ -225,6 +225,8 @@ impl Builder<'_> {
             one_way_us(node, peer) + one_way_us(peer, node) > vote_timeout_us
         };
         let peers = self.session.sim().ids().filter(|&id| id != node && voters.contains(id));
+        let refusing_voters: ReplicaSet =
+            voters.all().iter().filter(|&id| id != node && self.refusal(attempt, id, end_step).is_some()).collect();
         let silent_voters: ReplicaSet = peers.filter(|&id| !responders.contains(id) || is_late(id)).collect();
         if !voters.is_majority(voters.all().without(silent_voters)) {
             let (clue_count, onset) = (self.clues.len(), self.onset);
@@ -241,13 +243,16 @@ impl Builder<'_> {
                 steps: end_step..end_step,
             });
             self.onset = onset;
+        } else if !voters.is_majority(voters.all().without(silent_voters).without(refusing_voters)) {
+            self.add_campaign(attempt, ESSENTIAL);
+            self.add_refusals(attempt, refusing_voters, end_step);
         }
         Some(())
     }
 
     /// Makes the chain mention any faults of these kinds that are active at `step`, without claiming that they are
     /// causes.
-    fn add_circumstance(&mut self, kinds: &'static [FactorKind], step: u64) {
+    pub fn add_circumstance(&mut self, kinds: &'static [FactorKind], step: u64) {
         self.circumstances.push(Clue { kinds, nodes: None, steps: step..step });
     }
 

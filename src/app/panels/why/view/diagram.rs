@@ -29,7 +29,14 @@ fn caption(session: &Session, chain_link: &Link) -> Sentence {
             tr!("caption-committed", entry = name_entry(entry))
         }
         Event::Lost { entry, .. } => tr!("caption-lost", entry = name_entry(entry)),
-        Event::Sent { .. } | Event::Unheard { .. } | Event::Voters { .. } | Event::Leaderless => Sentence::default(),
+        Event::Rejected { .. } => tr!("caption-rejected"),
+        Event::Defeated { .. } => tr!("caption-defeated"),
+        Event::Conceded { .. } => tr!("caption-conceded"),
+        Event::FetchedFromItself { .. }
+        | Event::Sent { .. }
+        | Event::Unheard { .. }
+        | Event::Voters { .. }
+        | Event::Leaderless => Sentence::default(),
         Event::RequestedPreVotes { .. } => tr!("caption-pre-vote"),
         Event::Waiting { .. } => tr!("caption-waiting"),
         Event::Request { .. } => tr!("caption-request"),

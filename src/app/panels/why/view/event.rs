@@ -4,12 +4,13 @@
 //! one sentence.
 
 use crate::app::common::view::wording;
+use crate::cause::Loyalty;
 use crate::explain::{Explanation, Trigger, explain_step};
-use crate::label;
-use crate::raft::RoleKind;
+use crate::raft::{AnyNote, ReplicaId, RoleKind};
 use crate::session::Session;
 use crate::sim::{Command, EventName, StepTrace, TraceEvent, TraceEventKind};
 use crate::text::{Part, Sentence};
+use crate::{label, tr};
 
 /// Lowers the first letter, unless the first word is a name such as AppendEntries or Raft.
 fn lowercase_first_word(text: &str) -> String {
@@ -44,6 +45,25 @@ pub(super) fn to_clause(mut text: Sentence) -> Sentence {
         *words = rewritten_words.into();
     }
     text
+}
+
+/// Describes one of the decisions of a step.
+pub(super) fn describe_note(session: &Session, step: u64, node: ReplicaId, note: AnyNote) -> Sentence {
+    let mut sentence = Sentence::default();
+    session.visit_traces(step, step, &mut |_, trace| {
+        sentence = wording::step_phrases(session, trace.events).note(node, &note)
+    });
+    to_clause(sentence)
+}
+
+/// Replaces the sentence of `note`, which would claim that the node has heard from a leader.
+pub(super) fn describe_loyalty(node: ReplicaId, note: AnyNote, loyalty: Loyalty) -> Sentence {
+    let reason = match loyalty {
+        Loyalty::IsLeader => tr!("cause-is-leader"),
+        Loyalty::HasRestarted => tr!("cause-has-restarted"),
+    };
+    let message_id = if note.is_pre_vote() { "cause-pre-vote-rejected" } else { "cause-vote-ignored" };
+    to_clause(tr!(message_id, node = wording::language().who(node), reason = reason))
 }
 
 /// Says why a node rejected a request in this event.

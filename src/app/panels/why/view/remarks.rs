@@ -4,7 +4,7 @@
 //! - A deviation says what the standard rules would have done, if the user has changed a rule.
 //! - The general reason gives the rule or the assumption of the protocol that explains the whole chain.
 
-use super::event::{describe_rejection, to_clause};
+use super::event::{describe_loyalty, describe_rejection, to_clause};
 use super::factors::factor_names;
 use super::text::{competing_candidates, rule_change_argument, unambiguous_entry_name};
 use crate::app::common::view::values::format_value;
@@ -25,6 +25,9 @@ fn deviation_sentence(session: &Session, difference: &Difference) -> Sentence {
         Difference::Decision(id, note) => {
             let decision = to_clause(Phrases::standard(language(), terminology).note(*id, note));
             tr!("cause-standard-decision", decision = decision)
+        }
+        Difference::Loyalty(id, note, loyalty) => {
+            tr!("cause-standard-decision", decision = describe_loyalty(*id, *note, *loyalty))
         }
         Difference::Rejection(event) => tr!("cause-standard-decision", decision = describe_rejection(session, event)),
         Difference::Joint(id) => tr!("cause-standard-joint", node = language().who(*id)),
@@ -219,6 +222,11 @@ pub fn general_reason(session: &Session, chain: &Chain) -> Option<String> {
                 label!("cause-uncommitted-reason", entry_word = terminology.entry, entries_word = terminology.entries)
             })
         }
+        _ if matches!(last_link.event, Event::Defeated { is_split: true, .. }) => Some(label!("cause-rivals-reason")),
+        (Topic::Defeat, ..) => chain.links.iter().find_map(|chain_link| match chain_link.event {
+            Event::Rejected { note, .. } => Some(language().rule_of(&note).to_owned()),
+            _ => None,
+        }),
         _ if competing_candidates(chain).is_some() => Some(label!("cause-rivals-reason")),
         _ if last_link.event == Event::Leaderless => None,
         _ => applied_rule(session, last_link).map(str::to_owned),

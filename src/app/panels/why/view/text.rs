@@ -1,15 +1,17 @@
 //! The text of the *Why?* panel: the question, such as "Why is node 2 the leader?", and one sentence for each [`Link`]
 //! of the answer. The answer is a [`Chain`] of causes, and a link is one event in it.
 
-use super::event::{describe, to_clause};
+use super::event::{describe, describe_loyalty, describe_note, to_clause};
 use super::{factors, obstacles};
 use crate::app::common::view::values::format_value;
 use crate::app::common::view::wording::{self, language};
+use crate::app::stage::narration::view::election::describe_defeat;
 use crate::app::stage::narration::view::headline::first_violation;
 use crate::app::stage::narration::view::stall;
 use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, Topic, awaits_sync};
 use crate::explain::{commits_older_by_count, entry_on};
-use crate::raft::{Payload, ReplicaId, ReplicaSet, Value};
+use crate::outcome::candidate_status::candidate_status;
+use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, Value};
 use crate::session::Session;
 use crate::sim::{Action, Property};
 use crate::text::{Part, Referent, Sentence};
@@ -77,6 +79,8 @@ pub fn question(inquiry: &Inquiry, topic: Topic) -> Sentence {
         (Topic::Uncommitted, _) => tr!("why-uncommitted", entry = entry_name),
         (Topic::Election, _) if node.is_none() => tr!("why-no-leader"),
         (Topic::Election, _) => tr!("why-election", node = node_name),
+        (Topic::Defeat, _) if inquiry.is_pre_vote_lost() => tr!("why-pre-vote-lost", node = node_name),
+        (Topic::Defeat, _) => tr!("why-election-lost", node = node_name),
         (Topic::StepDown, _) => tr!("why-step-down", node = node_name),
         (Topic::Leader, _) => tr!("why-leader", node = node_name),
         (Topic::Violation | Topic::Event, _) => tr!("why-event"),
@@ -124,8 +128,8 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
     let session = inquiry.session();
     let is_kraft = wording::words(session).pulls;
     let (phrases, name_node) = (wording::phrases(session), |id| language().who(id));
-    let (node_name, name_entry) =
-        (name_node(chain_link.node.unwrap_or(ReplicaId(0))), |entry| unambiguous_entry_name(session, entry));
+    let node = chain_link.node.unwrap_or(ReplicaId(0));
+    let (node_name, name_entry) = (name_node(node), |entry| unambiguous_entry_name(session, entry));
     match chain_link.event {
         Event::StartedElection { term, told_by: Some(leader), .. } => {
             let message_id = if is_kraft { "cause-successor" } else { "cause-timeout-now" };
@@ -139,7 +143,17 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
         Event::Unheard { obstacle, nodes, to, .. } => {
             obstacles::obstacle_sentence(session, obstacle, [nodes, to], &chain_link.lost_hops)
         }
-        Event::Resigned { note, .. } => to_clause(phrases.note(chain_link.node.unwrap_or(ReplicaId(0)), &note)),
+        Event::Rejected { note, loyalty: Some(loyalty), .. } => describe_loyalty(node, note, loyalty),
+        Event::Resigned { note, .. } | Event::Rejected { note, .. } | Event::Conceded { note } => {
+            describe_note(session, chain_link.step, node, note)
+        }
+        Event::Defeated { term, is_split: true, .. } => phrases.split_vote(term),
+        Event::Defeated { is_pre_vote, .. } => {
+            let role = if is_pre_vote { RoleKind::Prospective } else { RoleKind::Candidate };
+            describe_defeat(session, role, node, &candidate_status(session, node))
+        }
+        Event::FetchedFromItself { is_request: true } => tr!("cause-own-fetch", node = node_name),
+        Event::FetchedFromItself { .. } => tr!("cause-own-fetch-response", node = node_name),
         // The leader cannot commit yet. `holders` store the entry, but it has learned that only of `known_holders`.
         Event::Waiting { entry, term, holders, counted: known_holders, voters, need: quorum_size } => {
             // An entry of an earlier term is not committed by counting replicas (§5.4.2), unless that rule is off.

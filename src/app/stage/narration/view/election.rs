@@ -54,7 +54,7 @@ fn obstacle_clause(session: &Session, obstacle: VoteObstacle, voters: ReplicaSet
 }
 
 /// Says that a candidate cannot win, with all the reasons.
-fn describe_defeat(session: &Session, role: RoleKind, id: ReplicaId, status: &CandidateStatus) -> Sentence {
+pub(crate) fn describe_defeat(session: &Session, role: RoleKind, id: ReplicaId, status: &CandidateStatus) -> Sentence {
     let reasons = match status {
         CandidateStatus::TooFewVotes(reasons) | CandidateStatus::WhilePaused { reasons, .. } => {
             let clauses = reasons.iter().map(|&(obstacle, voters)| obstacle_clause(session, obstacle, voters));

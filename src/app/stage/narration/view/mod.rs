@@ -3,7 +3,7 @@
 pub(crate) mod answer;
 pub(crate) mod brief;
 mod disks;
-mod election;
+pub(crate) mod election;
 pub(crate) mod headline;
 pub mod last_event;
 pub(crate) mod lost_write;

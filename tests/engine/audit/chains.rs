@@ -5,24 +5,29 @@ use super::facts::numbers;
 use super::omissions;
 use super::report::{Exemption, Report};
 use raftwerk::cause::Topic;
+use raftwerk::decision::Replay;
 use raftwerk::raft::{Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use raftwerk::reports::causes;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, Property, SendOutcome, Sim, TraceEvent, TraceEventKind, WorkKind};
+use raftwerk::sim::{
+    Command, HandledInput, InputSource, Property, SendOutcome, Sim, TraceEvent, TraceEventKind, WorkKind,
+};
 use raftwerk::view::narration::narration;
 use serde_json::Value;
+use std::collections::BTreeMap;
 
 const NAMESAKES: Exemption =
-    Exemption { reason: "a link's entry shares its offset and term with another", percent_max: 2 };
+    Exemption { reason: "a link's entry shares its offset and term with another", percent_max: 4 };
 const HIDDEN_STALLS: Exemption = Exemption { reason: "a violation hides the headline of a stall", percent_max: 25 };
 const PLAIN_EVENTS: Exemption =
-    Exemption { reason: "a link repeats a sentence that the audit of events checks", percent_max: 40 };
-const COMPACTED: Exemption = Exemption { reason: "a snapshot has replaced a link's entry", percent_max: 5 };
+    Exemption { reason: "a link repeats a sentence that the audit of events checks", percent_max: 20 };
+const COMPACTED: Exemption = Exemption { reason: "a snapshot has replaced a link's entry", percent_max: 3 };
 const DIVERGED_READS: Exemption =
-    Exemption { reason: "a read's entries are in a snapshot, and the logs have diverged", percent_max: 10 };
+    Exemption { reason: "a read's entries are in a snapshot, and the logs have diverged", percent_max: 12 };
 
-/// The state and the trace after each step.
-pub struct Past(pub Vec<(Sim, Vec<TraceEvent>)>);
+/// The state and the trace after each step, and the inputs of the steps that have several. The step of an action
+/// includes the event that it interrupted.
+pub struct Past(pub Vec<(Sim, Vec<TraceEvent>)>, BTreeMap<usize, Vec<HandledInput>>);
 
 fn nodes(value: &Value) -> ReplicaSet {
     value.as_array().unwrap().iter().map(node).collect()
@@ -69,11 +74,28 @@ impl Past {
     pub fn of(session: &Session) -> Self {
         let mut run = Session::from_run(session.run().rewound()).unwrap();
         let mut all = vec![(run.sim().clone(), Vec::new())];
+        let mut crowded_steps = Vec::new();
         while run.position() < session.position() && run.step() {
-            all.truncate(usize::try_from(run.position()).unwrap());
+            if run.is_open() {
+                continue;
+            }
+            crowded_steps.extend((run.last_trace().inputs().len() > 1).then_some(all.len()));
             all.push((run.sim().clone(), run.last_step().to_vec()));
         }
-        Self(all)
+        let mut inputs_by_step = BTreeMap::new();
+        for (step, (_, trace)) in all.iter_mut().enumerate().skip(1) {
+            let tasks = session.actions().iter().find(|it| it.step + 1 == step as u64).map_or(0, |it| it.tasks);
+            if tasks > 0 || crowded_steps.contains(&step) {
+                let Replay { start, mut inputs, .. } = Replay::past(session, step as u64).unwrap();
+                if tasks > 0 {
+                    let interrupted = start.replay_by_input(&|sim| (0..tasks).for_each(|_| _ = sim.step_task()));
+                    trace.extend(interrupted.iter().flat_map(|it| it.after.last_step()));
+                    inputs.splice(..0, interrupted);
+                }
+                inputs_by_step.insert(step, inputs);
+            }
+        }
+        Self(all, inputs_by_step)
     }
 
     fn events(&self, step: usize) -> impl Iterator<Item = &TraceEvent> {
@@ -87,7 +109,7 @@ impl Past {
             (shown(from), shown(to), u64::from(it))
                 == (message["from"].clone(), message["to"].clone(), number(&message["number"]))
         };
-        sent < delivered
+        (sent < delivered || sent == delivered && self.1.contains_key(&sent))
             && delivered <= step
             && (sent == 0
                 || self.0[sent]
@@ -164,6 +186,26 @@ impl Past {
         is_action(link) && end.is_some_and(|end| !links.iter().any(|link| step_of(link) == end && is_action(link)))
     }
 
+    /// Whether a link that shows the sending of a later link's message is about another input of its event.
+    fn has_wrong_origin(&self, origin: &Value, links: &[Value]) -> bool {
+        let inputs = self.1.get(&usize::try_from(number(&origin["step"])).unwrap()).into_iter().flatten();
+        let mut messages = links.iter().flat_map(|it| it["messages"].as_array().unwrap());
+        let Some((sent, handled)) = messages
+            .rfind(|it| it["sent"] == origin["step"] && it["delivered"] != it["sent"])
+            .zip(origin["messages"].get(0))
+        else {
+            return false;
+        };
+        let is_sent = |event: &TraceEvent| {
+            matches!(event.what, TraceEventKind::Sent { to, number, .. }
+                if to == node(&sent["to"]) && sent["number"] == number)
+        };
+        origin["code"] == "other"
+            && inputs
+                .filter(|it| it.after.last_step().iter().any(is_sent))
+                .any(|it| ![InputSource::Message(node(&handled["from"])), InputSource::Request].contains(&it.source))
+    }
+
     /// Whether different entries have had this offset and term, which takes a changed rule or a loss of data.
     fn has_namesake(&self, entry: &Value) -> bool {
         let logs = self.0.iter().flat_map(|(sim, _)| sim.ids().filter_map(|id| sim.log(id)));
@@ -206,8 +248,34 @@ impl Past {
 
     /// `None` if the link only repeats the sentence of its event.
     fn check_link(&self, link: &Value, session: &Session, report: &mut Report) -> Option<bool> {
+        let (step, code) = (usize::try_from(number(&link["step"])).unwrap(), link["code"].as_str().unwrap());
+        let is_reaction = ["stepped_down", "stored", "committed", "learned_commit", "lost", "conceded"].contains(&code)
+            || !link["args"]["candidate"].is_null();
+        let Some(inputs) = self.1.get(&step).filter(|_| is_reaction || ["appended", "elected"].contains(&code)) else {
+            let ((before, _), (after, trace)) = (&self.0[step.saturating_sub(1)], &self.0[step]);
+            return self.check_change(link, [before, after], trace, session, report);
+        };
+        report.reach("one of several inputs", || link["text"].to_string());
+        // The link must be true of one input alone, and name that input's sender.
+        let sender = link["messages"].get(0).map(|it| node(&it["from"])).filter(|it| it.0 < session.sim().replicas());
+        let has_sender = |input: &&HandledInput| match input.source {
+            InputSource::Message(from) => sender.unwrap_or_else(|| node(&link["node"])) == from,
+            _ => sender.is_none(),
+        };
+        Some(inputs.iter().filter(|it| !is_reaction || has_sender(it)).any(|it| {
+            self.check_change(link, [&it.before, &it.after], it.after.last_step(), session, report) == Some(true)
+        }))
+    }
+
+    fn check_change(
+        &self,
+        link: &Value,
+        [before, after]: [&Sim; 2],
+        trace: &[TraceEvent],
+        session: &Session,
+        report: &mut Report,
+    ) -> Option<bool> {
         let (step, args) = (usize::try_from(number(&link["step"])).unwrap(), &link["args"]);
-        let ((before, _), (after, trace)) = (&self.0[step.saturating_sub(1)], &self.0[step]);
         let (id, term, entry) = (|| node(&link["node"]), || number(&args["term"]), &args["entry"]);
         let became = |role| {
             let is_it = |note: raftwerk::raft::AnyNote| {
@@ -217,7 +285,11 @@ impl Past {
         };
         let last =
             |sim: &Sim, id| sim.log(id).map(|log| serde_json::json!({ "epoch": log.last().0, "end": log.last().1 }));
-        let states = || self.0[..step].iter().map(|(sim, _)| sim);
+        let states = || {
+            let between_inputs =
+                self.1.range(..=step).flat_map(|(_, inputs)| inputs).flat_map(|it| [&it.before, &it.after]);
+            self.0[..step].iter().map(|(sim, _)| sim).chain(between_inputs)
+        };
         let named_entry = [entry, &args["lacks"]].into_iter().find(|it| !it.is_null());
         let is_ambiguous = named_entry.is_some_and(|it| {
             report.skips(COMPACTED, holds(after, id(), it).is_none());
@@ -297,7 +369,7 @@ impl Past {
                     && after.status(id()).is_some_and(|it| {
                         it.role != RoleKind::Leader && u64::from(it.epoch) >= number(&args["later_term"])
                     })
-                    && self.has_received(id(), node(&args["from"]), step, |_, _, term| term == number(&args["later_term"]))
+                    && self.has_received(id(), node(&args["from"]), step, |_, _, term| args["later_term"] == term)
             }
             "appended" => {
                 let entry_term = number(&entry["term"]);
@@ -371,8 +443,9 @@ impl Past {
             "violated" => after.violations().first().is_some_and(|it| it.step == step as u64),
             "other" if says("no record of being elected") => {
                 // The node may still remember that it led an earlier epoch.
-                let epoch = numbers(link["text"].as_str().unwrap())[1];
-                let has_led = |sim: &Sim| sim.status(id()).is_some_and(|it| (it.leader, it.epoch as usize) == (Some(id()), epoch));
+                let epoch = u32::try_from(numbers(link["text"].as_str().unwrap())[1]).unwrap();
+                let has_led =
+                    |sim: &Sim| sim.status(id()).is_some_and(|it| (it.leader, it.epoch) == (Some(id()), epoch));
                 after.fault(id()).is_some() && states().any(has_led) && !has_led(before)
             }
             "other" if says("no longer blocked") => {
@@ -391,7 +464,8 @@ impl Past {
             "conceded" => {
                 let gives_up = |kind| matches!(kind, TraceEventKind::Note(note) if note.role_change()
                     .is_some_and(|it| matches!(it.from, Some(RoleKind::Prospective | RoleKind::Candidate))));
-                !seeks_votes(after) && !has_role(after, id(), RoleKind::Leader, after.status(id()).unwrap().epoch.into())
+                !seeks_votes(after)
+                    && after.status(id()).is_some_and(|it| it.role != RoleKind::Leader)
                     && trace.iter().any(|it| it.replica == id() && gives_up(it.what))
             }
             "defeated" => {
@@ -463,6 +537,9 @@ pub fn audit_chain(session: &Session, past: &Past, chain: &Value, report: &mut R
         report.reach(code, || link["text"].to_string());
         if past.hides_end(link, links) {
             report.fault(session, "a fault seems to last".into(), || format!("{link}\n{}", text(chain)));
+        }
+        if chain["about"] == "event" && past.has_wrong_origin(link, links) {
+            report.fault(session, "a message is traced to the wrong input".into(), || text(chain));
         }
         let is_to_itself = link["messages"].as_array().unwrap().iter().any(|it| it["from"] == it["to"]);
         if is_to_itself && !link["text"].as_str().unwrap().contains("bootstrap server") {

@@ -13,12 +13,12 @@ use raftwerk::cause::Topic;
 use raftwerk::raft::{ReplicaId, StateMachineRequest};
 use raftwerk::reports::causes;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, Command, Sim, TraceEvent, TraceEventKind};
+use raftwerk::sim::{Action, Command, Sim, StepTrace, TraceEventKind};
 use serde_json::{Value, json};
 
-const UNREPEATABLE: Exemption = Exemption { reason: "a replay by time does not repeat the violation", percent_max: 5 };
+const UNREPEATABLE: Exemption = Exemption { reason: "a replay by time does not repeat the violation", percent_max: 1 };
 const CROWDED: Exemption =
-    Exemption { reason: "a chain omits a necessary interruption, but shows three later ones", percent_max: 10 };
+    Exemption { reason: "a chain omits a necessary interruption, but shows three later ones", percent_max: 15 };
 
 fn step_of(link: &Value) -> usize {
     usize::try_from(number(&link["step"])).unwrap()
@@ -214,21 +214,24 @@ fn the_chain_of_a_stale_read_shows_the_interruptions_that_it_needed() {
 }
 
 /// Whether an event handles several inputs, or a node's message to itself.
-fn is_unusual(trace: &[TraceEvent]) -> bool {
-    trace.iter().filter(|it| matches!(it.what, TraceEventKind::Task { .. })).count() > 1
-        && trace.iter().filter(|it| matches!(it.what, TraceEventKind::Note(_))).count() > 1
-        || trace.iter().any(|it| matches!(it.what, TraceEventKind::Delivered { from, .. } if from == it.replica))
+fn is_unusual(trace: StepTrace<'_>) -> bool {
+    trace.inputs().len() > 1
+        || trace.events.iter().any(|it| matches!(it.what, TraceEventKind::Delivered { from, .. } if from == it.replica))
 }
 
 #[test]
 fn chains_explain_lost_elections_and_unusual_events_as_they_happen() {
     let mut report = Report::default();
-    for run in seeds(20).flat_map(|seed| [runs::contested(seed), disks::random(seed, false)]) {
+    for run in seeds(20).flat_map(|seed| [runs::contested(seed), disks::random(seed, false), runs::crowded(seed)]) {
         let mut random = Random::new(run.seed);
         let mut playback = Session::from_run(run).expect("the run opens");
         let (past, end) = (Past::of(&playback), playback.position());
+        chains::audit(&playback, &mut report);
         playback.seek(0);
         while playback.position() < end && playback.step() && playback.sim().violations().is_empty() {
+            if playback.is_open() {
+                continue;
+            }
             let mut session = playback.clone();
             session.forget_ahead();
             let mut notes = session
@@ -238,7 +241,7 @@ fn chains_explain_lost_elections_and_unusual_events_as_they_happen() {
             let has_just_lost = notes.any(|it| it["became"]["cause"] == "majority_refused");
             let topic = if has_just_lost {
                 Some(Topic::Defeat)
-            } else if is_unusual(session.last_step()) && random.below(3) == 0 {
+            } else if is_unusual(session.last_trace()) {
                 Some(Topic::Event)
             } else if random.below(8) == 0
                 && ["cannot win", "Split vote"].iter().any(|it| headline(&session).contains(it))
@@ -253,5 +256,5 @@ fn chains_explain_lost_elections_and_unusual_events_as_they_happen() {
             }
         }
     }
-    report.finish(["defeated", "conceded"].into_iter().map(str::to_owned));
+    report.finish(["defeated", "conceded", "one of several inputs"].into_iter().map(str::to_owned));
 }

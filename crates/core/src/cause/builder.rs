@@ -6,11 +6,12 @@
 
 use super::chain::{EntryId, Event, Hop, Link, Premise};
 use super::factor::{Clue, FactorKind, node_of};
-use super::journal::{Change, Fact, Journal, is_replication};
+use super::journal::{Change, Fact, Journal, interrupted_tasks, is_replication};
 use crate::raft::{ReplicaId, Traffic, Value, Verdict};
 use crate::session::Session;
-use crate::sim::{Action, NetworkMessage, Sim, StepTrace, TraceEventKind};
+use crate::sim::{Action, Command, Input, NetworkMessage, Sim, StepTrace, TraceEvent, TraceEventKind, notes_of};
 use std::ops::Range;
+use std::rc::Rc;
 
 /// The lowest weight of a link. A chain that is too long drops these links first, but never its last link.
 pub(super) const DETAIL: u8 = 0;
@@ -45,6 +46,33 @@ fn event_node(trace: StepTrace<'_>) -> Option<ReplicaId> {
     }
 }
 
+/// The input that stands for a step that has only one sentence: the one that sent `sent_hop`, or else, in order of
+/// preference, a failure, the user's action, a decision, and the step's trigger.
+#[must_use]
+pub fn main_input(trace: StepTrace<'_>, sent_hop: Option<Hop>) -> Input {
+    let is_command = |event: &TraceEvent| match event.what {
+        TraceEventKind::Command(command) => !matches!(command, Command::RunNow { .. }),
+        _ => false,
+    };
+    let is_own_action = |input: &Input| input.trace().action().is_some() || input.events.iter().any(is_command);
+    let rank = |input: &Input| {
+        let is_sender = sent_hop.is_some_and(|hop| sends(&input.events, hop));
+        (is_sender, has_failed(input), is_own_action(input), notes_of(&input.events).next().is_some(), input.is_trigger)
+    };
+    trace.inputs().into_iter().max_by_key(rank).unwrap_or_default()
+}
+
+fn sends(events: &[TraceEvent], hop: Hop) -> bool {
+    events.iter().any(|event| match event.what {
+        TraceEventKind::Sent { to, number, .. } => (to, number) == (hop.to, hop.number),
+        _ => false,
+    })
+}
+
+fn has_failed(input: &Input) -> bool {
+    input.events.iter().any(|event| matches!(event.what, TraceEventKind::Failed(..)))
+}
+
 impl<'a> Builder<'a> {
     pub const fn new(session: &'a Session, journal: &'a Journal) -> Self {
         Self {
@@ -62,6 +90,21 @@ impl<'a> Builder<'a> {
     /// The cluster right after a step.
     pub fn sim_after(&self, step: u64) -> Sim {
         self.session.after_step(step).unwrap_or_else(|| self.session.sim().clone())
+    }
+
+    /// The cluster right before the input that caused a fact.
+    pub fn sim_before_fact(&self, fact: &Fact) -> Sim {
+        fact.input.as_ref().map_or_else(|| self.sim_after(fact.step - 1), |input| input.before.clone())
+    }
+
+    pub fn sim_after_fact(&self, fact: &Fact) -> Sim {
+        fact.input.as_ref().map_or_else(|| self.sim_after(fact.step), |input| input.after.clone())
+    }
+
+    pub fn main_input(&self, step: u64, sent_hop: Option<Hop>) -> Input {
+        let mut input = Input::default();
+        self.session.visit_traces(step, step, &mut |_, trace| input = main_input(trace, sent_hop));
+        input
     }
 
     /// The user's action at a step. `None` if that step was an ordinary event.
@@ -86,8 +129,7 @@ impl<'a> Builder<'a> {
 
     /// Adds the link of a [`Fact`] from the journal, with the message (a [`Hop`]) that its node was handling.
     pub fn add_fact(&mut self, fact: &Fact, event: Event, weight: u8) {
-        let hop = self.journal.handled_message(fact.step, None);
-        self.add_fact_with_hops(fact, event, weight, hop);
+        self.add_fact_with_hops(fact, event, weight, fact.message);
     }
 
     /// Adds the link of a fact, with the given messages as those that it depends on. No fact depends on a node's
@@ -97,24 +139,36 @@ impl<'a> Builder<'a> {
             hops.into_iter().filter(|hop| hop.from != hop.to).collect();
     }
 
-    /// Adds the link of a campaign, a vote, a rejection or a change of a log, if the step is one.
-    pub fn add_fact_at(&mut self, step: u64, weight: u8) {
+    /// Adds a link for each input of a step that is a campaign, a vote, a rejection or a change of a log. With
+    /// `sent_hop`, only the input that sent that message counts.
+    pub fn add_fact_at(&mut self, step: u64, sent_hop: Option<Hop>, weight: u8) {
         let journal = self.journal;
         let facts = &journal.facts[journal.facts.partition_point(|fact| fact.step < step)..];
-        let facts = facts.iter().take_while(|fact| fact.step == step);
+        let facts = facts.iter().take_while(|fact| fact.step == step).filter(|fact| {
+            fact.input.as_ref().zip(sent_hop).is_none_or(|(input, hop)| sends(input.after.last_step(), hop))
+        });
         let facts: Vec<&Fact> = facts.filter(|fact| !matches!(fact.change, Change::Conceded { .. })).collect();
-        match facts[..] {
-            _ if self.links.iter().any(|link| link.step == step) => {}
-            [fact @ Fact { change: Change::Campaigned { .. }, .. }] => self.add_campaign(fact, weight),
+        if self.links.iter().all(|link| link.step != step) {
+            let input_of = |fact: &Fact| fact.input.as_ref().map(Rc::as_ptr);
+            // A chain that is too long may drop the later inputs of a backlog.
+            for (index, facts) in facts.chunk_by(|first, second| input_of(first) == input_of(second)).enumerate() {
+                self.add_input(step, facts, if index == 0 { weight } else { weight.min(CONTEXT) });
+            }
+        }
+    }
+
+    fn add_input(&mut self, step: u64, facts: &[&Fact], weight: u8) {
+        match *facts {
+            [.., fact @ Fact { change: Change::Campaigned { .. }, .. }] => self.add_campaign(fact, weight),
             [fact @ Fact { change: Change::Rejected { .. }, .. }] => self.add_rejection(fact, weight),
             [fact @ Fact { change: Change::Voted { candidate, term, .. }, .. }]
                 if self.campaign(Some(*candidate), *term, step).is_some() =>
             {
                 self.add_vote(fact, weight);
             }
-            [Fact { node, change: Change::Gained(entries), .. }, ..] if let Some(&entry) = entries.last() => {
+            [fact @ Fact { node, change: Change::Gained(entries), .. }, ..] if let Some(&entry) = entries.last() => {
                 // A leader gains an entry by creating it, and a follower by storing a copy.
-                if self.sim_after(step).status(*node).is_some_and(|status| status.leader == Some(*node)) {
+                if self.sim_after_fact(fact).status(*node).is_some_and(|status| status.leader == Some(*node)) {
                     if self.creation(entry).is_some_and(|fact| fact.step == step) {
                         self.add_append(entry, weight);
                     }
@@ -123,9 +177,7 @@ impl<'a> Builder<'a> {
                 }
             }
             // A message made the node truncate its log.
-            [fact @ Fact { change: Change::Lost(entries), .. }, ..]
-                if journal.handled_message(step, None).is_some() =>
-            {
+            [fact @ Fact { change: Change::Lost(entries), .. }, ..] if fact.message.is_some() => {
                 self.add_loss(fact, entries[0], weight);
             }
             _ => {}
@@ -135,29 +187,42 @@ impl<'a> Builder<'a> {
     /// Adds the event at `step`. If it handled a message, also adds the event that sent that message, and so on, for up
     /// to `depth` messages.
     pub fn add_with_origins(&mut self, step: u64, weight: u8, depth: u8) {
-        self.add_fact_at(step, weight);
-        let hop = self.journal.handled_message(step, None);
-        let mut node = hop.map(|hop| hop.to);
-        let mut is_routine = self.links.iter().all(|link| link.step != step);
-        self.session.visit_traces(step, step, &mut |_, trace| {
-            node = node.or_else(|| event_node(trace));
-            is_routine &= !trace.events.iter().any(|event| match event.what {
-                TraceEventKind::Note(note) => note.role_change().is_some(),
-                other => matches!(other, TraceEventKind::Failed(..)),
-            });
-        });
+        self.add_event(step, None, weight, depth);
+    }
+
+    fn add_event(&mut self, step: u64, sent_hop: Option<Hop>, weight: u8, depth: u8) {
+        self.add_fact_at(step, sent_hop, weight);
+        let input = self.main_input(step, sent_hop);
+        let is_new = self.links.iter().all(|link| link.step != step);
+        let hop = self.journal.handled_message(step, input.source);
+        let node = hop.map(|hop| hop.to).or_else(|| event_node(input.trace()));
+        let is_routine =
+            is_new && !has_failed(&input) && notes_of(&input.events).all(|note| note.role_change().is_none());
+        // A link that the step already has may be about another of its inputs.
+        let has_other_inputs =
+            self.journal.last_fact(step, &|_| true).is_some_and(|fact| fact.step == step && fact.input.is_some());
         // A node's message to itself gets a sentence that explains it, unless the step has something more important.
         let hop = hop.filter(|hop| hop.from != hop.to || is_routine && is_replication(hop.summary));
         let event = hop.filter(|hop| hop.from == hop.to).map_or(Event::Other, |hop| Event::FetchedFromItself {
             is_request: hop.summary.verdict == Verdict::REQUEST,
         });
         let link = self.add_link(step, node, event, weight);
+        if is_new {
+            link.sent_hop = sent_hop;
+        }
+        let hop = if has_other_inputs && !is_new { link.hops.last().copied() } else { hop };
         if link.hops.is_empty() {
             link.hops.extend(hop);
         }
-        if let Some(hop) = hop.filter(|hop| depth > 0 && hop.sent_step > 0) {
-            self.add_with_origins(hop.sent_step, weight.min(CONTEXT), depth - 1);
+        if let Some(hop) = hop.filter(|hop| depth > 0 && self.has_origin(*hop)) {
+            self.add_event(hop.sent_step, Some(hop), weight.min(CONTEXT), depth - 1);
         }
+    }
+
+    /// Whether a step stands for the sending of a message. None does for the initial state, or for an event that an
+    /// action has interrupted.
+    fn has_origin(&self, hop: Hop) -> bool {
+        hop.sent_step > 0 && interrupted_tasks(self.session, hop.sent_step) == 0
     }
 
     /// The arguments of a message, if it is an AppendEntries request.
@@ -182,8 +247,7 @@ impl<'a> Builder<'a> {
 
     /// Adds the event that sent a message whose handling went wrong.
     pub fn add_origin(&mut self, hop: Hop) {
-        // No event has sent a message of the initial state.
-        if hop.sent_step == 0 {
+        if !self.has_origin(hop) {
             return;
         }
         if (hop.summary.traffic(), hop.summary.verdict) == (Traffic::Votes, Verdict::REQUEST)
@@ -193,7 +257,7 @@ impl<'a> Builder<'a> {
         }
         match self.append_entries_event(hop) {
             Some(event) => _ = self.add_link(hop.sent_step, Some(hop.from), event, DETAIL),
-            None => self.add_with_origins(hop.sent_step, DETAIL, 0),
+            None => self.add_event(hop.sent_step, Some(hop), DETAIL, 0),
         }
     }
 

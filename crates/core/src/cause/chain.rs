@@ -364,6 +364,8 @@ pub struct Link {
     pub hops: Vec<Hop>,
     /// The messages that it reports as lost. Their `delivered_step` is the position after the loss.
     pub lost_hops: Vec<Hop>,
+    /// The message for whose sending the event is in the chain. It selects one of the event's inputs.
+    pub sent_hop: Option<Hop>,
     /// The fault, request or setting that it describes.
     pub factor: Option<Factor>,
     /// Whether it is one of the causes of [`Chain::blame`], or a setting of the protocol that is at fault.
@@ -393,6 +395,7 @@ impl Link {
             event,
             hops: Vec::new(),
             lost_hops: Vec::new(),
+            sent_hop: None,
             factor: None,
             is_cause: false,
             remark: None,

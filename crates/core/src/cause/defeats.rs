@@ -43,10 +43,7 @@ impl LostElection {
             let campaign = journal.last_fact(ANY_STEP, &|fact| fact.node == id && starts_campaign(fact))?.clone();
             if seeks_votes(sim, id) {
                 let has_lost = is_in_split_vote(sim, id)
-                    || matches!(
-                        candidate_status(session, id),
-                        CandidateStatus::LogBehind | CandidateStatus::TooFewVotes(_)
-                    );
+                    || !matches!(candidate_status(session, id), CandidateStatus::CanWin | CandidateStatus::Unknown);
                 return has_lost.then_some(Self { campaign, concession: None });
             }
             let is_concession = |fact: &Fact| matches!(fact.change, Change::Conceded { .. });
@@ -69,21 +66,21 @@ impl LostElection {
 
 impl<'a> Builder<'a> {
     /// Finds what is behind a Raft node's note that a leader is active, unless it is a message from that leader. If it
-    /// is a restart, adds that restart.
-    pub fn add_loyalty(&mut self, node: ReplicaId, note: AnyNote, step: u64) -> Option<Loyalty> {
+    /// is a restart, adds that restart. `sim` is the cluster just before the note.
+    pub fn add_loyalty(&mut self, node: ReplicaId, note: AnyNote, step: u64, sim: &Sim) -> Option<Loyalty> {
         let protocol = &self.session.base().protocol;
         if note.ballot() != Some(Ballot::HasLeader) || protocol.family() != Family::PAPER {
             return None;
         }
         let known_leader = |sim: &Sim| sim.status(node).and_then(|status| status.leader);
-        if let Some(leader) = known_leader(&self.sim_after(step - 1)).or_else(|| known_leader(&self.sim_after(step))) {
+        if let Some(leader) = known_leader(sim) {
             return (leader == node).then_some(Loyalty::IsLeader);
         }
         let restart_step =
             Some(self.last_restart_step(node, step)).filter(|&step| step > 0 && protocol.has_leases())?;
         // A node forgets its leader in a new term, but remembers when it last heard from it.
         let mut has_had_leader = false;
-        self.session.visit_states(restart_step, step, &mut |sim| has_had_leader |= known_leader(sim).is_some());
+        self.session.visit_states(restart_step, step - 1, &mut |sim| has_had_leader |= known_leader(sim).is_some());
         (!has_had_leader).then(|| {
             self.add_link(restart_step, Some(node), Event::Other, ESSENTIAL);
             Loyalty::HasRestarted
@@ -92,13 +89,8 @@ impl<'a> Builder<'a> {
 
     pub fn add_rejection(&mut self, fact: &Fact, weight: u8) {
         let Change::Rejected { request, note } = fact.change else { return };
-        let loyalty = self.add_loyalty(fact.node, note, fact.step);
-        self.add_fact_with_hops(
-            fact,
-            Event::Rejected { candidate: request.from, note, loyalty },
-            weight,
-            Some(request),
-        );
+        let loyalty = self.add_loyalty(fact.node, note, fact.step, &self.sim_before_fact(fact));
+        self.add_fact(fact, Event::Rejected { candidate: request.from, note, loyalty }, weight);
     }
 
     /// The event up to `end_step` that cost a campaign a vote: the voter chose a rival, or else rejected the request.
@@ -159,9 +151,11 @@ impl<'a> Builder<'a> {
 
     pub fn explain_defeat(&mut self, LostElection { campaign, concession }: &LostElection) -> Option<()> {
         let (node, end_step) = (campaign.node, concession.as_ref().map_or(self.session.position(), |fact| fact.step));
-        // A node discards its tally when it concedes.
+
         let last_open_step = (end_step - u64::from(concession.is_some())).max(campaign.step);
-        let (sim_at_start, sim) = (self.sim_after(campaign.step), self.sim_after(last_open_step));
+        let sim_at_start = self.sim_after_fact(campaign);
+        // A node discards its tally when it concedes.
+        let sim = concession.as_ref().map_or_else(|| self.sim_after(end_step), |fact| self.sim_before_fact(fact));
         let (tally, status) = (sim.votes(node)?, sim.status(node)?);
         let is_pre_vote = matches!(campaign.change, Change::RequestedPreVotes { .. });
         let can_win_without = |lost_votes| tally.voters.is_majority(tally.voters.all().without(lost_votes));
@@ -184,7 +178,7 @@ impl<'a> Builder<'a> {
         if can_win_without(lost_votes) {
             let period = self.period(node, campaign.step..last_open_step).only_votes();
             // A message in flight matters only if the node has stopped waiting for it.
-            let has_timed_out = concession.is_some() && self.journal.handled_message(end_step, None).is_none();
+            let has_timed_out = concession.as_ref().is_some_and(|fact| fact.message.is_none());
             let findings =
                 missing_votes.without(lost_votes).iter().filter(|id| id.0 < sim.replicas()).filter_map(|id| {
                     period.final_stop(id).or_else(|| period.main_obstacle(id, AwaitedMessage::Exchange))

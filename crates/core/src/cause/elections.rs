@@ -57,7 +57,7 @@ impl<'a> Builder<'a> {
         let campaign = self.campaign(Some(win.node), term, win.step);
         // Without a campaign, this range is empty, and no votes are found.
         let campaign_steps = campaign.map_or(u64::MAX, |fact| fact.step)..=win.step;
-        let members = self.sim_after(win.step).votes(win.node).map(|votes| votes.voters.all());
+        let members = self.sim_after_fact(win).votes(win.node).map(|votes| votes.voters.all());
         let mut voters = campaign.map(|_| ReplicaSet::only(win.node)).unwrap_or_default();
         let mut votes = Vec::new();
         for fact in journal.facts.iter().filter(|fact| fact.node == win.node && campaign_steps.contains(&fact.step)) {
@@ -67,7 +67,7 @@ impl<'a> Builder<'a> {
                     && matches!(earlier_fact.change, Change::Voted { candidate, .. } if candidate == win.node)
             };
             // Only a voter's first response counts. It leads back to the event that granted the vote.
-            let response = journal.handled_message(fact.step, Some(voter)).filter(|_| !voters.contains(voter));
+            let response = fact.message.filter(|_| !voters.contains(voter));
             votes.extend(
                 response.and_then(|response| {
                     Some(Vote { grant: journal.last_fact(response.sent_step, &is_vote)?, response })
@@ -147,12 +147,11 @@ impl<'a> Builder<'a> {
             _ => false,
         };
         let is_second_vote = self.journal.last_fact(fact.step, &is_other_vote).is_some();
-        let request = self.journal.handled_message(fact.step, Some(candidate));
-        self.add_fact_with_hops(
+
+        self.add_fact(
             fact,
             Event::Voted { candidate, term, own: voter_log_end, theirs: *candidate_log_end, is_second: is_second_vote },
             weight,
-            request,
         );
     }
 

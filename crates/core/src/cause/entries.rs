@@ -36,7 +36,7 @@ impl<'a> Builder<'a> {
     pub fn first_commit(&self, offset: u64) -> Option<&'a Fact> {
         let fact =
             self.journal.first_fact(&|fact| matches!(fact.change, Change::Committed { end, .. } if end > offset))?;
-        let was_already_committed = || self.sim_after(fact.step - 1).ever_committed(offset).is_some();
+        let was_already_committed = || self.sim_before_fact(fact).ever_committed(offset).is_some();
         (!was_already_committed()).then_some(fact)
     }
 
@@ -55,9 +55,9 @@ impl<'a> Builder<'a> {
         let fact = self.creation(entry)?;
         // The node did not create the entry if a copy already existed, if the node was not leading the entry's term, or
         // if the step only set up the initial logs (`NumberEntries`).
-        if !holders(&self.sim_after(fact.step - 1), entry.offset, entry.entry()).is_empty()
+        if !holders(&self.sim_before_fact(fact), entry.offset, entry.entry()).is_empty()
             || self
-                .sim_after(fact.step)
+                .sim_after_fact(fact)
                 .status(fact.node)
                 .is_none_or(|status| status.epoch != entry.term || status.leader.is_some_and(|id| id != fact.node))
             || self.action_at(fact.step) == Some(Command::NumberEntries.into())
@@ -65,14 +65,13 @@ impl<'a> Builder<'a> {
             return None;
         }
         // The client's request, if there was one. The ids of clients are higher than those of nodes.
-        let request =
-            self.journal.handled_message(fact.step, None).filter(|hop| hop.from.0 >= self.session.sim().replicas());
+        let request = fact.message.filter(|hop| hop.from.0 >= self.session.sim().replicas());
         let is_configuration = matches!(entry.payload, Payload::Members { .. } | Payload::Voters { .. });
-        let voters_after = |step| self.sim_after(step).votes(fact.node).map(|votes| votes.voters);
-        let previous_voters = is_configuration.then(|| voters_after(fact.step - 1)).flatten();
+        let voters_in = |sim: Sim| sim.votes(fact.node).map(|votes| votes.voters);
+        let previous_voters = is_configuration.then(|| voters_in(self.sim_before_fact(fact))).flatten();
         // The previous voters are mentioned only if the entry changes them, and they were not a joint configuration.
         let replaced_voters = previous_voters
-            .filter(|previous| previous.both().is_none() && Some(*previous) != voters_after(fact.step))
+            .filter(|previous| previous.both().is_none() && Some(*previous) != voters_in(self.sim_after_fact(fact)))
             .map(|previous| previous.all());
         self.add_fact_with_hops(fact, Event::Appended { entry, replaces: replaced_voters }, weight, request);
         Some(fact)
@@ -83,8 +82,8 @@ impl<'a> Builder<'a> {
         let Some(fact) = self.journal.last_fact(step, &|fact| fact.node == node && gains_entry(fact, entry)) else {
             return;
         };
-        let is_leader = self.sim_after(fact.step).status(node).is_some_and(|status| status.leader == Some(node));
-        if let Some(hop) = self.journal.handled_message(fact.step, None).filter(|_| !is_leader) {
+        let is_leader = self.sim_after_fact(fact).status(node).is_some_and(|status| status.leader == Some(node));
+        if let Some(hop) = fact.message.filter(|_| !is_leader) {
             self.add_fact(fact, Event::Stored { entry, from: hop.from }, weight);
         }
     }
@@ -97,7 +96,7 @@ impl<'a> Builder<'a> {
         contradicted_entry: Option<EntryId>,
         weight: u8,
     ) -> ReplicaSet {
-        let sim = self.sim_after(fact.step);
+        let sim = self.sim_after_fact(fact);
         let holders = holders(&sim, entry.offset, entry.entry());
         // After a violation, the node may have committed another entry at this index.
         if holders.is_empty()
@@ -107,8 +106,8 @@ impl<'a> Builder<'a> {
         }
         // A leader that is deposed by this very message commits as a follower.
         let term_in = |sim: &Sim| sim.status(fact.node).map(|status| status.epoch);
-        let is_deposed = term_in(&self.sim_after(fact.step - 1)) < term_in(&sim)
-            && sim.leader().is_none_or(|(id, _)| id != fact.node);
+        let is_deposed =
+            term_in(&self.sim_before_fact(fact)) < term_in(&sim) && sim.leader().is_none_or(|(id, _)| id != fact.node);
         let event = if matches!(fact.change, Change::Committed { is_leader: true, .. }) && !is_deposed {
             let voters = sim.votes(fact.node).map_or_else(|| sim.voters(), |votes| votes.voters);
             let is_on_majority = crate::raft::Voters::new(voters.all()).is_majority(holders);
@@ -118,7 +117,7 @@ impl<'a> Builder<'a> {
                 !holders.contains(hop.from)
                     && peers.iter().any(|peer| peer.id == hop.from && peer.matched > Some(entry.offset))
             };
-            let miscounted_response = self.journal.handled_message(fact.step, None).filter(is_miscounted);
+            let miscounted_response = fact.message.filter(is_miscounted);
             Event::Committed {
                 entry,
                 term: sim.status(fact.node).map_or(0, |status| status.epoch),
@@ -129,19 +128,16 @@ impl<'a> Builder<'a> {
             }
         } else {
             // Under changed rules, a follower can take the commit index from a request that it rejects. That is
-            // recognised by the rejection being the only message of the step.
+            // recognised by the rejection being the only message that it sends.
             let is_rejection =
                 |kind| matches!(kind, TraceEventKind::Sent { summary, .. } if summary.verdict == Verdict::Refused);
-            let mut has_rejected = false;
-            if self.journal.handled_message(fact.step, None).is_some_and(|hop| hop.summary.verdict == Verdict::REQUEST)
-            {
-                self.session.visit_traces(fact.step, fact.step, &mut |_, trace| {
-                    let mut send_events =
-                        trace.events.iter().filter(|event| matches!(event.what, TraceEventKind::Sent { .. }));
-                    has_rejected = send_events.next().is_some_and(|event| is_rejection(event.what))
-                        && send_events.next().is_none();
-                });
-            }
+            let mut send_events = fact
+                .input
+                .as_ref()
+                .map_or_else(|| self.main_input(fact.step, None).events, |input| input.after.last_step().to_vec());
+            send_events.retain(|event| matches!(event.what, TraceEventKind::Sent { .. }));
+            let has_rejected = fact.message.is_some_and(|hop| hop.summary.verdict == Verdict::REQUEST)
+                && matches!(send_events[..], [event] if is_rejection(event.what));
             Event::LearnedCommit { entry, has_rejected, against: contradicted_entry }
         };
         self.add_fact(fact, event, weight);
@@ -150,12 +146,13 @@ impl<'a> Builder<'a> {
 
     /// Adds the event in which an entry left a node's log.
     pub fn add_loss(&mut self, fact: &Fact, entry: EntryId, weight: u8) {
-        let loss = match (self.action_at(fact.step), self.journal.handled_message(fact.step, None)) {
+        let loss = match (self.action_at(fact.step), fact.message) {
+            (_, Some(hop)) => Loss::Truncated(hop.from),
             (Some(Action::Command(Command::Restart { is_wiped: true, .. })), _) => Loss::Wiped,
             (Some(Action::RestartFromBackup { .. }), _) => Loss::Backup,
             (Some(Action::RestartTruncated { .. }), _) => Loss::Damaged,
             (Some(Action::Command(Command::Crash { .. } | Command::Restart { .. })), _) => Loss::Unsynced,
-            (_, Some(hop)) => Loss::Truncated(hop.from),
+
             (_, None) => return self.add_with_origins(fact.step, weight, 0),
         };
         if !matches!(loss, Loss::Truncated(_)) {
@@ -176,9 +173,8 @@ impl<'a> Builder<'a> {
         if let Some(append_fact) = self.add_append(entry, ESSENTIAL) {
             self.add_needed_restarts(fact, append_fact.step);
         }
-        let sim = self.sim_after(fact.step);
-        let (term, last_hop) =
-            (sim.status(fact.node).map_or(0, |status| status.epoch), self.journal.handled_message(fact.step, None));
+        let sim = self.sim_after_fact(fact);
+        let (term, last_hop) = (sim.status(fact.node).map_or(0, |status| status.epoch), fact.message);
         // An entry from an earlier term commits with a later one.
         let Change::Committed { end, .. } = fact.change else { return };
         let deciding_entry = self
@@ -272,7 +268,7 @@ impl<'a> Builder<'a> {
         let offset = entry.offset.min(committed_log.end_offset().saturating_sub(1));
         let committed_entry = committed_log.get(offset).map(|stored| EntryId::new(offset, stored));
         // A leader's message removed the entry, or will remove it. Otherwise a crash or a disk fault did.
-        let is_truncated = removal.is_none_or(|fact| self.journal.handled_message(fact.step, None).is_some());
+        let is_truncated = removal.is_none_or(|fact| fact.message.is_some());
         if is_truncated {
             self.add_leader_without_entry(entry, append_fact, step);
         }
@@ -292,7 +288,7 @@ impl<'a> Builder<'a> {
     /// `missed_entry` is the committed entry that the result should have reflected.
     pub fn explain_read(&mut self, fact: &Fact, missed_entry: Option<EntryId>) {
         let Change::Read { key, value, applied_count: applied } = fact.change else { return };
-        let sim = self.sim_after(fact.step);
+        let sim = self.sim_after_fact(fact);
         let mut entries =
             (0..applied).rev().map_while(|offset| Some(EntryId::new(offset, entry_on(&sim, fact.node, offset)?)));
         if let Some(entry) = entries.find(|entry| writes_key(entry.payload, key)) {

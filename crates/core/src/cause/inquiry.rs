@@ -312,7 +312,7 @@ impl Inquiry {
         let (step, mut difference) =
             (last_step <= EVENTS_MAX).then(|| deviation::first_difference(&self.session, last_step))??;
         if let Difference::Decision(node, note) = difference
-            && let Some(loyalty) = builder.add_loyalty(node, note, step)
+            && let Some(loyalty) = builder.add_loyalty(node, note, step, &builder.sim_after(step - 1))
         {
             difference = Difference::Loyalty(node, note, loyalty);
         }

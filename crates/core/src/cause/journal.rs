@@ -8,15 +8,17 @@
 //! leads from position 4 to position 5.
 
 use super::chain::{EntryId, Hop};
+use crate::decision::Replay;
 use crate::explain::{entry_on, is_same_entry, stored_log};
 use crate::raft::{
     AnyKind, AnyNote, Ballot, ClientResponse, Entry, Log, LogEnd, MessageSummary, NoteCategory, Payload, ReplicaId,
-    ReplicaSet, RoleKind, StateMachineRequest, TaskKind, TimerKind, Traffic, Verdict,
+    ReplicaSet, RoleKind, StateMachineRequest, TimerKind, Traffic, Verdict,
 };
 use crate::session::Session;
-use crate::sim::{Command, EventName, ExtendedNote, Sim, TraceEventKind};
+use crate::sim::{Command, EventName, ExtendedNote, HandledInput, InputSource, Sim, TraceEventKind, client_number};
 use std::collections::BTreeMap;
 use std::ops::Range;
+use std::rc::Rc;
 
 /// The journal covers at most this many of the latest events.
 pub const EVENTS_MAX: u64 = 100_000;
@@ -109,6 +111,10 @@ pub(super) struct Fact {
     pub at_us: u64,
     pub node: ReplicaId,
     pub change: Change,
+    /// The message that caused the change.
+    pub message: Option<Hop>,
+    /// The input that caused the change, if its step has several.
+    pub input: Option<Rc<HandledInput>>,
 }
 
 /// The facts and the handled messages of a run, in order.
@@ -138,6 +144,8 @@ struct Instant {
 #[derive(Clone, Default)]
 struct NodeState {
     log: Vec<Entry>,
+    /// What the node compares in an election. In KRaft, even an empty log can have an epoch.
+    log_end: (u32, u64),
     term: u32,
     commit_end: u64,
     is_leader: bool,
@@ -159,10 +167,10 @@ struct Recorder {
     /// The keys that clients have read, the latest last.
     read_keys: Vec<u16>,
     instant: Instant,
-}
-
-fn log_end(log: &[Entry]) -> LogEnd {
-    LogEnd { epoch: log.last().map_or(0, |entry| entry.epoch), end: log.len() as u64 }
+    /// The step, the message and the input that new facts get.
+    step: u64,
+    message: Option<Hop>,
+    input: Option<Rc<HandledInput>>,
 }
 
 pub(super) fn is_replication(message: MessageSummary<AnyKind>) -> bool {
@@ -172,6 +180,10 @@ pub(super) fn is_replication(message: MessageSummary<AnyKind>) -> bool {
 /// Whether a message refuses a vote or a pre-vote.
 pub(super) fn is_rejection(message: MessageSummary<AnyKind>) -> bool {
     (message.traffic(), message.verdict) == (Traffic::Votes, Verdict::Refused)
+}
+
+fn is_from(hop: &Hop, source: InputSource) -> bool {
+    source == if client_number(hop.from).is_some() { InputSource::Request } else { InputSource::Message(hop.from) }
 }
 
 fn is_resignation(hop: &Hop) -> bool {
@@ -186,7 +198,6 @@ pub(super) fn reason_code(note: AnyNote) -> String {
 /// Whether a node that stops seeking votes on this message has lost, and is not merely overtaken by a later election.
 fn is_concession(note: AnyNote, old_term: u32, message: Option<Hop>) -> bool {
     let Some(change) = note.role_change() else { return false };
-
     matches!(change.from, Some(RoleKind::Prospective | RoleKind::Candidate))
         && match reason_code(note).as_str() {
             "majority_refused" | "election_timeout" => true,
@@ -197,13 +208,28 @@ fn is_concession(note: AnyNote, old_term: u32, message: Option<Hop>) -> bool {
         }
 }
 
+/// The inputs of a step with their states. If the step is an action that interrupted an event, those of that event come
+/// first, since no step's trace has them.
+fn replay_inputs(session: &Session, step: u64, interrupted_tasks: u32) -> Vec<HandledInput> {
+    let Some(Replay { start, inputs, .. }) = Replay::past(session, step) else { return Vec::new() };
+    let run_tasks = |sim: &mut Sim| (0..interrupted_tasks).for_each(|_| _ = sim.step_task());
+    (interrupted_tasks > 0).then(|| start.replay_by_input(&run_tasks)).into_iter().flatten().chain(inputs).collect()
+}
+
+/// How many tasks of an event had run when the action at `step` interrupted it.
+pub(super) fn interrupted_tasks(session: &Session, step: u64) -> u32 {
+    let actions = session.actions();
+    actions.binary_search_by_key(&step, |placed| placed.step + 1).map_or(0, |index| actions[index].tasks)
+}
+
 impl Recorder {
     fn push_fact(&mut self, sim: &Sim, node: ReplicaId, change: Change) {
-        self.journal.facts.push(Fact { step: sim.steps(), at_us: sim.now_us(), node, change });
+        let (step, message, input) = (self.step, self.message.filter(|hop| hop.to == node), self.input.clone());
+        self.journal.facts.push(Fact { step, at_us: sim.now_us(), node, change, message, input });
     }
 
     /// Records the step that `sim` has just taken. The first call only establishes the initial state.
-    fn record_step(&mut self, sim: &Sim) {
+    fn record_step(&mut self, session: &Session, sim: &Sim) {
         let (step, trace) = (sim.steps(), sim.last_trace());
         let is_action = trace.action().is_some()
             || trace.events.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)));
@@ -222,10 +248,43 @@ impl Recorder {
         {
             self.journal.refused_steps.push(step);
         }
-        for event in trace.events {
+        self.step = step;
+        let (inputs, interrupted_tasks) = (trace.inputs(), interrupted_tasks(session, step));
+        if is_first || inputs.len() == 1 && interrupted_tasks == 0 {
+            self.record_input(sim, inputs[0].source, is_first || is_action);
+        } else {
+            for input in replay_inputs(session, step, interrupted_tasks).into_iter().map(Rc::new) {
+                self.input = Some(Rc::clone(&input));
+                self.record_input(&input.after, input.source, is_action);
+            }
+            self.input = None;
+        }
+        // An idle node has no message left to handle.
+        for (id, node_state) in sim.ids().zip(&mut self.nodes).filter(|(_, node_state)| !node_state.inbox.is_empty()) {
+            if !sim.has_unfinished_work(id)
+                && sim.raft_client(id).is_none_or(|client| client.next_due_us() > sim.now_us())
+            {
+                node_state.inbox.clear();
+            }
+        }
+        if is_first {
+            self.journal.facts.clear();
+            self.journal.first_leader = sim.leader();
+        }
+    }
+
+    /// Records one input of a step. `sim` is the cluster after it, with a trace of only that input.
+    fn record_input(&mut self, sim: &Sim, source: InputSource, may_affect_any_node: bool) {
+        let trace = sim.last_trace();
+        let first_task = trace.events.iter().position(|event| matches!(event.what, TraceEventKind::Task { .. }));
+        self.message = None;
+        for (index, event) in trace.events.iter().enumerate() {
+            if first_task == Some(index) {
+                self.take_message(event.replica, source);
+            }
             self.record_event(sim, event.replica, event.what);
         }
-        for id in sim.ids().filter(|&id| is_first || is_action || trace.involves(id)) {
+        for id in sim.ids().filter(|&id| may_affect_any_node || trace.involves(id)) {
             self.record_state_changes(sim, id);
         }
         // An answer follows the commit that allows it.
@@ -236,14 +295,17 @@ impl Recorder {
                 self.record_read(sim, event.replica, offset, value);
             }
         }
-        if is_first {
-            self.journal.facts.clear();
-            self.journal.first_leader = sim.leader();
-        }
+    }
+
+    /// Moves the message of an input, if it has one, from a node's inbox to the journal.
+    fn take_message(&mut self, id: ReplicaId, source: InputSource) {
+        let inbox = &mut self.nodes[id.index()].inbox;
+        self.message = inbox.iter().position(|hop| is_from(hop, source)).map(|index| inbox.remove(index));
+        self.journal.hops.extend(self.message.map(|hop| (self.step, hop)));
     }
 
     fn record_event(&mut self, sim: &Sim, id: ReplicaId, kind: TraceEventKind) {
-        let step = sim.steps();
+        let step = self.step;
         match kind {
             TraceEventKind::Sent { to, number, .. } => _ = self.sent_steps.insert((id, to, number), step),
             // A delivery is wasted if its receiver is down. Only the others reach an inbox.
@@ -253,21 +315,6 @@ impl Recorder {
                 {
                     node_state.inbox.push(Hop { from, to: id, number, sent_step, delivered_step: step, summary });
                 }
-            }
-            TraceEventKind::Task { kind: TaskKind::Message(from), .. } => {
-                let inbox = &mut self.nodes[id.index()].inbox;
-                if let Some(index) = inbox.iter().position(|hop| hop.from == from) {
-                    self.journal.hops.push((step, inbox.remove(index)));
-                }
-            }
-            TraceEventKind::Task { kind: TaskKind::Poll | TaskKind::Request, .. } => {
-                // A poll handles all waiting messages. A request task handles those of clients, whose ids are higher
-                // than those of nodes.
-                let is_poll = matches!(kind, TraceEventKind::Task { kind: TaskKind::Poll, .. });
-                let is_handled = |hop: &mut Hop| is_poll || hop.from.0 >= sim.replicas();
-                self.journal
-                    .hops
-                    .extend(self.nodes[id.index()].inbox.extract_if(.., is_handled).map(|hop| (step, hop)));
             }
             TraceEventKind::Command(Command::RunNow { event: EventName::Timer { replica, timer, .. } }) => {
                 self.nodes[replica.index()].trigger.is_forced =
@@ -287,16 +334,14 @@ impl Recorder {
     /// Records the change of role or the vote that a node's note reports.
     fn record_note(&mut self, sim: &Sim, id: ReplicaId, note: AnyNote) {
         let node_state = &mut self.nodes[id.index()];
-        let (last_entry, term) = (log_end(&node_state.log), node_state.term);
+        let ((epoch, end), term) = (node_state.log_end, node_state.term);
+        let last_entry = LogEnd { epoch, end };
         if let Some(role_change) = note.role_change() {
             // The leader hands over with EndQuorumEpoch in KRaft, and in Raft with TimeoutNow, whose code is "told".
             let is_handover =
                 |hop: &Hop| is_resignation(hop) || role_change.to == RoleKind::Candidate && reason_code(note) == "told";
-            node_state.trigger.handover_request = self
-                .journal
-                .handled_message(sim.steps(), None)
-                .filter(is_handover)
-                .or(node_state.trigger.handover_request);
+            node_state.trigger.handover_request =
+                self.message.filter(is_handover).or(node_state.trigger.handover_request);
             let trigger = node_state.trigger;
             // A change of role uses up the trigger, except that a pre-vote passes it on to its election. The contacts
             // are kept, unless the node has just started and so has no previous role.
@@ -318,13 +363,13 @@ impl Recorder {
                     self.nodes[id.index()].trigger = Trigger::default();
                     self.push_fact(sim, id, Change::Elected { term: role_change.epoch });
                 }
-                _ if is_concession(note, term, self.journal.handled_message(sim.steps(), None)) => {
+                _ if is_concession(note, term, self.message) => {
                     self.push_fact(sim, id, Change::Conceded { note });
                 }
                 _ => {}
             }
         } else if note.ballot().is_some_and(|ballot| ballot != Ballot::Granted) {
-            if let Some(request) = self.journal.handled_message(sim.steps(), note.vote().map(|(peer, _)| peer)) {
+            if let Some(request) = self.message {
                 self.push_fact(sim, id, Change::Rejected { request, note });
             }
         } else if let Some((peer, true)) = note.vote().filter(|_| !note.is_pre_vote()) {
@@ -344,10 +389,16 @@ impl Recorder {
     fn record_state_changes(&mut self, sim: &Sim, id: ReplicaId) {
         let Some(status) = sim.status(id) else { return };
         let (node_state, is_running) = (&mut self.nodes[id.index()], sim.replica(id).is_some());
-        let end = stored_log(sim, id).map_or(0, Log::end_offset);
+        node_state.log_end = stored_log(sim, id).map_or((0, 0), Log::last);
+        let (_, end) = node_state.log_end;
         // Find the prefix that the old and the new log share. The old rest was lost, and the new rest was gained.
         let mut common_length = node_state.log.len().min(usize::try_from(end).unwrap_or(usize::MAX));
-        while common_length > 0
+        // A node's own snapshot removes nothing, although `entry_on` then falls back on the cluster's committed log,
+        // which can differ after a violation.
+        let applied_end =
+            if node_state.is_leader && status.role == RoleKind::Leader { end } else { node_state.commit_end };
+        let compacted_end = sim.log(id).map_or(0, |log| log.start().end_offset).min(applied_end);
+        while common_length as u64 > compacted_end
             && entry_on(sim, id, common_length as u64 - 1)
                 .is_some_and(|entry| !is_same_entry(entry, node_state.log[common_length - 1]))
         {
@@ -368,23 +419,22 @@ impl Recorder {
         (node_state.term, node_state.commit_end, node_state.is_leader) =
             (status.epoch, commit_end, is_running && status.role == RoleKind::Leader);
         // A message from the leader of the node's term counts as a contact.
-        let handled_hop = self.journal.hops.last().filter(|(step, hop)| *step == sim.steps() && hop.to == id);
-        if let Some((step, hop)) =
-            handled_hop.filter(|(_, hop)| status.leader == Some(hop.from) && hop.summary.epoch == status.epoch)
+        if let Some(hop) = self
+            .message
+            .filter(|hop| hop.to == id && status.leader == Some(hop.from) && hop.summary.epoch == status.epoch)
         {
-            node_state.trigger.contact =
-                Some(LeaderContact { leader: hop.from, step: *step, at_us: sim.now_us(), sent_step: hop.sent_step });
+            node_state.trigger.contact = Some(LeaderContact {
+                leader: hop.from,
+                step: self.step,
+                at_us: sim.now_us(),
+                sent_step: hop.sent_step,
+            });
             if is_replication(hop.summary) {
                 node_state.trigger.replication_contact = node_state.trigger.contact;
             }
-            node_state.trigger.handover_request = Some(*hop)
+            node_state.trigger.handover_request = Some(hop)
                 .filter(is_resignation)
                 .or(node_state.trigger.handover_request.filter(|request| request.from == hop.from));
-        }
-        // An idle node has no message left to handle.
-        if !sim.has_unfinished_work(id) && sim.raft_client(id).is_none_or(|client| client.next_due_us() > sim.now_us())
-        {
-            node_state.inbox.clear();
         }
         if std::mem::replace(&mut node_state.is_running, is_running) != is_running {
             self.push_fact(sim, id, if is_running { Change::Started } else { Change::Stopped });
@@ -431,7 +481,7 @@ impl Journal {
     pub fn of(session: &Session) -> Self {
         let mut recorder = Recorder::default();
         recorder.journal.start = session.position().saturating_sub(EVENTS_MAX);
-        session.visit_states(recorder.journal.start, session.position(), &mut |sim| recorder.record_step(sim));
+        session.visit_states(recorder.journal.start, session.position(), &mut |sim| recorder.record_step(session, sim));
         recorder.journal
     }
 
@@ -444,14 +494,14 @@ impl Journal {
         self.facts.iter().find(|fact| predicate(fact))
     }
 
-    /// The last message that a step handled, or the last one from a sender.
-    pub fn handled_message(&self, step: u64, from: Option<ReplicaId>) -> Option<Hop> {
+    /// The last message of a step that came from `source`.
+    pub fn handled_message(&self, step: u64, source: InputSource) -> Option<Hop> {
         let earlier_hops =
             self.hops[..self.hops.partition_point(|&(handled_step, _)| handled_step <= step)].iter().rev();
         earlier_hops
             .take_while(|&&(handled_step, _)| handled_step == step)
             .map(|&(_, hop)| hop)
-            .find(|hop| from.is_none_or(|id| id == hop.from))
+            .find(|hop| is_from(hop, source))
     }
 
     /// The senders of the messages of some kind that a node handled during some steps.

@@ -42,6 +42,7 @@ mod violations;
 mod waiting;
 
 pub use blame::REPLAYED_EVENTS_MAX;
+pub use builder::main_input;
 pub use chain::{
     Blame, Chain, Claim, Effect, EntryId, Event, Hop, Link, Loss, Loyalty, Obstacle, Premise, Remark, Response,
     SENTENCES_MAX, Topic,

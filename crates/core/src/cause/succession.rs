@@ -252,8 +252,7 @@ impl<'a> Builder<'a> {
             .map_or(self.journal.start, |election| election.win.step);
         let leadership = Leadership { node: step_down.node, term, start_step: elected_step.min(step_down.step - 1) };
         self.leader_since.get_or_insert(elected_step);
-        let Some(deposing_message) = self.journal.handled_message(step_down.step, None).filter(|_| later_term > term)
-        else {
+        let Some(deposing_message) = step_down.message.filter(|_| later_term > term) else {
             // No message brought a later term, so the leader gave up by itself.
             match reason_code(note).as_str() {
                 "quorum_lost" => self.add_lost_quorum(leadership, step_down),

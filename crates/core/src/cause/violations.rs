@@ -48,8 +48,9 @@ impl Builder<'_> {
                     self.add_first_attempt(replica, entry, step);
                 }
             }
-            self.add_fact_at(step, CONTEXT);
-            let handled_message = self.journal.handled_message(step, None);
+            self.add_fact_at(step, None, CONTEXT);
+            let handled_message =
+                self.journal.handled_message(step, self.main_input(step, None).source).filter(|hop| hop.from != hop.to);
             self.add_link(step, Some(replica), Event::Violated, ESSENTIAL).hops.extend(handled_message);
             handled_message.into_iter().for_each(|hop| self.add_origin(hop));
         }

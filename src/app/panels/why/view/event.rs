@@ -4,11 +4,11 @@
 //! one sentence.
 
 use crate::app::common::view::wording;
-use crate::cause::Loyalty;
+use crate::cause::{Hop, Loyalty, main_input};
 use crate::explain::{Explanation, Trigger, explain_step};
 use crate::raft::{AnyNote, ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::{Command, EventName, StepTrace, TraceEvent, TraceEventKind};
+use crate::sim::{Command, EventName, StepTrace, TraceEvent, TraceEventKind, notes_of};
 use crate::text::{Part, Sentence};
 use crate::{label, tr};
 
@@ -51,7 +51,8 @@ pub(super) fn to_clause(mut text: Sentence) -> Sentence {
 pub(super) fn describe_note(session: &Session, step: u64, node: ReplicaId, note: AnyNote) -> Sentence {
     let mut sentence = Sentence::default();
     session.visit_traces(step, step, &mut |_, trace| {
-        sentence = wording::step_phrases(session, trace.events).note(node, &note)
+        let input = trace.inputs().into_iter().find(|input| notes_of(&input.events).any(|other| other == note));
+        sentence = wording::step_phrases(session, &input.unwrap_or_default().events).note(node, &note);
     });
     to_clause(sentence)
 }
@@ -75,7 +76,7 @@ pub(super) fn describe_rejection(session: &Session, event: &TraceEvent) -> Sente
 
 /// Describes the user's action in a step, or else the node's main decision. A delivery or a timeout is described in the
 /// same way whether it was due or the user ran it early.
-pub(super) fn describe(session: &Session, step: u64) -> Sentence {
+pub(super) fn describe(session: &Session, step: u64, sent_hop: Option<Hop>) -> Sentence {
     let as_scheduled_event = |event: &TraceEvent| match event.what {
         TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } }) => None,
         TraceEventKind::Command(Command::RunNow { event: name }) => {
@@ -83,10 +84,12 @@ pub(super) fn describe(session: &Session, step: u64) -> Sentence {
         }
         _ => Some(*event),
     };
-    // The step is described as a whole, with all of its tasks.
+    // The input is described as a whole, with all of its tasks.
     let is_unfinished = false;
     let mut sentence = Sentence::default();
-    session.visit_traces(step, step, &mut |_, original_trace| {
+    session.visit_traces(step, step, &mut |_, step_trace| {
+        let input = main_input(step_trace, sent_hop);
+        let original_trace = input.trace();
         let events: Vec<TraceEvent> = original_trace.events.iter().filter_map(as_scheduled_event).collect();
         let trace = StepTrace::new(&events, original_trace.extended);
         let Explanation { trigger, why: cause_note, then: effect_note, fault, refused: refusal, .. } =
@@ -102,13 +105,13 @@ pub(super) fn describe(session: &Session, step: u64) -> Sentence {
             (Trigger::Command(Command::Restart { replica, .. }), _) if let Some(note) = resumed_role_note => {
                 wording::phrases(session).note(replica, &note)
             }
-            (Trigger::Began, _) => wording::describe(session, original_trace, is_unfinished),
+            (Trigger::Began, _) => wording::describe_input(session, original_trace, is_unfinished),
             _ if fault.is_some() || refusal.is_some() || trace.action().is_some() => {
-                wording::describe(session, trace, is_unfinished)
+                wording::describe_input(session, trace, is_unfinished)
             }
             (Trigger::Command(command), _) => wording::action_sentence(session, &command.into()),
             (_, Some((node, note))) => wording::step_phrases(session, original_trace.events).note(node, &note),
-            (_, None) => wording::describe(session, trace, is_unfinished),
+            (_, None) => wording::describe_input(session, trace, is_unfinished),
         };
     });
     to_clause(sentence)

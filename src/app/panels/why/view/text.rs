@@ -374,7 +374,7 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
         Event::Stalled => {
             inquiry.stall().map(|stall| to_clause(stall::describe_without_advice(session, stall))).unwrap_or_default()
         }
-        Event::Other => describe(session, chain_link.step),
+        Event::Other => describe(session, chain_link.step, chain_link.sent_hop),
     }
     .capital()
 }

@@ -5,7 +5,9 @@
 change-observer-does-not-flush = an observer that does not flush its log cannot become a voter
 note-change-uncommitted = { $node } stops waiting for the membership change to be committed and reports an error. The record stays in the node’s log, so the change is in effect but not committed.
 note-fetch-to-self = { $node } sent this Fetch request to itself because leader discovery picks a bootstrap server at random. The response is NOT_LEADER_OR_FOLLOWER.
-note-message-to-self = { $node } sent this Fetch to itself, because it looks for the leader by asking a random bootstrap server.
+note-message-to-self = { $node } has sent a Fetch to itself, because it looks for the leader by asking a random bootstrap server.
+note-own-response-ignored = { $node } ignores the response to a Fetch that it sent to itself while looking for the leader.
+note-own-fetch-stale = { $node } rejects a stale Fetch that it sent to itself while looking for the leader.
 note-own-fetch-abandoned = { $node } abandons the Fetch that it sent to itself while looking for the leader.
 note-own-backoff-over = { $node } ends the backoff after a Fetch that it sent to itself while looking for the leader.
 

@@ -69,6 +69,7 @@ callout-start-election = I start an election for { $term }.
 callout-request-pre-votes = I request pre-votes.
 callout-follow = I follow node { $node } in { $term }.
 callout-enter-term = I enter { $term }.
+callout-enter-and-request = I enter { $term } and request pre-votes.
 callout-then = Then: { $statement }
 callout-more = { $count ->
         [one] One more decision follows.

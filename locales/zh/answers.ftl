@@ -6,6 +6,8 @@ change-observer-does-not-flush = 不把日志刷盘的观察者不能成为投�
 note-change-uncommitted = { $node } 不再等待这次投票者变更，并返回错误。记录仍在它的日志里：变更已经生效，但尚未提交。
 note-fetch-to-self = { $node } 把这个 Fetch 发给了自己：为了找到领导者，它随机询问一台引导服务器，而它自己也是其中之一。响应是 NOT_LEADER_OR_FOLLOWER。
 note-message-to-self = { $node } 把这个 Fetch 发给了自己：为了找到领导者，它随机询问一台引导服务器，而它自己也是其中之一。
+note-own-response-ignored = { $node } 寻找领导者时给自己发过 Fetch，现在忽略它的响应。
+note-own-fetch-stale = { $node } 拒绝了寻找领导者时发给自己的过期 Fetch。
 note-own-fetch-abandoned = { $node } 放弃了寻找领导者时发给自己的 Fetch。
 note-own-backoff-over = { $node } 寻找领导者时给自己发过 Fetch，现在结束了随后的退避。
 

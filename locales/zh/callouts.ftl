@@ -66,6 +66,7 @@ callout-start-election = 我为{ $term } 发起选举。
 callout-request-pre-votes = 我请求预投票。
 callout-follow = 我在{ $term } 跟随节点 { $node }。
 callout-enter-term = 我进入{ $term }。
+callout-enter-and-request = 我进入{ $term }，并请求预投票。
 callout-then = 接着：{ $statement }
 callout-more = 之后还有 { $count } 个决定。
 callout-older-term = 请求属于{ $theirs }，低于我的{ $own }。

@@ -110,7 +110,7 @@ fn describe_trigger(locale: Locale, explanation: &Explanation) -> Sentence {
     match explanation.trigger {
         Trigger::Delivery { from, to, number, ref summary, is_wasted } => {
             let message = selectable(Referent::Message((from, to, number, false)), locale.message(summary));
-            if from == to {
+            if from == to && !is_wasted {
                 say!(locale, "note-message-to-self", node = to)
             } else if is_wasted {
                 say!(locale, "event-receiver-down", message, from, to)

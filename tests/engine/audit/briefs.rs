@@ -99,12 +99,17 @@ impl Claim<'_> {
             TraceEventKind::Delivered { from, summary, .. } => (from, summary.verdict) == (id(self.node(1)), verdict),
             _ => false,
         });
-        // A response that has waited in the queue shows only in the tally.
+        // A response that has waited in the queue shows only in the tally, or in the end of the election.
         let is_counted = self.sim.votes(id(self.node(0))).is_some_and(|tally| {
             if verdict == Verdict::Granted { tally.granted } else { tally.refused }.contains(id(self.node(1)))
         });
         let is_handled = self.inputs.iter().any(|input| input.source == InputSource::Message(id(self.node(1))));
-        is_handled && (is_delivered || is_counted) && self.trace.iter().any(|event| event.replica == id(self.node(0)))
+        let has_given_up = verdict == Verdict::Refused
+            && !has_role(self.sim, self.node(0), RoleKind::Candidate)
+            && !has_role(self.sim, self.node(0), RoleKind::Prospective);
+        is_handled
+            && (is_delivered || is_counted || has_given_up)
+            && self.trace.iter().any(|event| event.replica == id(self.node(0)))
     }
 
     fn is_down_with(&self, left: u32) -> bool {

@@ -84,7 +84,11 @@ fn variables(before: &Sim, after: &Sim, node: u8) -> Vec<Effect> {
         ),
         (pairs.iter().any(|(was, is)| was.matched != is.matched), &["matchIndex", "records the fetch offset"]),
     ];
-    let timers = new.timers().armed().filter(|&(timer, _)| was_reset(old, new, timer));
+    // Arming the heartbeat timer without a delay only asks the next poll to replicate.
+    let now_us = after.clock(id(node)).local_us(after.now_us());
+    let timers = new.timers().armed().filter(|&(timer, state)| {
+        was_reset(old, new, timer) && (timer.kind, state.at_us) != (TimerKind::Heartbeat, now_us)
+    });
     let timers = timers.map(|(timer, _)| effect(&[timer_name(timer.kind)]));
     changes.into_iter().filter(|it| it.0).map(|it| effect(it.1)).chain(timers).collect()
 }

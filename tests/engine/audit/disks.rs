@@ -6,7 +6,7 @@ use crate::slow_disks::{Faults, set_durations, stall, write};
 use crate::unsynced::{HOUR_US, crash, restart, set_interval};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, ClientOptions, Command, Durations, ExtendedNote, Placed, Sim, TraceEventKind};
+use raftwerk::sim::{Action, ClientOptions, Command, Durations, ExtendedNote, LossCause, Placed, Sim, TraceEventKind};
 use raftwerk::view::narration::narration;
 use std::sync::LazyLock;
 
@@ -152,8 +152,11 @@ pub fn audit_clause(session: &Session, clause: &str, report: &mut Report) -> boo
 
 /// Checks the sentences about disks at the end of a headline, and returns the rest.
 pub fn audit_remarks(session: &Session, mut headline: String, report: &mut Report) -> String {
-    let needs_remark =
-        !session.sim().violations().is_empty() && past(session).any(|it| it.command.as_command().is_none());
+    // A wiped disk gets its warning at the restart, and no remark.
+    let is_wiped = matches!(session.sim().disk_losses(), losses @ [_, ..] if losses.iter().all(|loss| loss.cause == LossCause::Wiped));
+    let needs_remark = !session.sim().violations().is_empty()
+        && past(session).any(|it| it.command.as_command().is_none())
+        && !is_wiped;
     if needs_remark && !headline.contains(" of node") {
         report.fault(session, "a violation names no disk".into(), || headline.clone());
     }

@@ -147,7 +147,8 @@ pub fn audit(session: &Session, inputs: &[HandledInput], report: &mut Report) {
         }
         if is_own && role_changes == 0 {
             report.reach(OWN_MESSAGE, || sentence.clone());
-            if !sentence.contains("to itself") && status(&input.after, node).is_some() {
+            let is_left_out = sentence.contains("notifies its state machine");
+            if !sentence.contains("to itself") && !is_left_out && status(&input.after, node).is_some() {
                 report.fault(session, "a message to oneself is not explained".into(), || sentence.clone());
             }
         }

@@ -138,7 +138,7 @@ pub fn audit(session: &Session, past: &Past, chain: &Value, report: &mut Report)
     let (last, changes) = (&links[links.len() - 1], session.base().protocol.changes());
     match topic {
         "violation" => {
-            require(shows_interruptions(session, past, links, report), "a necessary interruption is missing")?
+            require(shows_interruptions(session, past, links, report), "a necessary interruption is missing")?;
         }
         "defeat" => require(shows_refusal(past, links), "a defeat has no refusal")?,
         "leader" if last["args"]["voters"] != json!([]) => {

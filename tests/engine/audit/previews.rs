@@ -128,7 +128,7 @@ const CLAUSES: &[(&str, Check)] = &[
     }),
     ("resets its timer", |it| it.is_routine() && it.before.campaign(id(it.node)) != it.after.campaign(id(it.node))),
     ("sends {n} messages?", |it| it.is_routine() && it.sent().count() as u64 == it.numbers[0]),
-    ("asked itself while looking for the leader", |it| {
+    ("fetches from itself while looking for the leader", |it| {
         it.is_routine() && it.source == InputSource::Message(id(it.node))
     }),
     ("no log or vote changes", |it| it.is_routine() && !it.has_lost_entries()),

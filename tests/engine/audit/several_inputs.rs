@@ -1,8 +1,10 @@
 //! The texts of particular events that have several inputs or several changes of role.
 
 use super::regressions::{assert_says, open, quotation, sentence};
+use raftwerk::explain::{Question, QuestionAnswer};
 use raftwerk::reports::inspector::past_event;
-use raftwerk::reports::{StepFilter, listed_steps};
+use raftwerk::reports::{StepFilter, listed_steps, wording};
+use raftwerk::sim::TraceEventKind;
 use raftwerk::view::narration::narration;
 
 const RESIGNED_LEADER_TIMES_OUT: &str =
@@ -47,9 +49,22 @@ fn each_of_two_messages_is_told_with_its_own_sender() {
     let link = STALE_REQUEST_AND_HEARTBEAT;
     assert_says(&quotation(link), &["I reject node 1’s request.", "don’t reset my timer", "I follow node 2"]);
     for text in [sentence, brief, inspected_effect].map(|text_of| text_of(link)) {
-        assert_says(&text, &["rejects node 1’s request", "does not reset its timer", "node 2"]);
+        assert_says(&text, &["rejects node 1’s request", "does not reset the timer", "node 2"]);
     }
     assert_says(&step_name(link), &["rejected node 1’s request", "got node 2’s"]);
+}
+
+#[test]
+fn an_acknowledgement_does_not_get_the_reason_of_a_rejection_in_the_same_event() {
+    let session = open(STALE_REQUEST_AND_HEARTBEAT);
+    let responses = session.last_step().iter().filter_map(|event| match event.what {
+        TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number)),
+        _ => None,
+    });
+    let is_refused = |(by, to, number)| {
+        wording::answer_code(&session, Question::WhyRefused { by, to, number }) != QuestionAnswer::NotRefused
+    };
+    assert_eq!(responses.map(is_refused).collect::<Vec<_>>(), [true, false]);
 }
 
 #[test]

@@ -53,7 +53,9 @@ pub fn ask<'a>(
             let mut events_before_tasks =
                 trace.iter().take_while(|event| !matches!(event.what, TraceEventKind::Task { .. }));
             if !events_before_tasks.any(|event| sends_response(event) && is_rejection(event)) {
-                return why_refused(trace, by);
+                // A step can reject several requests, but each of its tasks handles at most one.
+                let mut tasks = trace.split(|event| matches!(event.what, TraceEventKind::Task { .. }));
+                return why_refused(tasks.find(|task| task.iter().any(sends_response)).unwrap_or(trace), by);
             }
             // The rejection was sent before any task ran, so it had been waiting for a disk sync. Its reason is in the
             // earlier step that handled the request.

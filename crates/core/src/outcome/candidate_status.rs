@@ -38,7 +38,7 @@ pub enum CandidateStatus {
     LogBehind,
     /// These voters together are enough to defeat it.
     TooFewVotes(Vec<(VoteObstacle, ReplicaSet)>),
-    /// Its defeat is certain only while these nodes are paused. `reasons` has the other voters that it takes, if any.
+    /// Its defeat is certain only while these nodes are paused. `reasons` has any other voters needed to defeat it.
     WhilePaused {
         paused: ReplicaSet,
         reasons: Vec<(VoteObstacle, ReplicaSet)>,

@@ -1,7 +1,7 @@
 //! Selects the [inputs](Input) of an event that a text mentions. Nearly every event has only one.
 
 use crate::explain::change;
-use crate::sim::{Command, EventName, Input, InputSource, StepTrace, TraceEventKind};
+use crate::sim::{Command, EventName, Input, InputSource, StepTrace, TraceEvent, TraceEventKind};
 
 /// A callout or the name of a step mentions at most this many inputs. The event's full sentence has them all.
 pub const SHORT_TEXT_INPUTS_MAX: usize = 4;
@@ -38,4 +38,9 @@ pub fn as_if_scheduled(trace: StepTrace<'_>) -> StepTrace<'_> {
         }
         _ => trace,
     }
+}
+
+/// The first input whose trace contains something. A step that lacks it is not divided, which keeps a search fast.
+pub fn input_that(trace: StepTrace<'_>, contains: impl Fn(&[TraceEvent]) -> bool) -> Option<Input> {
+    contains(trace.events).then(|| trace.inputs())?.into_iter().find(|input| contains(&input.events))
 }

@@ -151,11 +151,11 @@ pub fn describe_input(session: &Session, trace: StepTrace<'_>, is_unfinished: bo
 }
 
 /// The phrases for the input with this trace, which depend on whether the user forced a timeout. A busy node handles
-/// such a timeout in a later step than the command, so the trace of that command is used instead.
+/// such a timeout in a later step than the command, so the trace of that command counts too.
 #[doc(hidden)]
 #[must_use]
 pub fn step_phrases(session: &Session, trace: &[TraceEvent]) -> Phrases<'static> {
-    phrases(session).in_step(forced_timeout_trace(session, trace).unwrap_or(trace))
+    phrases(session).in_step(trace).in_step(forced_timeout_trace(session, trace).unwrap_or_default())
 }
 
 /// The trace of the command that forced a timeout, if the node changes its role in this step and ran no task in

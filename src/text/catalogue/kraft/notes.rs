@@ -70,8 +70,9 @@ fn describe_own_fetch(locale: Locale, node: ReplicaId, note: &Note) -> Option<Se
         Note::NotLeader { from, .. } if from == node => say!(locale, "note-fetch-to-self", node),
         Note::RequestTimedOut { peer } if peer == node => say!(locale, "note-own-fetch-abandoned", node),
         Note::BackoffOver { peer } if peer == node => say!(locale, "note-own-backoff-over", node),
-        Note::Fenced { from, .. } | Note::LateAnswer { from } | Note::OldAnswer { from, .. } if from == node => {
-            say!(locale, "note-message-to-self", node)
+        Note::Fenced { from, .. } if from == node => say!(locale, "note-own-fetch-stale", node),
+        Note::LateAnswer { from } | Note::OldAnswer { from, .. } if from == node => {
+            say!(locale, "note-own-response-ignored", node)
         }
         _ => return None,
     })

@@ -107,9 +107,9 @@ pub fn audit(session: &Session, event: &Event<'_>, report: &mut Report) {
     let is_joint = |sim: &Sim| {
         sim.replica(callout.node).and_then(|it| it.classic()).is_some_and(|it| it.members().latest().1.is_joint())
     };
-    let can_judge_win = !(event.changes(&["both_majorities"]) && is_joint(event.before))
-        && !has_pre_votes(event)
-        && !event.changes(&["config_rolls_back", "config_from_log"]);
+    let has_other_voters = event.changes(&["config_rolls_back", "config_from_log"])
+        || event.changes(&["both_majorities"]) && is_joint(event.before);
+    let can_judge_win = !has_pre_votes(event) && !has_other_voters;
     match contradiction(session, event) {
         Some(kind) if says_changed => report.reach(kind, detail),
         Some(kind) => report.fault(session, format!("{kind} is given as standard"), detail),

@@ -15,10 +15,11 @@ pub(super) const KRAFT: &[(&str, Check)] = &[
         it.is_from(1) && it.counts(2)
     }),
     ("{nodes} receives an acknowledgement from {nodes}.", |it| it.is_from(1)),
+    ("{nodes} (?:rejects a stale|ignores the response to a) Fetch that it sent to itself {*}", |it| it.is_from(0)),
     ("{nodes} sent this Fetch {*}", |it| it.is_from(0)),
     ("{nodes}’s exchange with {nodes} fails {*}", |it| it.is_from(1) || it.sends(1, Verdict::Refused)),
     ("{nodes}’s (?:request to|retry backoff for) {nodes} (?:timed out and can be retried|has expired).", |it| {
-        it.source == InputSource::Timer && it.node != it.other(1)
+        (it.source == InputSource::Timer || it.sends(1, Verdict::REQUEST)) && it.node != it.other(1)
     }),
     ("{nodes} learns that {nodes} is the leader of term {n} and starts fetching from it.", |it| {
         it.follows(1) && it.in_term(2) || it.is().role == RoleKind::Candidate
@@ -47,7 +48,10 @@ pub(super) const KRAFT: &[(&str, Check)] = &[
     ("{nodes} is caught up with the leader. The follower’s log end offset is {n}.", |it| {
         [it.was(), it.is()].map(|status| status.end_offset) == [it.n(1); 2]
     }),
-    ("{nodes}’s high watermark advances to {n}. {*}", |it| it.has_committed(1)),
+    ("{nodes}’s high watermark advances to {n}. {*}", |it| {
+        // A leader that commits its own removal resigns, and then has no high watermark.
+        it.has_committed(1) || it.steps_down() && it.after.ever_committed(it.n(1) - 1).is_some()
+    }),
     ("{nodes}’s high watermark stays at {n} because only {n} of the {n} {*}", |it| {
         (it.was().committed..=it.is().committed).contains(&Some(it.n(1))) && it.n(2) < it.n(3)
     }),

@@ -303,11 +303,14 @@ const VOTES: &[(&str, Check)] = &[
         it.sends(1, Verdict::Refused) && it.in_term(2) && it.has("reset_on_any_vote_request")
     }),
     (
-        "{nodes} rejects {nodes}’s {*} request because it has already advanced to term {n}. It does not reset its timer.",
+        "{nodes} rejects {nodes}’s {*} request because it has already advanced to term {n}. A stale request does not reset the timer.",
         |it| it.sends(1, Verdict::Refused) && it.in_term(3) && it.keeps_timer(),
     ),
-    ("{nodes} rejects {nodes}’s request because term {n} is stale. {*} does not reset its timer.", |it| {
-        it.sends(1, Verdict::Refused) && it.n(2) < it.is().epoch.into() && it.keeps_timer()
+    ("{nodes} rejects {nodes}’s request because term {n} is stale{*} does not reset the timer.", |it| {
+        // A former leader rejects a Fetch that it was holding when another input changes its role, and so its timer.
+        it.sends(1, Verdict::Refused)
+            && it.n(2) < it.is().epoch.into()
+            && (it.keeps_timer() || it.was().role != it.is().role)
     }),
     ("{nodes} rejects {nodes}’s (?:vote|PreVote) request because it already voted for itself in term {n}.", |it| {
         it.had_voted(it.node, 2)

@@ -62,7 +62,7 @@ fn leader_cause(sim: &Sim) -> Option<Cause> {
     } else if has_cancelled_timer(sim, leader) {
         Some(Cause::CancelledTimers(ReplicaSet::only(leader)))
     } else if deposing_voters(sim, leader).is_some() {
-        // A busy leader can be long in learning of a later term. Neither a client nor a new write would let it commit.
+        // A busy leader may not know of the later term yet. Neither a client nor a new write would let it commit.
         None
     } else if client_cause.is_some() && !has_uncommitted {
         client_cause

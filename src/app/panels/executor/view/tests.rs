@@ -170,6 +170,7 @@ fn any_waiting_task_can_fail_and_its_link_shows_the_stopped_driver() {
             assert_eq!(failed.waiting_cards().count(), 0, "{context}");
             assert!(failed.notes[0].starts_with("A task threw an exception."), "{context}");
             let narration = narration(&reopened, false);
+            #[expect(clippy::disallowed_methods, reason = "the released calls must report the exception too")]
             let sentence = wording::sentence(&reopened, &explain(reopened.last_step(), false));
             for text in [narration.brief, narration.full, sentence].map(|sentence| sentence.plain(&[])) {
                 assert!(text.contains("threw an exception") && !text.contains("full"), "{context}: {text}");

@@ -2,6 +2,7 @@
 //!
 //! Its cause is the message whose delivery sent it, and so on back to a timer or a command. Its consequences are the
 //! messages sent on its own delivery. Only events with retained traces are searched.
+use crate::app::common::view::inputs::input_that;
 use crate::app::common::view::rpc::MessageId;
 use crate::session::Session;
 use crate::sim::{TraceEvent, TraceEventKind};
@@ -56,26 +57,27 @@ impl Thread {
     pub fn of(session: &Session, selected_message: MessageId) -> Self {
         let position = session.begun();
         let mut causal_chain = Self { pinned: Some(selected_message), ..Self::default() };
-        // Backwards: find the step that sent the message, and continue with the message delivered in that step.
+        // Backwards: find the input that sent the message, and continue with that input if it is a delivery.
         let mut earliest_message = selected_message;
-        for (step, trace) in session.recent().rev().filter(|&(step, _)| step <= position) {
-            if sent_messages(trace).any(|message_id| message_id == earliest_message) {
+        for (step, trace) in session.traces().rev().filter(|&(step, _)| step <= position) {
+            if let Some(input) = input_that(trace, |events| sent_messages(events).any(|id| id == earliest_message)) {
                 causal_chain.cause_steps.push(step);
-                let Some(cause) = delivered_message(trace) else { break };
+                let Some(cause) = delivered_message(&input.events) else { break };
                 causal_chain.causes.push(cause);
                 earliest_message = cause;
             }
         }
         // Forwards: whatever is sent on delivery of the message, or of one of its consequences, is a consequence.
-        for (step, trace) in session.recent().take_while(|&(step, _)| step <= position) {
-            let Some(message_id) = delivered_message(trace) else { continue };
+        for (step, trace) in session.traces().take_while(|&(step, _)| step <= position) {
+            let Some(message_id) = delivered_message(trace.events) else { continue };
             if message_id == selected_message {
                 causal_chain.arrived = Some(step);
             }
             if (message_id == selected_message || causal_chain.consequences.contains(&message_id))
                 && causal_chain.consequences.len() < CONSEQUENCES_MAX
+                && let Some(input) = input_that(trace, |events| delivered_message(events).is_some())
             {
-                causal_chain.consequences.extend(sent_messages(trace));
+                causal_chain.consequences.extend(sent_messages(&input.events));
             }
         }
         causal_chain

@@ -336,7 +336,7 @@ impl Arrival<'_> {
     }
 }
 
-/// The rows for a message that is in flight in `sim`, without the results of any checks.
+/// The rows for a message and its receiver in `sim`, without the results of any checks.
 pub fn comparisons(
     session: &Session,
     sim: &Sim,

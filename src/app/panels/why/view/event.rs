@@ -8,7 +8,7 @@ use crate::cause::{Hop, Loyalty, main_input};
 use crate::explain::{Explanation, Trigger, explain_step};
 use crate::raft::{AnyNote, ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::{Command, EventName, StepTrace, TraceEvent, TraceEventKind, notes_of};
+use crate::sim::{Command, EventName, InputSource, StepTrace, TraceEvent, TraceEventKind, notes_of};
 use crate::text::{Part, Sentence};
 use crate::{label, tr};
 
@@ -110,7 +110,15 @@ pub(super) fn describe(session: &Session, step: u64, sent_hop: Option<Hop>) -> S
                 wording::describe_input(session, trace, is_unfinished)
             }
             (Trigger::Command(command), _) => wording::action_sentence(session, &command.into()),
-            (_, Some((node, note))) => wording::step_phrases(session, original_trace.events).note(node, &note),
+            (_, Some((node, note))) => {
+                // One timeout can take a KRaft node through several roles. The first change names the timeout.
+                let first_change = notes_of(&events).find(|note| note.role_change().is_some());
+                let timeout = first_change.filter(|&first| {
+                    input.source == InputSource::Timer && note.role_change().is_some() && first != note
+                });
+                let phrases = wording::step_phrases(session, original_trace.events);
+                phrases.join(timeout.into_iter().chain([note]).map(|note| phrases.note(node, &note)))
+            }
             (_, None) => wording::describe_input(session, trace, is_unfinished),
         };
     });

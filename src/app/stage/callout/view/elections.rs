@@ -219,13 +219,15 @@ pub(super) fn role_change(speaker: Speaker<'_>) -> Option<String> {
 pub(super) fn new_role(session: &Session, input: &HandledInput, node: ReplicaId) -> Option<String> {
     let change = notes_of(input.after.last_step()).rev().find_map(|note| note.role_change())?;
     let term = format!("{} {}", wording::words(session).epoch, change.epoch);
+    let is_new_term = change.epoch > input.before.status(node)?.epoch;
     let statement = match (change.to, input.after.status(node)?.leader) {
         (RoleKind::Candidate, _) => Some(label!("callout-start-election", term = term)),
+        (RoleKind::Prospective, _) if is_new_term => Some(label!("callout-enter-and-request", term = term)),
         (RoleKind::Prospective, _) => Some(label!("callout-request-pre-votes")),
         (RoleKind::Follower, Some(leader)) => {
             Some(label!("callout-follow", node = node_label(session, leader), term = term))
         }
-        _ => (change.epoch > input.before.status(node)?.epoch).then(|| label!("callout-enter-term", term = term)),
+        _ => is_new_term.then(|| label!("callout-enter-term", term = term)),
     };
     let timeout = (input.source == InputSource::Timer).then(|| label!("callout-time-out"));
     timeout.into_iter().chain(statement).reduce(|first, second| wording::language().both(&first, &second))

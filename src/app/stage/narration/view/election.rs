@@ -81,6 +81,12 @@ fn describe_defeats(session: &Session, role: RoleKind, losers: &[(ReplicaId, Can
     if let [(id, status)] = losers {
         return describe_defeat(session, role, *id, status);
     }
+    let (while_paused, for_good): (Vec<_>, Vec<_>) =
+        losers.iter().cloned().partition(|(_, status)| matches!(status, CandidateStatus::WhilePaused { .. }));
+    if !while_paused.is_empty() && !for_good.is_empty() {
+        return wording::phrases(session)
+            .join([for_good, while_paused].map(|group| describe_defeats(session, role, &group)));
+    }
     let (phrases, nodes) = (wording::phrases(session), losers.iter().map(|&(id, _)| id).collect());
     let pauses = losers.iter().filter_map(|(_, status)| match status {
         CandidateStatus::WhilePaused { paused, .. } => Some(*paused),

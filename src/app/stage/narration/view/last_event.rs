@@ -1,6 +1,6 @@
 //! The description of the last event in the protocol view.
 
-use crate::app::common::view::inputs::as_if_scheduled;
+use crate::app::common::view::inputs::{as_if_scheduled, input_that};
 use crate::app::common::view::wording;
 use crate::raft::NoteCategory;
 use crate::session::Session;
@@ -18,8 +18,10 @@ fn vote_decision(session: &Session) -> Option<(u64, Sentence)> {
         matches!(event.what, TraceEventKind::Sent { to, number, summary, .. }
             if (event.replica, to, number) == reply_id && summary.verdict != crate::raft::Verdict::REQUEST)
     };
-    let (step, trace) = session.traces().rev().find(|(_, trace)| trace.events.iter().any(is_reply))?;
-    let request = trace.inputs().into_iter().find(|input| input.events.iter().any(is_reply))?;
+    let (step, request) = session
+        .traces()
+        .rev()
+        .find_map(|(step, trace)| Some((step, input_that(trace, |events| events.iter().any(is_reply))?)))?;
     request.events.iter().find_map(|event| match event.what {
         TraceEventKind::Note(note)
             if matches!(note.summary().theme, NoteCategory::Vote | NoteCategory::VoteRefused) =>

@@ -220,8 +220,8 @@ pub(crate) fn step_name(
     let mut inputs = told_inputs(trace);
     let input_count = inputs.len();
     if input_count > SHORT_TEXT_INPUTS_MAX {
-        inputs.retain(|input| input.is_trigger || change_of(&input.events).is_some());
-        inputs.truncate(SHORT_TEXT_INPUTS_MAX);
+        let mut free_places = 1..SHORT_TEXT_INPUTS_MAX;
+        inputs.retain(|input| input.is_trigger || change_of(&input.events).is_some() && free_places.next().is_some());
     }
     let names = inputs.iter().map(|input| input_name(session, namer, change_of(&input.events), input));
     let others = (inputs.len() < input_count).then(|| tr!("step-other-inputs", count = input_count - inputs.len()));

@@ -121,8 +121,8 @@ kraft-shutdown-expired--forced = { $node } stops without completing its graceful
 ## What a note does not tell by itself
 
 event-election-lost--pre-vote = { $node } has received too many rejections to win the pre-vote. It stays in { $term }, and waits for its { GLOSSARY("election-timeout", "election timeout") } to expire.
-rejection-leader-active--leases = it has heard from a { GLOSSARY("leader", "leader") } or restarted within the minimum { GLOSSARY("election-timeout", "election timeout") }
-raft-ignored--leases = { $node } ignores { $from }’s RequestVote message for { $term } because it has heard from a { GLOSSARY("leader", "leader") } or restarted within the minimum { GLOSSARY("election-timeout", "election timeout") }.
+rejection-leader-active--leases = a { GLOSSARY("leader", "leader") } was active, or the node restarted, within the minimum { GLOSSARY("election-timeout", "election timeout") }
+raft-ignored--leases = { $node } ignores { $from }’s RequestVote message for { $term } because a { GLOSSARY("leader", "leader") } was active, or the node restarted, within the minimum { GLOSSARY("election-timeout", "election timeout") }.
 raft-heartbeats--read = { $node } sends a heartbeat to { $count } { $count ->
         [one] node
        *[other] nodes

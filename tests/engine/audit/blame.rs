@@ -14,7 +14,8 @@ use serde_json::Value;
 /// before `CONFIRMATIONS` more agree than differ.
 const REFUTATIONS: u32 = 8;
 const CONFIRMATIONS: u32 = 3;
-const CUT_SHORT: Exemption = Exemption { reason: "a replay reaches its limit of events", percent_max: 4 };
+/// A scripted run can have timeouts of an hour, which no replay waits out.
+const CUT_SHORT: Exemption = Exemption { reason: "a replay reaches its limit of events", percent_max: 22 };
 
 /// Whether a replay omits the factor with a code, of the action that ends at a position.
 type Omits<'a> = &'a dyn Fn(u64, &str) -> bool;

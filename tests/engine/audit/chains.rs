@@ -232,8 +232,7 @@ impl Past {
     fn check_loyalty(&self, link: &Value, links: &[Value]) -> bool {
         let says =
             |phrase| ["text", "remark"].iter().any(|key| link[key].as_str().is_some_and(|it| it.contains(phrase)));
-        let reasons =
-            ["because it is the leader.", "because it has just restarted", "because it has heard from a leader"];
+        let reasons = ["because it is the leader.", "because it has just restarted", "because a leader was active"];
         let Some(reason) = reasons.into_iter().position(says) else { return true };
         let (id, step) = (node(&link["node"]), usize::try_from(number(&link["step"])).unwrap());
         let start = (0..step).rfind(|&at| self.0[at].0.replica(id).is_none()).map_or(0, |at| at + 1);

@@ -4,6 +4,8 @@ use super::facts::{Nodes, Template, id, log, named_nodes, numbers, those};
 use super::report::Report;
 use crate::slow_disks::{Faults, set_durations, stall, write};
 use crate::unsynced::{HOUR_US, crash, restart, set_interval};
+use raftwerk::raft::ProtocolSettings;
+use raftwerk::raft::classic::Reads;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Action, ClientOptions, Command, Durations, ExtendedNote, LossCause, Placed, Sim, TraceEventKind};
@@ -152,11 +154,15 @@ pub fn audit_clause(session: &Session, clause: &str, report: &mut Report) -> boo
 
 /// Checks the sentences about disks at the end of a headline, and returns the rest.
 pub fn audit_remarks(session: &Session, mut headline: String, report: &mut Report) -> String {
-    // A wiped disk gets its warning at the restart, and no remark.
+    // A wiped disk gets its warning at the restart, and no remark. A read without ReadIndex can be stale on any disk.
     let is_wiped = matches!(session.sim().disk_losses(), losses @ [_, ..] if losses.iter().all(|loss| loss.cause == LossCause::Wiped));
+    let is_unconfirmed_read = session.sim().disk_losses().is_empty()
+        && matches!(&session.base().protocol, ProtocolSettings::Classic(raft) if raft.reads != Reads::Index)
+        && headline.contains("stale value");
     let needs_remark = !session.sim().violations().is_empty()
         && past(session).any(|it| it.command.as_command().is_none())
-        && !is_wiped;
+        && !is_wiped
+        && !is_unconfirmed_read;
     if needs_remark && !headline.contains(" of node") {
         report.fault(session, "a violation names no disk".into(), || headline.clone());
     }

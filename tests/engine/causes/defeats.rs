@@ -43,7 +43,7 @@ fn a_lost_pre_vote_gives_each_voter_its_own_reason() {
         &explained(LOST_PRE_VOTE, None),
         &[
             "Why did node 3 not win the pre-vote?",
-            "Node 2 rejects node 3’s PreVote request because it has heard from a leader",
+            "Node 2 rejects node 3’s PreVote request because a leader was active",
             "Node 1 rejects the PreVote request because it is the leader.",
         ],
     );

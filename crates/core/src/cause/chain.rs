@@ -4,7 +4,7 @@
 //! A [`Factor`] is a fault, request or setting that may be a cause. A *position* counts the steps since the start of
 //! the run. The names of serialised variants and fields appear in the JSON output.
 
-use super::deviation::Difference;
+use super::deviation::{Difference, Loyalty};
 use super::factor::{Factor, FactorKind};
 use crate::raft::{AnyKind, AnyNote, Entry, LogEnd, MessageSummary, Payload, ReplicaId, ReplicaSet};
 use serde::Serialize;
@@ -150,14 +150,6 @@ pub enum Premise {
     IdleInterval,
     TimeoutRange,
     ChangedRules,
-}
-
-/// Why a Raft node turns a candidate away although it has not heard from a leader.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Loyalty {
-    IsLeader,
-    /// It may have supported a lease before it restarted.
-    HasRestarted,
 }
 
 /// The event at a link's node.

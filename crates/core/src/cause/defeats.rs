@@ -3,7 +3,8 @@
 //! rival, or never answered.
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
-use super::chain::{Event, Hop, Loyalty, Obstacle};
+use super::chain::{Event, Hop, Obstacle};
+use super::deviation::Loyalty;
 use super::factor::{Clue, FactorKind};
 use super::journal::{ANY_STEP, Change, Fact, Journal, is_rejection};
 use super::obstacles::AwaitedMessage;

@@ -3,12 +3,19 @@
 //! The user can change rules, for example by turning off the log comparison in elections. This file replays such a run
 //! under the standard rules, and compares the *standard* and the *actual* cluster after each step.
 
-use super::chain::Loyalty;
 use crate::explain::stored_log;
 use crate::raft::{AnyNote, Log, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet};
 use crate::session::Session;
 use crate::sim::{Sim, TraceEvent, TraceEventKind};
 use std::mem::discriminant;
+
+/// Why a Raft node turns a candidate away although it has not heard from a leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Loyalty {
+    IsLeader,
+    /// It may have supported a lease before it restarted.
+    HasRestarted,
+}
 
 /// A variable of a node, with its value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

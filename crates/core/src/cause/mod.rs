@@ -44,10 +44,10 @@ mod waiting;
 pub use blame::REPLAYED_EVENTS_MAX;
 pub use builder::main_input;
 pub use chain::{
-    Blame, Chain, Claim, Effect, EntryId, Event, Hop, Link, Loss, Loyalty, Obstacle, Premise, Remark, Response,
-    SENTENCES_MAX, Topic,
+    Blame, Chain, Claim, Effect, EntryId, Event, Hop, Link, Loss, Obstacle, Premise, Remark, Response, SENTENCES_MAX,
+    Topic,
 };
-pub use deviation::{Difference, Variable};
+pub use deviation::{Difference, Loyalty, Variable};
 pub use factor::{Factor, FactorKind, Part};
 pub use inquiry::{Focus, Inquiry};
 pub use investigation::Investigation;

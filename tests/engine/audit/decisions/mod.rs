@@ -337,10 +337,8 @@ const VOTES: &[(&str, Check)] = &[
         r"{nodes} rejects {nodes}’s (?:vote|PreVote) request because the candidate’s log \({*}\) is not more up-to-date than the voter’s \({*}\).",
         |it| it.compares(2, |theirs, own| theirs <= own),
     ),
-    ("{nodes} rejects {nodes}’s PreVote request because it has heard from a leader {*}", |it| {
-        it.sends(1, Verdict::Refused)
-    }),
-    ("{nodes} ignores {nodes}’s RequestVote message for term {n} because it has heard from a leader {*}", |it| {
+    ("{nodes} rejects {nodes}’s PreVote request because a leader was active{*}", |it| it.sends(1, Verdict::Refused)),
+    ("{nodes} ignores {nodes}’s RequestVote message for term {n} because a leader was active{*}", |it| {
         it.sends_nothing_to(1) && u64::from(it.is().epoch) < it.n(2)
     }),
 ];

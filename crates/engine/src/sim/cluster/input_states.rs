@@ -2,20 +2,12 @@
 //!
 //! A run keeps no state from within a step. To explain a step with several inputs, a caller repeats it on a copy.
 
-use super::{Member, Sim};
+use super::{Member, Sim, Stage};
 use crate::raft::checks::{Check, record, recorded_count};
 use crate::raft::{CompletedTask, Replica, ReplicaId, TaskKind};
 use crate::sim::extended_trace::{Extended, ExtendedEvent, MessageInTask};
 use crate::sim::inputs::{Input, InputSource};
 use crate::sim::trace::{TraceEvent, TraceEventKind};
-
-/// The cluster after a task, or between the state poll and the message of one task.
-#[derive(Debug)]
-pub(super) struct Stage {
-    sim: Sim,
-    /// The number of checks since the step began.
-    check_count: usize,
-}
 
 /// One input of a step, presented as if it were a step of its own.
 #[derive(Debug)]

@@ -102,6 +102,14 @@ struct Backup {
     disk: Arc<AnyDisk>,
 }
 
+/// The cluster after a task, or between the state poll and the message of one task.
+#[derive(Debug)]
+struct Stage {
+    sim: Sim,
+    /// The number of checks since the step began.
+    check_count: usize,
+}
+
 /// Buffers that every step reuses, to avoid allocation.
 #[derive(Debug, Default)]
 struct Scratch {
@@ -120,7 +128,7 @@ struct Scratch {
     /// How many of the current task's outgoing messages are its reaction to a message, and are not withheld.
     later_sends: usize,
     /// The states within the current step, while [`Sim::replay_by_input`] collects them.
-    stages: Option<Vec<input_states::Stage>>,
+    stages: Option<Vec<Stage>>,
 }
 
 impl Clone for Scratch {

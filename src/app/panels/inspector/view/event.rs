@@ -176,7 +176,7 @@ fn effect_sentence(session: &Session, input: &HandledInput, name: EventName) -> 
     }
     let effect = tr!("inspector-effect", effect = effect).capital();
     let keeps_timer = Decision::about(input).is_some_and(|decision| decision.keeps_timer(before, after));
-    if keeps_timer { tr!("event-timer-kept", rejection = effect) } else { effect }
+    if keeps_timer { tr!(for wording::phrases(session), "event-timer-kept", rejection = effect) } else { effect }
 }
 
 fn is_pending(sim: &Sim, name: EventName) -> bool {

@@ -57,7 +57,7 @@ pub(super) fn describe_note(session: &Session, step: u64, node: ReplicaId, note:
     to_clause(sentence)
 }
 
-/// Replaces the sentence of `note`, which would claim that the node has heard from a leader.
+/// Replaces the sentence of `note`, which does not tell a leader or a restarted node from a follower.
 pub(super) fn describe_loyalty(node: ReplicaId, note: AnyNote, loyalty: Loyalty) -> Sentence {
     let reason = match loyalty {
         Loyalty::IsLeader => tr!("cause-is-leader"),

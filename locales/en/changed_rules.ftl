@@ -20,7 +20,10 @@ answer-too-slow--quorum = A round trip to an election quorum takes at least { $t
 violated-high-watermark-on-majority--quorum = A leader committed data that was not stored on a commit quorum of the voters.
 headline-replicated--quorum = { $write } is on { $nodes }, a commit quorum.
 brief-elected-alone--quorum = The node’s own vote forms an election quorum.
-brief-quorum-lost--quorum = { $node } is down. A quorum requires { $need } votes, but { $left } { $left ->
+brief-quorum-lost--quorum = { $node } is down. A quorum requires { $need } { $need ->
+        [one] vote
+       *[other] votes
+    }, but { $left } { $left ->
         [one] voter is
        *[other] voters are
     } running.
@@ -109,6 +112,7 @@ kraft-pre-vote-expired--forced = { $node } abandons its pre-vote, becomes unatta
 kraft-quorum-lost--forced = { $node } resigns as the leader of { $epoch }.
 kraft-request-timed-out--forced = { $node } abandons its request to { $peer } and can retry it.
 kraft-backoff-over--forced = { $node } ends its retry backoff for { $peer }.
+kraft-high-watermark--any-epoch = { $node } sets its high watermark to { $to }, and treats all records below that offset as committed.
 kraft-fetch-timeout--no-pre-votes = { $node }’s fetch timer fires, so it stops following { $leader }.
 kraft-named-successor--no-pre-votes = The leader has resigned, and it is { $node }’s turn to seek election.
 kraft-election-expired--no-pre-votes = { $node }’s election timer fires before it has won.

@@ -30,6 +30,7 @@ event-task-sends = { $node } runs the task “{ $task }” and sends { $count ->
         [one] a message
        *[other] { $count } messages
     }.
+event-request-accepted = { $node } accepts a request that was waiting in its queue.
 event-repeated = { $sentence } This happens { $count } times in a row.
 event-task-queued = { $node } has a queued task.
 

@@ -147,7 +147,10 @@ brief-vote-received = { $candidate } receives a vote from { $from }.
 brief-rejection-received = { $candidate } receives a rejection from { $from }.
 brief-vote-granted = { $voter } votes for { $to }. The protocol allows it only one { GLOSSARY("vote", "vote") } in { $term }.
 brief-vote-rejected = { $voter } does not vote for { $to }.
-brief-quorum-lost = { $node } is down. A majority requires { $need } votes, but { $left } { $left ->
+brief-quorum-lost = { $node } is down. A majority requires { $need } { $need ->
+        [one] vote
+       *[other] votes
+    }, but { $left } { $left ->
         [one] voter is
        *[other] voters are
     } running.

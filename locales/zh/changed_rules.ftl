@@ -100,6 +100,7 @@ kraft-pre-vote-expired--forced = { $node } 放弃预投票，进入未关联状�
 kraft-quorum-lost--forced = { $node } 从{ $epoch } 退位。
 kraft-request-timed-out--forced = { $node } 放弃发给{ $peer } 的请求，可以重试。
 kraft-backoff-over--forced = { $node } 结束对{ $peer } 的重试退避。
+kraft-high-watermark--any-epoch = { $node } 把高水位设为 { $to }，并将该偏移量之前的记录都视为已提交。
 kraft-fetch-timeout--no-pre-votes = { $node } 的拉取计时器触发，于是不再跟随{ $leader }。
 kraft-named-successor--no-pre-votes = 领导者已退位，轮到{ $node } 发起选举。
 kraft-election-expired--no-pre-votes = { $node } 还没获胜，选举计时器就触发了。

@@ -24,6 +24,7 @@ event-message-no-effect = 来自{ $from } 的“{ $message }”到达{ $to }，�
 event-timer = { $owner }：{ $timer }。
 event-task-no-effect = { $node } 运行任务“{ $task }”，没有产生影响。
 event-task-sends = { $node } 运行任务“{ $task }”，发出 { $count } 条消息。
+event-request-accepted = { $node } 接受了一个在队列中等待的请求。
 event-repeated = { $sentence }这种情况连续发生 { $count } 次。
 event-task-queued = { $node } 有一个排队的任务。
 

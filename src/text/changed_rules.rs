@@ -31,6 +31,7 @@ suffixes! {
     SelfCount = "self-count" if changed ["removed_does_not_count"];
     Observers = "observers" if changed ["only_voters"];
     StaleVotes = "stale-votes" if changed ["count_stale_votes"];
+    AnyEpoch = "any-epoch" if changed ["own_epoch"];
     OnAll = "on-all" if changed ["commit_if_on_all"];
     Quorum = "quorum" if changed [QUORUM];
     SecondVote = "second-vote"

@@ -5,7 +5,7 @@ use super::labels::{client_timer_name, timer_name};
 use super::locale::{Locale, Localized, selectable};
 use super::{commands, shared};
 use crate::explain::{Explanation, Trigger};
-use crate::raft::{AnyNote, AppendError, Fault, NoteCategory, ReplicaId, RequestError};
+use crate::raft::{AnyNote, AppendError, Fault, NoteCategory, ReplicaId, RequestError, TaskKind};
 use crate::sim::{ClientNote, ClientOperation, Command, CommandError, TraceEvent, WAITING_MAX, notes_of};
 use crate::text::{Events, Labels, Language, Referent, Sentence, Terminology};
 
@@ -128,6 +128,8 @@ fn describe_trigger(locale: Locale, explanation: &Explanation) -> Sentence {
         Trigger::Task { replica: node, kind: Some(kind) } if explanation.sent > 0 => {
             say!(locale, "event-task-sends", node, task = locale.task(kind), count = explanation.sent)
         }
+        // A request that was not rejected takes effect at a later poll.
+        Trigger::Task { replica: node, kind: Some(TaskKind::Request) } => say!(locale, "event-request-accepted", node),
         Trigger::Task { replica: node, kind: Some(kind) } => {
             say!(locale, "event-task-no-effect", node, task = locale.task(kind))
         }

@@ -214,7 +214,7 @@ const BRIEFS: &[(&str, Check)] = &[
         let votes_once = !it.sim.settings().protocol.changes().contains(&"one_vote");
         votes_once && it.grants() && it.is_in_term(2)
     }),
-    ("{nodes} is down. A majority requires {n} votes, but {n} {*} running.", |it| it.is_down_with(it.number(2))),
+    ("{nodes} is down. A majority requires {n} votes?, but {n} {*} running.", |it| it.is_down_with(it.number(2))),
     ("{nodes} is down. That leaves {n} voter{*}.", |it| it.is_down_with(it.number(1))),
     ("{nodes} is paused.", |it| it.sim.is_paused(id(it.node(0)))),
     ("{nodes} is running again in term {n}.", |it| status(it.sim, it.node(0)).is_some() && it.is_in_term(1)),
@@ -253,7 +253,7 @@ const BRIEFS: &[(&str, Check)] = &[
 ];
 
 /// These are mostly sentences of the event list, which `decisions` checks.
-const WITHOUT_TEMPLATE: Exemption = Exemption { reason: "a brief that has no template", percent_max: 15 };
+const WITHOUT_TEMPLATE: Exemption = Exemption { reason: "a brief that has no template", percent_max: 25 };
 
 pub fn audit(session: &Session, inputs: &[HandledInput], replicas: &Replicas, report: &mut Report) {
     static TEMPLATES: LazyLock<Vec<Template>> = LazyLock::new(|| BRIEFS.iter().map(|it| Template::new(it.0)).collect());

@@ -234,7 +234,7 @@ fn needs_more_copies(it: &Claim<'_>) -> bool {
 fn brief_is_true(sim: &Sim, brief: &str) -> bool {
     static MAJORITY: LazyLock<Template> = LazyLock::new(|| Template::new("{*}at least {n} of {n} vote{*}"));
     static QUORUM: LazyLock<Template> =
-        LazyLock::new(|| Template::new("{*}A majority requires {n} votes, but {n} {*}"));
+        LazyLock::new(|| Template::new("{*}A majority requires {n} votes?, but {n} {*}"));
     let is_joint = sim.voters().both().is_some();
     if let Some(quorum) = sim.settings().protocol.quorum() {
         let size = if brief.contains("won") { quorum.election } else { quorum.commit };

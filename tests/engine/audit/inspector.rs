@@ -11,6 +11,9 @@ use std::collections::BTreeMap;
 
 const UNKNOWN_ROW: Exemption = Exemption { reason: "a row whose values the audit cannot derive", percent_max: 12 };
 
+/// An action that interrupts an event replaces its trace, and only that trace tells a pre-vote from a vote.
+const INTERRUPTED: Exemption = Exemption { reason: "the title of a pre-vote in an interrupted event", percent_max: 1 };
+
 fn numbers(text: &str) -> Vec<u64> {
     text.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok()).collect()
 }
@@ -205,6 +208,10 @@ fn audit(
         let has_failed = view.rows.iter().any(|row| row.passed == Some(false));
         let past =
             event_view(&delivered, name, false).filter(|it| it.event_status == EventStatus::Past(delivered.position()));
+        let is_title_skipped =
+            report.skips(INTERRUPTED, session.is_open() && view.title.starts_with("PreVote response"));
+        let past =
+            past.map(|past| if is_title_skipped { EventView { title: view.title.clone(), ..past } } else { past });
         let has_won = inputs.iter().any(|input| {
             [&input.before, &input.after].map(|sim| super::facts::has_role(sim, to.0 + 1, RoleKind::Leader))
                 == [false, true]
@@ -232,7 +239,10 @@ fn audit(
                 "a commit names its replicas",
                 reaction.commit_evidence.as_ref().is_none_or(|text| counts_replicas(&text.plain(&[]), after, to)),
             ),
-            ("a victory is stated", has_won == effect.contains("becomes the leader")),
+            (
+                "a victory is stated",
+                has_won == effect.replace("another node becomes", "").contains("becomes the leader"),
+            ),
             (
                 "a granted vote is not called rejected",
                 !responds(Verdict::Granted) || effect.matches("rejects").count() < inputs.len(),

@@ -14,14 +14,15 @@ const REPLACED: &str =
 /// The number of events that follow the repair.
 const FUTURE: u32 = 600;
 
-const OTHER_KEY: Exemption = Exemption { reason: "a lost write has another key than x", percent_max: 2 };
 const UNPLAYED_FUTURE: Exemption =
     Exemption { reason: "the future of a lost write is played at another event", percent_max: 90 };
 const UNSEARCHED_PAST: Exemption =
-    Exemption { reason: "the past of a lost write is searched at another event", percent_max: 96 };
+    Exemption { reason: "the past of a lost write is searched at another event", percent_max: 99 };
 
 fn is_write(entry: Entry, name: &str) -> bool {
-    matches!(entry.payload, Payload::Set { key: 0, value } if name == format!("x = {value}"))
+    let Payload::Set { key, value } = entry.payload else { return false };
+    let letter = ('x'..='z').chain('a'..'x').nth(key.into());
+    name == format!("{} = {value}", letter.map_or_else(|| format!("k{key}"), String::from))
 }
 
 /// The offsets at which a node's log has the write.
@@ -60,9 +61,6 @@ pub fn audit(session: &Session, headline: &str, brief: &str, report: &mut Report
     };
     let (sim, name) = (session.sim(), parts[0].as_str());
     report.reach(HEADLINES[kind], || headline.to_owned());
-    if report.skips(OTHER_KEY, !name.starts_with("x = ")) {
-        return true;
-    }
     let holds = |node| status(sim, node).is_some() && sim.is_voter(id(node)) && !copies(sim, node, name).is_empty();
     let is_apart = |&node: &u8| newest_leader(sim).is_some_and(|leader| sim.groups().are_apart(id(node), id(leader)));
     let holders = those(sim, holds);

@@ -200,3 +200,12 @@ fn a_forgotten_vote_or_term_is_a_changed_rule_however_long_ago_the_restart_was()
         }
     }
 }
+
+#[test]
+fn a_cluster_without_a_running_node_keeps_its_quorum_size() {
+    let session = open(
+        "1.AU1NMQrCUBR7ee9_fvtRRDepuIiLB9BLOHkCFz2Em-ABOgtCN3VwEAqKInZwchbnXkBwE4qDT1wMIYQEEghCAwtnAwmNR5krVAUgpMLg6UyEsyNWO5vNS0TWf4uWsBjjSZG8uvHZKg-T-8UUe-vrsRSwFI00_HmOxuqdDuY3ydYuX9aImuzA_0EDoofE0Acd9umgk5za72FKQY-ujz6ei-3GfQA2t2vAQ",
+    );
+    let size = session.base().protocol.quorum().unwrap().election;
+    assert_says(&narration(&session, false).brief.plain(&[]), &[&format!("A quorum requires {size} vote")]);
+}

@@ -4,7 +4,7 @@ use super::wording::{self, language};
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, Records, ReplicaId, Traffic, Value, Verdict};
 use crate::session::Session;
-use crate::sim::{ClientOperation, NetworkMessage, ReplyStatus, TraceEventKind, client_id};
+use crate::sim::{ClientOperation, NetworkMessage, ReplyStatus, TraceEvent, TraceEventKind, client_id};
 use std::collections::BTreeMap;
 
 /// How many of a client's requests can still have a response in flight.
@@ -72,27 +72,27 @@ pub(crate) fn checked_offset(network_message: &NetworkMessage, from: ReplicaId) 
 /// How many steps are searched for the request of a reply that was delayed because its sender was busy.
 const REQUEST_SEARCH_STEPS: usize = 600;
 
-/// The name of the request that `reply` answers, if that was delivered on `link` before `step`. A vote is matched with
-/// the latest vote request, and any other reply with the latest other request.
-fn earlier_request_name(
-    session: &Session,
-    step: u64,
+/// The name of the request that `event` shows on a link, if `reply` can answer it. A vote goes by the voter's own note,
+/// because the request that was delivered last may still be in the queue.
+fn answered_request(
+    event: &TraceEvent,
     link: (ReplicaId, ReplicaId),
     reply: &MessageSummary<AnyKind>,
 ) -> Option<&'static str> {
     let is_vote = |summary: &MessageSummary<AnyKind>| summary.traffic() == Traffic::Votes;
-    let earlier_steps =
-        session.recent().rev().skip_while(|&(trace_step, _)| trace_step >= step).take(REQUEST_SEARCH_STEPS);
-    earlier_steps.flat_map(|(_, trace)| trace).find_map(|event| match event.what {
-        TraceEventKind::Delivered { from, summary, .. }
-            if (from, event.replica) == link
-                && summary.verdict == Verdict::REQUEST
-                && is_vote(&summary) == is_vote(reply) =>
-        {
-            summary.kind.rpc()
+    let (from, name) = match event.what {
+        TraceEventKind::Note(note) if is_vote(reply) && note.ballot().is_some() => {
+            let (candidate, _) = note.vote()?;
+            (candidate, if note.is_pre_vote() { Some("PreVote") } else { reply.kind.rpc() })
         }
-        _ => None,
-    })
+        TraceEventKind::Delivered { from, summary, .. }
+            if summary.verdict == Verdict::REQUEST && !is_vote(&summary) && !is_vote(reply) =>
+        {
+            (from, summary.kind.rpc())
+        }
+        _ => return None,
+    };
+    name.filter(|_| (from, event.replica) == link)
 }
 
 impl MessageNamer {
@@ -102,22 +102,18 @@ impl MessageNamer {
         let mut reply_names = BTreeMap::new();
         let traces = session.recent().rev();
         for (step, trace) in traces.take_while(|(_, trace)| trace.first().is_none_or(|event| event.at_us >= since_us)) {
-            let mut request = None;
-            for event in trace {
-                match event.what {
-                    TraceEventKind::Delivered { summary, .. } if summary.verdict == Verdict::REQUEST => {
-                        request = summary.kind.rpc();
-                    }
-                    TraceEventKind::Sent { to, number, summary, .. }
-                        if summary.verdict != Verdict::REQUEST
-                            && matches!(summary.kind.rpc(), Some("Vote" | "RequestVote" | "AppendEntries")) =>
-                    {
-                        let name =
-                            request.or_else(|| earlier_request_name(session, step, (to, event.replica), &summary));
-                        let name = name.filter(|name| matches!(*name, "PreVote" | "InstallSnapshot"));
-                        reply_names.extend(name.map(|name| ((event.replica, to, number), name)));
-                    }
-                    _ => {}
+            for (index, event) in trace.iter().enumerate() {
+                if let TraceEventKind::Sent { to, number, summary, .. } = event.what
+                    && summary.verdict != Verdict::REQUEST
+                    && matches!(summary.kind.rpc(), Some("Vote" | "RequestVote" | "AppendEntries"))
+                {
+                    let earlier_steps = session.recent().rev().skip_while(|&(earlier, _)| earlier >= step);
+                    let earlier_events =
+                        earlier_steps.take(REQUEST_SEARCH_STEPS).flat_map(|(_, trace)| trace.iter().rev());
+                    let name = (trace[..index].iter().rev().chain(earlier_events))
+                        .find_map(|earlier| answered_request(earlier, (to, event.replica), &summary))
+                        .filter(|name| matches!(*name, "PreVote" | "InstallSnapshot"));
+                    reply_names.extend(name.map(|name| ((event.replica, to, number), name)));
                 }
             }
         }

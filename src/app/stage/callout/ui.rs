@@ -8,6 +8,7 @@ use crate::app::stage::cluster::ui::marks::mark;
 use crate::app::stage::cluster::ui::svg::{px, rounded_rect, text_line};
 use crate::app::stage::cluster::view::arrows::MarkKind;
 use crate::app::stage::cluster::view::layout::{NodePosition, SceneLayout};
+use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::cluster::view::placement::{distance, float};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::{point, translation};
@@ -17,6 +18,8 @@ use yew::prelude::*;
 
 /// The radius of a halo, as a multiple of the outer radius of the node's timer arc (`measures.outer`).
 const HALO_SCALE: f64 = 1.08;
+/// The length of the three lines that a phone reserves for a callout.
+const SHORT_BLOCK_EM: f64 = 66.0;
 
 /// The positions of the nodes that the speaker counted towards a majority.
 fn counted_positions<'a>(
@@ -83,8 +86,9 @@ fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout:
 
 /// The callout as a block of text, for when the cluster view has no free place. A halo marks its node there.
 pub fn callout_block(callout: &Callout) -> Html {
+    let is_long = !callout.later_statements.is_empty() || line_width(&callout.quotation()) > SHORT_BLOCK_EM;
     html! {
-        <p class="callout block" aria-hidden="true">
+        <p class={classes!("callout", "block", is_long.then_some("long"))} aria-hidden="true">
             <b>{ label!("callout-speaker", node = callout.speaker_name.as_str(), result = callout.heading()) }</b>
             { " " }
             { callout.explanation() }

@@ -52,6 +52,9 @@ pub(super) const KRAFT: &[(&str, Check)] = &[
         // A leader that commits its own removal resigns, and then has no high watermark.
         it.has_committed(1) || it.steps_down() && it.after.ever_committed(it.n(1) - 1).is_some()
     }),
+    ("{nodes} sets its high watermark to {n}, {*}", |it| {
+        it.has("own_epoch") && (it.is().committed >= Some(it.n(1)) || it.is().role == RoleKind::Resigned)
+    }),
     ("{nodes}’s high watermark stays at {n} because only {n} of the {n} {*}", |it| {
         (it.was().committed..=it.is().committed).contains(&Some(it.n(1))) && it.n(2) < it.n(3)
     }),

@@ -49,7 +49,10 @@ impl Sim {
     #[must_use]
     pub fn voters(&self) -> Voters {
         let reported = self.most_up_to_date_replica().map(|replica| replica.votes().voters);
-        reported.unwrap_or_else(|| self.settings.protocol.voters(self.settings.replicas))
+        reported.unwrap_or_else(|| {
+            let initial = self.settings.protocol.voters(self.settings.replicas);
+            self.settings.protocol.quorum().map_or(initial, |quorum| initial.with_quorum(quorum.election))
+        })
     }
 
     /// The [voters](Self::voters), with the quorum size that is needed to commit an entry. That is a majority, unless

@@ -59,7 +59,7 @@ impl Topic {
             ],
             Self::Vote => &[RuleName::OneVote, RuleName::GrantVote, RuleName::RepeatVote],
             Self::LastEntry => &[RuleName::UpToDate],
-            Self::Consistency => &[RuleName::Consistency, RuleName::InLog],
+            Self::Consistency => &[RuleName::Consistency],
             Self::FetchOffset => &[RuleName::ServeFetch, RuleName::LongPoll],
             Self::Entries => &[RuleName::TermOrder, RuleName::Append],
             Self::Conflict => &[RuleName::KeepCommitted, RuleName::Conflict, RuleName::Truncate],

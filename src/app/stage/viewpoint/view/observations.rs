@@ -3,7 +3,6 @@
 //! depends on the other nodes.
 
 use crate::app::common::view::observation::{is_event_of, observed_trace};
-use crate::explain::{Change, change};
 use crate::raft::{AnyKind, MessageSummary, ReplicaId};
 use crate::scenario::Run;
 use crate::session::Session;
@@ -15,8 +14,6 @@ pub struct Observation {
     /// The position of the run after it. It counts the events of all nodes, so it is never shown.
     pub step: u64,
     pub at_us: u64,
-    /// What was notable about the event, such as a vote; `None` if it was routine.
-    pub change: Option<Change>,
     /// The sender and the content of the message that arrived.
     pub received_message: Option<(ReplicaId, MessageSummary<AnyKind>)>,
     /// Whether the node stops in it, and so forgets the earlier events.
@@ -122,12 +119,9 @@ fn observation(step: u64, trace: &[TraceEvent], node: ReplicaId) -> Option<Obser
             TraceEventKind::Command(Command::Crash { .. }) | TraceEventKind::Failed(..) | TraceEventKind::Ended(_)
         )
     });
-    // One node cannot know whether an entry was committed before, so each commit counts as the first.
-    let change = change(&node_trace, /* is_commit */ true);
     Some(Observation {
         step,
         at_us: node_trace[0].at_us,
-        change,
         received_message: received_message.filter(|_| !is_stop),
         is_stop,
     })

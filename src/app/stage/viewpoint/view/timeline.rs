@@ -15,6 +15,7 @@ use crate::sim::{Mark, MarkKind};
 pub fn own_steps(session: &Session, observations: &Observations) -> Vec<ListedStep> {
     let namer = MessageNamer::without_history(session);
     let first_index = observations.events().len().saturating_sub(STEPS_MAX).max(observations.forgotten_count());
+    // One node cannot know whether an entry was committed before, so each commit counts as the first.
     let to_listed_step = |observation: &Observation| ListedStep {
         position: observation.step,
         name: observation.with_trace(session, observations.node, |trace| {

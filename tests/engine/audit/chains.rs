@@ -229,7 +229,7 @@ impl Past {
     }
 
     /// Checks why a node turns a candidate away, or would under the standard rules, if the reason is a leader.
-    fn check_loyalty(&self, link: &Value, links: &[Value]) -> bool {
+    fn check_protection(&self, link: &Value, links: &[Value]) -> bool {
         let says =
             |phrase| ["text", "remark"].iter().any(|key| link[key].as_str().is_some_and(|it| it.contains(phrase)));
         let reasons = ["because it is the leader.", "because it has just restarted", "because a leader was active"];
@@ -546,7 +546,7 @@ pub fn audit_chain(session: &Session, past: &Past, chain: &Value, report: &mut R
         }
         let verdict = past.check_link(link, session, report);
         report.skips(PLAIN_EVENTS, verdict.is_none());
-        if !has_true_messages || verdict == Some(false) || !past.check_loyalty(link, links) {
+        if !has_true_messages || verdict == Some(false) || !past.check_protection(link, links) {
             report.fault(session, format!("a false link: {code}"), || format!("{link}\n{}", text(chain)));
         }
     }

@@ -127,7 +127,7 @@ fn is_confirmed(sim: &Sim, id: ReplicaId, answer: QuestionAnswer, votes: Replica
     let (election, term) = (Election::hold(sim, id), sim.status(id).expect("a node").epoch);
     let is_lost = election.won_term().is_none();
     let vote_of = |voter| sim.status(voter).filter(|it| it.epoch == term).and_then(|it| it.voted);
-    // No time passes on the fork, so it cannot outlast loyalty to a leader that is gone. The audit plays those claims.
+    // No time passes on the fork, so it cannot outlast protection to a leader that is gone. The audit plays those claims.
     let awaits_timeout = |voter| {
         let followed = sim.status(voter).and_then(|it| it.leader).or_else(|| Some(sim.leader()?.0));
         let is_heard = |leader| {

@@ -4,7 +4,7 @@
 //! A [`Factor`] is a fault, request or setting that may be a cause. A *position* counts the steps since the start of
 //! the run. The names of serialised variants and fields appear in the JSON output.
 
-use super::deviation::{Difference, Loyalty};
+use super::deviation::{Difference, LeaderProtection};
 use super::factor::{Factor, FactorKind};
 use crate::raft::{AnyKind, AnyNote, Entry, LogEnd, MessageSummary, Payload, ReplicaId, ReplicaSet};
 use serde::Serialize;
@@ -226,7 +226,7 @@ pub enum Event {
         #[serde(skip)]
         note: AnyNote,
         #[serde(skip)]
-        loyalty: Option<Loyalty>,
+        protection: Option<LeaderProtection>,
     },
     /// The node, which is in `term`, cannot win. `is_split` says that its rivals cannot win either.
     Defeated {

@@ -4,7 +4,7 @@
 
 use super::builder::{Builder, CONTEXT, DETAIL, ESSENTIAL};
 use super::chain::{Event, Hop, Obstacle};
-use super::deviation::Loyalty;
+use super::deviation::LeaderProtection;
 use super::factor::{Clue, FactorKind};
 use super::journal::{ANY_STEP, Change, Fact, Journal, is_rejection};
 use super::obstacles::AwaitedMessage;
@@ -66,16 +66,16 @@ impl LostElection {
 }
 
 impl<'a> Builder<'a> {
-    /// Finds what is behind a Raft node's note that a leader is active, unless it is a message from that leader. If it
-    /// is a restart, adds that restart. `sim` is the cluster just before the note.
-    pub fn add_loyalty(&mut self, node: ReplicaId, note: AnyNote, step: u64, sim: &Sim) -> Option<Loyalty> {
+    /// Finds out why a Raft node believes that a leader is active; `None` if it has heard from that leader. If the
+    /// reason is a restart, adds that restart. `sim` is the cluster just before the note.
+    pub fn add_protection(&mut self, node: ReplicaId, note: AnyNote, step: u64, sim: &Sim) -> Option<LeaderProtection> {
         let protocol = &self.session.base().protocol;
         if note.ballot() != Some(Ballot::HasLeader) || protocol.family() != Family::PAPER {
             return None;
         }
         let known_leader = |sim: &Sim| sim.status(node).and_then(|status| status.leader);
         if let Some(leader) = known_leader(sim) {
-            return (leader == node).then_some(Loyalty::IsLeader);
+            return (leader == node).then_some(LeaderProtection::IsLeader);
         }
         let restart_step =
             Some(self.last_restart_step(node, step)).filter(|&step| step > 0 && protocol.has_leases())?;
@@ -84,14 +84,14 @@ impl<'a> Builder<'a> {
         self.session.visit_states(restart_step, step - 1, &mut |sim| has_had_leader |= known_leader(sim).is_some());
         (!has_had_leader).then(|| {
             self.add_link(restart_step, Some(node), Event::Other, ESSENTIAL);
-            Loyalty::HasRestarted
+            LeaderProtection::HasRestarted
         })
     }
 
     pub fn add_rejection(&mut self, fact: &Fact, weight: u8) {
         let Change::Rejected { request, note } = fact.change else { return };
-        let loyalty = self.add_loyalty(fact.node, note, fact.step, &self.sim_before_fact(fact));
-        self.add_fact(fact, Event::Rejected { candidate: request.from, note, loyalty }, weight);
+        let protection = self.add_protection(fact.node, note, fact.step, &self.sim_before_fact(fact));
+        self.add_fact(fact, Event::Rejected { candidate: request.from, note, protection }, weight);
     }
 
     /// The event up to `end_step` that cost a campaign a vote: the voter chose a rival, or else rejected the request.

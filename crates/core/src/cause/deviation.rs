@@ -9,9 +9,9 @@ use crate::session::Session;
 use crate::sim::{Sim, TraceEvent, TraceEventKind};
 use std::mem::discriminant;
 
-/// Why a Raft node turns a candidate away although it has not heard from a leader.
+/// Why a Raft node refuses a vote to protect a leader, although it has not heard from one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Loyalty {
+pub enum LeaderProtection {
     IsLeader,
     /// It may have supported a lease before it restarted.
     HasRestarted,
@@ -47,8 +47,8 @@ impl Variable {
 pub enum Difference {
     /// Under the standard rules, the node makes this decision.
     Decision(ReplicaId, AnyNote),
-    /// Under the standard rules, the node turns a candidate away, for a reason that its note does not tell.
-    Loyalty(ReplicaId, AnyNote, Loyalty),
+    /// Under the standard rules, the node refuses its vote, for a reason that its note does not tell.
+    LeaderProtection(ReplicaId, AnyNote, LeaderProtection),
     /// Under the standard rules, a node rejects a request.
     Rejection(TraceEvent),
     /// Under the standard rules, the node does not answer a client yet.

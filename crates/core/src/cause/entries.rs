@@ -152,7 +152,6 @@ impl<'a> Builder<'a> {
             (Some(Action::RestartFromBackup { .. }), _) => Loss::Backup,
             (Some(Action::RestartTruncated { .. }), _) => Loss::Damaged,
             (Some(Action::Command(Command::Crash { .. } | Command::Restart { .. })), _) => Loss::Unsynced,
-
             (_, None) => return self.add_with_origins(fact.step, weight, 0),
         };
         if !matches!(loss, Loss::Truncated(_)) {

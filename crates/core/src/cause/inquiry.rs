@@ -312,9 +312,9 @@ impl Inquiry {
         let (step, mut difference) =
             (last_step <= EVENTS_MAX).then(|| deviation::first_difference(&self.session, last_step))??;
         if let Difference::Decision(node, note) = difference
-            && let Some(loyalty) = builder.add_loyalty(node, note, step, &builder.sim_after(step - 1))
+            && let Some(protection) = builder.add_protection(node, note, step, &builder.sim_after(step - 1))
         {
-            difference = Difference::Loyalty(node, note, loyalty);
+            difference = Difference::LeaderProtection(node, note, protection);
         }
         builder.add_with_origins(step, ESSENTIAL, 0);
         let links = builder.links.iter_mut().filter(|link| link.step == step);

@@ -47,7 +47,7 @@ pub use chain::{
     Blame, Chain, Claim, Effect, EntryId, Event, Hop, Link, Loss, Obstacle, Premise, Remark, Response, SENTENCES_MAX,
     Topic,
 };
-pub use deviation::{Difference, Loyalty, Variable};
+pub use deviation::{Difference, LeaderProtection, Variable};
 pub use factor::{Factor, FactorKind, Part};
 pub use inquiry::{Focus, Inquiry};
 pub use investigation::Investigation;

@@ -64,7 +64,8 @@ fn describe_role_change(
     }
 }
 
-/// Describes a note about a Fetch that a node has sent to itself. The usual sentence would name the node as its own peer.
+/// Describes a note about a Fetch that a node has sent to itself. The usual sentence would name the node as its own
+/// peer.
 fn describe_own_fetch(locale: Locale, node: ReplicaId, note: &Note) -> Option<Sentence> {
     Some(match *note {
         Note::NotLeader { from, .. } if from == node => say!(locale, "note-fetch-to-self", node),

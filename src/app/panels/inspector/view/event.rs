@@ -157,7 +157,7 @@ fn effects_in_order(session: &Session, replay: &Replay, name: EventName) -> Sent
     )
 }
 
-/// Says what the event's own input does. It expands the short preview that the *Next events* list shows into a full sentence.
+/// Says what the event's own input does, by expanding its preview in *Next events* into a full sentence.
 fn effect_sentence(session: &Session, input: &HandledInput, name: EventName) -> Sentence {
     let HandledInput { before, after, source, .. } = input;
     let (id, trace) = (name.place(), after.last_trace());

@@ -4,7 +4,7 @@
 //! one sentence.
 
 use crate::app::common::view::wording;
-use crate::cause::{Hop, Loyalty, main_input};
+use crate::cause::{Hop, LeaderProtection, main_input};
 use crate::explain::{Explanation, Trigger, explain_step};
 use crate::raft::{AnyNote, ReplicaId, RoleKind};
 use crate::session::Session;
@@ -58,10 +58,10 @@ pub(super) fn describe_note(session: &Session, step: u64, node: ReplicaId, note:
 }
 
 /// Replaces the sentence of `note`, which does not tell a leader or a restarted node from a follower.
-pub(super) fn describe_loyalty(node: ReplicaId, note: AnyNote, loyalty: Loyalty) -> Sentence {
-    let reason = match loyalty {
-        Loyalty::IsLeader => tr!("cause-is-leader"),
-        Loyalty::HasRestarted => tr!("cause-has-restarted"),
+pub(super) fn describe_protection(node: ReplicaId, note: AnyNote, protection: LeaderProtection) -> Sentence {
+    let reason = match protection {
+        LeaderProtection::IsLeader => tr!("cause-is-leader"),
+        LeaderProtection::HasRestarted => tr!("cause-has-restarted"),
     };
     let message_id = if note.is_pre_vote() { "cause-pre-vote-rejected" } else { "cause-vote-ignored" };
     to_clause(tr!(message_id, node = wording::language().who(node), reason = reason))

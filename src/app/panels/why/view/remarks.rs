@@ -4,7 +4,7 @@
 //! - A deviation says what the standard rules would have done, if the user has changed a rule.
 //! - The general reason gives the rule or the assumption of the protocol that explains the whole chain.
 
-use super::event::{describe_loyalty, describe_rejection, to_clause};
+use super::event::{describe_protection, describe_rejection, to_clause};
 use super::factors::factor_names;
 use super::text::{competing_candidates, rule_change_argument, unambiguous_entry_name};
 use crate::app::common::view::values::format_value;
@@ -26,8 +26,8 @@ fn deviation_sentence(session: &Session, difference: &Difference) -> Sentence {
             let decision = to_clause(Phrases::standard(language(), terminology).note(*id, note));
             tr!("cause-standard-decision", decision = decision)
         }
-        Difference::Loyalty(id, note, loyalty) => {
-            tr!("cause-standard-decision", decision = describe_loyalty(*id, *note, *loyalty))
+        Difference::LeaderProtection(id, note, protection) => {
+            tr!("cause-standard-decision", decision = describe_protection(*id, *note, *protection))
         }
         Difference::Rejection(event) => tr!("cause-standard-decision", decision = describe_rejection(session, event)),
         Difference::Joint(id) => tr!("cause-standard-joint", node = language().who(*id)),

@@ -1,7 +1,7 @@
 //! The text of the *Why?* panel: the question, such as "Why is node 2 the leader?", and one sentence for each [`Link`]
 //! of the answer. The answer is a [`Chain`] of causes, and a link is one event in it.
 
-use super::event::{describe, describe_loyalty, describe_note, to_clause};
+use super::event::{describe, describe_note, describe_protection, to_clause};
 use super::{factors, obstacles};
 use crate::app::common::view::values::format_value;
 use crate::app::common::view::wording::{self, language};
@@ -143,7 +143,7 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
         Event::Unheard { obstacle, nodes, to, .. } => {
             obstacles::obstacle_sentence(session, obstacle, [nodes, to], &chain_link.lost_hops)
         }
-        Event::Rejected { note, loyalty: Some(loyalty), .. } => describe_loyalty(node, note, loyalty),
+        Event::Rejected { note, protection: Some(protection), .. } => describe_protection(node, note, protection),
         Event::Resigned { note, .. } | Event::Rejected { note, .. } | Event::Conceded { note } => {
             describe_note(session, chain_link.step, node, note)
         }

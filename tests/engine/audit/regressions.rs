@@ -81,7 +81,7 @@ fn a_leader_that_has_discarded_the_next_entry_says_that_it_sends_its_snapshot() 
 fn a_restarted_node_does_not_claim_to_have_heard_from_a_leader() {
     let link = "1.AU2MMQrCUBBEZ2YRDEL8vbWlrY0XsfMYXsDW3mPY24gX0EJIZWtygBBIl50uszC8fbDLoFZaQyCZvCiGWbYF8xDt812VYKJyoLyCgllyUbKTney8KuzCLuzCjxAwAKU-PPrTeNwMzX_3-t3Oyz2un2_F7t5c6gkqTC83A";
     assert_says(&quotation(link), &["I restarted 83 ms ago"]);
-    assert_says(&sentence(link), &["or restarted"]);
+    assert_says(&sentence(link), &["or the node restarted"]);
 }
 
 #[test]

@@ -80,8 +80,8 @@ pub mod wire {
         /// Who gets it; where it is received, that is the node of the line.
         pub to: Option<Name>,
         pub term: Option<u32>,
-        /// In a request for a vote the candidate's last entry, with entries the one before them, in an answer the last
-        /// one that matches.
+        /// In a request for a vote the candidate's last entry, with entries the one before them, in an answer the last one that
+        /// matches.
         pub index: Option<u64>,
         /// The term of the entry at `index`.
         pub log_term: Option<u32>,

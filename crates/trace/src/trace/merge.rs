@@ -217,7 +217,7 @@ impl Cluster {
         let id_by_line = cluster_ids::by_line(|| (0..parts.len()).flat_map(|file| authors.records(file)), &self.ids);
         let resets = histories::resets(&self.events, &sequences, format, &self.directory_by_event);
         let clusters = cluster_ids::split(&self.events, &sequences, &resets, &id_by_line);
-        // Each part is collected anew, so that it has only its own nodes.
+        // The lines of each cluster are collected again, so that it lists only its own nodes.
         let collect = |title, includes: &dyn Fn(u32) -> bool| {
             let includes = |record: &Record<'_>| includes(record.line) || record.parsed_line.alias.is_some();
             Self::collect(parts, authors, title, self.ids.len(), &includes)

@@ -54,7 +54,7 @@ function storyFigures(lesson, { clip, activity }, index, text) {
  * @param {string} text
  * @param {{ stops?: boolean, is_decision?: boolean }[]} beats
  */
-const decidingSentence = (text, beats) => text.split(/Rule:|规则：/)[0].trim().split(/(?<=[。？?]|\. )/).at(beats.findIndex((beat) => beat.stops && beat.is_decision))?.trim();
+const decidingSentence = (text, beats) => text.split(/Rule:|规则：/)[0].trim().split("\n").at(beats.findIndex((beat) => beat.stops && beat.is_decision))?.trim();
 
 /**
  * A chapter has a figure of its question and one of its answer, or one of its deciding beat.

@@ -114,10 +114,10 @@ fn fit_to_text(chapters: &mut [Chapter], text: &LessonText) -> Result<(), String
     }
     for (number, (chapter, text)) in (1..).zip(chapters.iter_mut().zip(&text.chapters)) {
         let Beats { opening, answer, .. } = &mut chapter.beats;
-        let (beat_count, sentence_count) = (opening.len() + answer.len(), text.definitions.len());
-        if beat_count != sentence_count {
+        let (beat_count, text_count) = (opening.len() + answer.len(), text.definitions.len());
+        if beat_count != text_count {
             return Err(format!(
-                "chapter {number} has {beat_count} beats, but {sentence_count} sentences in `says` and `shows`"
+                "chapter {number} has {beat_count} beats, but {text_count} texts in `says` and `shows`"
             ));
         }
         for (beat, is_definition) in opening.iter_mut().chain(answer).zip(&text.definitions) {

@@ -1,7 +1,7 @@
 //! Reads the text of a lesson from its `<language>.toml`, and converts it into the JSON form that the page loads.
 //!
-//! The `Written` types are the TOML, and the `Text` types the JSON. The conversion removes the markup and joins the
-//! sentences, each of which belongs to one [beat](raftwerk::lesson::beat::Beat), a moment of the run.
+//! The `Written` types are the TOML, and the `Text` types the JSON. The conversion removes the markup and puts the text
+//! of each [beat](raftwerk::lesson::beat::Beat), a moment of the run, on a line of its own.
 
 use crate::files;
 use raftwerk::lesson::beat::sentences;
@@ -66,8 +66,8 @@ struct WrittenChapter {
 #[serde(untagged)]
 enum Prose {
     Whole(String),
-    /// One sentence for each beat. Asterisks enclose the phrase that names what the beat marks, and brackets a
-    /// term that the sentence defines.
+    /// One or two sentences for each beat. Asterisks enclose the phrase that names what the beat marks, and brackets a
+    /// term that it defines.
     Beats(Vec<String>),
 }
 
@@ -171,20 +171,18 @@ fn sentence_separator(language: &str) -> &'static str {
     if language == "zh" { "" } else { " " }
 }
 
-/// A beat's sentence without its markup, and its marked phrase.
-fn parse_sentence(marked_up_sentence: &str) -> Result<(String, String), String> {
-    let marked_up_sentence = marked_up_sentence.replace(['[', ']'], "");
-    let sentence = marked_up_sentence.replace('*', "");
-    if sentences(&sentence).len() != 1 {
-        return Err(format!("a beat must be one sentence: {marked_up_sentence}"));
+/// A beat's text without its markup, and its marked phrase.
+fn parse_beat(marked_up_text: &str) -> Result<(String, String), String> {
+    let marked_up_text = marked_up_text.replace(['[', ']'], "");
+    let text = marked_up_text.replace('*', "");
+    if text.contains('\n') || !(1..=2).contains(&sentences(&text).len()) {
+        return Err(format!("a beat must be one or two sentences on one line: {marked_up_text}"));
     }
-    match marked_up_sentence.split('*').collect::<Vec<_>>()[..] {
-        [_] => Ok((sentence, String::new())),
+    match marked_up_text.split('*').collect::<Vec<_>>()[..] {
+        [_] => Ok((text, String::new())),
         // The page highlights the first occurrence of the phrase.
-        [text_before, phrase, _] if sentence.find(phrase) == Some(text_before.len()) => {
-            Ok((sentence, phrase.to_owned()))
-        }
-        _ => Err(format!("mark one phrase, at its first occurrence: {marked_up_sentence}")),
+        [text_before, phrase, _] if text.find(phrase) == Some(text_before.len()) => Ok((text, phrase.to_owned())),
+        _ => Err(format!("mark one phrase, at its first occurrence: {marked_up_text}")),
     }
 }
 
@@ -204,14 +202,14 @@ impl Prose {
     }
 
     /// The plain text. Adds the marked phrase of each beat to `marked_phrases`.
-    fn flatten(self, language: &str, marked_phrases: &mut Vec<String>) -> Result<String, String> {
+    fn flatten(self, marked_phrases: &mut Vec<String>) -> Result<String, String> {
         match self {
             Self::Whole(text) => Ok(text),
-            Self::Beats(marked_up_sentences) => {
-                let (sentences, phrases): (Vec<_>, Vec<_>) =
-                    marked_up_sentences.iter().map(|sentence| parse_sentence(sentence)).collect::<Result<_, _>>()?;
+            Self::Beats(marked_up_texts) => {
+                let (lines, phrases): (Vec<_>, Vec<_>) =
+                    marked_up_texts.iter().map(|text| parse_beat(text)).collect::<Result<_, _>>()?;
                 marked_phrases.extend(phrases);
-                Ok(sentences.join(sentence_separator(language)))
+                Ok(lines.join("\n"))
             }
         }
     }
@@ -223,8 +221,8 @@ impl WrittenChapter {
         let beats = says.beats().iter().chain(shows.iter().flat_map(Prose::beats));
         let beat_defines_term = beats.map(|sentence| sentence.contains('[')).collect();
         let mut marked_phrases = Vec::new();
-        let mut says = says.flatten(language, &mut marked_phrases)?;
-        let shows = shows.map(|shows| shows.flatten(language, &mut marked_phrases)).transpose()?;
+        let mut says = says.flatten(&mut marked_phrases)?;
+        let shows = shows.map(|shows| shows.flatten(&mut marked_phrases)).transpose()?;
         if let Some(rule) = rule {
             // “Rule: …” is appended to the chapter's last text: the explanation, or else the opening.
             let last_text = then.as_mut().unwrap_or(&mut says);

@@ -2,7 +2,7 @@
 
 use super::challenges::units;
 use raftwerk::lesson::Question;
-use raftwerk::lesson::beat::{Beat, sentences};
+use raftwerk::lesson::beat::Beat;
 use raftwerk::lesson::story::Activity;
 use raftwerk::lesson::unit::Unit;
 use raftwerk::text::TONGUES;
@@ -11,7 +11,7 @@ use raftwerk::text::fluent::constant;
 const WORDS_MAX: usize = 25;
 
 #[test]
-fn every_beat_has_one_short_sentence_that_names_what_is_marked() {
+fn every_beat_has_a_short_text_that_names_what_is_marked() {
     for code in TONGUES.iter().map(|language| language.code) {
         let mut checked = 0;
         for unit in units(code) {
@@ -23,7 +23,7 @@ fn every_beat_has_one_short_sentence_that_names_what_is_marked() {
                     continue;
                 }
                 let prose = unit.wording.chapters[index].says.split(constant(code, "lessons-rule")).next().unwrap();
-                let (opening, answer) = (sentences(prose), sentences(&words.shows));
+                let [opening, answer] = [prose, &words.shows].map(|text| text.trim().lines().collect::<Vec<_>>());
                 assert_eq!([opening.len(), answer.len()], [beats.opening.len(), beats.answer.len()], "{context}");
                 assert_eq!(words.marked.len(), opening.len() + answer.len(), "{context}");
                 let texts = opening.iter().chain(&answer).zip(&words.marked);
@@ -70,7 +70,7 @@ fn every_chapter_of_a_listed_lesson_plays_in_beats_unless_it_is_a_task() {
 #[test]
 fn a_beat_that_introduces_a_term_waits_for_the_reader() {
     let mut passages: Vec<(Vec<String>, Vec<Beat>)> = Vec::new();
-    let split = |text: &str| sentences(text).into_iter().map(str::to_owned).collect();
+    let split = |text: &str| text.lines().map(str::to_owned).collect();
     for unit in units("en") {
         for (index, beats) in unit.beats.iter().take(1).flatten().enumerate() {
             passages.push((split(&unit.wording.chapters[index].says), beats.opening.clone()));

@@ -65,7 +65,7 @@ fn check_answers(lesson: &Lesson, wording: &LessonWording) {
 /// The opening of a chapter, in the parts that are on display together.
 fn openings(said: &ChapterWording, has_beats: bool) -> Vec<String> {
     let (beats, rule) = said.says.split_once("Rule:").unwrap_or((&said.says, ""));
-    let all = lesson::beat::sentences(beats);
+    let all: Vec<_> = beats.trim().lines().collect();
     let shown = if has_beats { all.len().min(BEATS_SHOWN) } else { all.len() };
     let mut parts: Vec<_> = all.windows(shown).map(|sentences| sentences.join(" ")).collect();
     *parts.last_mut().unwrap() += &format!(" {} {rule}", said.asks);

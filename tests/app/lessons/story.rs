@@ -187,12 +187,12 @@ fn told_clips(story: &Story) -> Vec<(&str, &Clip, &[String])> {
 }
 
 #[test]
-fn each_beat_has_one_sentence_of_at_most_25_words_and_marks_what_it_highlights() {
+fn each_beat_has_one_or_two_sentences_of_at_most_25_words_and_marks_what_it_highlights() {
     for language in &raftwerk::text::TONGUES {
         for (id, clip, texts) in [story(language.code), tour(language.code)].iter().flat_map(told_clips) {
             assert_eq!(clip.beats.len(), texts.len(), "{id}");
             for (beat, text) in clip.beats.iter().zip(texts) {
-                assert_eq!(sentences(&format!("{text} {text}")).len(), 2, "{text}");
+                assert!(matches!(sentences(&format!("{text} {text}")).len(), 2 | 4), "{text}");
                 assert!(text.split_whitespace().count() <= 25, "{text}");
                 let has_marks = !beat.nodes.is_empty() || beat.client.is_some() || beat.is_decision;
                 assert!(matches!((text.matches('*').count(), has_marks), (0, _) | (2, true)), "{text}");

@@ -1,7 +1,8 @@
 //! Keeps the narration of a lesson's [chapter](super::Chapter) in step with its run.
 //!
 //! The text appears one sentence at a time. For each sentence, the run plays to the event that the sentence describes,
-//! and the picture highlights what it mentions. Such a pair of a sentence and an event is a [`Beat`].
+//! and the picture highlights what it mentions. Such a pair of a sentence and an event is a [`Beat`]. A beat may
+//! also have two short sentences, so line breaks separate the beats in a text.
 
 use serde::{Deserialize, Serialize};
 
@@ -48,10 +49,10 @@ pub enum TaskMark {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Beats {
-    /// The beats before the question, one for each sentence of [`says`](super::ChapterWording::says). The last is at
+    /// The beats before the question, one for each line of [`says`](super::ChapterWording::says). The last is at
     /// the chapter's position.
     pub opening: Vec<Beat>,
-    /// The beats after the student has responded, one for each sentence of [`BeatWording::shows`]. The last is at the
+    /// The beats after the student has responded, one for each line of [`BeatWording::shows`]. The last is at the
     /// position that reveals the answer.
     pub answer: Vec<Beat>,
     /// The moment at which the [follow-up question](super::unit::FollowUp) is asked. `None` if the run stays at the
@@ -75,6 +76,6 @@ pub struct BeatWording {
 
 /// Splits English or Chinese text into sentences.
 pub fn sentences(text: &str) -> Vec<&str> {
-    let untrimmed_sentences = text.split_inclusive(['。', '？', '?']).flat_map(|part| part.split_inclusive(". "));
+    let untrimmed_sentences = text.split_inclusive(['。', '？', '?', '\n']).flat_map(|part| part.split_inclusive(". "));
     untrimmed_sentences.map(str::trim).filter(|sentence| !sentence.is_empty()).collect()
 }

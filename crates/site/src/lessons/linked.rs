@@ -44,7 +44,7 @@ struct PreviewFigure {
 
 /// The first sentence of an English or Chinese text, without the asterisks that mark a phrase.
 fn first_sentence(text: &str) -> String {
-    let sentences = text.split_inclusive(['。', '？', '?']).flat_map(|part| part.split_inclusive(". "));
+    let sentences = text.split_inclusive(['。', '？', '?', '\n']).flat_map(|part| part.split_inclusive(". "));
     sentences.take(1).collect::<String>().trim().replace('*', "")
 }
 

@@ -92,9 +92,9 @@ pub struct FigureRule {
     pub chapter: String,
 }
 
-/// Joins the sentences of a narration, and removes the asterisks.
+/// Puts each beat of a narration on a line of its own, and removes the asterisks.
 pub(crate) fn plain_narration(sentences: &[String]) -> String {
-    sentences.join(" ").replace('*', "")
+    sentences.join("\n").replace('*', "")
 }
 
 impl ChapterText {

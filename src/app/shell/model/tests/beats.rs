@@ -246,7 +246,7 @@ fn check_order_of_events_and_sentences(mut tab: BrowserTab, card: impl Fn(&Brows
         let BeatText { text_before: before, highlighted_phrase: marked, text_after: after, .. } =
             card(&tab).beat.unwrap();
         let shown = [before.plain(&[]), marked.clone(), after.plain(&[])].concat();
-        let own = passage.sentences().pop().unwrap().replace('*', "");
+        let own = passage.texts().pop().unwrap().replace('*', "");
         assert!(shown != own && marked.is_empty(), "{}: {shown}", course.name());
         assert!(tab.page().context().references().unwrap().nodes.is_empty(), "{}: {own}", course.name());
         frames_ahead += 1;

@@ -19,7 +19,7 @@ fn beat_text(passage: Passage<'_>, course: &Course, session: &Session) -> Option
     let Some(reached_passage) = passage.reached_at(session.position()) else { return Some(BeatText::placeholder()) };
     // On the way to the next beat, the picture no longer matches the last sentence, so no phrase is highlighted.
     let (is_at_beat, passage) = (reached_passage.index == passage.index, reached_passage);
-    let mut earlier_sentences = passage.sentences();
+    let mut earlier_sentences = passage.texts();
     let current_sentence = earlier_sentences.pop()?;
     // The phrases to highlight are in one list, in which those of the answer follow those of the opening.
     let beat_index = passage.index + if passage.is_answer { course.beats().opening.len() } else { 0 };

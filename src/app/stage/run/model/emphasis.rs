@@ -74,7 +74,7 @@ impl<'a> RunContext<'a> {
         });
         let sentence = self.lesson_player.course().map(|course| {
             let passage = self.lesson_player.passage().and_then(|passage| passage.reached_at(session.position()));
-            let statement = passage.and_then(|passage| passage.sentences().pop()).unwrap_or(&course.words().says);
+            let statement = passage.and_then(|passage| passage.texts().pop()).unwrap_or(&course.words().says);
             let is_asking = self.has_open_question() && self.lesson_player.unfinished_passage().is_none();
             if is_asking { format!("{statement} {}", course.words().asks) } else { statement.to_owned() }
         });

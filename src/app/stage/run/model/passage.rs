@@ -13,7 +13,7 @@ use crate::session::Session;
 #[derive(Clone, Copy)]
 pub struct Passage<'a> {
     pub beats: &'a [Beat],
-    /// The text, with one sentence for each beat.
+    /// The text, with one line for each beat.
     text: &'a str,
     /// The index of the current beat.
     pub index: usize,
@@ -43,11 +43,15 @@ impl<'a> Passage<'a> {
         Some(Self { index: self.index.checked_sub(1)?, ..self })
     }
 
-    /// The sentences up to the current one. A lesson ends with a summary that starts with "Rule:", which has no beat
-    /// and is left out.
-    pub fn sentences(self) -> Vec<&'a str> {
+    /// The text of each beat up to the current one. A lesson ends with a summary that starts with "Rule:", which has no
+    /// beat and is left out.
+    pub fn texts(self) -> Vec<&'a str> {
         let prose = self.text.split_once(&label!("lessons-rule")).map_or(self.text, |(prose, _)| prose);
-        sentences(prose).into_iter().take(self.index + 1).collect()
+        let lines: Vec<&str> = prose.trim().lines().collect();
+        // A program may supply a lesson in the format of version 1.6, with one sentence per beat and no line breaks.
+        let mut texts = if lines.len() < self.beats.len() { sentences(prose) } else { lines };
+        texts.truncate(self.index + 1);
+        texts
     }
 }
 

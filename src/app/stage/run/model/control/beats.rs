@@ -105,7 +105,7 @@ impl RunControl<'_> {
         if is_passage_end && passage.ends_by_itself {
             self.seek_to_chapter();
         } else if !(is_passage_end || self.waits_for_reader(passage) || self.view_state.has_reduced_motion) {
-            let sentence_ms = passage.sentences().pop().map_or(0.0, reading_ms);
+            let sentence_ms = passage.texts().pop().map_or(0.0, reading_ms);
             // A decision also has a speech bubble to read.
             let callout_ms = callout_reading_ms(session).filter(|_| passage.beat().is_decision).unwrap_or(0.0);
             self.playback.wait((sentence_ms + callout_ms).max(BEAT_PAUSE_MIN_MS));

@@ -6,31 +6,34 @@ welcome-title = See how Raft works
 welcome-about = Raft lets several servers agree on the same data, even when some fail.
 welcome-story = Invent Raft
 welcome-story-about = Start with one server, break it, and fix it. 25 minutes, no background needed.
-welcome-choice = Just watch, or build it yourself in 25 minutes.
+welcome-choice = Just watch, or build Raft yourself in 25 minutes.
 welcome-election = Step through an election
 welcome-sandbox = Open the sandbox
-welcome-replicating = A client writes, and the value spreads.
-welcome-saved = A majority has saved the value.
+welcome-replicating = A client sends a value to be stored.
+welcome-saved = A majority of the servers have saved the value.
 welcome-crash = Select the leader to crash it.
 welcome-electing = The leader is gone, so the others elect a new one.
 welcome-survived = Server { $node } is the leader now, and the value has survived.
 welcome-toggle = Select any server to crash or restart it.
-welcome-waiting = Raft waits, because it needs a majority of { $need } servers, and has { $running } of { $all }.
+welcome-waiting = Raft has to wait: it needs { $need } running servers but has { $running ->
+    [0] none
+   *[other] only { $running }
+    }.
 welcome-restart = Select a crashed server to restart it.
 welcome-pause = Pause
 welcome-play = Play
 election-no-leader = Five servers, or nodes, need a leader.
-election-start = Without one, a node times out and starts an election.
+election-start = If none appears, a node times out and starts an election.
 election-select-node = Select a node to time it out.
 election-one-contender = { $nodes } can win this election. It needs { $need } votes.
 election-contenders = { $nodes } can still win. Each needs { $need } votes.
 election-contenders-and-losers = { $nodes } can still win, but { $losers } cannot.
-election-first-term = An election begins a numbered period, or term.
-election-select-rival = Select an arrow to deliver it, or another node to start a rival.
-election-select-arrow = Select an arrow to deliver it.
-election-candidate = A candidate votes for itself, and asks the others for their votes.
-election-later-candidate = The node has moved to a new term, in which earlier votes do not count.
-election-one-vote = A node has one vote per term.
+election-first-term = Each election starts a numbered period called a term.
+election-select-rival = Select an arrow to deliver it, or another node to add a candidate.
+election-select-arrow = Select an arrow to deliver its message.
+election-candidate = A candidate votes for itself and asks the others for their votes.
+election-later-candidate = This candidate is in a new term. Votes from earlier terms don’t count.
+election-one-vote = Each node gets one vote per term.
 election-vote-in-flight = A vote counts once it reaches the candidate.
 election-majority = A candidate needs votes from a majority of the nodes.
 election-old-term = A message from an earlier term no longer counts.
@@ -112,52 +115,60 @@ story-promised = ✗ told “{ $price } saved”,
 story-unavailable = but it is unavailable
 story-missing = but { $who } lacks it
 story-cannot-bid = cannot bid
-story-no-primary = no primary to bid at
+story-no-primary = no primary reachable
 story-bidding-stopped = bidding has stopped
-story-no-leader = no leader to bid at
+story-no-leader = no leader reachable
 story-which-leader = which leader is right?
 
 ## Callouts. A result and its reason have at most 20 words together.
 
 story-says-saved = { $price } is saved.
 story-says-commit = I commit everything up to { $price }.
-story-says-not-saved = { $price } is not saved yet.
-story-says-no-commit = I cannot commit { $price } yet.
-story-says-unaware = I do not know yet that { $price } is saved.
-story-says-on-disk = It is on my disk.
-story-says-no-wait = I have it, and I wait for no other server.
-story-says-copies = It is on { $have } of { $all } { $machines }, and I need { $need }.
+story-says-not-saved = { $price } isn’t saved yet.
+story-says-no-commit = I can’t commit { $price } yet.
+story-says-unaware = I don’t know yet that { $price } is saved.
+story-says-on-disk = It’s on my disk.
+story-says-no-wait = I have it, and I don’t wait for other servers.
+story-says-copies = It’s on { $have } of the { $all } { $machines }; { $need } copies are needed.
+story-says-enough-copies = It’s on { $have } of the { $all } { $machines }, and that’s enough.
 story-servers = servers
 story-nodes = nodes
-story-says-any-term = { $have } nodes store it, and I ignore that it is from term { $term }, not my term { $own }.
-story-says-old-term = { $have } nodes store it, but it is from term { $term }, not my term { $own }.
+story-says-any-term = { $have } nodes have it. It’s from an earlier term, but I ignore that.
+story-says-old-term = { $have } nodes have it, but it’s from term { $term } and I’m in term { $own }.
 story-says-store = I store { $price }.
 story-says-copy = The primary has sent me a copy.
 story-says-append = I append { $price } at index { $index }.
-story-says-no-check = I do not check what should come before it.
+story-says-no-check = I don’t check the entry before it.
 story-says-rejected = { $who } has rejected my request.
 story-says-grant = { $who } gets my vote.
 story-says-deny = No vote for { $who }.
 story-myself = myself
-story-says-asked = It has asked me for it.
+story-says-asked = It only had to ask.
 story-says-second-vote = I already voted for { $who }, but no rule forbids a second vote.
 story-says-voted = I already voted for { $who }.
-story-says-first-vote = I know of no vote of mine in term { $term }.
+story-says-first-vote = I hadn’t voted yet in term { $term }.
+story-says-forgotten-vote = I don’t remember voting in term { $term }.
 story-says-no-comparison = No rule tells me to compare our logs.
-story-says-only-lengths = I compare only lengths: its log has { $theirs } entries, and mine { $own }.
-story-says-only-terms = I compare only the last terms: it has { $theirs }, and I have { $own }.
-story-says-votes = I have { $have } of { $all } votes, and I need { $need }.
+story-says-only-lengths = I only compare log lengths: its length is { $theirs }, and mine is { $own }.
+story-says-only-terms = I only compare last terms: its last term is { $theirs }, and mine is { $own }.
+story-says-votes = I have { $have ->
+    [one] 1 vote
+   *[other] { $have } votes
+    }; { $need } are needed.
+story-says-enough-votes = I have { $have ->
+    [one] 1 vote
+   *[other] { $have } votes
+    }, and that’s enough.
 story-says-take-over = I become the primary.
 story-says-silence = No heartbeat arrived before my timer expired.
-story-says-leader = I am the leader.
+story-says-leader = I’m the leader.
 story-says-candidate = I ask for votes.
-story-says-timeout = My timer has expired, so I restart it and vote for myself.
+story-says-timeout = I timed out, so I vote for myself and restart my timer.
 
 ## The list of lessons
 
 story-section = The story
 tour-title = Raft in three minutes
-tour-about = One run shows an election, a write, a crash and a partition. No background is needed.
+tour-about = Watch Raft elect a leader, save a bid, and survive a crash and a partition. No background needed.
 tour-offer = For an overview, watch Raft in three minutes.
 tour-story = Invent Raft yourself
-tour-sandbox = Open this run in the sandbox

@@ -71,7 +71,7 @@ test("the first screen shows a commit, a crash by one click and an election, in 
   }, 20);
   assert.ok(await page.locator("a:visible, button:visible").count() <= 15);
   assert.ok((await page.locator(".welcome-text, .demo-caption").allInnerTexts()).join(" ").split(/\s+/).length < 70);
-  await watchFor("has saved the value");
+  await watchFor("have saved the value");
   await page.getByRole("button", { name: "Node 1, leader" }).click();
   await watchFor("the value has survived");
   assert.ok([...read].join(" ").split(/\s+/).length <= 100, [...read].join(" "));
@@ -95,6 +95,8 @@ for (const [language, query, options] of [["en", "", PHONE], ["zh", "", PHONE], 
       assert.deepEqual(await outOfView(page), []);
     }
     assert.match(await end.getAttribute("href"), /lesson=invent-raft/);
+    await page.locator(".lesson a[href*=election]").click();
+    await page.locator(".election-text").waitFor();
   });
 }
 

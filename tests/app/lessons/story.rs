@@ -271,20 +271,19 @@ fn at_every_beat_a_saved_bid_has_as_many_copies_as_its_design_demands() {
 #[test]
 fn the_tour_explains_each_term_where_it_first_uses_it() {
     let definitions = [
-        "Raft calls the servers nodes, and lets one, the leader, order the bids for the others, its followers",
-        "becomes a candidate in a new numbered round",
-        "Every node may vote",
-        "a majority, which is more than half",
-        "copy this entry into their own logs, at the same position, or index",
-        "A write is safe, or committed",
-        "steps down to be a follower",
-        "由其中一个（领导者）为其余节点（跟随者）",
-        "成为候选人，开始新的一轮",
-        "每个节点都可以投票",
-        "多数派，也就是过半的节点",
-        "把这个条目复制到",
-        "称为已提交",
-        "退位成为跟随者",
+        "They start as followers, and each waits a random time for a leader",
+        "times out first and becomes a candidate",
+        "Node 1 votes for itself",
+        "Two votes are already a majority",
+        "adds an entry to its ordered list of bids",
+        "on a majority, so it is committed",
+        "whose log is less up-to-date than its own",
+        "起初都是跟随者，等待领导者",
+        "最先超时，成为候选人",
+        "投票给自己",
+        "两票就是多数派",
+        "出价列表末尾添加一个条目",
+        "就算已提交",
     ];
     for code in raftwerk::text::TONGUES.iter().map(|language| language.code) {
         let errors = super::glossary::used_too_early(code, &reading_order(&tour(code), false), &definitions);

@@ -24,6 +24,10 @@ pub enum Event {
     Restarted(u8),
     Partitioned,
     Healed,
+    /// A message is dropped.
+    Dropped,
+    /// The last message in flight arrives.
+    Settled,
     /// A node appends a value to its log.
     Stored(u8, u64),
     /// A leader has committed this value, so its client is told that it is saved.
@@ -91,7 +95,8 @@ impl Cue {
         self
     }
 
-    /// The sentence defines a technical word, such as “heartbeat”, so playback pauses for the reader.
+    /// The sentence defines a technical word, such as “heartbeat”, so playback pauses for the reader. The tour only
+    /// allows more time.
     pub const fn defining_term(mut self) -> Self {
         self.beat.stops = true;
         self
@@ -124,6 +129,8 @@ impl Event {
             }
             Self::Partitioned => has_command(&|command| matches!(command, Command::Partition { .. })),
             Self::Healed => has_command(&|command| command == Command::Heal),
+            Self::Dropped => has_command(&|command| matches!(command, Command::Drop { .. })),
+            Self::Settled => sim.flights().next().is_none(),
             Self::Stored(node, value) => values_in_log(sim, id(node)).any(|stored_value| stored_value == value),
             Self::Saved(value) => is_saved(sim, value),
             Self::Sends(node) => has_event(

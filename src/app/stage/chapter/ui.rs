@@ -1,6 +1,7 @@
 //! Draws the [card](crate::app::stage::chapter::model::content::Card) beside the cluster: a chapter's progress bar,
 //! text, question and buttons. It also draws the outline of a lesson's proof.
 
+use crate::app::common::model::route::Subject;
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::{click_handler, segmented_control};
@@ -219,6 +220,11 @@ pub fn show_card(
                 } else if let Some(next_step) = &card.next_lesson {
                     <Button kind={ButtonKind::Primary} href={address::of_step(next_step)}>
                         { next_step.link_text() }
+                    </Button>
+                }
+                if card.offers_election {
+                    <Button size={ButtonSize::Small} href={address::of(Subject::Election)}>
+                        { label!("welcome-election") }
                     </Button>
                 }
                 if !other_buttons.is_empty() {

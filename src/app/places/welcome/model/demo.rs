@@ -155,13 +155,9 @@ impl Demo {
 
     /// What is happening, and what the visitor can do.
     pub fn caption(&self) -> (String, String) {
-        let (running_count, node_count, majority) =
-            (self.running_count(), self.session.sim().replicas(), self.majority());
+        let (running_count, majority) = (self.running_count(), self.majority());
         if running_count < majority {
-            return (
-                label!("welcome-waiting", running = running_count, all = node_count, need = majority),
-                label!("welcome-restart"),
-            );
+            return (label!("welcome-waiting", running = running_count, need = majority), label!("welcome-restart"));
         }
         let status_text = match self.session.leader() {
             _ if !self.is_write_acknowledged() => label!("welcome-replicating"),

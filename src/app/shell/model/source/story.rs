@@ -75,13 +75,14 @@ impl StorySource<'_> {
             && [Flaw::Stuck, Flaw::NoWinner].into_iter().any(|flaw| is_chapter_about(flaw) && flaw.holds(self.session))
     }
 
-    /// Whether each timer is labelled with its remaining time. That is for the chapters on heartbeats and terms, whose
-    /// failures depend on timing, and only while playback rests.
+    /// Whether each timer is labelled with its remaining time. That is for the story's chapters on heartbeats and
+    /// terms, whose failures depend on timing, and only while playback rests.
     fn shows_time_left(&self) -> bool {
         let has_short_timeouts = self.session.base().protocol.longest_timeout_us() <= DRAWN_TIMEOUT_MAX_US;
         let is_paused = self.context.reached_beat().is_some() || !self.context.is_moving;
         has_short_timeouts
             && is_paused
+            && !self.story_place.story.is_tour()
             && self.shows_bidders()
             && [Vocabulary::Heartbeats, Vocabulary::Terms].contains(&self.vocabulary())
     }
@@ -116,7 +117,7 @@ impl Source for StorySource<'_> {
         let to_client = |bidder: Bidder| NamedClient {
             is_referenced: self.context.reached_beat().is_some_and(|beat| beat.client == Some(bidder as u8)),
             is_selectable,
-            ..named_bidder(self.session, bidder, self.vocabulary())
+            ..named_bidder(self.session, bidder, self.story_place)
         };
         let mut clients: Vec<_> = Bidder::ALL.into_iter().filter(|_| self.shows_bidders()).map(to_client).collect();
         if self.is_paused_at_stall() {

@@ -186,7 +186,7 @@ fn a_copy_in_flight_arrives_before_the_verdict() {
     assert_eq!(card(&tab).verdict, None);
     tab.play(PageMsg::Tick(0.0));
     assert_eq!(card(&tab).verdict, Some(Verdict::Incorrect));
-    assert_eq!(receipts(&tab)[0], "Alice, ✓ $50 saved, no primary to bid at");
+    assert_eq!(receipts(&tab)[0], "Alice, ✓ $50 saved, no primary reachable");
 }
 
 #[test]

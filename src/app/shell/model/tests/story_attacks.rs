@@ -144,15 +144,22 @@ fn check_callout(tab: &BrowserTab, facts: &Facts) -> Option<String> {
     };
     let entry_term = |price| Some(u64::from(sim.log(id)?.get(own.iter().position(|&it| it == price)? as u64)?.epoch));
     let (all, has) = (u64::from(sim.replicas()), |phrase| text.contains(phrase));
-    let is_waiting = has("not saved") || has("cannot commit") || has("do not know yet");
-    let is_saved =
-        |price| applied(sim, id).contains(&price) != is_waiting && !(has("not saved") && facts.saved.contains(&price));
+    let is_waiting = has("isn’t saved") || has("can’t commit") || has("don’t know yet");
+    let is_saved = |price| {
+        applied(sim, id).contains(&price) != is_waiting && !(has("isn’t saved") && facts.saved.contains(&price))
+    };
     let is_true = match values[..] {
         [price] if has("saved") || has("commit") && has("$") => own.contains(&price) && is_saved(price),
-        [price, have, count, need] if has("It is on") => {
-            is_saved(price) && have <= stored(price) && count == all && (have < need) == is_waiting
+        [price, have, count, need] if has("copies are needed") => {
+            is_saved(price) && have <= stored(price) && count == all && have < need && is_waiting
         }
-        [price, have, term, current] if has("nodes store it") => {
+        [price, have, count] if has("It’s on") && has("enough") => {
+            is_saved(price) && have <= stored(price) && count == all && !is_waiting
+        }
+        [price, have] if has("from an earlier term") => {
+            is_saved(price) && have <= stored(price) && entry_term(price)? < u64::from(status.epoch)
+        }
+        [price, have, term, current] if has("nodes have it") => {
             is_saved(price)
                 && have <= stored(price)
                 && entry_term(price) == Some(term)
@@ -160,14 +167,20 @@ fn check_callout(tab: &BrowserTab, facts: &Facts) -> Option<String> {
         }
         [price] if has("I store") => own.last() == Some(&price) && !prices(&before, id).contains(&price),
         [price, index, ..] if has("I append") => own.get(usize::try_from(index).unwrap() - 1) == Some(&price),
-        [.., have, count, need] if has("votes, and I need") => {
-            count == all && (have >= need) == (status.role == RoleKind::Leader) && need == all / 2 + 1
+        [.., have, need] if has("I have") && has("are needed") => {
+            have < need && status.role != RoleKind::Leader && need == all / 2 + 1
         }
+        [.., have] if has("votes, and that’s enough") => have > all / 2 && status.role == RoleKind::Leader,
         [.., earlier] if has("second vote") && !has("myself") => {
             before.status(id)?.voted?.index() as u64 + 1 == earlier
         }
         _ if has("second vote") => before.status(id)?.voted == Some(id),
-        [_, term] if has("no vote of mine") => {
+        [_, term] if has("hadn’t voted") => {
+            let mut history =
+                (0..facts.session.position()).filter_map(|step| facts.session.after_step(step)?.status(id));
+            term == u64::from(status.epoch) && history.all(|past| past.epoch < status.epoch || past.voted.is_none())
+        }
+        [_, term] if has("don’t remember voting") => {
             let earlier = before.status(id)?;
             term == u64::from(status.epoch) && (earlier.epoch < status.epoch || earlier.voted.is_none())
         }

@@ -58,6 +58,8 @@ pub struct Card {
     pub counterexample_link: Option<&'static str>,
     /// The next step after a finished lesson.
     pub next_lesson: Option<NextStep>,
+    /// Whether the card also links to the election by hand.
+    pub offers_election: bool,
     /// The id of the lesson, whose challenge may belong to an assignment.
     pub lesson_id: Option<String>,
     /// Whether the lesson's graded challenge is over, so that the primary button can return to the assignment.

@@ -51,6 +51,8 @@ pub struct LessonPlayer {
     pub(super) beat_index: Option<usize>,
     /// Whether the lesson is playing as a figure in an article, and the reader has not intervened.
     pub(super) is_playing_figure: bool,
+    /// Whether the viewer of the tour has asked for the current beat. It then appears at once and waits for them.
+    pub(crate) is_paging: bool,
 }
 
 impl LessonPlayer {

@@ -23,6 +23,8 @@ pub struct Passage<'a> {
     pub ends_by_itself: bool,
     /// Whether the chapter has gone on to its question, its result or its end.
     pub is_finished: bool,
+    /// Whether the current beat's sentence appears while its event is still playing.
+    is_sentence_early: bool,
 }
 
 impl<'a> Passage<'a> {
@@ -34,10 +36,15 @@ impl<'a> Passage<'a> {
         self.index + 1 == self.beats.len()
     }
 
+    /// Whether the current beat's sentence may be shown at `position`.
+    pub fn shows_beat_at(self, position: u64) -> bool {
+        self.is_finished || self.is_sentence_early || position >= self.beat().position
+    }
+
     /// The passage at the latest beat whose sentence may be shown at `position`. While the run is still playing towards
     /// the current beat, that is the previous one, or `None` if there is none.
     pub fn reached_at(self, position: u64) -> Option<Self> {
-        if self.is_finished || position >= self.beat().position {
+        if self.shows_beat_at(position) {
             return Some(self);
         }
         Some(Self { index: self.index.checked_sub(1)?, ..self })
@@ -116,6 +123,7 @@ impl LessonPlayer {
             is_answer,
             ends_by_itself: !is_answer || course.beat_wording().ends_with_result,
             is_finished: self.beat_index.is_none(),
+            is_sentence_early: self.is_paging,
         })
     }
 
@@ -131,6 +139,7 @@ impl LessonPlayer {
             return;
         };
         self.beat_index = passage.beats.iter().position(|beat| beat.position >= position);
+        self.is_paging = false;
         self.arrive(session);
     }
 }

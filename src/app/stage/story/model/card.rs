@@ -128,14 +128,26 @@ impl StoryChapter<'_> {
         self.story_place.story.is_tour() && !self.run.view_state.has_reduced_motion
     }
 
+    /// The text until the run reaches the first beat. The tour keeps the last sentence of the previous chapter.
+    fn text_before_first_beat(&self) -> BeatText {
+        let StoryPlace { story, chapter_index, .. } = self.story_place;
+        let previous_chapter = story.chapters[..chapter_index].last().filter(|_| story.is_tour());
+        match previous_chapter.and_then(|chapter| story.text_of(chapter).says.last()) {
+            Some(sentence) => beat_text(&without_highlight(sentence), /* earlier */ None),
+            None => BeatText::placeholder(),
+        }
+    }
+
     /// The card while the opening or the answer is being told.
     fn beat_card(&self, passage: Passage<'_>) -> Card {
         let sentences = if passage.is_answer { self.answer_sentences() } else { &self.story_place.text.says };
-        // The previous sentence usually stays above the current one. It is left out if a new rule needs that space.
+        // The previous sentence usually stays above the current one. It is left out if a new rule needs that space, and
+        // in the tour, which shows one thing at a time.
         let has_new_rule = invented_rules(self.run, self.story_place).iter().any(|rule| rule.is_new);
+        let shows_previous = !has_new_rule && !self.story_place.story.is_tour();
         let text_at = |reached_passage: Passage<'_>| {
             let previous_sentence =
-                reached_passage.index.checked_sub(1).filter(|_| !has_new_rule).and_then(|index| sentences.get(index));
+                reached_passage.index.checked_sub(1).filter(|_| shows_previous).and_then(|index| sentences.get(index));
             let sentence = sentences.get(reached_passage.index)?;
             // On the way to the next beat, the picture no longer matches the sentence, so no phrase is highlighted.
             let sentence =
@@ -146,7 +158,7 @@ impl StoryChapter<'_> {
         let reached_passage = self.run.session.and_then(|session| passage.reached_at(session.position()));
         Card {
             headline: self.heading(),
-            beat: reached_passage.map_or_else(|| Some(BeatText::placeholder()), text_at),
+            beat: reached_passage.map_or_else(|| Some(self.text_before_first_beat()), text_at),
             buttons: [continue_button()].into_iter().chain(has_play_pause.then(|| self.play_pause_button())).collect(),
             ..Card::default()
         }
@@ -165,7 +177,7 @@ impl StoryChapter<'_> {
                 Some(Button { effect: Effect::GoToChapter(chapter_index + 1), ..continue_button() })
             }
             _ if story.is_tour() && next_lesson.is_some() => {
-                Some(Button { style: ButtonStyle::Secondary, text: label!("tour-sandbox"), ..continue_button() })
+                Some(Button { style: ButtonStyle::Secondary, text: label!("election-sandbox"), ..continue_button() })
             }
             _ => (!course.is_open() && next_lesson.is_none()).then(continue_button),
         };
@@ -183,6 +195,7 @@ impl StoryChapter<'_> {
             question: Some(text.asks.clone()).filter(|question| !question.is_empty()),
             instruction: is_repair.then(|| label!("story-prepared-attack")),
             choices: (0..).map(StudentResponse::Choice).zip(&course.words().choices).map(choice).collect(),
+            offers_election: story.is_tour() && next_lesson.is_some(),
             next_lesson,
             buttons: forward_button.into_iter().chain(play_button).collect(),
             ..Card::default()

@@ -10,6 +10,7 @@ use crate::app::stage::cluster::view::clients::{NamedClient, RECEIPT_LINES_MAX, 
 use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::NO_TERM;
 use crate::label;
+use crate::lesson::StoryPlace;
 use crate::lesson::story::{
     self, BID_LATENCY_US, Bid, Bidder, Flaw, Status, Vocabulary, bids, is_saved, leaders, receipts,
 };
@@ -41,8 +42,6 @@ fn receipt(story::Receipt { bid, status }: story::Receipt, vocabulary: Vocabular
 /// A label that says why a bidder cannot simply bid: it reaches no leader, or several.
 pub fn bidding_obstacle(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> Option<Receipt> {
     let text = match (reachable_leaders(session.sim(), bidder).count(), vocabulary) {
-        // Several servers are shown before leaders have been introduced, so having no leader is no failure yet.
-        (0, Vocabulary::Server) if session.sim().replicas() > 1 => return None,
         (0, Vocabulary::Server) => label!("story-cannot-bid"),
         (0, _) if vocabulary < Vocabulary::Roles => label!("story-no-primary"),
         (0, _) => label!("story-no-leader"),
@@ -75,11 +74,12 @@ pub fn mark_endless_wait(client: &mut NamedClient) {
     client.receipts = most_important_receipts(receipts);
 }
 
-pub fn named_bidder(session: &Session, bidder: Bidder, vocabulary: Vocabulary) -> NamedClient {
+pub fn named_bidder(session: &Session, bidder: Bidder, story_place: StoryPlace<'_>) -> NamedClient {
+    let vocabulary = story_place.clip.vocabulary;
+    // The viewer of the tour places no bids, so the obstacle would only distract from the election.
+    let obstacle = bidding_obstacle(session, bidder, vocabulary).filter(|_| !story_place.story.is_tour());
     let bidder_receipts = receipts(session).into_iter().filter(|receipt| receipt.bid.bidder == bidder);
-    let labels = bidder_receipts
-        .map(|outcome| receipt(outcome, vocabulary))
-        .chain(bidding_obstacle(session, bidder, vocabulary));
+    let labels = bidder_receipts.map(|outcome| receipt(outcome, vocabulary)).chain(obstacle);
     NamedClient {
         name: bidder_name(bidder),
         receipts: most_important_receipts(labels.collect()),

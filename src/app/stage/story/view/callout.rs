@@ -14,7 +14,7 @@ use crate::lesson::story::{Status, Vocabulary, is_saved, offset_of, receipts, va
 use crate::raft::checks::RuleName;
 use crate::raft::{ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::TraceEventKind;
+use crate::sim::{Command, TraceEventKind};
 
 struct Narrator<'a> {
     session: &'a Session,
@@ -34,6 +34,14 @@ impl Narrator<'_> {
         self.session.base().protocol.changes().contains(&name)
     }
 
+    /// Whether a node keeps its vote only in memory and has restarted.
+    fn may_have_forgotten_vote(&self, node: ReplicaId) -> bool {
+        let mut past_actions = self.session.actions().iter().filter(|action| action.step < self.session.position());
+        let is_restart = |command| matches!(command, Command::Restart { replica, .. } if replica == node);
+        self.has_rule_change("volatile_vote")
+            && past_actions.any(|action| action.command.as_command().is_some_and(is_restart))
+    }
+
     fn price_at(&self, node: ReplicaId, offset: u64) -> Option<String> {
         values_in_log(self.session.sim(), node).nth(offset.try_into().ok()?).map(price)
     }
@@ -47,7 +55,7 @@ impl Narrator<'_> {
             (_, Vocabulary::Server) => label!("story-says-on-disk"),
             (1, _) => label!("story-says-no-wait"),
             _ => label!(
-                "story-says-copies",
+                if copy_count < copies_needed { "story-says-copies" } else { "story-says-enough-copies" },
                 have = copy_count,
                 all = sim.replicas(),
                 machines = node_word,
@@ -89,7 +97,7 @@ impl Narrator<'_> {
         let (entry_term, leader_term) = (sim.log(*node)?.get(offset)?.epoch, sim.status(*node)?.epoch);
         let reason_text = match outcome {
             _ if self.vocabulary < Vocabulary::Logs => self.copy_count_text(*node, copy_count)?,
-            Outcome::Commit => label!("story-says-any-term", have = copy_count, term = entry_term, own = leader_term),
+            Outcome::Commit => label!("story-says-any-term", have = copy_count),
             _ => label!("story-says-old-term", have = copy_count, term = entry_term, own = leader_term),
         };
         Some((result_text, reason_text))
@@ -116,7 +124,9 @@ impl Narrator<'_> {
             }
             _ if self.vocabulary < Vocabulary::Terms => is_granted.then(|| label!("story-says-asked"))?,
             RuleName::UpToDate if self.vocabulary < Vocabulary::Logs => {
-                label!("story-says-first-vote", term = self.session.sim().status(callout.node)?.epoch)
+                let may_have_forgotten = self.may_have_forgotten_vote(callout.node);
+                let message_id = if may_have_forgotten { "story-says-forgotten-vote" } else { "story-says-first-vote" };
+                label!(message_id, term = self.session.sim().status(callout.node)?.epoch)
             }
             RuleName::UpToDate if self.has_rule_change("longest_log_wins") => {
                 label!("story-says-only-lengths", theirs = log_lengths?.theirs, own = log_lengths?.own)
@@ -135,11 +145,10 @@ impl Narrator<'_> {
 
     /// A candidate has counted its votes.
     fn describe_tally(&self, callout: &Callout, decision: &Decision) -> Option<Statement> {
-        let (vote_count, node_count) = (callout.reason.counted_nodes.len(), self.session.sim().replicas());
+        let vote_count = callout.reason.counted_nodes.len();
         let tally_text = label!(
-            "story-says-votes",
+            if callout.outcome == Outcome::Win { "story-says-enough-votes" } else { "story-says-votes" },
             have = vote_count,
-            all = node_count,
             need = decision.check.number(&["majority", "quorum"])?
         );
         let tally = self.session.sim().votes(callout.node)?;

@@ -40,7 +40,7 @@ fn the_caption_is_true_after_any_sequence_of_clicks() {
             }
             let (text, crashed) =
                 (demo.caption().0, demo.scene.nodes.iter().filter(|node| node.role.is_none()).count());
-            assert_eq!(text.starts_with("Raft waits"), crashed >= 3, "{seed}: {text}");
+            assert_eq!(text.starts_with("Raft has to wait"), crashed >= 3, "{seed}: {text}");
             assert!(!text.contains("survived") || leader_has_value(&demo), "{seed}: {text}");
         }
     }

@@ -14,6 +14,8 @@ use crate::lesson::{Course, Stage};
 
 /// The shortest pause at a beat, in milliseconds, so that the reader can see what the picture highlights.
 const BEAT_PAUSE_MIN_MS: f64 = 1_500.0;
+/// The tour does not wait for the reader at a definition or a key moment, but multiplies the reading time by this.
+const DEFINITION_READING_FACTOR: f64 = 1.6;
 
 impl RunControl<'_> {
     /// Starts the chapter's opening beats or, once the student has responded, those of the answer. Returns false if
@@ -63,7 +65,7 @@ impl RunControl<'_> {
 
     /// Plays to a beat. With reduced motion, it jumps there.
     pub(super) fn play_beat(&mut self, index: usize) {
-        self.lesson_player.beat_index = Some(index);
+        (self.lesson_player.beat_index, self.lesson_player.is_paging) = (Some(index), false);
         let Some((passage, session)) = self.lesson_player.passage().zip(self.runs.session_mut()) else { return };
         let position = passage.beat().position;
         if position > session.position() && !self.view_state.has_reduced_motion {
@@ -86,13 +88,16 @@ impl RunControl<'_> {
     /// Whether the current beat waits until the reader presses *Continue*. In an embedded figure, only a decisive beat
     /// does: one that shows a node's decision or, in *Invent Raft*, any from the turning point of the chapter on.
     fn waits_for_reader(&self, passage: Passage<'_>) -> bool {
+        if self.is_during_tour() {
+            return self.lesson_player.is_paging;
+        }
         let decisive_index = self.deciding_story_beat(passage.is_answer);
         let is_decisive = decisive_index.map_or(passage.beat().is_decision, |index| passage.index >= index);
         passage.beat().stops && (is_decisive || !self.lesson_player.is_playing_figure)
     }
 
     /// Whether the next chapter starts without a click.
-    fn auto_advances(&self) -> bool {
+    pub(super) fn auto_advances(&self) -> bool {
         self.lesson_player.course().is_some_and(Course::auto_advances)
     }
 
@@ -105,7 +110,8 @@ impl RunControl<'_> {
         if is_passage_end && passage.ends_by_itself {
             self.seek_to_chapter();
         } else if !(is_passage_end || self.waits_for_reader(passage) || self.view_state.has_reduced_motion) {
-            let sentence_ms = passage.texts().pop().map_or(0.0, reading_ms);
+            let factor = if passage.beat().stops && self.is_during_tour() { DEFINITION_READING_FACTOR } else { 1.0 };
+            let sentence_ms = factor * passage.texts().pop().map_or(0.0, reading_ms);
             // A decision also has a speech bubble to read.
             let callout_ms = callout_reading_ms(session).filter(|_| passage.beat().is_decision).unwrap_or(0.0);
             self.playback.wait((sentence_ms + callout_ms).max(BEAT_PAUSE_MIN_MS));

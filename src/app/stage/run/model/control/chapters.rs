@@ -46,6 +46,7 @@ impl RunControl<'_> {
                     self.play_to_chapter();
                 }
             }
+            LessonMsg::Next if self.is_during_tour() => self.show_next_tour_sentence(),
             LessonMsg::Next if self.lesson_player.unfinished_passage().is_some() => self.go_to_next_beat(),
             // A goal that a shared link has set is a single task, with no chapter after it.
             LessonMsg::Next if self.lesson_player.course().is_some_and(Course::is_standalone_goal) => {
@@ -78,13 +79,11 @@ impl RunControl<'_> {
                 }
             }
             LessonMsg::Back => {
-                if self.go_to_previous_beat() || self.is_at_very_first_beat() {
-                    return self.playback.stop();
+                // Between two sentences, the first step back only returns to the one on display.
+                if self.is_during_tour() && self.is_between_sentences() {
+                    self.go_back();
                 }
-                if let Some(course) = &mut self.lesson_player.course {
-                    course.go_back();
-                }
-                self.seek_to_chapter();
+                self.go_back();
             }
             LessonMsg::Answer(answer) => {
                 self.lesson_player.answer = answer;
@@ -98,6 +97,17 @@ impl RunControl<'_> {
                 self.show_chapter(self.lesson_player.beat_index.is_some());
             }
         }
+    }
+
+    /// Returns to the previous beat, question or chapter.
+    fn go_back(&mut self) {
+        if self.go_to_previous_beat() || self.is_at_very_first_beat() {
+            return self.playback.stop();
+        }
+        if let Some(course) = &mut self.lesson_player.course {
+            course.go_back();
+        }
+        self.seek_to_chapter();
     }
 
     pub(super) fn go_to_next_chapter(&mut self) {
@@ -177,6 +187,8 @@ impl RunControl<'_> {
         if self.is_before_chapter() && self.lesson_player.unfinished_passage().is_none() {
             *self.notice = None;
             self.play_to_chapter();
+        } else if self.is_during_tour() {
+            self.resume_tour();
         } else {
             self.update_lesson(LessonMsg::Next);
         }
@@ -203,7 +215,7 @@ impl RunControl<'_> {
 
     /// Loads the current chapter's run if necessary. Plays to its moment if `is_animated`, and otherwise jumps there.
     pub(crate) fn show_chapter(&mut self, is_animated: bool) {
-        self.lesson_player.beat_index = None;
+        (self.lesson_player.beat_index, self.lesson_player.is_paging) = (None, false);
         self.enter_included_lesson();
         let Some(course) = &mut self.lesson_player.course else { return };
         // A chapter about overlapping majorities builds its run from the nodes that the student has selected.

@@ -12,6 +12,7 @@ mod playback;
 mod question;
 mod story;
 mod toolbar;
+mod tour;
 mod viewpoint;
 mod walkthrough;
 

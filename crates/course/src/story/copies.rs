@@ -5,7 +5,7 @@
 //! its setup, its steps, and a cue for each sentence. `Write(1, 2)` sends bid 2 to node 1; the cues `Stored(1, 2)` and
 //! `Saved(2)` wait until that bid is in its log, and until it is committed.
 
-use super::cues::Event::{Crashed, HasFlaw, Leads, Partitioned, Receives, Restarted, Saved, Sends, Stored, TimesOut};
+use super::cues::Event::{Crashed, HasFlaw, Leads, Partitioned, Receives, Saved, Sends, Stored, TimesOut};
 use super::cues::{at, same_moment};
 use super::design::{
     EndingWith, FIRST_BID, ProtocolDesign, SHORT_WAIT, chapter, clip_after_attack, repair_chapter, watch_chapter,
@@ -204,7 +204,7 @@ pub fn waiting_for_both() -> Vec<Chapter> {
     let only_primary_clip = async_copy_design(2).clip(
         FIRST_BID,
         &crash_each_in_turn,
-        &[at(Saved(2)).marking_bidder(Alice).with_callout(), at(Restarted(2)), at(HasFlaw(Stuck)).marking(&[2])],
+        &[at(Saved(2)).marking_bidder(Alice).with_callout(), at(Stored(2, 2)), at(HasFlaw(Stuck)).marking(&[2])],
     );
     let three_servers_clip = wait_for_all_design(3).clip(
         FIRST_BID,

@@ -66,15 +66,17 @@ pub fn free_voting() -> Vec<Chapter> {
         &[same_moment()],
         &[
             at(TimesOut(2)).marking(&[1, 2]),
-            at(Decides(3, GrantVote, RuleName::UpToDate)),
-            at(Decides(3, GrantVote, RuleName::OneVote)),
+            // The candidates' votes for each other arrive before node 3's, so they decide both elections.
+            at(Decides(2, GrantVote, RuleName::OneVote)),
+            at(Decides(1, GrantVote, RuleName::OneVote)),
             at(HasFlaw(TwoLeaders)),
         ],
     );
     let bidding_steps = [Write(2, 1), SHORT_WAIT, Write(1, 2)];
     // The clip stops before Alice's bid is answered. Node 3 already has Bob's bid at that index, and would confirm hers
     // without storing it.
-    let cues = [at(Saved(1)).marking_bidder(Bob), at(Stored(1, 2)).marking_bidder(Alice), same_moment().marking(&[3])];
+    let cues =
+        [at(Saved(1)).marking_bidder(Bob), at(Stored(1, 2)).marking_bidder(Alice), same_moment().marking(&[1, 2])];
     let split_brain_clip = design.clip(TWO_CANDIDATES, &bidding_steps, &cues);
     // The three repairs: require all three votes (and still two copies), vote once per term, or vote only once ever.
     let unanimous_vote_clip = design.with_quorums(3, 2).clip(

@@ -9,7 +9,7 @@
 //! their entries at one log index.
 
 use super::copies::ISOLATE_FIRST;
-use super::cues::Event::{Crashed, Decides, HasFlaw, Healed, Leads, Receives, Restarted, Stored, TimesOut};
+use super::cues::Event::{Decides, HasFlaw, Leads, Receives, Restarted, Stored, TimesOut};
 use super::cues::{Cue, at, same_moment};
 use super::design::{
     EndingWith, FIRST_BID, ProtocolDesign, SHORT_WAIT, clip_after_attack, repair_chapter, watch_chapter,
@@ -176,7 +176,7 @@ pub fn anyone_may_win() -> Vec<Chapter> {
         &[
             same_moment().marking(&[1]),
             same_moment().marking_entry(&[2, 3], 2).marking_bidder(Bob),
-            at(Healed),
+            at(TimesOut(1)),
             at(Decides(3, RejectVote, RuleName::UpToDate)),
         ],
     );
@@ -280,7 +280,7 @@ pub fn counting_copies() -> Vec<Chapter> {
             same_moment(),
             at(Decides(1, RefuseCommit, RuleName::OwnTerm)).marking_bidder(Alice).key_moment(),
             at(Decides(1, Commit, RuleName::OwnTerm)),
-            at(Crashed(1)),
+            at(Restarted(3)),
             at(Decides(2, RejectVote, RuleName::OneVote)),
             at(Decides(2, RejectVote, RuleName::UpToDate)),
         ],

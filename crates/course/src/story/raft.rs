@@ -63,7 +63,7 @@ pub fn raft() -> Vec<Chapter> {
         manually_elected_raft.clip(
             old_entry_on_majority(),
             node_3_campaigns_twice(),
-            &[same_moment().marking_entry(&[1, 2], 2), at(Leads(3)).marking_bidder(Alice)],
+            &[at(Restarted(3)).marking_entry(&[1, 2], 2), at(Leads(3)).marking_bidder(Alice)],
         ),
     ];
     let majority_attack = raft.attack_chapter(

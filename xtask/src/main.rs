@@ -86,12 +86,14 @@ enum Task {
 
 #[derive(Clone, Copy, ValueEnum)]
 enum Fix {
-    /// Only the lessons and the rule demos
+    /// Only the lessons, the rule demos and the record of translations
     Lessons,
     /// The still figures of the reading pages
     Figures,
     /// The first picture, the reference screenshots and the animation
     Pictures,
+    /// Confirm that the translations still hold where only the English has changed
+    Translations,
 }
 
 // Arguments that are passed on to the `raftwerk` command unchanged.
@@ -123,6 +125,7 @@ fn execute(task: Task) -> Result<ExitCode> {
         Task::Fix { part: Some(Fix::Lessons), .. } => test::regenerate_lessons()?,
         Task::Fix { part: Some(Fix::Figures), lesson, .. } => test::regenerate_figures(lesson.as_deref())?,
         Task::Fix { part: Some(Fix::Pictures), quick, .. } => test::regenerate_pictures(quick)?,
+        Task::Fix { part: Some(Fix::Translations), .. } => test::confirm_translations()?,
         Task::Dist { quick, base_url } => {
             let directory = if quick { build::quick_site()? } else { build::release_site(base_url.as_deref())? };
             eprintln!("The static site is in {}. See docs/guides/hosting.md.", directory.display());

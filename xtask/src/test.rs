@@ -305,13 +305,22 @@ pub(crate) fn regenerate() -> Result<()> {
     regenerate_lessons()
 }
 
-/// Rewrites the lessons and the rule demos from their scripts, then checks them against their text.
+/// Rewrites the lessons and the rule demos from their scripts, then checks them against their text. Also refreshes
+/// the record of translations, which fails if only the English of a text has changed.
 pub(crate) fn regenerate_lessons() -> Result<()> {
     format::rustfmt(&[])?;
     // `cargo run` would resolve features without the dev-dependencies, and compile the library a second time.
     run(cargo_for_product("build").args(["--bin", "generate-course", "--test", "app"]))?;
     run(&mut Command::new(target_dir().join("debug/generate-course")))?;
-    run(cargo_test().args(["--test", "app", "lessons::"]))
+    run(cargo_test().args(["--test", "app", "lessons::"]))?;
+    run(cargo_test().args(TRANSLATION_TESTS).env("RAFTWERK_WRITE", "1"))
+}
+
+const TRANSLATION_TESTS: [&str; 3] = ["--test", "app", "text::translations::"];
+
+/// Records every translation as matching its present English text.
+pub(crate) fn confirm_translations() -> Result<()> {
+    run(cargo_test().args(TRANSLATION_TESTS).env("RAFTWERK_CONFIRM_TRANSLATIONS", "1"))
 }
 
 /// Rewrites the still figures of the reading pages.

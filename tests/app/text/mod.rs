@@ -3,4 +3,5 @@
 pub mod locales;
 mod sentences;
 mod stable;
+mod translations;
 mod vocabulary;

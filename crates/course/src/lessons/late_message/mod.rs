@@ -38,20 +38,24 @@ fn overtake(script: &mut Script) -> Result<(Chapter, FlightName), String> {
     script.idle_briefly();
     script.await_delivery(1, 2)?;
     let rejection = script.decision_after(later_request_sent.position, 2, RejectRequest, RuleName::Consistency)?;
+    script.await_delivery(2, 1)?;
+    let retry = script.beat_now().marking_nodes(&[1]);
+    script.await_delivery(1, 2)?;
+    claim(script.log(2).len() == 3, "the retry carries both entries")?;
     script.await_all_messages();
     claim(
         script.nodes().all(|node| script.log(node).len() == 3) && script.commit_index(1) == 3,
         "all three are committed",
     )?;
-    // Choices: "accepts it" leaves node 2 with two entries, and "rejects it" with one.
+    // Choices: "accept it" leaves node 2 with two entries, and "reject it" with one.
     let chapter = Chapter::choices(&[2, 1].map(node_2_has_entries))
-        .on_screen("log nextIndex")
+        .on_screen("log")
         .opening_beats(&[
             request_held.marking_nodes(&[1]),
             request_held.marking_nodes_at_index(&[1], 2),
             later_request_sent.marking_nodes_at_index(&[1], 3),
         ])
-        .answer_beats(&[rejection]);
+        .answer_beats(&[rejection.with_playback_pause(), retry]);
     Ok((chapter, held_request))
 }
 

@@ -23,29 +23,26 @@ fn cluster(seed: u64, latency_ms: (u32, u32), timeout_ms: u32) -> Script {
     Script::from_run(raft_with_timing(3, (timeout_ms, 2 * timeout_ms), latency_ms)).rebuild(|run| run.seed = seed)
 }
 
-/// Runs through the next election. Returns the last timeout of its winner, and the win.
-fn elect(script: &mut Script, term: u32) -> Result<[Beat; 2], String> {
-    let mut timeout_beats = Vec::new();
-    while script.leaders().is_empty() {
-        let earlier_candidates = script.candidates();
-        script.run_until("an election", |script| script.candidates() != earlier_candidates)?;
-        let new_candidates = script.candidates().into_iter().filter(|node| !earlier_candidates.contains(node));
-        timeout_beats.extend(new_candidates.map(|node| script.beat_now().marking_nodes(&[node])));
+/// Sets the time left on each node's election timer, so that only one candidate's messages are in the picture.
+fn set_timers(script: &mut Script, timers_ms: &[(u8, u32)]) {
+    for &(node, left_ms) in timers_ms {
+        script.act(Command::SetTimeout { replica: id(node), after_us: 1_000 * left_ms });
     }
-    let leader = script.leaders()[0];
-    claim(script.term(leader) == term, "the first attempt succeeds")?;
-    let timeout_beat =
-        timeout_beats.into_iter().rfind(|beat| beat.nodes == [leader]).ok_or("the leader has timed out")?;
-    let win_beat = script.decision_after(timeout_beat.position, leader, Win, RuleName::MajorityVotes)?;
+}
+
+/// Runs through the next election, which `node` must win unopposed. Returns its timeout and its win.
+fn elect(script: &mut Script, node: u8) -> Result<[Beat; 2], String> {
+    let (candidate, timeout_beat) = script.await_candidate()?;
+    let win_beat = script.await_win(node)?;
+    claim(candidate == node && script.candidates().is_empty(), "the winner has no rival")?;
     Ok([timeout_beat, win_beat])
 }
 
 /// Node 1 gets both votes, but times out again before either arrives.
 fn livelock_chapter(script: &mut Script) -> Result<Chapter, String> {
-    // The others wait as long as the range allows, so that only one candidate's messages are in the picture.
-    for (node, after_us) in [(1, 10_000), (2, 299_000), (3, 299_000)] {
-        script.act(Command::SetTimeout { replica: id(node), after_us });
-    }
+    // Node 1 times out at 150 ms, and its requests reach the others before they time out.
+    script.wait_ms(140);
+    set_timers(script, &[(1, 10), (2, 299), (3, 299)]);
     let start_beat = script.beat_now();
     let (candidate, timeout_beat) = script.await_candidate()?;
     script.run_until("its second term", |script| script.term(candidate) == 2)?;
@@ -68,6 +65,7 @@ fn livelock_chapter(script: &mut Script) -> Result<Chapter, String> {
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut local_run = cluster(seed, LOCAL_LATENCY_MS, 150);
+    set_timers(&mut local_run, &[(1, 180), (2, 240), (3, 280)]);
     let start_beat = local_run.beat_now().marking_nodes(&[1, 2, 3]);
     let [timeout_beat, win_beat] = elect(&mut local_run, 1)?;
     let mut chapters = vec![Chapter::text().on_screen("sequence").opening_beats(&[start_beat, timeout_beat, win_beat])];
@@ -76,6 +74,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     chapters.push(livelock_chapter(&mut worldwide_run)?);
 
     let mut long_timeout_run = cluster(seed, WORLDWIDE_LATENCY_MS, 5_000);
+    set_timers(&mut long_timeout_run, &[(1, 6_000), (2, 8_000), (3, 9_000)]);
     let start_beat = long_timeout_run.beat_now();
     chapters.push(
         Chapter::yes_if(leads(ANY_NODE))
@@ -86,10 +85,9 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     );
 
     long_timeout_run.await_all_messages();
-    let leader = long_timeout_run.leaders()[0];
-    long_timeout_run.crash(leader);
+    set_timers(&mut long_timeout_run, &[(2, 6_000), (3, 8_000)]);
+    long_timeout_run.crash(1);
     let crash_beat = long_timeout_run.beat_now();
-    let followers: Vec<u8> = long_timeout_run.nodes().filter(|&node| node != leader).collect();
     let election_beats = elect(&mut long_timeout_run, 2)?;
     claim(long_timeout_run.session.holds(leaderless_for_ms(4_001), RUN_START), "the outage lasts more than 4 s")?;
     chapters.push(
@@ -97,7 +95,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::choices(&[leaderless_for_ms(4_000)])
             .in_run(2)
             .on_screen("sequence")
-            .opening_beats(&[crash_beat.marking_nodes(&[leader]), crash_beat.marking_nodes(&followers)])
+            .opening_beats(&[crash_beat.marking_nodes(&[1]), crash_beat.marking_nodes(&[2, 3])])
             .answer_beats(&election_beats)
             .exercise(super::figure_16::challenge::spec)
             .use_as_thumbnail(),

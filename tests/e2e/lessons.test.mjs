@@ -340,7 +340,7 @@ test("a lesson shows the panel that it refers to, and the next lesson shows its 
 test("a lesson can be embedded, and opens in full at the same chapter", async () => {
   const it = await open(browser, `${server.address}?embed&lesson=redirects-and-leases&chapter=6&beat=last`, { viewport: { width: 640, height: 460 } });
   const { page } = it;
-  await page.getByText("Which value will node 2 return?").waitFor();
+  await page.getByText("What will node 2 return?").waitFor();
   assert.equal(await page.locator(".clock-rate").textContent(), "clock 50 %");
   assert.match(await page.getByRole("link", { name: "Open in Raftwerk" }).getAttribute("href"), /\/\?lesson=redirects-and-leases&chapter=6$/);
   await page.locator(".choices button").first().click();

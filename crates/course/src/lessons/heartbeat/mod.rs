@@ -23,6 +23,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let win_beat = script.await_win(1)?;
     script.await_all_messages();
     claim(script.nodes().all(|node| script.log(node) == [1, 1]), "every node has the second entry")?;
+    claim(script.commit_index(1) == 1, "the second entry is not committed")?;
     let rejection_beat = script.decision_after(win_beat.position, 2, RejectRequest, RuleName::Consistency)?;
     // Will all three nodes get the entry at index 2? Offsets count from 0, so that is offset 1.
     let chapter_1 = Chapter::yes_if(Condition::Copies { offset: 1, count: 3 })
@@ -49,7 +50,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Choices: "one" or "three" copies.
     let chapter_2 = Chapter::choices(&[1, 3].map(|count| Condition::Copies { offset: 2, count }))
         .in_run(1)
-        .on_screen("log")
+        .on_screen("log matchIndex")
         .opening_beats(&[acknowledgement_beat.marking_nodes(&[2, 3]), write_beat.marking_nodes_at_index(&[1], 3)])
         .answer_beats(&answer_beats);
 

@@ -11,9 +11,9 @@ use crate::prelude::*;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Clients, play, challenge::spec).minutes(5);
 
-/// Node 2 replaces node 1 and commits x = 2, and then a client reads at node 1. Returns the beats before the partition,
-/// at the commit and at the read.
-fn read_at_old_leader(script: &mut Script) -> Result<[Beat; 3], String> {
+/// Node 2 replaces node 1 and commits x = 2, and then a client reads at node 1. Returns the beats at the start, at a
+/// read before the partition, at the commit and at the second read.
+fn read_at_old_leader(script: &mut Script) -> Result<[Beat; 4], String> {
     script.force_timeout(1);
     script.await_all_messages();
     script.write(1, 1);
@@ -22,6 +22,10 @@ fn read_at_old_leader(script: &mut Script) -> Result<[Beat; 3], String> {
     script.add_client(Writes::Set);
     let initial_beat = script.beat_now();
     claim(script.nodes().all(|node| script.value_of_x(node) == Some(1)), "x is 1 everywhere")?;
+    script.client_read();
+    script.await_delivery(CLIENT, 1)?;
+    let first_read_beat = script.beat_now();
+    script.await_all_messages();
     script.partition(&[&[2, 3], &[1, CLIENT]]);
     script.force_timeout(2);
     script.await_all_messages();
@@ -29,12 +33,12 @@ fn read_at_old_leader(script: &mut Script) -> Result<[Beat; 3], String> {
     script.await_all_messages();
     let commit_beat = script.decision_after(initial_beat.position, 2, Commit, RuleName::OwnTerm)?;
     script.client_read();
-    Ok([initial_beat, commit_beat, script.beat_now()])
+    Ok([initial_beat, first_read_beat, commit_beat, script.beat_now()])
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut stale_read_script = Script::new(3, seed, Timeouts::Forced).without_rule("round_for_reads");
-    let [initial_beat, commit_beat, read_sent_beat] = read_at_old_leader(&mut stale_read_script)?;
+    let [initial_beat, first_read_beat, commit_beat, read_sent_beat] = read_at_old_leader(&mut stale_read_script)?;
     stale_read_script.run_until("the response", |script| script.is_answered(1))?;
     let response_beat = stale_read_script.beat_now();
     claim(
@@ -48,9 +52,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut chapters = vec![
         Chapter::text()
             .on_screen("receipts machine")
-            .opening_beats(&[initial_beat.marking_nodes(&[1]), initial_beat.clone()]),
-        // The student predicts whether node 1 returns 1 or 2. The condition that holds is the right answer.
-        // Choices: x is "1" or "2".
+            .opening_beats(&[initial_beat.marking_nodes(&[1]), first_read_beat.marking_nodes(&[1])]),
+        // Choices: "x = 1", "x = 2" or "an error".
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 1, x }))
             .on_screen("receipts machine partition")
             .opening_beats(&[commit_beat, read_sent_beat.marking_client(1)])
@@ -63,7 +66,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     ];
 
     let mut read_index_script = Script::new(3, seed, Timeouts::Forced);
-    let [_, _, read_sent_beat] = read_at_old_leader(&mut read_index_script)?;
+    let [.., read_sent_beat] = read_at_old_leader(&mut read_index_script)?;
     read_index_script.await_delivery(CLIENT, 1)?;
     let confirmation_beat = read_index_script.beat_now();
     read_index_script.wait_ms(1_000);

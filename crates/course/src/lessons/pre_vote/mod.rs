@@ -39,9 +39,12 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let heal_beat = script.beat_now();
     script.run_until("the end of node 1's leadership", |script| script.role(1) != Some(RoleKind::Leader))?;
     let step_down_beat = script.decision_after(heal_beat.position, 1, StepDown, RuleName::HigherTerm)?;
-    let chapter_1 = Chapter::yes_if(leads(1))
+    claim(script.votes(3) == [3], "node 3 has only its own vote")?;
+    let message_beat = Beat { position: step_down_beat.position - 1, ..step_down_beat.marking_nodes(&[3]) };
+    // Choices: node 1 steps down "once node 3 wins", and otherwise "on first contact".
+    let chapter_1 = Chapter::choices(&[leads(3)])
         .opening_beats(&[isolation_beat, isolation_end_beat, heal_beat])
-        .answer_beats(&[step_down_beat]);
+        .answer_beats(&[message_beat, step_down_beat]);
 
     let (mut pre_vote_run, [_, timeout_beat, _]) = isolate_node_3(seed, true)?;
     let heal_beat = pre_vote_run.beat_now().marking_nodes(&[3]);

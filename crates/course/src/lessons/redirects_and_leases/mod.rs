@@ -75,7 +75,7 @@ fn play_slow_clock(seed: u64) -> Result<(Script, Chapter), String> {
     claim(script.value_of_x(3) == Some(2) && value == Some(1), "node 2 returns a stale value")?;
     let answer_beats = [script.beat_now().marking_nodes(&[2]), await_response(&mut script)?];
     claim(script.violates(Property::LinearizableReads), "the read is not linearizable")?;
-    // Choices: x is "1" or "2".
+    // Choices: "x = 1", "x = 2" or "nothing".
     let chapter = Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
         .in_run(1)
         .on_screen("receipts lease machine clock")
@@ -93,7 +93,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     // The redirect is still in flight, so the client still takes node 1 for the leader.
     claim(script.log(1).is_empty() && script.session.sim().clients()[0].believes() == id(1), "node 1 appends nothing")?;
     let mut chapters = vec![
-        Chapter::yes_if(Condition::Entries { node: 1, count: 1 })
+        Chapter::choices_from_text()
             .on_screen("receipts client log")
             .opening_beats(&[request_beat.marking_nodes(&[2]), request_beat.marking_client(1)])
             .answer_beats(&[script.beat_now().marking_nodes(&[1])]),
@@ -121,9 +121,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let candidacy_beat = script.beat_now();
     script.await_delivery(3, 1)?;
     claim(script.has_noted(Note::Ignored { from: id(3), term: 2 }), "node 1 ignores the RequestVote")?;
+    claim(script.log(1) == script.log(3), "their logs are identical")?;
     chapters.push(
-        Chapter::yes_if(leads(3))
-            .on_screen("receipts lease")
+        Chapter::choices_from_text()
+            .on_screen("receipts lease log")
             .opening_beats(&[candidacy_beat.marking_nodes(&[3]), candidacy_beat.marking_nodes(&[1, 3])])
             .answer_beats(&[script.decision_after(candidacy_beat.position, 1, RejectVote, RuleName::LeaderContact)?]),
     );

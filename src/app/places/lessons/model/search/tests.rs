@@ -120,7 +120,7 @@ fn a_sentence_that_may_not_apply_to_raft_names_its_source() {
     let (search, _) = search("en");
     let changed = "From a run with a disabled or changed rule";
     for (sentence, origin) in [
-        ("This time, the followers have acknowledged the heartbeat without running the consistency check.", changed),
+        ("This time, the followers never run the consistency check.", changed),
         ("Controller 1 cannot learn of the later epoch.", changed),
         (
             "The primary has crashed, but Alice’s $50 is safe on the backup.",

@@ -98,6 +98,12 @@ test("a selected figure runs its chapter in place, and nothing loads the simulat
   await page.locator("#chapter-1 > .scene figure a:focus").waitFor();
 });
 
+test("an exercise runs in place, with the controls that it needs", async (t) => {
+  const page = await visit(t, "read/en/leader-reads.html", STATIC);
+  await page.locator("#chapter-4 > figure a").click();
+  await page.frameLocator("iframe").getByRole("button", { name: "Heal", exact: true }).waitFor();
+});
+
 test("the list of lessons and a lesson's Share lead to the reading pages", async (t) => {
   const titleAfter = async (page, name) => {
     const [tab] = await Promise.all([page.context().waitForEvent("page"), page.getByRole("link", { name }).click()]);

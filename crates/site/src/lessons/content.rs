@@ -200,6 +200,11 @@ impl Content {
         })
     }
 
+    /// Joins beats, which are on separate lines, into a paragraph. Chinese has no space between sentences.
+    pub(super) fn paragraph(&self, beats: &str) -> String {
+        beats.replace('\n', if self.language == "zh" { "" } else { " " })
+    }
+
     /// A message without arguments. The tests of the locales check that each id exists.
     pub(super) fn label<'a>(&'a self, id: &'a str) -> &'a str {
         self.labels.get(id).map_or(id, String::as_str)

@@ -11,7 +11,7 @@ use crate::pages::escape;
 /// Splits a text before its concluding “Rule:”, and renders both parts as paragraphs. The second may be empty.
 fn text_and_rule(content: &Content, text: &str) -> [String; 2] {
     let (text, rule) = text.split_at(text.find(content.label("lessons-rule")).unwrap_or(text.len()));
-    [element("p", text), element(r#"p class="rule""#, rule)]
+    [element("p", &content.paragraph(text)), element(r#"p class="rule""#, rule)]
 }
 
 /// A question that asks why, with the reason against each wrong choice.
@@ -32,10 +32,16 @@ fn follow_up_html(content: &Content, follow_up_text: &Chapter) -> String {
     .concat()
 }
 
-/// An exercise can be solved only in the application, so the article shows its explanation without collapsing it.
-fn exercise_html(content: &Content, chapter_text: &Chapter) -> String {
-    [element("p", &chapter_text.says), question(chapter_text), text_and_rule(content, &chapter_text.then).concat()]
-        .concat()
+/// An exercise needs the controls that its text names, so a link runs it in place. Its explanation is not collapsed,
+/// because reading alone cannot solve it.
+fn exercise_html(chapter_ref: ChapterRef<'_>, exercise: &Chapter) -> String {
+    [
+        element("p", &exercise.says),
+        question(exercise),
+        chapter_ref.figure("", "&beat=follow-up"),
+        text_and_rule(chapter_ref.content, &exercise.then).concat(),
+    ]
+    .concat()
 }
 
 fn chapter_html(chapter_ref: ChapterRef<'_>, chapter: &Chapter) -> String {
@@ -45,11 +51,11 @@ fn chapter_html(chapter_ref: ChapterRef<'_>, chapter: &Chapter) -> String {
     // empty figure still provides the link to the application.
     let mut html = chapter_ref
         .with_figure(&opening_html, "", &question_html)
-        .unwrap_or_else(|| [opening_html, chapter_ref.figure(""), question_html].concat());
+        .unwrap_or_else(|| [opening_html, chapter_ref.figure("", ""), question_html].concat());
     if !chapter.then.is_empty() {
         // The rule concludes the lesson, so it is not collapsed.
         let [answer_html, rule_html] = text_and_rule(content, &chapter.then);
-        let answer_html = element("p", &chapter.shows) + &answer_html;
+        let answer_html = element("p", &content.paragraph(&chapter.shows)) + &answer_html;
         html += &collapsed_details(
             content.label("reading-answer"),
             &chapter_ref.with_optional_figure(&answer_html, "-result", ""),
@@ -57,7 +63,7 @@ fn chapter_html(chapter_ref: ChapterRef<'_>, chapter: &Chapter) -> String {
         html += &rule_html;
     }
     html.extend(chapter.why.as_ref().map(|follow_up_text| follow_up_html(content, follow_up_text)));
-    html.extend(chapter.exercise.as_ref().map(|chapter_text| exercise_html(content, chapter_text)));
+    html.extend(chapter.exercise.as_ref().map(|exercise| exercise_html(chapter_ref, exercise)));
     chapter_ref.section(&html)
 }
 
@@ -109,4 +115,25 @@ pub(super) fn article(content: &Content, lesson: &Lesson, lesson_text: &LessonTe
         }
     }
     html
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::path::Path;
+
+    #[test]
+    fn an_article_joins_its_beats_and_has_the_controls_that_it_names() {
+        for language in ["en", "zh"] {
+            let content = Content::read(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../.."), language).unwrap();
+            assert!(content.label("reading-lesson-note").contains(content.label("reading-play")));
+            for (lesson, text) in &content.lessons {
+                let html = article(&content, lesson, text);
+                assert!(html.lines().all(|line| line.ends_with('>')), "{}", lesson.name);
+                assert!(!html.contains("。 "), "{}", lesson.name);
+                let exercises = text.chapters.iter().filter(|chapter| chapter.exercise.is_some());
+                assert_eq!(html.matches("beat=follow-up").count(), exercises.count(), "{}", lesson.name);
+            }
+        }
+    }
 }

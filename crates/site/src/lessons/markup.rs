@@ -34,10 +34,6 @@ pub(super) fn question(chapter: &Chapter) -> String {
     element(r#"p class="question""#, &chapter.asks) + &list
 }
 
-fn figure(html: &str, url: &str, caption: &str) -> String {
-    format!("<figure>{html}\n<figcaption>{}</figcaption></figure>\n", link(url, caption))
-}
-
 /// A chapter of a lesson, numbered from 1.
 #[derive(Clone, Copy)]
 pub(super) struct ChapterRef<'a> {
@@ -67,10 +63,7 @@ impl ChapterRef<'_> {
             escape(description)
         );
         // `play` names a part of the chapter, such as `answer`, that the caption's link starts playing.
-        let figure = match play {
-            Some(play) => figure(&image, &format!("{}&play={play}", self.url()), self.content.label("reading-play")),
-            None => self.figure(&image),
-        };
+        let figure = self.figure(&image, &play.as_ref().map(|play| format!("&play={play}")).unwrap_or_default());
         let class = if *width > NARROW_FIGURE_MAX { "scene wide" } else { "scene" };
         Some(format!("<div class=\"{class}\"><div>\n{html_before}</div>{figure}<div>\n{html_after}</div></div>\n"))
     }
@@ -80,9 +73,11 @@ impl ChapterRef<'_> {
         self.with_figure(html_before, name_suffix, html_after).unwrap_or_else(|| [html_before, html_after].concat())
     }
 
-    /// A figure whose caption opens the chapter in the application.
-    pub(super) fn figure(self, html: &str) -> String {
-        figure(html, &self.url(), self.content.label("reading-run"))
+    /// A figure whose caption runs the chapter, with `parameters` added to its URL. Every caption has the same label,
+    /// because the note at the top of an article quotes it.
+    pub(super) fn figure(self, html: &str, parameters: &str) -> String {
+        let caption = link(&(self.url() + parameters), self.content.label("reading-play"));
+        format!("<figure>{html}\n<figcaption>{caption}</figcaption></figure>\n")
     }
 
     /// The title and the controls of a page. The checkbox that expands all answers and the button that closes a running

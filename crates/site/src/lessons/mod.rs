@@ -47,7 +47,7 @@ impl Site {
             let page = Page {
                 language: &content.language,
                 title,
-                description: &description(summary),
+                description: &description(&content.paragraph(summary)),
                 content: &format!("<article>\n{html}</article>\n"),
                 navigation_label: content.label("reading-contents"),
                 navigation: &navigation::navigation(content, all_translations, name, section),

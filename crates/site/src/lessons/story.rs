@@ -12,8 +12,7 @@ use serde_json::Value;
 
 /// Joins sentences into a paragraph, without the asterisks that mark phrases.
 fn join_sentences(chapter_ref: ChapterRef<'_>, sentences: &[String]) -> String {
-    let separator = if chapter_ref.content.language == "zh" { "" } else { " " };
-    sentences.join(separator).replace('*', "")
+    chapter_ref.content.paragraph(&sentences.join("\n")).replace('*', "")
 }
 
 /// Renders the wrong repairs, and then the right one followed by `rule_html`. A *trial* is the run that tries out

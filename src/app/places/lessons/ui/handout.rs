@@ -10,7 +10,8 @@ pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
     let question_item = |(chapter_index, wording, _): (usize, &ChapterWording, Option<StudentResponse>)| {
         html! {
             <li value={(chapter_index + 1).to_string()}>
-                { wording.says.clone() }
+                // A line break between beats prints as a space, which Chinese does not use.
+                { wording.says.replace("。\n", "。") }
                 { " " }
                 <b>{ wording.asks.clone() }</b>
                 <p class="answer-space">

@@ -185,7 +185,6 @@ reading-all-lessons = All lessons
 reading-open = Open in the simulator
 reading-all-answers = Show all answers
 reading-answer = Answer
-reading-run = Run this step
 reading-play = Play this run
 reading-close = Close the simulator
 reading-questions = Common questions

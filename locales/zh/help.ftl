@@ -185,7 +185,6 @@ reading-all-lessons = 全部课程
 reading-open = 在模拟器中打开
 reading-all-answers = 显示全部答案
 reading-answer = 答案
-reading-run = 运行这一步
 reading-play = 播放这次运行
 reading-close = 关闭模拟器
 reading-questions = 常见问题

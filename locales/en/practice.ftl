@@ -68,6 +68,7 @@ practice-missed =
     }
 practice-rule-own-term = A leader advances commitIndex only to an entry from its current term.
 practice-rule-majority = A leader commits an entry only when it knows that the entry is stored on a majority of the nodes.
+practice-rule-votes = A candidate needs votes from a majority of the nodes.
 practice-replay = Replay
 practice-open = Open this run in the simulator
 practice-progress = Your progress: { $correct } of { $total } correct

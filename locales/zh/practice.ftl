@@ -64,6 +64,7 @@ practice-rule = 起决定作用的规则
 practice-missed = 需要复习的规则
 practice-rule-own-term = 领导者只能把 commitIndex 推进到属于其当前任期的条目。
 practice-rule-majority = 领导者只有确认多数节点已存储某个条目后，才能提交它。
+practice-rule-votes = 候选人需要获得过半节点的选票。
 practice-replay = 重播
 practice-open = 在模拟器中打开这次运行
 practice-progress = 你的进度：共 { $total } 题，答对 { $correct } 题

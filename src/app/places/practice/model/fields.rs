@@ -41,12 +41,14 @@ pub(super) fn node_or_event_options(problem: &Problem) -> Vec<(u64, String)> {
 }
 
 /// The text of a rule, for quoting it alone. The two commit rules have a text of their own here, because their usual
-/// one mentions an "index N" that only the full list of rules defines.
+/// one mentions an "index N" that only the full list of rules defines. So does the rule for winning an election,
+/// whose usual text covers joint configurations, which no problem has.
 #[must_use]
 pub fn rule_wording(rule: &ProtocolRule) -> String {
     match rule.id {
         "raft-own-term" => label!("practice-rule-own-term"),
         "raft-majority-match" => label!("practice-rule-majority"),
+        "raft-majority-votes" => label!("practice-rule-votes"),
         _ => wording(rule),
     }
 }

@@ -11,6 +11,7 @@ use crate::scenario::Run;
 use crate::session::Session;
 use std::collections::{BTreeMap, BTreeSet};
 
+mod extensions;
 mod fields;
 mod solver;
 

@@ -17,13 +17,13 @@ const TITLE_MAX = 80;
 const ENGLISH = {
   entrances: {
     run: ["Opening a shared run", "Raftwerk simulates a Raft cluster in your browser. You can step through this run and change it."],
-    election: ["Opening an election", "You time out the nodes of a Raft cluster, and deliver each vote yourself."],
+    election: ["Opening an election", "You time out the nodes of a Raft cluster and deliver each vote yourself."],
     figure: ["Opening an interactive figure", "It simulates a Raft cluster, which you can step through and change."],
     lesson: ["Opening a lesson", "Raftwerk teaches Raft with a simulated cluster in your browser."],
     lecture: ["Opening a lecture", "It shows a simulated Raft cluster, one step at a time."],
     walkthrough: ["Opening a walkthrough", "It guides you through a simulated Raft cluster, one step at a time."],
-    table: ["Opening a cluster’s state", "You can edit the logs and terms, and then run the cluster."],
-    homework: ["Opening a homework assignment", "You solve its Raft problems in your browser, without an account."],
+    table: ["Opening a cluster’s state", "You can edit the logs and terms, then run the cluster."],
+    homework: ["Opening a homework assignment", "You solve Raft problems in your browser, without an account."],
     problem: ["Opening a practice problem", "You decide what a Raft node does, and Raftwerk checks your answer."],
     page: ["Opening Raftwerk", "Raftwerk simulates a Raft cluster in your browser."],
   },

@@ -38,7 +38,7 @@ title-cluster = { $count ->
        *[other] { $protocol } with { $count } nodes
     }
 page-new-cluster = New cluster
-page-new-cluster-preview = This is a preview of the new cluster. Your current run stays among your earlier runs, under Lessons.
+page-new-cluster-preview = This is a preview of the new cluster. Your current run is kept with your earlier runs, under Lessons.
 page-replay-in = Replay in
 menu-compare-with = Compare with { $protocol }
 page-all-settings = All settings
@@ -192,7 +192,7 @@ share-your-run = your run
 share-this-lesson = Share this lesson
 share-this-task = Share this task
 share-link = Link
-share-ending = The answer stops at
+share-ending = Play the answer until
 share-ending-option = { $time }: { $headline }
 share-image-or-video = Image or video
 share-for-slides = for slides
@@ -285,7 +285,7 @@ lessons-story-parts = Parts of the story
 lessons-path-end = The end of the path
 lessons-see-summary = See your summary
 lessons-your-progress = Your progress
-lessons-open-challenges = Open challenges
+lessons-open-challenges = Unsolved challenges
 lessons-what-next = Where to go next
 lessons-offer-practice = Apply the rules to new problems, with feedback on every answer.
 lessons-offer-lab = Check your own Raft
@@ -294,10 +294,10 @@ lessons-kraft-course = From Raft to KRaft
 lessons-offer-kraft = See how Kafka changes the protocol, and why.
 lessons-still-a-majority = One side still has a majority: { $nodes }.
 lessons-select-three = Select three nodes.
-lessons-select-more = You have { $nodes }. Select { $count } more.
+lessons-select-more = You have selected { $nodes }. Select { $count } more.
 lessons-select-other-nodes = Select nodes to change your choice.
-lessons-groups-share = The two groups share { $nodes }. Your candidate, { $candidate }, lacks x = 7, and a voter that has it rejects the request.
-lessons-all-voters-store = All three voters store x = 7. So { $candidate } wins, but has the entry.
+lessons-groups-share = The two groups share { $nodes }. Your candidate, { $candidate }, lacks x = 7, and a voter that has it votes no.
+lessons-all-voters-store = All three voters store x = 7, so { $candidate } wins, but it has the entry.
 lessons-impossible = It is impossible, because…
 lessons-band-holders = store x = 7
 lessons-band-voters = your voters
@@ -314,7 +314,7 @@ lessons-course-about = Twelve lessons without the story, for lectures and for re
 lessons-electives = More lessons
 lessons-electives-about = Take them in any order.
 lessons-teachers = For teachers
-lessons-teachers-ready = A 50-minute lecture and a graded homework, each one link.
+lessons-teachers-ready = A 50-minute lecture and graded homework, with one link for each.
 lessons-teachers-assignment = Homework that the page grades. Results are collected here too.
 lessons-handling-faults = Handling faults
 lessons-faults-about = Delayed messages, stale leaders and broken links.
@@ -330,8 +330,8 @@ lessons-outages-about = Published failures, simplified. Find the cause, then app
 lessons-completed = completed
 lessons-seen = seen
 lessons-skipped = { $count ->
-    [one] One chapter repeats the story, and was skipped.
-   *[other] { $count } chapters repeat the story, and were skipped.
+    [one] One chapter repeats the story and was skipped.
+   *[other] { $count } chapters repeat the story and were skipped.
   }
 lessons-outline = Outline of the argument
 lessons-outline-short = Outline
@@ -339,7 +339,7 @@ lessons-outline-empty = The steps that you choose appear here.
 lessons-run-score = { $correct } of { $total } correct
 near-miss-latest = The read returned { $value }, which is still the latest committed value.
 near-miss-concurrent = The read returned { $value }, but it began before the write of { $latest } was committed, so that is allowed.
-near-miss-terms = There are several leaders, but each has a term of its own, which is allowed.
+near-miss-terms = There are several leaders, but in different terms, which is allowed.
 lessons-solved = solved
 lessons-solved-count = { $solved } of { $count } challenges solved
 lessons-missed = Questions to review
@@ -366,12 +366,12 @@ challenge-actions-left = { $count } { $count ->
         [one] action
        *[other] actions
     } and { $seconds } s left
-challenge-obstacle = The picture shows the obstacle.
-challenge-out-of-time = The time is up.
+challenge-obstacle = The picture shows what went wrong.
+challenge-out-of-time = Time is up.
 challenge-out-of-actions = No actions are left, and waiting would not reach the goal.
-challenge-forbidden = This run has an action that the challenge does not allow.
+challenge-forbidden = This run includes an action that the challenge does not allow.
 challenge-not-allowed = This challenge does not allow that action.
-challenge-is-over = No further action is possible. Undo one, or try again.
+challenge-is-over = No more actions are allowed. Undo one or try again.
 challenge-before-start = The challenge starts later. Step forward to its start.
 lessons-no-match = Nothing matches your search. Try other words.
 lessons-results = Results
@@ -379,9 +379,9 @@ lessons-tool = Tool
 lessons-not-modelled = Not modelled
 tool-experiment = Measure the probability of a split vote, or the time to elect or commit, over many seeds.
 tool-search = Search random runs for a counterexample to a safety property.
-tool-change = Disable or alter a rule, and see whether that is safe.
-tool-election = Shows who can win an election, how likely a split vote is, and why the other nodes cannot win.
-tool-entries = Shows which entries are safe to apply, and which can still be overwritten.
+tool-change = Disable or alter a rule and see whether that is safe.
+tool-election = See who can win an election, how likely a split vote is, and why the other nodes cannot win.
+tool-entries = See which entries are safe to apply and which can still be overwritten.
 tool-sequence = A sequence diagram of all messages.
 tool-network = Set the latency, loss, duplication and reordering of messages, and add clients.
 tool-disks = Make a disk slow, stall it, or lose its data.
@@ -389,10 +389,10 @@ tool-branches = Compare two branches of a run, or the same run in Raft and KRaft
 tool-membership = Add, remove or replace voters and learners.
 # The questions about a limit are only searched, never shown. Semicolons separate them.
 limit-byzantine = Byzantine faults
-limit-byzantine-about = Raft assumes that every node follows the protocol. It has no defence against malicious nodes or forged messages. That takes a protocol such as PBFT, with 3f + 1 nodes for f faulty ones.
+limit-byzantine-about = Raft assumes that every node follows the protocol. It has no defence against malicious nodes or forged messages. Tolerating those takes a protocol such as PBFT, with 3f + 1 nodes for f faulty ones.
 limit-byzantine-questions = What if a node lies or is malicious?; Is Raft Byzantine fault tolerant (BFT)?; Raft vs PBFT and blockchains; security against attackers
 limit-protocols = Paxos
-limit-protocols-about = Raft and Multi-Paxos give the same guarantees at a similar cost. To be easier to understand, Raft elects only a node with an up-to-date log and allows no gaps in it. Paxos lets any node lead and then recover the missing entries.
+limit-protocols-about = Raft and Multi-Paxos give the same guarantees at a similar cost. To be easier to understand, Raft elects only a node with an up-to-date log and allows no gaps in the log. Paxos lets any node lead and then recover the missing entries.
 limit-protocols-questions = Raft vs Paxos; Why is Raft easier to understand than Multi-Paxos?; understandability
 limit-zab = Zab and Viewstamped Replication
 limit-zab-about = Both use a leader, majorities and numbered periods, as Raft does. They synchronize the logs in a separate phase after an election, whereas Raft repairs them during normal replication. ZooKeeper uses Zab.
@@ -445,7 +445,7 @@ lessons-copy-link-answers-hidden = Copy link, answers hidden
 lessons-copy-my-result = Copy my result
 lessons-print-questions-and-answers = Print questions and answers
 lessons-next-lesson = Next lesson
-lessons-successor = This lesson is replaced by:
+lessons-successor = This lesson has been replaced by:
 lessons-watch = Watch what happens…
 lessons-show-the-answer = Show the answer
 lessons-correct = Correct!

@@ -1,6 +1,6 @@
 ### Disks, and work that takes time.
 
-action-sync-blocking = { $node } now takes { $duration } to sync its disk, and runs no task meanwhile.
+action-sync-blocking = { $node } now takes { $duration } to sync its disk and does nothing else meanwhile.
 action-sync-background = { $node } now takes { $duration } to sync its disk, in the background.
 action-apply-time = { $node } now takes { $duration } to apply each { $entry_word }.
 action-snapshot-time = { $node } now takes { $duration } to write a snapshot.
@@ -46,7 +46,7 @@ note-released = { $node } sends { $count } withheld { $count ->
 note-acknowledged-synced = { $node } has not synced { $entry } yet, so it acknowledges only what precedes it.
 note-sync-interrupted = { $node } loses the writes that it had not synced yet. It had acknowledged none of them.
 note-backup-restored = { $node }’s disk returns to its state at { $time }.
-note-backup-lacks = { $node }’s disk returns to its state at { $time }, and loses { $lost }.
+note-backup-lacks = { $node }’s disk returns to its state at { $time } and loses { $lost }.
 note-no-backup = { $node } has no backup, so it stays down.
 note-log-damaged = { $node }’s disk loses { $lost }.
 note-entry-not-in-log = { $node } stays down, because { $entry } is not in its log or is covered by a snapshot.
@@ -66,7 +66,7 @@ slow-shorten-sync = Shorten the sync time.
 slow-shorten-apply = Shorten the apply time.
 slow-shorten-snapshot = Shorten the snapshot time.
 
-outlook-unproven-during-work = No election was found that this node wins. Work in progress can still change the votes.
+outlook-unproven-during-work = No election was found that this node can win. Work in progress can still change the votes.
 answer-includes-syncs = This includes the disk { $count ->
         [one] sync
        *[other] syncs

@@ -39,10 +39,13 @@ kraft-leader-change-appended = { $node } appends a LeaderChange record at { $off
 kraft-high-watermark = { $node }’s { GLOSSARY("high-watermark", "high watermark") } advances to { $to }. All records below that offset are { GLOSSARY("committed", "committed") }.
 kraft-high-watermark-waits = A { GLOSSARY("majority", "majority") } has reached offset { $majority }, but { $node } cannot commit until a majority has the first record of the current epoch, at { $epoch_start }.
 kraft-fell-back = { $from } fetches from offset { $now }, although it had already reached offset { $before }. The node has lost part of its log.
-kraft-high-watermark-stays = { $node }’s { GLOSSARY("high-watermark", "high watermark") } stays at { $at } because only { $have } of the { $need } required voters { $have ->
-        [one] has
-       *[other] have
-    } fetched past that offset.
+kraft-high-watermark-stays = { $node }’s { GLOSSARY("high-watermark", "high watermark") } stays at { $at } because only { $have } { $have ->
+        [one] voter has
+       *[other] voters have
+    } fetched past that offset; { $need } { $need ->
+        [one] is
+       *[other] are
+    } needed.
 kraft-request-timed-out = { $node }’s request to { $peer } timed out and can be retried.
 kraft-backoff-over = { $node }’s retry backoff for { $peer } has expired.
 kraft-begin-quorum-skipped = { $node } skips BeginQuorumEpoch because all other voters have fetched recently.
@@ -83,8 +86,8 @@ kraft-why-leader-active = After a successful Fetch, a follower rejects PreVote r
 kraft-why-leader-rejects = A leader rejects every PreVote request, so a node that has only lost contact cannot start an election against it (KIP-996).
 kraft-why-one-vote = A voter grants at most one vote per epoch, and a candidate votes for itself. The vote is persisted before the response is sent, so it survives a restart.
 kraft-why-majority = A candidate wins if it receives votes from a majority of the voters, counting its own vote. It loses once the rejections make a majority impossible.
-kraft-why-late-response = Responses are matched to requests by correlation ID. Late responses and responses from older epochs are ignored.
-kraft-why-fenced = A request from an older epoch is rejected. The response carries the current epoch, which the sender adopts.
+kraft-why-late-response = Responses are matched to requests by correlation ID. Late responses and responses from earlier epochs are ignored.
+kraft-why-fenced = A request from an earlier epoch is rejected. The response carries the current epoch, which the sender adopts.
 kraft-why-not-leader = Only the leader handles Fetch requests and accepts writes. Other nodes redirect the sender to the leader, if one is known.
 kraft-why-fetch = The leader holds a Fetch request until new data is available or the maximum wait time expires. Each request acknowledges all records before its fetch offset.
 kraft-why-truncated = A Fetch request includes the follower’s last fetched epoch and log end offset. If the logs diverge, the leader returns the offset where that epoch (or an earlier one) ends in its own log. The follower truncates its log and fetches again.

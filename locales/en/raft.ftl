@@ -77,7 +77,7 @@ raft-read-waits = { $node } delays the read until an entry from its current term
 
 raft-why-election-restriction = A node votes only for a candidate whose log is at least as up-to-date as its own. The voter compares the terms of the last entries first, then the log lengths. This ensures that the winner has every entry committed in an earlier term.
 raft-why-leader-active = After hearing from a leader, a node grants no votes until the minimum election timeout has elapsed. This prevents a rejoining node from disrupting a healthy leader.
-raft-why-stale-term = Terms act as a logical clock. A node rejects or ignores messages from older terms, and becomes a follower when it sees a newer term.
+raft-why-stale-term = Terms act as a logical clock. A node rejects or ignores messages from earlier terms. It becomes a follower when it sees a higher term.
 raft-why-one-vote = A node votes at most once per term. It persists votedFor before responding, so the vote survives a restart.
 raft-why-majority = A candidate needs votes from a majority of the voters, counting its own vote. Any two majorities overlap and each node votes at most once per term, so a term has at most one leader.
 raft-why-election-safety = At most one leader can be elected per term (Election Safety).

@@ -25,7 +25,7 @@ editor-copy = Copy link to table
 editor-share = Share this table
 editor-link = Link to this table
 editor-return = Edit table
-editor-resumed = This is the table that you had open earlier. “Load current state” shows the state of the run, and keeps this table as a draft.
+editor-resumed = This is the table that you had open earlier. “Load current state” shows the state of the run and keeps this table as a draft.
 editor-unsaved = The browser could not save this table. Copy the link to the table to keep your work.
 editor-unsaved-paste = The browser could not save this table. Confirm it, then copy its link to keep your work.
 editor-draft-name = “{ $title }” ({ $count ->
@@ -34,7 +34,7 @@ editor-draft-name = “{ $title }” ({ $count ->
     })
 editor-cells-too-long = The cells were not pasted, because the table would have { $count } rows. The limit is { $limit }.
 editor-cells-too-wide = The cells were not pasted, because they have { $count } columns and there is room for only { $limit }.
-editor-status-changed-voters = Majorities are not checked, because the membership changed or a disk was lost in this state’s run.
+editor-status-changed-voters = Majorities are not checked, because this state comes from a run with a membership change or a lost disk.
 editor-status = { $count ->
         [0] No problems found. This does not prove that Raft can reach the state.
         [one] 1 problem found
@@ -62,7 +62,7 @@ paste-unused = { $count ->
        *[other] { $count } numbers or roles are not used, starting with “{ $text }”.
     }
 paste-assumed = The text does not give the term of every entry, so the missing terms were filled in.
-paste-missing = Some entries in the pasted text have no readable term. Check their log cells.
+paste-missing = Some entries in the pasted text have no readable term. Check the log column.
 paste-decreasing = The numbers in a log decrease, so some of them may not be terms.
 paste-renumbered = Index { $index } became index 1.
 paste-meaning = Meaning of “{ $text }”
@@ -168,10 +168,10 @@ outlook-subject = { $entries } ({ $term }): { $verdict }
 outlook-holders = Stored on { $nodes }.
 outlook-committed = { $entries }: committed
 outlook-committed-reason = Every leader of a later term will have these entries, provided that no disk is lost (Leader Completeness).
-outlook-no-guarantee = A rule that protects the log is changed, a disk can lose or has lost data, or a safety property was violated, so committed entries might be lost.
+outlook-no-guarantee = Committed entries might be lost: a rule that protects the log was changed, a disk can lose or has lost data, or a safety property was violated.
 outlook-lost = No copy remains of { $entry }.
 outlook-conflicting = conflicts with the committed log
-outlook-conflicting-reason = A rule that protects the log is changed, a disk can lose or has lost data, or a safety property was violated, so there is no guarantee that it stays uncommitted.
+outlook-conflicting-reason = There is no guarantee that it stays uncommitted: a rule that protects the log was changed, a disk can lose or has lost data, or a safety property was violated.
 outlook-safe = safe
 outlook-safe-reason = No node has marked { $count ->
         [one] this entry
@@ -192,7 +192,7 @@ outlook-leader-lacks = The leader, { $node }, does not have { $count ->
 outlook-superseded = can never be committed
 outlook-superseded-reason = A conflicting entry is already committed (§5.4.3).
 outlook-undetermined = undetermined
-outlook-unproven-win = Undetermined: safety has been violated, and Raftwerk found no election that this node wins.
+outlook-unproven-win = Undetermined: safety has been violated, and Raftwerk found no election that this node can win.
 outlook-undetermined-reason = Raftwerk found neither a proof of safety nor a counterexample with a single change of leader.
 outlook-more = Only the first { $limit } groups of entries are listed.
 
@@ -208,7 +208,7 @@ members-learner = learner
 members-make-voter = Make voter
 members-make-learner = Make learner
 members-remove = Remove
-members-needs-commit = A new leader must commit an entry of its own before it can change the membership.
+members-needs-commit = A new leader must commit an entry from its own term before it can change the membership.
 members-commit = Commit an entry
 members-no-leader = Only a leader can change the membership.
 members-elect = Run until a leader is elected

@@ -4,7 +4,7 @@ failure-file-unreadable = Cannot read { $detail }. No changes were made.
 failure-saved-file-incomplete = This Raftwerk HTML file is incomplete: its end is missing. Download it again. No changes were made.
 failure-saved-file-damaged = The link inside this Raftwerk HTML file is damaged. Ask for a new copy. No changes were made.
 failure-saved-file-empty = This HTML file contains only Raftwerk itself, without a saved run, lesson or assignment. No changes were made.
-failure-saved-file-snapshot = This file is a browser’s snapshot of a page (MHTML), and has no Raftwerk link. To save your work as a file, select Share, then Download as HTML. No changes were made.
+failure-saved-file-snapshot = This file is a browser’s snapshot of a page (MHTML) and has no Raftwerk link. To save your work as a file, select Share, then Download as HTML. No changes were made.
 failure-saved-file-too-large = This Raftwerk HTML file exceeds the limit of 20 MB, so it has been altered. Ask for a new copy. No changes were made.
 failure-saved-file-not-alone = Open a Raftwerk HTML file on its own, without other files. No changes were made.
 failure-picture = The image could not be exported ({ $detail }).
@@ -18,13 +18,13 @@ failure-export-too-long = Nothing was exported: the limit is 100,000 events. End
 failure-diagram-too-long = The diagram was exported, but it exceeds the 50,000 characters that Mermaid renders. End the range at { $detail } s, or raise Mermaid’s maxTextSize.
 failure-diagram-too-dense = The diagram was exported, but even its first millisecond exceeds the 50,000 characters that Mermaid renders. Raise Mermaid’s maxTextSize.
 failure-log-reader-unavailable = The logs were not imported: the log reader could not be downloaded. Its first use needs a network connection. If you are online, update or reload the page.
-failure-solution-not-saved = Your solution could not be saved because browser storage is full. Go back to the assignment in this tab, and copy your result.
+failure-solution-not-saved = Your solution could not be saved because browser storage is full. Go back to the assignment in this tab and copy your result.
 failure-solution-too-long = This solution is too long for your assignment’s result. Solve the challenge again with fewer actions.
 failure-answers-not-saved = Your answers could not be saved in this browser.
 failure-not-deleted = The browser could not delete this run.
 failure-log-not-kept = Imported logs are not stored. Import them again to continue.
 
-saved-earlier-state = You have a later state of this run.
+saved-earlier-state = You have saved a later state of this run.
 saved-open-latest = Open the latest
 saved-summary = { $branches ->
     [1] { $run }
@@ -43,9 +43,9 @@ saved-confirm-delete = Delete permanently
 
 copy-manually = The clipboard is unavailable. Copy the selected text:
 link-local = Local link: it opens only on this computer.
-link-from-file = This link names no site. To open it, paste it into the search field of Lessons in any copy of Raftwerk.
+link-from-file = This link has no web address. To open it, paste it into the search field under Lessons in any copy of Raftwerk.
 single-file-download = Download as HTML
-single-file-about = One file that contains all of Raftwerk and opens here, without a network
+single-file-about = One file that contains all of Raftwerk and opens at this point, even offline
 single-file-suggestion = You can send the HTML file instead.
 single-file-running = Downloading…
 single-file-failed = The HTML file could not be downloaded. Check your connection and try again.

@@ -4,7 +4,7 @@ toolbar-partition = Partition
 toolbar-add-node = Add node
 toolbar-set-up = Set up
 toolbar-more = More
-toolbar-split-vote = All
+toolbar-split-vote = All at once
 toolbar-two-candidates = Two candidates
 toolbar-tie = Split vote
 toolbar-tie-with-crash = Split vote (crashes node { $node })
@@ -16,7 +16,7 @@ toolbar-split = Split
 toolbar-hint-write = Select the leader to write to.
 toolbar-hint-crash = Select the node to crash.
 toolbar-hint-crash-or-restart = Select a node to crash it, or a crashed node to restart it.
-toolbar-hint-partition = Select the nodes of one side, or draw a line around them.
+toolbar-hint-partition = Select the nodes on one side, or draw a line around them.
 toolbar-hint-selected = Selected: { $nodes }.
 toolbar-no-leader = { $node } cannot reach a leader. Play until its side elects one.
 toolbar-no-reads = KRaft does not serve client reads. Switch to Raft to read.
@@ -25,7 +25,7 @@ toolbar-one-node = A partition needs at least two nodes. Add a node first.
 ## Add node
 
 add-node-election = { $node } has started. It is waiting for a leader.
-add-node-first-commit = { $node } has started. The leader must first commit in its own term.
+add-node-first-commit = { $node } has started. The leader must first commit an entry from its own term.
 add-node-catch-up = { $node } is catching up with the leader’s log.
 add-node-configuration = { $node } is a voter. The new configuration is being committed.
 add-node-full = A cluster can have at most { $count } nodes.
@@ -61,7 +61,7 @@ disks-set-durations = Set durations
 disks-stall = Stall the disk for
 disks-end-stall = End the stall
 disks-data-loss = Data loss
-disks-outside-assumptions = Raft assumes that a disk keeps what its node has acknowledged. With a sync interval above 0, a backup or a damaged entry, it does not.
+disks-outside-assumptions = Raft assumes that a disk keeps what its node has acknowledged. A sync interval above 0, a restored backup or a damaged entry breaks that assumption.
 disks-sync-interval = Sync interval
 disks-power-failure = Power failure
 disks-back-up = Back up
@@ -78,7 +78,7 @@ disks-queued = { $work }, { $count } queued
 
 ## Actions on one node
 
-toolbar-hint-timeout = Select the node that times out.
+toolbar-hint-timeout = Select a node to time out.
 toolbar-hint-node = Select a node.
 toolbar-no-timer = { $node } has no running election timer. Select another node.
 toolbar-not-applicable = { $node } cannot do that now. Select another node.

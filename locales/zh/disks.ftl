@@ -1,6 +1,6 @@
 ### 磁盘，以及需要时间的工作。
 
-action-sync-blocking = { $node } 此后同步磁盘需要 { $duration }，期间不运行任何任务。
+action-sync-blocking = { $node } 此后同步磁盘需要 { $duration }，期间不做其他事。
 action-sync-background = { $node } 此后在后台同步磁盘，每次需要 { $duration }。
 action-apply-time = { $node } 此后应用每个{ $entry_word }需要 { $duration }。
 action-snapshot-time = { $node } 此后写入快照需要 { $duration }。
@@ -8,8 +8,8 @@ action-no-durations = { $node } 此后同步、应用和写入快照都不耗时
 action-stall = { $node } 的磁盘卡顿 { $duration }。
 action-end-stall = { $node } 的磁盘不再卡顿。
 action-take-backup = { $node } 的磁盘已备份。
-action-restart-from-backup = { $node } 被要求从备份重启。
-action-restart-truncated = { $node } 被要求在损坏的{ $entry } 处截断日志并重启。
+action-restart-from-backup = { $node } 收到从备份重启的指令。
+action-restart-truncated = { $node } 收到指令：在损坏的{ $entry } 处截断日志并重启。
 
 work-sync = 同步磁盘
 work-apply = 应用{ $entries_word }
@@ -30,7 +30,7 @@ note-node-busy = { $node } 正忙于{ $work }，该任务必须等待。
 note-withheld = { $node } 暂缓发送 { $count } 条消息，直到工作完成。
 note-released = { $node } 发出 { $count } 条暂缓的消息。
 note-acknowledged-synced = { $node } 尚未同步{ $entry }，因此只确认它之前的内容。
-note-sync-interrupted = { $node } 丢失了尚未同步的写入。这些写入都还没有被它确认。
+note-sync-interrupted = { $node } 丢失了尚未同步的写入。它还没有确认过这些写入。
 note-backup-restored = { $node } 的磁盘回到 { $time } 时的状态。
 note-backup-lacks = { $node } 的磁盘回到 { $time } 时的状态，丢失了{ $lost }。
 note-no-backup = { $node } 没有备份，因此保持宕机。
@@ -47,7 +47,7 @@ slow-shorten-sync = 请缩短同步时间。
 slow-shorten-apply = 请缩短应用时间。
 slow-shorten-snapshot = 请缩短快照时间。
 
-outlook-unproven-during-work = 没有找到该节点能够获胜的选举。尚未完成的工作仍可能改变投票结果。
+outlook-unproven-during-work = Raftwerk 没有找到让该节点当选的办法。尚未完成的工作仍可能改变投票结果。
 answer-includes-syncs = 其中包括{ $nodes } 同步磁盘的时间。
 answer-stalled-disks = 投票需要等待{ $nodes } 的磁盘结束卡顿。
 

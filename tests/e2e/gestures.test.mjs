@@ -59,7 +59,7 @@ const GESTURES = [
 
   ["sandbox: a tool acts on the selected node", "", async ({ page, select, sees }) => {
     await select(button(page, "Force timeout"));
-    await sees("Select the node that times out.");
+    await sees("Select a node to time out.");
     await select(node(page, 4));
     await sees(nodeAs(page, 4, "candidate"));
   }],
@@ -137,14 +137,14 @@ const GESTURES = [
   }],
 
   ["practice: selecting a node in the ring gives the answer", "?practice=election&seed=1", async ({ page, select, sees }) => {
-    await sees("In the ring, select every node");
+    await sees("Select every node that can win");
     await select(page.locator('.node[data-node="4"]'), button(page, "Check answer"));
     await sees(page.locator(".feedback"));
   }],
 
   ["practice: selecting an entry edits the log, and selecting it again undoes that", "?practice=append&seed=1", async ({ page, select, sees }) => {
     await select(button(page, "Accept"), button(page, "Next"), page.locator(".answer-field button").first(), button(page, "Next"));
-    await sees("Select an entry of the request");
+    await sees("Select an entry in the request");
     const logs = page.locator(".logs");
     const before = await logs.ariaSnapshot();
     for (const row of [1, 2]) {

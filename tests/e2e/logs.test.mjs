@@ -176,7 +176,7 @@ test("a failed test says how the log ends for each node, and a cited line opens 
   await drop(page, { "run.log": data("endings/nobody-campaigns.log") });
   await page.getByRole("heading", { name: "How the log ends" }).waitFor();
   const node = page.locator(".log-ending > div").nth(1);
-  assert.match(await node.textContent(), /^Node 1Last heard node 0 as the leader in term 1, 5\.4 s before the end/);
+  assert.match(await node.textContent(), /^Node 1Last heard from node 0 as the leader in term 1, 5\.4 s before the end/);
   await node.getByRole("button", { name: "run.log:14" }).press("Enter");
   await page.locator(".log-replay").waitFor();
   await done();

@@ -166,5 +166,5 @@ test("Page Down in What if? is left to the browser", async (t) => {
 
 test("an assignment with an unknown challenge asks for an update", async (t) => {
   const page = await visit(t, "?assignment=2-0000000000-0000078769100001-ED5EB1E7", { real: true });
-  await page.getByRole("alert").filter({ hasText: "lacks a challenge" }).waitFor();
+  await page.getByRole("alert").filter({ hasText: "does not have one of the assignment’s challenges" }).waitFor();
 });

@@ -65,7 +65,7 @@ test("the Lessons page offers practice and shows the progress of all tabs", asyn
   await go(page, "Lessons");
   await page.locator(".path").waitFor();
   await page.getByRole("searchbox").fill("practice commit");
-  await link(page, "Up to which index can this leader commit?").click();
+  await link(page, "How far can this leader commit?").click();
   await page.waitForURL(/\?practice=commit&seed=\d+$/);
   await page.goto(`${server.address}?practice=commit&seed=1`);
   const other = await context.newPage();

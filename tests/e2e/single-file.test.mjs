@@ -332,7 +332,7 @@ test("without storage, the file says so and exports the same picture as the site
     for (const name of ["localStorage", "sessionStorage"]) Object.defineProperty(window, name, { get() { throw new DOMException("denied", "SecurityError"); } });
   };
   const page = await visit(t, store(source) + LINKS.write, { ...OFFLINE, script });
-  await page.locator("#update p", { hasText: "no storage" }).getByRole("button").click();
+  await page.locator("#update p", { hasText: "does not let this file store data" }).getByRole("button").click();
   const picture = async (from) => {
     await openShare(from);
     return new Set((await download(from, /SVG/)).bytes.toString().match(/@font-face[^}]{80}|fill="[^"]+"/g));

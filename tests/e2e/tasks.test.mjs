@@ -76,7 +76,7 @@ async function doTasks(t, options) {
 
   task("split vote");
   await tool("Force timeout");
-  await press(button(toolbar, "All"));
+  await press(button(toolbar, "All at once"));
   await until(page, "a split vote", async () => (await names(page)).filter((name) => name.includes("candidate")).length === 5);
   assert.match(await page.locator(".narration .headline").textContent(), /^Split vote/);
 

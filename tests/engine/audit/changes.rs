@@ -42,7 +42,7 @@ const fn role_phrases(role: RoleKind) -> &'static [&'static str] {
         RoleKind::Prospective => &["becomes prospective", "becomes a pre-candidate"],
         RoleKind::Candidate => &["becomes a candidate"],
         RoleKind::Leader => &["becomes the leader"],
-        RoleKind::Follower => &["becomes a follower", "becomes its follower"],
+        RoleKind::Follower => &["becomes a follower", "becomes or remains its follower"],
         RoleKind::Resigned => &["resigns"],
     }
 }

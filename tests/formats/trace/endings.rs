@@ -34,9 +34,9 @@ fn ending(report: &SectionReport, node: usize) -> Vec<&str> {
 fn followers_of_an_isolated_leader_that_never_start_an_election_are_named() {
     let report = check(file("nobody-campaigns"));
     assert_eq!(hints(&report), [("no_election", "1"), ("no_election", "2")]);
-    assert_eq!(report.hints[0].text, "Node 1 hears no leader for 5.4 s and starts no election.");
+    assert_eq!(report.hints[0].text, "Node 1 hears from no leader for 5.4 s and starts no election.");
     assert_eq!(outage(&report), "at least 4.9 s | node 0 lost contact with a majority");
-    let heard = "Last heard node 0 as the leader in term 1, 5.4 s before the end.";
+    let heard = "Last heard from node 0 as the leader in term 1, 5.4 s before the end.";
     assert_eq!(ending(&report, 1), [heard, "No line shows it starting an election."]);
     let passed = check(file("nobody-campaigns").replace("FAIL", "PASS"));
     assert!(passed.hints.is_empty() && passed.ending.is_empty());

@@ -55,7 +55,7 @@ pub(super) const KRAFT: &[(&str, Check)] = &[
     ("{nodes} sets its high watermark to {n}, {*}", |it| {
         it.has("own_epoch") && (it.is().committed >= Some(it.n(1)) || it.is().role == RoleKind::Resigned)
     }),
-    ("{nodes}’s high watermark stays at {n} because only {n} of the {n} {*}", |it| {
+    ("{nodes}’s high watermark stays at {n} because only {n} voters? \\w+ fetched past that offset; {n} {*}", |it| {
         (it.was().committed..=it.is().committed).contains(&Some(it.n(1))) && it.n(2) < it.n(3)
     }),
     ("{nodes} writes a batch of {n} records?, and its log end offset becomes {n}. {*}", |it| {

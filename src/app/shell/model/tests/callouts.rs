@@ -128,7 +128,11 @@ fn the_obstacle_is_found_after_an_early_pause_and_can_be_stepped_through() {
     assert_eq!((visit.outcome(), visit.card().verdict), (None, Some(Verdict::Incorrect)));
     visit.send(STEP);
     assert!(
-        visit.card().text.plain(&[]).ends_with("Node 3 has not applied both entries. The picture shows the obstacle.")
+        visit
+            .card()
+            .text
+            .plain(&[])
+            .ends_with("Node 3 has not applied both entries. The picture shows what went wrong.")
     );
 }
 

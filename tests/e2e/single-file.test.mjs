@@ -56,7 +56,7 @@ test("the links in the files that 1.4 saved open their run, lecture and homework
   const { run, lecture, homework } = recorded("visits-1.4").files;
   const open = ({ markup }) => visit(t, store(source.replace(START_TAG, markup)), OFFLINE);
   assert.equal(await moment(await open(run)), new URL(run.link).hash.slice(1));
-  await (await open(lecture)).locator(".lesson").getByText("This lesson follows an election").waitFor();
+  await (await open(lecture)).locator(".lesson").getByText("Let’s follow an election").waitFor();
   await (await open(homework)).getByRole("heading", { name: "Q&A 作业" }).waitFor();
 });
 
@@ -92,7 +92,7 @@ test("a saved file that is dropped or picked opens its content, and none of its 
   await dropFile(page, file(homework.markup));
   await page.getByRole("heading", { name: "Q&A 作业" }).waitFor();
   await dropFile(page, file(lecture.markup));
-  await page.locator(".lesson").getByText("This lesson follows an election").waitFor();
+  await page.locator(".lesson").getByText("Let’s follow an election").waitFor();
   assert.equal(await page.evaluate(() => globalThis.hasRun), undefined);
 
   const lecturer = await visit(t, `?assignment=${assignment}&collect`, STILL);
@@ -186,7 +186,7 @@ test("a saved run, lesson and lecture can be used in the frames of course platfo
   for (const [query, use] of [
     [LINKS.write, crash],
     ["?lesson=kraft-election", readOn("that misses heartbeats")],
-    [relative(lecture.link), readOn("This lesson follows an election")],
+    [relative(lecture.link), readOn("Let’s follow an election")],
   ]) {
     const page = await visit(t, query, STILL);
     await page.locator("main:not(.first) .node").first().waitFor();
@@ -221,7 +221,7 @@ test("a saved homework works in the frames of course platforms, and names itself
   assert.match(host.frames()[1].url(), /download=1&inline=1/);
 
   await show("?embed=1&lesson=who-leads");
-  await frame.getByText("This lesson follows an election").first().waitFor();
+  await frame.getByText("Let’s follow an election").first().waitFor();
   assert.equal(await frame.locator(".places").count(), 0);
 
   await show("?preview", "");

@@ -51,19 +51,34 @@ fn play_two_leaders(seed: u64) -> Result<(Script, Chapter), String> {
     Ok((script, chapter))
 }
 
+/// The third run, and the opening chapter: the service outlives one of its three nodes.
+fn play_crash(seed: u64) -> Result<(Script, Chapter), String> {
+    let mut script = Script::new(3, seed, Timeouts::Forced);
+    script.force_timeout(1);
+    script.await_all_messages();
+    script.write(1, 1);
+    script.await_heartbeat_round();
+    let copies_beat = script.beat_now().marking_nodes(&[1, 2, 3]);
+    claim(script.nodes().all(|node| script.value_of_x(node) == Some(1)), "x is 1 on every node")?;
+    script.crash(3);
+    let crash_beat = script.beat_now().marking_nodes(&[3]);
+    script.write(1, 2);
+    script.await_heartbeat_round();
+    claim([1, 2].map(|node| script.value_of_x(node)) == [Some(2); 2], "the other two nodes apply x = 2")?;
+    let opening_beats =
+        [copies_beat.clone(), copies_beat.clone(), crash_beat, script.beat_now().marking_nodes(&[1, 2])];
+    let chapter =
+        Chapter::text().in_run(2).on_screen("machine").opening_beats(&opening_beats).follow_up_beat(copies_beat);
+    Ok((script, chapter))
+}
+
 fn play(seed: u64) -> Result<PlayedLesson, String> {
-    // Chapter 1 introduces the three replicas, in four sentences about the initial state.
+    let (crash_script, crash_chapter) = play_crash(seed)?;
+    let mut chapters = vec![crash_chapter];
+
     let mut script = Script::new(3, seed, Timeouts::Forced);
     let start_beat = script.beat_now();
     claim(script.nodes().all(|node| script.role(node) == Some(Follower)), "all nodes start as followers")?;
-    let all_nodes_beat = start_beat.marking_nodes(&[1, 2, 3]);
-    let mut chapters = vec![Chapter::text().on_screen("machine").opening_beats(&[
-        start_beat.clone(),
-        all_nodes_beat.clone(),
-        all_nodes_beat,
-        start_beat.clone(),
-    ])];
-
     script.force_timeout(1);
     // Chapter 2: node 1 has timed out. Which role will it end up in?
     let candidate_beat = script.beat_now().marking_nodes(&[1]);
@@ -86,7 +101,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     );
 
     // Chapter 3: node 1 appends x = 1 and x = 2. Which node applies them first? One request carries both entries, so
-    // the followers learn of no commit in between.
+    // the followers learn of no commit in between. Node 3 gets them late, so that two copies visibly suffice.
+    script.set_latency(1, 3, 500);
     script.write_batch(1, 1, 2);
     let leader_append_beat = script.beat_now();
     script.await_all_messages();
@@ -95,10 +111,9 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let is_waiting =
         |node| script.log(node) == [1, 1] && script.commit_index(node) == 0 && script.last_applied(node) == 0;
     claim(is_waiting(2) && is_waiting(3), "the followers store both entries but have applied neither")?;
-    let follower_append_beat =
-        script.decision_after(leader_append_beat.position, ANY_NODE, Append, RuleName::Consistency)?;
+    let follower_append_beat = script.decision_after(leader_append_beat.position, 2, Append, RuleName::Consistency)?;
     let answer_beats = [
-        follower_append_beat.marking_nodes(&follower_append_beat.nodes),
+        follower_append_beat.marking_nodes(&[2]),
         script.decision_after(leader_append_beat.position, 1, Commit, RuleName::OwnTerm)?,
     ];
     chapters.push(
@@ -152,5 +167,5 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
 
     let (unsafe_script, divergence_chapter) = play_two_leaders(seed)?;
     chapters.push(divergence_chapter);
-    PlayedLesson::expect_violation(&[&script, &unsafe_script], chapters)
+    PlayedLesson::expect_violation(&[&script, &unsafe_script, &crash_script], chapters)
 }

@@ -20,6 +20,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     for distant_node in [4, 5] {
         script.set_latency(1, distant_node, 3_000);
     }
+    // Node 3 gets the entry after node 2 has responded, so that the table shows as many copies as the leader counts.
+    script.set_latency(1, 3, 500);
     script.add_client(Writes::Set);
     let initial_beat = script.beat_now();
     let mut chapters = vec![Chapter::text().on_screen("client receipts delay").opening_beats(&[

@@ -69,11 +69,12 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let [conflict_rejection, second_retry] = await_rejection(&mut by_entry_run, 3)?;
     let [second_conflict_rejection, third_retry] = await_rejection(&mut by_entry_run, 2)?;
     let (repair, acknowledgement) = (await_repair(&mut by_entry_run)?, await_acknowledgement(&mut by_entry_run)?);
+    claim(by_entry_run.commit_index(1) == 1, "the copied entries stay uncommitted")?;
     let mut chapters = vec![
         Chapter::yes_if(Condition::EntryTerm { node: 2, offset: 1, term: 6 })
             .on_screen("entry-4 nextIndex matchIndex")
             .opening_beats(&[
-                election_win.marking_nodes_at_index(&[1, 2, 3], 1),
+                election_win.marking_nodes_at_index(&[1, 3], 4),
                 election_win.marking_nodes(&[]),
                 election_win.marking_nodes(&[1, 2]),
                 election_win.marking_nodes(&[2]),
@@ -86,7 +87,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::text().on_screen("entry-1 nextIndex matchIndex").opening_beats(&[
             third_retry.marking_nodes_at_index(&[1, 2], 1),
             repair.with_playback_pause(),
-            acknowledgement,
+            acknowledgement.clone(),
+            acknowledgement.marking_nodes(&[]),
         ]),
     ];
 

@@ -54,11 +54,13 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.nodes().all(|node| script.log(node) == [1, 1, 2, 4]), "all logs are node 2's")?;
     let win_beat = script.decision_after(defeat_beat.position, 2, Win, RuleName::MajorityVotes)?;
     let repair_beat = script.decision_after(win_beat.position, 1, Truncate, RuleName::Conflict)?;
-    chapters.push(Chapter::text().on_screen("entry-3").opening_beats(&[
-        win_beat.clone(),
-        win_beat.marking_nodes_at_index(&[2, 3, 4], 3),
-        repair_beat,
-    ]));
+    let opening_beats = [win_beat.clone(), win_beat.marking_nodes_at_index(&[2, 3, 4], 3), repair_beat];
+    chapters.push(
+        Chapter::text()
+            .on_screen("entry-3")
+            .opening_beats(&opening_beats)
+            .follow_up_beat(defeat_beat.marking_nodes(&[1])),
+    );
 
     // In the second run, node 4 lacks the entry at index 3, so that entry is not committed.
     let mut second_run = cluster(seed, &[1, 1], 2);

@@ -32,7 +32,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         // Choices: "one" or "two" leaders.
         Chapter::choices(&[1, 2].map(Condition::Leaders))
             .on_screen("votes")
-            .opening_beats(&[start_beat.clone(), start_beat.clone(), start_beat, rivals_beat.marking_nodes(&[1, 2])])
+            .opening_beats(&[start_beat, rivals_beat.marking_nodes(&[1, 2])])
             .answer_beats(&answer_beats),
     ];
 
@@ -55,11 +55,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         // Choices: "one" or "two" entries.
         Chapter::choices(&[1, 2].map(|count| Condition::Entries { node: 1, count }))
             .on_screen("log")
-            .opening_beats(&[
-                committed_beat.clone(),
-                committed_beat.marking_nodes_at_index(&[1], 1),
-                isolation_beat.marking_nodes(&[3]),
-            ])
+            .opening_beats(&[committed_beat.marking_nodes_at_index(&[1], 1), isolation_beat.marking_nodes(&[3])])
             .answer_beats(&[commit_beat]),
     );
 

@@ -58,7 +58,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Choices: "one" or "two" leaders.
     let chapter_2 = Chapter::choices(&[1, 2].map(Condition::Leaders))
         .in_run(1)
-        .on_screen("votedFor")
+        .on_screen("currentTerm votedFor")
         .opening_beats(&[restart_beat, campaign_beat.marking_nodes(&[2])])
         .answer_beats(&[rejection_beat]);
     PlayedLesson::expect_violation(&[&wiped_script, &intact_script], vec![chapter_1, chapter_2])

@@ -28,6 +28,12 @@ fn session_at(script: &Script, index: u64) -> Option<u32> {
     Some(session)
 }
 
+/// Runs until client 1's retry is on its way to the leader.
+fn await_retry(script: &mut Script) -> Result<Beat, String> {
+    script.run_until("the retry", |script| !script.in_flight(CLIENT, 1).is_empty())?;
+    Ok(script.beat_now())
+}
+
 /// The second run and its chapter. Indexes 1 and 2 register the clients' sessions. Client 1 then adds 1 to x at index
 /// 3, client 2 adds 2 at index 4, and client 1's retry is at index 5.
 fn with_sessions(seed: u64) -> Result<(Script, Chapter), String> {
@@ -40,7 +46,7 @@ fn with_sessions(seed: u64) -> Result<(Script, Chapter), String> {
     let first_addition_beat = script.beat_now();
     script.run_until("the response to client 2", |script| script.value_of_x(1) == Some(3) && script.is_answered(2))?;
     script.set_blocked(1, CLIENT, false);
-    let second_addition_beat = script.beat_now();
+    let retry_beat = await_retry(&mut script)?;
     claim(!script.is_answered(1), "client 1 has no response")?;
     script.run_until("the response to client 1", |script| script.is_answered(1))?;
     let sessions = [3, 4, 5].map(|index| session_at(&script, index));
@@ -48,11 +54,11 @@ fn with_sessions(seed: u64) -> Result<(Script, Chapter), String> {
         sessions == [1, 2, 1].map(Some) && script.value_of_x(1) == Some(3),
         "the retry is in the log and changes nothing",
     )?;
-    let commit_beat = script.decision_after(second_addition_beat.position, 1, Commit, RuleName::OwnTerm)?;
+    let commit_beat = script.decision_after(retry_beat.position, 1, Commit, RuleName::OwnTerm)?;
     let opening_beats = [
         first_addition_beat.marking_nodes(&[]),
         first_addition_beat.marking_nodes_at_index(&[1], 3),
-        second_addition_beat.marking_nodes_at_index(&[1], 4),
+        retry_beat.marking_nodes_at_index(&[1], 4),
     ];
     let answer_beats =
         [commit_beat.marking_nodes_at_index(&[1], 5).with_playback_pause(), script.beat_now().marking_client(1)];
@@ -81,10 +87,12 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         script.commit_index(1) == 2 && !script.is_answered(1) && script.is_answered(2),
         "only client 2 has a response",
     )?;
+    let lost_response_beat = script.decision_after(RUN_START, 1, Commit, RuleName::OwnTerm)?;
+    let retry_beat = await_retry(&mut script)?;
     script.run_until("the response to client 1", |script| script.is_answered(1))?;
     claim(script.value_of_x(1) == Some(1) && script.log(1).len() == 3, "the retry is applied")?;
-    let retry_beats = [
-        script.decision_after(unanswered_beat.position, 1, Commit, RuleName::OwnTerm)?,
+    let answer_beats = [
+        script.decision_after(retry_beat.position, 1, Commit, RuleName::OwnTerm)?.marking_nodes_at_index(&[1], 3),
         script.beat_now().marking_client(1),
     ];
     let (sessions_script, chapter_3) = with_sessions(seed)?;
@@ -97,8 +105,12 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         // Choices: x is "1" or "2".
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 1, x }))
             .on_screen("receipts log machine")
-            .opening_beats(&[unanswered_beat.marking_client(2), unanswered_beat.marking_client(1)])
-            .answer_beats(&retry_beats),
+            .opening_beats(&[
+                lost_response_beat.marking_client(1),
+                unanswered_beat.marking_client(2),
+                retry_beat.marking_client(1),
+            ])
+            .answer_beats(&answer_beats),
         chapter_3,
     ];
     PlayedLesson::expect_safe(&[&script, &sessions_script], chapters)

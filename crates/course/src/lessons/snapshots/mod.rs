@@ -80,7 +80,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(snapshot_last_entry(&second_run, 3).is_none() && second_run.log(3).len() == 5, "node 3 receives entries")?;
 
     let chapters = vec![
-        Chapter::yes_if(Condition::Value { node: 1, x: 5 })
+        // How many entries can node 1 discard?
+        Chapter::choices_from_text()
             .on_screen("log machine >snapshot")
             .opening_beats(&[
                 before_snapshot.clone(),
@@ -93,8 +94,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::choices(&[1, 5].map(|x| Condition::Value { node: 3, x }))
             .on_screen("snapshot machine lastApplied nextIndex <InstallSnapshot")
             .opening_beats(&[
-                node_3_restarted.marking_nodes(&[3]),
-                node_3_restarted.marking_nodes(&[1]),
+                node_3_restarted.marking_nodes_at_index(&[3], 1),
+                node_3_restarted.marking_nodes_at_index(&[1], 2),
                 snapshot_sent.marking_nodes(&[1, 3]),
             ])
             .answer_beats(&[snapshot_installed.marking_nodes(&[3])])
@@ -108,11 +109,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::choices(&[Condition::EntryTerm { node: 3, offset: 1, term: 1 }])
             .in_run(1)
             .on_screen("snapshot log")
-            .opening_beats(&[
-                follower_compacted.clone(),
-                follower_compacted.marking_nodes(&[2]),
-                after_restart.marking_nodes(&[3]),
-            ])
+            .opening_beats(&[follower_compacted.marking_nodes(&[2]), after_restart.marking_nodes(&[3])])
             .answer_beats(&[catch_up_decision]),
     ];
     PlayedLesson::expect_safe(&[&script, &second_run], chapters)

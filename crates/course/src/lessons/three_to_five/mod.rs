@@ -48,18 +48,20 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let [before_change, after_change] = change_voters(&mut two_voters_script, MemberChange::Replace, &[1, 2, 3, 4, 5])?;
     write_on_both_sides(&mut two_voters_script)?;
     let win_beat = two_voters_script.decision_after(after_change.position, 1, Win, RuleName::MajorityVotes)?;
+    claim([1, 3].map(|node| two_voters_script.commit_index(node)) == [3, 3], "both leaders commit index 3")?;
     let answer_beats = [
         two_voters_script.decision_after(after_change.position, 3, Commit, RuleName::OwnTerm)?.with_playback_pause(),
         win_beat.with_playback_pause(),
-        two_voters_script.decision_after(win_beat.position, 1, Commit, RuleName::OwnTerm)?,
+        two_voters_script.last_decision_after(win_beat.position, 1, Commit, RuleName::OwnTerm)?,
     ];
     let opening_beats = [
         before_change.marking_nodes(&[4, 5]),
         after_change.marking_nodes_at_index(&[3, 4, 5], 2),
+        after_change.clone(),
         after_change.marking_nodes(&[1, 2]),
     ];
-    // Both chapters ask the student whether both sides can commit, which would violate safety.
-    let chapter_1 = Chapter::yes_if(SAFETY_VIOLATED)
+    // How many votes does node 1 need?
+    let chapter_1 = Chapter::choices_from_text()
         .on_screen("voters partition")
         .opening_beats(&opening_beats)
         .answer_beats(&answer_beats);
@@ -75,9 +77,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         one_voter_script
             .decision_after(after_change.position, 3, AwaitReplicas, RuleName::MajorityMatch)?
             .with_playback_pause(),
-        one_voter_script.decision_after(after_change.position, 1, Commit, RuleName::OwnTerm)?,
+        one_voter_script.last_decision_after(after_change.position, 1, Commit, RuleName::OwnTerm)?,
     ];
-    let chapter_2 = Chapter::yes_if(SAFETY_VIOLATED)
+    // Which side can commit?
+    let chapter_2 = Chapter::choices_from_text()
         .in_run(1)
         .on_screen("voters partition without-change_after_own_entry")
         .opening_beats(&[before_change, after_change.marking_nodes(&[4])])

@@ -62,6 +62,21 @@ fn most_new_questions_show_their_answer_first() {
 }
 
 #[test]
+fn the_first_result_gives_every_step_of_an_answer() {
+    let (english, chinese) = (search("en").0, search("zh").0);
+    for (query, steps) in [
+        ("What if AppendEntries overtakes a snapshot in transit?", "consistency check fails; installed; retry"),
+        ("What does a follower do on timing out?", "increments its term; votes for itself; resets; RequestVote"),
+        ("如果 AppendEntries 比快照先到达怎么办？", "一致性检查失败; 安装; 重试"),
+        ("跟随者超时的时候会做什么？", "任期加一; 投票给自己; 重置; RequestVote"),
+    ] {
+        let first = if query.is_ascii() { &english } else { &chinese }.find(query).remove(0);
+        let answer = first.sentence.unwrap_or(first.title);
+        assert!(steps.split("; ").all(|step| answer.contains(step)), "{query}: {answer}");
+    }
+}
+
+#[test]
 fn a_quoted_sentence_opens_its_chapter() {
     for code in ["en", "zh"] {
         let (search, units) = search(code);

@@ -106,7 +106,7 @@ impl Source for StorySource<'_> {
         let Some(session) = session else { return self.base.badges(side) };
         let mut badges = story_badges(session, self.vocabulary(), side == Side::Main && self.context.refers_to_votes());
         if let Some(scene) = self.shows_time_left().then(|| self.base.scene(side)).flatten() {
-            add_remaining_times(&mut badges, &scene, session, self.vocabulary());
+            add_remaining_times(&mut badges, &scene, session);
         }
         badges
     }

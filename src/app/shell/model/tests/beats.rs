@@ -197,6 +197,17 @@ fn a_question_about_the_current_commits_hides_them_until_it_is_answered() {
 }
 
 #[test]
+fn the_timeline_marks_a_violation_only_once_it_has_happened() {
+    let is_marked = |visit: &Visit| visit.page.source().timeline().unwrap().leaders.broken_us.is_some();
+    let mut visit = Visit::at_question("heartbeat", 1);
+    visit.play(NO);
+    visit.send(Effect::SkipBeats);
+    assert!(is_marked(&visit));
+    visit.click(false);
+    assert!(visit.card().question.is_some() && !is_marked(&visit));
+}
+
+#[test]
 fn a_host_pauses_and_plays_beats() {
     let mut visit = Visit::new("");
     visit.begin("log-repair", 1, 0);

@@ -57,18 +57,11 @@ pub fn story_badges(session: &Session, vocabulary: Vocabulary, keeps_tally: bool
 
 /// Writes the remaining time beside each node whose election timer (`fuse`) is drawn. It is accurate only while the run
 /// is paused.
-pub fn add_remaining_times(badges: &mut [Badges], scene: &Scene, session: &Session, vocabulary: Vocabulary) {
-    let is_random = session.base().protocol.timing().timeout_spread_ms > Some(0);
-    let label_id = match (is_random, vocabulary) {
-        (true, _) => "story-random-time-left",
-        // Only the chapters that contrast equal and random timeouts call a timeout constant.
-        (false, Vocabulary::Terms) => "story-constant-time-left",
-        (false, _) => "story-time-left",
-    };
+pub fn add_remaining_times(badges: &mut [Badges], scene: &Scene, session: &Session) {
     for (badges, timer) in badges.iter_mut().zip(&scene.nodes).filter_map(|(badges, node)| Some((badges, node.fuse?))) {
         // Round to the nearest tenth of a second.
         let tenths = (timer.due_us.saturating_sub(session.playhead_us()) + 50_000) / 100_000;
         let seconds = format!("{}.{}", tenths / 10, tenths % 10);
-        badges.note = Some(label!(label_id, seconds = seconds));
+        badges.note = Some(label!("story-time-left", seconds = seconds));
     }
 }

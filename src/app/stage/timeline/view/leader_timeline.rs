@@ -108,6 +108,7 @@ impl LeaderTimeline {
         self.reigns.iter_mut().for_each(|period| period.span_us.1 = period.span_us.1.min(next_event_us));
         self.campaigns.retain(|campaign| campaign.at_us <= now_us);
         self.acts_us.retain(|&at_us| at_us <= now_us);
+        self.broken_us = self.broken_us.filter(|&at_us| at_us <= now_us);
         self.known_us = self.known_us.min(now_us);
         let length_min_us = self.until_us.min(LESSON_SHORTEST_US);
         // The scale must not betray the length of the run either, so it is fitted to a quarter more than has passed.

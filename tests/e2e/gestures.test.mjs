@@ -120,7 +120,7 @@ const GESTURES = [
   }],
 
   ["lesson: the buttons above the lanes advance the clock and run a task", "?lesson=graceful-shutdown&chapter=3", async ({ page, select, sees, readsOnTo }) => {
-    await readsOnTo("Try it above the lanes");
+    await readsOnTo("Try it yourself");
     await select(button(page, "Advance the clock"), button(page, "Run one task"));
     await sees("The graceful shutdown timed out.");
   }],

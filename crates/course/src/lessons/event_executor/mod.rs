@@ -54,6 +54,8 @@ fn has_run(script: &Script, task: TaskKind) -> bool {
 /// Crashes the leader and runs until node 2 succeeds it. Returns the crash, node 2's timeout and its win.
 fn fail_over(script: &mut Script) -> Result<[Beat; 3], String> {
     script.crash(1);
+    // A response in flight would still move a fetch timeout that the student is about to read.
+    script.await_all_messages();
     let leader_crashed = script.beat_now();
     script.run_until("node 2's timeout", |script| script.role(2) == Some(RoleKind::Prospective))?;
     Ok([leader_crashed, script.beat_now().marking_nodes(&[2]), script.await_win(2)?])

@@ -36,7 +36,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let resignation_beat = script.beat_now().marking_nodes(&[1]).marking_task(TaskMark::ShutdownTimeout);
     script.run_until("the end of the shutdown", |script| script.role(1).is_none())?;
     let stop_beat = script.beat_now().marking_nodes(&[1]).marking_task(TaskMark::ShutdownTimeout);
-    let election_beat = script.decision_after(resignation_beat.position, ANY_NODE, Win, RuleName::MajorityVotes)?;
+    let vote_beat = script.last_decision_after(resignation_beat.position, 1, GrantVote, RuleName::UpToDate)?;
     let sim = script.session.sim();
     claim(
         sim.ended(id(1)) == Some(ShutdownOutcome::Completed) && sim.now_us() < deadline_us,
@@ -72,7 +72,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::yes_if(leads(ANY_NODE))
             .on_screen("executor")
             .opening_beats(&[leader_beat, resignation_beat])
-            .answer_beats(&[election_beat.marking_nodes(&election_beat.nodes), stop_beat])
+            .answer_beats(&[vote_beat.marking_nodes(&[1]).marking_task(TaskMark::Message), stop_beat])
             .follow_up_beat(task_failure_beat),
         Chapter::yes_if(Condition::Role { node: 1, role: RoleKind::Resigned })
             .in_run(1)

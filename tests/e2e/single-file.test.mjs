@@ -185,8 +185,8 @@ test("a saved run, lesson and lecture can be used in the frames of course platfo
   };
   for (const [query, use] of [
     [LINKS.write, crash],
-    ["?lesson=kraft-election", readOn("that misses heartbeats")],
     [relative(lecture.link), readOn("Let’s follow an election")],
+    ["?lesson=kraft-election", readOn("times out when the")],
   ]) {
     const page = await visit(t, query, STILL);
     await page.locator("main:not(.first) .node").first().waitFor();

@@ -26,8 +26,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.role(2) == Some(Prospective) && script.term(2) == 1, "node 2 keeps its epoch")?;
     let opening_beats = [initial_beat.clone(), initial_beat.marking_nodes(&[2, 3]), crash_beat.marking_nodes(&[2])];
     let mut chapters = vec![
-        // Choices: "candidate" or "prospective".
-        Chapter::choices(&[Candidate, Prospective].map(|role| Condition::Role { node: 2, role }))
+        Chapter::yes_if(term_at_least(2, 2))
             .on_screen("states")
             .opening_beats(&opening_beats)
             .answer_beats(&[first_timeout_beat.marking_nodes(&[2])]),
@@ -39,7 +38,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     chapters.push(
         // Choices: "candidate" or "prospective".
         Chapter::choices(&[Candidate, Prospective].map(|role| Condition::Role { node: 2, role }))
-            .on_screen("states")
+            .on_screen("log")
             .opening_beats(&[first_timeout_beat.marking_nodes(&[3])])
             .answer_beats(&[rejection_beat]),
     );
@@ -78,7 +77,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.role(2) == Some(Follower), "the announcement makes node 2 a follower")?;
     let announcement_beat = script.beat_now();
     chapters.push(
-        // Choices: "follower" or "unattached".
+        // Choices: node 2 follows "on receiving it" or "after catching up".
         Chapter::choices(&[Follower, Unattached].map(|role| Condition::Role { node: 2, role }))
             .on_screen("states <BeginQuorumEpoch")
             .opening_beats(&[win_beat.marking_nodes(&[2]), win_beat.marking_nodes(&[3])])
@@ -88,7 +87,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.run_until("the first commit", |script| script.commit_index(3) == 2)?;
     claim(script.log(2) == [1, 2], "node 2 has fetched the leader's first record")?;
     let commit_beat = script.decision_after(announcement_beat.position, 3, Commit, RuleName::OwnEpoch)?;
-    chapters
-        .push(Chapter::text().on_screen("states").opening_beats(&[announcement_beat.marking_nodes(&[3]), commit_beat]));
+    chapters.push(
+        Chapter::text()
+            .on_screen("log")
+            .opening_beats(&[announcement_beat.marking_nodes_at_index(&[3], 2), commit_beat]),
+    );
     PlayedLesson::expect_safe(&[&script], chapters)
 }

@@ -22,6 +22,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Node 4 is the broker. It still fetches from node 1, but is not a voter.
     isolation_script.partition(&[&[2, 3], &[1, 4]]);
     let partition_beat = isolation_script.beat_now();
+    isolation_script.run_until("a Fetch from the broker", |script| !script.in_flight(4, 1).is_empty())?;
+    let broker_beat = isolation_script.beat_now().marking_nodes(&[4]);
     isolation_script.run_until("node 1's resignation", |script| script.role(1) != Some(Leader))?;
     let resignation_beat =
         isolation_script.decision_after(partition_beat.position, 1, StepDown, RuleName::CheckQuorum)?;
@@ -30,10 +32,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         isolation_script.role(1) == Some(Prospective) && isolation_script.term(1) == 2,
         "node 1 asks for pre-votes in the next epoch",
     )?;
-    let opening_beats = [initial_beat, partition_beat.marking_nodes(&[4]), partition_beat.marking_nodes(&[1])];
+    let opening_beats = [initial_beat, partition_beat.marking_nodes(&[1]), broker_beat];
     let mut chapters = vec![
-        // Which state will node 1 be in next?
-        // Choices: "leader, until the partition heals" or "resigned".
+        // When will node 1 resign?
+        // Choices: "once nobody fetches" or "within a few seconds".
         Chapter::choices(&[Leader, Resigned].map(|role| Condition::Role { node: 1, role }))
             .on_screen("states partition")
             .opening_beats(&opening_beats)

@@ -61,12 +61,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     );
 
     // Chapter 3: a controller fetches it too. Which node is the first to know that it is committed?
+    // Node 3 stays paused, so that the picture shows that two voters are enough.
     script.resume(2);
-    script.resume(3);
-    let voters_with_record =
-        |script: &Script| [2, 3].into_iter().filter(|&node| script.log(node).len() == 2).collect::<Vec<_>>();
-    script.run_until("a controller stores it", |script| !voters_with_record(script).is_empty())?;
-    let controller_stores_beat = script.beat_now().marking_nodes_at_index(&voters_with_record(&script), 2);
+    script.run_until("a controller stores it", |script| script.log(2).len() == 2)?;
+    let controller_stores_beat = script.beat_now().marking_nodes_at_index(&[2], 2);
     script.run_until("the commit", |script| script.commit_index(1) == 2)?;
     claim(script.nodes().filter(|&node| script.commit_index(node) == 2).eq([1]), "node 1 knows first")?;
     let commit_beat = script.decision_after(controller_stores_beat.position, 1, Commit, RuleName::OwnEpoch)?;
@@ -78,6 +76,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     );
 
     // Chapter 4: the others learn the high watermark from their Fetch responses.
+    script.resume(3);
     script.wait_ms(900);
     claim(script.nodes().all(|node| script.commit_index(node) == 2), "then all know")?;
     let learn_commit_beat =

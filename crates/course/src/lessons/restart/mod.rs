@@ -40,7 +40,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         await_successor(&mut crash_script)?,
     ];
     // Will the outage be long? The next chapter asks the same about a graceful shutdown.
-    // Choices: "longer" if the outage is long, and otherwise "under a second".
+    // Choices: "over a second" if the outage is long, and otherwise "under a second".
     let chapter_1 =
         Chapter::choices(&[LONG_OUTAGE]).opening_beats(&[leader_beat, crash_beat]).answer_beats(&answer_beats);
 
@@ -50,7 +50,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     shutdown_script.shut_down(1);
     let resignation_beat = shutdown_script.decision_after(leader_beat.position, 1, StepDown, RuleName::Resign)?;
     let answer_beats = [resignation_beat.with_playback_pause(), await_successor(&mut shutdown_script)?];
-    // Choices: "longer" if the outage is long, and otherwise "under a second".
+    // Choices: "over a second" if the outage is long, and otherwise "under a second".
     let chapter_2 =
         Chapter::choices(&[LONG_OUTAGE]).in_run(1).opening_beats(&[leader_beat]).answer_beats(&answer_beats);
 

@@ -29,17 +29,20 @@ pause-clause = { $nodes } { $count ->
        *[other] are
     } paused
 pause-remark = { $pause }.
-pause-condition = This is the case while { $pause }.
-answer-unknown = No cause is known.
+pause-condition = This holds as long as { $pause }.
+answer-unknown = The cause is unknown.
 
 ## Headlines and narration
 
 headline-split-vote = Split vote: no candidate can win the election for { $term }.
-headline-pre-vote = { $count ->
-        [one] { $nodes } has { $votes } of { $need } required pre-votes.
-       *[other] { $nodes } are requesting pre-votes.
-    }
-brief-pre-vote-starts = { $node } timed out. It requests pre-votes and stays in { $term }.
+headline-pre-vote = { $node } has { $votes } { $votes ->
+        [one] pre-vote
+       *[other] pre-votes
+    }; { $need } { $need ->
+        [one] is
+       *[other] are
+    } needed.
+brief-pre-vote-starts = { $node } times out. It requests pre-votes and stays in { $term }.
 brief-resignation-ends = { $node } times out after resigning. It enters { $term } and then requests pre-votes.
 brief-pre-vote-won = { $node } won the pre-vote. It now requests votes in { $term }.
 brief-pre-vote-granted = { $voter } grants { $node } a pre-vote, which is not binding.
@@ -52,7 +55,13 @@ brief-wiped = { $nodes } restarted with an empty disk.
 
 ## Elections
 
-reason-pre-votes = This node has { $votes } of the { $need } pre-votes it needs to start an election.
+reason-pre-votes = This node has { $votes } { $votes ->
+        [one] pre-vote
+       *[other] pre-votes
+    }; { $need } { $need ->
+        [one] is
+       *[other] are
+    } needed to start an election.
 reason-new-disk = This node is an observer because its new directory ID is not in the voter set.
 reason-lacks-majority = This leader cannot contact a majority of { $nodes }.
 reason-pause-blocks-commit = This leader cannot commit a new write while { $pause }.
@@ -62,31 +71,37 @@ answer-can-win = This node can win with the { $count ->
         [one] vote
        *[other] votes
     } of { $nodes }.
-answer-can-win-after = This node can win after the timeout of { $after } for the previous leader, with the votes of { $nodes }.
+answer-can-win-after = This node can win after a timeout on { $after }, with the votes of { $nodes }.
 answer-timer-suppressed = But it does not time out while it hears from { $leader }, which cannot commit.
-answer-timer-cancelled = This node’s timer task was cancelled, so it starts no new election until the timer is set again.
-answer-loyal-voters = { $nodes } will not time out on the previous leader, and will therefore reject every pre-vote.
-answer-stale-leader = This leader is stale: { $leader } leads { $term }. It steps down when it learns of that.
-answer-deposed-leader = This leader is deposed and can commit no new { $entry_word }: { $nodes } { $count ->
+answer-timer-cancelled = This node’s timer task was cancelled, so it cannot start an election until the timer is set again.
+answer-loyal-voters = { $nodes } will keep waiting for the previous leader and reject every pre-vote.
+answer-stale-leader = This leader is stale: { $leader } leads { $term }. It will step down when it finds out.
+answer-deposed-leader = This leader is deposed and cannot commit a new { $entry_word }: { $nodes } { $count ->
         [one] is
        *[other] are
-    } in a later { $term_word }. It steps down when it learns of that.
+    } in a later { $term_word }. It will step down when it finds out.
 answer-unaware = This node has not learned that it is a voter, so it never starts an election.
 answer-unaware-voters = { $count ->
-        [one] { $nodes } has not learned of becoming a voter. It never times out on the previous leader, and rejects every pre-vote.
-       *[other] { $nodes } have not learned of becoming voters. They never time out on the previous leader, and reject every pre-vote.
+        [one] { $nodes } does not know that it is a voter. It keeps waiting for the previous leader and rejects every pre-vote.
+       *[other] { $nodes } do not know that they are voters. They keep waiting for the previous leader and reject every pre-vote.
     }
 answer-can-win-if = { $nodes } can win an election, provided that the votes arrive in time.
-answer-shutting-down = This node is shutting down and will make no new attempt to be elected.
+answer-shutting-down = This node is shutting down and will not start another election.
 answer-no-winner = No node can be elected now.
 answer-no-winner-paused = No node can be elected while { $pause }.
 answer-needs-votes = This node needs { $need } { $need ->
         [one] vote
        *[other] votes
     }.
-answer-only-votes = The node would get only { $count } of the { $need } votes it needs.
-answer-last-term-lower = This node cannot win: its last log { $word }, { $term }, is lower than that of { $nodes }.
-answer-log-shorter = This node cannot win: its log (last { $word } { $term }, length { $length }) is less up-to-date than that of { $nodes }.
+answer-only-votes = The node would get only { $count } { $count ->
+        [one] vote
+       *[other] votes
+    }; { $need } { $need ->
+        [one] is
+       *[other] are
+    } needed.
+answer-last-term-lower = This node cannot win: its last log { $word } is { $term }, lower than on { $nodes }.
+answer-log-shorter = This node cannot win: its log (last { $word } { $term }, length { $length }) is less up-to-date than the log on { $nodes }.
 answer-new-disks = { $count ->
         [one] { $nodes } has a new directory ID after losing its disk and no longer counts as a voter.
        *[other] { $nodes } have new directory IDs after losing their disks and no longer count as voters.
@@ -106,7 +121,7 @@ answer-entry-differs = The leader, { $nodes }, does not have the entry and may o
 answer-entry-no-leader = There is no leader to commit the entry.
 answer-entry-at-risk = The entry could be overwritten: { $nodes } can win an election without it.
 answer-entry-on-winners = Every node that can currently win an election has the entry.
-answer-entry-older = It is from an older { $term_word }, so the leader commits it only together with an entry from { $term }.
+answer-entry-older = It is from an earlier { $term_word }, so the leader commits it only together with an entry from { $term }.
 answer-can-commit = { $count ->
         [one] The entry
        *[other] The entries
@@ -122,7 +137,7 @@ answer-never-commits = { $count ->
         [one] it
        *[other] them
     }, because { $nodes } would reject that node’s log.
-answer-commit-undetermined = No way to commit { $count ->
+answer-commit-undetermined = The search found no way to commit { $count ->
         [one] the entry
        *[other] the entries
-    } was found, but none is ruled out.
+    }, but there may be one.

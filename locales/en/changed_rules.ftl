@@ -2,10 +2,12 @@
 
 callout-voted--kept-vote = Changed rule: my vote for node { $node } still counts in { $term }.
 callout-voted-for-self--kept-vote = Changed rule: my vote for myself still counts in { $term }.
-callout-tally--quorum = I have { $have } of { $all } { $votes }, and a quorum is { $need }.
-callout-lost-contact--quorum = Only { $have } of { $all } voters stayed in contact, and a quorum is { $need }.
-callout-replicated--quorum = I count { $have } of { $all } replicas, a quorum, and it is from my { $own }.
-callout-too-few-replicas--quorum = I count { $have } of { $all } replicas so far, and a quorum is { $need }.
+callout-enough-votes--quorum = I have { $tally }, which is a quorum.
+callout-replicated--quorum = A quorum has it, and it’s from my current { $term_word }.
+callout-replicated--unverified-match = I assume enough nodes have it, and it’s from my current { $term_word }.
+callout-earlier-term--quorum = Enough nodes have it, but it’s from { $term }, not my current { $term_word }.
+callout-earlier-term--observers = Enough nodes have it, but it’s from { $term }, not my current { $term_word }.
+callout-earlier-term--self-count = Enough nodes have it, but it’s from { $term }, not my current { $term_word }.
 
 ## Separate quorum sizes
 
@@ -15,40 +17,36 @@ event-only-voter--quorum = { $node }’s own vote is an election quorum, so it i
 raft-quorum-lost--quorum = { $node } has not heard from a commit quorum within an { GLOSSARY("election-timeout", "election timeout") }. It steps down and stays in { $term }.
 raft-committed--quorum = { $node } advances its commitIndex to { $index } because a commit quorum has replicated the entry at that index.
 raft-older-term--quorum = A commit quorum has the entry at { $index }, but that entry is from { $term }. To commit it, { $node } must first replicate an entry from { $current } to a commit quorum.
-because-older-term--quorum = A commit quorum has { $entry }, which is from an older { $term_word }, so counting replicas does not prove that it is safe. To commit it, { $leader } must commit the first { $entry_word } of its own { $term_word }, at { $start }.
+because-older-term--quorum = A commit quorum has { $entry }, which is from an earlier { $term_word }, so counting replicas does not prove that it is safe. To commit it, { $leader } must commit the first { $entry_word } of its own { $term_word }, at { $start }.
 answer-too-slow--quorum = A round trip to an election quorum takes at least { $trip } ms, but this node’s election timeout is at most { $timeout } ms. The node times out before the votes arrive.
 violated-high-watermark-on-majority--quorum = A leader committed data that was not stored on a commit quorum of the voters.
 headline-replicated--quorum = { $write } is on { $nodes }, a commit quorum.
-brief-elected-alone--quorum = The node’s own vote forms an election quorum.
-brief-quorum-lost--quorum = { $node } is down. A quorum requires { $need } { $need ->
-        [one] vote
-       *[other] votes
-    }, but { $left } { $left ->
-        [one] voter is
-       *[other] voters are
-    } running.
+brief-elected-alone--quorum = The node’s own vote is an election quorum.
 brief-bare-quorum--quorum = { $node } is down. That leaves { $left } { $left ->
         [one] voter
        *[other] voters
     }, just enough for a quorum.
-brief-committed--quorum = A commit quorum (at least { $need } of { $voters } voters) has replicated the write. It is committed.
-brief-committed-entry--quorum = A commit quorum (at least { $need } of { $voters } voters) has replicated { $entry }. It is committed.
+brief-committed--quorum = The write has reached a commit quorum, and the leader commits it.
+brief-committed-entry--quorum = { $entry } has reached a commit quorum, and the leader commits it.
 stall-partitioned--quorum = no side of the partition has enough running voters for a quorum
-stall-disconnected--quorum = no voter can exchange messages with a quorum in both directions
-stall-isolated-leader--quorum = { $node } remains the leader, but cannot exchange messages with a commit quorum
-stall-no-successor--quorum = { $node } is isolated from a commit quorum, and no election has produced a new leader yet
-stall-outdated-log--quorum = { $node } can reach an election quorum, but its log is less up-to-date than that of { $nodes }
-reason-leads--quorum = This leader can contact a commit quorum: at least { $need } of the { $voters } voters.
+stall-disconnected--quorum = no voter has a two-way connection to a quorum
+stall-isolated-leader--quorum = { $node } is still the leader but cannot exchange messages with a commit quorum
+stall-no-successor--quorum = { $node } cannot reach a commit quorum, and no new leader has been elected yet
+stall-outdated-log--quorum = { $node } can reach an election quorum, but { $nodes } { $count ->
+        [one] has a more up-to-date log
+       *[other] have more up-to-date logs
+    }
+reason-leads--quorum = This leader can contact a commit quorum of the { $voters } voters.
 reason-minority--quorum = This node cannot contact a leader or an election quorum.
 
 ## Votes
 
-brief-vote-granted--second-vote = { $voter } votes for { $to } in { $term }.
-rejection-own-vote--kept-vote = its votedFor names the voter itself, and a new term does not clear it
-rejection-voted--kept-vote = its votedFor names { $other }, and a new term does not clear it
-because-votes-cast--kept-vote = This node needs { $need } votes, but the votedFor of { $voters } names another node. The node may win a later election.
+brief-vote-granted--second-vote = { $voter } votes for { $to }.
+rejection-own-vote--kept-vote = it once voted for itself, and a new term does not clear votedFor
+rejection-voted--kept-vote = it once voted for { $other }, and a new term does not clear votedFor
+because-votes-cast--kept-vote = This node needs { $need } votes, but votedFor on { $voters } is still set to another node. The node may win a later election.
 raft-elected--stale-votes = { $node } has counted enough votes, which can include votes from earlier elections. It becomes the { GLOSSARY("leader", "leader") } of { $term } and sends AppendEntries to the other nodes.
-preview-late-vote--stale-votes = { $node } grants the vote
+preview-late-vote--stale-votes = votes yes
 
 ## Log comparisons
 
@@ -74,30 +72,30 @@ raft-heartbeats--no-reset = { $node } sends a heartbeat to { $count } { $count -
 raft-matched--unverified-match = { $node } assumes that { $follower }’s { GLOSSARY("log", "log") } matches its own up to { $index } and updates matchIndex.
 raft-committed--unverified-match = { $node } advances its commitIndex to { $index } because enough matchIndex values have reached that index.
 raft-older-term--unverified-match = Enough matchIndex values have reached { $index }, but that entry is from { $term }. { $node } commits it only together with an entry from { $current }.
-brief-committed--unverified-match = The leader commits the write, because it assumes that at least { $need } of { $voters } voters have it.
-brief-committed-entry--unverified-match = The leader commits { $entry }, because it assumes that at least { $need } of { $voters } voters have it.
+brief-committed--unverified-match = The leader commits the write because it assumes that enough voters have it.
+brief-committed-entry--unverified-match = The leader commits { $entry } because it assumes that enough voters have it.
 raft-committed--self-count = { $node } advances its commitIndex to { $index } because enough nodes have the entry at that index. The leader counts itself, even if it is no longer a voter.
-brief-committed--observers = At least { $need } nodes, counting observers, have the write. It is committed.
-brief-committed-entry--observers = At least { $need } nodes, counting observers, have { $entry }. It is committed.
-brief-committed--self-count = At least { $need } nodes, counting the leader, have the write. It is committed.
-brief-committed-entry--self-count = At least { $need } nodes, counting the leader, have { $entry }. It is committed.
-raft-older-term--on-all = The entry at { $index } is on enough nodes, but is from { $term }. It commits with an entry from { $current }, or once every node has all of { $node }’s earlier entries.
-because-older-term--on-all = { $entry } is on enough nodes, but is from an older { $term_word }. It commits with the { $entry_word } of { $leader } at { $start }, or once every node has the whole log before that.
-answer-entry-older--on-all = It is from an older { $term_word }. It commits with an entry from { $term }, or once every node has all of the leader’s earlier entries.
+brief-committed--observers = Counting observers, enough nodes have the write, and the leader commits it.
+brief-committed-entry--observers = Counting observers, enough nodes have { $entry }, and the leader commits it.
+brief-committed--self-count = Counting the leader, enough nodes have the write. It is committed.
+brief-committed-entry--self-count = Counting the leader, enough nodes have { $entry }. It is committed.
+raft-older-term--on-all = The entry at { $index } is on enough nodes but is from { $term }. It commits with an entry from { $current }, or once every node has all of { $node }’s earlier entries.
+because-older-term--on-all = { $entry } is on enough nodes but is from an earlier { $term_word }. It commits with { $leader }’s { $entry_word } at { $start }, or once every node has the whole log before that.
+answer-entry-older--on-all = It is from an earlier { $term_word }. It commits with an entry from { $term }, or once every node has all of the leader’s earlier entries.
 raft-commit-learned--unverified-commit = { $node } advances its commitIndex to { $index } without knowing that its { GLOSSARY("log", "log") } matches the leader’s.
-raft-up-to-date--always-truncates = { $node } has nothing to append, and keeps no uncommitted entry after those of the request. Its last index is { $last }.
-preview-truncates--always-truncates = { $node } truncates its log
+raft-up-to-date--always-truncates = { $node } has nothing to append and drops any uncommitted entries beyond the request. Its last index is { $last }.
+preview-truncates--always-truncates = truncates its log
 
 ## Membership changes and leadership transfer
 
 raft-members--committed-configuration = { $node } appends a configuration entry at { $index }. The entry takes effect only once it is { GLOSSARY("committed", "committed") }. { $members }
-raft-joint-voters--one-majority = The old voters ({ $old }) and the new ones ({ $voters }) form one set, of which any { GLOSSARY("majority", "majority") } decides.
+raft-joint-voters--one-majority = The old voters ({ $old }) and the new ones ({ $voters }) form one set, in which any { GLOSSARY("majority", "majority") } decides.
 raft-transfer-waits--early-transfer = { $node } starts a leadership transfer to { $to } and stops accepting commands. It does not wait for the target to catch up.
 raft-timeout-now-sent--early-transfer = { $node } sends TimeoutNow to { $to }, whether or not that node’s { GLOSSARY("log", "log") } is up to date.
 
 ## A timer that is fired by hand
 
-brief-timeout--forced = { $node } is forced to time out, so it starts an election.
+brief-timeout--forced = { $node } is forced to time out and starts an election.
 brief-pre-vote-starts--forced = { $node } is forced to time out. It requests pre-votes and stays in { $term }.
 raft-pre-vote-starts--forced = { $node } becomes a pre-candidate and requests pre-votes while remaining in { $term }.
 raft-election-starts--forced = { $node } becomes a { GLOSSARY("candidate", "candidate") } in { $term }, votes for itself and requests { GLOSSARY("vote", "votes") }.
@@ -112,7 +110,7 @@ kraft-pre-vote-expired--forced = { $node } abandons its pre-vote, becomes unatta
 kraft-quorum-lost--forced = { $node } resigns as the leader of { $epoch }.
 kraft-request-timed-out--forced = { $node } abandons its request to { $peer } and can retry it.
 kraft-backoff-over--forced = { $node } ends its retry backoff for { $peer }.
-kraft-high-watermark--any-epoch = { $node } sets its high watermark to { $to }, and treats all records below that offset as committed.
+kraft-high-watermark--any-epoch = { $node } sets its high watermark to { $to } and treats all records below that offset as committed.
 kraft-fetch-timeout--no-pre-votes = { $node }’s fetch timer fires, so it stops following { $leader }.
 kraft-named-successor--no-pre-votes = The leader has resigned, and it is { $node }’s turn to seek election.
 kraft-election-expired--no-pre-votes = { $node }’s election timer fires before it has won.
@@ -124,7 +122,7 @@ kraft-shutdown-expired--forced = { $node } stops without completing its graceful
 
 ## What a note does not tell by itself
 
-event-election-lost--pre-vote = { $node } has received too many rejections to win the pre-vote. It stays in { $term }, and waits for its { GLOSSARY("election-timeout", "election timeout") } to expire.
+event-election-lost--pre-vote = { $node } has received too many rejections to win the pre-vote. It stays in { $term } and waits for its { GLOSSARY("election-timeout", "election timeout") } to expire.
 rejection-leader-active--leases = a { GLOSSARY("leader", "leader") } was active, or the node restarted, within the minimum { GLOSSARY("election-timeout", "election timeout") }
 raft-ignored--leases = { $node } ignores { $from }’s RequestVote message for { $term } because a { GLOSSARY("leader", "leader") } was active, or the node restarted, within the minimum { GLOSSARY("election-timeout", "election timeout") }.
 raft-heartbeats--read = { $node } sends a heartbeat to { $count } { $count ->

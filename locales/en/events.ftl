@@ -7,15 +7,39 @@ event-voted-again = { $node } votes for { $candidate }, although it already vote
 event-pre-vote-rejected = { $node } rejects { $candidate }’s PreVote request because { $reason }.
 event-vote-rejected = { $node } rejects { $candidate }’s vote request because { $reason }.
 event-timer-kept = { $rejection } A stale request does not reset the timer.
-event-vote-counted = { $node } receives a vote from { $voter } and has { $have } of the { $need } votes it needs.
-event-pre-vote-counted = { $node } receives a pre-vote from { $voter } and has { $have } of the { $need } pre-votes it needs.
-event-rejection-counted = { $node } receives a rejection from { $voter } and has { $have } of the { $need } votes it needs.
-event-pre-vote-rejection-counted = { $node } receives a rejection from { $voter } and has { $have } of the { $need } pre-votes it needs.
+event-vote-counted = { $node } receives a vote from { $voter } and now has { $have } { $have ->
+        [one] vote
+       *[other] votes
+    }; { $need } { $need ->
+        [one] is
+       *[other] are
+    } needed.
+event-pre-vote-counted = { $node } receives a pre-vote from { $voter } and now has { $have } { $have ->
+        [one] pre-vote
+       *[other] pre-votes
+    }; { $need } { $need ->
+        [one] is
+       *[other] are
+    } needed.
+event-rejection-counted = { $node } receives a rejection from { $voter } and has { $have } { $have ->
+        [one] vote
+       *[other] votes
+    }; { $need } { $need ->
+        [one] is
+       *[other] are
+    } needed.
+event-pre-vote-rejection-counted = { $node } receives a rejection from { $voter } and has { $have } { $have ->
+        [one] pre-vote
+       *[other] pre-votes
+    }; { $need } { $need ->
+        [one] is
+       *[other] are
+    } needed.
 event-only-voter = { $node } is the only voter, so it immediately becomes the { GLOSSARY("leader", "leader") } of { $term }.
 event-vote-granted = { $node } grants its { GLOSSARY("vote", "vote") } to { $to } in { $term }. The candidate’s { GLOSSARY("log", "log") } ({ $theirs }) is at least as up-to-date as the voter’s.
 event-election-lost = { $node } has received too many rejections to win the election for { $term }. It waits for its { GLOSSARY("election-timeout", "election timeout") } to expire.
 event-late-response = { $node } ignores a late response from { $from }.
-event-began = Nothing has happened yet. Select Step or Play to begin.
+event-began = Nothing has happened yet. Press Step or Play to begin.
 event-more-tasks = The executor has more tasks to run.
 event-receiver-down = “{ $message }” from { $from } is lost because { $to } is down.
 event-message-queued = “{ $message }” from { $from } is queued on { $to }’s executor.
@@ -116,7 +140,7 @@ command-partition = The network is partitioned into { $count } groups. New messa
 command-heal = The network is healed, and all links are restored.
 command-add-client = A client joins.
 command-add-counter = A counter client joins.
-command-add-session-counter = A client that updates a counter is added. It uses a session.
+command-add-session-counter = A counter client with a session joins.
 command-client-options = The client waits up to { $timeout } ms for a response and makes at most { $attempts } { $attempts ->
         [one] attempt
        *[other] attempts
@@ -151,7 +175,7 @@ cannot-has-copy = that message has already been duplicated
 cannot-wrong-time = { $at_us } µs is not between the current time ({ $now_us } µs) and the next event ({ $next_us } µs)
 cannot-branch = the limit of { $limit } branches has been reached; remove one first
 
-halt-contradictory-leader = { $node } stops because the leader that a message names for { $term } conflicts with its own state.
+halt-contradictory-leader = { $node } stops because a message contradicts what it knows about the leader of { $term }.
 halt-forgotten-leadership = { $node } stops because a message names it as the leader of { $term }, but it has no record of being elected.
 halt-truncation = { $node } stops because it was told to truncate its log to { $offset }, below its { $commit_word } of { $committed }.
 halt-invalid-request = { $node } stops because a peer rejected its request as invalid.

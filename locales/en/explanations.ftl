@@ -5,7 +5,7 @@ because-no-such-entry = No running node has { $entry }.
 because-no-leader = { $entry } is on { $holders }, but there is no { GLOSSARY("leader", "leader") } to commit it.
 because-not-in-the-leaders-log = The { GLOSSARY("leader", "leader") }, { $leader }, does not have { $entry }. Followers that have the entry may delete it during replication.
 because-was-committed = { $entry } was committed earlier and is safe. The leader, { $leader }, will learn this when it commits the first { $entry_word } of its { $term_word }, at { $start }.
-because-older-term = A { GLOSSARY("majority", "majority") } has { $entry }, which is from an older { $term_word }, so counting replicas does not prove that it is safe. To commit it, { $leader } must commit the first { $entry_word } of its own { $term_word }, at { $start }.
+because-older-term = A { GLOSSARY("majority", "majority") } has { $entry }, which is from an earlier { $term_word }, so counting replicas does not prove that it is safe. To commit it, { $leader } must commit the first { $entry_word } of its own { $term_word }, at { $start }.
 because-too-few-fetched = To be committed, { $entry } must be stored on { $need } { $need ->
         [one] voter
        *[other] voters
@@ -48,7 +48,7 @@ because-log-behind = This node needs { $need } { GLOSSARY("vote", "votes") }, bu
        *[other] have more up-to-date logs
     }. Only { $rest } would vote for it.
 because-others-follow = { $voters } recently heard from the leader, { $leader }, and would prevent a new election.
-because-leader-rejects = { $leader } is the leader, and would not support a new election.
+because-leader-rejects = { $leader } is the leader and would not support a new election.
 because-votes-cast = This node needs { $need } votes, but { $voters } already voted for other candidates in this { $term_word }. The node may win a later election.
 because-not-rejected = The request was not rejected.
 because-forgotten = That event is too far in the past. Rewind to it and ask again.
@@ -74,7 +74,7 @@ guarantee-state-machine-safety = No two nodes apply different { $entries_word } 
 guarantee-monotonic-epoch = A node’s { $term_word } never decreases.
 guarantee-monotonic-commit = A running node’s { $commit_word } never decreases.
 guarantee-high-watermark-on-majority = A quorum of the voters has replicated the log up to the leader’s { $commit_word }.
-guarantee-leader-high-watermark = A leader never sets its { $commit_word } below that of an earlier leader.
+guarantee-leader-high-watermark = A leader never sets its { $commit_word } below an earlier leader’s.
 guarantee-linearizable-reads = A read reflects every operation that completed before the read began.
 guarantee-exactly-once = A command in a client session is applied at most once, even if it is retried.
 guarantee-violated = { $property } was violated at event { $event } ({ $details }). The property states: { $meaning }

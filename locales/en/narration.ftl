@@ -3,11 +3,11 @@
 violated-write-lost = { $write } was committed, but the new leader lacks it.
 violated-election-safety = { $term } has two leaders.
 violated-leader-append-only = A leader deleted or overwrote part of its log.
-violated-log-matching = Two logs have the same { $term_word } at one position, but differ in that { $entry_word } or before it.
+violated-log-matching = Two logs have { $entries_word } with the same { $index_word } and { $term_word } but are not identical up to that point.
 violated-leader-completeness = A new leader lacks a committed { $entry_word }.
 violated-state-machine-safety = Different { $entries_word } were committed at the same { $index_word }.
 violated-same-state = Two state machines differ after applying the same number of { $entries_word }.
-violated-discarded = { $node } discarded { $entry }, which was committed and is now on too few voters.
+violated-discarded = { $node } discarded the committed { $entry }, leaving it on too few voters.
 violated-monotonic-epoch = A node’s { $term_word } decreased.
 violated-monotonic-commit = A node’s { $commit_word } decreased.
 violated-high-watermark-on-majority = A leader committed data that was not stored on a majority of the voters.
@@ -26,18 +26,30 @@ headline-leaders = { $count ->
        *[other] { $count }
     } leaders: { $list }.
 headline-no-voters = No voters are running.
-headline-too-few = No quorum: { $left } { $left ->
-        [one] voter
-       *[other] voters
-    } running, { $need } needed.
+headline-too-few = Only { $left } { $left ->
+        [one] voter is
+       *[other] voters are
+    } running; { $need } are needed.
 headline-enough-votes = { $candidate } has { $votes } { $votes ->
         [one] vote
        *[other] votes
     }.
-headline-candidate = { $candidate } is a candidate with { $votes } of { $need } required votes.
-headline-candidates = { $candidates } are candidates. Each needs { $need } votes.
+headline-candidate = { $candidate } is a candidate with { $votes } { $votes ->
+        [one] vote
+       *[other] votes
+    }; { $need } { $need ->
+        [one] is
+       *[other] are
+    } needed.
+headline-candidates = { $candidates } are candidates. Each needs { $need } { $need ->
+        [one] vote
+       *[other] votes
+    }.
 election-can-win = { $nodes } can still win.
-election-each-needs = Each needs { $need } votes.
+election-each-needs = Each needs { $need } { $need ->
+        [one] vote
+       *[other] votes
+    }.
 election-requests-votes = { $nodes } { $count ->
         [one] is
        *[other] are
@@ -49,11 +61,12 @@ election-requests-pre-votes = { $nodes } { $count ->
 election-cannot-win = { $node } cannot win { $term }: { $reasons }.
 election-cannot-win-pre-vote = { $node } cannot win this pre-vote: { $reasons }.
 election-paused = { $nodes } cannot win while { $pause }.
-election-paused-and = { $node } cannot win { $term } while { $pause }: { $reasons }.
-election-logs-behind = { $nodes } cannot win: their logs are behind.
-election-too-few-left = { $nodes } cannot win: too few votes are left for them.
+election-paused-and = { $node } cannot win { $term } while { $pause }, because { $reasons }.
+election-logs-behind = { $nodes } cannot win: too many voters have more up-to-date logs.
+election-too-few-left = { $nodes } cannot win: there are not enough votes left.
+election-list = { $list }, { $next }
 election-and = { $first }, and { $second }
-election-log-behind = its log is behind
+election-log-behind = too many voters have more up-to-date logs
 election-voted-for = { $nodes } voted for { $rival }
 election-voted-for-self = { $nodes } voted for { $count ->
         [one] itself
@@ -61,8 +74,8 @@ election-voted-for-self = { $nodes } voted for { $count ->
     }
 election-voted-for-others = { $nodes } voted for others
 election-logs-ahead = { $nodes } { $count ->
-        [one] has a newer log
-       *[other] have newer logs
+        [one] has a more up-to-date log
+       *[other] have more up-to-date logs
     }
 election-later-term = { $nodes } { $count ->
         [one] is
@@ -86,11 +99,11 @@ election-paused-without-link = { $nodes } { $count ->
        *[other] are
     } paused and disconnected
 election-silent = no vote is coming from { $nodes }
-repeats-pre-votes-granted = The last { $count } outcomes were pre-votes from { $nodes }.
-repeats-rejections-sent = The last { $count } outcomes were rejections by { $nodes }.
-repeats-rejections-received = The last { $count } outcomes were rejections that reached { $nodes }.
-repeats-pre-votes-received = The last { $count } outcomes were pre-votes that reached { $nodes }.
-repeats-votes-received = The last { $count } outcomes were votes that reached { $nodes }.
+repeats-pre-votes-granted = { $nodes } granted { $count } pre-votes in a row.
+repeats-rejections-sent = { $nodes } rejected { $count } requests in a row.
+repeats-rejections-received = { $nodes } got { $count } rejections in a row.
+repeats-pre-votes-received = { $nodes } got { $count } pre-votes in a row.
+repeats-votes-received = { $nodes } got { $count } votes in a row.
 headline-no-leader = There is no leader.
 headline-controller-count = { $count ->
         [one] { $count } controller
@@ -100,8 +113,8 @@ headline-node-count = { $count ->
         [one] { $count } node
        *[other] { $count } nodes
     }
-headline-replicating = { $write } is on { $nodes }. It must be on { $need } to commit.
-headline-older-term = { $write } is on { $nodes } but is from an older { $term_word }.
+headline-replicating = { $write } is on { $nodes }; { $need } are needed to commit it.
+headline-older-term = { $write } is on { $nodes } but is from an earlier { $term_word }.
 headline-replicated = { $write } is on { $nodes }, a majority.
 headline-voter-count = { $count } { $count ->
         [one] voter
@@ -114,46 +127,55 @@ headline-mixed-count = { $all } { $all ->
         [one] voter
        *[other] voters
     }
-headline-needs-voters = { $write } is on { $nodes }. It must be on { $need } { $need ->
+headline-needs-voters = { $write } is on { $nodes }. It must reach { $need } { $need ->
         [one] voter
        *[other] voters
     } to commit.
-headline-voters-older-term = { $write } is on { $nodes }, but is from an older { $term_word }.
-headline-joint-replicating = { $write } is on { $old } of { $old_size } old voters and { $new } of { $new_size } new voters. It needs { $old_need } old and { $new_need } new to commit.
+headline-voters-older-term = { $write } is on { $nodes }, but is from an earlier { $term_word }.
+headline-joint-replicating = { $write } is on { $old } of { $old_size } old voters and { $new } of { $new_size } new voters. It needs a majority of each to commit.
 headline-joint-replicated = { $write } is on a majority of both the old and the new voters.
-headline-joint-older-term = { $write } is on a majority of both the old and the new voters but is from an older { $term_word }.
-headline-joint-candidate = { $node } is a candidate with { $old } of { $old_need } required old votes and { $new } of { $new_need } new ones.
-headline-joint-pre-vote = { $node } has { $old } of { $old_need } required old pre-votes and { $new } of { $new_need } new ones.
+headline-joint-older-term = { $write } is on a majority of both the old and the new voters but is from an earlier { $term_word }.
+headline-joint-candidate = { $node } is a candidate with { $old } { $old ->
+        [one] vote
+       *[other] votes
+    } from the old voters ({ $old_need } needed) and { $new } from the new ({ $new_need } needed).
+headline-joint-pre-vote = { $node } has { $old } { $old ->
+        [one] pre-vote
+       *[other] pre-votes
+    } from the old voters ({ $old_need } needed) and { $new } from the new ({ $new_need } needed).
 headline-joint-candidates = { $nodes } are candidates.
-headline-leads-alone = { $leader } is the only voter and is the leader in { $term }.
+headline-leads-alone = { $leader }, the only voter, is the leader in { $term }.
 headline-leads = { $leader } is the leader in { $term }.
 answer-won = { $node } won { $term }.
 answer-lost = { $node } did not win { $term }.
 answer-lost-pre-vote = { $node } did not win its pre-vote.
 answer-timed-out = It timed out before it had enough votes.
-answer-committed = It was appended in { $term }, and is now in { $count } { $count ->
+answer-committed = It was appended in { $term } and is now in { $count } { $count ->
         [one] log
        *[other] logs
     }.
-answer-committed-later = It was appended in { $term }, and committed together with a later { $entry_word } from { $later }.
-headline-unapplied = { $write } is committed, but { $leader }, the leader, applies it only once an entry from { $term } commits.
+answer-committed-later = It was appended in { $term } and committed together with a later { $entry_word } from { $later }.
+headline-unapplied = { $write } is committed, but { $leader }, the leader, cannot apply it until an entry from { $term } commits.
 
-brief-elected-alone = The node’s own vote forms a majority.
-brief-elected = { $leader } won with at least { $need } of { $voters } votes.
-brief-forced-timeout = You forced { $node } to time out, so it starts an election.
-brief-timeout = { $node }’s { GLOSSARY("election-timeout", "election timeout") } expires, so the node starts an election.
-brief-timed-out = { $node } timed out, so it starts an election for { $term }.
-brief-vote-received = { $candidate } receives a vote from { $from }.
-brief-rejection-received = { $candidate } receives a rejection from { $from }.
-brief-vote-granted = { $voter } votes for { $to }. The protocol allows it only one { GLOSSARY("vote", "vote") } in { $term }.
-brief-vote-rejected = { $voter } does not vote for { $to }.
-brief-quorum-lost = { $node } is down. A majority requires { $need } { $need ->
+brief-elected-alone = The node’s own vote is a majority.
+brief-elected = { $leader } got the { $need } { $need ->
         [one] vote
        *[other] votes
-    }, but { $left } { $left ->
-        [one] voter is
-       *[other] voters are
-    } running.
+    } it needed.
+brief-forced-timeout = You timed out { $node }, so it starts an election.
+brief-timeout = { $node } { GLOSSARY("election-timeout", "times out") } and starts an election.
+brief-timed-out = { $node } times out and starts an election for { $term }.
+brief-vote-received = { $candidate } receives a vote from { $from }.
+brief-rejection-received = { $candidate } receives a rejection from { $from }.
+brief-vote-granted = { $voter } votes for { $to }. Each node gets one { GLOSSARY("vote", "vote") } per { $term_word }.
+brief-vote-rejected = { $voter } refuses to vote for { $to }.
+brief-quorum-lost = { $node } is down. That leaves { $left } { $left ->
+        [one] voter
+       *[other] voters
+    } running; { $need } { $need ->
+        [one] is
+       *[other] are
+    } needed.
 brief-bare-quorum = { $node } is down. That leaves { $left } { $left ->
         [one] voter
        *[other] voters
@@ -178,28 +200,27 @@ brief-lost-to-write = It was appended in { $term } but never committed. The clus
 brief-lost = It was appended in { $term } but never committed. The cluster has since committed conflicting { $entries_word }.
 brief-late-leader = { $node } receives a message that { $leader } sent before going down.
 brief-term = { $node } is now in { $term }.
-brief-committed = A { GLOSSARY("majority", "majority") } (at least { $need } of { $voters } voters) has replicated the write. It is committed.
-brief-committed-entry = A { GLOSSARY("majority", "majority") } (at least { $need } of { $voters } voters) has replicated { $entry }. It is committed.
+brief-committed = The write has reached a { GLOSSARY("majority", "majority") }, and the leader commits it.
+brief-committed-entry = { $entry } has reached a { GLOSSARY("majority", "majority") }, and the leader commits it.
 brief-conflicting-append = { $node } appends { $write }, which conflicts with the committed { GLOSSARY("log", "log") }.
 brief-append = { $node } appends { $write } to its { GLOSSARY("log", "log") }.
 brief-configuration = { $node } has the new configuration.
 brief-log-changed = { $node }’s { GLOSSARY("log", "log") } has changed.
 brief-truncates-to-leader = { $node } deletes { $entries_word } that conflict with the log of its { GLOSSARY("leader", "leader") }, { $leader }.
 brief-truncates = { $node } deletes its conflicting { $entries_word }.
-brief-start-alone = This cluster has one voter, which elects itself when its { GLOSSARY("election-timeout", "election timeout") } expires.
-brief-start-kraft = These { $count } controllers replicate one log and need a leader. The one whose { GLOSSARY("election-timeout", "election timeout") } expires first requests { GLOSSARY("vote", "votes") }.
-brief-start-raft = These { $count } nodes replicate one log and need a leader. The one whose { GLOSSARY("election-timeout", "election timeout") } expires first requests { GLOSSARY("vote", "votes") }.
+brief-start-alone = This cluster has one voter, which elects itself when it { GLOSSARY("election-timeout", "times out") }.
+brief-start-kraft = These { $count } controllers replicate one log and need a leader. The first to { GLOSSARY("election-timeout", "time out") } asks for { GLOSSARY("vote", "votes") }.
+brief-start-raft = These { $count } nodes replicate one log and need a leader. The first to { GLOSSARY("election-timeout", "time out") } asks for { GLOSSARY("vote", "votes") }.
 
 ## Stalls
 
-stall = { $symptom }: { $cause }. { $advice }
 stall-cannot-commit = No new write can commit
-stall-no-leader = No leader is being elected
-stall-unstable-leader = No leader lasts
+stall-no-leader = Nobody is getting elected
+stall-unstable-leader = Leaders keep getting deposed
 stall-no-commits = Writes are not committing
-stall-while-paused = { $symptom } while { $pause }
-stall-read = The read also needs a majority, and blocks its client.
-stall-lease-read = The read needs a majority or a lease, and blocks its client.
+stall-while-paused = { $symptom } while { $pause }, because { $cause }.
+stall-read = The read also needs a majority, so its client has to wait.
+stall-lease-read = The read needs a majority or a lease, so its client has to wait.
 
 stall-too-few = { $running ->
         [0] no voter is running
@@ -225,29 +246,32 @@ stall-lost-disks = { $nodes } lost { $count ->
        *[other] their disks
     }, so too few voters remain
 stall-partitioned = no side of the partition has enough running voters for a majority
-stall-disconnected = no voter can exchange messages with a majority in both directions
-stall-isolated-leader = { $node } remains the leader, but cannot exchange messages with a majority
-stall-no-successor = { $node } is isolated from a majority, whose elections have not produced a new leader yet
+stall-disconnected = no voter has a two-way connection to a majority
+stall-isolated-leader = { $node } is still the leader but cannot exchange messages with a majority
+stall-no-successor = { $node } is isolated from the majority, which has not elected a new leader yet
 stall-paused-leader = no other node has taken over as the leader
-stall-outdated-log = { $node } can reach a majority, but its log is less up-to-date than that of { $nodes }
+stall-outdated-log = { $node } can reach a majority, but { $nodes } { $count ->
+        [one] has a more up-to-date log
+       *[other] have more up-to-date logs
+    }
 stall-unaware-voters = { $nodes } { $count ->
-        [one] has not learned of becoming a voter, and rejects
-       *[other] have not learned of becoming voters, and reject
+        [one] does not know that it is a voter and rejects
+       *[other] do not know that they are voters and reject
     } every pre-vote
 stall-disruptive = messages from { $leader } do not reach { $node }, which keeps starting elections
-stall-removed-node = { $node } is no longer a voter, but keeps starting elections
-stall-latency = a round trip takes up to { $trip } ms, but a timeout can expire after { $timeout } ms
+stall-removed-node = { $node } is no longer a voter but keeps starting elections
+stall-latency = a round trip takes up to { $trip } ms, but a timeout can be as short as { $timeout } ms
 stall-slow-acknowledgements = a round trip takes up to { $trip } ms, so the leader is still waiting for acknowledgements
-stall-heartbeats = heartbeats are { $interval } ms apart, but an election timeout can expire after { $timeout } ms
-stall-fetch-wait = a Fetch can wait { $interval } ms at the leader, but times out after { $timeout } ms
+stall-heartbeats = heartbeats are { $interval } ms apart, but an election timeout can be as short as { $timeout } ms
+stall-fetch-wait = a Fetch can wait { $interval } ms at the leader but times out after { $timeout } ms
 stall-narrow-timeouts = the election timeouts differ by at most { $spread } ms, so the vote keeps splitting
 stall-clocks = { $count ->
-        [one] the clock of { $nodes } runs
-       *[other] the clocks of { $nodes } run
+        [one] the clock on { $nodes } runs
+       *[other] the clocks on { $nodes } run
     } too fast or too slow for the timeouts
 stall-loss = links lose up to { $percent }% of the messages
-stall-cancelled-timer = a timer task of { $nodes } was cancelled
-stall-older-entries = the uncommitted entries are from earlier terms, and commit only with a newer one
+stall-cancelled-timer = a timer task on { $nodes } was cancelled
+stall-older-entries = the uncommitted entries are from earlier terms and must wait for one from the current term
 stall-unrepaired = { $nodes } lost acknowledged entries, which the leader does not resend under this run’s older rules
 stall-redirected = { $node } keeps redirecting client { $client } to { $to }, which is not the leader
 stall-client = client { $client } cannot reach the leader
@@ -268,8 +292,8 @@ stall-widen-timeouts = Start a cluster with a wider range of election timeouts.
 stall-reset-clocks = Reset the clock rates.
 stall-submit = Submit a new write.
 stall-wait = Wait for another election.
-stall-no-known-repair = No repair is known.
-stall-no-repair = No restart can repair this.
+stall-no-known-repair = There is no known fix.
+stall-no-repair = Restarting will not help.
 
 ## Reasons for a node's state
 
@@ -277,20 +301,26 @@ reason-down-empty = This node is down. It has persisted { $term }.
 reason-down = This node is down. It has persisted { $term } and { $entries }.
 reason-paused = This node is paused. Incoming messages are queued.
 reason-leads-alone = This node leads a cluster with only one voter.
-reason-leads = This leader can contact a majority: at least { $need } of the { $voters } voters.
+reason-leads = This leader can contact a majority of the { $voters } voters.
 reason-isolated-leader = This leader cannot reach any other voter.
 reason-minority-leader = This leader and { $peers } make up only { $count } of the { $voters } voters.
 reason-stale-leader = This leader has not learned of { $term } yet.
-reason-candidate = This candidate has { $votes } of the { $need } votes it needs.
-reason-cannot-win = This candidate cannot win the election for this { $term_word } because too many nodes voted for other candidates.
+reason-candidate = This candidate has { $votes } { $votes ->
+        [one] vote
+       *[other] votes
+    }; { $need } { $need ->
+        [one] is
+       *[other] are
+    } needed.
+reason-cannot-win = This candidate cannot win in this { $term_word } because too many nodes voted for others.
 reason-follows = This node follows { $leader } and resets its timer whenever it hears from the leader.
 reason-observes-many = This node keeps a copy of the log but is not one of the { $count } voters.
 reason-observes = This node keeps a copy of the log. Only { $voters } can vote.
-reason-waits = This node is waiting for a leader. If the node times out first, it will start an election.
+reason-waits = This node is waiting for a leader. If it times out first, it will start an election.
 reason-minority = This node cannot contact a leader or a majority of the voters.
 reason-would-lose = This node cannot win an election because too many voters have more up-to-date logs.
 reason-resigned = This node has resigned and is asking the voters to elect a successor.
-narration-client-searches = The client does not know who leads, so it tries { $node } first. Select Play to watch it search for the leader.
+narration-client-searches = The client does not know who the leader is, so it tries { $node } first. Press Play to watch it search for the leader.
 
 ## The view of one node
 
@@ -302,18 +332,18 @@ viewpoint-cluster = The whole cluster
 viewpoint-you = you
 viewpoint-just-now = just now
 viewpoint-ago = { $seconds } s ago
-viewpoint-never = not heard
+viewpoint-never = no contact
 viewpoint-led = led { $name } { $term }
 viewpoint-was-candidate = was candidate
 viewpoint-heard = { $node }; last message: { $message }
 viewpoint-no-node = The link asks for the view of node “{ $value }”, but this cluster has nodes 1 to { $nodes }.
 viewpoint-start = It has not received a message yet. A node sees only its own state and the messages that reach it.
 viewpoint-down = { $node } is not running.
-viewpoint-leads = { $node } acts as the leader of { $term }.
+viewpoint-leads = { $node } believes that it leads { $term }.
 viewpoint-candidate = { $node } is a candidate in { $term }.
-viewpoint-prospective = { $node } asks for pre-votes.
+viewpoint-prospective = { $node } is asking for pre-votes.
 viewpoint-follows = { $node } believes that { $leader } leads { $term }.
-viewpoint-no-leader = { $node } follows no leader in { $term }.
+viewpoint-no-leader = { $node } is not following a leader in { $term }.
 table-unconfirmed = not known to be committed
 table-withheld = commit status hidden
 table-unknown = unknown

@@ -7,7 +7,7 @@ why-write-lost = Why was { $entry } lost?
 why-stall = Why has the cluster stalled?
 why-superseded = Why can { $entry } never commit?
 why-loss = Why did { $node } lose { $entry }?
-why-read = Why did the read at { $node } return its value?
+why-read = Why did the read at { $node } return that value?
 why-commit = Why is { $entry } committed?
 why-uncommitted = Why is { $entry } not committed yet?
 why-election = Why is { $node } seeking votes?
@@ -21,7 +21,7 @@ why-event = Why did the last event happen?
 why-others = Other questions
 why-replay = Replay without { $causes }
 why-testing = Replaying the run to test the causes…
-why-untested = There is too much to replay, so no cause is established.
+why-untested = The run is too long to replay, so no cause has been confirmed.
 why-diagram = The events that led here
 why-count = { $count } of { $total }
 why-causes = Causes
@@ -30,78 +30,90 @@ branch-without = Without { $causes }
 
 ## The links of a chain
 
-cause-forced = { $node } is forced to time out, and starts an election for { $term }.
-cause-timed-out = { $node } hears from no leader, and starts an election for { $term }.
-cause-timeout-now = { $node } receives TimeoutNow from { $leader }, and starts an election for { $term } at once.
-cause-successor = { $node } starts an election for { $term }, after { $leader } has announced its resignation with EndQuorumEpoch.
-cause-pre-vote = { $node } times out, and requests pre-votes.
-cause-pre-vote-forced = { $node } is forced to time out, and requests pre-votes.
-cause-pre-vote-successor = { $node } requests pre-votes, after { $leader } has announced its resignation with EndQuorumEpoch.
+cause-forced = { $node } is forced to time out and starts an election for { $term }.
+cause-timed-out = { $node } has not heard from a leader, so it starts an election for { $term }.
+cause-timeout-now = { $node } receives TimeoutNow from { $leader } and starts an election for { $term } at once.
+cause-successor = { $node } starts an election for { $term } after { $leader } announces its resignation with EndQuorumEpoch.
+cause-pre-vote = { $node } times out and requests pre-votes.
+cause-pre-vote-forced = { $node } is forced to time out and requests pre-votes.
+cause-pre-vote-successor = { $node } requests pre-votes after { $leader } announces its resignation with EndQuorumEpoch.
 cause-leaderless = No running node is seeking votes; the next election begins when a voter times out.
 cause-voters = The { $count ->
         [one] only voter is
        *[other] voters are
     } { $nodes }.
 cause-silence = { $node } starts an election for { $term }, { $duration } after it last heard from its leader, { $leader }.
-cause-no-fetch = { $node } no longer follows its last leader, { $leader }, and starts an election for { $term }.
-cause-voted-again = { $node } votes a second time in { $term }, now for { $candidate }.
+cause-no-fetch = { $node } gives up on its leader, { $leader }, and starts an election for { $term }.
+cause-voted-again = { $node } votes a second time in { $term }, this time for { $candidate }.
 cause-voted-although = { $node } votes for { $candidate } in { $term }, although its own log is more up-to-date.
 cause-voted-empty = { $node } votes for { $candidate } in { $term }; both logs are empty.
 cause-voted-equal = { $node } votes for { $candidate } in { $term }; their logs are equally up-to-date.
-cause-voted-later = { $node } votes for { $candidate } in { $term }; the candidate’s last entry is newer than its own.
+cause-voted-later = { $node } votes for { $candidate } in { $term }; the candidate’s log is more up-to-date.
 cause-voted-longer = { $node } votes for { $candidate } in { $term }; the candidate’s log is longer.
 cause-vote-ignored = { $node } ignores the vote request because { $reason }.
 cause-pre-vote-rejected = { $node } rejects the PreVote request because { $reason }.
 cause-is-leader = it is the leader
-cause-has-restarted = it has just restarted, and may still be backing a leader’s lease
-cause-own-fetch = { $node } receives its own Fetch request: to find the leader, it asked a random bootstrap server, and happened to pick itself.
-cause-own-fetch-response = { $node } receives its own response, because it was the bootstrap server that it asked for the leader.
+cause-has-restarted = it has just restarted and a leader may still hold a lease
+cause-own-fetch = { $node } receives its own Fetch request: to find the leader, it asked a random bootstrap server and happened to pick itself.
+cause-own-fetch-response = { $node } receives its own response because it picked itself as the bootstrap server to ask.
 cause-set-up = { $node } is set up as the leader of { $term }.
 cause-elected = { $node } becomes the leader of { $term }, elected by { $voters }.
 cause-elected-without = { $node } becomes the leader of { $term } without { $entry }, elected by { $voters }.
-cause-elected-stale = { $node } counts { $voter }’s delayed vote from { $earlier }, and becomes the leader of { $term }.
-cause-stepped-down = { $node } learns of { $term } from { $from }, and steps down.
+cause-elected-stale = { $node } counts { $voter }’s delayed vote from { $earlier } and becomes the leader of { $term }.
+cause-stepped-down = { $node } learns of { $term } from { $from } and steps down.
 cause-appended = { $node } appends { $entry } as the leader of { $term }.
 cause-reconfigured = { $node } appends { $entry } as the leader of { $term }; its voters were { $old } until now.
-cause-waiting = The leader, { $node }, knows of { $count } of the { $need } required replicas; { $entry } is in the log of { $nodes }.
-cause-waiting-unsynced = The leader, { $node }, needs { $need } replicas and has not yet synced its own; { $entry } is in the log of { $nodes }.
-cause-waiting-unsent = The leader, { $node }, needs { $need } replicas of { $entry } and has not yet synced its own; this implementation syncs before it sends, which Raft does not require.
-cause-waiting-voters = The leader, { $node }, knows of { $count } of the { $need } required replicas among { $voters }; { $entry } is in the log of { $nodes }.
-cause-waiting-older = Although { $entry } is in the log of { $nodes }, it is older than { $term }, so { $node } can commit it only together with a newer { $entry_word }.
-cause-waiting-older-minority = Because { $entry } is older than { $term }, { $node } can commit it only together with a newer { $entry_word }, however many nodes store it; so far it is in the log of { $nodes }.
-cause-waiting-older-or-all = Because { $entry } is older than { $term }, { $node } can commit it only together with a newer { $entry_word }, or once every voter has acknowledged it; so far it is in the log of { $nodes }.
-cause-waiting-leader = The leader, { $node }, has not marked { $entry } as committed yet, although it is in the log of { $nodes }.
+cause-waiting = The leader, { $node }, knows of { $count } { $count ->
+        [one] copy
+       *[other] copies
+    } but needs { $need }; { $entry } is on { $nodes }.
+cause-waiting-unsynced = The leader, { $node }, needs { $need } { $need ->
+        [one] copy
+       *[other] copies
+    } and has not yet synced its own; { $entry } is on { $nodes }.
+cause-waiting-unsent = The leader, { $node }, needs { $need } { $need ->
+        [one] copy
+       *[other] copies
+    } of { $entry } and has not yet synced its own; this implementation syncs before it sends, which Raft does not require.
+cause-waiting-voters = The leader, { $node }, knows of { $count } { $count ->
+        [one] copy
+       *[other] copies
+    } among { $voters } but needs { $need }; { $entry } is on { $nodes }.
+cause-waiting-older = Although { $entry } is on { $nodes }, it is from before { $term }, so { $node } can commit it only together with a newer { $entry_word }.
+cause-waiting-older-minority = Because { $entry } is from before { $term }, { $node } can commit it only together with a newer { $entry_word }, however many nodes store it; so far it is on { $nodes }.
+cause-waiting-older-or-all = Because { $entry } is from before { $term }, { $node } can commit it only together with a newer { $entry_word }, or once every voter has acknowledged it; so far it is on { $nodes }.
+cause-waiting-leader = The leader, { $node }, has not marked { $entry } as committed yet, although it is on { $nodes }.
 cause-sent = { $node } sends { $to } an AppendEntries with prevLogIndex { $previous }, { $count } { $count ->
         [one] entry
        *[other] entries
     } and leaderCommit { $commit }.
-cause-stored = { $node } receives { $entry } from { $from }, and stores it.
+cause-stored = { $node } receives { $entry } from { $from } and stores it.
 cause-committed = { $node } commits { $entry }, which is stored on { $nodes }.
 cause-committed-older = { $node } commits { $entry } from the earlier { $term }, which is stored on { $nodes }.
-cause-committed-with-newer = { $node } commits its own { $entry_word } of { $own_term }, and with it { $entry } from the earlier { $term }.
+cause-committed-with-newer = { $node } commits its own { $entry_word } from { $own_term }, and with it { $entry } from the earlier { $term }.
 cause-committed-minority = { $node } commits { $entry }, which is stored only on { $nodes }.
-cause-committed-miscounted = { $node } commits { $entry } on a response from { $follower }, which does not store it.
-cause-committed-stale = { $node } commits { $entry } on a delayed response of { $earlier } from { $follower }, which does not store it.
+cause-committed-miscounted = { $node } commits { $entry } after a response from { $follower }, which does not have it.
+cause-committed-stale = { $node } commits { $entry } after a delayed { $earlier } response from { $follower }, which does not have it.
 cause-committed-against = { $node } commits { $entry }, which conflicts with { $other }.
 cause-committed-namesake = { $node } commits a second { $entry }, whose content differs from the first.
 cause-learned = { $node } learns that { $entry } is committed.
 cause-learned-against = { $node } marks its own { $entry } as committed, although the committed { $position } is { $other }.
 cause-learned-rejected = { $node } rejects the request, yet marks its own { $entry } as committed, although the committed { $position } is { $other }.
-cause-truncated = { $node } deletes { $entry } on a message from its leader, { $from }.
-cause-wiped = { $node } restarts with an empty disk, and so loses { $entry }.
+cause-truncated = { $node } deletes { $entry } after a message from its leader, { $from }.
+cause-wiped = { $node } restarts with an empty disk and loses { $entry }.
 cause-backup = { $node } restarts from a backup that lacks { $entry }.
-cause-damaged = { $node } restarts with a damaged log, and so loses { $entry }.
-cause-unsynced = { $node } loses { $entry } in a crash, because it was not synced to the disk yet.
-cause-read = { $node } answers the read from its state machine: { $result }.
-cause-read-stale = { $node } answers the read without having applied { $entry }: { $result }.
-cause-term-decreased = { $node } acts in { $term }, although it had already reached a later one; safety is violated.
+cause-damaged = { $node } restarts with a damaged log and loses { $entry }.
+cause-unsynced = { $node } loses { $entry } in a crash because it had not synced it to disk yet.
+cause-read = { $node } answers the read with { $result } from its state machine.
+cause-read-stale = { $node } answers the read with { $result } because it has not applied { $entry }.
+cause-term-decreased = { $node } is back in { $term }, although it had already reached a later one; safety is violated.
 cause-dropped = { $count } { $count ->
         [one] message is
        *[other] messages are
     } dropped on { $links }.
 cause-blocked = messages are blocked on { $links }
 cause-crash = { $node } crashes.
-cause-restored = { $node } restarts from a backup, and so forgets what it has written since.
+cause-restored = { $node } restarts from a backup and forgets what it has written since.
 cause-restarted-damaged = { $node } restarts without the end of its damaged log.
 cause-partition = The network is partitioned into { $sides }.
 cause-links-restored = Messages are no longer blocked on { $links }.
@@ -115,7 +127,7 @@ cause-sync-time = a disk sync takes { $duration } on { $nodes }
 cause-background-sync-time = a disk sync takes { $duration } on { $nodes }, in the background
 cause-apply-time = applying one { $entry_word } takes { $duration } on { $nodes }
 cause-snapshot-time = writing a snapshot takes { $duration } on { $nodes }
-cause-sync-interval = writes on { $nodes } are acknowledged at once, but synced only every { $duration }
+cause-sync-interval = writes on { $nodes } are acknowledged at once but synced only every { $duration }
 cause-timeout-range = each election timeout is between { $min } ms and { $max } ms
 cause-local-reads = Reads are local: a node answers without asking the leader or a majority.
 cause-lease-reads = Reads use a lease: the leader answers without asking a majority until the lease ends by its own clock.
@@ -136,15 +148,15 @@ unheard-paused = { $nodes } { $count ->
 unheard-syncing = { $nodes } { $count ->
         [one] is
        *[other] are
-    } waiting for a disk sync, and can neither send nor handle messages meanwhile.
+    } waiting for a disk sync and can neither send nor handle messages meanwhile.
 unheard-applying = { $nodes } { $count ->
         [one] is
        *[other] are
-    } busy applying { $entries_word }, and can neither send nor handle messages meanwhile.
+    } busy applying { $entries_word } and can neither send nor handle messages meanwhile.
 unheard-snapshot = { $nodes } { $count ->
         [one] is
        *[other] are
-    } busy writing a snapshot, and can neither send nor handle messages meanwhile.
+    } busy writing a snapshot and can neither send nor handle messages meanwhile.
 unheard-unsynced = { $nodes } { $count ->
         [one] is
        *[other] are
@@ -232,9 +244,9 @@ cause-sessions = number of sessions
 cause-log-length = log length
 cause-voter-set = voter set
 cause-disk-assumption = Raft is safe only if each disk keeps its node’s { $term_word }, its vote and the { $entries_word } that it has acknowledged.
-cause-rivals-reason = Each of these nodes became a candidate before it had voted for another. A candidate votes for itself, so the votes can split. Random timeouts make a repeat unlikely, but only if messages and disk syncs take much less time than a timeout.
+cause-rivals-reason = Each of these nodes became a candidate before it could vote for anyone else. A candidate votes for itself, so the votes can split. Random timeouts make a repeat unlikely, but only if messages and disk syncs take much less time than a timeout.
 cause-uncommitted-reason = This { $entry_word } was never committed, so losing it violates no guarantee. A new leader needs only the committed { $entries_word }, and its followers delete those that conflict with its log.
-cause-local-read-reason = Raft tolerates partitions, delays and restarts, but they can leave any node’s state machine behind. A local read does not check for that. With ReadIndex, the node would not answer until a majority has confirmed the leader.
+cause-local-read-reason = Raft tolerates partitions, delays and restarts, but they can leave any node’s state machine behind. A local read does not check for that. With ReadIndex, the node would not answer until a majority had confirmed the leader.
 cause-watermark-reason = A new leader does not know how far its predecessor had committed. Under the standard rules, it has no high watermark until a majority has a record of its own epoch. Without that rule, it can report one that is too low.
 cause-lease-assumption = A lease is safe only if no other leader is elected before it ends, which depends on the nodes’ clocks and timers. ReadIndex needs no such assumption.
 
@@ -254,12 +266,12 @@ factor-blocked-links = the blocked { $count ->
 factor-held-message = the held message
 factor-message-loss = the message loss
 factor-latency = the high latency
-factor-clock = the clock drift of { $nodes }
-factor-sync-time = the sync time of { $nodes }
-factor-apply-time = the apply time of { $nodes }
-factor-snapshot-time = the snapshot time of { $nodes }
-factor-disk-stall = the disk stall of { $nodes }
-factor-sync-interval = the sync interval of { $nodes }
+factor-clock = the clock drift on { $nodes }
+factor-sync-time = the sync time on { $nodes }
+factor-apply-time = the apply time on { $nodes }
+factor-snapshot-time = the snapshot time on { $nodes }
+factor-disk-stall = the disk stall on { $nodes }
+factor-sync-interval = the sync interval on { $nodes }
 factor-data-loss = the data loss on { $nodes }
 factor-dropped-messages = the dropped { $count ->
         [one] message
@@ -267,7 +279,7 @@ factor-dropped-messages = the dropped { $count ->
     }
 factor-delayed-message = the delay of the message
 factor-cancelled-task = the cancellation of a task on { $nodes }
-factor-forced-timeout = the forced timeout of { $nodes }
+factor-forced-timeout = the forced timeout on { $nodes }
 factor-changed-timer = the timer change
 factor-transfer = the leadership transfer
 factor-resignation = the request to resign
@@ -310,43 +322,55 @@ caption-setting = setting
 
 ## The effect of a next event
 
-preview-vote = { $node } votes for { $candidate }, which has received { $votes } of { $need } so far
-preview-late-vote = { $node } grants, but the vote is no longer needed
-preview-pre-vote = { $node } grants the pre-vote
-preview-log-behind = { $node } rejects the candidate’s log
-preview-has-leader = { $node } does not vote: a leader is active
-preview-own-vote = { $node } rejects: it voted for itself
-preview-other-vote = { $node } rejects: it voted for { $other }
-preview-term-taken = { $node } rejects: it is already in { $term }
-preview-rejects = { $node } rejects the request
-preview-stops = { $node } stops
-preview-busy = { $node } is busy, so it waits
-preview-leader = { $node } becomes the leader
-preview-candidate = { $node } starts an election for { $term }
-preview-prospective = { $node } requests pre-votes
-preview-count = { $node } receives the vote and has { $votes } of { $need }
-preview-count-pre-vote = { $node } receives the pre-vote and has { $votes } of { $need }
-preview-count-rejection = { $node } receives a rejection
-preview-abandons-election = { $node } abandons its election
-preview-abandons-pre-vote = { $node } abandons its pre-vote
-preview-it = it
-preview-both = { $first }; { $second }
+preview-vote = votes for { $candidate }
+preview-late-vote = votes yes, but too late to matter
+preview-pre-vote = grants the pre-vote
+preview-log-behind = votes no after comparing logs
+preview-has-leader = refuses because a leader is active
+preview-own-vote = refuses because it voted for itself
+preview-other-vote = refuses because it voted for { $other }
+preview-term-taken = refuses because it is already in { $term }
+preview-rejects = rejects the request
+preview-stops = stops
+preview-busy = is busy, so this has to wait
+preview-leader = becomes the leader
+preview-candidate = starts an election for { $term }
+preview-prospective = requests pre-votes
+preview-count = now has { $votes } { $votes ->
+        [one] vote
+       *[other] votes
+    }; { $need } { $need ->
+        [one] is
+       *[other] are
+    } needed
+preview-count-pre-vote = now has { $votes } { $votes ->
+        [one] pre-vote
+       *[other] pre-votes
+    }; { $need } { $need ->
+        [one] is
+       *[other] are
+    } needed
+preview-count-rejection = receives a rejection
+preview-abandons-election = withdraws
+preview-abandons-pre-vote = stops asking for pre-votes
+preview-one = { $node } { $effect }
+preview-both = { $node } { $first } and { $second }
 preview-then = { $first }; then { $second }
-preview-own-fetch = { $node } fetches from itself while looking for the leader
+preview-own-fetch = fetches from itself while looking for the leader
 preview-violation = safety is violated: { $effect }
-preview-steps-down = { $node } steps down
-preview-truncates = { $node } deletes conflicting { $entries_word }
-preview-appends = { $node } extends its log to { $entry }
-preview-commits = { $node } marks { $entry } as committed
-preview-follows = { $node } follows { $leader }
-preview-term = { $node } adopts { $term }
-preview-progress = { $node } updates a follower’s progress
-preview-resets = { $node } resets its timer
-preview-sends = { $node } sends { $count } { $count ->
+preview-steps-down = steps down
+preview-truncates = deletes conflicting { $entries_word }
+preview-appends = appends up to { $entry }
+preview-commits = marks { $entry } as committed
+preview-follows = follows { $leader }
+preview-term = moves to { $term }
+preview-progress = updates a follower’s progress
+preview-resets = resets its timer
+preview-sends = sends { $count } { $count ->
         [one] message
        *[other] messages
     }
-preview-nothing = no log or vote changes
+preview-nothing = changes neither its log nor its vote
 
 ## Outcomes
 
@@ -363,25 +387,25 @@ outcome-no-election = No election
 outcome-no-candidate = No new election begins within { $duration }.
 outcome-votes-after-timeouts = If the voters stop hearing from the leader, it can be elected by { $nodes }.
 outcome-votes-after-catching-up = If its log catches up first, it can be elected by { $nodes }.
-outcome-votes-other-timing = With a different timing of messages and timers, it can be elected by { $nodes }.
+outcome-votes-other-timing = With different timing, it can be elected by { $nodes }.
 outcome-undetermined = { $nodes }: undetermined
 outcome-votes = It can get the { $count ->
         [one] vote
        *[other] votes
     } of { $nodes } first.
-outcome-votes-divided = { $nodes } divide the votes, and none gets enough.
-outcome-any-votes-divided = Several candidates divide the votes, and none gets enough.
+outcome-votes-divided = { $nodes } split the vote, and nobody gets enough.
+outcome-any-votes-divided = Several candidates split the vote, and nobody gets enough.
 outcome-unreachable = { $nodes } { $count ->
         [one] requests
        *[other] request
-    } votes, but cannot reach enough voters.
+    } votes but cannot reach enough voters.
 outcome-any-unreachable = No candidate can reach enough voters.
 outcome-pause-blocks-votes = No candidate gets enough votes while { $pause }.
 outcome-log-rejected = { $nodes } { $count ->
-        [one] requests votes, but is rejected for its log
-       *[other] request votes, but are rejected for their logs
+        [one] requests votes but is rejected because of its log
+       *[other] request votes but are rejected because of their logs
     }.
-outcome-any-log-rejected = A candidate is rejected for its log.
+outcome-any-log-rejected = A candidate is rejected because of its log.
 outcome-ignored = Voters that still hear from a leader ignore { $nodes }.
 outcome-any-ignored = Voters that still hear from a leader ignore the candidates.
 outcome-votes-late = Too few votes arrive in time.
@@ -391,20 +415,26 @@ outcome-next-none = none within { $duration }
 outcome-no-next-leader = No new leader follows within { $duration }.
 outcome-assumption = Nodes and links stay as they are, but messages can be late or lost, and timers can expire in any order.
 outcome-sampled = This happened in a random run.
-outcome-down = A node that is down starts no election.
-outcome-paused = A paused node counts no votes.
+outcome-down = A node that is down cannot start an election.
+outcome-paused = A paused node cannot count votes.
 outcome-not-a-voter = Only a voter can be a candidate.
 outcome-voted = The vote has already gone to { $node }.
 outcome-past-term = The next election would be for a later { $term_word }.
-outcome-too-few = Without { $nodes }, at most { $left } of the { $need } required votes can arrive.
+outcome-too-few = Without { $nodes }, at most { $left } { $left ->
+        [one] vote
+       *[other] votes
+    } can arrive; { $need } { $need ->
+        [one] is
+       *[other] are
+    } needed.
 outcome-log-behind = { $nodes } { $count ->
         [one] has a more up-to-date log
        *[other] have more up-to-date logs
     }, which leaves too few votes.
-outcome-not-found = No way to win was found, but none is ruled out.
+outcome-not-found = The search found no way to win, but there may be one.
 outcome-exhaustive = No other node can win.
 outcome-not-exhaustive = The search was not exhaustive.
-outcome-shares = Shares are from { $runs } runs with this network and these timers.
+outcome-shares = The percentages come from { $runs } runs with this network and these timers.
 
 ## The history of a state
 
@@ -424,14 +454,14 @@ history-entry = the entry at index { $index }
 history-entries = the entries at indexes { $first } to { $last }
 history-appended = { $node } appended { $entries }.
 history-received = { $nodes } received { $entries }.
-history-replaced = { $nodes } received { $entries }, in place of conflicting entries.
+history-replaced = { $nodes } received { $entries }, replacing conflicting entries.
 history-committed = { $nodes } committed up to index { $index }.
 history-link = from { $from } to { $to }
 history-links = { $list }; { $next }
 history-lost = Some messages were lost: { $links }.
-history-unreachable-in-any-term = Unreachable with any value for the empty terms. One example follows. { $reason }
-history-end = The cluster is now in the state of the table.
+history-unreachable-in-any-term = Unreachable, whatever the blank terms are. Here is one example. { $reason }
+history-end = The cluster now matches the table.
 history-finding = { $node }: { $reason }
 history-unreachable = Unreachable. { $reason }
-history-unsupported = The search takes Raft with fixed voters, at most { $nodes } nodes, terms up to { $term } and { $entries } entries per log.
+history-unsupported = The search supports only Raft with fixed voters, at most { $nodes } nodes, terms up to { $term } and { $entries } entries per log.
 history-not-found = Not found within the limits of { $states } partial plans and { $attempts } replays. The state may still be reachable.

@@ -2,44 +2,45 @@
 
 callout-voted--kept-vote = 规则已改：我投给节点 { $node } 的票在{ $term } 仍然有效。
 callout-voted-for-self--kept-vote = 规则已改：我投给自己的票在{ $term } 仍然有效。
-callout-tally--quorum = { $all } 张{ $votes }中我有 { $have } 张，法定人数是 { $need }。
-callout-lost-contact--quorum = { $all } 个投票者中只有 { $have } 个保持联系，法定人数是 { $need }。
-callout-replicated--quorum = { $all } 个副本中已有 { $have } 个，达到法定人数，且它属于我的{ $own }。
-callout-too-few-replicas--quorum = { $all } 个副本中只有 { $have } 个，法定人数是 { $need }。
+callout-enough-votes--quorum = 我有 { $tally }，已达法定人数。
+callout-replicated--quorum = 它的副本数已达法定人数，而且它属于我的当前{ $term_word }。
+callout-replicated--unverified-match = 我假定它的副本已经足够，而且它属于我的当前{ $term_word }。
+callout-earlier-term--quorum = 它的副本已经足够，但它属于{ $term }，不是我的当前{ $term_word }。
+callout-earlier-term--observers = 它的副本已经足够，但它属于{ $term }，不是我的当前{ $term_word }。
+callout-earlier-term--self-count = 它的副本已经足够，但它属于{ $term }，不是我的当前{ $term_word }。
 
 ## Separate quorum sizes
 
-raft-pre-vote-won--quorum = { $node } 获得选举法定人数的预投票。它成为{ $term } 的{ GLOSSARY("candidate", "候选人") }，投票给自己并请求{ GLOSSARY("vote", "选票") }。
-raft-elected--quorum = { $node } 获得选举法定人数的选票，成为{ $term } 的{ GLOSSARY("leader", "领导者") }，并向其他节点发送 AppendEntries。
+raft-pre-vote-won--quorum = { $node } 的预投票已达选举法定人数。它成为{ $term } 的{ GLOSSARY("candidate", "候选人") }，投票给自己并请求{ GLOSSARY("vote", "选票") }。
+raft-elected--quorum = { $node } 得票达到选举法定人数，成为{ $term } 的{ GLOSSARY("leader", "领导者") }，并向其他节点发送 AppendEntries。
 event-only-voter--quorum = { $node } 自己的一票就达到选举法定人数，因此立即成为{ $term } 的{ GLOSSARY("leader", "领导者") }。
-raft-quorum-lost--quorum = { $node } 在一个{ GLOSSARY("election-timeout", "选举超时") }内未收到提交法定人数的消息。它退位，仍处于{ $term }。
+raft-quorum-lost--quorum = { $node } 在一个{ GLOSSARY("election-timeout", "选举超时") }内联系到的节点不足提交法定人数。它退位，仍处于{ $term }。
 raft-committed--quorum = { $node } 将 commitIndex 推进到 { $index }，因为复制了该条目的节点已达提交法定人数。
 raft-older-term--quorum = 拥有{ $index } 的条目的节点已达提交法定人数，但该条目属于{ $term }。{ $node } 必须先让{ $current } 的条目达到提交法定人数，才能提交它。
-because-older-term--quorum = 拥有{ $entry } 的节点已达提交法定人数，但它属于旧{ $term_word }，仅凭副本数不能证明它是安全的。{ $leader } 提交本{ $term_word }的首个{ $entry_word }（{ $start }）时才会一并提交它。
+because-older-term--quorum = 拥有{ $entry } 的节点已达提交法定人数，但它属于之前的{ $term_word }，仅凭副本数不能证明它是安全的。{ $leader } 提交本{ $term_word }的首个{ $entry_word }（{ $start }）时才会一并提交它。
 answer-too-slow--quorum = 与选举法定人数的节点往返一次至少需要 { $trip } 毫秒，而它的超时最长只有 { $timeout } 毫秒。选票到达之前它就会超时。
-violated-high-watermark-on-majority--quorum = 领导者未达提交法定人数就提交了。
-headline-replicated--quorum = { $write } 在 { $nodes }上，已达提交法定人数。
+violated-high-watermark-on-majority--quorum = 领导者提交了副本数未达提交法定人数的数据。
+headline-replicated--quorum = { $write } 已写入 { $nodes }，达到提交法定人数。
 brief-elected-alone--quorum = 它自己的一票就达到选举法定人数。
-brief-quorum-lost--quorum = { $node } 已宕机。法定人数是 { $need } 个投票者，现在只有 { $left } 个。
 brief-bare-quorum--quorum = { $node } 已宕机。剩余 { $left } 个投票者，刚好达到法定人数。
-brief-committed--quorum = 复制已达提交法定人数（{ $voters } 个投票者中的至少 { $need } 个），写入已提交。
-brief-committed-entry--quorum = { $entry } 的复制已达提交法定人数（{ $voters } 个投票者中的至少 { $need } 个），它已提交。
-stall-partitioned--quorum = 分区的任何一侧都没有足够的投票者达到法定人数
-stall-disconnected--quorum = 没有投票者能与法定人数的节点双向通信
-stall-isolated-leader--quorum = { $node } 仍是领导者，但无法与提交法定人数的节点双向通信
-stall-no-successor--quorum = { $node } 与提交法定人数的节点失去联系，而选举尚未产生新的领导者
-stall-outdated-log--quorum = { $node } 能联系到选举法定人数的节点，但它的日志不如{ $nodes } 的新
-reason-leads--quorum = 该领导者能联系到提交法定人数的节点（{ $voters } 个中至少 { $need } 个）。
-reason-minority--quorum = 该节点联系不上领导者，也联系不上选举法定人数的节点。
+brief-committed--quorum = 这次写入的副本数已达提交法定人数，领导者将它提交。
+brief-committed-entry--quorum = { $entry } 的副本数已达提交法定人数，领导者将它提交。
+stall-partitioned--quorum = 无论分区的哪一侧，运行中的投票者都不足以达到法定人数
+stall-disconnected--quorum = 没有哪个投票者能双向连通足够的节点来凑齐法定人数
+stall-isolated-leader--quorum = { $node } 仍是领导者，但能与它双向通信的节点不足提交法定人数
+stall-no-successor--quorum = { $node } 能联系到的节点不足提交法定人数，而新的领导者还没选出
+stall-outdated-log--quorum = { $node } 能联系到的节点已达选举法定人数，但它的日志不如{ $nodes } 的新
+reason-leads--quorum = 在 { $voters } 个投票者中，该领导者能联系到的已达提交法定人数。
+reason-minority--quorum = 该节点联系不上领导者，能联系到的节点也不足选举法定人数。
 
 ## Votes
 
-brief-vote-granted--second-vote = { $voter } 在{ $term } 投票给{ $to }。
-rejection-own-vote--kept-vote = 它的 votedFor 是它自己，而新任期不会清空 votedFor
-rejection-voted--kept-vote = 它的 votedFor 是{ $other }，而新任期不会清空 votedFor
+brief-vote-granted--second-vote = { $voter } 投票给{ $to }。
+rejection-own-vote--kept-vote = 它曾投票给自己，而新任期不会清空 votedFor
+rejection-voted--kept-vote = 它曾投票给{ $other }，而新任期不会清空 votedFor
 because-votes-cast--kept-vote = 它需要 { $need } 票，但{ $voters } 的 votedFor 是其他节点。它仍有可能赢得之后的选举。
 raft-elected--stale-votes = { $node } 已计得足够的选票，其中可能有先前选举的选票。它成为{ $term } 的{ GLOSSARY("leader", "领导者") }，并向其他节点发送 AppendEntries。
-preview-late-vote--stale-votes = { $node } 同意投票
+preview-late-vote--stale-votes = 投出赞成票
 
 ## Log comparisons
 
@@ -49,7 +50,7 @@ event-voted-for-older--logs-compared = { $node } 已经投票给{ $candidate }�
 event-pre-voted-for-older--by-length = { $node } 同意{ $candidate } 的预投票，尽管对方的{ GLOSSARY("log", "日志") }（{ $theirs }）不如自己的（{ $ours }）新。投票者只比较长度。
 event-pre-voted-for-older--by-term = { $node } 同意{ $candidate } 的预投票，尽管对方的{ GLOSSARY("log", "日志") }（{ $theirs }）不如自己的（{ $ours }）新。投票者只比较最后的任期。
 rejection-log-behind--by-length = 候选人的{ GLOSSARY("log", "日志") }（{ $theirs }）比自己的（{ $ours }）短
-rejection-log-behind--strictly-newer = 候选人的{ GLOSSARY("log", "日志") }（{ $theirs }）不比自己的（{ $ours }）更新
+rejection-log-behind--strictly-newer = 候选人的{ GLOSSARY("log", "日志") }（{ $theirs }）不比自己的（{ $ours }）新
 
 ## Election timers
 
@@ -62,31 +63,31 @@ raft-heartbeats--no-reset = { $node } 向 { $count } 个节点发送心跳。心
 raft-matched--unverified-match = { $node } 假定{ $follower } 的{ GLOSSARY("log", "日志") }直到{ $index } 都与自己一致，并更新 matchIndex。
 raft-committed--unverified-match = { $node } 将 commitIndex 推进到 { $index }，因为已有足够多的 matchIndex 达到该索引。
 raft-older-term--unverified-match = 已有足够多的 matchIndex 达到{ $index }，但该条目属于{ $term }。{ $node } 只会把它与{ $current } 的条目一并提交。
-brief-committed--unverified-match = 领导者假定 { $voters } 个投票者中至少 { $need } 个已有该写入，因此提交了它。
-brief-committed-entry--unverified-match = 领导者假定 { $voters } 个投票者中至少 { $need } 个已有{ $entry }，因此提交了它。
+brief-committed--unverified-match = 领导者假定这次写入的副本已经足够，于是将它提交。
+brief-committed-entry--unverified-match = 领导者假定{ $entry } 的副本已经足够，于是将它提交。
 raft-committed--self-count = { $node } 将 commitIndex 推进到 { $index }，因为已有足够多的节点拥有该条目。即使已不是投票者，领导者也把自己计算在内。
-brief-committed--observers = 包括观察者在内，至少 { $need } 个节点已有该写入，写入已提交。
-brief-committed-entry--observers = 包括观察者在内，至少 { $need } 个节点已有{ $entry }，它已提交。
-brief-committed--self-count = 包括领导者在内，至少 { $need } 个节点已有该写入，写入已提交。
-brief-committed-entry--self-count = 包括领导者在内，至少 { $need } 个节点已有{ $entry }，它已提交。
+brief-committed--observers = 算上观察者，这次写入的副本已经足够，领导者将它提交。
+brief-committed-entry--observers = 算上观察者，{ $entry } 的副本已经足够，领导者将它提交。
+brief-committed--self-count = 算上领导者，这次写入的副本已经足够，它已提交。
+brief-committed-entry--self-count = 算上领导者，{ $entry } 的副本已经足够，它已提交。
 raft-older-term--on-all = { $index } 的条目已在足够多的节点上，但它属于{ $term }。它会随{ $current } 的条目提交，或在每个节点都有{ $node } 的全部旧条目后提交。
-because-older-term--on-all = { $entry } 已在足够多的节点上，但它属于旧{ $term_word }。它会随{ $leader } 在{ $start } 的{ $entry_word }提交，或在每个节点都有此前的全部日志后提交。
-answer-entry-older--on-all = 它属于旧{ $term_word }，将与{ $term } 的条目一起提交，或在所有节点都拥有领导者之前的全部条目时提交。
+because-older-term--on-all = { $entry } 已在足够多的节点上，但它属于之前的{ $term_word }。它会随{ $leader } 在{ $start } 的{ $entry_word }提交，或在每个节点都有此前的全部日志后提交。
+answer-entry-older--on-all = 它属于之前的{ $term_word }，将与{ $term } 的条目一起提交，或在所有节点都拥有领导者之前的全部条目时提交。
 raft-commit-learned--unverified-commit = { $node } 将 commitIndex 推进到{ $index }，但并未确认自己的{ GLOSSARY("log", "日志") }与领导者一致。
 raft-up-to-date--always-truncates = { $node } 无需追加条目，也不保留该请求之后的未提交条目。最后索引为 { $last }。
-preview-truncates--always-truncates = { $node } 截断日志
+preview-truncates--always-truncates = 截断日志
 
 ## Membership changes and leadership transfer
 
-raft-members--committed-configuration = { $node } 在{ $index } 追加新配置，它在{ GLOSSARY("committed", "已提交") }之后才生效。{ $members }
-raft-joint-voters--one-majority = { $old } 与{ $voters } 合为一组投票者，其中任一{ GLOSSARY("majority", "多数派") }即可决定。
+raft-members--committed-configuration = { $node } 在{ $index } 追加新配置，它在{ GLOSSARY("committed", "提交") }之后才生效。{ $members }
+raft-joint-voters--one-majority = 旧投票者（{ $old }）和新投票者（{ $voters }）合为一组，其中任一{ GLOSSARY("majority", "多数派") }即可做出决定。
 raft-transfer-waits--early-transfer = { $node } 开始将领导权转移给{ $to }，并停止接受命令。它不等待对方追上日志。
 raft-timeout-now-sent--early-transfer = 无论{ $to } 的{ GLOSSARY("log", "日志") }是否最新，{ $node } 都向它发送 TimeoutNow。
 
 ## A timer that is fired by hand
 
 brief-timeout--forced = { $node } 被强制超时，发起选举。
-brief-pre-vote-starts--forced = { $node } 被强制超时。它请求预投票，仍留在 { $term }。
+brief-pre-vote-starts--forced = { $node } 被强制超时。它请求预投票，仍处于{ $term }。
 raft-pre-vote-starts--forced = { $node } 成为预候选人并请求预投票，仍处于{ $term }。
 raft-election-starts--forced = { $node } 成为{ $term } 的{ GLOSSARY("candidate", "候选人") }，投票给自己并请求{ GLOSSARY("vote", "选票") }。
 raft-election-restarts--forced = { $node } 在{ $term } 重新发起选举，投票给自己并请求{ GLOSSARY("vote", "选票") }。
@@ -97,7 +98,7 @@ kraft-named-successor--forced = 领导者已退位。{ $node } 成为预候选�
 kraft-election-expired--forced = { $node } 放弃本次选举，重新成为预候选人并请求预投票。
 kraft-pre-vote-starts--forced = { $node } 成为预候选人并请求预投票，仍处于{ $epoch }。
 kraft-pre-vote-expired--forced = { $node } 放弃预投票，进入未关联状态，仍处于{ $epoch }。
-kraft-quorum-lost--forced = { $node } 从{ $epoch } 退位。
+kraft-quorum-lost--forced = { $node } 退位，不再担任{ $epoch } 的领导者。
 kraft-request-timed-out--forced = { $node } 放弃发给{ $peer } 的请求，可以重试。
 kraft-backoff-over--forced = { $node } 结束对{ $peer } 的重试退避。
 kraft-high-watermark--any-epoch = { $node } 把高水位设为 { $to }，并将该偏移量之前的记录都视为已提交。

@@ -96,13 +96,13 @@ action-sync-periodically = { $node } 此后立即确认写入，每隔 { $interv
 note-lost-unsynced = { $node } 丢失了上次同步（{ $time }）之后写入的数据。
 note-lost-unsynced-entries = { $node } 丢失了上次同步（{ $time }）之后写入的数据，其中包括 { $count } 个条目。
 note-lost-unsynced-records = { $node } 丢失了上次同步（{ $time }）之后写入的数据，其中包括 { $count } 条记录。
-command-partition-healed = 网络分区已恢复。
+command-partition-healed = 分区结束，网络已恢复。
 command-partition = 网络被分为 { $count } 个分区，此后跨分区的消息都会丢失。
 command-heal = 网络已恢复，所有链路正常。
 command-add-client = 新客户端加入。
 command-add-counter = 计数器客户端加入。
 command-add-session-counter = 带会话的计数器客户端加入。
-command-client-options = 请求超时为 { $timeout } ms，每个请求最多尝试 { $attempts } 次。
+command-client-options = 请求超时为 { $timeout } 毫秒，每个请求最多尝试 { $attempts } 次。
 command-client-increment = { $client } 请求递增计数器。
 command-client-request = { $client } 请求写入 { $key } = { $value }。
 command-client-read = { $client } 请求读取 { $key }。
@@ -129,7 +129,7 @@ cannot-client-is-full = 客户端 { $number } 的排队请求已达 { $limit } �
 cannot-too-few-timers = 正在运行的选举计时器不足两个
 cannot-not-in-this-protocol = 只有 Raft 模式模拟读请求和客户端会话
 cannot-nothing-to-heal = 没有网络分区或被阻断的链路
-cannot-has-copy = 该消息已有副本
+cannot-has-copy = 该消息已经重复发送过
 cannot-wrong-time = { $at_us } µs 不在当前时间（{ $now_us } µs）和下一个事件（{ $next_us } µs）之间
 cannot-branch = 分支已达 { $limit } 个的上限，请先删除一个
 

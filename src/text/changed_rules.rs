@@ -2,7 +2,7 @@
 //!
 //! A standard message, such as "a majority has the entry", can be false under a changed rule. `changed_rules.ftl` then
 //! has a *counterpart*, whose id is that of the message with `--` and a [`Suffix`]. For example, if the quorum sizes
-//! are changed, `callout-tally--quorum` replaces `callout-tally`. A few suffixes depend on a setting or on the event
+//! are changed, `reason-leads--quorum` replaces `reason-leads`. A few suffixes depend on a setting or on the event
 //! instead. [`Phrases`](super::Phrases) holds the [`Suffixes`] that apply to a run.
 
 use crate::explain::is_forced_timeout;

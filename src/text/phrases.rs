@@ -94,8 +94,12 @@ impl<'a> Phrases<'a> {
 
     /// The headline during a pre-vote, in which the leading candidate has `votes` of the `votes_needed`.
     pub fn pre_vote(self, candidates: ReplicaSet, votes: u32, votes_needed: u32) -> Sentence {
-        let (nodes, count) = (self.nodes(candidates), candidates.len());
-        tr!(for self, "headline-pre-vote", nodes = nodes, count = count, votes = votes, need = votes_needed).capital()
+        let nodes = self.nodes_with_and(candidates);
+        match candidates.len() {
+            1 => tr!(for self, "headline-pre-vote", node = nodes, votes = votes, need = votes_needed),
+            count => tr!(for self, "election-requests-pre-votes", nodes = nodes, count = count),
+        }
+        .capital()
     }
 
     pub fn split_vote(self, term: u32) -> Sentence {

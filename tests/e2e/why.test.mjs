@@ -28,7 +28,7 @@ test("a lost write names the wiped disk, leads to its events, and replays safely
   assert.equal(await headline(page), "Why was x = 1 lost?");
   await verdict(page);
   const chain = await texts(page, ".chain li");
-  assert.deepEqual(await texts(page, ".chain .cause"), ["Node 1 restarts with an empty disk, and so loses x = 1.Without this, safety holds."]);
+  assert.deepEqual(await texts(page, ".chain .cause"), ["Node 1 restarts with an empty disk and loses x = 1.Without this, safety holds."]);
   await assertAccessible(page, "main");
   await page.locator(".chain .cause button").click();
   assert.deepEqual([await position(page), await texts(page, ".chain li")], [54, chain]);
@@ -49,10 +49,10 @@ test("two candidates have previews and outcomes with shares, and an outcome can 
   await button(page, "Protocol").click();
   for (const id of [1, 2]) await fire(page, id);
   await button(page, "Events").click();
-  assert.ok((await texts(page, ".preview")).includes("3 votes for node 1, which has received 1 of 3 so far"));
+  assert.ok((await texts(page, ".preview")).includes("Node 3 votes for node 1"));
   await button(page, "Analysis").click();
   await button(page, "Outcomes").click();
-  await page.getByText(/No other node can win\. Shares are from 1,?000 runs/).waitFor();
+  await page.getByText(/No other node can win\. The percentages come from 1,?000 runs/).waitFor();
   assert.deepEqual(await texts(page, ".outcomes b"), ["Node 1 wins", "Node 2 wins", "Split vote", "Nodes 3, 4 cannot win"]);
   const sum = (await texts(page, ".outcomes .share")).reduce((total, text) => total + Number.parseInt(text), 0);
   assert.equal(sum, 100);
@@ -64,7 +64,7 @@ test("two candidates have previews and outcomes with shares, and an outcome can 
 test("a link to the outcomes shows their shares, and why a term elects no node", async (t) => {
   const page = await visit(t, "?view=protocol&tab=election#1.ARWJwQ2AMAwDfU1QK_HgyQjMAazHIGwAwzAAX8QCTWTJPvkwXM_IPZe3TpJVx1jZ2N2gmKSSm5BH2MQBRZYgrkb09x9n6wlHAi1g", real);
   await page.locator(".outcomes progress").first().waitFor();
-  assert.match((await texts(page, ".outcomes li"))[0], /^No winner · A requests votes, but is rejected for its log\. Next leader: B/);
+  assert.match((await texts(page, ".outcomes li"))[0], /^No winner · A requests votes but is rejected because of its log\. Next leader: B/);
 });
 
 test("an open question hides the previews and the outcomes", async (t) => {
@@ -90,7 +90,7 @@ test("the editor says why logs are unreachable, and plays a history of reachable
   await until(page, "the last chapter", async () => {
     if (await button(page, "Play").isVisible()) await page.keyboard.press("PageDown");
     await pass(page, 1_000);
-    return page.getByText("The cluster is now in the state of the table.").isVisible();
+    return page.getByText("The cluster now matches the table.").isVisible();
   });
   assert.deepEqual((await logs(page)).map((log) => [...log].join("").replaceAll(" ", "")), ["567", "58", "58"]);
 });

@@ -29,16 +29,16 @@ fn a_preview_begins_with_the_end_of_a_leadership() {
     let session = open_link(
         "1.AQWAzQlAYBjH_z-PJ0K5-ShnRxuYxhAWMJOk1GsAGxjDxUEJI9ads9XRY6VkRO5qyXAd64LCMsoNiRqsQNCYSYkk75phmtNe337CG67qBwxMYtcw",
     );
-    assert_preview(&session, "1 steps down; it rejects the candidate’s log");
+    assert_preview(&session, "Node 1 steps down and votes no after comparing logs");
 }
 
 #[test]
 fn a_vote_counts_only_once_it_is_received() {
     let session = open_link("1.AAEDAQQA3AsBuBcC9AMPAAAFAQEIAwClkGsBl86mnAgQoXMDw");
-    assert_eq!(narration(&session, false).headline.plain(&[]), "Node 5 is a candidate with 1 of 3 required votes.");
-    assert_preview(&session, "5 receives the vote and has 2 of 3");
+    assert_eq!(narration(&session, false).headline.plain(&[]), "Node 5 is a candidate with 1 vote; 3 are needed.");
+    assert_preview(&session, "Node 5 now has 2 votes; 3 are needed");
     let voter = (1..5).find(|&it| session.sim().status(id(it)).unwrap().voted.is_none()).unwrap();
-    assert_preview(&session, &format!("{voter} votes for node 5, which has received 1 of 3 so far"));
+    assert_preview(&session, &format!("Node {voter} votes for node 5"));
 }
 
 #[test]
@@ -50,7 +50,7 @@ fn a_forced_timeout_does_not_expire() {
         "Node 1 is forced to time out. Node 1 becomes a candidate in term 1, votes for itself and requests votes."
     );
     let shared = Session::from_run(session.run()).unwrap();
-    assert_eq!(narration(&shared, false).brief.plain(&[]), "Node 1 is forced to time out, so it starts an election.");
+    assert_eq!(narration(&shared, false).brief.plain(&[]), "Node 1 is forced to time out and starts an election.");
 }
 
 #[test]
@@ -74,7 +74,7 @@ fn figure_8_gives_no_replica_target_for_an_entry_of_an_earlier_term() {
             headlines.push(narration(&session, false).headline.plain(&[]));
         }
     }
-    assert!(headlines.iter().any(|it| it == "y = 2 is on 2 nodes but is from an older term."), "{headlines:#?}");
+    assert!(headlines.iter().any(|it| it == "y = 2 is on 2 nodes but is from an earlier term."), "{headlines:#?}");
     assert!(!headlines.iter().any(|it| it.starts_with("y = 2") && it.contains("must be on")), "{headlines:#?}");
 }
 

@@ -106,7 +106,7 @@ fn two_candidates_among_four_nodes_can_each_win_or_split_the_vote() {
 #[test]
 fn a_single_rejected_candidate_is_not_a_split_vote() {
     let rows = rows(&open_link(THREE_LOGS));
-    assert_eq!(rows[0], "No winner · A requests votes, but is rejected for its log. Next leader: B (100%). 100%");
+    assert_eq!(rows[0], "No winner · A requests votes but is rejected because of its log. Next leader: B (100%). 100%");
 }
 
 #[test]

@@ -34,7 +34,13 @@ fn violation_sentence(
         }
         Property::LeaderAppendOnly => say!(locale, "violated-leader-append-only"),
         Property::LogMatching => {
-            say!(locale, "violated-log-matching", entry_word = terminology.entry, term_word = terminology.epoch)
+            say!(
+                locale,
+                "violated-log-matching",
+                entries_word = terminology.entries,
+                index_word = terminology.place,
+                term_word = terminology.epoch
+            )
         }
         Property::LeaderCompleteness => say!(locale, "violated-leader-completeness", entry_word = terminology.entry),
         Property::StateMachineSafety => {
@@ -120,13 +126,13 @@ pub fn brief(locale: Locale, terminology: &Terminology, change: Change, context:
     let term_name = |term| locale.term(terminology, term);
     match change {
         Change::Elected { .. } if voters == 1 => say!(locale, "brief-elected-alone"),
-        Change::Elected { leader, .. } => say!(locale, "brief-elected", leader, need, voters),
+        Change::Elected { leader, .. } => say!(locale, "brief-elected", leader, need),
         Change::Campaigns(node) if context.is_by_hand => say!(locale, "brief-forced-timeout", node),
         Change::Campaigns(node) => say!(locale, "brief-timeout", node),
         Change::Counted { candidate, from, is_yes: true } => say!(locale, "brief-vote-received", candidate, from),
         Change::Counted { candidate, from, .. } => say!(locale, "brief-rejection-received", candidate, from),
         Change::Vote { by: voter, to, is_yes: true } => {
-            say!(locale, "brief-vote-granted", voter, to, term = term_name(term))
+            say!(locale, "brief-vote-granted", voter, to, term_word = terminology.epoch)
         }
         Change::Vote { by: voter, to, .. } => say!(locale, "brief-vote-rejected", voter, to),
         Change::Stopped(node) if left < need => say!(locale, "brief-quorum-lost", node, need, left),
@@ -148,7 +154,7 @@ pub fn brief(locale: Locale, terminology: &Terminology, change: Change, context:
             (_, _, Some(leader)) => say!(locale, "brief-late-leader", node, leader),
             _ => say!(locale, "brief-term", node, term = term_name(term)),
         },
-        Change::Committed { .. } => say!(locale, "brief-committed", need, voters),
+        Change::Committed { .. } => say!(locale, "brief-committed"),
         Change::Log(node) => match write {
             Some(write) if is_conflicting => {
                 say!(locale, "brief-conflicting-append", node, write = write_name(locale, write))
@@ -189,7 +195,7 @@ pub fn reason(locale: Locale, terminology: &Terminology, reason: Reason) -> Sent
         }
         Reason::Paused => say!(locale, "reason-paused"),
         Reason::Leads { of: 1, .. } => say!(locale, "reason-leads-alone"),
-        Reason::Leads { need, of: voters } => say!(locale, "reason-leads", need, voters),
+        Reason::Leads { of: voters, .. } => say!(locale, "reason-leads", voters),
         // The leader cannot reach a majority. `with` has the other voters that it does reach.
         Reason::LeadsInVain { with, .. } if with.is_empty() => say!(locale, "reason-isolated-leader"),
         Reason::LeadsInVain { with: peers, of: voters } => {

@@ -1,7 +1,7 @@
 //! The sentence below the headline describes what the last event changed.
 
 use super::facts::{
-    Template, has_role, id, in_standard_terms, is_running, log, named_nodes, status, term, those, voter_sets,
+    Template, has_role, id, in_standard_terms, is_running, log, named_nodes, needed, status, term, those, voter_sets,
 };
 use super::replicas::Replicas;
 use super::report::{Exemption, Report};
@@ -126,7 +126,7 @@ impl Claim<'_> {
         })
     }
 
-    /// Whether the committing leader has this many voters, of which enough have stored the committed entry.
+    /// Whether the committing leader has one voter set, of which a quorum has stored the committed entry.
     fn is_replicated(&self) -> bool {
         let has_committed = |&node: &u8| {
             let end = |sim| status(sim, node).and_then(|it| it.committed);
@@ -134,8 +134,8 @@ impl Claim<'_> {
         };
         let Some(leader) = (1..=self.sim.replicas()).find(has_committed) else { return false };
         let end = status(self.sim, leader).and_then(|it| it.committed).expect("it has committed");
-        let (voters, holders) = (&voter_sets(self.sim, leader)[0], self.replicas.of(self.sim, leader, end - 1));
-        voters.len() == self.number(1) as usize && (voters & &holders).len() >= self.number(0) as usize
+        let holders = self.replicas.of(self.sim, leader, end - 1);
+        matches!(&voter_sets(self.sim, leader)[..], [set] if (set & &holders).len() >= needed(self.sim, set, true))
     }
 
     /// The payload at an offset of the node's log, if the entry is new.
@@ -181,17 +181,15 @@ impl Claim<'_> {
 
 type Check = fn(&Claim<'_>) -> bool;
 
-/// `headlines` checks the majorities in these sentences.
+/// `headlines` checks how many voters are needed after a node has gone down.
 const BRIEFS: &[(&str, Check)] = &[
-    ("{nodes} won with at least {n} of {n} votes.", |it| {
+    ("{nodes} got the {n} votes? it needed.", |it| {
         status(it.sim, it.node(0)).and_then(|status| status.leader) == Some(id(it.node(0)))
-            && voter_sets(it.sim, it.node(0))[0].len() == it.number(2) as usize
+            && matches!(&voter_sets(it.sim, it.node(0))[..], [set] if needed(it.sim, set, false) == it.number(1) as usize)
     }),
-    ("{nodes}’s election timeout expires, so the node starts an election.", |it| {
-        it.campaigns() && it.has_timed_out()
-    }),
-    ("{nodes} is forced to time out, so it starts an election.", |it| it.campaigns()),
-    ("{nodes} (?:timed out|is forced to time out). It requests pre-votes and stays in term {n}.", |it| {
+    ("{nodes} times out and starts an election.", |it| it.campaigns() && it.has_timed_out()),
+    ("{nodes} is forced to time out and starts an election.", |it| it.campaigns()),
+    ("{nodes} (?:times out|is forced to time out). It requests pre-votes and stays in term {n}.", |it| {
         // A node that is shutting down can stop in the same event.
         status(it.sim, it.node(0)).is_none_or(|status| status.role == RoleKind::Prospective) && it.is_in_term(1)
     }),
@@ -203,18 +201,18 @@ const BRIEFS: &[(&str, Check)] = &[
     ("{nodes} receives a pre-vote from {nodes}.", |it| it.receives(Verdict::Granted)),
     ("{nodes} learns that {nodes} rejected the pre-vote request.", |it| it.receives(Verdict::Refused)),
     ("{nodes} grants {nodes} a pre-vote, which is not binding.", |it| it.is_withheld || it.grants()),
-    ("{nodes} (?:does not vote for|rejects) {nodes}(?:’s pre-vote request)?.", |it| {
+    ("{nodes} (?:refuses to vote for|rejects) {nodes}(?:’s pre-vote request)?.", |it| {
         it.is_withheld || it.sends(Verdict::Refused)
     }),
-    ("{nodes} timed out, so it starts an election for term {n}.", |it| it.campaigns() && it.is_in_term(1)),
+    ("{nodes} times out and starts an election for term {n}.", |it| it.campaigns() && it.is_in_term(1)),
     ("{nodes} won the pre-vote. It now requests votes in term {n}.", |it| it.campaigns() && it.is_in_term(1)),
     ("{nodes} receives a vote from {nodes}.", |it| it.receives(Verdict::Granted)),
     ("{nodes} receives a rejection from {nodes}.", |it| it.receives(Verdict::Refused)),
-    ("{nodes} votes for {nodes}. The protocol allows it only one vote in term {n}.", |it| {
+    ("{nodes} votes for {nodes}. Each node gets one vote per term.", |it| {
         let votes_once = !it.sim.settings().protocol.changes().contains(&"one_vote");
-        votes_once && it.grants() && it.is_in_term(2)
+        votes_once && it.grants()
     }),
-    ("{nodes} is down. A majority requires {n} votes?, but {n} {*} running.", |it| it.is_down_with(it.number(2))),
+    ("{nodes} is down. That leaves {n} voters? running; {n} (?:is|are) needed.", |it| it.is_down_with(it.number(1))),
     ("{nodes} is down. That leaves {n} voter{*}.", |it| it.is_down_with(it.number(1))),
     ("{nodes} is paused.", |it| it.sim.is_paused(id(it.node(0)))),
     ("{nodes} is running again in term {n}.", |it| status(it.sim, it.node(0)).is_some() && it.is_in_term(1)),
@@ -234,16 +232,14 @@ const BRIEFS: &[(&str, Check)] = &[
         it.followers(2) == (it.number(0) as usize, it.number(1) as usize)
     }),
     ("{nodes} is now in term {n}.", |it| it.is_in_term(1)),
-    (r"A majority \(at least {n} of {n} voters\) has replicated the write. It is committed.", |it| {
+    ("The write has reached a majority, and the leader commits it.", |it| {
         it.is_replicated() && matches!(it.committed(), Some((_, Payload::Set { .. })))
     }),
-    (r"A majority \(at least {n} of {n} voters\) has replicated {*} {n}. It is committed.", |it| {
+    ("{*} {n} has reached a majority, and the leader commits it.", |it| {
         it.is_replicated() && it.committed().map(|it| it.0) == it.offset
     }),
-    ("The leader commits {*}, because it assumes that at least {n} of {n} voters have it.", |it| {
-        it.committed().is_some()
-    }),
-    ("{nodes} votes for {nodes} in term {n}.", |it| it.grants() && it.is_in_term(2)),
+    ("The leader commits {*} because it assumes that enough voters have it.", |it| it.committed().is_some()),
+    ("{nodes} votes for {nodes}.", |it| it.grants()),
     ("{nodes} appends {*} to its log.", |it| it.appends_write()),
     ("{nodes} has the new configuration.", |it| it.has_changed_log()),
     ("{nodes}’s log has changed.", |it| it.has_changed_log()),

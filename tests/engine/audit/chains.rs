@@ -429,8 +429,8 @@ impl Past {
                     && after.first_unsynced(id(), after.now_us()).is_some_and(|first| first <= offset);
                 let counts_older = session.base().protocol.changes().iter().any(|rule| ["count_own_term", "own_epoch"].contains(rule));
                 has_role(after, id(), RoleKind::Leader, term())
-                    && says("is older than") == (number(&entry["term"]) < term() && !counts_older)
-                    && (says("is older than") || says("not yet synced") == is_unsynced)
+                    && says("is from before") == (number(&entry["term"]) < term() && !counts_older)
+                    && (says("is from before") || says("not yet synced") == is_unsynced)
                     && commit(after, id()) <= offset
                     && nodes(&args["counted"]) == counted.map(|it| it.id).collect()
                     && (is_ambiguous || nodes(&args["holders"]) == after.ids().filter(|&it| holds(after, it, entry) == Some(true)).collect())

@@ -10,7 +10,7 @@ use raftwerk::view::say;
 use std::collections::BTreeSet;
 
 const VERDICTS: [&str; 4] =
-    ["can still be committed", "no node can be elected with", "none is ruled out", "conflicts with"];
+    ["can still be committed", "no node can be elected with", "there may be one", "conflicts with"];
 
 const OPEN_SEARCH: Exemption =
     Exemption { reason: "no attempt to commit a hopeless entry decides its fate", percent_max: 76 };

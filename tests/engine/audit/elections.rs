@@ -50,6 +50,8 @@ fn has_rejected(sim: &Sim, voter: u8, candidate: u8) -> bool {
     sim.votes(id(candidate)).is_some_and(|tally| tally.refused.contains(id(voter)))
 }
 
+const LOG_REASON: &str = "too many voters have more up-to-date logs";
+
 /// The words that identify each reason, and its meaning.
 const REASONS: [(&str, Fact); 12] = [
     ("voted for itself", |sim, voter, candidate, _| rival_vote(sim, voter, candidate) == Some(voter)),
@@ -59,7 +61,7 @@ const REASONS: [(&str, Fact); 12] = [
         rival_vote(sim, voter, candidate)
             .is_some_and(|rival| rival != voter && text.ends_with(&format!("for node {rival}")))
     }),
-    ("newer log", |sim, voter, candidate, _| is_ahead(sim, voter, candidate)),
+    ("more up-to-date log", |sim, voter, candidate, _| is_ahead(sim, voter, candidate)),
     ("in a later term", |sim, voter, candidate, _| term(sim, voter) > term(sim, candidate)),
     ("a leader", |sim, voter, candidate, _| {
         has_rejected(sim, voter, candidate) && status(sim, voter).is_some_and(|it| it.leader.is_some())
@@ -89,11 +91,12 @@ fn leaves_no_majority(sim: &Sim, candidate: u8, lost: &Nodes) -> bool {
 fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, paused: &Nodes, report: &mut Report) -> bool {
     static SUBJECT: LazyLock<Regex> =
         LazyLock::new(|| Regex::new(r"nodes? [0-9]+(?:(?:, | and )[0-9]+)*|([0-9]+) voters").unwrap());
-    if reasons == "its log is behind" {
+    static CLAUSE_END: LazyLock<Regex> = LazyLock::new(|| Regex::new("([a-z]|node [0-9]+), (?:and )?").unwrap());
+    if reasons == LOG_REASON {
         return leaves_no_majority(sim, candidate, &those(sim, |voter| is_ahead(sim, voter, candidate)));
     }
     let mut lost = paused.clone();
-    for clause in reasons.split(", and ") {
+    for clause in CLAUSE_END.replace_all(reasons, "$1\n").lines() {
         let reason = REASONS.iter().find(|(words, _)| clause.contains(words));
         let Some(((words, fact), subject)) = reason.zip(SUBJECT.captures(clause)) else { return false };
         report.reach(words, || reasons.to_owned());
@@ -241,7 +244,7 @@ fn judge(sim: &Sim, named: &Nodes, predicate: &str, report: &mut Report) -> Opti
             _ => None,
         };
     }
-    let (verdict, reasons) = predicate.split_once(": ").unwrap_or((predicate, ""));
+    let (verdict, reasons) = pauses::split_reason(predicate).unwrap_or((predicate, ""));
     let (verdict, paused) = pauses::split_condition(verdict);
     // The verdict has to survive the resume of any node that it does not name.
     let resumed = pauses::resume_others(sim, &paused);
@@ -254,8 +257,8 @@ fn judge(sim: &Sim, named: &Nodes, predicate: &str, report: &mut Report) -> Opti
     let (node, is_conditional) = (*named.first()?, !paused.is_empty());
     let mut explains = |node, reasons| explains_defeat(sim, node, reasons, &paused, report);
     let (kind, is_explained) = match (verdict, reasons) {
-        ("cannot win", "their logs are behind") => (3, named.iter().all(|&node| explains(node, "its log is behind"))),
-        ("cannot win", "too few votes are left for them") => (4, true),
+        ("cannot win", LOG_REASON) => (3, named.iter().all(|&node| explains(node, LOG_REASON))),
+        ("cannot win", "there are not enough votes left") => (4, true),
         ("cannot win", "") => (8, is_conditional && (named.len() > 1 || leaves_no_majority(sim, node, &paused))),
         _ if has_role(sim, node, RoleKind::Prospective) => {
             (5, verdict == "cannot win this pre-vote" && explains(node, reasons))

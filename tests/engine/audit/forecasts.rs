@@ -152,7 +152,7 @@ fn election_fault(session: &Session, node: u8, row: &Forecast, report: &mut Repo
     report.skips(MISCOUNTING_LEADER, reason.contains("is deposed") && !counts_correctly);
     report.skips(
         ACTIVE_LEADER,
-        ["is the leader, and", "recently heard", "may still be active"].iter().any(|it| reason.contains(it)),
+        ["is the leader and", "recently heard", "may still be active"].iter().any(|it| reason.contains(it)),
     );
     if reason.contains("is deposed") {
         return (!is_deposed(sim, node) || counts_correctly && commits_again(session, node))
@@ -162,7 +162,7 @@ fn election_fault(session: &Session, node: u8, row: &Forecast, report: &mut Repo
         if named_nodes(reached.split('.').next()?).iter().all(|&other| other == node) {
             return Some("a node reaches only itself");
         }
-    } else if let Some((leader, _)) = reason.split_once("is the leader, and") {
+    } else if let Some((leader, _)) = reason.split_once("is the leader and") {
         return (!has_role(sim, *named_nodes(leader).first().expect("a leader"), RoleKind::Leader))
             .then_some("blames a leader that is gone");
     } else if let Some((voters, leader)) = reason.split_once("recently heard") {
@@ -176,7 +176,7 @@ fn election_fault(session: &Session, node: u8, row: &Forecast, report: &mut Repo
             && named_nodes(voters).iter().any(is_in_touch);
         return (!is_active).then_some("blames a leader that is gone");
     }
-    if reason.contains("No cause is known") {
+    if reason.contains("The cause is unknown") {
         return (!sim.has_lost_a_disk()).then_some("no cause");
     }
     if reason.contains("task was cancelled") {
@@ -188,7 +188,7 @@ fn election_fault(session: &Session, node: u8, row: &Forecast, report: &mut Repo
         return leaders(sim).is_empty().then_some("blames a leader that is gone");
     }
     let is_campaigning = has_role(sim, node, RoleKind::Prospective) || has_role(sim, node, RoleKind::Candidate);
-    if report.skips(LAST_ATTEMPT, reason.contains("no new attempt") && is_campaigning) {
+    if report.skips(LAST_ATTEMPT, reason.contains("not start another election") && is_campaigning) {
         return None;
     }
     let is_about_term = reason.contains("already voted");

@@ -156,7 +156,7 @@ type Check = fn(&Claim<'_>) -> bool;
 const HEADLINES: [(&str, Check); 21] = [
     ("There is no leader.", |it| leaders(it.sim).is_empty()),
     ("{nodes} is the leader in term {n}.", |it| leaders(it.sim) == it.nodes(0) && it.is_term_of(it.node(), 1)),
-    ("{nodes} is the only voter and is the leader in term {n}.", |it| {
+    ("{nodes}, the only voter, is the leader in term {n}.", |it| {
         leaders(it.sim) == it.nodes(0)
             && it.is_term_of(it.node(), 1)
             && voter_sets(it.sim, it.node()).iter().all(|set| *set == it.nodes(0))
@@ -169,37 +169,40 @@ const HEADLINES: [(&str, Check); 21] = [
             leaders(it.sim).iter().map(|&node| format!("{:?}", [node.into(), term(it.sim, node)])).collect();
         listed == actual && it.parts[0].replace("Two", "2") == actual.len().to_string()
     }),
-    ("{nodes} is a candidate with {n} of {n} required votes.", |it| it.has_tally(RoleKind::Candidate)),
-    ("{nodes} is a candidate with {n} of {n} required old votes and {n} of {n} new ones.", |it| {
-        it.has_tally(RoleKind::Candidate)
-    }),
-    ("{nodes} has {n} of {n} required pre-votes.", |it| it.has_tally(RoleKind::Prospective)),
-    ("{nodes} has {n} of {n} required old pre-votes and {n} of {n} new ones.", |it| {
+    ("{nodes} is a candidate with {n} votes?; {n} (?:is|are) needed.", |it| it.has_tally(RoleKind::Candidate)),
+    (
+        "{nodes} is a candidate with {n} votes? from the old voters \\({n} needed\\) and {n} from the new \\({n} needed\\).",
+        |it| it.has_tally(RoleKind::Candidate),
+    ),
+    ("{nodes} has {n} pre-votes?; {n} (?:is|are) needed.", |it| it.has_tally(RoleKind::Prospective)),
+    ("{nodes} has {n} pre-votes? from the old voters \\({n} needed\\) and {n} from the new \\({n} needed\\).", |it| {
         it.has_tally(RoleKind::Prospective)
     }),
     ("{nodes} are requesting pre-votes.", |it| it.are(RoleKind::Prospective)),
-    ("{nodes} are candidates. Each needs {n} votes.", |it| {
+    ("{nodes} are candidates. Each needs {n} votes?.", |it| {
         let needs = |&node: &u8| matches!(it.tally(node, RoleKind::Candidate).as_deref(), Some(&[_, need]) if need == it.number(1));
         it.are(RoleKind::Candidate) && it.nodes(0).iter().all(needs)
     }),
     ("{nodes} are candidates.", |it| it.are(RoleKind::Candidate)),
     ("Split vote: no candidate can win the election for term {n}.", |it| it.is_split()),
-    ("{*} is on {n} of {n} old voters and {n} of {n} new voters. It needs {n} old and {n} new to commit.", |it| {
-        let [a, b, c, d, e, f] = [1, 2, 3, 4, 5, 6].map(|index| it.number(index));
-        it.write().is_some_and(|write| write.has_target(it.sim) && write.counts() == [[a, b, e], [c, d, f]])
+    ("{*} is on {n} of {n} old voters and {n} of {n} new voters. It needs a majority of each to commit.", |it| {
+        let counts = [1, 2, 3, 4].map(|index| it.number(index));
+        it.write().is_some_and(|write| {
+            write.has_target(it.sim) && write.counts().iter().flat_map(|set| &set[..2]).eq(&counts)
+        })
     }),
     ("{*} is on a majority of both the old and the new voters.", |it| {
         it.write().is_some_and(|write| write.voter_sets.len() == 2 && write.has_quorum() && !write.is_old)
     }),
-    ("{*} is on a majority of both the old and the new voters but is from an older term.", |it| {
+    ("{*} is on a majority of both the old and the new voters but is from an earlier term.", |it| {
         it.write().is_some_and(|write| write.voter_sets.len() == 2 && write.has_quorum() && write.is_old)
     }),
-    ("{*} is on {*}. It must be on {n} to commit.", needs_more_copies),
-    ("{*} is on {*}. It must be on {n} voters? to commit.", needs_more_copies),
+    ("{*} is on {*}; {n} are needed to commit it.", needs_more_copies),
+    ("{*} is on {*}. It must reach {n} voters? to commit.", needs_more_copies),
     ("{*} is on {*}, a majority.", |it| {
         it.write().is_some_and(|write| it.counts_copies(&write) && write.has_quorum() && !write.is_old)
     }),
-    ("{*} is on {*},? but is from an older term.", |it| {
+    ("{*} is on {*},? but is from an earlier term.", |it| {
         it.write().is_some_and(|write| it.counts_copies(&write) && write.is_old)
     }),
     ("{*} is committed.", |it| {
@@ -210,7 +213,7 @@ const HEADLINES: [(&str, Check); 21] = [
         };
         !those(it.sim, commits).is_empty()
     }),
-    ("{*} is committed, but {nodes}, the leader, applies it only once an entry from term {n} commits.", is_unapplied),
+    ("{*} is committed, but {nodes}, the leader, cannot apply it until an entry from term {n} commits.", is_unapplied),
 ];
 
 fn is_unapplied(it: &Claim<'_>) -> bool {
@@ -232,21 +235,16 @@ fn needs_more_copies(it: &Claim<'_>) -> bool {
 
 /// Whether the numbers in the line below the headline are those of one voter set, where it gives a majority.
 fn brief_is_true(sim: &Sim, brief: &str) -> bool {
-    static MAJORITY: LazyLock<Template> = LazyLock::new(|| Template::new("{*}at least {n} of {n} vote{*}"));
-    static QUORUM: LazyLock<Template> =
-        LazyLock::new(|| Template::new("{*}A majority requires {n} votes?, but {n} {*}"));
-    let is_joint = sim.voters().both().is_some();
+    static ELECTED: LazyLock<Template> = LazyLock::new(|| Template::new("{*} got the {n} votes? it needed."));
+    static QUORUM: LazyLock<Template> = LazyLock::new(|| Template::new("{*} running; {n} (?:is|are) needed."));
+    let [votes, running] = [&ELECTED, &QUORUM].map(|template| Some(numbers(&template.read(brief)?[1])[0]));
     if let Some(quorum) = sim.settings().protocol.quorum() {
-        let size = if brief.contains("won") { quorum.election } else { quorum.commit };
-        return MAJORITY.read(brief).is_none_or(|parts| parts[1] == size.to_string())
-            && QUORUM
-                .read(brief)
-                .is_none_or(|parts| [quorum.election, quorum.commit].iter().any(|it| parts[1] == it.to_string()));
+        let sizes = [quorum.election, quorum.commit].map(usize::from);
+        return votes.is_none_or(|need| need == sizes[0]) && running.is_none_or(|need| sizes.contains(&need));
     }
-    MAJORITY.read(brief).is_none_or(|parts| !is_joint && numbers(&parts[1])[0] == numbers(&parts[2])[0] / 2 + 1)
-        && QUORUM
-            .read(brief)
-            .is_none_or(|parts| !is_joint && numbers(&parts[1])[0] == majority(&nodes(sim.voters().all())))
+    let has_one_majority = votes.or(running).is_some() || brief.contains("has reached a majority");
+    (!has_one_majority || sim.voters().both().is_none())
+        && running.is_none_or(|need| need == majority(&nodes(sim.voters().all())))
 }
 
 /// Whether the headline follows a write of the current term that the leader has just appended. An uncommitted write of

@@ -76,7 +76,7 @@ impl Claim<'_> {
             RoleKind::Leader if self.was.role != RoleKind::Leader => "becomes the leader",
             RoleKind::Leader if self.is.committed > self.was.committed.max(Some(0)) => "marks",
             RoleKind::Candidate if self.is.epoch > self.was.epoch => "starts an election",
-            RoleKind::Follower | RoleKind::Unattached if self.leaves(RoleKind::Candidate) => "abandons",
+            RoleKind::Follower | RoleKind::Unattached if self.leaves(RoleKind::Candidate) => "withdraws",
             _ => "",
         }
     }
@@ -85,43 +85,45 @@ impl Claim<'_> {
 type Check = fn(&Claim<'_>) -> bool;
 
 const CLAUSES: &[(&str, Check)] = &[
-    ("votes for node {n}, which has received {n} of {n} so far", |it| {
+    ("votes for node {n}", |it| {
         it.responds(Verdict::Granted)
-            && it.is_tally(it.other(), RoleKind::Candidate)
+            && has_role(it.after, it.other(), RoleKind::Candidate)
             && term(it.after, it.other()) == it.is.epoch
     }),
-    ("grants(?:, but the vote is no longer needed| the vote)", |it| it.responds(Verdict::Granted)),
+    ("votes yes(?:, but too late to matter)?", |it| it.responds(Verdict::Granted)),
     ("grants the pre-vote", |it| it.responds(Verdict::Granted)),
-    ("rejects the candidate’s log", |it| it.responds(Verdict::Refused)),
+    ("votes no after comparing logs", |it| it.responds(Verdict::Refused)),
     ("rejects the request", |it| it.responds(Verdict::Refused)),
-    ("does not vote: a leader is active", |it| it.is.voted == it.was.voted),
-    ("rejects: it voted for itself", |it| it.responds(Verdict::Refused) && it.is.voted == Some(id(it.node))),
-    ("rejects: it voted for node {n}", |it| it.responds(Verdict::Refused) && it.is.voted == Some(id(it.other()))),
-    ("rejects: it is already in term {n}", |it| {
+    ("refuses because a leader is active", |it| it.is.voted == it.was.voted),
+    ("refuses because it voted for itself", |it| it.responds(Verdict::Refused) && it.is.voted == Some(id(it.node))),
+    ("refuses because it voted for node {n}", |it| {
+        it.responds(Verdict::Refused) && it.is.voted == Some(id(it.other()))
+    }),
+    ("refuses because it is already in term {n}", |it| {
         it.responds(Verdict::Refused) && u64::from(it.is.epoch) == it.numbers[0]
     }),
-    ("receives the vote and has {n} of {n}", |it| it.is_tally(it.node, RoleKind::Candidate)),
-    ("receives the pre-vote and has {n} of {n}", |it| it.is_tally(it.node, RoleKind::Prospective)),
+    ("now has {n} votes?; {n} (?:is|are) needed", |it| it.is_tally(it.node, RoleKind::Candidate)),
+    ("now has {n} pre-votes?; {n} (?:is|are) needed", |it| it.is_tally(it.node, RoleKind::Prospective)),
     ("receives a rejection", |it| it.after.votes(id(it.node)).is_some_and(|it| !it.refused.is_empty())),
     ("becomes the leader", |it| it.is.role == RoleKind::Leader && it.was.role != it.is.role),
     ("starts an election for term {n}", |it| it.enters_term() && it.is.role == RoleKind::Candidate),
     ("requests pre-votes", |it| it.is.role == RoleKind::Prospective),
     ("steps down", |it| it.leaves(RoleKind::Leader)),
-    ("abandons its election", |it| it.leaves(RoleKind::Candidate)),
-    ("abandons its pre-vote", |it| it.leaves(RoleKind::Prospective)),
+    ("withdraws", |it| it.leaves(RoleKind::Candidate)),
+    ("stops asking for pre-votes", |it| it.leaves(RoleKind::Prospective)),
     ("(?:deletes conflicting entries|deletes conflicting records|truncates its log)", |it| {
         // Without this rule, a follower can delete entries and append them again.
         it.has_lost_entries() || it.after.settings().protocol.changes().contains(&"cut_at_conflict")
     }),
-    ("extends its log to (?:entry|record) {n}", |it| {
+    ("appends up to (?:entry|record) {n}", |it| {
         it.is.end_offset > it.was.end_offset && it.is.end_offset + it.first == it.numbers[0] + 1
     }),
     ("marks (?:entry|record) {n} as committed", |it| {
         it.is.committed > it.was.committed && it.is.committed == Some(it.numbers[0] + 1 - it.first)
     }),
     ("follows node {n}", |it| it.is.leader == Some(id(it.other()))),
-    ("adopts term {n}", |it| it.enters_term()),
-    ("is busy, so it waits", |it| it.is_routine() && it.after.busy(id(it.node)).is_some()),
+    ("moves to term {n}", |it| it.enters_term()),
+    ("is busy, so this has to wait", |it| it.is_routine() && it.after.busy(id(it.node)).is_some()),
     ("updates a follower’s progress", |it| {
         let peers = |sim: &Sim| sim.replica(id(it.node)).and_then(Replica::peers);
         it.is_routine() && peers(it.before) != peers(it.after)
@@ -131,19 +133,19 @@ const CLAUSES: &[(&str, Check)] = &[
     ("fetches from itself while looking for the leader", |it| {
         it.is_routine() && it.source == InputSource::Message(id(it.node))
     }),
-    ("no log or vote changes", |it| it.is_routine() && !it.has_lost_entries()),
+    ("changes neither its log nor its vote", |it| it.is_routine() && !it.has_lost_entries()),
 ];
 
 fn audit_preview(session: &Session, input: &HandledInput, node: u8, preview: &str, report: &mut Report) {
     static TEMPLATES: LazyLock<Vec<Template>> =
         LazyLock::new(|| CLAUSES.iter().map(|it| Template::new(it.0)).collect());
-    let (before, after, text) = (&input.before, &input.after, preview.replace("epoch", "term"));
+    let (before, after, text) = (&input.before, &input.after, preview.to_lowercase().replace("epoch", "term"));
     let detail = || format!("{preview} {:?} {:?}", after.settings().protocol.changes(), after.last_step());
-    let violating = text.strip_prefix("safety is violated: node ");
+    let violating = text.strip_prefix("safety is violated: ");
     if violating.is_some() != (after.violations().len() > before.violations().len()) {
         report.fault(session, "a preview is wrong about safety".into(), detail);
     }
-    let text = violating.unwrap_or(&text).trim_start_matches(&format!("{node} "));
+    let text = violating.unwrap_or(&text).trim_start_matches(&format!("node {node} "));
     let Some((was, is)) = status(before, node).zip(status(after, node)) else {
         if text != "stops" {
             report.fault(session, "a preview omits that the node stops".into(), detail);
@@ -163,7 +165,7 @@ fn audit_preview(session: &Session, input: &HandledInput, node: u8, preview: &st
     if !text.starts_with(claim.lead()) {
         report.fault(session, format!("a preview does not begin with: {}", claim.lead()), detail);
     }
-    for clause in text.split("; it ") {
+    for clause in text.split(" and ") {
         let found = TEMPLATES.iter().zip(CLAUSES).find_map(|(template, row)| Some((template.read(clause)?, row)));
         let (parts, (name, check)) = found.unwrap_or_else(|| panic!("an unknown preview: {preview}"));
         claim.numbers = parts.iter().map(|it| it.parse().expect("a number")).collect();

@@ -33,13 +33,13 @@ fn a_leader_that_steps_down_also_states_its_second_result() {
         &quotation(
             "1.AVVOsQ2DQAz03SVKCqR8l0SiYQLEPGxDi0BswAaMQIkoGAobRMFZss8n-2wI-JgJfCbDHcku4CxJTkAPI5zTl42MBDI0hsbQaF9AGdzUG4Uk-0l-y0d02OX1sPynduiLsspeY_eOF-ZmWx87ErmeSA",
         ),
-        &["I step down for term 2.", "No vote for node", "Its log is"],
+        &["I see term 2 and step down.", "No vote for node", "Its log is"],
     );
     assert_says(
         &quotation(
             "1.AW1NOwoCURBLMqgrLIjNU8HGI4i9HsTCg9jYL8j2nkFLj-ABPImFtZhZECx2BuaTmSQMcgIENShgXxT8gv-thDvlhOhZFoKUhVJiSkyJCTML1cRIRhFSR0iqujcTaqEyMSLXwDw09lUcdmbLfftY3Jr2vNo2193heT-u35tpVexzurw-8QUgeDXXg",
         ),
-        &["I step down for term 2.", "my log from index"],
+        &["I see term 2 and step down.", "my log from index"],
     );
 }
 
@@ -73,7 +73,7 @@ fn a_leader_that_has_discarded_the_next_entry_says_that_it_sends_its_snapshot() 
         &quotation(
             "1.AW2NsQkCURBEZ2bv6ymC4VfQ4M4ijG3BSLASTQ0FuTZM7MDU0AJMBBMDwcAK3BUEA2dh2X0DMzSyDxiVMvhXGV8Rv8rmP-UD0W95FKRYlIIpmIIJmbQe0S78sUDmpZ2PV8QuMJb7ZQSmACn6Bp6BVpSNls1peNg2u2o6W7wu88nxeluvqrLG_Vxzs388u28aglKHw",
         ),
-        &["I send my snapshot.", "index 4"],
+        &["I’m sending my snapshot.", "index 4"],
     );
 }
 
@@ -88,10 +88,10 @@ fn a_restarted_node_does_not_claim_to_have_heard_from_a_leader() {
 fn an_undecided_election_and_a_lost_pre_vote_are_told_apart() {
     assert_says(
         &quotation("1.AR2KQQ2AQBADO3tp4IcaZOAFHbzwgRR0kPBABL2bpPNoS4NFMmWLYHXckEjLO1WsLioZ63rt2zHnynfeDz89qki0Q"),
-        &["I am not elected yet."],
+        &["I haven’t won yet."],
     );
     let lost = "1.AV2OuwkCYRCE56FgpPBXYQ-mtiCY2YpgYA92YAUGJiZmtmJmoGBwO3fJcbswy37LDEuTKxA0NW_gtBrGxUhzDaoaKhtUEZAilMIUprCscpjDHGbUAsvqvbNcS-Qhfbm5fw6__fl12a2Pt9P_8V3kr_fzuu0A1EL5hw";
-    assert_says(&quotation(lost), &["I have lost the pre-vote."]);
+    assert_says(&quotation(lost), &["I’ve lost the pre-vote."]);
     assert_says(&sentence(lost), &["to win the pre-vote"]);
 }
 
@@ -207,5 +207,5 @@ fn a_cluster_without_a_running_node_keeps_its_quorum_size() {
         "1.AU1NMQrCUBR7ee9_fvtRRDepuIiLB9BLOHkCFz2Em-ABOgtCN3VwEAqKInZwchbnXkBwE4qDT1wMIYQEEghCAwtnAwmNR5krVAUgpMLg6UyEsyNWO5vNS0TWf4uWsBjjSZG8uvHZKg-T-8UUe-vrsRSwFI00_HmOxuqdDuY3ydYuX9aImuzA_0EDoofE0Acd9umgk5za72FKQY-ujz6ei-3GfQA2t2vAQ",
     );
     let size = session.base().protocol.quorum().unwrap().election;
-    assert_says(&narration(&session, false).brief.plain(&[]), &[&format!("A quorum requires {size} vote")]);
+    assert_says(&narration(&session, false).brief.plain(&[]), &[&format!("running; {size} ")]);
 }

@@ -73,7 +73,7 @@ fn pre_votes_in_flight_do_not_make_a_slow_candidate_a_winner() {
 fn a_node_can_win_after_a_follower_of_a_crashed_leader_times_out() {
     let session = open_link(cases::CRASHED_KRAFT_LEADER);
     let rows = lines(election_forecasts(&session));
-    assert!(rows[0].starts_with("✓ Node 1 · This node can win after the timeout of node 3"), "{rows:#?}");
+    assert!(rows[0].starts_with("✓ Node 1 · This node can win after a timeout on node 3"), "{rows:#?}");
     assert!(rows[2].starts_with("✗ Node 3 · This node cannot win: its log"), "{rows:#?}");
     let played = session.demonstrate(Demonstration::Election(id(1))).expect("it can be played");
     assert_eq!(played.leader().map(|(leader, _)| leader), Some(id(1)));
@@ -82,7 +82,7 @@ fn a_node_can_win_after_a_follower_of_a_crashed_leader_times_out() {
 #[test]
 fn an_unaware_voter_and_a_stale_leader_are_named() {
     let rows = lines(election_forecasts(&open_link(cases::UNAWARE_VOTER)));
-    assert!(rows[0].starts_with("✗ Node 1 · Node 3 has not learned of becoming a voter."), "{rows:#?}");
+    assert!(rows[0].starts_with("✗ Node 1 · Node 3 does not know that it is a voter."), "{rows:#?}");
     let rows = lines(election_forecasts(&cases::deposed_leader()));
     assert!(rows[0].starts_with("✗ Node 1 · This leader is stale: node 3 leads term 2."), "{rows:#?}");
 }
@@ -103,12 +103,12 @@ fn headlines_count_the_right_nodes() {
     for (session, expected) in [
         (
             open_link(cases::LATE_SNAPSHOT),
-            "Node 3 discarded entry 3, which was committed and is now on too few voters. Safety is violated.",
+            "Node 3 discarded the committed entry 3, leaving it on too few voters. Safety is violated.",
         ),
         (open_link(cases::LEARNERS), "x = 1 is on 4 nodes, including 1 voter. It must be on 2 voters to commit."),
         (
             cases::joint_write(),
-            "x = 1 is on 1 of 3 old voters and 0 of 3 new voters. It needs 2 old and 2 new to commit.",
+            "x = 1 is on 1 of 3 old voters and 0 of 3 new voters. It needs a majority of each to commit.",
         ),
         (
             cases::three_way_partition(),
@@ -128,7 +128,7 @@ fn a_stall_is_reported_only_after_it_has_lasted_and_also_after_rewinding() {
     session.run_ms(2_000);
     assert_eq!(
         headline(&session),
-        "Writes are not committing: node 1 remains the leader, but cannot exchange messages with a majority. \
+        "Writes are not committing: node 1 is still the leader but cannot exchange messages with a majority. \
          Restore the blocked links. With CheckQuorum, this leader would step down."
     );
     session.seek(early);
@@ -157,11 +157,11 @@ fn a_deposed_leader_cannot_win_and_no_node_hears_from_itself() {
     let rows = lines(election_forecasts(&open_link(cases::DEPOSED_WITHOUT_SUCCESSOR)));
     assert_eq!(
         rows[2],
-        "✗ Node 3 · This leader is deposed and can commit no new entry: nodes 1, 2 are in a later term. \
-         It steps down when it learns of that."
+        "✗ Node 3 · This leader is deposed and cannot commit a new entry: nodes 1, 2 are in a later term. \
+         It will step down when it finds out."
     );
     let rows = lines(election_forecasts(&open_link("1.AWNkYmBgYGZkYmWsZDwwbSMTIwMzUICBUZ-jigHMf_m28wUnAAhp9vDw")));
-    assert!(rows[0].contains("Node 2 is the leader, and would not support a new election."), "{rows:#?}");
+    assert!(rows[0].contains("Node 2 is the leader and would not support a new election."), "{rows:#?}");
     assert!(rows.iter().all(|row| !row.contains("2 recently heard")), "{rows:#?}");
 }
 
@@ -191,10 +191,10 @@ fn counts_use_the_running_voters_and_the_committing_leader() {
     let brief = |link| narration(&open_link(link), false).brief.plain(&[]);
     assert_eq!(
         brief("1.AWNkZmRgYGZkYmWSY2Q60LudkYFJhJGBmQEImA4FcygwgMQYP7Uua2EFAA85E9wA"),
-        "Node 3 is down. A majority requires 2 votes, but 1 voter is running."
+        "Node 3 is down. That leaves 1 voter running; 2 are needed."
     );
     let sole_voter = "1.AAEDAQEOAQwAAwECBQUeGQsBAQXAjbcBwIQ92aRSAAAFDAMAAQEXAQEDHAMBAQEcAwEBAgwDAAIBAAAABYKeMD5jCEUA2bbGAgHPgYeCBwqloyUQ";
-    assert_eq!(brief(sole_voter), "A majority (at least 1 of 1 voters) has replicated the write. It is committed.");
+    assert_eq!(brief(sole_voter), "The write has reached a majority, and the leader commits it.");
 }
 
 #[test]
@@ -203,7 +203,7 @@ fn a_rejected_vote_gives_the_reason_of_the_changed_rule() {
         ("1.AAEDAQEQAQYAAwEBCAkAm712AY3N6dAPm6HkIQ", "log (empty) is not more up-to-date than the voter’s (empty)."),
         (
             "1.AAEDAQEQAQoAAwECBQEJAZu9dgEAAwAAAAAB-wgRAM7zxwEB4bGIYgILxaEg",
-            "names the voter itself, and a new term does not clear it.",
+            "once voted for itself, and a new term does not clear votedFor.",
         ),
     ] {
         let session = open_link(link);
@@ -264,14 +264,14 @@ fn a_chain_of_three_names_pre_vote_and_links_to_its_lesson() {
 fn a_committed_write_awaits_an_entry_of_the_new_term() {
     assert_eq!(
         headline(&open_link(cases::UNAPPLIED_WRITE)),
-        "x = 1 is committed, but node 2, the leader, applies it only once an entry from term 2 commits."
+        "x = 1 is committed, but node 2, the leader, cannot apply it until an entry from term 2 commits."
     );
 }
 
 #[test]
 fn a_kept_vote_does_not_hide_that_another_voter_only_has_to_time_out() {
     let rows = lines(election_forecasts(&open_link(cases::KEPT_VOTE_AND_LEASE)));
-    assert!(rows[0].starts_with("✓ Node 1 · This node can win after the timeout of node 4"), "{rows:#?}");
+    assert!(rows[0].starts_with("✓ Node 1 · This node can win after a timeout on node 4"), "{rows:#?}");
 }
 
 #[test]
@@ -279,7 +279,7 @@ fn an_isolated_leader_is_not_blamed_while_a_majority_holds_elections() {
     let session = open_link(cases::FAILED_SUCCESSION);
     assert_eq!(
         headline(&session),
-        "Writes are not committing: node 3 is isolated from a majority, whose elections have not produced a new leader yet. \
+        "Writes are not committing: node 3 is isolated from the majority, which has not elected a new leader yet. \
          Wait for another election."
     );
 }

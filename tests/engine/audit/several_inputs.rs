@@ -47,7 +47,7 @@ fn an_election_without_a_pre_vote_begins_with_its_trigger() {
 #[test]
 fn each_of_two_messages_is_told_with_its_own_sender() {
     let link = STALE_REQUEST_AND_HEARTBEAT;
-    assert_says(&quotation(link), &["I reject node 1’s request.", "don’t reset my timer", "I follow node 2"]);
+    assert_says(&quotation(link), &["I reject node 1’s request.", "My timer keeps running", "I now follow node 2"]);
     for text in [sentence, brief, inspected_effect].map(|text_of| text_of(link)) {
         assert_says(&text, &["rejects node 1’s request", "does not reset the timer", "node 2"]);
     }
@@ -76,7 +76,7 @@ fn each_of_two_appends_is_told_with_its_own_count() {
 #[test]
 fn a_timeout_is_told_before_the_rejection_that_it_causes() {
     let link = TIMEOUT_AND_VOTE_REQUEST;
-    assert_says(&quotation(link), &["I time out.", "No vote for node", "voted for myself in term 1"]);
+    assert_says(&quotation(link), &["I’ve timed out.", "No vote for node", "voted for myself in term 1"]);
     for text in [sentence, brief, inspected_effect].map(|text_of| text_of(link)) {
         assert_says(&text, &["timeout expired", "rejects"]);
     }

@@ -13,8 +13,12 @@ use raftwerk::sim::{Command, LinkConditions, MarkKind, PPM, Sim, client_id};
 use std::sync::LazyLock;
 
 /// The first is a prediction; the others describe the recent past.
-pub const SYMPTOMS: [&str; 4] =
-    ["No new write can commit", "No leader is being elected", "No leader lasts", "Writes are not committing"];
+pub const SYMPTOMS: [&str; 4] = [
+    "No new write can commit",
+    "Nobody is getting elected",
+    "Leaders keep getting deposed",
+    "Writes are not committing",
+];
 
 /// A run has stalled if it makes no progress for this many of its longest timeouts.
 const STALL_TIMEOUTS: u64 = 10;
@@ -88,38 +92,41 @@ const CAUSES: [(&str, Check); 26] = [
     ("no side of the partition has enough running voters for a majority", |sim, _| {
         none_has_quorum(sim, |from, to| sim.groups().of(id(from)) == sim.groups().of(id(to)))
     }),
-    ("no voter can exchange messages with a majority in both directions", |sim, _| {
+    ("no voter has a two-way connection to a majority", |sim, _| {
         none_has_quorum(sim, |from, to| delivers(sim, from, to))
     }),
-    ("{nodes} remains the leader, but cannot exchange messages with a majority", |sim, parts| {
+    ("{nodes} is still the leader but cannot exchange messages with a majority", |sim, parts| {
         has_role(sim, node(&parts[0]), RoleKind::Leader)
             && is_running(sim, node(&parts[0]))
             && !has_quorum(sim, node(&parts[0]), |from, to| delivers(sim, from, to))
             && !can_replace(sim, node(&parts[0]))
     }),
-    ("{nodes} is isolated from a majority, whose elections have not produced a new leader yet", |sim, parts| {
+    ("{nodes} is isolated from the majority, which has not elected a new leader yet", |sim, parts| {
         let leader = node(&parts[0]);
         newest_leader(sim) == Some(leader)
             && is_running(sim, leader)
             && !has_quorum(sim, leader, |from, to| delivers(sim, from, to))
             && can_replace(sim, leader)
     }),
-    ("{nodes} can reach a majority, but its log is less up-to-date than that of {nodes}", |sim, parts| {
+    ("{nodes} can reach a majority, but {nodes} (?:has a|have) more up-to-date logs?", |sim, parts| {
         let last = |node| (log(sim, node).last_epoch(), log(sim, node).end_offset());
         has_quorum(sim, node(&parts[0]), |from, to| delivers(sim, from, to))
             && named_nodes(&parts[1]).iter().all(|&other| last(other) > last(node(&parts[0])))
     }),
-    ("{nodes} (?:has|have) not learned of becoming (?:a voter|voters), and rejects? every pre-vote", |sim, parts| {
-        named_nodes(&parts[0]).iter().all(|&node| sim.replica(id(node)).is_some_and(|it| !it.may_campaign()))
-    }),
+    (
+        "{nodes} (?:does not know that it is a voter|do not know that they are voters) and rejects? every pre-vote",
+        |sim, parts| {
+            named_nodes(&parts[0]).iter().all(|&node| sim.replica(id(node)).is_some_and(|it| !it.may_campaign()))
+        },
+    ),
     ("messages from {nodes} do not reach {nodes}, which keeps starting elections", |sim, parts| {
         !delivers(sim, node(&parts[0]), node(&parts[1]))
     }),
-    ("{nodes} is no longer a voter, but keeps starting elections", |sim, parts| {
+    ("{nodes} is no longer a voter but keeps starting elections", |sim, parts| {
         sim.replica(id(node(&parts[0]))).is_some_and(Replica::may_campaign)
             && !sim.voters().contains(id(node(&parts[0])))
     }),
-    ("a round trip takes up to {n} ms, but a timeout can expire after {n} ms", |sim, parts| {
+    ("a round trip takes up to {n} ms, but a timeout can be as short as {n} ms", |sim, parts| {
         let [trip, timeout] = numbers(&parts.join(" "))[..] else { return false };
         let longest = links(sim).map(|link| link.latency_max_us as usize / 1_000).max().unwrap_or(0);
         timeout <= trip && longest <= trip && trip <= 2 * longest + 1
@@ -128,11 +135,11 @@ const CAUSES: [(&str, Check); 26] = [
         let longest = links(sim).map(|link| link.latency_max_us as usize / 1_000).max().unwrap_or(0);
         newest_leader(sim).is_some() && (longest..=2 * longest + 1).contains(&numbers(&parts[0])[0])
     }),
-    ("heartbeats are {n} ms apart, but an election timeout can expire after {n} ms", |sim, parts| {
+    ("heartbeats are {n} ms apart, but an election timeout can be as short as {n} ms", |sim, parts| {
         let ProtocolSettings::Classic(raft) = &sim.settings().protocol else { return false };
         numbers(&parts.join(" ")) == [raft.heartbeat_ms as usize, raft.election_min_ms as usize]
     }),
-    ("a Fetch can wait {n} ms at the leader, but times out after {n} ms", |sim, parts| {
+    ("a Fetch can wait {n} ms at the leader but times out after {n} ms", |sim, parts| {
         let ProtocolSettings::KRaft(it) = &sim.settings().protocol else { return false };
         numbers(&parts.join(" "))
             == [it.fetch_max_wait_ms as usize, it.fetch_timeout_ms.min(it.request_timeout_ms) as usize]
@@ -141,20 +148,20 @@ const CAUSES: [(&str, Check); 26] = [
         let ProtocolSettings::Classic(raft) = &sim.settings().protocol else { return false };
         numbers(&parts[0]) == [(raft.election_max_ms - raft.election_min_ms) as usize]
     }),
-    ("the clocks? of {nodes} runs? too fast or too slow for the timeouts", |sim, parts| {
+    ("the clocks? on {nodes} runs? too fast or too slow for the timeouts", |sim, parts| {
         named_nodes(&parts[0]).iter().all(|&node| sim.clock(id(node)).rate_ppm != PPM)
     }),
     ("links lose up to {n}% of the messages", |sim, parts| {
         let clients = (0..).zip(sim.clients()).flat_map(|(it, _)| sim.ids().map(move |to| sim.link(client_id(it), to)));
         links(sim).chain(clients).any(|link| link.loss_ppm.div_ceil(10_000).to_string() == parts[0])
     }),
-    ("a timer task of {nodes} was cancelled", |sim, parts| {
+    ("a timer task on {nodes} was cancelled", |sim, parts| {
         let sleeps = |&node: &u8| {
             sim.raft_client(id(node)).is_some_and(|it| it.waking().count() < it.replica().timers().armed().count())
         };
         named_nodes(&parts[0]).iter().all(sleeps)
     }),
-    ("the uncommitted entries are from earlier terms, and commit only with a newer one", |sim, _| {
+    ("the uncommitted entries are from earlier terms and must wait for one from the current term", |sim, _| {
         newest_leader(sim).is_some_and(|leader| log(sim, leader).last_epoch() < term(sim, leader))
     }),
     (
@@ -185,7 +192,7 @@ struct Diagnosis<'a> {
 }
 
 fn diagnosis(headline: &str) -> Option<Diagnosis<'_>> {
-    let (symptom, rest) = headline.split_once(": ")?;
+    let (symptom, rest) = pauses::split_reason(headline)?;
     let (symptom, _) = pauses::split_condition(symptom);
     let (cause, advice) = rest.split_once(". ")?;
     Some(Diagnosis { symptom: SYMPTOMS.into_iter().find(|it| *it == symptom)?, cause, advice })
@@ -374,19 +381,19 @@ pub fn audit(mut session: Session, report: &mut Report) {
         };
         let recent = Progress::within(&session, 2);
         let is_true = match symptom {
-            "No leader is being elected" => leaders(session.sim()).is_empty() && recent.elections == 0,
-            "No leader lasts" => Progress::within(&session, STALL_TIMEOUTS).elections >= 3,
+            "Nobody is getting elected" => leaders(session.sim()).is_empty() && recent.elections == 0,
+            "Leaders keep getting deposed" => Progress::within(&session, STALL_TIMEOUTS).elections >= 3,
             "Writes are not committing" => !recent.has_committed,
             _ => !new_write_commits(&session),
         };
         // A lost disk can leave a cluster in a state from which the protocol has no way out.
-        if report.skips(NO_REPAIR, is_true && advice == "No repair is known." && session.sim().has_lost_a_disk()) {
+        if report.skips(NO_REPAIR, is_true && advice == "There is no known fix." && session.sim().has_lost_a_disk()) {
             return;
         }
         // A write helps only the leader that receives it, so that advice may be repeated for its successor.
         let text = if advice.starts_with("Submit") { format!("{text} {:?}", session.leader()) } else { text.clone() };
         let is_repeated = followed.last() == Some(&text) || followed.len() > 8;
-        let is_hopeless = advice.starts_with("No ");
+        let is_hopeless = ["There is no known fix.", "Restarting will not help."].iter().any(|it| advice.starts_with(it));
         let kind = cause.replace(char::is_numeric, "").replace(", ", "");
         if !is_true || is_repeated || is_hopeless && recovers_after_all_repairs(&session) {
             let fault = if is_true { format!("the advice is wrong: {kind}") } else { format!("false: {symptom}") };

@@ -138,7 +138,7 @@ const VIOLATIONS: [(&str, Check); 14] = [
     }),
     ("{*} was committed, but the new leader lacks it.", |it| it.new_leader_lacks_entry()),
     ("A new leader lacks a committed entry.", |it| it.new_leader_lacks_entry()),
-    ("Two logs have the same term at one position, but differ in that entry or before it.", |it| {
+    ("Two logs have entries with the same index and term but are not identical up to that point.", |it| {
         it.breaks_log_matching()
     }),
     ("Different entries were committed at the same {*}.", |it| it.commits_another_entry()),
@@ -151,7 +151,7 @@ const VIOLATIONS: [(&str, Check); 14] = [
     }),
     ("A node’s {*} decreased.", |it| commit(it.after, it.node) < commit(it.before, it.node)),
     ("A leader committed data that was not stored on a majority of the voters.", |it| it.commits_on_minority()),
-    ("{nodes} discarded {*}, which was committed and is now on too few voters.", |it| it.discards_committed_entry()),
+    ("{nodes} discarded the committed {*}, leaving it on too few voters.", |it| it.discards_committed_entry()),
     ("A leader’s {*} is below an earlier leader’s.", |it| commit(it.after, it.node) < it.past.highest_commit),
     ("A client read a stale value.", |it| it.answers_from_old_state()),
     ("A retried command was applied twice.", |it| {

@@ -18,7 +18,10 @@ const FALSE_UNDER: &[(&[&str], &str)] = &[
     (&["keep_vote_across_terms"], "already voted"),
     (&["count_stale_votes"], "has votes from a majority"),
     (&["no_reset_on_append"], "to prevent a new election"),
-    (&["match_from_log_end", "use_stale_responses", "check_prev"], "majority [^.]*has replicated"),
+    (
+        &["match_from_log_end", "use_stale_responses", "check_prev"],
+        "majority [^.]*has replicated|has reached a majority",
+    ),
 ];
 
 pub fn audit_text(session: &Session, field: &str, text: &str, report: &mut Report) {

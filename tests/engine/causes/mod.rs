@@ -199,7 +199,7 @@ fn a_lost_write_names_the_disk_and_an_event_names_its_own_rule() {
         None,
     );
     assert!(
-        lost.contains("Node 1 restarts with an empty disk, and so loses x = 1.\nWithout this, safety holds."),
+        lost.contains("Node 1 restarts with an empty disk and loses x = 1.\nWithout this, safety holds."),
         "{lost}"
     );
     assert!(lost.starts_with("Why was x = 1 lost?") && lost.contains("without x = 1, elected by nodes 1, 2"), "{lost}");
@@ -246,8 +246,8 @@ fn a_counterexample_states_the_step_that_goes_wrong() {
         ("commit_before_check", "Node 1 rejects the request, yet marks its own x = 1 as committed"),
         ("commit_to_log_end", "an AppendEntries with prevLogIndex 0, 1 entry and leaderCommit 2."),
         ("match_from_log_end", "node 1’s matchIndex[2] would be 1, not 2."),
-        ("count_stale_votes", "Node 1 counts node 2’s delayed vote from term 1, and becomes the leader of term 2."),
-        ("use_stale_responses", "on a delayed response of term 1 from node 2, which does not store it."),
+        ("count_stale_votes", "Node 1 counts node 2’s delayed vote from term 1 and becomes the leader of term 2."),
+        ("use_stale_responses", "after a delayed term 1 response from node 2, which does not have it."),
         ("joint", "node 3 would append a joint configuration."),
         ("both_majorities", "node 1’s commitIndex would be 1, not 2."),
         ("one_change", "under the standard rules, node 1 rejects the request because"),

@@ -131,12 +131,7 @@ fn the_headline_and_the_chain_blame_slow_links_and_not_a_harmless_disk() {
 
 #[test]
 fn the_default_question_for_a_pending_write_is_why_it_is_not_committed() {
-    check(
-        &open(WAITING_WRITE),
-        None,
-        &["partition"],
-        &["Why is x = 2 not committed yet?", "2 of the 3 required replicas"],
-    );
+    check(&open(WAITING_WRITE), None, &["partition"], &["Why is x = 2 not committed yet?", "2 copies but needs 3"]);
     for family in Family::ALL {
         check(
             &play(family, 1, &[vec![(6_000, write(1))]], 6_050),

@@ -43,10 +43,10 @@ fn two_of_three_slow_disks_go_unnoticed_until_a_write_deposes_the_leader() {
         assert_eq!(session.leader(), leader);
         session.act(write(0, 1)).unwrap();
         wait_s(&mut session, 1);
-        assert_headline(&session, "A disk sync takes up to 15.000 s on nodes 2, 3.");
+        assert_headline(&session, "A disk sync takes up to 15.000 s on nodes 2 and 3.");
         wait_s(&mut session, 60);
         assert_eq!((session.leader(), committed(&session)), (None, end));
-        assert_headline(&session, "No leader is being elected: a disk sync takes up to 15.000 s on nodes 2, 3.");
+        assert_headline(&session, "Nobody is getting elected: a disk sync takes up to 15.000 s on nodes 2 and 3.");
         session.perform(slow(1, 0)).unwrap();
         wait_s(&mut session, 40);
         assert!(committed(&session) > end);
@@ -62,7 +62,7 @@ fn slow_background_writes_delay_commits_but_keep_the_leader() {
             .unwrap();
         session.act(write(0, 1)).unwrap();
         wait_s(&mut session, 4);
-        assert_headline(&session, "A disk sync takes up to 2.500 s on nodes 2, 3.");
+        assert_headline(&session, "A disk sync takes up to 2.500 s on nodes 2 and 3.");
         assert_eq!(committed(&session), end);
         wait_s(&mut session, 2);
         assert_eq!((session.leader(), committed(&session)), (leader, end + 1));

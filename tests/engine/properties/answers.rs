@@ -123,7 +123,7 @@ fn a_candidate_counts_by_its_own_voters() {
 #[test]
 fn figure_7_is_explained_by_the_last_term() {
     let session = open_link(FIGURE_7);
-    let expected = "its last log term, 3, is lower than that of a, b, c, d, e";
+    let expected = "its last log term is 3, lower than on a, b, c, d, e";
     assert_has(&say::plain(&session, &phrases(&session).reason(reason(session.sim(), id(7)))), expected);
     assert_has(&answer(&session, Question::WhyNobodyElected), expected);
     let nodes = say::who_can_win(&session);

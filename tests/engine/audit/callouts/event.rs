@@ -80,7 +80,7 @@ impl Event<'_> {
     pub fn agrees(&self) -> Option<bool> {
         let starts_with = |words: &[&str]| words.iter().any(|word| self.callout.result.starts_with(word));
         (!starts_with(&["Changed rule"]))
-            .then(|| !starts_with(&["No ", "I reject", "I cannot", "I am not", "I start no", "I have lost"]))
+            .then(|| !starts_with(&["No ", "I reject", "I can’t", "I haven’t", "I’ve lost"]))
     }
 
     /// Whether the result follows from a condition that holds, or does not.

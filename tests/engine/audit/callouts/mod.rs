@@ -26,18 +26,19 @@ const SEVERAL: &str = "a callout about several inputs";
 const RELEASES: Exemption =
     Exemption { reason: "whether an event that sends withheld messages needs a callout", percent_max: 2 };
 /// Random runs rarely produce these.
-const RARE: [&str; 4] = [
+const RARE: [&str; 5] = [
+    "I need both majorities, but too many voters said no.",
     "I was still the leader in term {n}.",
-    "I win, but step down at once.",
-    "The previous entry is in my snapshot, so it needs no check.",
-    "In term {n}, I already voted for it under another directory ID.",
+    "I win but step down at once.",
+    "The previous entry is in my snapshot, so I don’t need to check it.",
+    "I already voted for it in term {n}, when it had a different directory ID.",
 ];
 
 static CLAIMS: LazyLock<Vec<(Template, Claim)>> = LazyLock::new(|| {
     results::ALL.iter().chain(reasons::ALL).map(|&(text, claim)| (Template::new(text), claim)).collect()
 });
 
-/// The templates have the words of the Raft paper, and no brackets.
+/// The templates have the words of the Raft paper, with some nouns always in the singular.
 fn normalised(text: &str, sim: &Sim) -> String {
     let words = [
         ("epoch", "term"),
@@ -45,8 +46,7 @@ fn normalised(text: &str, sim: &Sim) -> String {
         ("records", "entry"),
         ("record", "entry"),
         ("entries", "entry"),
-        ("(", ""),
-        (")", ""),
+        ("copies", "copy"),
     ];
     words.into_iter().fold(in_standard_terms(text, sim), |text, (from, to)| text.replace(from, to))
 }
@@ -62,8 +62,7 @@ fn hides_second_result(event: &Event<'_>) -> bool {
     let has_changed_log = event.is().role == RoleKind::Follower
         && event.is().leader.is_some()
         && event.is().end_offset != event.was().end_offset;
-    ["I step down.", "I end my election."].contains(&event.callout.result.as_str())
-        && (votes.count() == 1 || has_changed_log)
+    ["I step down.", "I withdraw."].contains(&event.callout.result.as_str()) && (votes.count() == 1 || has_changed_log)
 }
 
 fn audit_callout(session: &Session, event: &Event<'_>, report: &mut Report) {
@@ -124,10 +123,10 @@ fn audit_order(session: &Session, replay: &Replay, callouts: &[Option<Callout>],
             (Some(callout), ..) => Some(format!("{} {}", callout.result, callout.reason.text)),
             _ if (was.role, was.epoch, was.leader) == (is.role, is.epoch, is.leader) => None,
             (_, RoleKind::Candidate, _) if input.source == InputSource::Timer => {
-                Some(format!("I time out. I start an election for term {}.", is.epoch))
+                Some(format!("I’ve timed out. I’m starting an election for term {}.", is.epoch))
             }
             (_, RoleKind::Follower, Some(leader)) => {
-                Some(format!("I follow node {} in term {}.", leader.0 + 1, is.epoch))
+                Some(format!("I now follow node {} in term {}.", leader.0 + 1, is.epoch))
             }
             _ => Some(String::new()),
         }

@@ -11,7 +11,8 @@ fn compares(event: &Event<'_>, has_values: impl Fn(LastEntry, LastEntry) -> bool
     event.logs(|theirs, own| {
         has_values(theirs, own)
             && event.follows(theirs >= own)
-            && (says("behind") || says("shorter"), says("ahead") || says("longer")) == (theirs < own, theirs > own)
+            && (says("less up-to-date") || says("shorter"), says("more up-to-date") || says("longer"))
+                == (theirs < own, theirs > own)
     })
 }
 
@@ -52,39 +53,54 @@ fn keeps_timer(event: &Event<'_>) -> bool {
     was.is_some() && was == is
 }
 
+/// Whether the values are the count and the quorum of the voter set that the reason names, or of the only one.
+fn falls_short(event: &Event<'_>, tallies: &[[u64; 3]], values: &[u64]) -> bool {
+    let named = ["old voters", "new voters"].iter().position(|name| event.callout.reason.text.contains(name));
+    tallies.len() == 1 + usize::from(named.is_some())
+        && matches!(tallies[named.unwrap_or(0)], [have, _, need] if [have, need] == values && have < need)
+        && event.follows(false)
+}
+
+fn has_both_majorities(event: &Event<'_>) -> bool {
+    let tallies = event.tallies(false);
+    tallies.len() == 2 && tallies.iter().all(|[have, _, need]| have >= need) && event.follows(true)
+}
+
+fn is_from_earlier_term(event: &Event<'_>, term: u64) -> bool {
+    event.term_at(event.after, event.subject()) == Some(term) && term < event.is().epoch.into() && event.follows(false)
+}
+
 pub static ALL: &[(&str, Claim)] = &[
-    ("Its log is {*}: it ends in term {n}, and mine in term {n}.", |event, values| {
+    ("Its log is {*}: it ends in term {n}, mine in term {n}.", |event, values| {
         compares(event, |theirs, own| [theirs.term, own.term] == values && theirs.term != own.term)
     }),
-    ("Its log is {*}: length {n} against my {n}. Both end in term {n}.", |event, values| {
-        compares(event, |theirs, own| theirs.term == own.term && [theirs.length, own.length, own.term] == values)
+    ("Its log is {n} entry {*} than mine, and both end in term {n}.", |event, values| {
+        compares(event, |theirs, own| {
+            theirs.term == own.term && [theirs.length.abs_diff(own.length), own.term] == values
+        })
     }),
-    ("Its log is behind: it is empty, and mine ends in term {n}.", |event, values| {
-        compares(event, |theirs, own| theirs.length == 0 && own.term == values[0])
+    ("Its log is empty, so it’s less up-to-date than mine.", |event, _| {
+        compares(event, |theirs, _| theirs.length == 0)
     }),
-    ("Its log is ahead: it ends in term {n}, and mine is empty.", |event, values| {
-        compares(event, |theirs, own| own.length == 0 && theirs.term == values[0])
-    }),
+    ("Its log is more up-to-date, since mine is empty.", |event, _| compares(event, |_, own| own.length == 0)),
     ("Its log is as up-to-date as mine: both are empty.", |event, _| {
         compares(event, |theirs, own| theirs.length + own.length == 0)
     }),
     ("Its log is as up-to-date as mine: both end at index {n}, term {n}.", |event, values| {
         compares(event, |_, own| (own.length, own.term) == (event.offset(values[0]) + 1, values[1]))
     }),
-    ("Changed rule: only length counts. Its log has length {n}, and mine {n}.", |event, values| {
+    ("Changed rule: only length counts. Its log has {n} entry, and mine has {n}.", |event, values| {
         event.changes(&["longest_log_wins"])
             && event.follows(values[0] >= values[1])
             && event.logs(|theirs, own| [theirs.length, own.length] == values)
     }),
-    ("Changed rule: only the last term counts. It has {n}, and I have {n}.", |event, values| {
+    ("Changed rule: only last terms count. Its last term is {n}; mine is {n}.", |event, values| {
         event.changes(&["last_term_only"])
             && event.follows(values[0] >= values[1])
             && event.logs(|theirs, own| [theirs.term, own.term] == values)
     }),
-    ("Changed rule: its log must be ahead, but equals mine length {n}.", |event, values| {
-        event.changes(&["strictly_newer_log"])
-            && event.follows(false)
-            && event.logs(|theirs, own| theirs == own && own.length == values[0])
+    ("Changed rule: its log must be more up-to-date than mine, but they’re tied.", |event, _| {
+        event.changes(&["strictly_newer_log"]) && event.follows(false) && event.logs(|theirs, own| theirs == own)
     }),
     ("I already voted for node {n} in term {n}.", |event, values| {
         has_voted(event, values[0], values[1]) && event.was().epoch == event.is().epoch
@@ -96,35 +112,35 @@ pub static ALL: &[(&str, Claim)] = &[
     ("Changed rule: my vote for myself still counts in term {n}.", |event, values| {
         event.changes(&["keep_vote_across_terms"]) && has_voted(event, event.node().into(), values[0])
     }),
-    ("In term {n}, I already voted for it under another directory ID.", |event, values| {
+    ("I already voted for it in term {n}, when it had a different directory ID.", |event, values| {
         event.has_term(values[0]) && event.was().voted == event.callout.peer && event.follows(false)
     }),
-    ("It is addressed to another directory ID than mine.", |event, _| {
+    ("The directory ID in the request isn’t mine.", |event, _| {
         event.after.directory(event.callout.node) > 1 && event.follows(false)
     }),
-    ("I am still the leader in term {n}.", |event, values| {
+    ("I’m still the leader in term {n}.", |event, values| {
         event.is().role == RoleKind::Leader && event.has_term(values[0]) && event.follows(false)
     }),
     ("I was still the leader in term {n}.", |event, values| {
         event.has_left(RoleKind::Leader) && u64::from(event.was().epoch) == values[0] && event.follows(false)
     }),
-    ("I heard from a leader {n} ms ago, within the {n} ms timeout.", |event, values| {
+    ("I heard from a leader only {n} ms ago, within the {n} ms timeout.", |event, values| {
         let raftwerk::raft::ProtocolSettings::Classic(raft) = &event.after.settings().protocol else { return false };
         values[0] < values[1]
             && values[1] == u64::from(raft.election_min_ms)
             && event.has_heard_leader
             && event.follows(false)
     }),
-    ("I restarted {n} ms ago, and may still be backing a leader’s lease.", |event, _| {
+    ("I restarted only {n} ms ago, so a leader may still hold a lease.", |event, _| {
         event.after.settings().protocol.has_leases() && event.was().leader.is_none() && event.follows(false)
     }),
-    ("I need {n} of {n} {*}, but {n} said no.", |event, values| {
+    ("I need {n} {*}, but {n} of the {n} voters said no.", |event, values| {
         let rejecting = event.voter_sets()[0].intersection(&event.rejecting()).count() as u64;
-        matches!(event.tallies(false)[..], [[_, all, need]] if [need, all, rejecting] == values)
+        matches!(event.tallies(false)[..], [[_, all, need]] if [need, rejecting, all] == values)
             && event.follows(false)
             && event.marks_voters()
     }),
-    ("Node {n} needs index {n}, which I have discarded.", |event, values| {
+    ("Node {n} needs index {n}, which I’ve already discarded.", |event, values| {
         event.callout.peer.map(number) == Some(values[0])
             && values[1] <= log(event.after, event.node()).start().end_offset
     }),
@@ -134,7 +150,7 @@ pub static ALL: &[(&str, Claim)] = &[
             .latest_snapshot(event.callout.node)
             .is_some_and(|(end, _)| end.end_offset == event.offset(values[0]) + 1)
     }),
-    ("I still follow leader {n}, and have fetched from it.", |event, values| {
+    ("I’m still fetching from my leader, node {n}.", |event, values| {
         event.is().role == RoleKind::Follower
             && event.is().leader.map(number) == Some(values[0])
             && event.follows(false)
@@ -142,48 +158,62 @@ pub static ALL: &[(&str, Claim)] = &[
     ("Node {n} has already won term {n}.", |event, values| {
         event.is().leader.map(number) == Some(values[0]) && event.has_term(values[1])
     }),
-    ("I have {n} of {n} {*}, and a majority is {n}.", |event, values| {
-        event.tallies(false) == [values] && event.follows(values[0] >= values[2]) && event.marks_voters()
+    ("I have {n} (?:pre-)?votes?; {n} (?:is|are) needed.", |event, values| {
+        falls_short(event, &event.tallies(false), values) && event.marks_voters()
     }),
-    ("I need both majorities, and count {n} of {n} old voters, {n} of {n} new.", |event, values| {
-        let tallies = event.tallies(false);
-        tallies.iter().flat_map(|tally| &tally[..2]).eq(values)
-            && event.follows(tallies.iter().all(|[have, _, need]| have >= need))
-            && if event.callout.result.contains("commit") { event.marks_replicas() } else { event.marks_voters() }
+    ("I have {n} (?:pre-)?votes? from the (?:old|new) voters; {n} (?:is|are) needed.", |event, values| {
+        falls_short(event, &event.tallies(false), values) && event.marks_voters()
     }),
-    ("The request has term {n}, which is older than my term {n}.", |event, values| {
+    ("I have {n} (?:pre-)?votes?, which is a majority.", |event, values| {
+        matches!(event.tallies(false)[..], [[have, _, need]] if have == values[0] && have >= need)
+            && event.follows(true)
+            && event.marks_voters()
+    }),
+    ("I have a majority of both the old and the new voters.", |event, _| {
+        has_both_majorities(event) && event.marks_voters()
+    }),
+    ("It’s on a majority of both the old and the new voters.", |event, _| {
+        has_both_majorities(event) && event.marks_replicas()
+    }),
+    // The check of the result counts the rejections.
+    ("I need both majorities, but too many voters said no.", |event, _| {
+        event.voter_sets().len() == 2 && event.callout.result.starts_with("I’ve lost") && event.marks_voters()
+    }),
+    ("I know of {n} copy among the (?:old|new) voters; {n} (?:is|are) needed.", |event, values| {
+        falls_short(event, &event.tallies(true), values) && event.marks_replicas()
+    }),
+    ("The request is from term {n}, but I’m already in term {n}.", |event, values| {
         is_stale(event, values) && !(keeps_timer(event) && event.agrees() == Some(false))
     }),
-    ("Its term {n} is older than my term {n}, so I don’t reset my timer.", |event, values| {
+    ("It’s from term {n}, but I’m already in term {n}. My timer keeps running.", |event, values| {
         is_stale(event, values) && keeps_timer(event)
     }),
-    ("I received term {n}, which is higher than my old term {n}.", |event, values| {
+    ("I’ve just learned of term {n}; I was still in term {n}.", |event, values| {
         event.got(|message| u64::from(message.summary.epoch) == values[0])
             && u64::from(event.was().epoch) == values[1]
             && values[0] > values[1]
     }),
-    ("Only {n} of {n} voters stayed in contact, and a majority is {n}.", |event, values| {
+    ("Only {n} voters? stayed in contact; {n} (?:is|are) needed.", |event, values| {
         let peers = event.before.replica(event.callout.node).and_then(Replica::peers).unwrap_or_default();
         let is_heard = |node: &u8| peers.iter().any(|peer| peer.is_counted && peer.id.0 + 1 == *node);
-        event.tallies(true).iter().any(|tally| tally == values)
-            && values[0] < values[2]
+        event.tallies(true).iter().any(|&[have, _, need]| [have, need] == values && have < need)
             && event.counted().iter().all(is_heard)
     }),
-    ("No majority fetched from me before my {n} ms timer fired.", |event, values| {
+    ("Too few voters fetched from me before my {n} ms timer fired.", |event, values| {
         let raftwerk::raft::ProtocolSettings::KRaft(kraft) = &event.after.settings().protocol else { return false };
         values[0] == u64::from(kraft.fetch_timeout_ms) * 3 / 2 && has_cause(event, "QuorumLost")
     }),
-    ("The committed configuration no longer has me as a voter.", |event, _| {
+    ("The new configuration is committed, and I’m no longer a voter.", |event, _| {
         event.after.votes(event.callout.node).is_some_and(|votes| !votes.voters.contains(event.callout.node))
     }),
-    ("I was asked to stop leading.", |event, _| {
+    ("I was asked to give up leadership.", |event, _| {
         ["ResignAsked", "ShuttingDown"].iter().any(|cause| has_cause(event, cause))
     }),
-    ("The request starts at index 1, so no previous entry has to match.", |event, _| {
+    ("The request starts at index 1, so there’s no previous entry to check.", |event, _| {
         event.got(|request| request.field(&["prevLogIndex"]) == Some(0))
     }),
-    ("The previous entry matches: index {n} has term {n} in both logs.", |event, values| {
-        expects(event, values[0], values[1], Some(values[1]))
+    ("The previous entry matches: we both have term {n} at index {n}.", |event, values| {
+        expects(event, values[1], values[0], Some(values[0]))
     }),
     ("It expects term {n} at index {n}, but I have no entry there.", |event, values| {
         expects(event, values[1], values[0], None)
@@ -191,17 +221,17 @@ pub static ALL: &[(&str, Claim)] = &[
     ("It expects term {n} at index {n}, but I have term {n} there.", |event, values| {
         values[0] != values[2] && expects(event, values[1], values[0], Some(values[2]))
     }),
-    ("The previous entry is in my snapshot, so it needs no check.", |event, _| {
+    ("The previous entry is in my snapshot, so I don’t need to check it.", |event, _| {
         event.got(|request| {
             request
                 .field(&["prevLogIndex"])
                 .is_some_and(|index| index < log(event.before, event.node()).start().end_offset)
         })
     }),
-    ("The leader’s response starts at index {n}, which is my next one.", |event, values| {
+    ("The leader’s response starts at index {n}, right where my log ends.", |event, values| {
         event.was().end_offset == values[0] && event.frames(values[0])
     }),
-    ("Its term {n} reaches index {n}, but mine ends before index {n}.", |event, values| {
+    ("Its entry from term {n} reach index {n}, but mine stop before index {n}.", |event, values| {
         event.got(|fetch| {
             (fetch.field(&["lastFetchedEpoch"]), fetch.field(&["fetchOffset"]))
                 == (Some(values[0]), Some(values[1] + 1))
@@ -209,7 +239,7 @@ pub static ALL: &[(&str, Claim)] = &[
             && event.term_at(event.before, values[2]).is_none_or(|term| term > values[0])
             && (values[2] == 0 || event.term_at(event.before, values[2] - 1) <= Some(values[0]))
     }),
-    ("I have no term {n}, so I report term {n}, with end index {n}.", |event, values| {
+    ("I have nothing from term {n}. For me, term {n} ends before index {n}.", |event, values| {
         let &[missing, reported, end] = values else { return false };
         let term_at = |index| event.term_at(event.before, index);
         event.got(|fetch| fetch.field(&["lastFetchedEpoch"]) == Some(missing))
@@ -224,13 +254,13 @@ pub static ALL: &[(&str, Claim)] = &[
             && peers.iter().any(|peer| number(peer.id) == values[0] && peer.next == Some(values[1] - 1))
             && values[2] == event.subject()
     }),
-    ("It conflicts there: the leader has term {n}, and I had term {n}.", |event, values| {
+    ("The leader’s entry there is from term {n}; mine was from term {n}.", |event, values| {
         let index = event.subject();
         event.term_at(event.after, index).is_none_or(|term| term == values[0])
             && event.term_at(event.before, index) == Some(values[1])
             && event.frames(index)
     }),
-    ("My entry there had term {n}, and the leader’s log lacks it.", |event, values| {
+    ("My entry there was from term {n}, and the leader doesn’t have it.", |event, values| {
         let leader = event
             .is()
             .leader
@@ -239,40 +269,30 @@ pub static ALL: &[(&str, Claim)] = &[
         event.term_at(event.before, event.subject()) == Some(values[0])
             && theirs.is_none_or(|entry| u64::from(entry.epoch) != values[0])
     }),
-    ("Changed rule: I delete everything after the request, even without a conflict.", |event, _| {
+    ("Changed rule: I delete everything after the request’s entry, even without a conflict.", |event, _| {
         event.changes(&["cut_at_conflict"])
     }),
-    ("I count {n} of {n} replicas, a majority, and it is from my term {n}.", |event, values| {
-        matches!(event.tallies(true)[..], [[have, all, need]] if [have, all] == values[..2] && have >= need)
-            && event.has_term(values[2])
-            && event.term_at(event.after, event.subject()) == Some(values[2])
+    ("(?:A majority has|I assume enough nodes have) it, and it’s from my current term.", |event, _| {
+        matches!(event.tallies(true)[..], [[have, _, need]] if have >= need)
+            && event.term_at(event.after, event.subject()).is_some_and(|term| event.has_term(term))
             && event.marks_replicas()
             && event.follows(true)
     }),
-    ("I count {n} of {n} replicas so far, and a majority is {n}.", |event, values| {
-        event.tallies(true) == [values] && values[0] < values[2] && event.marks_replicas() && event.follows(false)
+    ("I know of {n} copy; {n} (?:is|are) needed.", |event, values| {
+        falls_short(event, &event.tallies(true), values) && event.marks_replicas()
     }),
-    ("It has {n} of {n} replicas, but is from term {n}, not my term {n}.", |event, values| {
-        let has_majority = event.tallies(true).iter().all(|[have, _, need]| have >= need);
-        let all: crate::audit::facts::Nodes = event.voter_sets().into_iter().flatten().chain(event.counted()).collect();
-        (has_majority || event.changes(&["only_voters", "removed_does_not_count"]))
-            && [event.counted().len() as u64, all.len() as u64] == values[..2]
-            && event.term_at(event.after, event.subject()) == Some(values[2])
-            && event.has_term(values[3])
-            && values[2] < values[3]
+    ("(?:A majority has|Enough nodes have) it, but it’s from term {n}, not my current term.", |event, values| {
+        let counts_non_voters = event.changes(&["only_voters", "removed_does_not_count"])
+            && event.callout.reason.text.starts_with("Enough");
+        (counts_non_voters || event.tallies(true).iter().all(|[have, _, need]| have >= need))
+            && is_from_earlier_term(event, values[0])
             && event.marks_replicas()
-            && event.follows(false)
     }),
-    ("It is from term {n}, not my term {n}.", |event, values| {
-        event.term_at(event.after, event.subject()) == Some(values[0])
-            && event.has_term(values[1])
-            && values[0] < values[1]
-            && event.follows(false)
-    }),
-    ("My count of its replicas is only {n}.", |event, values| {
+    ("It’s from term {n}, not my current term.", |event, values| is_from_earlier_term(event, values[0])),
+    ("I know of only {n} copy.", |event, values| {
         event.counted().len() as u64 == values[0] && event.marks_replicas() && event.follows(false)
     }),
-    ("The previous change is not committed yet.", |event, _| {
+    ("The previous change isn’t committed yet.", |event, _| {
         let log = event.after.log(event.callout.node).expect("the leader is running");
         let mut uncommitted =
             (event.is().committed.unwrap_or(0)..log.end_offset()).filter_map(|offset| log.get(offset));
@@ -283,13 +303,13 @@ pub static ALL: &[(&str, Claim)] = &[
             uncommitted.any(|entry| matches!(entry.payload, Payload::Members { .. } | Payload::Voters { .. }));
         (has_entry || event.after.last_step().iter().any(is_pending)) && event.follows(false)
     }),
-    ("Changed rule: with non-voters, my count of replicas is {n}. I need {n}.", |event, values| {
+    ("Changed rule: counting non-voters, I know of {n} copy; {n} (?:is|are) needed.", |event, values| {
         event.changes(&["only_voters", "removed_does_not_count"])
             && [event.counted().len() as u64, event.tallies(true)[0][2]] == values
             && event.follows(values[0] >= values[1])
             && event.marks_replicas()
     }),
-    ("The leader reports that it has committed up to index {n}.", |event, values| {
+    ("The leader says it has committed up to index {n}.", |event, values| {
         event.got(|message| message.field(&["leaderCommit", "highWatermark"]) == Some(event.offset(values[0]) + 1))
             && event.subject() <= values[0]
     }),

@@ -62,31 +62,31 @@ pub static ALL: &[(&str, Claim)] = &[
             && event.callout.peer.is_some_and(|peer| event.responds(number(peer), Verdict::Granted))
     }),
     ("I reject node {n}’s request.", |event, values| event.responds(values[0], Verdict::Refused)),
-    ("Node {n}’s log diverges.", |event, values| event.responds(values[0], Verdict::Refused)),
+    ("Node {n}’s log diverges from mine.", |event, values| event.responds(values[0], Verdict::Refused)),
     ("I win term {n}.", |event, values| {
         event.is().role == RoleKind::Leader
             && event.before.replica(event.callout.node).is_none_or(|was| was.status() != event.is())
             && event.has_term(values[0])
     }),
-    ("I start an election.", |event, _| {
+    ("I’m starting an election.", |event, _| {
         event.is().role == RoleKind::Candidate && event.is().epoch == event.was().epoch + 1
     }),
-    ("I am not elected yet.", |event, _| event.is().role == RoleKind::Candidate && can_win(event)),
-    ("I start no election yet.", |event, _| event.is().role == RoleKind::Prospective && can_win(event)),
-    ("I have lost this election.", |event, _| event.was().role == RoleKind::Candidate && has_lost(event)),
-    ("I have lost the pre-vote.", |event, _| event.was().role == RoleKind::Prospective && has_lost(event)),
-    ("I step down for term {n}.", |event, values| {
+    ("I haven’t won yet.", |event, _| event.is().role == RoleKind::Candidate && can_win(event)),
+    ("I can’t start an election yet.", |event, _| event.is().role == RoleKind::Prospective && can_win(event)),
+    ("I’ve lost this election.", |event, _| event.was().role == RoleKind::Candidate && has_lost(event)),
+    ("I’ve lost the pre-vote.", |event, _| event.was().role == RoleKind::Prospective && has_lost(event)),
+    ("I see term {n} and step down.", |event, values| {
         event.has_left(RoleKind::Leader) && event.has_term(values[0]) && event.was().epoch < event.is().epoch
     }),
-    ("I send my snapshot.", |event, _| sends_snapshot(event)),
+    ("I’m sending my snapshot.", |event, _| sends_snapshot(event)),
     ("I install the leader’s snapshot.", |event, _| {
         let end = |sim: &Sim| sim.latest_snapshot(event.callout.node).map(|(end, _)| end.end_offset);
         end(event.after) != end(event.before) || event.changes(&["keep_known"])
     }),
-    ("I end my election.", |event, _| event.has_left(RoleKind::Candidate) && event.is().role != RoleKind::Leader),
+    ("I withdraw.", |event, _| event.has_left(RoleKind::Candidate) && event.is().role != RoleKind::Leader),
     ("I step down.", |event, _| event.has_left(RoleKind::Leader)),
     ("I resign.", |event, _| event.has_left(RoleKind::Leader)),
-    ("I win, but step down at once.", |event, _| {
+    ("I win but step down at once.", |event, _| {
         let has_won = notes_of(event.after.last_step())
             .any(|note| note.role_change().is_some_and(|change| change.to == RoleKind::Leader));
         has_won && event.is().role != RoleKind::Leader
@@ -95,12 +95,12 @@ pub static ALL: &[(&str, Claim)] = &[
     ("Changed rule: I append anyway.", |event, _| {
         event.changes(&["check_prev", "refuse_old_term"]) && event.is().end_offset > event.was().end_offset
     }),
-    ("I retry from index {n}.", |event, values| {
+    ("I’ll retry from index {n}.", |event, values| {
         let peers = event.after.replica(event.callout.node).and_then(Replica::peers).unwrap_or_default();
         peers.iter().any(|peer| Some(peer.id) == event.callout.peer && peer.next == Some(values[0] - 1))
             && !sends_snapshot(event)
     }),
-    ("I replace my log from index {n}.", |event, values| {
+    ("I overwrite my log from index {n}.", |event, values| {
         let differs = |index| event.term_at(event.before, index) != event.term_at(event.after, index);
         differs(values[0])
             && (values[0] == 1 || !differs(values[0] - 1) || event.term_at(event.after, values[0] - 1).is_none())
@@ -109,11 +109,11 @@ pub static ALL: &[(&str, Claim)] = &[
         event.is().end_offset == event.offset(values[0]) && event.is().end_offset < event.was().end_offset
     }),
     ("I commit index {n}.", |event, values| commits(event, values) && event.is().role == RoleKind::Leader),
-    ("Changed rule: committing index {n}.", |event, values| {
+    ("Changed rule: I commit index {n} anyway.", |event, values| {
         commits(event, values) && event.changes(&["count_own_term", "own_epoch", "commit_if_on_all"])
     }),
-    ("I cannot commit index {n}.", |event, values| awaits_commit(event, values) && !was_committed(event, values)),
-    ("I cannot know yet that index {n} is committed.", |event, values| {
+    ("I can’t commit index {n} yet.", |event, values| awaits_commit(event, values) && !was_committed(event, values)),
+    ("I can’t tell yet whether index {n} is committed.", |event, values| {
         awaits_commit(event, values) && was_committed(event, values)
     }),
     ("I reject this membership change.", |event, _| {

@@ -242,9 +242,10 @@ const ELECTIONS: &[(&str, Check)] = &[
         let rejecting = nodes(it.after.votes(id(it.node)).expect("it is running").refused);
         it.in_term(1) && !it.is_quorum(&those(it.after, |node| !rejecting.contains(&node)), false)
     }),
-    ("{nodes} receives an? (?:vote|pre-vote|rejection) from {nodes} and has {n} of the {n} {*} it needs.", |it| {
-        it.counts(2)
-    }),
+    (
+        "{nodes} receives an? (?:vote|pre-vote|rejection) from {nodes} and (?:now )?has {n} {*}; {n} (?:is|are) needed.",
+        |it| it.counts(2),
+    ),
     ("{nodes} sees a higher term. It adopts term {n} and follows {nodes}.", |it| it.enters_term(1) && it.follows(2)),
     ("{nodes} sees a higher term. It steps down and becomes a follower in term {n}.", |it| {
         it.enters_term(1) && it.steps_down()
@@ -319,7 +320,7 @@ const VOTES: &[(&str, Check)] = &[
         it.other(2) != it.node && it.had_voted(it.other(2), 3)
     }),
     (
-        "{nodes} rejects {nodes}’s (?:vote|PreVote) request because its votedFor names {*}, and a new term does not clear it.",
+        "{nodes} rejects {nodes}’s (?:vote|PreVote) request because it once voted for {*}, and a new term does not clear votedFor.",
         |it| {
             let voted = named_nodes(&it.parts[2]).first().copied().unwrap_or(it.node);
             it.has("keep_vote_across_terms") && it.is().voted == Some(id(voted))
@@ -369,9 +370,10 @@ const REPLICATION: &[(&str, Check)] = &[
     ("{nodes} hears from the leader and has nothing to append. Its last index is {n}.", |it| {
         [it.was(), it.is()].map(|it| it.end_offset) == [it.n(1); 2]
     }),
-    ("{nodes} has nothing to append, and keeps no uncommitted entry after {*} Its last index is {n}.", |it| {
-        it.has("cut_at_conflict") && it.is().end_offset == it.n(2)
-    }),
+    (
+        "{nodes} has nothing to append and drops any uncommitted entries beyond the request. Its last index is {n}.",
+        |it| it.has("cut_at_conflict") && it.is().end_offset == it.n(2),
+    ),
     ("{nodes} learns that {nodes}’s log matches its own up to index {n} and updates matchIndex.", |it| {
         it.n(2) == 0 || it.stored_on(2).contains(&it.other(1))
     }),
@@ -410,7 +412,7 @@ const REPLICATION: &[(&str, Check)] = &[
         },
     ),
     ("Enough matchIndex values have reached index {n}, but that entry is from term {n}. {*}", |it| it.is_older(0, 1)),
-    ("The entry at index {n} is on enough nodes, but is from term {n}. {*}", |it| {
+    ("The entry at index {n} is on enough nodes but is from term {n}. {*}", |it| {
         it.is_older(0, 1) && it.is_quorum(&it.stored_on(0), true)
     }),
     ("{nodes} learns that all entries up to index {n} are committed and advances its commitIndex.", |it| {
@@ -500,11 +502,11 @@ const CHANGED: [&str; 16] = [
     "only the lengths",
     "only the last terms",
     "one-vote rule",
-    "does not clear it",
+    "does not clear votedFor",
     "is shorter than",
     "is not more up-to-date",
     "do not reset",
-    "keeps no uncommitted entry",
+    "drops any uncommitted entries",
     "assumes that",
     "enough matchIndex",
     "without knowing",

@@ -14,8 +14,8 @@ use crate::tr;
 /// Later rows have no preview.
 const ROWS_MAX: usize = 40;
 
-/// What an event did to a node that is running before and after it. The methods that build a clause take its
-/// grammatical `subject`: the node's name, or "it".
+/// What an event did to a node that is running before and after it. Its methods build clauses without a subject,
+/// such as "steps down".
 struct NodeChange<'a> {
     phrases: Phrases<'a>,
     before: &'a Sim,
@@ -39,122 +39,108 @@ impl NodeChange<'_> {
         })
     }
 
-    /// The votes that a node has received, and those that it needs.
-    fn tally(&self, id: ReplicaId) -> Option<(u32, u32)> {
-        let tally = self.after.votes(id)?;
+    /// The votes that the node has received, and those that it needs.
+    fn tally(&self) -> Option<(u32, u32)> {
+        let tally = self.after.votes(self.id)?;
         let granted_votes = tally.granted.intersection(tally.voters.all());
         Some((granted_votes.len(), tally.voters.needed_with(granted_votes)))
     }
 
     /// Describes a leader or a candidate that has stepped down.
-    fn lost_role(&self, subject: Sentence) -> Option<Sentence> {
+    fn lost_role(&self) -> Option<Sentence> {
         let has_withdrawn = matches!(self.new_status.role, RoleKind::Follower | RoleKind::Unattached);
         Some(match self.old_status.role {
-            RoleKind::Leader if self.new_status.role != RoleKind::Leader => tr!("preview-steps-down", node = subject),
-            RoleKind::Candidate if has_withdrawn => tr!("preview-abandons-election", node = subject),
-            RoleKind::Prospective if has_withdrawn => tr!("preview-abandons-pre-vote", node = subject),
+            RoleKind::Leader if self.new_status.role != RoleKind::Leader => tr!("preview-steps-down"),
+            RoleKind::Candidate if has_withdrawn => tr!("preview-abandons-election"),
+            RoleKind::Prospective if has_withdrawn => tr!("preview-abandons-pre-vote"),
             _ => return None,
         })
     }
 
-    /// Describes how the node answers a request for a vote or a pre-vote. The candidate's tally in the text does not
-    /// include this vote, which is still in flight.
-    fn vote_response(&self, subject: Sentence, note: AnyNote) -> Option<Sentence> {
+    /// Describes how the node answers a request for a vote or a pre-vote.
+    fn vote_response(&self, note: AnyNote) -> Option<Sentence> {
         let (ballot, term) = (note.ballot()?, self.new_status.epoch);
         let candidate = note.vote().map(|(id, _)| id);
         let candidate_status = candidate.and_then(|id| self.after.status(id)).filter(|status| status.epoch == term);
         Some(match (ballot, self.new_status.voted) {
-            (Ballot::Granted, _) if note.is_pre_vote() => tr!("preview-pre-vote", node = subject),
-            (Ballot::Granted, _) => match self.tally(candidate?) {
-                Some((vote_count, votes_needed))
-                    if candidate_status.is_some_and(|status| status.role == RoleKind::Candidate) =>
-                {
-                    tr!(
-                        "preview-vote",
-                        node = subject,
-                        candidate = language().who(candidate?),
-                        votes = vote_count,
-                        need = votes_needed
-                    )
-                }
-                _ => tr!(for self.phrases, "preview-late-vote", node = subject),
-            },
-            (Ballot::LogBehind, _) => tr!("preview-log-behind", node = subject),
-            (Ballot::HasLeader, _) => tr!("preview-has-leader", node = subject),
+            (Ballot::Granted, _) if note.is_pre_vote() => tr!("preview-pre-vote"),
+            (Ballot::Granted, _) if candidate_status.is_some_and(|status| status.role == RoleKind::Candidate) => {
+                tr!("preview-vote", candidate = language().who(candidate?))
+            }
+            (Ballot::Granted, _) => tr!(for self.phrases, "preview-late-vote"),
+            (Ballot::LogBehind, _) => tr!("preview-log-behind"),
+            (Ballot::HasLeader, _) => tr!("preview-has-leader"),
             // If the voter has already voted for another node in this term, say for whom.
             (Ballot::TermTaken, Some(voted_for))
                 if !note.is_pre_vote() && candidate_status.is_some() && Some(voted_for) != candidate =>
             {
                 if voted_for == self.id {
-                    tr!("preview-own-vote", node = subject)
+                    tr!("preview-own-vote")
                 } else {
-                    tr!("preview-other-vote", node = subject, other = language().who(voted_for))
+                    tr!("preview-other-vote", other = language().who(voted_for))
                 }
             }
-            (Ballot::TermTaken, _) => tr!("preview-term-taken", node = subject, term = self.phrases.term(term)),
-            _ => tr!("preview-rejects", node = subject),
+            (Ballot::TermTaken, _) => tr!("preview-term-taken", term = self.phrases.term(term)),
+            _ => tr!("preview-rejects"),
         })
     }
 
     /// Describes how a candidate counts a response, if that does not change its role.
-    fn vote_receipt(&self, subject: Sentence) -> Option<Sentence> {
+    fn vote_receipt(&self) -> Option<Sentence> {
         let note = self.notes().rfind(|note| note.summary().theme == NoteCategory::Count && note.vote().is_some())?;
-        let (vote_count, votes_needed) =
-            self.tally(self.id).filter(|_| self.new_status.role == self.old_status.role)?;
+        let (vote_count, votes_needed) = self.tally().filter(|_| self.new_status.role == self.old_status.role)?;
         Some(match note.vote()? {
-            (_voter, is_granted) if !is_granted => tr!("preview-count-rejection", node = subject),
+            (_voter, is_granted) if !is_granted => tr!("preview-count-rejection"),
             _ if note.is_pre_vote() => {
-                tr!("preview-count-pre-vote", node = subject, votes = vote_count, need = votes_needed)
+                tr!("preview-count-pre-vote", votes = vote_count, need = votes_needed)
             }
-            _ => tr!("preview-count", node = subject, votes = vote_count, need = votes_needed),
+            _ => tr!("preview-count", votes = vote_count, need = votes_needed),
         })
     }
 
     /// The most important decision or change of state, apart from a lost role.
-    fn decision(&self, subject: Sentence) -> Option<Sentence> {
+    fn decision(&self) -> Option<Sentence> {
         let Self { phrases, old_status, new_status, .. } = *self;
         let has_appended = new_status.end_offset > old_status.end_offset;
         let new_role = self.notes().filter_map(|note| note.role_change()).next_back().map(|change| change.to);
         Some(match new_role {
-            Some(RoleKind::Leader) => tr!("preview-leader", node = subject),
+            Some(RoleKind::Leader) => tr!("preview-leader"),
             Some(RoleKind::Candidate) => {
-                tr!("preview-candidate", node = subject, term = phrases.term(new_status.epoch))
+                tr!("preview-candidate", term = phrases.term(new_status.epoch))
             }
             _ if self.notes().any(|note| note.summary().theme == NoteCategory::TRUNCATION) => {
-                tr!(for phrases, "preview-truncates", node = subject, entries_word = phrases.terminology.entries)
+                tr!(for phrases, "preview-truncates", entries_word = phrases.terminology.entries)
             }
             // A leader's commit is news to the cluster. A follower's is mentioned only if it appended nothing.
             _ if let Some(commit_end @ 1..) = new_status.committed
                 && new_status.committed > old_status.committed
                 && (new_status.role == RoleKind::Leader || !has_appended) =>
             {
-                tr!("preview-commits", node = subject, entry = phrases.entry(commit_end - 1))
+                tr!("preview-commits", entry = phrases.entry(commit_end - 1))
             }
-            _ if let Some(response_clause) =
-                self.notes().rev().find_map(|note| self.vote_response(subject.clone(), note)) =>
-            {
+            _ if let Some(response_clause) = self.notes().rev().find_map(|note| self.vote_response(note)) => {
                 response_clause
             }
-            Some(RoleKind::Prospective) => tr!("preview-prospective", node = subject),
-            _ if let Some(vote_count_clause) = self.vote_receipt(subject.clone()) => vote_count_clause,
+            Some(RoleKind::Prospective) => tr!("preview-prospective"),
+            _ if let Some(vote_count_clause) = self.vote_receipt() => vote_count_clause,
             _ if has_appended => {
-                tr!("preview-appends", node = subject, entry = phrases.entry(new_status.end_offset - 1))
+                tr!("preview-appends", entry = phrases.entry(new_status.end_offset - 1))
             }
             _ if self.sent_verdicts().any(|verdict| verdict == Verdict::Refused) => {
-                tr!("preview-rejects", node = subject)
+                tr!("preview-rejects")
             }
             _ if let Some(leader) = new_status.leader.filter(|&id| id != self.id && old_status.leader != Some(id)) => {
-                tr!("preview-follows", node = subject, leader = language().who(leader))
+                tr!("preview-follows", leader = language().who(leader))
             }
             _ if new_status.epoch > old_status.epoch => {
-                tr!("preview-term", node = subject, term = phrases.term(new_status.epoch))
+                tr!("preview-term", term = phrases.term(new_status.epoch))
             }
             _ => return None,
         })
     }
 
     /// Describes an event without a decision, such as a heartbeat that only resets a timer.
-    fn routine(&self, subject: Sentence) -> Sentence {
+    fn routine(&self) -> Sentence {
         let Self { before, after, id, .. } = *self;
         let follower_progress = |sim: &Sim| {
             Some(sim.replica(id)?.peers()?.iter().map(|peer| (peer.matched, peer.next)).collect::<Vec<_>>())
@@ -162,14 +148,14 @@ impl NodeChange<'_> {
         let is_waiting_note =
             |(_, note)| matches!(note, ExtendedNote::TaskQueued { .. } | ExtendedNote::NodeBusy { .. });
         match self.sent_verdicts().count() {
-            _ if after.last_trace().notes().any(is_waiting_note) => tr!("preview-busy", node = subject),
-            _ if follower_progress(before) != follower_progress(after) => tr!("preview-progress", node = subject),
+            _ if after.last_trace().notes().any(is_waiting_note) => tr!("preview-busy"),
+            _ if follower_progress(before) != follower_progress(after) => tr!("preview-progress"),
             // `campaign` is the pending election timeout, which changes when the timer is reset.
             _ if self.new_status.role == self.old_status.role && before.campaign(id) != after.campaign(id) => {
-                tr!("preview-resets", node = subject)
+                tr!("preview-resets")
             }
             0 => tr!("preview-nothing"),
-            sent_count => tr!("preview-sends", node = subject, count = sent_count),
+            sent_count => tr!("preview-sends", count = sent_count),
         }
     }
 }
@@ -179,8 +165,7 @@ pub fn preview_sentence(phrases: Phrases<'_>, before: &Sim, after: &Sim, event: 
     let id = event.place();
     let (old_status, causes_violation) =
         (before.replica(id)?.status(), after.violations().len() > before.violations().len());
-    // A preview starts with the node's bare number. After the warning about a violation, it needs the full `node 3`.
-    let subject = || if causes_violation { language().who(id) } else { language().mark(id) };
+    let with_subject = |effect: Sentence| tr!("preview-one", node = language().who(id), effect = effect);
     let text = match after.replica(id).map(|replica| NodeChange {
         phrases,
         before,
@@ -189,13 +174,13 @@ pub fn preview_sentence(phrases: Phrases<'_>, before: &Sim, after: &Sim, event: 
         old_status,
         new_status: replica.status(),
     }) {
-        None => tr!("preview-stops", node = subject()),
-        Some(change) if let Some(role_clause) = change.lost_role(subject()) => match change.decision(tr!("preview-it"))
-        {
-            Some(decision_clause) => tr!("preview-both", first = role_clause, second = decision_clause),
-            None => role_clause,
+        None => with_subject(tr!("preview-stops")),
+        Some(change) => match (change.lost_role(), change.decision()) {
+            (Some(first), Some(second)) => {
+                tr!("preview-both", node = language().who(id), first = first, second = second)
+            }
+            (lost_role, decision) => with_subject(lost_role.or(decision).unwrap_or_else(|| change.routine())),
         },
-        Some(change) => change.decision(subject()).unwrap_or_else(|| change.routine(subject())),
     };
     Some(if causes_violation { tr!("preview-violation", effect = text) } else { text })
 }
@@ -209,14 +194,14 @@ pub fn previews(session: &Session, events: &[NextEvent]) -> Vec<String> {
         let told_inputs = replay.inputs.iter().filter(|input| input.is_trigger || is_notable(input.after.last_trace()));
         let clauses = told_inputs.filter_map(|input| {
             if input.source == InputSource::Message(id) && !is_notable(input.after.last_trace()) {
-                Some(tr!("preview-own-fetch", node = language().mark(id)))
+                Some(tr!("preview-one", node = language().who(id), effect = tr!("preview-own-fetch")))
             } else {
                 preview_sentence(phrases, &input.before, &input.after, next_event.name)
             }
         });
         Some(wording::plain(
             session,
-            &clauses.reduce(|first, second| tr!("preview-then", first = first, second = second))?,
+            &clauses.reduce(|first, second| tr!("preview-then", first = first, second = second))?.capital(),
         ))
     };
     events.iter().take(ROWS_MAX).map(|next_event| preview(next_event).unwrap_or_default()).collect()

@@ -164,16 +164,11 @@ fn effect_sentence(session: &Session, input: &HandledInput, name: EventName) -> 
     // A preview does not explain a fatal error, or why a node has sent a message to itself.
     let preview = preview_sentence(wording::phrases(session), before, after, name)
         .filter(|_| after.fault(id).is_none() && *source != InputSource::Message(id));
-    let Some(mut effect) = preview else {
+    let Some(effect) = preview else {
         let command_count =
             trace.events.iter().take_while(|event| matches!(event.what, TraceEventKind::Command(_))).count();
         return wording::describe_input(session, StepTrace::new(&trace.events[command_count..], trace.extended), false);
     };
-    // A preview starts with "3", but a sentence with "Node 3".
-    let short_name = language().mark(id).parts;
-    if effect.parts.starts_with(&short_name) {
-        effect.parts.splice(..short_name.len(), language().who(id).parts);
-    }
     let effect = tr!("inspector-effect", effect = effect).capital();
     let keeps_timer = Decision::about(input).is_some_and(|decision| decision.keeps_timer(before, after));
     if keeps_timer { tr!(for wording::phrases(session), "event-timer-kept", rejection = effect) } else { effect }

@@ -83,7 +83,7 @@ fn the_run_stops_at_the_decision_and_frames_what_was_compared() {
     visit.play(NO);
     assert_eq!(
         visit.quotation(),
-        "Node 2: “No vote for node 5. Its log is behind: it ends in term 3, and mine in term 4.”"
+        "Node 2: “No vote for node 5. Its log is less up-to-date: it ends in term 3, mine in term 4.”"
     );
     assert_eq!((visit.framed(), visit.card().verdict), (vec![(2, 3), (5, 2)], None));
     assert_eq!(visit.card().beat.unwrap().highlighted_phrase, "the last entries");

@@ -104,7 +104,11 @@ fn the_view_of_a_node_has_only_its_own_callouts() {
 fn a_failed_attempt_goes_to_the_decision_that_stopped_it() {
     let cases = [
         ("why-consensus", vec![restart(3), time_out(3)], "Node 2: “No vote for node 3. Its log is shorter"),
-        ("who-leads", vec![restart(4), time_out(4), time_out(4)], "Node 4: “I am not elected yet. I have 2 of 5 votes"),
+        (
+            "who-leads",
+            vec![restart(4), time_out(4), time_out(4)],
+            "Node 4: “I haven’t won yet. I have 2 votes; 3 are needed",
+        ),
         ("who-leads", vec![restart(4), restart(2), time_out(2)], "Node 2: “I win term 1."),
     ];
     for (lesson, actions, expected) in cases {

@@ -111,9 +111,12 @@ fn every_exercise_is_solved_by_hand_and_does_not_count_as_the_challenge() {
 #[test]
 fn each_attack_ends_at_the_decision_of_the_shared_node_and_offers_a_counterexample() {
     let decisions = [
-        (2, "Node 3: “I reject node 1’s request. Its term 2 is older than my term 3, so I don’t reset my timer.”"),
-        (3, "Node 3: “No vote for node 5. Its log is behind: it ends in term 1, and mine in term 2.”"),
-        (5, "Node 3: “No vote for node 5. Its log is behind: it ends in term 1, and mine in term 2.”"),
+        (
+            2,
+            "Node 3: “I reject node 1’s request. It’s from term 2, but I’m already in term 3. My timer keeps running.”",
+        ),
+        (3, "Node 3: “No vote for node 5. Its log is less up-to-date: it ends in term 1, mine in term 2.”"),
+        (5, "Node 3: “No vote for node 5. Its log is less up-to-date: it ends in term 1, mine in term 2.”"),
     ];
     for (chapter, quotation) in decisions {
         let mut visit = Visit::at_exercise("safety-argument", chapter);

@@ -3,7 +3,7 @@
 //! The values come from the checks that the node recorded for its [`Decision`]. Where a lookup lists two names, they
 //! are Raft's and KRaft's.
 
-use super::speaker::{Reason, Speaker, Statement, joint_count_text};
+use super::speaker::{Reason, Speaker, Statement, joint_shortfall};
 use crate::decision::{Decision, Outcome};
 use crate::explain::entry_on;
 use crate::label;
@@ -73,33 +73,31 @@ pub(super) fn leader_commit(speaker: Speaker<'_>) -> Option<Statement> {
     {
         (counted_nodes, voters) = count_among(sim.votes(decision.node)?.voters)?;
     }
-    let (replica_count, voter_count, majority) = (counted_nodes.len(), voters.all().len(), voters.majority());
-    let (own_term, index_text) = (speaker.current_term_text()?, speaker.index_text(offset));
+    let (replica_count, majority) = (counted_nodes.len(), voters.majority());
+    let (term_word, index_text) = (speaker.terminology().epoch, speaker.index_text(offset));
     let is_from_older_term = decision.outcome != Outcome::AwaitReplicas && decision.check.has_failed();
     // Another leader has already committed the entry. The user can see that, but this leader cannot know it.
     let is_unaware = decision.outcome != Outcome::Commit && is_committed(sim, decision.node, offset);
     let entry_term = || Some(speaker.term_text(entry_on(sim, decision.node, offset)?.epoch.into()));
     let reason_text = if is_unaware && is_from_older_term {
-        label!("callout-unaware-term", term = entry_term()?, own = own_term)
+        label!("callout-unaware-term", term = entry_term()?, term_word = term_word)
     } else if is_unaware {
         label!("callout-unaware-count", have = replica_count)
     } else if is_from_older_term {
-        let voter_count = voters.all().union(counted_nodes).len();
-        label!("callout-earlier-term", have = replica_count, all = voter_count, term = entry_term()?, own = own_term)
+        label!(for speaker.phrases(), "callout-earlier-term", term = entry_term()?, term_word = term_word)
     } else if !counted_nodes.without(voters.all()).is_empty() {
         label!("callout-counts-non-voters", have = replica_count, need = majority)
-    } else if let Some(reason_text) = joint_count_text(counted_nodes, voters) {
-        reason_text
+    } else if let Some(voter_sets) = voters.both() {
+        match joint_shortfall(counted_nodes, voter_sets) {
+            Some((name, have, need)) => {
+                label!("callout-joint-too-few-replicas", voters = name, have = have, need = need)
+            }
+            None => label!("callout-joint-replicated"),
+        }
     } else if decision.outcome == Outcome::Commit {
-        label!(for speaker.phrases(), "callout-replicated", have = replica_count, all = voter_count, own = own_term)
+        label!(for speaker.phrases(), "callout-replicated", term_word = term_word)
     } else {
-        label!(
-            for speaker.phrases(),
-            "callout-too-few-replicas",
-            have = replica_count,
-            all = voter_count,
-            need = majority
-        )
+        label!("callout-too-few-replicas", have = replica_count, need = majority)
     };
     let conclusion = match decision.outcome {
         _ if decision.ignores_rule() => label!("callout-commit-anyway", index = index_text),

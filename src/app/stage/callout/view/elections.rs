@@ -3,7 +3,7 @@
 //! The values come from the checks that the node recorded for its [`Decision`]. Where a lookup lists two names, they
 //! are usually Raft's and KRaft's. A function returns `None` if a value is missing.
 
-use super::speaker::{Reason, Speaker, Statement, joint_count_text};
+use super::speaker::{Reason, Speaker, Statement, joint_shortfall};
 use crate::app::common::view::table_parts::VOTE_KEYS;
 use crate::app::common::view::wording;
 use crate::app::stage::cluster::view::scene::node_label;
@@ -27,8 +27,8 @@ fn log_comparison_reason(speaker: Speaker<'_>) -> Option<Reason> {
         label!("callout-only-terms", theirs = last_terms.theirs, own = last_terms.own)
     } else {
         match (log_lengths.theirs, log_lengths.own) {
-            (0, 1..) => label!("callout-their-log-empty", own = own_term),
-            (1.., 0) => label!("callout-own-log-empty", theirs = their_term),
+            (0, 1..) => label!("callout-their-log-empty"),
+            (1.., 0) => label!("callout-own-log-empty"),
             _ if last_terms.theirs != last_terms.own => {
                 label!("callout-last-terms", verdict = verdict, theirs = their_term, own = own_term)
             }
@@ -36,11 +36,10 @@ fn log_comparison_reason(speaker: Speaker<'_>) -> Option<Reason> {
                 label!(
                     if theirs < own { "callout-shorter-log" } else { "callout-longer-log" },
                     term = own_term,
-                    theirs = theirs,
-                    own = own
+                    entries = speaker.entry_count_text(theirs.abs_diff(own))
                 )
             }
-            (_, length) if check.has_failed() => label!("callout-not-newer", length = length),
+            _ if check.has_failed() => label!("callout-not-newer"),
             (_, 0) => label!("callout-both-logs-empty"),
             (_, length) => label!("callout-equal-logs", index = speaker.index_text(length - 1), term = own_term),
         }
@@ -133,29 +132,22 @@ pub(super) fn tally(speaker: Speaker<'_>) -> Option<Statement> {
         _ if is_pre_vote => label!("callout-await-pre-votes"),
         _ => label!("callout-await-votes"),
     };
-    let votes_noun = if is_pre_vote { label!("callout-pre-votes") } else { label!("callout-votes") };
+    let votes_text =
+        |count: u64| label!(if is_pre_vote { "callout-pre-votes" } else { "callout-votes" }, count = count);
+    let vote_count = u64::from(granted_by.len());
     let text = match check.number(&["majority", "quorum"]) {
-        Some(quorum_size) if is_lost && !rejected_by.is_empty() => {
-            label!(
-                "callout-rejections",
-                count = rejected_by.len(),
-                all = voters.all().len(),
-                votes = votes_noun,
-                need = quorum_size
-            )
+        Some(need) if is_lost && !rejected_by.is_empty() => {
+            label!("callout-rejections", needed = votes_text(need), count = rejected_by.len(), all = voters.all().len())
         }
-        Some(quorum_size) => {
-            let (vote_count, voter_count) = (granted_by.len(), voters.all().len());
-            label!(
-                for speaker.phrases(),
-                "callout-tally",
-                have = vote_count,
-                all = voter_count,
-                votes = votes_noun,
-                need = quorum_size
-            )
-        }
-        None => joint_count_text(granted_by, voters)?,
+        Some(need) if vote_count < need => label!("callout-tally", tally = votes_text(vote_count), need = need),
+        Some(_) => label!(for speaker.phrases(), "callout-enough-votes", tally = votes_text(vote_count)),
+        None if is_lost => label!("callout-joint-rejections"),
+        None => match joint_shortfall(granted_by, voters.both()?) {
+            Some((name, have, need)) => {
+                label!("callout-joint-tally", tally = votes_text(have.into()), voters = name, need = need)
+            }
+            None => label!("callout-joint-enough-votes"),
+        },
     };
     Some((outcome_text, Reason { counted_nodes: granted_by, ..text.into() }))
 }
@@ -170,15 +162,9 @@ fn lost_quorum_reason(speaker: Speaker<'_>) -> Option<Reason> {
     let heard_voters = heard_from.intersection(voters.all());
     // The voter set without a majority. During joint consensus, it is either the old or the new one.
     let unmet_quorum = voters.lacking(heard_voters)?;
-    let (heard_count, voter_count) = (heard_voters.intersection(unmet_quorum.all()).len(), unmet_quorum.all().len());
-    let text = label!(
-        for speaker.phrases(),
-        "callout-lost-contact",
-        have = heard_count,
-        all = voter_count,
-        need = unmet_quorum.majority()
-    );
-    Some(Reason { counted_nodes: heard_voters.intersection(unmet_quorum.all()), ..text.into() })
+    let counted_nodes = heard_voters.intersection(unmet_quorum.all());
+    let text = label!("callout-lost-contact", have = counted_nodes.len(), need = unmet_quorum.majority());
+    Some(Reason { counted_nodes, ..text.into() })
 }
 
 /// A leader steps down, or a candidate gives up.

@@ -53,7 +53,7 @@ fn diverging_epoch_reason(speaker: Speaker<'_>) -> Option<Reason> {
 
 /// A follower appends entries.
 pub(super) fn append(speaker: Speaker<'_>) -> Option<Statement> {
-    let (decision, terminology) = (speaker.decision, speaker.terminology());
+    let decision = speaker.decision;
     let entry_count = decision.checks.last(&[RuleName::Append])?.number(&["entries", "records"])?;
     let reason = match (decision.check.name, decision.check.number(&["logEndOffset"])) {
         (RuleName::Consistency, _) => previous_entry_reason(speaker)?,
@@ -67,11 +67,7 @@ pub(super) fn append(speaker: Speaker<'_>) -> Option<Statement> {
     let action_text = if decision.ignores_rule() {
         label!("callout-append-anyway")
     } else {
-        label!(
-            "callout-append",
-            count = entry_count,
-            entries = if entry_count == 1 { terminology.entry } else { terminology.entries }
-        )
+        label!("callout-append", appended = speaker.entry_count_text(entry_count))
     };
     Some((action_text, reason))
 }

@@ -79,6 +79,11 @@ impl Speaker<'_> {
         format!("{} {}", self.terminology().place, self.terminology().number(offset))
     }
 
+    /// "2 entries" or "2 records".
+    pub fn entry_count_text(self, count: u64) -> String {
+        label!(if self.terminology().pulls { "name-record-count" } else { "name-entry-count" }, count = count)
+    }
+
     /// The voters with which it decided. The decision itself can change them.
     pub fn voters(self) -> Option<Voters> {
         Some(self.sim_before.votes(self.decision.node).or_else(|| self.sim_after.votes(self.decision.node))?.voters)
@@ -114,9 +119,11 @@ impl Speaker<'_> {
     }
 }
 
-/// The count in each voter set, during joint consensus.
-pub(super) fn joint_count_text(counted_nodes: ReplicaSet, voters: Voters) -> Option<String> {
-    let [old, new] = voters.both()?;
-    let [in_old, in_new] = [old, new].map(|set| set.intersection(counted_nodes).len());
-    Some(label!("callout-joint", in_old = in_old, old = old.len(), in_new = in_new, new = new.len()))
+/// The first voter set of a joint configuration in which the counted nodes are no majority: its name, the count in it,
+/// and its majority.
+pub(super) fn joint_shortfall(counted_nodes: ReplicaSet, [old, new]: [ReplicaSet; 2]) -> Option<(String, u32, u32)> {
+    [(label!("callout-old-voters"), old), (label!("callout-new-voters"), new)]
+        .into_iter()
+        .map(|(name, set)| (name, set.intersection(counted_nodes).len(), Voters::new(set).majority()))
+        .find(|(_, count, majority)| count < majority)
 }

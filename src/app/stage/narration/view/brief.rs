@@ -51,9 +51,6 @@ pub(super) fn change_context(session: &Session, step: u64, change: Change) -> Ch
     let voters = match change {
         // A leader of a later term may have another configuration.
         Change::Elected { leader, .. } => sim.votes(leader).map_or_else(|| sim.voters(), |votes| votes.voters),
-        Change::Committed { leader, .. } if let Some(votes) = sim.votes(leader) => {
-            sim.settings().protocol.committers(votes.voters)
-        }
         _ if sim.leader().is_none() => sim.voters(),
         _ => sim.committers(),
     };
@@ -210,7 +207,7 @@ fn specific_brief(session: &Session, change: Change, input: &Input, context: &Ch
                 return None;
             }
             let entry = phrases.entry(offset);
-            tr!(for phrases, "brief-committed-entry", need = context.need, voters = context.of, entry = entry)
+            tr!(for phrases, "brief-committed-entry", entry = entry)
         }
         // Records that wait for their batch, and the chunks of a snapshot, do not change the log yet.
         Change::Log(id) if !notes.clone().any(|note| note.is_append()) => phrases.note(

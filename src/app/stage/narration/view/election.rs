@@ -18,8 +18,8 @@ fn describe_nodes(phrases: Phrases<'_>, message_id: &str, nodes: ReplicaSet) -> 
     tr!(message_id, nodes = phrases.nodes_with_and(nodes), count = nodes.len()).capital()
 }
 
-/// A clause that says why these voters will not vote for a candidate.
-fn obstacle_clause(session: &Session, obstacle: VoteObstacle, voters: ReplicaSet) -> Sentence {
+/// The clauses that say why these voters will not vote for a candidate.
+fn obstacle_clauses(session: &Session, obstacle: VoteObstacle, voters: ReplicaSet) -> Vec<Sentence> {
     let phrases = wording::phrases(session);
     let names = |voters: ReplicaSet| match voters.len() {
         ..=NAMED_VOTERS_MAX => phrases.nodes_with_and(voters),
@@ -34,11 +34,10 @@ fn obstacle_clause(session: &Session, obstacle: VoteObstacle, voters: ReplicaSet
         VoteObstacle::VotedForRival if rivals.len() == 1 => {
             let supporters = voters.without(rivals);
             let support = tr!("election-voted-for", nodes = names(supporters), rival = phrases.nodes(rivals));
-            return if supporters == voters {
-                support
-            } else {
-                tr!("election-and", first = obstacle_clause(session, obstacle, rivals), second = support)
-            };
+            let mut clauses =
+                if supporters == voters { Vec::new() } else { obstacle_clauses(session, obstacle, rivals) };
+            clauses.push(support);
+            return clauses;
         }
         VoteObstacle::VotedForRival => "election-voted-for-others",
         VoteObstacle::LogAhead => "election-logs-ahead",
@@ -50,15 +49,20 @@ fn obstacle_clause(session: &Session, obstacle: VoteObstacle, voters: ReplicaSet
         VoteObstacle::PausedWithoutLink => "election-paused-without-link",
         VoteObstacle::Silent => "election-silent",
     };
-    tr!(message_id, nodes = names(voters), count = voters.len(), term_word = phrases.terminology.epoch)
+    vec![tr!(message_id, nodes = names(voters), count = voters.len(), term_word = phrases.terminology.epoch)]
 }
 
 /// Says that a candidate cannot win, with all the reasons.
 pub(crate) fn describe_defeat(session: &Session, role: RoleKind, id: ReplicaId, status: &CandidateStatus) -> Sentence {
     let reasons = match status {
         CandidateStatus::TooFewVotes(reasons) | CandidateStatus::WhilePaused { reasons, .. } => {
-            let clauses = reasons.iter().map(|&(obstacle, voters)| obstacle_clause(session, obstacle, voters));
-            clauses.reduce(|first, second| tr!("election-and", first = first, second = second)).unwrap_or_default()
+            let mut clauses =
+                reasons.iter().flat_map(|&(obstacle, voters)| obstacle_clauses(session, obstacle, voters));
+            let last = clauses.next_back().unwrap_or_default();
+            match clauses.reduce(|list, next| tr!("election-list", list = list, next = next)) {
+                Some(list) => tr!("election-and", first = list, second = last),
+                None => last,
+            }
         }
         _ => tr!("election-log-behind"),
     };

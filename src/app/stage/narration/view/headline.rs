@@ -68,15 +68,13 @@ fn replication_progress(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: b
     };
     let is_on_majority = voters.is_majority(voting_holders);
     Some(match (joint_counts(voters, voting_holders), is_on_majority, is_old) {
-        (Some([[old_count, old_size, old_majority], [new_count, new_size, new_majority]]), false, false) => tr!(
+        (Some([[old_count, old_size, _], [new_count, new_size, _]]), false, false) => tr!(
             "headline-joint-replicating",
             write = write,
             old = old_count,
             old_size = old_size,
-            old_need = old_majority,
             new = new_count,
-            new_size = new_size,
-            new_need = new_majority
+            new_size = new_size
         ),
         (Some(_), true, false) => tr!("headline-joint-replicated", write = write),
         (Some(_), true, true) => tr!("headline-joint-older-term", write = write, term_word = term_word),
@@ -160,7 +158,7 @@ fn rival_candidates(sim: &Sim, phrases: Phrases<'_>, candidate: ReplicaId) -> Op
         if candidates.iter().all(needs_same_votes) {
             phrases.headline(&Headline::Rivals { candidates, need: needed_count })
         } else {
-            phrases.about_nodes("headline-joint-candidates", candidates)
+            tr!("headline-joint-candidates", nodes = phrases.nodes_with_and(candidates)).capital()
         }
     })
 }

@@ -42,7 +42,7 @@ fn advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
         Repair::Start { down, paused } => {
             let repair_steps = [("stall-restart", down), ("stall-resume", paused)];
             let needed_steps = repair_steps.into_iter().filter(|(_, nodes)| !nodes.is_empty());
-            phrases.join(needed_steps.map(|(message_id, nodes)| phrases.about_nodes(message_id, nodes)))
+            phrases.join(needed_steps.map(|(message_id, nodes)| tr!(message_id, nodes = phrases.nodes_with_and(nodes))))
         }
         Repair::HealPartition => tr!("stall-heal"),
         Repair::RestoreLinks => tr!("stall-restore-links"),
@@ -54,7 +54,7 @@ fn advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
 fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
     let (language, terminology) = (phrases.language, phrases.terminology);
     let describe_nodes =
-        |message_id, nodes: ReplicaSet| tr!(message_id, nodes = phrases.nodes(nodes), count = nodes.len());
+        |message_id, nodes: ReplicaSet| tr!(message_id, nodes = phrases.nodes_with_and(nodes), count = nodes.len());
     let advise = |repair| advice(phrases, repair);
     // Also recommends PreVote or CheckQuorum, unless that option is already enabled.
     let advise_with_safeguard = |repair, is_enabled: bool, message_id: &str| {
@@ -80,7 +80,13 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
             (tr!(for phrases, "stall-no-successor", node = language.who(leader)), tr!("stall-wait"))
         }
         Cause::OutdatedLog { node, voters_ahead: ahead, repair } => (
-            tr!(for phrases, "stall-outdated-log", node = language.who(node), nodes = phrases.nodes(ahead)),
+            tr!(
+                for phrases,
+                "stall-outdated-log",
+                node = language.who(node),
+                nodes = phrases.nodes_with_and(ahead),
+                count = ahead.len()
+            ),
             advise(repair),
         ),
         Cause::UnawareVoters(nodes) => {
@@ -136,13 +142,13 @@ fn symptom(symptom: Symptom) -> Sentence {
     }
 }
 
-/// The symptom, the cause and the advice. If the cause depends on a pause, the advice is to end that.
-fn parts(session: &Session, stall: Stall) -> [Sentence; 3] {
+/// The symptom with its cause, and the advice. If the cause depends on a pause, the advice is to end that.
+fn parts(session: &Session, stall: Stall) -> [Sentence; 2] {
     let (phrases, paused) =
         (wording::phrases(session), pauses_behind(session.sim(), session.playhead_us(), stall.cause));
     let (cause, advice) = explanation(phrases, stall.cause);
     if paused.is_empty() {
-        return [symptom(stall.symptom), cause, advice];
+        return [tr!("cause-stalled", symptom = symptom(stall.symptom), cause = cause), advice];
     }
     let cause = match stall.cause {
         Cause::IsolatedLeader { leader, .. } | Cause::NoSuccessor { leader, .. } if paused.contains(leader) => {
@@ -150,14 +156,14 @@ fn parts(session: &Session, stall: Stall) -> [Sentence; 3] {
         }
         _ => cause,
     };
-    let symptom = tr!("stall-while-paused", symptom = symptom(stall.symptom), pause = phrases.pause(paused));
-    [symptom, cause, tr!("stall-resume", nodes = phrases.nodes_with_and(paused))]
+    let diagnosis =
+        tr!("stall-while-paused", symptom = symptom(stall.symptom), pause = phrases.pause(paused), cause = cause);
+    [diagnosis, tr!("stall-resume", nodes = phrases.nodes_with_and(paused))]
 }
 
 /// The whole headline: symptom, cause and advice.
 pub(super) fn describe(session: &Session, stall: Stall) -> Sentence {
-    let [symptom, cause, advice] = parts(session, stall);
-    tr!("stall", symptom = symptom, cause = cause, advice = advice)
+    wording::phrases(session).join(parts(session, stall))
 }
 
 /// Says that the lack of a majority also holds up a client's read, and with it that client's queue.
@@ -174,6 +180,6 @@ pub(super) fn waiting_read(session: &Session, stall: Stall) -> Option<Sentence> 
 
 /// The symptom and the cause, without the advice.
 pub(crate) fn describe_without_advice(session: &Session, stall: Stall) -> Sentence {
-    let [symptom, cause, _advice] = parts(session, stall);
-    tr!("cause-stalled", symptom = symptom, cause = cause)
+    let [diagnosis, _advice] = parts(session, stall);
+    diagnosis
 }

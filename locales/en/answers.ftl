@@ -29,7 +29,7 @@ pause-clause = { $nodes } { $count ->
        *[other] are
     } paused
 pause-remark = { $pause }.
-pause-condition = This holds as long as { $pause }.
+pause-condition = This is the case while { $pause }.
 answer-unknown = The cause is unknown.
 
 ## Headlines and narration

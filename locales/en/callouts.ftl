@@ -39,6 +39,7 @@ callout-only-lengths = Changed rule: only length counts. Its log has { $theirs }
 callout-only-terms = Changed rule: only last terms count. Its last term is { $theirs }; mine is { $own }.
 callout-not-newer = Changed rule: its log must be more up-to-date than mine, but they’re tied.
 callout-voted = I already voted for node { $node } in { $term }.
+callout-repeated-vote = I’m repeating the vote I gave it in { $term }.
 callout-voted-for-self = I already voted for myself in { $term }.
 callout-voted-for-other-disk = I already voted for it in { $term }, when it had a different directory ID.
 callout-other-voter = The directory ID in the request isn’t mine.
@@ -65,7 +66,10 @@ callout-await-votes = I haven’t won yet.
 callout-await-pre-votes = I can’t start an election yet.
 callout-lose = I’ve lost this election.
 callout-lose-pre-vote = I’ve lost the pre-vote.
-callout-rejections = I need { $needed }, but { $count } of the { $all } voters said no.
+callout-rejections = I need { $needed }, but { $all ->
+        [one] the only voter
+       *[other] { $count } of the { $all } voters
+    } said no.
 callout-tally = I have { $tally }; { $need } { $need ->
         [one] is
        *[other] are
@@ -95,7 +99,7 @@ callout-more = { $count ->
         [one] One more decision follows.
        *[other] { $count } more decisions follow.
     }
-callout-older-term = The request is from { $theirs }, but I’m already in { $own }.
+callout-older-term = The sender was in { $theirs }, but I’m already in { $own }.
 callout-timer-kept = It’s from { $theirs }, but I’m already in { $own }. My timer keeps running.
 callout-higher-term = I’ve just learned of { $theirs }; I was still in { $own }.
 callout-lost-contact = Only { $have } { $have ->
@@ -112,7 +116,7 @@ callout-requested = I was asked to give up leadership.
 ## Logs
 
 callout-append = I append { $appended }.
-callout-append-anyway = Changed rule: I append anyway.
+callout-append-anyway = Changed rule: I accept the request anyway.
 callout-reject = I reject node { $node }’s request.
 callout-reject-change = I reject this membership change.
 callout-change-unfinished = The previous change isn’t committed yet.
@@ -124,7 +128,7 @@ callout-previous-in-snapshot = The previous entry is in my snapshot, so I don’
 callout-continues-log = The leader’s response starts at { $index }, right where my log ends.
 callout-diverges = Node { $node }’s log diverges from mine.
 callout-longer-epoch = Its records from { $term } reach { $theirs }, but mine stop before { $own }.
-callout-unknown-epoch = I have nothing from { $term }. For me, { $own } ends before offset { $end }.
+callout-unknown-epoch = I have nothing from { $term }, and { $own } ends before offset { $end }.
 callout-retry = I’ll retry from { $index }.
 callout-next-index = Node { $node } rejected my request, so its nextIndex goes from { $old } to { $new }.
 callout-send-snapshot = I’m sending my snapshot.

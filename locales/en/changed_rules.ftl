@@ -21,6 +21,7 @@ because-older-term--quorum = A commit quorum has { $entry }, which is from an ea
 answer-too-slow--quorum = A round trip to an election quorum takes at least { $trip } ms, but this node’s election timeout is at most { $timeout } ms. The node times out before the votes arrive.
 violated-high-watermark-on-majority--quorum = A leader committed data that was not stored on a commit quorum of the voters.
 headline-replicated--quorum = { $write } is on { $nodes }, a commit quorum.
+headline-mixed-replicated--quorum = { $write } is on { $count } nodes, including a commit quorum of the voters.
 brief-elected-alone--quorum = The node’s own vote is an election quorum.
 brief-bare-quorum--quorum = { $node } is down. That leaves { $left } { $left ->
         [one] voter

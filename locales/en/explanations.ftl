@@ -49,7 +49,7 @@ because-log-behind = This node needs { $need } { GLOSSARY("vote", "votes") }, bu
     }. Only { $rest } would vote for it.
 because-others-follow = { $voters } recently heard from the leader, { $leader }, and would prevent a new election.
 because-leader-rejects = { $leader } is the leader and would not support a new election.
-because-votes-cast = This node needs { $need } votes, but { $voters } already voted for other candidates in this { $term_word }. The node may win a later election.
+because-votes-cast = This node needs { $need } votes, but { $voters } already voted for someone else in this { $term_word }. The node may win a later election.
 because-not-rejected = The request was not rejected.
 because-forgotten = That event is too far in the past. Rewind to it and ask again.
 because-can-win = This node can win if it times out first and the votes arrive in time.

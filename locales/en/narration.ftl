@@ -120,6 +120,10 @@ headline-voter-count = { $count } { $count ->
         [one] voter
        *[other] voters
     }
+headline-non-voter-count = { $count } { $count ->
+        [one] non-voter
+       *[other] non-voters
+    }
 headline-mixed-count = { $all } { $all ->
         [one] node
        *[other] nodes
@@ -127,6 +131,7 @@ headline-mixed-count = { $all } { $all ->
         [one] voter
        *[other] voters
     }
+headline-mixed-replicated = { $write } is on { $count } nodes, including a majority of the voters.
 headline-needs-voters = { $write } is on { $nodes }. It must reach { $need } { $need ->
         [one] voter
        *[other] voters
@@ -219,24 +224,26 @@ stall-no-leader = Nobody is getting elected
 stall-unstable-leader = Leaders keep getting deposed
 stall-no-commits = Writes are not committing
 stall-while-paused = { $symptom } while { $pause }, because { $cause }.
-stall-read = The read also needs a majority, so its client has to wait.
-stall-lease-read = The read needs a majority or a lease, so its client has to wait.
+stall-read = A pending read also needs a majority, so its client has to wait.
+stall-lease-read = A pending read needs a majority or a lease, so its client has to wait.
 
 stall-too-few = { $running ->
         [0] no voter is running
         [one] only 1 voter is running, and { $need } are needed
        *[other] only { $running } voters are running, and { $need } are needed
     }
-stall-too-few-old = { $running } of the old voters { $running ->
-        [one] is
-       *[other] are
+stall-too-few-old = { $running ->
+        [0] none of the old voters is
+        [one] only 1 of the old voters is
+       *[other] only { $running } of the old voters are
     } running, and { $need } { $need ->
         [one] is
        *[other] are
     } needed
-stall-too-few-new = { $running } of the new voters { $running ->
-        [one] is
-       *[other] are
+stall-too-few-new = { $running ->
+        [0] none of the new voters is
+        [one] only 1 of the new voters is
+       *[other] only { $running } of the new voters are
     } running, and { $need } { $need ->
         [one] is
        *[other] are

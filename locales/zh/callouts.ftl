@@ -33,6 +33,7 @@ callout-only-lengths = 规则已改：只比较日志长度。它有 { $theirs }
 callout-only-terms = 规则已改：只比较日志末尾的任期。它的是 { $theirs }，我的是 { $own }。
 callout-not-newer = 规则已改：它的日志必须比我的新，但两者一样新。
 callout-voted = 我在{ $term } 已经投给了节点 { $node }。
+callout-repeated-vote = 我在{ $term } 投的就是它，这次只是重复一遍。
 callout-voted-for-self = 我在{ $term } 已经投给了自己。
 callout-voted-for-other-disk = 我在{ $term } 已经投过它，但那时它的目录 ID 不同。
 callout-other-voter = 请求中的目录 ID 不是我的。
@@ -45,7 +46,7 @@ callout-known-leader = 节点 { $node } 已经在{ $term } 当选。
 
 ## Elections
 
-callout-votes = { $count } 票
+callout-votes = { $count } 张选票
 callout-pre-votes = { $count } 张预投票
 callout-win = 我在{ $term } 当选了。
 callout-win-pre-vote = 我正式发起选举。
@@ -54,11 +55,11 @@ callout-await-pre-votes = 我还不能发起选举。
 callout-lose = 我落选了。
 callout-lose-pre-vote = 我没有通过预投票。
 callout-rejections = 我需要 { $needed }，但 { $all } 个投票者中已有 { $count } 个拒绝。
-callout-tally = 我有 { $tally }，需要 { $need } 票。
+callout-tally = 我有 { $tally }，需要 { $need } 张。
 callout-enough-votes = 我有 { $tally }，已经过半。
 callout-old-voters = 旧投票者
 callout-new-voters = 新投票者
-callout-joint-tally = 我从{ $voters }那里得到 { $tally }，需要 { $need } 票。
+callout-joint-tally = 我从{ $voters }那里得到 { $tally }，需要 { $need } 张。
 callout-joint-enough-votes = 我在新旧两组投票者中得票都已过半。
 callout-joint-rejections = 我需要新旧两个多数派，但拒绝的投票者太多了。
 callout-concede = 我退出选举。
@@ -85,7 +86,7 @@ callout-requested = 我收到了退位的请求。
 ## Logs
 
 callout-append = 我追加 { $appended }。
-callout-append-anyway = 规则已改：我照样追加。
+callout-append-anyway = 规则已改：我照样接受请求。
 callout-reject = 我拒绝节点 { $node } 的请求。
 callout-reject-change = 我拒绝这次成员变更。
 callout-change-unfinished = 上一次变更还没有提交。

@@ -33,9 +33,9 @@ test("D01 a newcomer sees an election and what causes it, and reads who leads an
   assert.equal(await page.locator(".primary, .play.next").count(), 1, "one black button");
   await button(page, "Start the cluster").click();
   await until(page, "somebody asks", async () => /is a candidate/.test(await headline(page)));
-  assert.match(await says(page), /election timeout expires/);
+  assert.match(await says(page), /times out and starts/);
   await until(page, "a leader", async () => /^Node \d is the leader in term 1\.$/.test(await headline(page)));
-  assert.match((await page.locator(".callout text").allTextContents()).join(" "), /I win term 1. I have 3 of 5 votes/);
+  assert.match((await page.locator(".callout text").allTextContents()).join(" "), /I win term 1. I have 3 votes, which is a majority/);
   const [leader] = await leaders(page);
   assert.equal(leader, `${(await headline(page)).match(/Node \d/)[0]}, leader, term 1`);
   await node(page, leader.match(/\d/)[0]).click();
@@ -107,7 +107,7 @@ test("why a write is not done, at the write itself", async () => {
   await stroke(page, [first, first % 5 + 1]);
   await act(page, first, /^Write here/);
   await ask(page, "play");
-  await until(page, "the write waits", async () => /is on 2 nodes\. It must be on 3 to commit/.test(await headline(page)));
+  await until(page, "the write waits", async () => /is on 2 nodes; 3 are needed to commit/.test(await headline(page)));
   await ask(page, "pause");
   await button(page, "Protocol").click();
   await page.getByRole("table", { name: "Logs" }).locator("button.entry").last().click();

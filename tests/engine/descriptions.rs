@@ -75,7 +75,7 @@ fn figure_8_gives_no_replica_target_for_an_entry_of_an_earlier_term() {
         }
     }
     assert!(headlines.iter().any(|it| it == "y = 2 is on 2 nodes but is from an earlier term."), "{headlines:#?}");
-    assert!(!headlines.iter().any(|it| it.starts_with("y = 2") && it.contains("must be on")), "{headlines:#?}");
+    assert!(!headlines.iter().any(|it| it.starts_with("y = 2") && it.contains("to commit")), "{headlines:#?}");
 }
 
 #[test]

@@ -105,7 +105,7 @@ pub fn headline(session: &Session) -> String {
 
 /// Checks and removes a headline's last sentence, if it is about a read.
 pub fn without_read(session: &Session, headline: String) -> String {
-    let Some((rest, read)) = headline.split_once(" The read ") else { return headline };
+    let Some((rest, read)) = headline.split_once(" A pending read ") else { return headline };
     let ProtocolSettings::Classic(raft) = &session.base().protocol else { panic!("{headline}") };
     let mut current =
         session.sim().clients().iter().filter_map(|client| client.requests().find(|request| !request.is_settled()));

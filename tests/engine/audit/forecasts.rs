@@ -40,7 +40,7 @@ const ELECTION_VERDICTS: [&str; 19] = [
     "exchange messages",
     "cannot win: its",
     "recently heard",
-    "has not learned",
+    "that it is a voter",
     "new directory ID",
     "round trip",
     "already voted",

@@ -95,6 +95,7 @@ impl Claim<'_> {
         (write.voter_sets.len() == 1 || write.is_old && !is_plain)
             && match numbers(phrase)[..] {
                 [all, voters] => (all, voters) == (on_nodes, on_voters),
+                [all] if phrase.contains("non-voter") => (all, 0) == (on_nodes, on_voters),
                 // Any node counts only if every node is a voter.
                 [all] => {
                     all == on_nodes
@@ -153,7 +154,7 @@ impl Claim<'_> {
 type Check = fn(&Claim<'_>) -> bool;
 
 /// Terms are called epochs in KRaft; the audit replaces that word first.
-const HEADLINES: [(&str, Check); 21] = [
+const HEADLINES: [(&str, Check); 22] = [
     ("There is no leader.", |it| leaders(it.sim).is_empty()),
     ("{nodes} is the leader in term {n}.", |it| leaders(it.sim) == it.nodes(0) && it.is_term_of(it.node(), 1)),
     ("{nodes}, the only voter, is the leader in term {n}.", |it| {
@@ -199,6 +200,11 @@ const HEADLINES: [(&str, Check); 21] = [
     }),
     ("{*} is on {*}; {n} are needed to commit it.", needs_more_copies),
     ("{*} is on {*}. It must reach {n} voters? to commit.", needs_more_copies),
+    ("{*} is on {n} nodes, including a majority of the voters.", |it| {
+        it.write().is_some_and(|write| {
+            write.holders.len() == it.number(1) && write.voter_sets.len() == 1 && write.has_quorum() && !write.is_old
+        })
+    }),
     ("{*} is on {*}, a majority.", |it| {
         it.write().is_some_and(|write| it.counts_copies(&write) && write.has_quorum() && !write.is_old)
     }),

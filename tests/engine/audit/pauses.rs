@@ -79,7 +79,7 @@ fn audit_resume(session: &Session, report: &mut Report) {
     let mut check = |kind: usize, text: &str, is_overturned: bool| {
         if is_overturned {
             report.reach(OVERTURNED[kind], || text.to_owned());
-            if text.split(['.', ':']).all(|clause| split_condition(clause).1.is_empty()) {
+            if text.replace(", because", ":").split(['.', ':']).all(|clause| split_condition(clause).1.is_empty()) {
                 report.fault(session, format!("a resume overturns {}", OVERTURNED[kind]), || text.to_owned());
             }
         }

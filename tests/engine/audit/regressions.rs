@@ -80,7 +80,7 @@ fn a_leader_that_has_discarded_the_next_entry_says_that_it_sends_its_snapshot() 
 #[test]
 fn a_restarted_node_does_not_claim_to_have_heard_from_a_leader() {
     let link = "1.AU2MMQrCUBBEZ2YRDEL8vbWlrY0XsfMYXsDW3mPY24gX0EJIZWtygBBIl50uszC8fbDLoFZaQyCZvCiGWbYF8xDt812VYKJyoLyCgllyUbKTney8KuzCLuzCjxAwAKU-PPrTeNwMzX_3-t3Oyz2un2_F7t5c6gkqTC83A";
-    assert_says(&quotation(link), &["I restarted 83 ms ago"]);
+    assert_says(&quotation(link), &["I restarted only 83 ms ago"]);
     assert_says(&sentence(link), &["or the node restarted"]);
 }
 
@@ -145,7 +145,7 @@ fn a_snapshot_for_another_follower_is_not_the_response_to_a_rejection() {
         &quotation(
             "1.AVVRTUhUURQ-37n3vvdsZniaRpo_EOJiJir6mwjauRNsE7QpdFHLVm4i2gRaCYNmRAlKaYXVVEg5ZVOhTVaWMWSKpknCYCroTDZNMmEMTfdNKzffvd8537nfuedAwBBQMIvypIs9zARA3hCC388h2aUiHe5P50V3i6H8LCw2DIayjTy2WCgplHIbFiQXStPj8SgpTcmClcm2ZUoh3ZIL_IsLh8ZfIJY0ZsrCyzw0wKFqykwg2FwTTKnPAWtymkMjxsiRC4_wrFNm7_LP4tYwh_q5-V5Ff7NaSRg01-YKdIrGVMWHy2K4xR2erQlGZOtQydRMZbp9T2wW8Ydbp6Pm02XV2WbXXRu1Brs9CfyJbPv6QNz_aLxZ3PHc2_h3y6vM9pdZOX9LhMdP-t1MDA0KNoNJSM1AtgObUOaMgQRBkFtSpRPcDS--7fzFRD6Q5tUwIRCbEJGgGbuzkZxYLbw6TxrrqD0VgpawXC85hnL2ylRTfusVfCnVDyPGsCFdJLGB_lv6JJWB4bh26GWAi5zKHjjt9gEucUrTaI6OaRS4aQgvfjd8PwftLePZgqslBN34vJOlxZxyKXePQwuyt309BQlQuV4QrekIem2KDoJc8qJT1s6wnPM6o8KR9LLD-nL4OIdvGfqf_oFL3fsO1-7tWq0pLfQdPXj8wNSZqrEfu1bqG05E6qpG1wKr-U8yC6c3R19PBurr08XDZ5vU0H4ryvSuK20gtDSQdP0D4aEZ9Q",
         ),
-        &["I retry", "nextIndex"],
+        &["I’ll retry", "nextIndex"],
     );
 }
 

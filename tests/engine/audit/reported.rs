@@ -105,7 +105,7 @@ fn headlines_count_the_right_nodes() {
             open_link(cases::LATE_SNAPSHOT),
             "Node 3 discarded the committed entry 3, leaving it on too few voters. Safety is violated.",
         ),
-        (open_link(cases::LEARNERS), "x = 1 is on 4 nodes, including 1 voter. It must be on 2 voters to commit."),
+        (open_link(cases::LEARNERS), "x = 1 is on 4 nodes, including 1 voter. It must reach 2 voters to commit."),
         (
             cases::joint_write(),
             "x = 1 is on 1 of 3 old voters and 0 of 3 new voters. It needs a majority of each to commit.",

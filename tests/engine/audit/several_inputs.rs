@@ -77,8 +77,8 @@ fn each_of_two_appends_is_told_with_its_own_count() {
 fn a_timeout_is_told_before_the_rejection_that_it_causes() {
     let link = TIMEOUT_AND_VOTE_REQUEST;
     assert_says(&quotation(link), &["I’ve timed out.", "No vote for node", "voted for myself in term 1"]);
-    for text in [sentence, brief, inspected_effect].map(|text_of| text_of(link)) {
-        assert_says(&text, &["timeout expired", "rejects"]);
+    for (text, verb) in [(sentence(link), "rejects"), (brief(link), "rejects"), (inspected_effect(link), "refuses")] {
+        assert_says(&text, &["timeout expired", verb]);
     }
     assert_says(&step_name(link), &["timed out", "rejected node"]);
 }

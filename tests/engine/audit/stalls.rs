@@ -73,17 +73,17 @@ fn too_few_run(sim: &Sim, parts: &[String], set: Option<usize>) -> bool {
     };
     let running = voters.iter().filter(|&&node| is_running(sim, node) && is_voter(sim, node)).count();
     let need = needed(sim, &voters, newest_leader(sim).is_some());
-    numbers(&parts.join(" ")) == [running, need] && running < need
+    numbers(&parts.join(" ").replace("none", "0")) == [running, need] && running < need
 }
 
 const CAUSES: [(&str, Check); 26] = [
     ("no other node has taken over as the leader", |sim, _| newest_leader(sim).is_some_and(|it| sim.is_paused(id(it)))),
     ("no voter is running", |sim, _| those(sim, |node| is_running(sim, node) && is_voter(sim, node)).is_empty()),
     ("only {n} voters? (?:is|are) running, and {n} are needed", |sim, parts| too_few_run(sim, parts, None)),
-    ("{n} of the old voters (?:is|are) running, and {n} (?:is|are) needed", |sim, parts| {
+    ("(?:only )?(none|[0-9]+) of the old voters (?:is|are) running, and {n} (?:is|are) needed", |sim, parts| {
         too_few_run(sim, parts, Some(0))
     }),
-    ("{n} of the new voters (?:is|are) running, and {n} (?:is|are) needed", |sim, parts| {
+    ("(?:only )?(none|[0-9]+) of the new voters (?:is|are) running, and {n} (?:is|are) needed", |sim, parts| {
         too_few_run(sim, parts, Some(1))
     }),
     ("{nodes} lost (?:its disk|their disks), so too few voters remain", |sim, parts| {
@@ -393,7 +393,8 @@ pub fn audit(mut session: Session, report: &mut Report) {
         // A write helps only the leader that receives it, so that advice may be repeated for its successor.
         let text = if advice.starts_with("Submit") { format!("{text} {:?}", session.leader()) } else { text.clone() };
         let is_repeated = followed.last() == Some(&text) || followed.len() > 8;
-        let is_hopeless = ["There is no known fix.", "Restarting will not help."].iter().any(|it| advice.starts_with(it));
+        let is_hopeless =
+            ["There is no known fix.", "Restarting will not help."].iter().any(|it| advice.starts_with(it));
         let kind = cause.replace(char::is_numeric, "").replace(", ", "");
         if !is_true || is_repeated || is_hopeless && recovers_after_all_repairs(&session) {
             let fault = if is_true { format!("the advice is wrong: {kind}") } else { format!("false: {symptom}") };

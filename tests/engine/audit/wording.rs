@@ -66,7 +66,14 @@ pub fn audit_event(session: &Session, report: &mut Report) {
     let is_by_hand = trace.events.iter().any(|it| matches!(it.what, TraceEventKind::Command(Command::RunNow { .. })));
     for (field, text) in texts {
         audit_text(session, field, &text, report);
-        let expiry = ["timeout expire", "backoff has expired", "not elected", "within the fetch", "within an election"];
+        let expiry = [
+            "timeout expire",
+            "times out and starts",
+            "backoff has expired",
+            "not elected",
+            "within the fetch",
+            "within an election",
+        ];
         if is_forced && expiry.iter().any(|it| text.contains(it)) || !is_by_hand && text.contains("forced") {
             report.fault(session, format!("{field} confuses forced and expired timeouts"), || text);
         }

@@ -98,7 +98,7 @@ fn a_stale_local_read_shows_why_the_node_is_behind() {
 
 #[test]
 fn a_decreased_term_or_high_watermark_names_its_node() {
-    check(8021, &["Node 1 acts in term 0"], &[]);
+    check(8021, &["Node 1 is back in term 0"], &[]);
     check(9770, &["too low"], &["empty disk"]);
     check(9192, &["Node 1 becomes the leader", "too low"], &["truncated"]);
 }
@@ -118,7 +118,7 @@ fn an_election_names_the_previous_leader_and_why_it_resigned() {
 
 #[test]
 fn a_vote_request_is_traced_to_its_election() {
-    check(9310, &["Node 4 hears from no leader"], &["notifies"]);
+    check(9310, &["Node 4 has not heard from a leader"], &["notifies"]);
 }
 
 #[test]

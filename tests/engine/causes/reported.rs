@@ -182,7 +182,7 @@ fn an_entry_of_an_earlier_term_commits_only_with_a_newer_one() {
     }
     session.act(Command::Ask { replica: LEADER, ask: StateMachineRequest::Register }).unwrap();
     session.run_ms(1_000);
-    check(&session, Some(Topic::Commit), &[], &["its own entry of term 2, and with it x = 1"]);
+    check(&session, Some(Topic::Commit), &[], &["its own entry from term 2, and with it x = 1"]);
 }
 
 #[test]

@@ -117,7 +117,7 @@ fn a_candidate_counts_by_its_own_voters() {
     session.apply(json!("heal"));
     session.run_ms(20_000);
     assert_eq!(code(&session, Question::WhyNobodyElected)["standings"]["need"], 2);
-    assert_has(&answer(&session, Question::WhyNobodyElected), "1 of the 2 votes");
+    assert_has(&answer(&session, Question::WhyNobodyElected), "1 vote; 2 are needed");
 }
 
 #[test]
@@ -151,7 +151,7 @@ fn figure_8_is_about_index_2_and_both_entries_can_survive() {
     let cell = |row: usize| table.rows[row].cells[1].clone().expect("an entry");
     assert_eq!(cell(4).state, CellState::Differs);
     assert_has(&headline(&session).replace(' ', ""), &cell(0).label.replace(' ', ""));
-    assert_has(&headline(&session), "on 3 nodes but is from an older term");
+    assert_has(&headline(&session), "on 3 nodes but is from an earlier term");
 }
 
 #[test]
@@ -202,9 +202,9 @@ fn pre_votes_and_a_fetch_to_oneself_are_named() {
             ]);
         }
         let (pre_vote, vote) = text.split_once("won the pre-vote").expect("a pre-vote is won");
-        assert_has(pre_vote, "has 1 of ");
+        assert_has(pre_vote, "has 1 pre-vote; ");
         assert_has(pre_vote, "not binding");
-        assert!(!pre_vote.contains("only one vote") && vote.contains("only one vote"));
+        assert!(!pre_vote.contains("one vote per") && vote.contains("one vote per"));
         assert_eq!(text.contains("sent this Fetch request to itself"), protocol["kraft"].is_object());
     }
 }

@@ -26,8 +26,7 @@ const SEVERAL: &str = "a callout about several inputs";
 const RELEASES: Exemption =
     Exemption { reason: "whether an event that sends withheld messages needs a callout", percent_max: 2 };
 /// Random runs rarely produce these.
-const RARE: [&str; 5] = [
-    "I need both majorities, but too many voters said no.",
+const RARE: [&str; 4] = [
     "I was still the leader in term {n}.",
     "I win but step down at once.",
     "The previous entry is in my snapshot, so I don’t need to check it.",

@@ -105,6 +105,10 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I already voted for node {n} in term {n}.", |event, values| {
         has_voted(event, values[0], values[1]) && event.was().epoch == event.is().epoch
     }),
+    ("I’m repeating the vote I gave it in term {n}.", |event, values| {
+        event.callout.peer.is_some_and(|peer| has_voted(event, number(peer), values[0]))
+            && event.was().epoch == event.is().epoch
+    }),
     ("I already voted for myself in term {n}.", |event, values| has_voted(event, event.node().into(), values[0])),
     ("Changed rule: my vote for node {n} still counts in term {n}.", |event, values| {
         event.changes(&["keep_vote_across_terms"]) && has_voted(event, values[0], values[1])
@@ -137,6 +141,11 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I need {n} {*}, but {n} of the {n} voters said no.", |event, values| {
         let rejecting = event.voter_sets()[0].intersection(&event.rejecting()).count() as u64;
         matches!(event.tallies(false)[..], [[_, all, need]] if [need, rejecting, all] == values)
+            && event.follows(false)
+            && event.marks_voters()
+    }),
+    ("I need 1 (?:pre-)?vote, but the only voter said no.", |event, _| {
+        matches!(&event.voter_sets()[..], [set] if set.len() == 1 && set.is_subset(&event.rejecting()))
             && event.follows(false)
             && event.marks_voters()
     }),
@@ -182,7 +191,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I know of {n} copy among the (?:old|new) voters; {n} (?:is|are) needed.", |event, values| {
         falls_short(event, &event.tallies(true), values) && event.marks_replicas()
     }),
-    ("The request is from term {n}, but I’m already in term {n}.", |event, values| {
+    ("The sender was in term {n}, but I’m already in term {n}.", |event, values| {
         is_stale(event, values) && !(keeps_timer(event) && event.agrees() == Some(false))
     }),
     ("It’s from term {n}, but I’m already in term {n}. My timer keeps running.", |event, values| {
@@ -239,7 +248,7 @@ pub static ALL: &[(&str, Claim)] = &[
             && event.term_at(event.before, values[2]).is_none_or(|term| term > values[0])
             && (values[2] == 0 || event.term_at(event.before, values[2] - 1) <= Some(values[0]))
     }),
-    ("I have nothing from term {n}. For me, term {n} ends before index {n}.", |event, values| {
+    ("I have nothing from term {n}, and term {n} ends before index {n}.", |event, values| {
         let &[missing, reported, end] = values else { return false };
         let term_at = |index| event.term_at(event.before, index);
         event.got(|fetch| fetch.field(&["lastFetchedEpoch"]) == Some(missing))

@@ -92,7 +92,7 @@ pub static ALL: &[(&str, Claim)] = &[
         has_won && event.is().role != RoleKind::Leader
     }),
     ("I append {n} entry.", |event, values| event.is().end_offset == event.was().end_offset + values[0]),
-    ("Changed rule: I append anyway.", |event, _| {
+    ("Changed rule: I accept the request anyway.", |event, _| {
         event.changes(&["check_prev", "refuse_old_term"]) && event.is().end_offset > event.was().end_offset
     }),
     ("I’ll retry from index {n}.", |event, values| {

@@ -11,9 +11,10 @@ pub(super) const KRAFT: &[(&str, Check)] = &[
     ("{nodes} ignores a response from {nodes} because term {n} is stale.", |it| {
         it.is_from(1) && it.n(2) < it.is().epoch.into()
     }),
-    ("{nodes} receives an? (?:vote|pre-vote|rejection) from {nodes} and has {n} of the {n} {*} it needs.", |it| {
-        it.is_from(1) && it.counts(2)
-    }),
+    (
+        "{nodes} receives an? (?:vote|pre-vote|rejection) from {nodes} and (?:now )?has {n} {*}; {n} (?:is|are) needed.",
+        |it| it.is_from(1) && it.counts(2),
+    ),
     ("{nodes} receives an acknowledgement from {nodes}.", |it| it.is_from(1)),
     ("{nodes} (?:rejects a stale|ignores the response to a) Fetch that it sent to itself {*}", |it| it.is_from(0)),
     ("{nodes} sent this Fetch {*}", |it| it.is_from(0)),

@@ -70,8 +70,8 @@ fn beats_follow_at_reading_speed_and_the_question_comes_last() {
         visit.send(PageMsg::Tick(50.0));
         shown_ms[index] += 50;
     }
-    // The first beat has 19 words. The second first plays to its event, and has 13 words and a callout with 19.
-    assert!((4_700..5_200).contains(&shown_ms[0]) && (9_500..10_500).contains(&shown_ms[1]), "{shown_ms:?}");
+    // The first beat has 19 words. The second first plays to its event, and has 13 words and a callout with 14.
+    assert!((4_700..5_200).contains(&shown_ms[0]) && (8_250..9_250).contains(&shown_ms[1]), "{shown_ms:?}");
     assert_eq!(visit.card().question.unwrap(), "Will node 5 win now?");
     assert_eq!(visit.card().beat.unwrap().earlier_sentences.len(), 2);
 }

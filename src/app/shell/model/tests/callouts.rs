@@ -54,7 +54,7 @@ fn playback_pauses_for_a_win_and_a_commit_but_not_for_routine_events() {
         assert!(callouts.iter().all(|&(_, shown_ms)| shown_ms >= 2_500), "{callouts:?}");
         assert_eq!(visit.watch_callouts(20), []);
         visit.send(Effect::Act(ClusterAction::Write));
-        assert!(matches!(visit.watch_callouts(30)[..], [(Outcome::Commit, 4_000..)]));
+        assert!(matches!(visit.watch_callouts(30)[..], [(Outcome::Commit, 3_500..)]));
         visit.send(Effect::Playback(TimeMsg::Pace(Pace::Fast)));
         visit.send(Effect::Act(ClusterAction::Write));
         assert_eq!(visit.watch_callouts(1), []);
@@ -103,7 +103,7 @@ fn the_view_of_a_node_has_only_its_own_callouts() {
 #[test]
 fn a_failed_attempt_goes_to_the_decision_that_stopped_it() {
     let cases = [
-        ("why-consensus", vec![restart(3), time_out(3)], "Node 2: “No vote for node 3. Its log is shorter"),
+        ("why-consensus", vec![restart(3), time_out(3)], "Node 2: “No vote for node 3. Its log is 2 entries shorter"),
         (
             "who-leads",
             vec![restart(4), time_out(4), time_out(4)],

@@ -48,7 +48,9 @@ fn a_read_without_a_majority_is_reported_to_block_its_client() {
     assert_eq!(visit.page.source().steps().unwrap().pop().unwrap().name, "A read was submitted");
     visit.send(Effect::Act(ClusterAction::Write));
     let narration = visit.page.narration().unwrap();
-    assert!(narration.headline.plain(&[]).ends_with("The read also needs a majority, so its client has to wait."));
+    assert!(
+        narration.headline.plain(&[]).ends_with("A pending read also needs a majority, so its client has to wait.")
+    );
     assert!(narration.full.plain(&[]).contains("queues the request"), "{narration:?}");
 }
 

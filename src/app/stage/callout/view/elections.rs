@@ -56,6 +56,8 @@ fn earlier_vote_reason(speaker: Speaker<'_>) -> Option<Reason> {
     // KRaft can reject the very node that it voted for, if that node has returned with another disk.
     let text = if Some(voted_for) == *peer && check.has_failed() {
         label!("callout-voted-for-other-disk", term = term)
+    } else if Some(voted_for) == *peer && !speaker.has_rule_change("keep_vote_across_terms") {
+        label!("callout-repeated-vote", term = term)
     } else if voted_for == *node {
         label!(for speaker.phrases(), "callout-voted-for-self", term = term)
     } else {

@@ -63,6 +63,8 @@ fn replication_progress(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: b
     let write = Sentence::from(Part::Thing(Referent::Entry(write.offset), write_text.into()));
     let holders_phrase = if all_holders == voting_holders {
         tr!("headline-voter-count", count = voting_holders.len())
+    } else if voting_holders.is_empty() {
+        tr!("headline-non-voter-count", count = all_holders.len())
     } else {
         tr!("headline-mixed-count", all = all_holders.len(), count = voting_holders.len())
     };
@@ -80,6 +82,9 @@ fn replication_progress(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: b
         (Some(_), true, true) => tr!("headline-joint-older-term", write = write, term_word = term_word),
         (None, false, false) => {
             tr!("headline-needs-voters", write = write, nodes = holders_phrase, need = voters.majority())
+        }
+        (None, true, false) if all_holders != voting_holders => {
+            tr!(for phrases, "headline-mixed-replicated", write = write, count = all_holders.len())
         }
         (None, true, false) => tr!(for phrases, "headline-replicated", write = write, nodes = holders_phrase),
         (_, _, true) => tr!("headline-voters-older-term", write = write, nodes = holders_phrase, term_word = term_word),

@@ -185,7 +185,8 @@ type Check = fn(&Claim<'_>) -> bool;
 const BRIEFS: &[(&str, Check)] = &[
     ("{nodes} got the {n} votes? it needed.", |it| {
         status(it.sim, it.node(0)).and_then(|status| status.leader) == Some(id(it.node(0)))
-            && matches!(&voter_sets(it.sim, it.node(0))[..], [set] if needed(it.sim, set, false) == it.number(1) as usize)
+            && matches!(&voter_sets(it.sim, it.node(0))[..],
+                [set] if needed(it.sim, set, false) == it.number(1) as usize)
     }),
     ("{nodes} times out and starts an election.", |it| it.campaigns() && it.has_timed_out()),
     ("{nodes} is forced to time out and starts an election.", |it| it.campaigns()),

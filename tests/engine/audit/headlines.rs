@@ -172,7 +172,8 @@ const HEADLINES: [(&str, Check); 22] = [
     }),
     ("{nodes} is a candidate with {n} votes?; {n} (?:is|are) needed.", |it| it.has_tally(RoleKind::Candidate)),
     (
-        "{nodes} is a candidate with {n} votes? from the old voters \\({n} needed\\) and {n} from the new \\({n} needed\\).",
+        "{nodes} is a candidate with {n} votes? from the old voters \\({n} needed\\) \
+         and {n} from the new \\({n} needed\\).",
         |it| it.has_tally(RoleKind::Candidate),
     ),
     ("{nodes} has {n} pre-votes?; {n} (?:is|are) needed.", |it| it.has_tally(RoleKind::Prospective)),

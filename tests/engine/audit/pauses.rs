@@ -174,8 +174,8 @@ fn a_write_waits_for_paused_followers_and_stalled_disks() {
         assert_eq!(node_reason(&session, 2), "This leader cannot commit a new write while nodes 1 and 3 are paused.");
         assert_eq!(
             headline(&session),
-            "No new write can commit while nodes 1 and 3 are paused, because only 1 voter is running, and 2 are needed. \
-             Resume nodes 1 and 3."
+            "No new write can commit while nodes 1 and 3 are paused, because only 1 voter is running, \
+             and 2 are needed. Resume nodes 1 and 3."
         );
     }
 }
@@ -206,7 +206,8 @@ fn a_paused_leader_is_not_called_isolated() {
     session.set_playhead(session.playhead_us() + 20_000_000);
     assert_eq!(
         headline(&session),
-        "Writes are not committing while node 2 is paused, because no other node has taken over as the leader. Resume node 2."
+        "Writes are not committing while node 2 is paused, because no other node has taken over as the leader. \
+         Resume node 2."
     );
 }
 

@@ -12,7 +12,8 @@ pub(super) const KRAFT: &[(&str, Check)] = &[
         it.is_from(1) && it.n(2) < it.is().epoch.into()
     }),
     (
-        "{nodes} receives an? (?:vote|pre-vote|rejection) from {nodes} and (?:now )?has {n} {*}; {n} (?:is|are) needed.",
+        "{nodes} receives an? (?:vote|pre-vote|rejection) from {nodes} \
+         and (?:now )?has {n} {*}; {n} (?:is|are) needed.",
         |it| it.is_from(1) && it.counts(2),
     ),
     ("{nodes} receives an acknowledgement from {nodes}.", |it| it.is_from(1)),

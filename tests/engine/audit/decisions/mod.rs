@@ -243,7 +243,8 @@ const ELECTIONS: &[(&str, Check)] = &[
         it.in_term(1) && !it.is_quorum(&those(it.after, |node| !rejecting.contains(&node)), false)
     }),
     (
-        "{nodes} receives an? (?:vote|pre-vote|rejection) from {nodes} and (?:now )?has {n} {*}; {n} (?:is|are) needed.",
+        "{nodes} receives an? (?:vote|pre-vote|rejection) from {nodes} \
+         and (?:now )?has {n} {*}; {n} (?:is|are) needed.",
         |it| it.counts(2),
     ),
     ("{nodes} sees a higher term. It adopts term {n} and follows {nodes}.", |it| it.enters_term(1) && it.follows(2)),
@@ -320,7 +321,8 @@ const VOTES: &[(&str, Check)] = &[
         it.other(2) != it.node && it.had_voted(it.other(2), 3)
     }),
     (
-        "{nodes} rejects {nodes}’s (?:vote|PreVote) request because it once voted for {*}, and a new term does not clear votedFor.",
+        "{nodes} rejects {nodes}’s (?:vote|PreVote) request because it once voted for {*}, \
+         and a new term does not clear votedFor.",
         |it| {
             let voted = named_nodes(&it.parts[2]).first().copied().unwrap_or(it.node);
             it.has("keep_vote_across_terms") && it.is().voted == Some(id(voted))

@@ -74,6 +74,7 @@ disks-work-apply = apply
 disks-work-snapshot = snapshot
 disks-stalled = disk stalled
 disks-progress = { $work }: { $elapsed } of { $total }
+disks-heartbeat-waiting = { $work }, heartbeat waiting
 disks-queued = { $work }, { $count } queued
 
 ## Actions on one node

@@ -74,6 +74,7 @@ disks-work-apply = 应用
 disks-work-snapshot = 快照
 disks-stalled = 磁盘卡顿
 disks-progress = { $work }：{ $elapsed } / { $total }
+disks-heartbeat-waiting = { $work }，心跳待发
 disks-queued = { $work }，{ $count } 个排队
 
 ## Actions on one node

@@ -3,6 +3,7 @@
 
 use crate::app::common::view::wording::language;
 use crate::label;
+use crate::raft::{TaskKind, Timer, TimerKind};
 use crate::sim::{NodeWork, Work, WorkKind};
 
 /// The progress of a piece of work.
@@ -51,6 +52,11 @@ pub fn work_badge(node_work: &NodeWork) -> Option<String> {
     let Some(work) = node_work.busy.or(node_work.background_sync) else { return stalled_label };
     // A stalled disk holds up syncs and snapshots, but applying entries does not use the disk.
     let name = stalled_label.filter(|_| work.kind != WorkKind::Apply).unwrap_or_else(|| work_name(work.kind));
+    // A late heartbeat matters more than the length of the queue, because it can cost a leader its role.
+    let heartbeat = TaskKind::Timer(Timer::new(TimerKind::Heartbeat));
+    if node_work.busy.is_some() && node_work.ready.iter().any(|task| task.kind == heartbeat) {
+        return Some(label!("disks-heartbeat-waiting", work = name));
+    }
     // Tasks and messages queue up only behind blocking work, not behind a background sync.
     let queued_count = if node_work.busy.is_some() { node_work.ready.len() + node_work.inbox } else { 0 };
     Some(if queued_count == 0 { name } else { label!("disks-queued", work = name, count = queued_count) })

@@ -42,9 +42,11 @@ fn a_slow_sync_appears_in_the_cluster_view_the_executor_panel_and_the_diagram() 
     let (mut session, leader) = elected(Family::PAPER, 1);
     act(&mut session, Some(leader), DiskOperation::SetDurations(Durations::new(1_400_000, 0, 0, SyncMode::Blocking)));
     write(&mut session, leader, 1);
+    wait(&mut session, 0);
+    assert_eq!(badges(&session, false)[leader.index()].work_text.as_deref(), Some("sync, 1 queued"));
     wait(&mut session, 1_050_000);
 
-    assert_eq!(badges(&session, false)[leader.index()].work_text.as_deref(), Some("sync, 4 queued"));
+    assert_eq!(badges(&session, false)[leader.index()].work_text.as_deref(), Some("sync, heartbeat waiting"));
     let executor = ExecutorSnapshot::new(&session, session.sim(), None, &[]).nodes.remove(leader.index());
     let (_, progress) = executor.blocking_task.unwrap();
     assert_eq!((progress.text.as_str(), progress.percent), ("sync: 1.050 s of 1.400 s", 75));

@@ -57,13 +57,14 @@ function storyFigures(lesson, { clip, activity }, index, text) {
 const decidingSentence = (text, beats) => text.split(/Rule:|规则：/)[0].trim().split("\n").at(beats.findIndex((beat) => beat.stops && beat.is_decision))?.trim();
 
 /**
- * A chapter has a figure of its question and one of its answer, or one of its deciding beat.
+ * A chapter has a figure of its question and one of its answer, or one of its deciding beat. A note has none.
  * @param {{ name: string, variants: any[], beats?: any[][] }} lesson
- * @param {{ says: string, shows?: string, then?: string }[]} chapters
+ * @param {{ chapters: { says: string, shows?: string, then?: string }[], note_chapter?: number }} text
  * @returns {Figure[]}
  */
-function lessonFigures({ name, variants: [runs], beats: [allBeats] = [[]] }, chapters) {
+function lessonFigures({ name, variants: [runs], beats: [allBeats] = [[]] }, { chapters, note_chapter }) {
   return chapters.flatMap(({ says, shows, then }, index) => {
+    if (index + 1 === note_chapter) return [];
     const { opening = [], answer = [] } = allBeats[index] ?? {};
     const [asked, answered] = runs.places[index];
     const isWide = /executor|threads|modes/.test(REFERENCES[name][index]);
@@ -84,7 +85,7 @@ export function figures(language) {
   return [
     ...read("story").flatMap((chapter, index) => storyFigures("invent-raft", chapter, index, story[chapter.id])),
     ...read("tour").flatMap((chapter, index) => storyFigures("tour", chapter, index, tour[chapter.id])),
-    ...read("all").filter(({ chapters }) => chapters).flatMap((lesson) => lessonFigures(lesson, lessons[lesson.name].chapters)),
+    ...read("all").filter(({ chapters }) => chapters).flatMap((lesson) => lessonFigures(lesson, lessons[lesson.name])),
   ];
 }
 

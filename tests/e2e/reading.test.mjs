@@ -23,10 +23,10 @@ for (const language of LANGUAGES) {
     for (const [name, chapters] of lessons(language)) {
       const html = read(`read/${language}/${name}.html`);
       const [whole, unfolded] = [html, withoutFolds(html)].map(letters);
-      const { successor } = text(language)[name];
+      const { successor, note_chapter } = text(language)[name];
       assert.equal(read(`read/${language}/index.html`).includes(`href="${name}.html"`), !successor, name);
       if (successor) assert.ok(html.includes(`href="${successor.name}.html"`), name);
-      assert.equal(withoutFolds(html).match(/<img /g)?.length, chapters.length, `every chapter of ${name} has a picture`);
+      assert.equal(withoutFolds(html).match(/<img /g)?.length, chapters.length - (note_chapter ? 1 : 0), `every chapter of ${name} has a picture`);
       for (const { says, asks, then } of chapters.flatMap((it) => [it, it.why ?? []].flat())) {
         for (const part of [says, asks, then].flatMap((it) => it?.split(/Rule:|规则：/) ?? [])) assert.ok(whole.includes(letters(part)), `${name}: ${part}`);
         if (then) assert.equal(unfolded.includes(letters(then).slice(0, 60)), !asks, `${name}: ${then}`);

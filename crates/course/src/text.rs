@@ -23,6 +23,8 @@ struct WrittenLesson {
     found_by: String,
     /// The report that the lesson retells.
     source: Option<Source>,
+    /// The number of a chapter that is shown as a note under the previous answer.
+    note_chapter: Option<usize>,
     #[serde(default)]
     outline: Vec<OutlineLine>,
     #[serde(default)]
@@ -122,6 +124,8 @@ pub struct LessonText {
     pub found_by: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub source: Option<[String; 2]>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub note_chapter: Option<usize>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub successor: Option<Successor>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -253,7 +257,7 @@ impl WrittenChapter {
 
 impl WrittenLesson {
     fn convert(self, language: &str) -> Result<LessonText, String> {
-        let Self { title, section, found_by, source, outline, chapter, challenge, answers } = self;
+        let Self { title, section, found_by, source, note_chapter, outline, chapter, challenge, answers } = self;
         if !chapter.keys().copied().eq(1..=chapter.len()) {
             return Err("number the chapters from 1, without a gap".to_owned());
         }
@@ -262,7 +266,18 @@ impl WrittenLesson {
         };
         let chapters = chapter.into_iter().map(convert).collect::<Result<_, _>>()?;
         let source = source.map(|Source { name, url }| [name, url]);
-        Ok(LessonText { title, section, found_by, source, successor: None, outline, chapters, challenge, answers })
+        Ok(LessonText {
+            title,
+            section,
+            found_by,
+            source,
+            note_chapter,
+            successor: None,
+            outline,
+            chapters,
+            challenge,
+            answers,
+        })
     }
 }
 

@@ -98,6 +98,8 @@ pub struct Notes {
     pub template: ChallengeWording,
     /// The name and the URL of the report that the lesson retells.
     pub source: Vec<String>,
+    /// The number of a chapter that is shown as a note under the previous answer, from 1.
+    pub note_chapter: Option<usize>,
     /// The section of the Raft paper that the lesson follows, such as `5.2`.
     pub section: String,
     /// Set for a lesson that is no longer listed. Its links and results remain valid.

@@ -32,6 +32,8 @@ pub(super) struct LessonText {
     pub title: String,
     /// The name and the URL of the report that the lesson retells.
     pub source: Option<(String, String)>,
+    /// The number of a chapter that is only a rule and a note, without a figure.
+    pub note_chapter: Option<usize>,
     /// Set for a lesson that is no longer listed.
     pub successor: Option<Successor>,
     pub chapters: Vec<Chapter>,

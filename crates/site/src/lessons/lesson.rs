@@ -8,9 +8,14 @@ use super::content::{Chapter, Content, Lesson, LessonText, OutlineLine, Successo
 use super::markup::{ChapterRef, collapsed_details, element, escape_prose, link, question};
 use crate::pages::escape;
 
-/// Splits a text before its concluding “Rule:”, and renders both parts as paragraphs. The second may be empty.
+/// Splits a text before its concluding “Rule:”. The second part may be empty.
+fn split_rule<'a>(content: &Content, text: &'a str) -> (&'a str, &'a str) {
+    text.split_at(text.find(content.label("lessons-rule")).unwrap_or(text.len()))
+}
+
+/// Renders a text and its rule as paragraphs.
 fn text_and_rule(content: &Content, text: &str) -> [String; 2] {
-    let (text, rule) = text.split_at(text.find(content.label("lessons-rule")).unwrap_or(text.len()));
+    let (text, rule) = split_rule(content, text);
     [element("p", &content.paragraph(text)), element(r#"p class="rule""#, rule)]
 }
 
@@ -67,6 +72,12 @@ fn chapter_html(chapter_ref: ChapterRef<'_>, chapter: &Chapter) -> String {
     chapter_ref.section(&html)
 }
 
+/// A closing chapter as its rule, with the rest of its text as a note below.
+fn note_html(chapter_ref: ChapterRef<'_>, Chapter { says, .. }: &Chapter) -> String {
+    let (note, rule) = split_rule(chapter_ref.content, says);
+    chapter_ref.section(&[element(r#"p class="rule""#, rule), element(r#"p class="note""#, note)].concat())
+}
+
 /// The steps of a lesson's argument as a numbered list, with the cases of each nested below it.
 fn outline_html(content: &Content, lines: &[OutlineLine]) -> String {
     if lines.is_empty() {
@@ -89,13 +100,10 @@ pub(super) fn article(content: &Content, lesson: &Lesson, lesson_text: &LessonTe
         let notice = escape(content.label("lessons-successor"));
         html += &format!("<p>{notice} {}</p>\n", link(&format!("{name}.html"), title));
     }
-    html.extend(
-        lesson_text
-            .chapters
-            .iter()
-            .zip(1..)
-            .map(|(chapter_text, number)| chapter_html(chapter_ref(number), chapter_text)),
-    );
+    html.extend(lesson_text.chapters.iter().zip(1..).map(|(chapter_text, number)| {
+        let render = if lesson_text.note_chapter == Some(number) { note_html } else { chapter_html };
+        render(chapter_ref(number), chapter_text)
+    }));
     html += &outline_html(content, &lesson_text.outline);
     if let Some((name, url)) = &lesson_text.source {
         html += &format!("<p>{}</p>\n", link(url, name));

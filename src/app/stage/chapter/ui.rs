@@ -187,6 +187,9 @@ pub fn show_card(
                                 </Button>
                             }
                         </div>
+                        if let Some(footnote) = &card.footnote {
+                            <p class="note footnote">{ footnote.clone() }</p>
+                        }
                     }
                     if let Some(glossary_definition) = glossary_definition {
                         <p class="note">{ glossary_definition }</p>

@@ -14,6 +14,7 @@ mod challenge;
 mod follow_up;
 mod lost_write;
 mod majorities;
+mod note;
 mod ordering;
 mod parts;
 mod repeats;
@@ -448,7 +449,7 @@ impl Course {
             return true;
         }
         let Some(next_index) = self.steps_ahead().next() else { return false };
-        let skipped_chapters = next_index - self.step_index - 1;
+        let skipped_chapters = (self.step_index + 1..next_index).filter(|&index| self.skips_chapter(index)).count();
         self.go_to(next_index);
         self.skipped_chapters = skipped_chapters;
         true
@@ -466,7 +467,7 @@ impl Course {
         // An answered step reopens. An unanswered follow-up returns to its chapter, and an unanswered chapter to the
         // previous one.
         if self.stage == Stage::Told && !std::mem::take(&mut self.is_at_follow_up) {
-            self.go_to(self.step_index.saturating_sub(1));
+            self.go_to((0..self.step_index).rfind(|&index| !self.is_note(index)).unwrap_or(0));
         }
         self.stage = Stage::Told;
     }

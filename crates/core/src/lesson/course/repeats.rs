@@ -22,7 +22,7 @@ impl Course {
 
     /// The indexes of the steps that are still to come.
     pub(super) fn steps_ahead(&self) -> impl Iterator<Item = usize> {
-        (self.step_index + 1..self.steps.len()).filter(|&index| !self.skips_chapter(index))
+        (self.step_index + 1..self.steps.len()).filter(|&index| !self.skips_chapter(index) && !self.is_note(index))
     }
 
     /// How many chapters were skipped just before the current one. It is 0 once the student has moved past the opening

@@ -123,7 +123,10 @@ impl Course {
     #[doc(hidden)]
     #[must_use]
     pub fn section(&self) -> (usize, usize) {
-        self.story().map_or(self.place(), |story_place| (story_place.chapter.part, story_place.story.text.parts.len()))
+        self.story().map_or_else(
+            || self.place_without_notes(),
+            |story_place| (story_place.chapter.part, story_place.story.text.parts.len()),
+        )
     }
 
     /// Where the student is in the story. `None` if the current step belongs to another lesson.

@@ -147,7 +147,8 @@ impl LessonChapter<'_> {
         let mut card = Card {
             title: course.part_title().to_owned(),
             lesson_number: path::step_number(course.name()),
-            progress: Some((index, count)),
+            // A walkthrough numbers its steps as its editor and its links do.
+            progress: Some(if course.is_lesson() { course.section() } else { (index, count) }),
             is_walkthrough: course.walkthrough().is_some(),
             note: match self.session.base().chapters.as_slice() {
                 [note] if course.is_standalone_goal() => Some(plain(&note.text, TEXT_CHARS_MAX)),
@@ -194,6 +195,12 @@ impl LessonChapter<'_> {
         };
         if let Some(attempt) = course.attempt().filter(|_| !self.is_playing) {
             self.add_challenge(&mut card, attempt);
+        }
+        if let Some((note, rule)) = course.closing_note().and_then(|text| text.split_once(&label!("lessons-rule")))
+            && !self.is_playing
+        {
+            card.rule = Some(language().with_arts(wording::words(self.session), &course.said_before(), rule));
+            card.footnote = Some(note.trim_end().to_owned());
         }
         card.needs_text = course.has_task() && card.verdict.is_some();
         card

@@ -38,6 +38,8 @@ pub struct Card {
     pub is_prose_hidden: Option<bool>,
     /// The rule of the protocol that the chapter concludes with: the text after "Rule:", which gets its own box.
     pub rule: Option<Sentence>,
+    /// What the lesson simplifies. It is drawn only under a rule.
+    pub footnote: Option<String>,
     /// The question, while it can be answered.
     pub question: Option<String>,
     /// Tells the student what to select in the picture, if a selection answers the question.

@@ -105,7 +105,7 @@ test("on a phone, the keyboard fails an outage's challenge, reads a hint and the
   const it = await open(browser, `${server.address}?lang=zh&lesson=partial-partition&chapter=5`, { viewport: { width: 390, height: 760 } });
   const { page } = it;
   const shows = (text) => until(page, text, async () => await page.locator(".lesson").getByText(text).count() > 0);
-  await button(page, "心跳 ×3").press("Enter");
+  await button(page, "加快心跳").press("Enter");
   await shows(chinese["partial-partition"].challenge.failures[0]);
   await button(page, "再试一次").press("Enter");
   // A second Enter just after the controls change is dropped.

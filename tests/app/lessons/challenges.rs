@@ -65,6 +65,12 @@ fn every_outage_links_to_its_source_and_says_what_is_simplified() {
         for Unit { lesson, wording, notes, .. } in outages {
             assert!(matches!(&notes.source[..], [_, url] if url.starts_with("https://")), "{}", lesson.name);
             assert!(wording.chapters.iter().any(|chapter| chapter.says.contains(marker)), "{}", lesson.name);
+            if notes.successor.is_none() {
+                assert_eq!(notes.note_chapter, Some(wording.chapters.len()), "{}", lesson.name);
+                let [answer, note] = wording.chapters.last_chunk().unwrap();
+                let last_screen = format!("{} {}", answer.then, note.says);
+                assert!(last_screen.split(' ').count() <= super::WORDS_MAX, "{last_screen}");
+            }
         }
     }
 }

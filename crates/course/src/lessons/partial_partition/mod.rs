@@ -26,24 +26,21 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let vote_rejection_beat = script.decision_after(timeout_beat.position, 2, RejectVote, RuleName::UpToDate)?;
     let append_rejection_beat = script.decision_after(timeout_beat.position, 2, RejectRequest, RuleName::LeaderTerm)?;
     let step_down_beat = script.decision_after(timeout_beat.position, 3, StepDown, RuleName::HigherTerm)?;
-    // The student chooses among these causes. Only the condition of the true one holds.
-    let (crash, higher_term, no_majority) = (spare_voters_exactly(0), term_at_least(2, 2), Condition::NoMajority);
     let chapters = vec![
         Chapter::text().on_screen("log").opening_beats(&[
             broken_link_beat.clone(),
             broken_link_beat.marking_nodes(&[1]),
             broken_link_beat.clone(),
         ]),
-        // Asks whether node 3 will remain the leader.
-        Chapter::yes_if(leads(3))
+        // The last beat has no callout, which would answer the next question.
+        Chapter::choices(&[leads(1), Condition::Leaders(0), leads(3)])
             .on_screen("log")
             .opening_beats(&[
                 broken_link_beat.marking_nodes(&[1, 3]),
                 broken_link_beat.marking_nodes_at_index(&[2, 3], 2),
             ])
-            .answer_beats(&[timeout_beat.clone(), vote_rejection_beat.clone(), step_down_beat.clone()]),
-        // Choices: "a crash" would leave no voter to spare, "node 2’s term" has risen, or there is "no majority".
-        Chapter::choices(&[crash, higher_term, no_majority])
+            .answer_beats(&[timeout_beat.clone(), vote_rejection_beat.clone(), step_down_beat.marking_nodes(&[3])]),
+        Chapter::choices_from_text()
             .on_screen("log")
             .opening_beats(&[timeout_beat])
             .answer_beats(&[
@@ -52,7 +49,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
                 step_down_beat.clone(),
             ])
             .use_as_thumbnail(),
-        Chapter::text().on_screen("log").opening_beats(&[step_down_beat.marking_nodes(&[1, 3])]),
+        Chapter::text().on_screen("log").opening_beats(&[step_down_beat.marking_nodes(&[])]),
     ];
     PlayedLesson::expect_safe(&[&script], chapters)
 }

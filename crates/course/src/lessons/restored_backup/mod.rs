@@ -29,32 +29,25 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.run_until("an election", |script| script.leaders().len() == 2)?;
     let vote_beat = script.last_decision_after(restore_beat.position, ANY_NODE, GrantVote, RuleName::UpToDate)?;
     let win_beat = script.beat_now();
-    let (two_leaders, no_quorum, one_node_down) =
-        (Condition::Leaders(2), Condition::NoMajority, spare_voters_exactly(0));
     let chapters = vec![
         Chapter::text().on_screen("entry-2 partition").opening_beats(&[
             commit_beat.clone(),
             commit_beat.clone(),
             commit_beat.marking_nodes_at_index(&[1, 2], 2),
         ]),
-        // Will a safety property be violated? "Yes" is correct if this condition holds at the answer.
-        Chapter::yes_if(SAFETY_VIOLATED)
+        Chapter::choices_from_text()
             .on_screen("log")
             .opening_beats(&[partition_beat.marking_nodes(&[1]), restore_beat.marking_nodes(&[2])])
             .answer_beats(&[vote_beat.with_playback_pause(), win_beat.marking_nodes_at_index(&script.leaders(), 2)]),
-        // The student chooses the cause. The right one is that node 2 forgot the entry. No condition expresses that, so
-        // `two_leaders`, which holds here, marks that choice as correct.
-        // Choices: "node 2 forgot it", which shows as two leaders, "no quorum", or "a node is down".
-        Chapter::choices(&[two_leaders, no_quorum, one_node_down])
+        Chapter::choices_from_text()
             .on_screen("log")
-            .opening_beats(&[commit_beat.marking_nodes(&[1, 2]), commit_beat.marking_nodes(&[2])])
-            .answer_beats(&[
-                commit_beat.marking_nodes_at_index(&[2], 2),
-                restore_beat.marking_nodes_at_index(&[2], 2).with_playback_pause(),
-                win_beat.marking_nodes(&script.leaders()[1..]),
+            .opening_beats(&[
+                commit_beat.marking_nodes_at_index(&[1, 2], 2),
+                restore_beat.marking_nodes_at_index(&[2], 2),
             ])
+            .answer_beats(&[win_beat.marking_nodes(&[2]), win_beat.marking_nodes(&[2])])
             .use_as_thumbnail(),
-        Chapter::text().on_screen("log").opening_beats(&[win_beat.marking_nodes(&[2])]),
+        Chapter::text().on_screen("log").opening_beats(&[win_beat]),
     ];
     PlayedLesson::expect_violation(&[&script], chapters)
 }

@@ -30,22 +30,19 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.run_until("the end of node 1's leadership", |script| script.role(1) != Some(RoleKind::Leader))?;
     claim(script.commit_index(1) < 2, "the write is not committed")?;
     let step_down = script.decision_after(timeout_beat.position, 1, StepDown, RuleName::HigherTerm)?;
-    // The student chooses among these causes. No condition expresses a busy leader, so "all three nodes are running"
-    // takes its place.
-    let (partition, busy_leader, crash) = (Condition::NoMajority, spare_voters_exactly(1), spare_voters_exactly(0));
     let chapters = vec![
         Chapter::text().on_screen("log").opening_beats(&[before_write.clone(), before_write.marking_nodes(&[1, 2, 3])]),
-        Chapter::yes_if(leads(1))
+        Chapter::choices_from_text()
             .on_screen("log")
-            .opening_beats(&[during_sync.marking_nodes_at_index(&[1], 2), during_sync.marking_nodes(&[2, 3])])
-            .answer_beats(&[timeout_beat.with_playback_pause(), step_down]),
-        // Choices: "a partition" leaves no majority, "a busy leader" all three nodes running, and "a crash" two.
-        Chapter::choices(&[partition, busy_leader, crash])
-            .on_screen("executor")
-            .opening_beats(std::slice::from_ref(&timeout_beat))
-            .answer_beats(&[timeout_beat.marking_nodes(&[1])])
+            .opening_beats(&[during_sync.marking_nodes_at_index(&[1], 2)])
+            // The callout of the second event would be about the vote that node 1 also refuses.
+            .answer_beats(&[timeout_beat.with_playback_pause(), step_down.marking_nodes(&[1])]),
+        Chapter::choices_from_text()
+            .on_screen("log")
+            .opening_beats(&[timeout_beat.marking_nodes(&[1])])
+            .answer_beats(&[timeout_beat.marking_nodes_at_index(&[1], 2)])
             .use_as_thumbnail(),
-        Chapter::text().on_screen("log").opening_beats(&[timeout_beat.marking_nodes_at_index(&[1], 2)]),
+        Chapter::text().on_screen("log").opening_beats(&[timeout_beat.marking_nodes(&[])]),
     ];
     PlayedLesson::expect_safe(&[&script], chapters)
 }

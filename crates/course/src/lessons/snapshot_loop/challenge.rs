@@ -6,7 +6,7 @@
 use crate::challenges::prelude::*;
 
 /// Node 3 is down for nine seconds, during which the client writes twice a second.
-pub const LAGGING_FOLLOWER: &[Step] = &[
+const LAGGING_FOLLOWER: &[Step] = &[
     ForceTimeout(1),
     WaitMs(1_000),
     Crash(3),

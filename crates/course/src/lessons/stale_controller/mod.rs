@@ -18,34 +18,33 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.leaders() == [1], "node 1 leads")?;
     script.wait_ms(8_000);
     let win_beat = script.decision_after(isolation_beat.position, ANY_NODE, Win, RuleName::MajorityVotes)?;
-    let two_leaders_beat = script.beat_now();
     let leader_of_broker = script.session.sim().status(id(4)).and_then(|status| status.leader);
     claim(script.leaders().len() == 2 && leader_of_broker == Some(id(1)), "the broker follows the deposed leader")?;
+    script.run_until("a moment between its requests", |script| script.in_flight(4, 1).is_empty())?;
     script.run_until("the broker's next Fetch", |script| !script.in_flight(4, 1).is_empty())?;
     let fetch_beat = script.beat_now().marking_nodes(&[4]);
     script.run_until("its response", |script| !script.in_flight(1, 4).is_empty())?;
     let response_beat = script.beat_now().marking_nodes(&[1]);
-    // The student chooses among these causes. Only the condition of the true one holds.
-    let (controller_crashed, old_leader_remains, broker_is_current) =
-        (spare_voters_exactly(0), leads(1), committed_offset(4, 1));
+    script.await_delivery(1, 4)?;
+    script.block(1, 4);
+    let block_beat = script.beat_now().marking_nodes(&[1, 4]);
+    script.run_until("the broker's recovery", |script| script.log(4).len() == 2)?;
     let chapters = vec![
         Chapter::text().on_screen("membership log").opening_beats(&[
             isolation_beat.clone(),
             isolation_beat.marking_nodes(&[1]),
             isolation_beat.marking_nodes(&[4]),
         ]),
-        // Choices: "none", "one" or "two" leaders.
-        Chapter::choices(&[0, 1, 2].map(Condition::Leaders))
+        Chapter::choices_from_text()
             .on_screen("membership log")
             .opening_beats(&[isolation_beat.marking_nodes(&[2, 3])])
-            .answer_beats(&[win_beat.clone(), two_leaders_beat.marking_nodes(&[1])]),
-        // Choices: "a crash", "node 1 still answers" or "nothing is new".
-        Chapter::choices(&[controller_crashed, old_leader_remains, broker_is_current])
+            .answer_beats(&[win_beat.clone(), fetch_beat.clone()]),
+        Chapter::choices_from_text()
             .on_screen("membership log")
-            .opening_beats(&[two_leaders_beat.marking_nodes_at_index(&[win_beat.nodes[0], 4], 2)])
-            .answer_beats(&[fetch_beat, response_beat.clone()])
+            .opening_beats(&[fetch_beat.marking_nodes_at_index(&[win_beat.nodes[0], 4], 2)])
+            .answer_beats(&[response_beat.clone(), block_beat, script.beat_now().marking_nodes_at_index(&[4], 2)])
             .use_as_thumbnail(),
-        Chapter::text().on_screen("membership log").opening_beats(&[response_beat.marking_nodes(&[4])]),
+        Chapter::text().on_screen("membership log").opening_beats(&[response_beat.marking_nodes(&[])]),
     ];
     PlayedLesson::expect_safe(&[&script], chapters)
 }

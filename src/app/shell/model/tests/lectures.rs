@@ -86,13 +86,55 @@ fn page_down_shows_the_same_screens_in_a_lecture_of_all_lessons_as_in_the_lesson
         assert_eq!(lecture.slide().answered_question, question);
     }
     seen.dedup();
-    assert_eq!(seen.len(), lessons().map(|unit| unit.lesson.chapters.len() + 1).sum::<usize>());
+    let note_count = lessons().filter_map(|unit| unit.notes.note_chapter).count();
+    assert_eq!(seen.len() + note_count, lessons().map(|unit| unit.lesson.chapters.len() + 1).sum::<usize>());
     lecture.turn(true);
     assert!(lecture.playing().is_over());
     for mut tab in [lecture, alone] {
-        // The solution, the challenge, and the six opening beats of its four chapters.
-        (0..8).for_each(|_| tab.turn(false));
+        // The solution, the challenge, and the five opening beats of its three chapters.
+        (0..7).for_each(|_| tab.turn(false));
         assert_eq!(tab.playing().chapter(), Some(("snapshot-loop", 4)));
+    }
+}
+
+#[test]
+fn an_outage_shows_its_rule_and_its_note_with_the_last_answer() {
+    let mut tab = BrowserTab::open("?lesson=slow-disk&chapter=3");
+    assert!(tab.slide().rule.is_none());
+    tab.turn(true);
+    for _ in 0..2 {
+        let Card { rule, footnote, progress, .. } = tab.slide();
+        assert!(rule.is_some() && footnote.unwrap().contains("simplified"));
+        assert_eq!(progress, Some((2, 4)));
+        assert!(tab.playing().has_only_challenges_left());
+        tab.reload();
+    }
+    tab.turn(true);
+    assert!(tab.playing().graded_attempt().is_some() && tab.url().contains("chapter=5"));
+    assert_eq!((tab.slide().progress, tab.slide().skipped_note), (Some((3, 4)), None));
+    tab.turn(false);
+    assert_eq!(tab.playing().chapter_index(), 2);
+}
+
+#[test]
+fn links_progress_and_lectures_still_count_a_note_as_a_chapter() {
+    let linked = BrowserTab::open("?lesson=slow-disk&chapter=4");
+    let mut earlier_visit = BrowserTab::open("?lesson=slow-disk");
+    earlier_visit.send(Effect::GoToChapter(3));
+    let resumed = earlier_visit.beside("?lesson=slow-disk");
+    let mut lecture = BrowserTab::open(&link([note("Welcome"), chapters("slow-disk", 4, 5)]));
+    lecture.turn(true);
+    for mut tab in [linked, resumed, lecture] {
+        assert_eq!(tab.playing().chapter(), Some(("slow-disk", 3)));
+        assert!(tab.slide().rule.is_some());
+        tab.turn(true);
+        assert!(tab.playing().attempt().is_some());
+    }
+    assert!(BrowserTab::open("?lesson=slow-disk&chapter=5").playing().graded_attempt().is_some());
+    for (last_chapter, turns, has_rule) in [(3, 1, false), (4, 2, true)] {
+        let mut tab = BrowserTab::open(&link([chapters("slow-disk", 3, last_chapter)]));
+        (0..turns).for_each(|_| tab.turn(true));
+        assert_eq!((tab.playing().is_over(), tab.slide().rule.is_some()), (true, has_rule));
     }
 }
 

@@ -389,9 +389,12 @@ fn a_shared_run_can_carry_a_goal() {
 
 #[test]
 fn a_question_asks_for_a_node_only_if_its_choices_are_nodes_on_screen() {
-    for (name, chapter, asks_for_node) in
-        [("who-leads", 0, true), ("stale-controller", 2, false), ("event-executor", 4, false)]
-    {
+    for (name, chapter, asks_for_node) in [
+        ("who-leads", 0, true),
+        ("stale-controller", 2, false),
+        ("partial-partition", 1, false),
+        ("event-executor", 4, false),
+    ] {
         let mut visit = Visit::new("");
         visit.begin(name, chapter, 0);
         visit.send(Effect::SkipBeats);

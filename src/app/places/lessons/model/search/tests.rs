@@ -136,7 +136,7 @@ fn a_sentence_that_may_not_apply_to_raft_names_its_source() {
     let changed = "From a run with a disabled or changed rule";
     for (sentence, origin) in [
         ("This time, the followers never run the consistency check.", changed),
-        ("Controller 1 cannot learn of the later epoch.", changed),
+        ("Controller 1 cannot commit new records, but it still acts as the leader of epoch 1.", changed),
         (
             "The primary has crashed, but Alice’s $50 is safe on the backup.",
             "From an unfinished design that is not yet Raft",

@@ -27,3 +27,17 @@ fn every_released_lesson_keeps_its_variants_its_chapters_and_their_answers() {
         }
     }
 }
+
+#[test]
+fn a_course_without_corrections_has_the_same_right_choices() {
+    let lessons = raftwerk::lesson::all(&files::read("lessons/all.json"), &files::read("lessons/en.json")).unwrap();
+    for ((lesson, wording), unit) in lessons.into_iter().zip(units("en")) {
+        let (name, chapter_count) = (lesson.name.clone(), lesson.chapters.len());
+        let courses =
+            [Course::new(lesson, wording, LessonStart::default()), Course::of_unit(unit, LessonStart::default())];
+        for chapter in 0..chapter_count {
+            let [plain, complete] = courses.each_ref().map(|course| course.as_ref().unwrap().answer(chapter));
+            assert_eq!(plain, complete, "{name} {chapter}");
+        }
+    }
+}

@@ -203,10 +203,27 @@ pub struct ChapterWording {
     pub button: String,
 }
 
+/// Some questions have no conditions, and only their [corrections](unit::Unit::corrections) tell the right choice. A
+/// [`LessonWording`] lacks those, so this gives such questions conditions that always select that choice.
+fn add_fixed_answers(lesson: &mut Lesson, corrections: &[Vec<String>]) {
+    const NEVER: Condition = Condition::Leaders(u32::MAX);
+    const ALWAYS: Condition = Condition::Copies { offset: u64::MAX, count: 0 };
+    for (chapter, corrections) in lesson.chapters.iter_mut().zip(corrections) {
+        if let Some(Question::Choices(conditions)) = &mut chapter.asks
+            && conditions.is_empty()
+        {
+            conditions.extend(corrections.iter().map(|correction| if correction.is_empty() { ALWAYS } else { NEVER }));
+        }
+    }
+}
+
 /// Parses the lessons file and the text file of one language. `None` if a file is damaged or a lesson has no text.
 #[must_use]
 pub fn all(lessons_json: &str, wording_json: &str) -> Option<Vec<(Lesson, LessonWording)>> {
-    let lessons: Vec<Lesson> = serde_json::from_str(lessons_json).ok()?;
+    let mut lessons: Vec<Lesson> = serde_json::from_str(lessons_json).ok()?;
+    for (lesson, unit) in lessons.iter_mut().zip(unit::all(lessons_json, wording_json).unwrap_or_default()) {
+        add_fixed_answers(lesson, &unit.corrections);
+    }
     let mut wordings: BTreeMap<String, LessonWording> = serde_json::from_str(wording_json).ok()?;
     lessons.into_iter().map(|lesson| wordings.remove(&lesson.name).map(|wording| (lesson, wording))).collect()
 }

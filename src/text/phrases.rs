@@ -36,23 +36,16 @@ impl<'a> Phrases<'a> {
         format_with_rules(self.language.code(), self.suffixes, id, arguments)
     }
 
-    /// Names a set of nodes as a list of their numbers.
+    /// Names a set of nodes, as in "nodes 1, 2 and 3".
     pub fn nodes(self, nodes: ReplicaSet) -> Sentence {
-        let numbers = nodes.iter().map(|id| id.to_string());
-        let list = numbers.reduce(|list, next| label!(for self, "answer-list", list = list, next = next));
-        let text = label!(for self, "answer-nodes", count = nodes.len(), list = list.unwrap_or_default());
-        selectable(Referent::Nodes(nodes), text)
-    }
-
-    /// Like [`nodes`](Self::nodes), with "and" before the last one.
-    pub(crate) fn nodes_with_and(self, nodes: ReplicaSet) -> Sentence {
         let mut numbers: Vec<String> = nodes.iter().map(|id| id.to_string()).collect();
         let last_number = numbers.pop().unwrap_or_default();
-        let other_numbers =
-            numbers.into_iter().reduce(|list, next| label!(for self, "name-list", list = list, next = next));
-        let text = other_numbers
-            .map(|other_numbers| label!(for self, "name-nodes", others = other_numbers, last = last_number));
-        text.map_or_else(|| self.nodes(nodes), |text| selectable(Referent::Nodes(nodes), text))
+        let text =
+            match numbers.into_iter().reduce(|list, next| label!(for self, "name-list", list = list, next = next)) {
+                Some(other_numbers) => label!(for self, "name-nodes", others = other_numbers, last = last_number),
+                None => label!(for self, "answer-nodes", count = nodes.len(), list = last_number),
+            };
+        selectable(Referent::Nodes(nodes), text)
     }
 
     pub fn term(self, term: u32) -> Sentence {
@@ -72,7 +65,7 @@ impl<'a> Phrases<'a> {
 
     /// The clause "node 3 is paused".
     pub(crate) fn pause(self, nodes: ReplicaSet) -> Sentence {
-        tr!(for self, "pause-clause", nodes = self.nodes_with_and(nodes), count = nodes.len())
+        tr!(for self, "pause-clause", nodes = self.nodes(nodes), count = nodes.len())
     }
 
     /// A message whose only argument is the [`$pause`](Self::pause) of some nodes. Empty if there are none.
@@ -94,7 +87,7 @@ impl<'a> Phrases<'a> {
 
     /// The headline during a pre-vote, in which the leading candidate has `votes` of the `votes_needed`.
     pub fn pre_vote(self, candidates: ReplicaSet, votes: u32, votes_needed: u32) -> Sentence {
-        let nodes = self.nodes_with_and(candidates);
+        let nodes = self.nodes(candidates);
         match candidates.len() {
             1 => tr!(for self, "headline-pre-vote", node = nodes, votes = votes, need = votes_needed),
             count => tr!(for self, "election-requests-pre-votes", nodes = nodes, count = count),

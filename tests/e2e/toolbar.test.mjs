@@ -27,7 +27,7 @@ test("an action is done by keyboard, and the focus returns to its button", async
   assert.ok(await button(page, "Split").isDisabled());
   await page.keyboard.press("Space");
   await page.keyboard.press("2");
-  assert.equal(await hint(page), "Selected: nodes 1, 2.");
+  assert.equal(await hint(page), "Selected: nodes 1 and 2.");
   await button(page, "Split").press("Enter");
   assert.equal(await focused(page), "Heal");
 });

@@ -157,7 +157,7 @@ fn a_deposed_leader_cannot_win_and_no_node_hears_from_itself() {
     let rows = lines(election_forecasts(&open_link(cases::DEPOSED_WITHOUT_SUCCESSOR)));
     assert_eq!(
         rows[2],
-        "✗ Node 3 · This leader is deposed and cannot commit a new entry: nodes 1, 2 are in a later term. \
+        "✗ Node 3 · This leader is deposed and cannot commit a new entry: nodes 1 and 2 are in a later term. \
          It will step down when it finds out."
     );
     let rows = lines(election_forecasts(&open_link("1.AWNkYmBgYGZkYmWsZDwwbSMTIwMzUICBUZ-jigHMf_m28wUnAAhp9vDw")));
@@ -181,7 +181,7 @@ fn an_isolated_node_reaches_no_other_voter() {
 fn a_follower_of_a_leader_that_cannot_commit_never_times_out() {
     assert_eq!(
         lines(election_forecasts(&open_link(cases::SUPPRESSED_TIMER)))[0],
-        "✓ Node 1 · This node can win with the votes of nodes 1, 2, 3, 4, 5. \
+        "✓ Node 1 · This node can win with the votes of nodes 1, 2, 3, 4 and 5. \
          But it does not time out while it hears from node 5, which cannot commit."
     );
 }

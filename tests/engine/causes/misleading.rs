@@ -54,7 +54,7 @@ fn a_changed_rule_is_omitted_where_the_standard_rules_give_the_same_answer() {
 
 #[test]
 fn a_fault_with_no_additional_effect_is_not_a_cause() {
-    check(8038, &["the crashes of nodes 1, 2, 4"], &["partition"]);
+    check(8038, &["the crashes of nodes 1, 2 and 4"], &["partition"]);
     check(9141, &["would suffice to end node 2’s leadership of term 1"], &["partition"]);
     check(9101, &["the partition would suffice"], &["crash"]);
 }

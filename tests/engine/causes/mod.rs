@@ -202,7 +202,10 @@ fn a_lost_write_names_the_disk_and_an_event_names_its_own_rule() {
         lost.contains("Node 1 restarts with an empty disk and loses x = 1.\nWithout this, safety holds."),
         "{lost}"
     );
-    assert!(lost.starts_with("Why was x = 1 lost?") && lost.contains("without x = 1, elected by nodes 1, 2"), "{lost}");
+    assert!(
+        lost.starts_with("Why was x = 1 lost?") && lost.contains("without x = 1, elected by nodes 1 and 2"),
+        "{lost}"
+    );
     let elected = explained("1.AAEDAQABAgEDAQEICQCbvXYB767Tkg4zjE--A", None);
     assert!(elected.contains("A candidate needs votes from a majority"), "{elected}");
     let rejected = explained("1.AAECAAAAAwECBQJ5AQLAlrECAAIAAwADAQEABgAAAAIvJgh9ANGrtwIBhs3O-QcQ-gcqw", None);

@@ -58,7 +58,7 @@ fn check(session: &Session, topic: Option<Topic>, kinds: &[&str], phrases: &[&st
 
 #[test]
 fn every_crash_is_named_with_the_number_that_suffices() {
-    check(&open(FOUR_CRASHES), None, &["crash"; 4], &["Of the crashes of nodes 1, 2, 3, 4, any 3 would suffice"]);
+    check(&open(FOUR_CRASHES), None, &["crash"; 4], &["Of the crashes of nodes 1, 2, 3 and 4, any 3 would suffice"]);
     for family in Family::ALL {
         let faults = [vec![(6_000, crash(0)), (12_000, crash(1)), (30_000, Command::Pause { replica: ReplicaId(4) })]];
         let verdict = "The crash of node 1, the crash of node 2 and the pause of node 5 act together";
@@ -188,7 +188,7 @@ fn an_entry_of_an_earlier_term_commits_only_with_a_newer_one() {
 #[test]
 fn a_chain_mentions_the_end_of_a_fault() {
     check(&open(RESTARTED_VOTER), None, &["crash"; 2], &["Node 2 restarts"]);
-    check(&open(REPLACED_PARTITION), None, &["partition"], &["into (node 1) and (nodes 2, 3)"]);
+    check(&open(REPLACED_PARTITION), None, &["partition"], &["into (node 1) and (nodes 2 and 3)"]);
     let links = |at_ms, is_cut| {
         let ends = (1..5).flat_map(|node| [(LEADER, ReplicaId(node)), (ReplicaId(node), LEADER)]);
         ends.map(|(from, to)| (at_ms, Command::SetCut { from, to, is_cut })).collect()

@@ -35,7 +35,7 @@ fn a_forecast_adds_both_syncs_to_the_round_trip_and_names_a_stall() {
     assert!(session.demonstrate(row.demonstration.unwrap()).is_some());
     session.perform_all(&[1, 2].map(|node| set_durations(node, syncing(1_000_000, SyncMode::Background)))).unwrap();
     let row = election_forecasts(&session).remove(1);
-    assert!(row.reason.contains("at least 2004 ms") && row.reason.ends_with("syncs of nodes 2, 3."), "{row:?}");
+    assert!(row.reason.contains("at least 2004 ms") && row.reason.ends_with("syncs of nodes 2 and 3."), "{row:?}");
 }
 
 #[test]

@@ -104,7 +104,7 @@ fn a_joint_configuration_names_the_missing_majority() {
     assert_eq!(code(&session, commit), json!({"too_few_have_it": {"told": [1], "need": 2}}));
     assert_eq!(code(&session, election), json!({"too_few_in_reach": {"reach": [1], "need": 2}}));
     for question in [commit, election] {
-        assert_has(&answer(&session, question), "no majority among the old voters (nodes 1, 2, 3)");
+        assert_has(&answer(&session, question), "no majority among the old voters (nodes 1, 2 and 3)");
     }
 }
 
@@ -138,7 +138,7 @@ fn figure_7_is_explained_by_the_last_term() {
 fn the_selected_entry_is_described() {
     let session = open_link(DIVERGED_LOGS);
     let selected = |offset| details(&session, Selected::EntryOn(id(1), offset)).expect("an entry");
-    assert_has(&selected(2).reason.plain(&[]), "Entry 3 from term 2 is stored on nodes 1, 3, 5.");
+    assert_has(&selected(2).reason.plain(&[]), "Entry 3 from term 2 is stored on nodes 1, 3 and 5.");
     assert_eq!(selected(2).tables[0].caption, say::language().on_nodes(3));
     assert_has(&selected(2).reason.plain(&[]), "node 2 can win an election without it");
     assert_has(&selected(1).reason.plain(&[]), "Every node that can currently win an election has the entry");

@@ -75,7 +75,8 @@ fn chapter_html(chapter_ref: ChapterRef<'_>, chapter: &Chapter) -> String {
 /// A closing chapter as its rule, with the rest of its text as a note below.
 fn note_html(chapter_ref: ChapterRef<'_>, Chapter { says, .. }: &Chapter) -> String {
     let (note, rule) = split_rule(chapter_ref.content, says);
-    chapter_ref.section(&[element(r#"p class="rule""#, rule), element(r#"p class="note""#, note)].concat())
+    let note = chapter_ref.content.paragraph(note);
+    chapter_ref.section(&[element(r#"p class="rule""#, rule), element(r#"p class="note""#, &note)].concat())
 }
 
 /// The steps of a lesson's argument as a numbered list, with the cases of each nested below it.

@@ -100,13 +100,9 @@ pub fn election_text(session: &Session) -> ElectionText {
                 (_, 0) => "election-contenders",
                 _ => "election-contenders-and-losers",
             };
-            let (contender_names, majority_size) = (phrases.nodes_with_and(contenders), sim.voters().majority());
-            let headline = tr!(
-                headline_id,
-                nodes = contender_names,
-                losers = phrases.nodes_with_and(losers),
-                need = majority_size
-            );
+            let (contender_names, majority_size) = (phrases.nodes(contenders), sim.voters().majority());
+            let headline =
+                tr!(headline_id, nodes = contender_names, losers = phrases.nodes(losers), need = majority_size);
             let instruction =
                 if session.position() == 1 { label!("election-select-rival") } else { label!("election-select-arrow") };
             (headline, rule_of_last_step(session), Some(instruction))

@@ -73,7 +73,7 @@ pub fn repeated_outcome(run: RunContext<'_>) -> Option<Sentence> {
         // The line below the headline counts the followers.
         RepeatedOutcome::Follows => return None,
     };
-    let (count, nodes) = (nodes.len(), phrases(session).nodes_with_and(nodes.into_iter().collect()));
+    let (count, nodes) = (nodes.len(), phrases(session).nodes(nodes.into_iter().collect()));
     Some(tr!(message_id, nodes = nodes, count = count).capital())
 }
 

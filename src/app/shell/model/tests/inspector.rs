@@ -215,7 +215,7 @@ fn a_commit_gives_its_index_and_its_majority() {
         3,
     );
     assert!(
-        card.contains("N is 1. The leader counts 2 of 3 voters (nodes 1, 2) as storing entry 1, from term"),
+        card.contains("N is 1. The leader counts 2 of 3 voters (nodes 1 and 2) as storing entry 1, from term"),
         "{card}"
     );
 }

@@ -138,7 +138,7 @@ fn the_voters_meet_the_holders_that_the_student_chose() {
 
     visit.play(NEXT);
     visit.select(&[1, 3, 4]);
-    assert_eq!(visit.bands(), ["store x = 7: nodes 2, 4, 5", "your voters: nodes 1, 3, 4"]);
+    assert_eq!(visit.bands(), ["store x = 7: nodes 2, 4 and 5", "your voters: nodes 1, 3 and 4"]);
     assert!(visit.quotation().starts_with("Node 4: “No vote for node 3."));
     assert!(visit.card().text.plain(&[]).starts_with("The two groups share node 4."));
 
@@ -155,7 +155,7 @@ fn a_task_that_needs_a_second_partition_keeps_the_tool_and_names_the_majority() 
     let mut groups = Groups::default();
     [1, 2].into_iter().for_each(|number| groups.put(node(number), 1));
     visit.send(Effect::perform([Command::Partition { groups }]));
-    assert!(visit.card().text.plain(&[]).ends_with("a majority: nodes 3, 4, 5."));
+    assert!(visit.card().text.plain(&[]).ends_with("a majority: nodes 3, 4 and 5."));
     let tools: Vec<_> = visit.page.source().toolbar_content().buttons.into_iter().map(|button| button.text).collect();
     assert!(tools.ends_with(&["Partition".into(), "Heal".into()]), "{tools:?}");
 }

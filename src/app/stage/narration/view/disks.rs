@@ -8,7 +8,7 @@ use crate::tr;
 
 /// For a cluster that makes no progress because nodes are slow: the cause as a clause, and the advice as a sentence.
 pub(super) fn explanation(phrases: Phrases<'_>, slow_nodes: SlowNodes) -> (Sentence, Sentence) {
-    let (nodes, duration) = (phrases.nodes_with_and(slow_nodes.nodes), phrases.duration(slow_nodes.duration_us.into()));
+    let (nodes, duration) = (phrases.nodes(slow_nodes.nodes), phrases.duration(slow_nodes.duration_us.into()));
     match slow_nodes.slowness {
         Slowness::Stalled => {
             (tr!("slow-stalled", nodes = nodes, count = slow_nodes.nodes.len()), tr!("slow-end-stall"))

@@ -15,14 +15,14 @@ const NAMED_VOTERS_MAX: u32 = 4;
 
 /// The Fluent message with this id, about some nodes.
 fn describe_nodes(phrases: Phrases<'_>, message_id: &str, nodes: ReplicaSet) -> Sentence {
-    tr!(message_id, nodes = phrases.nodes_with_and(nodes), count = nodes.len()).capital()
+    tr!(message_id, nodes = phrases.nodes(nodes), count = nodes.len()).capital()
 }
 
 /// The clauses that say why these voters will not vote for a candidate.
 fn obstacle_clauses(session: &Session, obstacle: VoteObstacle, voters: ReplicaSet) -> Vec<Sentence> {
     let phrases = wording::phrases(session);
     let names = |voters: ReplicaSet| match voters.len() {
-        ..=NAMED_VOTERS_MAX => phrases.nodes_with_and(voters),
+        ..=NAMED_VOTERS_MAX => phrases.nodes(voters),
         count => tr!("headline-voter-count", count = count),
     };
     let vote_of = |voter| session.sim().status(voter)?.voted;
@@ -97,7 +97,7 @@ fn describe_defeats(session: &Session, role: RoleKind, losers: &[(ReplicaId, Can
         _ => None,
     });
     if let Some(paused) = pauses.reduce(ReplicaSet::union) {
-        return tr!("election-paused", nodes = phrases.nodes_with_and(nodes), pause = phrases.pause(paused)).capital();
+        return tr!("election-paused", nodes = phrases.nodes(nodes), pause = phrases.pause(paused)).capital();
     }
     let are_behind = losers.iter().all(|(_, status)| *status == CandidateStatus::LogBehind);
     let message_id = if are_behind { "election-logs-behind" } else { "election-too-few-left" };

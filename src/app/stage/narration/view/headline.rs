@@ -163,7 +163,7 @@ fn rival_candidates(sim: &Sim, phrases: Phrases<'_>, candidate: ReplicaId) -> Op
         if candidates.iter().all(needs_same_votes) {
             phrases.headline(&Headline::Rivals { candidates, need: needed_count })
         } else {
-            tr!("headline-joint-candidates", nodes = phrases.nodes_with_and(candidates)).capital()
+            tr!("headline-joint-candidates", nodes = phrases.nodes(candidates)).capital()
         }
     })
 }

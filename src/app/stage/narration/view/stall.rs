@@ -42,7 +42,7 @@ fn advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
         Repair::Start { down, paused } => {
             let repair_steps = [("stall-restart", down), ("stall-resume", paused)];
             let needed_steps = repair_steps.into_iter().filter(|(_, nodes)| !nodes.is_empty());
-            phrases.join(needed_steps.map(|(message_id, nodes)| tr!(message_id, nodes = phrases.nodes_with_and(nodes))))
+            phrases.join(needed_steps.map(|(message_id, nodes)| tr!(message_id, nodes = phrases.nodes(nodes))))
         }
         Repair::HealPartition => tr!("stall-heal"),
         Repair::RestoreLinks => tr!("stall-restore-links"),
@@ -54,7 +54,7 @@ fn advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
 fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
     let (language, terminology) = (phrases.language, phrases.terminology);
     let describe_nodes =
-        |message_id, nodes: ReplicaSet| tr!(message_id, nodes = phrases.nodes_with_and(nodes), count = nodes.len());
+        |message_id, nodes: ReplicaSet| tr!(message_id, nodes = phrases.nodes(nodes), count = nodes.len());
     let advise = |repair| advice(phrases, repair);
     // Also recommends PreVote or CheckQuorum, unless that option is already enabled.
     let advise_with_safeguard = |repair, is_enabled: bool, message_id: &str| {
@@ -84,7 +84,7 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
                 for phrases,
                 "stall-outdated-log",
                 node = language.who(node),
-                nodes = phrases.nodes_with_and(ahead),
+                nodes = phrases.nodes(ahead),
                 count = ahead.len()
             ),
             advise(repair),
@@ -158,7 +158,7 @@ fn parts(session: &Session, stall: Stall) -> [Sentence; 2] {
     };
     let diagnosis =
         tr!("stall-while-paused", symptom = symptom(stall.symptom), pause = phrases.pause(paused), cause = cause);
-    [diagnosis, tr!("stall-resume", nodes = phrases.nodes_with_and(paused))]
+    [diagnosis, tr!("stall-resume", nodes = phrases.nodes(paused))]
 }
 
 /// The whole headline: symptom, cause and advice.

@@ -123,7 +123,7 @@ impl Obstacle {
             Self::Paused(nodes) => phrases.about_pause("pause-remark", nodes),
             Self::NoMajority => tr!("skip-no-majority"),
             Self::InMinority(node) => tr!("skip-in-minority", node = node_name(node)),
-            Self::CutOff(nodes) => tr!("skip-cut-off", nodes = phrases.nodes_with_and(nodes)),
+            Self::CutOff(nodes) => tr!("skip-cut-off", nodes = phrases.nodes(nodes)),
             Self::NoLeader => tr!("skip-no-leader"),
             Self::SameLeader(node) => tr!("skip-same-leader", node = node_name(node)),
             Self::NewLeader(node) => tr!("skip-new-leader", node = node_name(node)),

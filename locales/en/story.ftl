@@ -4,12 +4,12 @@
 
 welcome-title = See how Raft works
 welcome-about = Raft lets several servers agree on the same data, even when some fail.
-welcome-story = Invent Raft
+welcome-story = Invent Raft yourself
 welcome-story-about = Start with one server, break it, and fix it. 25 minutes, no background needed.
-welcome-choice = Just watch, or build Raft yourself in 25 minutes.
+welcome-choice = Just watch, or work out the rules in 25 minutes.
 welcome-election = Step through an election
 welcome-sandbox = Open the sandbox
-welcome-replicating = A client sends a value to be stored.
+welcome-replicating = A client asks the servers to store a value.
 welcome-saved = A majority of the servers have saved the value.
 welcome-crash = Select the leader to crash it.
 welcome-electing = The leader is gone, so the others elect a new one.
@@ -23,14 +23,14 @@ welcome-restart = Select a crashed server to restart it.
 welcome-pause = Pause
 welcome-play = Play
 election-no-leader = Five servers, or nodes, need a leader.
-election-start = If none appears, a node times out and starts an election.
+election-start = A node that doesn’t hear from a leader times out and starts an election.
 election-select-node = Select a node to time it out.
 election-one-contender = { $nodes } can win this election. It needs { $need } votes.
 election-contenders = { $nodes } can still win. Each needs { $need } votes.
 election-contenders-and-losers = { $nodes } can still win, but { $losers } cannot.
-election-first-term = Each election starts a numbered period called a term.
-election-select-rival = Select an arrow to deliver it, or another node to add a candidate.
-election-select-arrow = Select an arrow to deliver its message.
+election-first-term = Time is divided into terms. Each begins with an election.
+election-select-rival = Select a message to deliver it, or time out another node.
+election-select-arrow = Select a message to deliver it.
 election-candidate = A candidate votes for itself and asks the others for their votes.
 election-later-candidate = This candidate is in a new term. Votes from earlier terms don’t count.
 election-one-vote = Each node gets one vote per term.
@@ -121,21 +121,21 @@ story-which-leader = which leader is right?
 ## Callouts. A result and its reason have at most 20 words together.
 
 story-says-saved = { $price } is saved.
-story-says-commit = I commit everything up to { $price }.
+story-says-commit = I’m committing everything up to { $price }.
 story-says-not-saved = { $price } isn’t saved yet.
 story-says-no-commit = I can’t commit { $price } yet.
 story-says-unaware = I don’t know yet that { $price } is saved.
 story-says-on-disk = It’s on my disk.
 story-says-no-wait = I have it, and I don’t wait for other servers.
-story-says-copies = It’s on { $have } of the { $all } { $machines }; { $need } copies are needed.
+story-says-copies = It’s on { $have } of the { $all } { $machines }, but I need { $need } copies.
 story-says-enough-copies = It’s on { $have } of the { $all } { $machines }, and that’s enough.
 story-servers = servers
 story-nodes = nodes
 story-says-any-term = { $have } nodes have it. It’s from an earlier term, but I ignore that.
 story-says-old-term = { $have } nodes have it, but it’s from term { $term } and I’m in term { $own }.
-story-says-store = I store { $price }.
+story-says-store = I’ve stored { $price }.
 story-says-copy = The primary has sent me a copy.
-story-says-append = I append { $price } at index { $index }.
+story-says-append = I’m appending { $price } at index { $index }.
 story-says-no-check = I don’t check the entry before it.
 story-says-rejected = { $who } has rejected my request.
 story-says-grant = { $who } gets my vote.
@@ -152,16 +152,16 @@ story-says-only-terms = I only compare last terms: its last term is { $theirs },
 story-says-votes = I have { $have ->
     [one] 1 vote
    *[other] { $have } votes
-    }; { $need } are needed.
+    } but need { $need }.
 story-says-enough-votes = I have { $have ->
     [one] 1 vote
    *[other] { $have } votes
     }, and that’s enough.
-story-says-take-over = I become the primary.
+story-says-take-over = I’m taking over as the primary.
 story-says-silence = No heartbeat arrived before my timer expired.
 story-says-leader = I’m the leader.
-story-says-candidate = I ask for votes.
-story-says-timeout = I timed out, so I vote for myself and restart my timer.
+story-says-candidate = I’m asking for votes.
+story-says-timeout = I’ve timed out, voted for myself and restarted my timer.
 
 ## The list of lessons
 
@@ -169,4 +169,3 @@ story-section = The story
 tour-title = Raft in three minutes
 tour-about = Watch Raft elect a leader, save a bid, and survive a crash and a partition. No background needed.
 tour-offer = For an overview, watch Raft in three minutes.
-tour-story = Invent Raft yourself

@@ -3,13 +3,13 @@
 ## The first screen
 
 welcome-title = 看懂 Raft
-welcome-about = Raft 让多台服务器就同一份数据达成一致，即使部分服务器出故障也不例外。
-welcome-story = 发明 Raft
-welcome-story-about = 从一台服务器开始，破坏它，再修复它。约 25 分钟，无需任何基础。
-welcome-choice = 直接观看，或者花 25 分钟亲手设计出 Raft。
+welcome-about = 即使部分服务器出故障，Raft 也能让多台服务器就数据达成一致。
+welcome-story = 亲手发明 Raft
+welcome-story-about = 从一台服务器开始，先弄坏，再修好。约 25 分钟，无需任何基础。
+welcome-choice = 可以直接观看，也可以花 25 分钟自己推导出规则。
 welcome-election = 一步步完成一次选举
 welcome-sandbox = 打开沙盒
-welcome-replicating = 客户端发来一个要保存的值。
+welcome-replicating = 客户端请求服务器保存一个值。
 welcome-saved = 过半的服务器已经保存了这个值。
 welcome-crash = 点击领导者，让它崩溃。
 welcome-electing = 领导者崩溃了，其他服务器会另选一个。
@@ -23,14 +23,14 @@ welcome-restart = 点击已崩溃的服务器，让它重启。
 welcome-pause = 暂停
 welcome-play = 播放
 election-no-leader = 五台服务器（称为节点）需要一个领导者。
-election-start = 如果一直没有领导者，就会有节点超时并发起选举。
+election-start = 节点一直收不到领导者的消息，就会超时并发起选举。
 election-select-node = 点击一个节点，让它超时。
 election-one-contender = { $nodes } 可能赢得这次选举，它需要 { $need } 票。
 election-contenders = { $nodes } 仍可能当选，各需要 { $need } 票。
 election-contenders-and-losers = { $nodes } 仍可能当选，{ $losers } 已无法当选。
-election-first-term = 每次选举都会开启一段带编号的时间，称为任期。
-election-select-rival = 点击箭头送达消息，或点击另一个节点让它也成为候选人。
-election-select-arrow = 点击箭头，送达这条消息。
+election-first-term = 时间分成一个个任期，每个任期都从选举开始。
+election-select-rival = 点击消息即可送达，也可以再让一个节点超时。
+election-select-arrow = 点击消息即可送达。
 election-candidate = 候选人先投给自己，再请其他节点投票。
 election-later-candidate = 这个候选人进入了新任期，之前任期的选票不再算数。
 election-one-vote = 每个节点在一个任期内只有一票。
@@ -118,7 +118,7 @@ story-which-leader = 该听哪个领导者的？
 ## Callouts. A result and its reason have at most 20 words together.
 
 story-says-saved = { $price } 已保存。
-story-says-commit = 我提交到 { $price } 为止的所有条目。
+story-says-commit = { $price } 及之前的条目，我全部提交。
 story-says-not-saved = { $price } 还没保存好。
 story-says-no-commit = 我还不能提交 { $price }。
 story-says-unaware = 我还不知道 { $price } 已经保存。
@@ -130,9 +130,9 @@ story-servers = 服务器
 story-nodes = 节点
 story-says-any-term = 有 { $have } 个节点存着它。它来自之前的任期，但我照样计入。
 story-says-old-term = 有 { $have } 个节点存着它，但它来自任期 { $term }，而我在任期 { $own }。
-story-says-store = 我存下 { $price }。
+story-says-store = { $price } 我存好了。
 story-says-copy = 主机给我发来了副本。
-story-says-append = 我把 { $price } 追加在索引 { $index }。
+story-says-append = 我把 { $price } 追加到索引 { $index }。
 story-says-no-check = 我不检查它前面的条目。
 story-says-rejected = { $who } 拒绝了我的请求。
 story-says-grant = 我投给{ $who }。
@@ -151,8 +151,8 @@ story-says-enough-votes = 我有 { $have } 票，足够了。
 story-says-take-over = 我来当主机。
 story-says-silence = 计时器走完了，还没收到心跳。
 story-says-leader = 我是领导者。
-story-says-candidate = 我请求投票。
-story-says-timeout = 我超时了，先投自己一票，再重新计时。
+story-says-candidate = 请大家投我一票。
+story-says-timeout = 我超时了，已经投了自己一票，并重新开始计时。
 
 ## The list of lessons
 
@@ -160,4 +160,3 @@ story-section = 故事
 tour-title = 三分钟看懂 Raft
 tour-about = 看 Raft 如何选出领导者、保存出价，并挺过崩溃和网络分区。无需任何基础。
 tour-offer = 想先看概览，请看“三分钟看懂 Raft”。
-tour-story = 亲手发明 Raft

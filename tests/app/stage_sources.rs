@@ -7,7 +7,7 @@ use std::path::Path;
 
 /// The fields and methods that reveal the source, each with the paths in `src/app` that implement that source.
 const QUESTIONS: [(&str, &[&str]); 4] = [
-    ("story", &["stage/story/", "stage/run/model/control/story.rs"]),
+    ("story", &["stage/story/", "stage/run/model/control/story.rs", "stage/run/model/control/tour.rs"]),
     ("viewer", &["stage/viewpoint/", "stage/run/model/control/viewpoint.rs", "stage/story/view/scene.rs"]),
     ("viewpoint", &["stage/viewpoint/", "stage/run/model/control/viewpoint.rs"]),
     ("traced", &["shell/ui/root/imported_log.rs"]),

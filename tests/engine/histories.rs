@@ -223,7 +223,8 @@ fn partly_given_states_of_random_runs_are_never_unreachable_and_nearly_always_fo
 
 #[test]
 fn each_chapter_of_a_history_agrees_with_the_cluster_beside_it() {
-    let claim = regex::Regex::new(r"[Nn]odes? ([\d, ]+) (won term|received|appended)[^.,]*?(\d+)[.,]").unwrap();
+    let claim =
+        regex::Regex::new(r"[Nn]odes? ([\d, ]+(?: and \d)?) (won term|received|appended)[^.,]*?(\d+)[.,]").unwrap();
     let mut claims = 0;
     for seed in seeds(40) {
         let report = raftwerk::reports::history(&Table::at_moment(&reached(seed)), &mut |_| ());
@@ -243,7 +244,7 @@ fn each_chapter_of_a_history_agrees_with_the_cluster_beside_it() {
             }
             let (sim, mut changed) = (session.sim(), Vec::new());
             for (_, [nodes, verb, number]) in claim.captures_iter(text).map(|it| it.extract()) {
-                for id in nodes.split(", ").map(|node| ReplicaId(node.parse::<u8>().unwrap() - 1)) {
+                for id in nodes.matches(char::is_numeric).map(|node| ReplicaId(node.parse::<u8>().unwrap() - 1)) {
                     let status = sim.status(id).unwrap();
                     if verb == "won term" {
                         assert_eq!(

@@ -139,7 +139,7 @@ fn truncating_at_a_damaged_entry_loses_committed_entries_and_stopping_does_not()
 #[test]
 fn a_power_failure_before_a_periodic_sync_names_the_disks() {
     for family in Family::ALL {
-        assert_headline(&lost_write(family), "The disks of nodes 1 and 2");
+        assert_headline(&lost_write(family), "The disks of nodes 1, 2 and 3");
         assert_headline(&lost_write(family), "lost unsynced writes.");
     }
 }

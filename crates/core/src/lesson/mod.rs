@@ -38,6 +38,7 @@ pub use course::{Course, Stage, StudentResponse};
 #[doc(hidden)]
 pub use course::{Ordering, Origin, StoryPlace};
 use serde::{Deserialize, Serialize};
+use serde_json::Value;
 use std::collections::BTreeMap;
 
 /// The lesson of a first visit. It is compiled in, so that it needs no download.
@@ -203,16 +204,17 @@ pub struct ChapterWording {
     pub button: String,
 }
 
-/// Some questions have no conditions, and only their [corrections](unit::Unit::corrections) tell the right choice. A
-/// [`LessonWording`] lacks those, so this gives such questions conditions that always select that choice.
-fn add_fixed_answers(lesson: &mut Lesson, corrections: &[Vec<String>]) {
+/// Some questions have no conditions, and their right choice is the one whose `wrong` text is empty. A
+/// [`LessonWording`] lacks those texts, so this gives such questions conditions that always select that choice.
+fn add_fixed_answers(lesson: &mut Lesson, text: &Value) {
     const NEVER: Condition = Condition::Leaders(u32::MAX);
     const ALWAYS: Condition = Condition::Copies { offset: u64::MAX, count: 0 };
-    for (chapter, corrections) in lesson.chapters.iter_mut().zip(corrections) {
+    for (index, chapter) in lesson.chapters.iter_mut().enumerate() {
         if let Some(Question::Choices(conditions)) = &mut chapter.asks
             && conditions.is_empty()
+            && let Some(corrections) = text["chapters"][index]["wrong"].as_array()
         {
-            conditions.extend(corrections.iter().map(|correction| if correction.is_empty() { ALWAYS } else { NEVER }));
+            conditions.extend(corrections.iter().map(|correction| if correction == "" { ALWAYS } else { NEVER }));
         }
     }
 }
@@ -220,12 +222,14 @@ fn add_fixed_answers(lesson: &mut Lesson, corrections: &[Vec<String>]) {
 /// Parses the lessons file and the text file of one language. `None` if a file is damaged or a lesson has no text.
 #[must_use]
 pub fn all(lessons_json: &str, wording_json: &str) -> Option<Vec<(Lesson, LessonWording)>> {
-    let mut lessons: Vec<Lesson> = serde_json::from_str(lessons_json).ok()?;
-    for (lesson, unit) in lessons.iter_mut().zip(unit::all(lessons_json, wording_json).unwrap_or_default()) {
-        add_fixed_answers(lesson, &unit.corrections);
-    }
-    let mut wordings: BTreeMap<String, LessonWording> = serde_json::from_str(wording_json).ok()?;
-    lessons.into_iter().map(|lesson| wordings.remove(&lesson.name).map(|wording| (lesson, wording))).collect()
+    let lessons: Vec<Lesson> = serde_json::from_str(lessons_json).ok()?;
+    let texts: BTreeMap<String, Value> = serde_json::from_str(wording_json).ok()?;
+    let with_wording = |mut lesson: Lesson| {
+        let text = texts.get(&lesson.name)?;
+        add_fixed_answers(&mut lesson, text);
+        Some((lesson, LessonWording::deserialize(text).ok()?))
+    };
+    lessons.into_iter().map(with_wording).collect()
 }
 
 /// The lesson of a first visit, which is embedded in the page. `wording_json` is its text.

@@ -91,7 +91,8 @@ pub fn parts() -> Vec<Vec<Chapter>> {
     let all_nodes = &[1, 2, 3];
     let roles = [same_moment().marking(all_nodes).defining_term(), same_moment().marking(all_nodes).defining_term()];
     let election = [
-        at(TimesOut(1)).marking(&[1]).defining_term(),
+        at(TimesOut(1)).marking(&[1]),
+        same_moment().marking(&[1]).defining_term(),
         at(Receives(3)).marking(&[2, 3]),
         at(Leads(1)).marking(&[1]).defining_term().use_as_figure(),
         at(Sends(1)).marking(&[2, 3]).defining_term(),

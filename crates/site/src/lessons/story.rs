@@ -136,5 +136,5 @@ pub(super) fn article(content: &Content) -> Result<String> {
 
 pub(super) fn tour(content: &Content) -> Result<String> {
     Ok(render_chapters(content, &content.tour, "tour-about")?
-        + &next_page_link(content.story.name, content.label("tour-story")))
+        + &next_page_link(content.story.name, content.label("welcome-story")))
 }

@@ -40,7 +40,7 @@ impl NextStep {
     /// The text of a link to it.
     pub fn link_text(&self) -> String {
         match self {
-            Self::Lesson(name) if name == story::NAME => label!("tour-story"),
+            Self::Lesson(name) if name == story::NAME => label!("welcome-story"),
             Self::Lesson(_) | Self::PlayNode => label!("lessons-next-lesson"),
             Self::PathEnd => label!("lessons-see-summary"),
         }

@@ -144,7 +144,9 @@ fn with_reduced_motion_every_beat_is_a_still_and_every_decision_has_its_callout(
             }
             visit.click(true);
         }
-        assert!(unit.beats[0].iter().flat_map(|beats| beats.opening.iter().chain(&beats.answer)).eq(&seen));
+        // A chapter that has become a note has no screen of its own.
+        let chapters = unit.beats[0].iter().zip(1..).filter(|&(_, number)| unit.notes.note_chapter != Some(number));
+        assert!(chapters.flat_map(|(beats, _)| beats.opening.iter().chain(&beats.answer)).eq(&seen));
     }
 }
 

@@ -150,7 +150,7 @@ fn check_callout(tab: &BrowserTab, facts: &Facts) -> Option<String> {
     };
     let is_true = match values[..] {
         [price] if has("saved") || has("commit") && has("$") => own.contains(&price) && is_saved(price),
-        [price, have, count, need] if has("copies are needed") => {
+        [price, have, count, need] if has("but I need") => {
             is_saved(price) && have <= stored(price) && count == all && have < need && is_waiting
         }
         [price, have, count] if has("It’s on") && has("enough") => {
@@ -165,9 +165,9 @@ fn check_callout(tab: &BrowserTab, facts: &Facts) -> Option<String> {
                 && entry_term(price) == Some(term)
                 && current == u64::from(status.epoch)
         }
-        [price] if has("I store") => own.last() == Some(&price) && !prices(&before, id).contains(&price),
-        [price, index, ..] if has("I append") => own.get(usize::try_from(index).unwrap() - 1) == Some(&price),
-        [.., have, need] if has("I have") && has("are needed") => {
+        [price] if has("I’ve stored") => own.last() == Some(&price) && !prices(&before, id).contains(&price),
+        [price, index, ..] if has("I’m appending") => own.get(usize::try_from(index).unwrap() - 1) == Some(&price),
+        [.., have, need] if has("I have") && has("but need") => {
             have < need && status.role != RoleKind::Leader && need == all / 2 + 1
         }
         [.., have] if has("votes, and that’s enough") => have > all / 2 && status.role == RoleKind::Leader,
@@ -185,10 +185,8 @@ fn check_callout(tab: &BrowserTab, facts: &Facts) -> Option<String> {
             term == u64::from(status.epoch) && (earlier.epoch < status.epoch || earlier.voted.is_none())
         }
         [candidate, ..] if has("gets my vote") => status.voted?.index() as u64 + 1 == candidate,
-        _ if has("I ask for votes") => status.role == RoleKind::Candidate && status.voted == Some(id),
-        _ if has("I become the primary") => {
-            status.role == RoleKind::Leader && before.status(id)?.role != RoleKind::Leader
-        }
+        _ if has("I’m asking for votes") => status.role == RoleKind::Candidate && status.voted == Some(id),
+        _ if has("I’m taking over") => status.role == RoleKind::Leader && before.status(id)?.role != RoleKind::Leader,
         _ => return None,
     };
     assert!(is_true, "{text} at {}", tab.moment());

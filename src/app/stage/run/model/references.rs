@@ -116,7 +116,7 @@ impl RunContext<'_> {
                 Activity::Compare(_) => "as-2 pair",
                 Activity::Summary => "",
                 _ if story_place.clip.vocabulary >= Vocabulary::Logs => "log",
-                _ if story_place.clip.vocabulary >= Vocabulary::Roles => "votes",
+                _ if story_place.clip.vocabulary >= Vocabulary::Roles && !story_place.story.is_tour() => "votes",
                 _ => "",
             };
             let node_numbers = self.reached_beat().map_or(&[][..], |beat| &beat.nodes);

@@ -115,6 +115,15 @@ fn one_press_brings_one_sentence_at_any_moment_of_playback() {
 }
 
 #[test]
+fn selecting_a_distant_part_shows_its_first_sentence_at_once() {
+    let mut tab = BrowserTab::open("?lesson=tour&chapter=2");
+    for (part, start) in [(5, "The network recovers"), (2, "Bob bids"), (4, "Now a network fault")] {
+        tab.send(card(&tab).progress_segments[part].1.clone());
+        assert!(sentence(&tab).starts_with(start) && tab.page().is_moving(), "{}", sentence(&tab));
+    }
+}
+
+#[test]
 fn released_links_open_the_corresponding_part() {
     let released_beat_counts =
         [("problem", 3), ("roles", 2), ("election", 4), ("write", 3), ("crash", 4), ("partition", 5), ("repair", 4)];

@@ -34,6 +34,7 @@ impl RunControl<'_> {
         if let Some(position) = question_position {
             self.seek(position);
         }
+        self.jump_over_skipped_chapters();
         self.play_beat(0);
         true
     }

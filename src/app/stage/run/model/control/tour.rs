@@ -19,6 +19,14 @@ impl RunControl<'_> {
         passage_and_session.is_some_and(|(passage, session)| !passage.shows_beat_at(session.position()))
     }
 
+    /// The tour's chapters share a run, which must not play through the chapters that the viewer has skipped.
+    pub(super) fn jump_over_skipped_chapters(&mut self) {
+        let Some((story_place, session)) = self.context().story().zip(self.runs.session()) else { return };
+        if story_place.story.is_tour() && session.position() < story_place.clip.start {
+            self.seek(story_place.clip.beats[0].position);
+        }
+    }
+
     /// Plays towards the sentence after the one on display.
     pub(super) fn resume_tour(&mut self) {
         let Some(passage) = self.lesson_player.unfinished_passage() else { return self.go_to_next_chapter() };

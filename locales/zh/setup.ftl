@@ -17,7 +17,7 @@ editor-load-moment = 载入当前状态
 editor-load-start = 载入初始状态
 editor-clear = 清空表格
 editor-delays = 链路延迟
-editor-delays-help = 输入以毫秒为单位的单向延迟、范围（如 10-20），或输入 x 阻断链路。只填写一个方向时，该值适用于两个方向。
+editor-delays-help = 请输入单向延迟（毫秒）或延迟范围（如 10-20），输入 x 则阻断链路。如果只填一个方向，反方向也使用同一个值。
 editor-settings = 设置
 editor-kraft = 在 KRaft 中，所选领导者会在模拟开始时经选举产生，纪元可能因此增加。
 editor-start-anyway = 仍然开始
@@ -26,14 +26,14 @@ editor-share = 分享此表格
 editor-link = 此表格的链接
 editor-return = 编辑表格
 editor-resumed = 这是你之前打开的表格。“载入当前状态”会显示当前模拟的状态，并把这张表格保留为草稿。
-editor-unsaved = 浏览器无法保存此表格。请复制表格链接以保留内容。
-editor-unsaved-paste = 浏览器无法保存此表格。请先确认表格，再复制链接以保留内容。
+editor-unsaved = 浏览器无法保存此表格。请复制表格链接，以免内容丢失。
+editor-unsaved-paste = 浏览器无法保存此表格。请先确认表格，再复制链接，以免内容丢失。
 editor-draft-name = “{ $title }”（{ $count } 个节点）
-editor-cells-too-long = 未粘贴这些单元格：表格将有 { $count } 行，而上限为 { $limit } 行。
-editor-cells-too-wide = 未粘贴这些单元格：它们有 { $count } 列，而此处只能容纳 { $limit } 列。
-editor-status-changed-voters = 该状态来自发生过成员变更或磁盘丢失的模拟，因此不检查多数派。
+editor-cells-too-long = 无法粘贴：粘贴后表格将有 { $count } 行，超过了 { $limit } 行的上限。
+editor-cells-too-wide = 无法粘贴：内容有 { $count } 列，而此处只能容纳 { $limit } 列。
+editor-status-changed-voters = 原模拟中发生过成员变更或磁盘丢失，所以不检查该状态是否满足多数派要求。
 editor-status = { $count ->
-        [0] 未发现问题。这并不证明 Raft 能到达该状态。
+        [0] 未发现问题，但不代表 Raft 一定能运行到该状态。
        *[other] 发现 { $count } 个问题
     }
 
@@ -44,16 +44,16 @@ paste-marked = 解读（选择任一部分可更正）
 paste-result = 得到的表格
 paste-confirm = 确认表格
 paste-pending = 请对照粘贴的文本检查表格，然后确认。
-paste-not-shared = 此表格读取自粘贴的文本。请先在编辑器中确认，再分享。
+paste-not-shared = 此表格是根据粘贴的文本生成的，请先在编辑器中确认再分享。
 paste-reset = 重置解读
-paste-outdated = 旧版本对这段文本的解读不同。确认表格可保留它，也可以重置解读。
+paste-outdated = 旧版本对这段文本的解读与现在不同。要保留原结果，请确认表格；否则请重置解读。
 paste-more-lines = 已读取但未显示的行数：{ $count }
 paste-no-logs = 未找到日志，表格保持不变。请选择一个数字并指定其含义，或每行写一个节点，例如“S1: 1 1 2”。
 paste-too-long = 文本超过 { $limit } MB，表格保持不变。请只粘贴日志。
 paste-unused = 有 { $count } 个数字或角色未使用，第一个是“{ $text }”。
-paste-assumed = 文本没有给出每个条目的任期，缺少的任期已自动补上。
-paste-missing = 粘贴的文本中有些条目没有可读取的任期。请检查日志一列。
-paste-decreasing = 某个日志中的数字变小了，其中一些可能不是任期。
+paste-assumed = 文本中有些条目没写任期，已自动补上。
+paste-missing = 粘贴的文本中，有些条目的任期无法识别，请检查“日志”列。
+paste-decreasing = 有一份日志的数字前大后小，其中有些可能不是任期。
 paste-renumbered = 索引 { $index } 已变为索引 1。
 paste-meaning = “{ $text }”的含义
 paste-mark-unused = 忽略
@@ -113,36 +113,36 @@ finding-delay = 应为 0.1 到 600,000 毫秒的延迟、范围或 x，实际为
 finding-unknown-node = 没有节点“{ $text }”。请输入节点的名称或编号，或用连字符表示未投票。
 finding-too-many-entries = 初始日志最多包含 { $limit } 个条目。
 finding-too-many-nodes = 集群最多包含 { $limit } 个节点。请删除一些行。
-finding-not-elected = 此节点无法赢得选举。请在没有领导者的状态下开始，再打开“可能的结果”查看原因。
+finding-not-elected = 此节点无法当选。请先不设领导者，开始模拟后再打开“可能的结果”查看原因。
 finding-gap = 日志匹配：日志在{ $index } 处不能有空缺。领导者按顺序追加条目；一致性检查保证跟随者存有前一个条目后才接受新条目（§5.3）。
 finding-term-decreases = 日志中的任期不会减小。创建{ $index } 处条目的领导者已持有{ $previous } 的条目，因此不可能仍处于{ $term }（§5.1、§5.3）。
 finding-term-below-log = 任期单调性：此节点持有{ $term } 的条目，因此至少已进入{ $term }（§5.1）。
 finding-prefix = 日志匹配：此节点和 { $other } 在{ $index } 处都有{ $term } 的条目，因此之前的所有条目必须相同（§5.3）。两份日志在{ $first } 处不同，Raft 不可能产生这种状态。
-finding-term-start = 选举安全性与日志匹配：{ $term } 在这里始于{ $index }，在 { $other } 上却始于{ $other_index }。每个任期只有一个领导者，两份日志都必须与该领导者的日志一致（§5.2、§5.3）。
+finding-term-start = 选举安全性与日志匹配：{ $term } 的条目在此节点上从{ $index } 开始，在 { $other } 上却从{ $other_index } 开始。每个任期只有一个领导者，两份日志都必须与该领导者的日志一致（§5.2、§5.3）。
 finding-two-leaders = 选举安全性：{ $other } 已是{ $term } 的领导者（§5.2）。
 finding-own-entry = 领导者只追加：{ $other } 在{ $index } 处有{ $term } 的条目。只有此领导者能创建该条目，而领导者从不删除自己的条目（§5.3）。
-finding-candidate = { $term } 的候选人不可能持有该任期的条目，因为收到该条目会使它成为跟随者（§5.2）。
+finding-candidate = { $term } 的候选人不可能持有该任期的条目，因为它一收到这样的条目就会转为跟随者（§5.2）。
 finding-own-vote = 候选人或领导者必定已投票给自己（§5.2）。
-finding-vote = 这张选票不可能存在，因为 { $other } 从未成为{ $term } 的候选人（§5.2）。
-finding-majority = 多数票规则：可能投票给{ $term } 领导者的节点不足多数。请检查其他节点的任期和选票（§5.2）。
-finding-restriction = 选举限制：{ $term } 的领导者不可能当选，因为太多投票者的日志比它的新（§5.4.1）。
+finding-vote = { $other } 从未成为{ $term } 的候选人，所以不可能得到这一票（§5.2）。
+finding-majority = 多数票规则：{ $term } 的领导者不可能得到过半选票。请检查其他节点的任期和投票记录（§5.2）。
+finding-restriction = 选举限制：{ $term } 的领导者不可能当选，因为日志比它新的投票者太多了（§5.4.1）。
 finding-commit-beyond = 节点的提交位置不能超过自身日志的末尾（图 2）。
 finding-commit-conflict = 状态机安全性：{ $other } 在{ $index } 处提交了不同的条目（§5.4.3）。
-finding-commit-minority = 提交规则：{ $index } 处的条目未存储在多数投票者上，因此不可能已提交（§5.3）。
-finding-commit-lost = 领导者完整性：{ $other } 没有{ $index } 处的条目也能担任领导者，因此该条目不可能已提交（§5.4.2）。
-finding-match = matchIndex 过高：此节点与领导者在{ $index } 处没有相同的条目（§5.3）。
+finding-commit-minority = 提交规则：{ $index } 处的条目还没复制到多数投票者，所以不可能已提交（§5.3）。
+finding-commit-lost = 领导者完整性：{ $other } 即使没有{ $index } 处的条目也能当选，所以该条目不可能已提交（§5.4.2）。
+finding-match = matchIndex 过高：此节点的日志在{ $index } 处与领导者并不匹配（§5.3）。
 
 ## Setup commands
 
-command-set-timeout = { $node } 的选举计时器被设为 { $delay }后到期。
+command-set-timeout = { $node } 的选举计时器已设为 { $delay }后到期。
 command-set-role = { $node } 的角色已手动设置。
-command-set-progress = { $follower } 的 nextIndex 被设为 { $next_index }，matchIndex 被设为 { $match_index }。
+command-set-progress = { $follower } 的 nextIndex 已设为 { $next_index }，matchIndex 已设为 { $match_index }。
 command-number-entries = 初始日志已载入。
 cannot-no-election-timer = { $node } 的选举计时器未运行
 cannot-invalid-edit = 该修改不适用于当前状态
 raft-starts-as-leader = { $node } 以{ $term } 领导者的身份开始运行。
 raft-starts-as-candidate = { $node } 以{ $term } 候选人的身份开始运行并请求投票。
-raft-why-edited = 此角色是自定义初始状态的一部分。
+raft-why-edited = 这个角色是在自定义初始状态时指定的。
 
 ## Forecasts
 
@@ -150,7 +150,7 @@ forecast-show = 演示
 forecast-playing = 暂停模拟即可查看此分析。
 forecast-hidden = 回答问题后即可查看此分析。
 failure-ignored-parameters = 链接中的这一部分无效：{ $detail }
-failure-no-demonstration = 未找到可演示的模拟。请检查是否有丢包的链路或计划中的故障。
+failure-no-demonstration = 没有找到可供演示的模拟。请检查链路是否丢包，或是否预设了故障。
 branch-election = { $node } 发起选举
 branch-overwrite = { $node } 覆盖条目
 outlook = 安全条目
@@ -158,20 +158,20 @@ outlook-subject = { $entries }（{ $term }）：{ $verdict }
 outlook-holders = 存储于 { $nodes }。
 outlook-committed = { $entries }：已提交
 outlook-committed-reason = 只要不丢失磁盘，之后各任期的领导者都会有这些条目（领导者完整性）。
-outlook-no-guarantee = 保护日志的规则被改变、磁盘可能或已经丢失数据，或安全性已被违反，因此已提交的条目可能丢失。
+outlook-no-guarantee = 已提交的条目也可能丢失，原因是修改了保护日志的规则、磁盘会丢或丢过数据，或者已经违反了安全性。
 outlook-lost = { $entry } 已没有任何副本。
 outlook-conflicting = 与已提交的日志冲突
-outlook-conflicting-reason = 保护日志的规则被改变、磁盘可能或已经丢失数据，或安全性已被违反，因此无法保证它不会被提交。
+outlook-conflicting-reason = 冲突的条目仍有可能提交，原因是修改了保护日志的规则、磁盘会丢或丢过数据，或者已经违反了安全性。
 outlook-safe = 安全
-outlook-safe-reason = 尚无节点将其标记为已提交，但选举限制使缺少这些条目的节点无法当选（§5.4.1）。
+outlook-safe-reason = 虽然还没有节点把这些条目标记为已提交，但由于选举限制，缺少这些条目的节点都无法当选（§5.4.1）。
 outlook-overwritable = 可能被覆盖
-outlook-rival = { $node } 没有这些条目也能成为领导者。
+outlook-rival = { $node } 即使没有这些条目，也能成为领导者。
 outlook-leader-lacks = 领导者（{ $node }）没有这些条目。
 outlook-superseded = 永远无法提交
 outlook-superseded-reason = 与之冲突的条目已经提交（§5.4.3）。
 outlook-undetermined = 无法判定
-outlook-unproven-win = 无法确定：安全性已被破坏，Raftwerk 没有找到让该节点当选的办法。
-outlook-undetermined-reason = Raftwerk 既未能证明其安全，也未找到只更换一次领导者的反例。
+outlook-unproven-win = 无法确定：集群已违反安全性，Raftwerk 也没找到让该节点当选的办法。
+outlook-undetermined-reason = Raftwerk 无法证明这些条目安全，但在只更换一次领导者的情况下也没找到反例。
 outlook-more = 仅列出前 { $limit } 组条目。
 
 ## Membership

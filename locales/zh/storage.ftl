@@ -1,30 +1,30 @@
 ### Saved runs, files and exports.
 
-failure-file-unreadable = 无法读取 { $detail }。当前内容未改变。
-failure-saved-file-incomplete = 此 Raftwerk HTML 文件不完整：缺少结尾。请重新下载。未做任何更改。
-failure-saved-file-damaged = 此 Raftwerk HTML 文件中的链接已损坏。请索取新的副本。未做任何更改。
-failure-saved-file-empty = 此 HTML 文件只包含 Raftwerk 本身，没有保存的模拟、课程或作业。未做任何更改。
-failure-saved-file-snapshot = 此文件是浏览器保存的页面快照（MHTML），其中没有 Raftwerk 链接。如需保存为文件，请选择“分享”，再选择“下载为 HTML”。未做任何更改。
-failure-saved-file-too-large = 此 Raftwerk HTML 文件超过 20 MB 的上限，说明它已被改动。请索取新的副本。未做任何更改。
-failure-saved-file-not-alone = 请单独打开 Raftwerk HTML 文件，不要同时选择其他文件。未做任何更改。
+failure-file-unreadable = 无法读取 { $detail }。现有内容未受影响。
+failure-saved-file-incomplete = 此 Raftwerk HTML 文件末尾缺失，请重新下载。现有内容未受影响。
+failure-saved-file-damaged = 此 Raftwerk HTML 文件中的链接已损坏，请让对方重发一份。现有内容未受影响。
+failure-saved-file-empty = 此 HTML 文件只有 Raftwerk 本身，不含已保存的模拟、课程或作业。现有内容未受影响。
+failure-saved-file-snapshot = 此文件是浏览器保存的页面快照（MHTML），不含 Raftwerk 链接。如需保存为文件，请依次选择“分享”和“下载为 HTML”。现有内容未受影响。
+failure-saved-file-too-large = 此 Raftwerk HTML 文件超过了 20 MB 的上限，说明文件改动过，请让对方重发一份。现有内容未受影响。
+failure-saved-file-not-alone = 请单独打开 Raftwerk HTML 文件，不要同时选择其他文件。现有内容未受影响。
 failure-picture = 图片导出失败（{ $detail }）。
 failure-video = 视频导出失败（{ $detail }）。
 failure-video-unsupported = 此浏览器无法录制视频，请改为导出图片。
-failure-worker-blocked = 搜索需要 Web Worker，但本站的安全策略禁止了它（{ $detail }）。请让网站管理员允许使用 Web Worker。
-failure-export-time = 未导出。请在“{ $detail }”中输入秒数，例如 1.5。
-failure-export-empty = 未导出：此时间范围内没有事件。
-failure-export-too-far = 未导出：起点距当前事件超过 100,000 个事件。请先推进模拟再重试。
-failure-export-too-long = 未导出：每次最多 100,000 个事件。请把终点设为第 { $detail } 秒，其余部分另行导出。
-failure-diagram-too-long = 时序图已导出，但超过了 Mermaid 可渲染的 50,000 个字符。请把终点设为第 { $detail } 秒，或调大 Mermaid 的 maxTextSize。
-failure-diagram-too-dense = 时序图已导出，但仅第一毫秒就超过了 Mermaid 可渲染的 50,000 个字符。请调大 Mermaid 的 maxTextSize。
-failure-log-reader-unavailable = 日志未导入：无法下载日志读取程序。首次使用需要网络连接。如果已联网，请更新或刷新页面。
+failure-worker-blocked = 本站的安全策略禁用了 Web Worker（{ $detail }），所以无法搜索。请联系网站管理员解除限制。
+failure-export-time = 无法导出：请在“{ $detail }”中输入秒数，例如 1.5。
+failure-export-empty = 无法导出：此时间范围内没有事件。
+failure-export-too-far = 无法导出：从当前位置到导出起点相隔超过 100,000 个事件。请先推进模拟再重试。
+failure-export-too-long = 无法导出：每次最多导出 100,000 个事件。请把终点设为第 { $detail } 秒，其余部分另行导出。
+failure-diagram-too-long = 时序图已导出，但 Mermaid 最多只能渲染 50,000 个字符，此图已超限。请把终点设为第 { $detail } 秒，或调大 Mermaid 的 maxTextSize。
+failure-diagram-too-dense = 时序图已导出，但 Mermaid 最多只能渲染 50,000 个字符，此图仅第一毫秒的内容就已超限。请调大 Mermaid 的 maxTextSize。
+failure-log-reader-unavailable = 日志读取程序下载失败，无法导入日志。首次使用需要联网；如果已联网，请更新或刷新页面。
 failure-solution-not-saved = 浏览器存储已满，你的解法未能保存。请在此标签页中返回作业，并复制你的结果。
 failure-solution-too-long = 这个解法太长，无法写入作业结果。请用更少的操作重新完成挑战。
 failure-answers-not-saved = 无法在此浏览器中保存你的答案。
 failure-not-deleted = 浏览器无法删除这次模拟。
 failure-log-not-kept = 导入的日志不会保存。如需继续，请重新导入。
 
-saved-earlier-state = 这次模拟还存有更靠后的进度。
+saved-earlier-state = 你还保存过这次模拟后面的进度。
 saved-open-latest = 打开最新状态
 saved-summary = { $branches ->
     [1] { $run }
@@ -39,11 +39,11 @@ saved-confirm-delete = 永久删除
 
 copy-manually = 剪贴板不可用，请手动复制选中的文字：
 link-local = 本地链接：只能在这台电脑上打开。
-link-from-file = 此链接不含网址。把它粘贴到任意一份 Raftwerk 的“课程”搜索框中即可打开。
+link-from-file = 此链接不含网址，粘贴到任意 Raftwerk 页面的“课程”搜索框中即可打开。
 single-file-download = 下载为 HTML
-single-file-about = 单个文件包含完整的 Raftwerk，无需网络即可打开当前内容
+single-file-about = 把 Raftwerk 和当前内容存成一个文件，离线也能打开
 single-file-suggestion = 也可以改为发送 HTML 文件。
 single-file-running = 正在下载……
 single-file-failed = 无法下载 HTML 文件。请检查网络后重试。
-frame-storage = 嵌在其他网站中时，浏览器可能不会保留你的作答，在其他标签页完成的挑战也可能不计入。请从一开始就使用单独的标签页。
+frame-storage = 本页嵌在其他网站中时，浏览器可能不会保存你的作答，在其他标签页完成的挑战也可能不计入结果。请先在单独的标签页中打开，再开始作答。
 copy-blocked-link = 此嵌入页面无法打开新标签页，请复制链接：

@@ -8,18 +8,18 @@ toolbar-split-vote = 全部超时
 toolbar-two-candidates = 两个候选人
 toolbar-tie = 选票瓜分
 toolbar-tie-with-crash = 选票瓜分（使节点 { $node } 崩溃）
-toolbar-no-two-candidates = 现在无法让两个节点在同一任期成为候选人。请先恢复网络、重启节点或使领导者崩溃。
-toolbar-no-tie = 当前无法安排选票瓜分。它需要两个日志最新的候选人，还需要能互相通信的多数派来最终选出领导者。
-toolbar-too-few-timers = 选票瓜分至少需要两个能超时的节点。
+toolbar-no-two-candidates = 现在无法让两个节点在同一任期成为候选人。请先恢复网络、重启节点或让领导者崩溃。
+toolbar-no-tie = 现在无法制造选票瓜分：既要有两个日志足够新的候选人，又要有多数节点互相连通，才能最终选出领导者。
+toolbar-too-few-timers = 至少要有两个节点能超时，才会出现选票瓜分。
 toolbar-split = 分开
 
-toolbar-hint-write = 请选择要写入的领导者。
-toolbar-hint-crash = 请选择要使其崩溃的节点。
-toolbar-hint-crash-or-restart = 选择节点使其崩溃，或选择已崩溃的节点将其重启。
-toolbar-hint-partition = 请选择一侧的节点，或画线圈住它们。
+toolbar-hint-write = 请选择向哪个领导者写入。
+toolbar-hint-crash = 请选择让哪个节点崩溃。
+toolbar-hint-crash-or-restart = 请选择节点：运行中的会崩溃，已崩溃的会重启。
+toolbar-hint-partition = 请点选或圈出要分到同一侧的节点。
 toolbar-hint-selected = 已选择：{ $nodes }。
 toolbar-no-leader = { $node } 无法连接到领导者。请继续播放，直到这一侧选出领导者。
-toolbar-no-reads = KRaft 不处理客户端读取。请切换到 Raft。
+toolbar-no-reads = KRaft 不处理客户端的读请求。如需读取，请切换到 Raft。
 toolbar-one-node = 网络分区至少需要两个节点。请先添加节点。
 
 ## 添加节点
@@ -29,14 +29,14 @@ add-node-first-commit = { $node } 已启动。领导者必须先提交一个本�
 add-node-catch-up = { $node } 正在追赶领导者的日志。
 add-node-configuration = { $node } 已成为投票者，新配置正在提交。
 add-node-full = 一个集群最多有 { $count } 个节点。
-add-node-fixed-voters = 此集群的投票者是固定的。请新建集群以添加节点。
+add-node-fixed-voters = 此集群的投票者是固定的。如需添加节点，请新建集群。
 add-node-static-quorum = 此集群的投票者是固定的。请新建集群，并在“全部设置”中将“仲裁类型”设为“动态”。
 add-node-partitioned = 请先恢复网络，再添加节点。
-add-node-no-quorum = 添加节点需要多数派。请先重启一个投票者。
+add-node-no-quorum = 多数投票者在运行时才能添加节点，请先重启一个投票者。
 add-node-too-long = 此模拟过长，无法添加节点。请新建集群。
-add-node-no-leader = 未添加节点，因为无法选出领导者。
-add-node-no-catch-up = 未添加节点，因为它无法追上领导者。
-add-node-no-commit = 未添加节点，因为领导者无法提交。
+add-node-no-leader = 集群选不出领导者，无法添加节点。
+add-node-no-catch-up = 新节点追不上领导者的日志，添加失败。
+add-node-no-commit = 领导者无法提交日志，未能添加节点。
 
 ## 配置
 
@@ -61,7 +61,7 @@ disks-set-durations = 设置耗时
 disks-stall = 磁盘卡顿时长
 disks-end-stall = 结束卡顿
 disks-data-loss = 数据丢失
-disks-outside-assumptions = Raft 假定磁盘会保留节点已确认的内容。同步间隔大于 0、恢复备份或条目损坏时，这一假定不成立。
+disks-outside-assumptions = Raft 假定节点确认过的数据不会从磁盘上丢失。如果同步间隔大于 0、从备份恢复或条目损坏，这一假定就不再成立。
 disks-sync-interval = 同步间隔
 disks-power-failure = 断电
 disks-back-up = 备份
@@ -79,9 +79,9 @@ disks-queued = { $work }，{ $count } 个排队
 
 ## Actions on one node
 
-toolbar-hint-timeout = 请选择要超时的节点。
+toolbar-hint-timeout = 请选择让哪个节点超时。
 toolbar-hint-node = 请选择一个节点。
-toolbar-no-timer = { $node } 没有运行中的选举计时器，请选择其他节点。
+toolbar-no-timer = { $node } 的选举计时器没有运行，请选择其他节点。
 toolbar-not-applicable = { $node } 现在无法执行此操作，请选择其他节点。
 toolbar-no-messages = 没有传输中的消息，请先点击“下一步”或“播放”。
 toolbar-messages = 选择消息

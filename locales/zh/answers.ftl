@@ -3,13 +3,13 @@
 ## KRaft events
 
 change-observer-does-not-flush = 不把日志刷盘的观察者不能成为投票者
-note-change-uncommitted = { $node } 不再等待这次成员变更提交，并返回错误。记录仍在它的日志里：变更已经生效，但尚未提交。
-note-fetch-to-self = { $node } 把这个 Fetch 发给了自己：为了找到领导者，它随机询问一台引导服务器，而它自己也是其中之一。响应是 NOT_LEADER_OR_FOLLOWER。
-note-message-to-self = { $node } 把这个 Fetch 发给了自己：为了找到领导者，它随机询问一台引导服务器，而它自己也是其中之一。
-note-own-response-ignored = { $node } 寻找领导者时给自己发过 Fetch，现在忽略它的响应。
-note-own-fetch-stale = { $node } 拒绝了寻找领导者时发给自己的过期 Fetch。
+note-change-uncommitted = { $node } 没等到这次成员变更提交，于是返回错误。不过记录仍在日志里，所以变更虽未提交，却已生效。
+note-fetch-to-self = { $node } 寻找领导者时会随机询问一台引导服务器，这次恰好把 Fetch 发给了自己，得到的响应是 NOT_LEADER_OR_FOLLOWER。
+note-message-to-self = { $node } 寻找领导者时会随机询问一台引导服务器，这次恰好把 Fetch 发给了自己。
+note-own-response-ignored = { $node } 寻找领导者时给自己发过 Fetch，现在收到响应，直接忽略。
+note-own-fetch-stale = { $node } 寻找领导者时给自己发过 Fetch，该请求现已过期，所以拒绝处理。
 note-own-fetch-abandoned = { $node } 放弃了寻找领导者时发给自己的 Fetch。
-note-own-backoff-over = { $node } 寻找领导者时给自己发过 Fetch，现在结束了随后的退避。
+note-own-backoff-over = { $node } 寻找领导者时给自己发过 Fetch，随后开始退避，现在退避结束。
 
 ## Fragments
 
@@ -28,61 +28,61 @@ answer-unknown = 原因不明。
 ## Headlines and narration
 
 headline-split-vote = 选票瓜分：没有候选人能在{ $term } 当选。
-headline-pre-vote = { $node } 已有 { $votes } 张预投票，需要 { $need } 张。
-brief-pre-vote-starts = { $node } 超时了。它请求预投票，仍处于{ $term }。
-brief-resignation-ends = { $node } 退位后超时。它进入{ $term }，然后请求预投票。
-brief-pre-vote-won = { $node } 通过了预投票，现在请求{ $term } 的正式投票。
-brief-pre-vote-granted = { $voter } 同意{ $node } 的预投票请求；预投票没有约束力。
+headline-pre-vote = 预投票需要 { $need } 票，{ $node } 已有 { $votes } 票。
+brief-pre-vote-starts = { $node } 超时后发起预投票，但仍留在{ $term }。
+brief-resignation-ends = { $node } 退位后超时，于是进入{ $term } 并发起预投票。
+brief-pre-vote-won = { $node } 赢得预投票，在{ $term } 正式发起选举。
+brief-pre-vote-granted = { $voter } 同意{ $node } 的预投票请求，但这一票没有约束力。
 brief-pre-vote-rejected = { $voter } 拒绝{ $node } 的预投票请求。
-brief-pre-vote-counted = { $node } 收到{ $voter } 的预投票。
-brief-pre-vote-denied = { $node } 得知{ $voter } 拒绝了它的预投票请求。
-brief-elected-jointly = 新旧两组投票者的多数派都选了{ $nodes }。
+brief-pre-vote-counted = { $node } 在预投票中得到{ $voter } 的一票。
+brief-pre-vote-denied = { $node } 得知{ $voter } 拒绝了自己的预投票请求。
+brief-elected-jointly = { $nodes } 在新旧配置中都得票过半，成功当选。
 brief-paused = { $nodes } 已暂停。
 brief-wiped = { $nodes } 以空磁盘重启。
 
 ## Elections
 
-reason-pre-votes = 该节点已有 { $votes } 张预投票，需要 { $need } 张才能发起选举。
-reason-new-disk = 它是观察者：它的新磁盘的目录 ID 不在投票者集合中。
+reason-pre-votes = 预投票要拿到 { $need } 票才能发起选举，该节点已有 { $votes } 票。
+reason-new-disk = 该节点换了磁盘，新的目录 ID 不在投票者集合中，所以只是观察者。
 reason-lacks-majority = 该领导者联系不上{ $nodes } 中的多数派。
 reason-pause-blocks-commit = { $pause }期间，该领导者无法提交新的写入。
-reason-leader-paused = 该节点的领导者（{ $nodes }）已暂停。若计时器先到期，该节点将发起选举。
+reason-leader-paused = 领导者（{ $nodes }）已暂停。该节点如果先超时，就会发起选举。
 answer-pause-blocks-votes = { $pause }期间，该节点得不到足够的选票。
-answer-can-win = 它可以凭{ $nodes } 的选票当选。
-answer-can-win-after = 等{ $after } 超时之后，它可以凭{ $nodes } 的选票当选。
-answer-timer-suppressed = 但只要还能收到{ $leader } 的消息，它就不会超时，而该领导者无法提交。
-answer-timer-cancelled = 该节点的计时器任务已被取消，在计时器重新设置之前不会发起新的选举。
+answer-can-win = 该节点拿到{ $nodes } 的选票就能当选。
+answer-can-win-after = 等{ $after } 超时之后，该节点就能凭{ $nodes } 的选票当选。
+answer-timer-suppressed = 不过，{ $leader } 虽然无法提交，却仍在发消息；该节点只要收得到，就不会超时。
+answer-timer-cancelled = 该节点的计时器任务已取消，要等重新设置计时器后才能发起选举。
 answer-loyal-voters = { $nodes } 会一直等待前任领导者，并拒绝所有预投票。
-answer-stale-leader = 该领导者已过时：{ $leader } 是{ $term } 的领导者。它得知后就会退位。
-answer-deposed-leader = 该领导者已被取代，无法再提交新的{ $entry_word }：{ $nodes } 已进入更高的{ $term_word }。它得知后就会退位。
+answer-stale-leader = { $leader } 已是{ $term } 的领导者，这个旧领导者一旦得知就会退位。
+answer-deposed-leader = { $nodes } 已进入更高的{ $term_word }，所以这个旧领导者无法再提交新{ $entry_word }，得知情况后就会退位。
 answer-unaware = 该节点还不知道自己已是投票者，所以不会发起选举。
 answer-unaware-voters = { $nodes } 还不知道自己已是投票者，会一直等待前任领导者，并拒绝所有预投票。
-answer-can-win-if = { $nodes } 只要选票及时到达，就能当选。
-answer-shutting-down = 它正在关闭，不会再发起新的选举。
+answer-can-win-if = 只要选票及时送达，{ $nodes } 就能当选。
+answer-shutting-down = 该节点正在关闭，不会再发起新的选举。
 answer-no-winner = 现在没有节点能当选。
 answer-no-winner-paused = { $pause }期间，没有节点能当选。
-answer-needs-votes = 它需要 { $need } 票。
-answer-only-votes = 它需要 { $need } 票，只能得到 { $count } 票。
-answer-last-term-lower = 它无法当选：它的日志末尾的{ $word }是 { $term }，比{ $nodes } 的低。
-answer-log-shorter = 它无法当选：它的日志（末尾的{ $word }为 { $term }，长度 { $length }）不如{ $nodes } 的新。
+answer-needs-votes = 该节点需要 { $need } 票才能当选。
+answer-only-votes = 当选需要 { $need } 票，该节点却只能得到 { $count } 票。
+answer-last-term-lower = 该节点日志末尾的{ $word }是 { $term }，比{ $nodes } 的低，所以无法当选。
+answer-log-shorter = 该节点的日志（末尾{ $word }为 { $term }，长度为 { $length }）不如{ $nodes } 的新，所以无法当选。
 answer-new-disks = { $nodes } 丢失磁盘后有了新的目录 ID，不再算作投票者。
-answer-lease-active = { $nodes } 会拒绝它，因为可能仍有领导者在工作。
-answer-too-slow = 与多数派往返一次至少需要 { $trip } 毫秒，而它的超时最长只有 { $timeout } 毫秒。选票到达之前它就会超时。
-answer-joint-old = 联合共识需要两个多数派，现在缺少旧投票者（{ $nodes }）的多数派。下面只统计这些投票者。
-answer-joint-new = 联合共识需要两个多数派，现在缺少新投票者（{ $nodes }）的多数派。下面只统计这些投票者。
+answer-lease-active = { $nodes } 认为领导者可能还在工作，所以不会投票给该节点。
+answer-too-slow = 收到多数派的响应至少要 { $trip } 毫秒，而该节点的选举超时最长只有 { $timeout } 毫秒，所以选票还没到就超时了。
+answer-joint-old = 联合共识要求新旧配置分别过半，而旧配置（{ $nodes }）现在凑不齐多数派。下面只统计旧配置中的投票者。
+answer-joint-new = 联合共识要求新旧配置分别过半，而新配置（{ $nodes }）现在凑不齐多数派。下面只统计新配置中的投票者。
 
 ## Log entries
 
-answer-entry-on = { $entry }（{ $term }）在{ $nodes } 上。
-answer-entry-committed = 它已提交。
-answer-entry-superseded = 它与已提交的日志冲突，永远无法提交。
-answer-entry-conflicts = 它与已提交的日志冲突。
-answer-entry-differs = 领导者（{ $nodes }）没有它，可能将它覆盖。目前还没有与它冲突的内容被提交。
-answer-entry-no-leader = 现在没有领导者来提交它。
-answer-entry-at-risk = 它可能被覆盖：{ $nodes } 没有它也能当选。
-answer-entry-on-winners = 现在能当选的节点都有它。
-answer-entry-older = 它属于之前的{ $term_word }，领导者只能将它与{ $term } 的条目一起提交。
+answer-entry-on = { $entry }（{ $term }）保存在{ $nodes } 上。
+answer-entry-committed = 该条目已提交。
+answer-entry-superseded = 该条目与已提交的日志冲突，永远无法提交。
+answer-entry-conflicts = 该条目与已提交的日志冲突。
+answer-entry-differs = 领导者（{ $nodes }）没有该条目，可能会把它覆盖掉。不过目前还没有提交过与之冲突的条目。
+answer-entry-no-leader = 现在没有领导者，该条目暂时无法提交。
+answer-entry-at-risk = { $nodes } 没有该条目也能当选，所以该条目仍可能被覆盖。
+answer-entry-on-winners = 现在能当选的节点都存有该条目。
+answer-entry-older = 该条目属于之前的{ $term_word }，只能随{ $term } 的条目一起提交。
 answer-can-commit = 仍有可能提交，例如由{ $leader } 担任领导者。
-answer-can-commit-repaired = 仍有可能提交，例如所有节点都运行且连通，并由{ $leader } 担任领导者。
-answer-never-commits = 永远无法提交：持有者的日志会被{ $nodes } 拒绝，因此无法当选。
-answer-commit-undetermined = 没有找到提交的办法，但也不能排除。
+answer-can-commit-repaired = 仍有可能提交，例如让所有节点正常运行、互相连通，再由{ $leader } 担任领导者。
+answer-never-commits = 永远无法提交：存有这段日志的节点得不到{ $nodes } 的选票，都无法当选。
+answer-commit-undetermined = 没有找到提交的办法，但不排除仍有可能提交。

@@ -1,8 +1,8 @@
 ### 磁盘，以及需要时间的工作。
 
-action-sync-blocking = { $node } 此后同步磁盘需要 { $duration }，期间不做其他事。
+action-sync-blocking = { $node } 此后同步磁盘需要 { $duration }，其间无法处理其他工作。
 action-sync-background = { $node } 此后在后台同步磁盘，每次需要 { $duration }。
-action-apply-time = { $node } 此后应用每个{ $entry_word }需要 { $duration }。
+action-apply-time = { $node } 此后每应用一个{ $entry_word }需要 { $duration }。
 action-snapshot-time = { $node } 此后写入快照需要 { $duration }。
 action-no-durations = { $node } 此后同步、应用和写入快照都不耗时。
 action-stall = { $node } 的磁盘卡顿 { $duration }。
@@ -20,42 +20,42 @@ work-entry-range = { $first } 至{ $last }
 work-pending = { $work }结束
 work-pending-fetch = 仅确认已同步记录的 Fetch
 
-note-work-blocks = { $node } 将忙于{ $work }，需要 { $duration }。
+note-work-blocks = { $node } 开始{ $work }，需要 { $duration }，其间无法处理其他工作。
 note-work-in-background = { $node } 开始在后台{ $work }，需要 { $duration }。
-note-work-finished = { $node } 完成{ $work }，用时 { $duration }。
-note-message-queued = { $node } 正忙于{ $work }，来自{ $from } 的消息在队列中等待。
-note-request-queued = { $node } 正忙于{ $work }，该请求在队列中等待。
+note-work-finished = { $node } { $work }完毕，用时 { $duration }。
+note-message-queued = { $node } 正忙于{ $work }，来自{ $from } 的消息只能排队等待。
+note-request-queued = { $node } 正忙于{ $work }，该请求只能排队等待。
 note-queue-full = { $node } 的队列已达到上限 { $limit }，因此丢弃了一条消息或请求。
 note-node-busy = { $node } 正忙于{ $work }，该任务必须等待。
-note-withheld = { $node } 暂缓发送 { $count } 条消息，直到工作完成。
-note-released = { $node } 发出 { $count } 条暂缓的消息。
-note-acknowledged-synced = { $node } 尚未同步{ $entry }，因此只确认它之前的内容。
-note-sync-interrupted = { $node } 丢失了尚未同步的写入。它还没有确认过这些写入。
+note-withheld = { $node } 有 { $count } 条消息要等工作做完才发送。
+note-released = { $node } 发出之前暂缓发送的 { $count } 条消息。
+note-acknowledged-synced = { $node } 还没把{ $entry } 同步到磁盘，所以只确认前面的部分。
+note-sync-interrupted = { $node } 丢失了尚未同步的写入，不过这些写入都还没有对外确认。
 note-backup-restored = { $node } 的磁盘回到 { $time } 时的状态。
 note-backup-lacks = { $node } 的磁盘回到 { $time } 时的状态，丢失了{ $lost }。
-note-no-backup = { $node } 没有备份，因此保持宕机。
+note-no-backup = { $node } 没有备份，所以无法重启。
 note-log-damaged = { $node } 的磁盘丢失了{ $lost }。
-note-entry-not-in-log = { $node } 保持宕机，因为{ $entry } 不在其日志中，或已包含在快照中。
+note-entry-not-in-log = { $entry } 不在日志中，或已并入快照，所以{ $node } 没有重启。
 
 slow-remark = { $cause }。
 slow-stalled = { $nodes } 的磁盘卡顿
 slow-sync = { $nodes } 同步一次磁盘最多需要 { $duration }
 slow-apply = { $nodes } 应用一个{ $entry_word }最多需要 { $duration }
 slow-snapshot = { $nodes } 将快照写入磁盘最多需要 { $duration }
-slow-end-stall = 请结束磁盘卡顿。
+slow-end-stall = 请先让卡顿的磁盘恢复正常。
 slow-shorten-sync = 请缩短同步时间。
 slow-shorten-apply = 请缩短应用时间。
 slow-shorten-snapshot = 请缩短快照时间。
 
 outlook-unproven-during-work = Raftwerk 没有找到让该节点当选的办法。尚未完成的工作仍可能改变投票结果。
 answer-includes-syncs = 其中包括{ $nodes } 同步磁盘的时间。
-answer-stalled-disks = 投票需要等待{ $nodes } 的磁盘结束卡顿。
+answer-stalled-disks = { $nodes } 的磁盘卡住了，恢复后才能投票。
 
 loss-unsynced = { $nodes } 的磁盘丢失了未同步的写入。
 loss-backup = { $nodes } 的磁盘曾从备份恢复。
-loss-damaged = { $nodes } 的磁盘因日志损坏而丢失了日志末尾。
+loss-damaged = { $nodes } 磁盘上的日志损坏，末尾一段已丢失。
 loss-wiped = { $nodes } 的磁盘曾被清空。
-loss-outside-assumptions = 这超出了 Raft 的假设。
+loss-outside-assumptions = Raft 假定这种情况不会发生。
 
 experiment-field-sync-ms = 同步时间（毫秒）
 experiment-sync = 同步 { $ms } 毫秒

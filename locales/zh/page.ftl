@@ -2,7 +2,7 @@
 
 view-millions = { $count } 百万
 view-two-sides = 网络分区将{ $first } 与{ $second } 隔开。
-view-many-sides = 网络被分为 { $count } 个分区。
+view-many-sides = 网络分成了 { $count } 个分区。
 view-route = 从{ $from } 到{ $to }。
 view-to-node = 到{ $node }
 view-connect = 连接到{ $node }
@@ -19,8 +19,8 @@ view-undo-the-delivery = 撤销送达
 view-undo-the-drop = 撤销丢弃
 view-undo-the-hold = 撤销暂扣
 view-behind = 落后 { $count } 条
-view-new-voters = 新投票者：需 { $need } / { $voters }
-view-old-voters = 旧投票者：需 { $need } / { $voters }
+view-new-voters = 新配置：需 { $need } / { $voters }
+view-old-voters = 旧配置：需 { $need } / { $voters }
 view-timeout = 将在 { $time } 超时
 view-side = 所在分区：{ $nodes }
 view-response = 响应

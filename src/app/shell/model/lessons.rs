@@ -16,6 +16,26 @@ use crate::lesson::{Course, LessonStart, StudentResponse, story};
 use crate::raft::ReplicaSet;
 use crate::text::{Failure, Notice};
 
+/// The key in the tab's storage for the beat of an answer that is still playing. The URL names only the beats before a
+/// question, so that a link gives nothing away.
+const ANSWER_BEAT_KEY: &str = "answer-beat.1";
+
+/// What precedes the beat's index in the stored value, so that no other chapter uses it.
+fn answer_beat_prefix(course: &Course) -> String {
+    format!("{}:{}:{}:", course.name(), course.chapter_index(), course.variant())
+}
+
+fn load_answer_beat(course: &Course, environment: &dyn PageEnvironment) -> Option<usize> {
+    environment.tab_item(ANSWER_BEAT_KEY)?.strip_prefix(&answer_beat_prefix(course))?.parse().ok()
+}
+
+fn save_answer_beat(course: &Course, index: Option<usize>, environment: &mut dyn PageEnvironment) {
+    if index != load_answer_beat(course, environment) {
+        let value = index.map(|index| format!("{}{index}", answer_beat_prefix(course)));
+        environment.set_tab_item(ANSWER_BEAT_KEY, &value.unwrap_or_default());
+    }
+}
+
 /// Starts a lesson with its stored answers and attempt.
 pub fn start(page: &mut Page, unit: Unit, mut lesson_start: LessonStart, environment: &mut dyn PageEnvironment) {
     page.prepare_for_lesson();
@@ -51,7 +71,10 @@ pub fn start(page: &mut Page, unit: Unit, mut lesson_start: LessonStart, environ
                     attempt.return_to_revealed_case();
                 }
                 course.guess(response);
-                page.control().seek_to_chapter();
+                match load_answer_beat(course, environment) {
+                    Some(index) => page.control().resume_at_beat(index),
+                    None => page.control().seek_to_chapter(),
+                }
             }
             // The student was working on a task, or has solved it.
             (Some(attempt_session), _) => {
@@ -118,6 +141,8 @@ pub fn save(page: &mut Page, environment: &mut dyn PageEnvironment) {
     let Page { lesson_tracker, school: lesson_player, runs, notice, .. } = page;
     if let Some((course, session)) = lesson_player.lesson().zip(runs.session()) {
         update_record(course, environment);
+        let playing_answer = lesson_player.unfinished_passage().filter(|passage| passage.is_answer);
+        save_answer_beat(course, playing_answer.map(|passage| passage.index), environment);
         lesson_tracker.save_help(course, environment);
         if let Err(failure) = hand_in(course, session, lesson_tracker.owner(), environment) {
             *notice = Some(Notice::Failed(failure));

@@ -85,3 +85,31 @@ fn every_answer_and_attempt_survives_a_reload() {
         }
     }
 }
+
+#[test]
+fn a_reload_skips_no_beat_of_a_question_or_its_answer() {
+    let beat =
+        |tab: &BrowserTab| tab.page().school.unfinished_passage().map(|passage| (passage.is_answer, passage.index));
+    for url in ["?lesson=invent-raft&chapter=21", "?lesson=joint-consensus&chapter=4"] {
+        for choice in 0..3 {
+            let mut tab = BrowserTab::open(url);
+            for is_answer in [false, true] {
+                if is_answer {
+                    tab.send(AppMsg::Key(Key::Shortcut(Shortcut::Digit(choice))));
+                }
+                let last_index = tab.page().school.unfinished_passage().unwrap().beats.len() - 1;
+                // The last of several beats may appear together with the question or the result.
+                for index in 0..last_index.max(1) {
+                    tab.reload();
+                    assert_eq!(beat(&tab), Some((is_answer, index)), "{url}, choice {choice}");
+                    while beat(&tab) == Some((is_answer, index)) {
+                        tab.send(Effect::Lesson(LessonMsg::Next));
+                    }
+                }
+                tab.send(Effect::SkipBeats);
+            }
+            tab.reload();
+            assert_eq!(beat(&tab), None, "a finished answer does not play again: {url}");
+        }
+    }
+}

@@ -213,6 +213,15 @@ impl RunControl<'_> {
         self.show_chapter(/* is_animated */ false);
     }
 
+    /// Plays on from one beat of the chapter's current passage.
+    pub(crate) fn resume_at_beat(&mut self, index: usize) {
+        self.play_to_chapter();
+        if let Some(beat) = self.lesson_player.unfinished_passage().and_then(|passage| passage.beats.get(index)) {
+            self.seek(beat.position);
+            self.play_beat(index);
+        }
+    }
+
     /// Loads the current chapter's run if necessary. Plays to its moment if `is_animated`, and otherwise jumps there.
     pub(crate) fn show_chapter(&mut self, is_animated: bool) {
         (self.lesson_player.beat_index, self.lesson_player.is_paging) = (None, false);

@@ -48,7 +48,7 @@ const PANELS = {
 function selectors(words, isAnswered) {
   const current = words.split(" | ")[0].split(" ").filter((word) => word && !word.startsWith("without-") && word[0] !== (isAnswered ? "<" : ">")).map((word) => word.replace(/^[<>]/, ""));
   return current.flatMap((word) => {
-    if (word.startsWith("as-")) return ".viewpoint .switch";
+    if (word.startsWith("as-")) return ".viewpoint > :is(.switch, b)";
     if (word === "pair") return ".comparison-stage .node .body";
     if (word in CLUSTER || word in PANELS) return CLUSTER[word] ?? PANELS[word];
     if (/^[A-Z]/.test(word)) return `.message[aria-label^="${word}"] .trail`;

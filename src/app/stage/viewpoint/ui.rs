@@ -26,7 +26,11 @@ pub fn viewpoint_bar(run: RunContext<'_>, viewpoint: Viewpoint, on_effect: &Call
     let on_reveal = on_effect.reform(move |is_revealed| Effect::SetViewpoint(Some(Viewpoint { node, is_revealed })));
     Some(html! {
         <div class="toolbar viewpoint">
-            { reveal_switch(node_name, is_revealed, &on_reveal) }
+            if run.required_viewer().is_some() {
+                <b>{ label!("viewpoint-own", node = node_name) }</b>
+            } else {
+                { reveal_switch(node_name, is_revealed, &on_reveal) }
+            }
             if !run.chapter_selects_node() {
                 <Button
                     kind={ButtonKind::Quiet}

@@ -124,7 +124,7 @@ fn each_pair_of_the_lesson_looks_the_same_and_differs_in_the_stated_fact() {
     ];
     for variant in 1..=10 {
         for (chapter, fact) in (2..).zip(facts) {
-            let url = format!("?lesson=what-a-node-knows&chapter={chapter}&variant={variant}");
+            let url = format!("?lesson=what-a-node-knows&chapter={chapter}&variant={variant}&beat=last");
             let mut tab = BrowserTab::open(&url);
             let runs = [tab.page().session().unwrap(), tab.page().beside.as_ref().unwrap().session()];
             assert_eq!(runs.map(fact), [true, false], "{url}");
@@ -201,5 +201,30 @@ fn a_crash_erases_what_a_node_has_heard_and_leaves_the_other_logs_unknown() {
         assert!(others.all(|cell| cell.slot.state == SlotState::Unknown), "seed {seed}");
         let own_end = session.sim().status(replica).unwrap().end_offset;
         assert_eq!((table.spare_columns, table.columns.last().unwrap().last_offset), (0, own_end), "seed {seed}");
+    }
+}
+
+#[test]
+fn no_other_view_opens_until_the_question_is_answered() {
+    for chapter in 2..=5 {
+        let mut tab = BrowserTab::open(&format!("?lesson=what-a-node-knows&chapter={chapter}&beat=last"));
+        let node = tab.page().context().viewer().unwrap();
+        for other in [None, Some(Viewpoint { node, is_revealed: true }), Some(Viewpoint::of(ReplicaId(4)))] {
+            tab.send(Effect::SetViewpoint(other));
+            assert_eq!(tab.page().context().viewer(), Some(node), "chapter {chapter}");
+        }
+        tab.play(Effect::Lesson(LessonMsg::Next));
+        for is_revealed in [false, true] {
+            tab.send(Effect::SetViewpoint(Some(Viewpoint { node, is_revealed })));
+            assert_eq!(tab.page().context().viewer().is_none(), is_revealed, "chapter {chapter}");
+        }
+    }
+}
+
+#[test]
+fn the_story_gives_no_role_to_a_server_that_has_gone_silent() {
+    let tab = BrowserTab::open("?lesson=invent-raft&chapter=10&beat=last");
+    for scene in [tab.page().scene.as_ref(), tab.page().compared_scene()] {
+        assert_eq!(scene.unwrap().nodes.iter().map(|node| node.word).collect::<Vec<_>>(), ["server", "primary"]);
     }
 }

@@ -5,6 +5,7 @@
 
 use super::context::RunContext;
 use super::protocol_view::Pane;
+use crate::app::common::view::table_parts::Withheld;
 use crate::lesson::beat::TaskMark;
 use crate::lesson::story::{Activity, Vocabulary};
 use crate::raft::{ReplicaId, ReplicaSet};
@@ -104,6 +105,11 @@ impl RunContext<'_> {
     /// Whether the current chapter selects the node whose view is shown.
     pub(crate) fn chapter_selects_node(&self) -> bool {
         self.references().is_some_and(|references| references.viewer.is_some())
+    }
+
+    /// The node to whose view the student is confined, because any other would answer the chapter's open question.
+    pub(crate) fn required_viewer(&self) -> Option<ReplicaId> {
+        if self.withheld() == Withheld::Nothing { None } else { self.references()?.viewer }
     }
 
     /// The references of the current chapter; `None` outside a lesson.

@@ -129,9 +129,10 @@ impl SceneSimplifier {
             None | Some(RoleKind::Candidate) => return node.word,
             _ if self.vocabulary == Vocabulary::Server => "story-role-server",
             Some(RoleKind::Leader) => "story-role-primary",
-            // In one node's view, the roles of the others are unknown. Such a node has a word only if it was last heard
-            // as the primary.
-            Some(_) if is_other_node && !node.word.is_empty() => "story-role-primary",
+            // In one node's view, another node has a word only while it is believed to be the primary. Otherwise its
+            // role is unknown.
+            Some(_) if is_other_node && node.word.is_empty() => "story-role-server",
+            Some(_) if is_other_node => "story-role-primary",
             Some(_) => "story-role-backup",
         };
         constant(language().code(), message_id)

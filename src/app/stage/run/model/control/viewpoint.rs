@@ -24,8 +24,8 @@ impl RunControl<'_> {
         self.view_state.viewpoint = viewpoint;
     }
 
-    /// Applies a link's `node` parameter. Leaves the node's view if that node does not exist, or if something is open
-    /// that shows the whole cluster.
+    /// Applies a link's `node` parameter, unless an open question requires another view. Leaves the node's view if that
+    /// node does not exist, or if something is open that shows the whole cluster.
     pub(crate) fn update_viewpoint(&mut self) {
         let Some(node_count) = self.runs.session().map(|session| session.sim().replicas()) else { return };
         if let Some(node_parameter) = self.view_state.requested_viewer.take() {
@@ -40,6 +40,9 @@ impl RunControl<'_> {
                     *self.notice = Some(Notice::Failed(Failure::UnknownNode(reason)));
                 }
             }
+        }
+        if let Some(node) = self.context().required_viewer() {
+            (self.view_state.viewpoint, self.view_state.is_close) = (Some(Viewpoint::of(node)), false);
         }
         let shows_cluster =
             self.view_state.is_close || self.view_state.is_setting_up() || self.view_state.overlay() == Overlay::Why;

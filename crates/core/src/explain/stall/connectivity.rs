@@ -110,8 +110,10 @@ pub(super) fn cause(sim: &Sim) -> Option<Cause> {
         let joint_set = voters
             .both()
             .map(|[old_voters, _]| if unmet_quorum == Voters::new(old_voters) { JointSet::Old } else { JointSet::New });
-        let (running_count, needed_voters) =
-            (running_nodes.intersection(unmet_quorum.all()).len(), intact_voters.intersection(unmet_quorum.all()));
+        let running_count = running_nodes.intersection(unmet_quorum.all()).len();
+        // If the other set would still lack its majority, the repair must cover both.
+        let is_one_set_enough = voters.is_majority(running_nodes.union(unmet_quorum.all()));
+        let needed_voters = intact_voters.intersection(if is_one_set_enough { unmet_quorum } else { voters }.all());
         let repair =
             restart_suggestion(sim, if are_voters_known { needed_voters } else { needed_voters.union(down_nodes) });
         return Some(Cause::TooFewRunning { running_count, needed_count: unmet_quorum.majority(), joint_set, repair });

@@ -124,7 +124,7 @@ test("a proof keeps the legend, and on a phone the current line of its outline",
   await assertInView(await show(t, "?lesson=safety-argument&chapter=4", LAPTOP), LEGEND);
   const page = await show(t, "?lesson=safety-argument&chapter=7", PHONE);
   for (const selector of [LEGEND, ".outline summary"]) await assertInView(page, selector);
-  assert.match(await page.locator(".outline summary").textContent(), /The same\?$/);
+  assert.match(await page.locator(".outline summary").textContent(), /What if the last terms are the same\?$/);
 });
 
 test("the table's columns hold still while votes are cast", async (t) => {

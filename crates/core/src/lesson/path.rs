@@ -9,7 +9,7 @@ pub const PLAY_A_NODE: &str = "play-a-node";
 pub const PLAY_A_NODE_SEED: u64 = 1_515;
 
 /// The chapters that only repeat the story, each as the lesson's name and the chapter's number from 1.
-pub(super) const REPEATED_CHAPTERS: [(&str, usize); 3] = [("who-leads", 4), ("who-leads", 5), ("what-a-node-knows", 2)];
+pub(super) const REPEATED_CHAPTERS: [(&str, usize); 2] = [("who-leads", 4), ("who-leads", 5)];
 /// The chapters whose exercise has the same solution as the challenge that follows it.
 pub(super) const REPEATED_EXERCISES: [(&str, usize); 1] = [("no-answer", 3)];
 

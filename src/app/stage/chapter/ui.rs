@@ -297,7 +297,7 @@ pub fn show_outline(lines: &[Line<'_>]) -> Html {
                 <summary>
                     { label!("lessons-outline-short") }
                     { " " }
-                    <b>{ current_text(lines) }</b>
+                    <b>{ current_text(lines).map(str::to_owned) }</b>
                 </summary>
                 { list }
             </details>

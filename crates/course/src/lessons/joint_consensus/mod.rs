@@ -86,7 +86,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         // Will C_old,new at index 4 be committed without a majority of the old voters?
         Chapter::yes_if(committed_offset(1, 3))
             .in_run(1)
-            .on_screen("entry-4 membership quorums")
+            .on_screen("entry-4 membership >quorums")
             .opening_beats(&[
                 partition_beat.marking_nodes_at_index(&[1], 3),
                 append_beat.marking_nodes_at_index(&[1], 4),
@@ -102,13 +102,16 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         // Will it be committed without a majority of the new voters?
         Chapter::yes_if(committed_offset(1, 3))
             .in_run(2)
-            .on_screen("entry-4 membership quorums partition")
+            .on_screen("entry-4 membership >quorums partition")
             .opening_beats(&[append_beat.marking_nodes(&[5, 6]), append_beat.marking_nodes(&[1, 2, 3])])
             .answer_beats(&[waiting_beat]),
     );
 
     script.idle_briefly();
-    script.heal();
+    // Node 6 stays cut off, so that the picture shows that two new voters are enough.
+    script.partition(&[&[1, 2, 3, 4, 5], &[6]]);
+    script.run_until("node 5's copy of C_old,new", |script| holders(script, 4).contains(&5))?;
+    let stored_beat = script.beat_now().marking_nodes_at_index(&[5], 4);
     script.run_until("the commit of C_old,new", |script| script.commit_index(1) == 4)?;
     let joint_commit_beat = script.decision_after(append_beat.position, 1, Commit, RuleName::OwnTerm)?;
     claim(
@@ -117,13 +120,13 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     )?;
     script.run_until("the end of node 1's leadership", |script| script.role(1) == Some(RoleKind::Follower))?;
     claim(script.commit_index(1) == 5 && script.term(1) == 1, "node 1 steps down because C_new is committed")?;
-    claim(holders(&script, 5).iter().filter(|&&node| node > 3).count() >= 2, "two new voters have C_new")?;
+    claim(holders(&script, 5) == [1, 4, 5], "only the leader and two new voters have C_new")?;
     chapters.push(
-        // Will node 1 remain the leader after C_new is committed?
-        Chapter::yes_if(leads(1))
+        // When will node 1 step down? The first choice would be right if it still led after committing C_new.
+        Chapter::choices(&[leads(1)])
             .in_run(2)
             .on_screen("entry-4 entry-5 membership")
-            .opening_beats(&[joint_commit_beat.clone(), joint_commit_beat.marking_nodes_at_index(&[1], 5)])
+            .opening_beats(&[stored_beat, joint_commit_beat.clone(), joint_commit_beat.marking_nodes_at_index(&[1], 5)])
             .answer_beats(&[script.decision_after(
                 joint_commit_beat.position,
                 1,
@@ -135,6 +138,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.await_all_messages();
     (1..=3).for_each(|node| script.crash(node));
     let crash_beat = script.beat_now().marking_nodes(&[1, 2, 3]);
+    script.heal();
     script.force_timeout(4);
     script.await_all_messages();
     claim(

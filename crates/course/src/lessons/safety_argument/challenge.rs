@@ -116,7 +116,7 @@ pub fn later_term() -> ChallengeSpec {
     LATER_TERM.spec(
         &[Tool::Timeout, Tool::Write],
         vec![leader(ANY_NODE), Is(Entries { node: 5, count: 3 }), Is(EntryTerm { node: 5, offset: 1, term: 2 })],
-        &[ForceTimeout(3), Write(3, 8)],
+        &[ForceTimeout(2), Write(2, 8)],
     )
 }
 

@@ -41,6 +41,44 @@ fn with_delayed_heartbeat(seed: u64) -> Result<(Script, FlightName), String> {
     Ok((script, heartbeat))
 }
 
+/// The run and the beats of the conclusion: x = 8 outlives its leader's term, and commits with an entry of the next.
+fn commit_indirectly(seed: u64) -> Result<(Script, [Beat; 6]), String> {
+    const SURVIVORS: &[u8] = &[1, 2, 4, 5];
+
+    // Unlike the attacks, this run needs heartbeats, which tell the followers what is committed.
+    let mut script = challenge::SAME_TERM.script(seed).configure(|raft| raft.heartbeat_ms = 2_000);
+    script.assign_entry_values();
+    script.perform_steps(challenge::SAME_TERM.setup())?;
+    script.await_heartbeat_round();
+    script.force_timeout(3);
+    script.await_all_messages();
+    claim(script.leaders() == [3] && script.value_of_x(3) == Some(7), "a later leader has x = 7")?;
+    let elected_beat = script.beat_now().marking_nodes_at_index(&[3], 2);
+
+    script.write(3, 8);
+    script.drop_messages(3, &[1, 4, 5]);
+    script.await_all_messages();
+    script.crash(3);
+    let crash_beat = script.beat_now().marking_nodes_at_index(&[2, 3], 3);
+
+    script.force_timeout(2);
+    script.await_all_messages();
+    claim(
+        script.nodes().all(|node| script.log(node) == [1, 2, 3]) && script.commit_index(2) == 2,
+        "every node has x = 8, but it is not committed",
+    )?;
+    let copied_beat = script.beat_now().marking_nodes_at_index(SURVIVORS, 3);
+
+    script.write(2, 9);
+    script.await_all_messages();
+    let commit_beat = script.decision_after(copied_beat.position, 2, Commit, RuleName::OwnTerm)?;
+    script.await_heartbeat_round();
+    claim(SURVIVORS.iter().all(|&node| script.value_of_x(node) == Some(9)), "the state machines agree")?;
+    let safe_beat = script.beat_now().marking_nodes_at_index(SURVIVORS, 3);
+    let applied_beat = script.beat_now().marking_nodes(SURVIVORS);
+    Ok((script, [elected_beat, crash_beat, copied_beat, commit_beat.with_playback_pause(), safe_beat, applied_beat]))
+}
+
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     // The student first selects the majority that stores x = 7, and then the one that votes. The page replaces this run
     // with one built from those choices.
@@ -82,12 +120,12 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .opening_beats(&[
                 commit_beat.clone(),
                 commit_beat.marking_nodes_at_index(&[3], 2),
-                crash_script.beat_now().marking_nodes(&[3]),
+                crash_script.beat_now().marking_nodes_at_index(&[1, 2, 3], 2),
             ])
             .exercise(challenge::crash),
     );
 
-    // An old heartbeat reaches node 3. The question is whether node 3 keeps the entry.
+    // An old heartbeat reaches node 3. Node 3 accepts it and keeps the entry.
     let (mut heartbeat_script, heartbeat) = with_delayed_heartbeat(seed)?;
     let held_beat = heartbeat_script.beat_now();
     claim(
@@ -102,7 +140,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     )?;
     let opening_beats = [held_beat.marking_nodes_at_index(&[3], 2), held_beat.marking_nodes(&[1, 3])];
     chapters.push(
-        Chapter::yes_if(Condition::EntryTerm { node: 3, offset: 1, term: 2 })
+        Chapter::choices(&[Condition::EntryTerm { node: 3, offset: 1, term: 2 }])
             .in_run(3)
             .on_screen("entry-2 <held without-cut_at_conflict")
             .opening_beats(&opening_beats)
@@ -146,7 +184,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .exercise(challenge::same_term),
     );
 
-    let mut later_term_script = prepare_attack(&challenge::LATER_TERM, seed)?;
+    let later_term_script = prepare_attack(&challenge::LATER_TERM, seed)?;
     let setup_beat = later_term_script.beat_now();
     chapters.push(
         Chapter::text()
@@ -159,24 +197,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             ])
             .exercise(challenge::later_term),
     );
-    // For the conclusion, node 3 is elected and writes x = 8.
-    later_term_script.force_timeout(3);
-    later_term_script.await_all_messages();
-    later_term_script.write(3, 8);
-    later_term_script.await_all_messages();
-    later_term_script.await_heartbeat_round();
-    let final_beat = later_term_script.beat_now();
-    claim((2..=5).all(|node| later_term_script.value_of_x(node) == Some(8)), "the state machines agree")?;
-    claim((2..=5).all(|node| later_term_script.log(node) == [1, 2, 3]), "every running node has x = 7")?;
-    chapters.push(Chapter::text().in_run(6).on_screen("entry-1 entry-2 machine without-count_own_term").opening_beats(
-        &[
-            final_beat.marking_nodes_at_index(&[2, 3, 4, 5], 2),
-            final_beat.marking_nodes(&[]).with_playback_pause(),
-            final_beat.marking_nodes_at_index(&[2, 3, 4, 5], 1),
-            final_beat.marking_nodes(&[]),
-            final_beat.marking_nodes(&[2, 3, 4, 5]),
-        ],
-    ));
+
+    let (conclusion_script, beats) = commit_indirectly(seed)?;
+    chapters.push(
+        Chapter::text().in_run(7).on_screen("entry-2 entry-3 machine without-count_own_term").opening_beats(&beats),
+    );
 
     // `in_run` above refers to these scripts by their index.
     PlayedLesson::expect_safe(
@@ -188,6 +213,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             &longer_log_script,
             &same_term_script,
             &later_term_script,
+            &conclusion_script,
         ],
         chapters,
     )

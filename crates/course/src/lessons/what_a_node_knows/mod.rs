@@ -37,12 +37,19 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     const ISOLATE_1_AND_3: Step = Partition(&[&[2, 4, 5], &[1, 3]]);
 
     let start_beat = play_steps(seed, &[])?.beat_now();
-    // Runs 0 and 1: node 3 hears nothing from the leader.
+    // Runs 0 and 1: node 3 hears nothing from the leader, and replaces it.
     let (mut crash_run, mut partition_run) = (play_steps(seed, &[&[Crash(1)]])?, play_steps(seed, &[&[ISOLATE_1]])?);
     crash_run.await_timeout(3)?;
-    let silence_beat = align_times(&mut crash_run, &mut partition_run);
+    let silence_beat = crash_run.beat_now();
+    crash_run.await_win(3)?;
+    align_times(&mut crash_run, &mut partition_run);
+    partition_run.wait_ms(10);
+    partition_run.write(1, 1);
+    crash_run.await_all_messages();
+    let elected_beat = align_times(&mut crash_run, &mut partition_run);
+    claim(partition_run.log(1) == [1] && partition_run.commit_index(1) == 0, "node 1 appends, but cannot commit")?;
     claim(
-        crash_run.role(1).is_none() && partition_run.leaders() == [1],
+        crash_run.role(1).is_none() && partition_run.leaders() == [1, 3],
         "node 1 is down in one run, and leads in the other",
     )?;
 
@@ -110,14 +117,14 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             start_beat.marking_nodes(&[3]),
         ]),
         Chapter::choices_from_text()
-            .on_screen("as-3 pair")
-            .opening_beats(&[silence_beat.marking_nodes(&[3]), silence_beat.marking_nodes(&[3])])
-            .answer_beats(&[silence_beat.marking_nodes(&[1])])
+            .on_screen("as-3 pair log")
+            .opening_beats(&[silence_beat.marking_nodes(&[3]), elected_beat.marking_nodes(&[3])])
+            .answer_beats(&[elected_beat.marking_nodes(&[1])])
             .use_as_thumbnail(),
         Chapter::choices_from_text()
             .in_run(2)
             .on_screen("as-3 pair log")
-            .opening_beats(&[stored_beat.clone(), stored_beat.clone(), stored_beat.marking_nodes_at_index(&[3], 1)])
+            .opening_beats(&[stored_beat.clone(), stored_beat.marking_nodes_at_index(&[3], 1)])
             .answer_beats(&[stored_beat.marking_nodes_at_index(&[1, 5], 1)])
             .exercise(challenge::unannounced_commit),
         Chapter::choices_from_text()

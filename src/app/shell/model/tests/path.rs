@@ -6,11 +6,13 @@ use super::tab::BrowserTab;
 use crate::app::common::model::environment::{PageEnvironment, Slot};
 use crate::app::common::model::next_step::NextStep;
 use crate::app::common::model::route::{Route, Screen};
+use crate::app::panels::protocol_view::model::contents::run_table;
 use crate::app::places::lessons::model::record::LessonStatus;
 use crate::app::shell::model::page::Page;
-use crate::app::stage::chapter::model::outline::{LineState, outline};
+use crate::app::stage::chapter::model::outline::{LineState, current_text, outline};
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected};
 use crate::app::stage::cluster::view::clients::NamedClient;
+use crate::app::stage::node_table::view::columns::LogSpace;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg};
@@ -171,6 +173,22 @@ fn both_sides_of_a_split_configuration_show_their_own_voters() {
 }
 
 #[test]
+fn the_tallies_of_a_joint_configuration_appear_only_with_the_answer() {
+    let note_count = |page: &Page| {
+        let (space, has_votes) = (LogSpace { width_rem: 30.0, is_large: false }, false);
+        run_table(page.context(), page.session().unwrap(), None, space, has_votes).notes.len()
+    };
+    assert_eq!(note_count(BrowserTab::open("?lesson=joint-consensus&chapter=2&beat=last").page()), 0);
+    assert_eq!(note_count(&Visit::at_answer("joint-consensus", 1).page), 1);
+}
+
+#[test]
+fn the_advice_covers_both_voter_sets_if_neither_has_a_majority() {
+    let headline = Visit::at_challenge("joint-consensus").page.narration().unwrap().headline.plain(&[]);
+    assert!(headline.contains("nodes 2, 3, 5"), "{headline}");
+}
+
+#[test]
 fn a_client_shows_what_it_was_told() {
     let mut visit = Visit::new("");
     visit.begin("no-answer", 0, 0);
@@ -202,7 +220,7 @@ fn only_a_student_who_has_finished_the_story_skips_what_repeats_it() {
         skipped.push(all.into_iter().filter(|place| !own.contains(place)).collect::<Vec<_>>());
         assert_ne!(student.record().step_status(lesson), LessonStatus::New);
     }
-    assert_eq!(skipped, [vec![(4, false), (4, true), (5, false)], vec![], vec![(2, false)], vec![(3, true)]]);
+    assert_eq!(skipped, [vec![(4, false), (4, true), (5, false)], vec![], vec![], vec![(3, true)]]);
 }
 
 #[test]
@@ -224,16 +242,27 @@ fn the_outline_states_a_result_only_after_the_chapter_that_establishes_it() {
 }
 
 #[test]
+fn the_folded_outline_shows_the_question_of_the_current_chapter() {
+    for (chapter, question) in [(4, "Could node 3 lose the entry?"), (7, "What if node 5’s last term is later?")] {
+        let mut visit = Visit::new("");
+        visit.begin("safety-argument", chapter, 0);
+        assert_eq!(current_text(&outline(visit.page.context()).unwrap()), Some(question));
+    }
+}
+
+#[test]
 fn the_steps_of_the_argument_are_accepted_only_in_their_order() {
     let mut visit = Visit::new("");
     visit.begin("safety-argument", 8, 0);
     visit.advance_until(|visit| visit.page.school.course().unwrap().ordering().is_some());
     for (placed, start) in
-        ["Take the first", "One of its voters", "That voter", "So the leader", "So all"].into_iter().enumerate()
+        ["Take the first", "One of its voters", "The leader’s log", "If their", "Otherwise", "Either way"]
+            .into_iter()
+            .enumerate()
     {
         let (right, wrong): (Vec<_>, Vec<_>) =
             visit.card().choices.into_iter().partition(|choice| choice.text.starts_with(start));
-        assert_eq!((wrong.len(), outline(visit.page.context()).unwrap().len()), (4 - placed, placed));
+        assert_eq!((wrong.len(), outline(visit.page.context()).unwrap().len()), (5 - placed, placed));
         for rule_change in wrong {
             visit.play(rule_change.effect);
             assert!(visit.card().correction.is_some_and(|text| !text.is_empty()) && !visit.is_solved());

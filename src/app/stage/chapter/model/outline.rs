@@ -20,12 +20,10 @@ pub struct Line<'a> {
     pub is_case: bool,
 }
 
-/// The current line, or else the last result. A case follows the line that it belongs to, which gives it its meaning.
-pub fn current_text(lines: &[Line<'_>]) -> Option<String> {
-    let index = lines.iter().rposition(|line| line.state != LineState::Ahead)?;
-    let Line { text, is_case, .. } = lines[index];
-    let parent = lines[..index].iter().rfind(|line| is_case && !line.is_case);
-    Some(parent.map_or_else(|| text.to_owned(), |parent| format!("{} {text}", parent.text)))
+/// The first open question of the current chapter, or else the last result.
+pub fn current_text<'a>(lines: &[Line<'a>]) -> Option<&'a str> {
+    let last_result = || lines.iter().rfind(|line| line.state == LineState::Established);
+    lines.iter().find(|line| line.state == LineState::Current).or_else(last_result).map(|line| line.text)
 }
 
 /// Whether the student has seen the result of the chapter and of its exercise, with no text or playback left.

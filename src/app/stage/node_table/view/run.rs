@@ -233,10 +233,12 @@ pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
     let logs = RunLogs::new(session).withholding(options.withheld);
     let table = NodeTable::new(wording::words(session), spec, &logs, options.width_rem);
     let check_note = check.map(|check| check_sentence(session, &check));
+    // The two tallies would tell the student what a commit needs.
+    let tallies = joint_consensus_notes(session).into_iter().filter(|_| options.withheld == Withheld::Nothing);
     NodeTable {
         // The last event may have happened at a client, which has no row.
         active_node: session.last_step().first().map(|event| event.replica).filter(|id| id.0 < sim.replicas()),
-        notes: joint_consensus_notes(session).into_iter().chain(check_note).collect(),
+        notes: tallies.chain(check_note).collect(),
         ..table
     }
 }

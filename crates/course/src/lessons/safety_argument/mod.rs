@@ -59,7 +59,8 @@ fn commit_indirectly(seed: u64) -> Result<(Script, [Beat; 6]), String> {
     script.drop_messages(3, &[1, 4, 5]);
     script.await_all_messages();
     script.crash(3);
-    let crash_beat = script.beat_now().marking_nodes_at_index(&[2, 3], 3);
+    // A frame around the uncommitted x = 8 would look like the thick outline of a committed entry.
+    let crash_beat = script.beat_now().marking_nodes(&[3]);
 
     script.force_timeout(2);
     script.await_all_messages();
@@ -67,9 +68,10 @@ fn commit_indirectly(seed: u64) -> Result<(Script, [Beat; 6]), String> {
         script.nodes().all(|node| script.log(node) == [1, 2, 3]) && script.commit_index(2) == 2,
         "every node has x = 8, but it is not committed",
     )?;
-    let copied_beat = script.beat_now().marking_nodes_at_index(SURVIVORS, 3);
+    let copied_beat = script.beat_now().marking_nodes(&[2]);
 
     script.write(2, 9);
+    script.drop_messages(2, &[1]);
     script.await_all_messages();
     let commit_beat = script.decision_after(copied_beat.position, 2, Commit, RuleName::OwnTerm)?;
     script.await_heartbeat_round();

@@ -43,6 +43,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let silence_beat = crash_run.beat_now();
     crash_run.await_win(3)?;
     align_times(&mut crash_run, &mut partition_run);
+    // Node 1 appends x = 1 only after node 3 has won in this run too.
     partition_run.wait_ms(10);
     partition_run.write(1, 1);
     crash_run.await_all_messages();
@@ -118,7 +119,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         ]),
         Chapter::choices_from_text()
             .on_screen("as-3 pair log")
-            .opening_beats(&[silence_beat.marking_nodes(&[3]), elected_beat.marking_nodes(&[3])])
+            .opening_beats(&[silence_beat.marking_nodes(&[3]), silence_beat.marking_nodes(&[3])])
             .answer_beats(&[elected_beat.marking_nodes(&[1])])
             .use_as_thumbnail(),
         Chapter::choices_from_text()

@@ -124,7 +124,7 @@ fn each_pair_of_the_lesson_looks_the_same_and_differs_in_the_stated_fact() {
     ];
     for variant in 1..=10 {
         for (chapter, fact) in (2..).zip(facts) {
-            let url = format!("?lesson=what-a-node-knows&chapter={chapter}&variant={variant}&beat=last");
+            let url = format!("?lesson=what-a-node-knows&chapter={chapter}&variant={variant}");
             let mut tab = BrowserTab::open(&url);
             let runs = [tab.page().session().unwrap(), tab.page().beside.as_ref().unwrap().session()];
             assert_eq!(runs.map(fact), [true, false], "{url}");

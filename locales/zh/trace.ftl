@@ -40,7 +40,7 @@ trace-event-configuration = { $node } 的配置中有 { $count } 个投票者。
 ## Cluster view
 
 trace-no-leader = 没有领导者。
-trace-leader-unknown = 日志中还没有出现领导者。
+trace-leader-unknown = 日志文件中还没有出现领导者。
 trace-outage = 无领导者 { $duration }
 trace-silent = 无响应
 trace-stopped = 已停止
@@ -48,7 +48,7 @@ trace-stopped = 已停止
 ## Election table
 
 trace-elections = 选举
-trace-no-elections = 日志中没有选举。
+trace-no-elections = 日志文件中没有选举记录。
 trace-column-leader = 领导者
 trace-column-time = 当选时间
 trace-column-cause = 原因

@@ -8,11 +8,12 @@ use super::key::{Key, Symbol};
 use super::layout::SceneLayout;
 use super::placement::{Rect, StageArea};
 use super::scene::{Scene, scene};
-use crate::raft::{Family, ReplicaId};
+use crate::raft::{Family, ReplicaId, ReplicaSet};
 use crate::scenario::Run;
 use crate::seeds::sample;
 use crate::session::Session;
 use crate::sim::{Command, Groups};
+use std::rc::Rc;
 
 const fn area(width: f64, height: f64, rem: f64) -> StageArea {
     StageArea { width, height, rem, has_nav: false, has_client: true }
@@ -155,4 +156,28 @@ fn a_lesson_keeps_the_words_of_the_messages_that_it_mentions() {
     };
     assert!(names_request("Both send RequestVote.") && names_request("Both ask for votes."));
     assert!(!names_request("The logs are empty."));
+}
+
+#[test]
+fn a_shared_label_goes_to_the_sender_that_a_lesson_is_about() {
+    let session = contested(Family::PAPER, 5, [1, 3]);
+    for sender in [1, 3].map(ReplicaId) {
+        let (sentence, referenced_nodes) = (Some("It asks for votes.".to_owned()), ReplicaSet::only(sender));
+        let attention = Attention { sentence, referenced_nodes, ..Attention::default() };
+        assert_eq!(words(&session, &SANDBOX, attention), [format!("{sender}: RequestVote")]);
+    }
+}
+
+#[test]
+fn the_newest_quiet_message_gets_the_words_only_if_it_is_a_rejection() {
+    let (mut scene, layout, _) = draw(&contested(Family::PAPER, 3, [0, 1]), &SANDBOX, Attention::default());
+    scene.flights.retain(|flight| flight.from == ReplicaId(0));
+    for is_no in [false, true] {
+        for (flight, is_quiet) in scene.flights.iter_mut().map(Rc::make_mut).zip([true, false]) {
+            (flight.is_quiet, flight.is_no, flight.entries) = (is_quiet, is_quiet && is_no, vec![1]);
+            flight.flight_us.0 = u64::from(is_quiet);
+        }
+        let arrows = Arrows::new(&scene, &layout, 1, &Arrows::default());
+        assert_eq!(arrows.arrows.iter().find(|arrow| arrow.label.is_some()).unwrap().flight.is_quiet, is_no);
+    }
 }

@@ -78,7 +78,9 @@ impl<'a> RunContext<'a> {
             let is_asking = self.has_open_question() && self.lesson_player.unfinished_passage().is_none();
             if is_asking { format!("{statement} {}", course.words().asks) } else { statement.to_owned() }
         });
-        Attention { chosen_messages, latest_messages: latest_messages.collect(), sentence }
+        let node_numbers = self.reached_beat().into_iter().flat_map(|beat| &beat.nodes);
+        let referenced_nodes = node_numbers.map(|node_number| ReplicaId(node_number - 1)).collect();
+        Attention { chosen_messages, latest_messages: latest_messages.collect(), sentence, referenced_nodes }
     }
 
     /// Marks the node that the student chose as the answer.

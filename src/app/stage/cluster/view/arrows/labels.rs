@@ -11,6 +11,7 @@ use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::cluster::view::messages::Flight;
 use crate::app::stage::cluster::view::placement::{Point, Rect, TEXT_REM, distance, float, interpolate};
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::raft::ReplicaSet;
 use crate::sim::FlightName;
 
 /// In units of the font size.
@@ -31,6 +32,8 @@ pub struct Attention {
     pub latest_messages: Vec<MessageId>,
     /// The current sentence of a lesson.
     pub sentence: Option<String>,
+    /// The nodes that the sentence is about. A label that several senders share goes to one of these.
+    pub referenced_nodes: ReplicaSet,
 }
 
 /// The label on one side of a mark. The two overlap a little, so that they read as one shape.
@@ -62,6 +65,7 @@ struct Labeller<'a> {
     arrows: &'a mut [Arrow],
     layout: &'a SceneLayout,
     taken_areas: Vec<Rect>,
+    referenced_nodes: ReplicaSet,
     at_us: u64,
 }
 
@@ -110,11 +114,12 @@ impl Labeller<'_> {
         for (lines, is_short) in text.long_and_short().iter().zip([false, true]) {
             for (&index, side) in indices.iter().flat_map(|index| SIDES.map(|side| (index, side))) {
                 let arrow = &self.arrows[index];
+                let is_unrelated = !self.referenced_nodes.contains(arrow.flight.from);
                 choices.extend(REACHES_REM.iter().enumerate().filter_map(|(reach, reach_rem)| {
                     let mut label = label_at(side, lines, arrow.mark.half_size, font_size);
                     label.rect = label.rect.moved_by((side.0 * reach_rem * rem, side.1 * reach_rem * rem));
                     let hidden = Some(self.hidden_by(&label, arrow)).filter(|&hidden| hidden <= tolerated)?;
-                    Some(((hidden.max(Hidden::OwnLine), is_short, hidden, reach), index, label))
+                    Some(((hidden.max(Hidden::OwnLine), is_unrelated, is_short, hidden, reach), index, label))
                 }));
             }
         }
@@ -134,11 +139,14 @@ pub(super) fn add_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLayo
     // The current message is the newest one. Routine traffic counts only if nothing else is in flight.
     messages.sort_by_cached_key(|(_, flight, _)| {
         let order = attention.latest_messages.iter().rev().position(|&id| id == flight.id());
-        std::cmp::Reverse((flight.held.is_none(), !flight.is_quiet, flight.flight_us.0, order))
+        // Every Fetch response without records is quiet, but a rejection is not routine.
+        let is_routine = flight.is_quiet && !flight.is_no;
+        std::cmp::Reverse((flight.held.is_none(), !is_routine, flight.flight_us.0, order))
     });
     let Some(&(current_index, ..)) = messages.first() else { return };
     messages.sort_by_key(|(_, flight, _)| !is_chosen(flight));
-    let mut labeller = Labeller { arrows, layout, taken_areas: layout.reserved_areas(scene), at_us };
+    let referenced_nodes = attention.referenced_nodes;
+    let mut labeller = Labeller { arrows, layout, taken_areas: layout.reserved_areas(scene), referenced_nodes, at_us };
     let mut shown_texts = Vec::new();
     for (index, flight, text) in &messages {
         // Only its words show that a message is held.

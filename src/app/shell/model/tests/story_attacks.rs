@@ -150,10 +150,10 @@ fn check_callout(tab: &BrowserTab, facts: &Facts) -> Option<String> {
     };
     let is_true = match values[..] {
         [price] if has("saved") || has("commit") && has("$") => own.contains(&price) && is_saved(price),
-        [price, have, count, need] if has("but I need") => {
+        [price, have, count, need] if has("I know it’s on") && has("but I need") => {
             is_saved(price) && have <= stored(price) && count == all && have < need && is_waiting
         }
-        [price, have, count] if has("It’s on") && has("enough") => {
+        [price, have, count] if has("I know it’s on") && has("enough") => {
             is_saved(price) && have <= stored(price) && count == all && !is_waiting
         }
         [price, have] if has("from an earlier term") => {

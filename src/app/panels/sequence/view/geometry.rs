@@ -268,8 +268,11 @@ impl<'a> Diagram<'a> {
         for event in sequence.events.iter().rev() {
             let x = self.x(event.step);
             let tick = if spacing == Spacing::ByTime { language().time(event.at_us) } else { event.step.to_string() };
-            let tick = self.place_text(tick, &[(x, self.size.1 - 0.6 * self.font_size)]);
-            self.ticks.extend(tick);
+            // Simultaneous events share one label.
+            if self.ticks.last().is_none_or(|later_tick| later_tick.text != tick) {
+                let tick = self.place_text(tick, &[(x, self.size.1 - 0.6 * self.font_size)]);
+                self.ticks.extend(tick);
+            }
             if let Some((id, note)) = &event.note {
                 let note = self.place_text(note.clone(), &[(x, self.y(*id) - offset), (x, self.y(*id) + offset)]);
                 self.notes.extend(note);

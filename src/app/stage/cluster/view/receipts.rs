@@ -16,18 +16,21 @@ fn receipt(request: &ClientRequest, sim: &Sim) -> Receipt {
     };
     let has_stale_read = sim.violations().iter().any(|violation| violation.property == Property::LinearizableReads);
     let value_read = if request.want == ClientOperation::Read { request.result } else { None };
+    // A single client is drawn inside the ring, where there is space for one short line.
+    let is_only_client = sim.clients().len() == 1;
     let (response_text, state) = match (request.outcome, value_read) {
         (Outcome::Acknowledged { .. }, Some(value)) if has_stale_read => {
             (label!("receipt-stale", value = language().write(request.key, value)), ReceiptState::Broken)
         }
         (Outcome::Acknowledged { .. }, Some(value)) => (language().write(request.key, value), ReceiptState::Saved),
         (Outcome::Acknowledged { .. }, None) => (label!("client-committed"), ReceiptState::Saved),
+        (Outcome::Waits | Outcome::Asked, _) if is_only_client => {
+            (label!("client-caption-waiting"), ReceiptState::Pending)
+        }
         (Outcome::Waits | Outcome::Asked, _) => (label!("client-no-response-yet"), ReceiptState::Pending),
         (Outcome::Refused, _) => (label!("client-rejected"), ReceiptState::Pending),
         (Outcome::Unknown, _) => (label!("client-unknown"), ReceiptState::Pending),
     };
-    // A single client is drawn inside the ring, where there is space for one line.
-    let is_only_client = sim.clients().len() == 1;
     let lines = if is_only_client {
         vec![label!("receipt-line", asked = request_text, answer = response_text)]
     } else {

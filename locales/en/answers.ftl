@@ -14,11 +14,6 @@ note-own-backoff-over = { $node } ends the backoff after a Fetch that it sent to
 ## Fragments
 
 answer-list = { $list }, { $next }
-answer-nodes = { $count ->
-        [0] no node
-        [one] node { $list }
-       *[other] nodes { $list }
-    }
 answer-join = { $first } { $second }
 answer-about = { $count ->
         [one] { $nodes }: { $answer }

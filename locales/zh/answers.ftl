@@ -14,10 +14,6 @@ note-own-backoff-over = { $node } 寻找领导者时给自己发过 Fetch，随�
 ## Fragments
 
 answer-list = { $list }、{ $next }
-answer-nodes = { $count ->
-        [0] 没有节点
-       *[other] 节点 { $list }
-    }
 answer-join = { $first }{ $second }
 answer-about = { $nodes }：{ $answer }
 pause-clause = { $nodes } 暂停

@@ -39,12 +39,14 @@ impl<'a> Phrases<'a> {
     /// Names a set of nodes, as in "nodes 1, 2 and 3".
     pub fn nodes(self, nodes: ReplicaSet) -> Sentence {
         let mut numbers: Vec<String> = nodes.iter().map(|id| id.to_string()).collect();
-        let last_number = numbers.pop().unwrap_or_default();
-        let text =
-            match numbers.into_iter().reduce(|list, next| label!(for self, "name-list", list = list, next = next)) {
-                Some(other_numbers) => label!(for self, "name-nodes", others = other_numbers, last = last_number),
-                None => label!(for self, "answer-nodes", count = nodes.len(), list = last_number),
-            };
+        let last_number = numbers.pop();
+        let other_numbers =
+            numbers.into_iter().reduce(|list, next| label!(for self, "name-list", list = list, next = next));
+        let text = match (other_numbers, last_number) {
+            (_, None) => label!(for self, "name-no-node"),
+            (None, Some(number)) => label!(for self, "name-node", number = number),
+            (Some(others), Some(last)) => label!(for self, "name-nodes", others = others, last = last),
+        };
         selectable(Referent::Nodes(nodes), text)
     }
 

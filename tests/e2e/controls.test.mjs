@@ -493,7 +493,7 @@ test("figure 7 has the paper's names, and figure 8 says why an entry that three 
   await action(page, "More").click();
   const why = page.locator(".inspector .effect");
   for (let i = 0; i < 300 && !/A majority has/.test(await why.textContent()); i += 1) await stepEvent(page);
-  assert.match(await why.textContent(), /A majority has entry 2, which is from an older term/);
+  assert.match(await why.textContent(), /A majority has entry 2, which is from an earlier term/);
   await other.done();
 });
 

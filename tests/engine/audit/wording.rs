@@ -74,7 +74,8 @@ pub fn audit_event(session: &Session, report: &mut Report) {
             "within the fetch",
             "within an election",
         ];
-        if is_forced && expiry.iter().any(|it| text.contains(it)) || !is_by_hand && text.contains("forced") {
+        let says_forced = text.contains("forced") || text.contains("You timed out");
+        if is_forced && expiry.iter().any(|it| text.contains(it)) || !is_by_hand && says_forced {
             report.fault(session, format!("{field} confuses forced and expired timeouts"), || text);
         }
     }

@@ -15,8 +15,7 @@
 //! `crates/course/src/story` generates the runs in `lessons/story.json`, and the text is in
 //! `lessons/<language>-story.json`.
 //!
-//! The tour, *Raft in three minutes*, is a second [`Story`] with the same pictures. It has one run, and plays by
-//! itself.
+//! The tour, *Raft in three minutes*, is a second [`Story`] with the same pictures. It plays by itself.
 
 mod bidder;
 mod flaw;

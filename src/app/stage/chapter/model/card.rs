@@ -188,7 +188,9 @@ impl LessonChapter<'_> {
             lesson_id: course.is_lesson().then(|| course.name().to_owned()),
             successor: course.notes().successor.clone().filter(|_| course.is_lesson() && index == 0),
             source_link: match course.notes().source.as_slice() {
-                [name, url] if course.words().asks.is_empty() => Some((name.clone(), url.clone())),
+                [name, url] if course.words().asks.is_empty() || course.closing_note().is_some() => {
+                    Some((name.clone(), url.clone()))
+                }
                 _ => None,
             },
             ..Card::default()

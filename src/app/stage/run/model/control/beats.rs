@@ -87,7 +87,8 @@ impl RunControl<'_> {
     }
 
     /// Whether the current beat waits until the reader presses *Continue*. In an embedded figure, only a decisive beat
-    /// does: one that shows a node's decision or, in *Invent Raft*, any from the turning point of the chapter on.
+    /// does: one that shows a node's decision or, in *Invent Raft*, any from the turning point of the chapter on. The
+    /// tour waits only while the viewer is paging through it.
     fn waits_for_reader(&self, passage: Passage<'_>) -> bool {
         if self.is_during_tour() {
             return self.lesson_player.is_paging;

@@ -182,12 +182,15 @@ impl RunControl<'_> {
             && session_and_course.is_some_and(|(session, course)| session.position() < course.target_position(session))
     }
 
-    /// Plays to the current chapter if playback was stopped on the way there, and otherwise to the next one.
+    /// Plays to the current chapter if playback was stopped on the way there, and otherwise to the next one. The tour
+    /// resumes playing by itself.
     pub(crate) fn play_lesson(&mut self) {
         if self.is_before_chapter() && self.lesson_player.unfinished_passage().is_none() {
             *self.notice = None;
             self.play_to_chapter();
         } else if self.is_during_tour() {
+            *self.notice = None;
+            self.view_state.close();
             self.resume_tour();
         } else {
             self.update_lesson(LessonMsg::Next);

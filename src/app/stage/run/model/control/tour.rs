@@ -19,7 +19,7 @@ impl RunControl<'_> {
         passage_and_session.is_some_and(|(passage, session)| !passage.shows_beat_at(session.position()))
     }
 
-    /// The tour's chapters share a run, which must not play through the chapters that the viewer has skipped.
+    /// Most of the tour's chapters share a run, which must not play through those that the viewer has skipped.
     pub(super) fn jump_over_skipped_chapters(&mut self) {
         let Some((story_place, session)) = self.context().story().zip(self.runs.session()) else { return };
         if story_place.story.is_tour() && session.position() < story_place.clip.start {

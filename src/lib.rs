@@ -40,6 +40,7 @@ pub mod reports {
     pub use crate::app::places::what_if::view::needs::action_explanations;
     pub use crate::app::stage::callout::view::content::Callout;
     pub use crate::app::stage::cluster::view::ballot::Ballot;
+    pub use crate::app::stage::narration::view::election::describe_defeat;
     pub use crate::app::stage::steps::view::list::{StepFilter, listed_steps};
 }
 

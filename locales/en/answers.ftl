@@ -30,13 +30,16 @@ answer-unknown = The cause is unknown.
 ## Headlines and narration
 
 headline-split-vote = Split vote: no candidate can win the election for { $term }.
-headline-pre-vote = { $node } has { $votes } { $votes ->
-        [one] pre-vote
-       *[other] pre-votes
-    }; { $need } { $need ->
-        [one] is
-       *[other] are
-    } needed.
+headline-pre-vote = { $votes ->
+        [0] { $node } has no pre-votes yet; it needs { $need }.
+       *[other] { $node } has { $votes } { $votes ->
+            [one] pre-vote
+           *[other] pre-votes
+        }; { $need } { $need ->
+            [one] is
+           *[other] are
+        } needed.
+    }
 brief-pre-vote-starts = { $node } times out. It requests pre-votes and stays in { $term }.
 brief-resignation-ends = { $node } times out after resigning. It enters { $term } and then requests pre-votes.
 brief-pre-vote-won = { $node } won the pre-vote. It now requests votes in { $term }.

@@ -1,7 +1,7 @@
 ### Counterparts of the messages that a changed rule makes false. `src/text/changed_rules.rs` lists the suffixes.
 
-callout-voted--kept-vote = Changed rule: my vote for node { $node } still counts in { $term }.
-callout-voted-for-self--kept-vote = Changed rule: my vote for myself still counts in { $term }.
+callout-voted--kept-vote = Under the changed rule, my vote for node { $node } still stands in { $term }.
+callout-voted-for-self--kept-vote = Under the changed rule, my vote for myself still stands in { $term }.
 callout-enough-votes--quorum = I have { $tally }, which is a quorum.
 callout-replicated--quorum = A quorum has it, and it’s from my current { $term_word }.
 callout-replicated--unverified-match = I assume enough nodes have it, and it’s from my current { $term_word }.
@@ -20,7 +20,7 @@ raft-older-term--quorum = A commit quorum has the entry at { $index }, but that 
 because-older-term--quorum = A commit quorum has { $entry }, which is from an earlier { $term_word }, so counting replicas does not prove that it is safe. To commit it, { $leader } must commit the first { $entry_word } of its own { $term_word }, at { $start }.
 answer-too-slow--quorum = A round trip to an election quorum takes at least { $trip } ms, but this node’s election timeout is at most { $timeout } ms. The node times out before the votes arrive.
 violated-high-watermark-on-majority--quorum = A leader committed data that was not stored on a commit quorum of the voters.
-headline-replicated--quorum = { $write } is on { $nodes }, a commit quorum.
+headline-replicated--quorum = { $write } is on { $nodes }, which is a commit quorum.
 headline-mixed-replicated--quorum = { $write } is on { $count } nodes, including a commit quorum of the voters.
 brief-elected-alone--quorum = The node’s own vote is an election quorum.
 brief-bare-quorum--quorum = { $node } is down. That leaves { $left } { $left ->
@@ -81,6 +81,10 @@ brief-committed-entry--observers = Counting observers, enough nodes have { $entr
 brief-committed--self-count = Counting the leader, enough nodes have the write. It is committed.
 brief-committed-entry--self-count = Counting the leader, enough nodes have { $entry }. It is committed.
 raft-older-term--on-all = The entry at { $index } is on enough nodes but is from { $term }. It commits with an entry from { $current }, or once every node has all of { $node }’s earlier entries.
+headline-older-term--on-all = { $write } is on { $nodes }, but it is from an earlier { $term_word } and may have to wait for a newer entry.
+headline-only-non-voters--self-count = { $write } has not reached a voter yet.
+headline-only-non-voters--observers = { $write } has not reached a voter yet.
+headline-joint-older-term--on-all = { $write } is on enough old and new voters, but it is from an earlier { $term_word } and may have to wait for a newer entry.
 because-older-term--on-all = { $entry } is on enough nodes but is from an earlier { $term_word }. It commits with { $leader }’s { $entry_word } at { $start }, or once every node has the whole log before that.
 answer-entry-older--on-all = It is from an earlier { $term_word }. It commits with an entry from { $term }, or once every node has all of the leader’s earlier entries.
 raft-commit-learned--unverified-commit = { $node } advances its commitIndex to { $index } without knowing that its { GLOSSARY("log", "log") } matches the leader’s.

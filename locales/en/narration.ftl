@@ -8,14 +8,14 @@ violated-leader-completeness = A new leader lacks a committed { $entry_word }.
 violated-state-machine-safety = Different { $entries_word } were committed at the same { $index_word }.
 violated-same-state = Two state machines differ after applying the same number of { $entries_word }.
 violated-discarded = { $node } discarded the committed { $entry }, leaving it on too few voters.
-violated-monotonic-epoch = A node’s { $term_word } decreased.
-violated-monotonic-commit = A node’s { $commit_word } decreased.
+violated-monotonic-epoch = A node went back to an earlier { $term_word }.
+violated-monotonic-commit = A node’s { $commit_word } went backwards.
 violated-high-watermark-on-majority = A leader committed data that was not stored on a majority of the voters.
 violated-leader-high-watermark = A leader’s { $commit_word } is below an earlier leader’s.
 violated-linearizable-reads = A client read a stale value.
 violated-exactly-once = A retried command was applied twice.
 
-headline-violation = { $violation } Safety is violated.
+headline-violation = { $violation } That is a safety violation.
 headline-committed = { $write } is committed.
 headline-lost-after-heal = { $write } will be lost when the partition heals.
 headline-will-be-lost = { $write } will be lost.
@@ -34,13 +34,16 @@ headline-enough-votes = { $candidate } has { $votes } { $votes ->
         [one] vote
        *[other] votes
     }.
-headline-candidate = { $candidate } is a candidate with { $votes } { $votes ->
-        [one] vote
-       *[other] votes
-    }; { $need } { $need ->
-        [one] is
-       *[other] are
-    } needed.
+headline-candidate = { $votes ->
+        [0] { $candidate } is a candidate with no votes yet; it needs { $need }.
+       *[other] { $candidate } is a candidate with { $votes } { $votes ->
+            [one] vote
+           *[other] votes
+        }; { $need } { $need ->
+            [one] is
+           *[other] are
+        } needed.
+    }
 headline-candidates = { $candidates } are candidates. Each needs { $need } { $need ->
         [one] vote
        *[other] votes
@@ -61,18 +64,19 @@ election-requests-pre-votes = { $nodes } { $count ->
 election-cannot-win = { $node } cannot win { $term }: { $reasons }.
 election-cannot-win-pre-vote = { $node } cannot win this pre-vote: { $reasons }.
 election-paused = { $nodes } cannot win while { $pause }.
-election-paused-and = { $node } cannot win { $term } while { $pause }, because { $reasons }.
+election-paused-and = { $node } cannot win { $term } while { $pause }; as for the other voters, { $reasons }.
 election-logs-behind = { $nodes } cannot win: too many voters have more up-to-date logs.
 election-too-few-left = { $nodes } cannot win: there are not enough votes left.
 election-list = { $list }, { $next }
 election-and = { $first }, and { $second }
 election-log-behind = too many voters have more up-to-date logs
+election-rival-ahead = too many votes have gone to { $rival }
 election-voted-for = { $nodes } voted for { $rival }
 election-voted-for-self = { $nodes } voted for { $count ->
         [one] itself
        *[other] themselves
     }
-election-voted-for-others = { $nodes } voted for others
+election-voted-for-others = { $nodes } voted for other candidates
 election-logs-ahead = { $nodes } { $count ->
         [one] has a more up-to-date log
        *[other] have more up-to-date logs
@@ -80,12 +84,12 @@ election-logs-ahead = { $nodes } { $count ->
 election-later-term = { $nodes } { $count ->
         [one] is
        *[other] are
-    } in a later { $term_word }
+    } already in a later { $term_word }
 election-has-leader = { $nodes } still { $count ->
         [one] has
        *[other] have
     } a leader
-election-rejected = { $nodes } rejected it
+election-rejected = { $nodes } refused to vote for it
 election-down = { $nodes } { $count ->
         [one] is
        *[other] are
@@ -98,7 +102,7 @@ election-paused-without-link = { $nodes } { $count ->
         [one] is
        *[other] are
     } paused and disconnected
-election-silent = no vote is coming from { $nodes }
+election-silent = no vote from { $nodes } will reach it
 repeats-pre-votes-granted = { $nodes } granted { $count } pre-votes in a row.
 repeats-rejections-sent = { $nodes } rejected { $count } requests in a row.
 repeats-rejections-received = { $nodes } got { $count } rejections in a row.
@@ -114,15 +118,11 @@ headline-node-count = { $count ->
        *[other] { $count } nodes
     }
 headline-replicating = { $write } is on { $nodes }; { $need } are needed to commit it.
-headline-older-term = { $write } is on { $nodes } but is from an earlier { $term_word }.
-headline-replicated = { $write } is on { $nodes }, a majority.
+headline-older-term = { $write } is on { $nodes }, but it is from an earlier { $term_word } and cannot commit on its own.
+headline-replicated = { $write } is on { $nodes }, which is a majority.
 headline-voter-count = { $count } { $count ->
         [one] voter
        *[other] voters
-    }
-headline-non-voter-count = { $count } { $count ->
-        [one] non-voter
-       *[other] non-voters
     }
 headline-mixed-count = { $all } { $all ->
         [one] node
@@ -136,18 +136,15 @@ headline-needs-voters = { $write } is on { $nodes }. It must reach { $need } { $
         [one] voter
        *[other] voters
     } to commit.
-headline-voters-older-term = { $write } is on { $nodes }, but is from an earlier { $term_word }.
-headline-joint-replicating = { $write } is on { $old } of { $old_size } old voters and { $new } of { $new_size } new voters. It needs a majority of each to commit.
+headline-only-non-voters = { $write } has not reached a voter yet, and copies on other nodes do not count.
+headline-joint-replicating = { $write } still has to reach { $shortfall } before it can commit.
 headline-joint-replicated = { $write } is on a majority of both the old and the new voters.
-headline-joint-older-term = { $write } is on a majority of both the old and the new voters but is from an earlier { $term_word }.
-headline-joint-candidate = { $node } is a candidate with { $old } { $old ->
-        [one] vote
-       *[other] votes
-    } from the old voters ({ $old_need } needed) and { $new } from the new ({ $new_need } needed).
-headline-joint-pre-vote = { $node } has { $old } { $old ->
-        [one] pre-vote
-       *[other] pre-votes
-    } from the old voters ({ $old_need } needed) and { $new } from the new ({ $new_need } needed).
+headline-joint-older-term = { $write } is on enough old and new voters, but it is from an earlier { $term_word } and cannot commit on its own.
+headline-joint-candidate = { $node } is a candidate and still needs votes from { $shortfall }.
+headline-joint-pre-vote = { $node } still needs pre-votes from { $shortfall }.
+headline-lacks-old = { $count } more of the old voters
+headline-lacks-new = { $count } more of the new voters
+headline-lacks-both = { $old } more of the old voters and { $new } of the new
 headline-joint-candidates = { $nodes } are candidates.
 headline-leads-alone = { $leader }, the only voter, is the leader in { $term }.
 headline-leads = { $leader } is the leader in { $term }.
@@ -223,9 +220,9 @@ stall-cannot-commit = No new write can commit
 stall-no-leader = Nobody is getting elected
 stall-unstable-leader = Leaders keep getting deposed
 stall-no-commits = Writes are not committing
-stall-while-paused = { $symptom } while { $pause }, because { $cause }.
+stall-while-paused = { $symptom } while { $pause }: { $cause }.
 stall-read = A pending read also needs a majority, so its client has to wait.
-stall-lease-read = A pending read needs a majority or a lease, so its client has to wait.
+stall-lease-read = A pending read has to wait too, since a lease cannot be renewed without a majority.
 
 stall-too-few = { $running ->
         [0] no voter is running

@@ -411,6 +411,7 @@ step-other-inputs = It also handled { $count ->
        *[other] { $count } other messages or timers
     }
 step-both = { $first }. { $second }
+step-reply = { $node } got { $other }’s reply
 step-response = { $rpc } response
 step-timer = { $node }’s timer fired: { $name }
 step-runs-task = { $node } ran a task: { $name }

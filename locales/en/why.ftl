@@ -106,7 +106,7 @@ cause-damaged = { $node } restarts with a damaged log and loses { $entry }.
 cause-unsynced = { $node } loses { $entry } in a crash because it had not synced it to disk yet.
 cause-read = { $node } answers the read with { $result } from its state machine.
 cause-read-stale = { $node } answers the read with { $result } because it has not applied { $entry }.
-cause-term-decreased = { $node } is back in { $term }, although it had already reached a later one; safety is violated.
+cause-term-decreased = { $node } is back in { $term }, although it had already reached a later one; that is a safety violation.
 cause-dropped = { $count } { $count ->
         [one] message is
        *[other] messages are

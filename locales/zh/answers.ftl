@@ -23,8 +23,11 @@ answer-unknown = 原因不明。
 
 ## Headlines and narration
 
-headline-split-vote = 选票瓜分：没有候选人能在{ $term } 当选。
-headline-pre-vote = 预投票需要 { $need } 票，{ $node } 已有 { $votes } 票。
+headline-split-vote = 选票被瓜分了，没有候选人能在{ $term } 当选。
+headline-pre-vote = 预投票需要 { $need } 票，{ $node } { $votes ->
+        [0] 还没有得票
+       *[other] 已有 { $votes } 票
+    }。
 brief-pre-vote-starts = { $node } 超时后发起预投票，但仍留在{ $term }。
 brief-resignation-ends = { $node } 退位后超时，于是进入{ $term } 并发起预投票。
 brief-pre-vote-won = { $node } 赢得预投票，在{ $term } 正式发起选举。

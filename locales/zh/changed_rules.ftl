@@ -1,13 +1,13 @@
 ### Counterparts of the messages that a changed rule makes false. `src/text/changed_rules.rs` lists the suffixes.
 
-callout-voted--kept-vote = 规则已改：我投给节点 { $node } 的票在{ $term } 仍然有效。
-callout-voted-for-self--kept-vote = 规则已改：我投给自己的票在{ $term } 仍然有效。
-callout-enough-votes--quorum = 我有 { $tally }，已达法定人数。
-callout-replicated--quorum = 它的副本数已达法定人数，而且它属于我的当前{ $term_word }。
-callout-replicated--unverified-match = 我假定它的副本已经足够，而且它属于我的当前{ $term_word }。
-callout-earlier-term--quorum = 它的副本已经足够，但它属于{ $term }，不是我的当前{ $term_word }。
-callout-earlier-term--observers = 它的副本已经足够，但它属于{ $term }，不是我的当前{ $term_word }。
-callout-earlier-term--self-count = 它的副本已经足够，但它属于{ $term }，不是我的当前{ $term_word }。
+callout-voted--kept-vote = 按修改后的规则，我之前投给节点 { $node } 的票在{ $term } 仍然有效。
+callout-voted-for-self--kept-vote = 按修改后的规则，我之前投给自己的票在{ $term } 仍然有效。
+callout-enough-votes--quorum = 我拿到了 { $tally }，达到了法定人数。
+callout-replicated--quorum = 它是当前{ $term_word }写入的，副本也够数了。
+callout-replicated--unverified-match = 它是当前{ $term_word }写入的，而且我假定副本已经够数。
+callout-earlier-term--quorum = 副本虽然够了，但它是{ $term } 写入的，不属于当前{ $term_word }。
+callout-earlier-term--observers = 副本虽然够了，但它是{ $term } 写入的，不属于当前{ $term_word }。
+callout-earlier-term--self-count = 副本虽然够了，但它是{ $term } 写入的，不属于当前{ $term_word }。
 
 ## Separate quorum sizes
 
@@ -20,13 +20,13 @@ raft-older-term--quorum = 拥有{ $index } 的条目的节点已达提交法定�
 because-older-term--quorum = 拥有{ $entry } 的节点已达提交法定人数，但它属于之前的{ $term_word }，仅凭副本数不能证明它是安全的。{ $leader } 提交本{ $term_word }的首个{ $entry_word }（{ $start }）时才会一并提交它。
 answer-too-slow--quorum = 与选举法定人数的节点往返一次至少需要 { $trip } 毫秒，而它的超时最长只有 { $timeout } 毫秒。选票到达之前它就会超时。
 violated-high-watermark-on-majority--quorum = 领导者提交了副本数未达提交法定人数的数据。
-headline-replicated--quorum = { $write } 已保存在 { $nodes }上，达到提交法定人数。
+headline-replicated--quorum = { $write } 已写入 { $nodes }，达到了提交所需的法定人数。
 headline-mixed-replicated--quorum = { $write } 已保存在 { $count } 个节点上，其中的投票者已达提交法定人数。
 brief-elected-alone--quorum = 它自己的一票就达到选举法定人数。
 brief-bare-quorum--quorum = { $node } 已宕机。剩余 { $left } 个投票者，刚好达到法定人数。
 brief-committed--quorum = 这次写入的副本数已达提交法定人数，领导者将它提交。
 brief-committed-entry--quorum = { $entry } 的副本数已达提交法定人数，领导者将它提交。
-stall-partitioned--quorum = 无论分区的哪一侧，运行中的投票者都不足以达到法定人数
+stall-partitioned--quorum = 分区的任何一侧都凑不齐法定人数
 stall-disconnected--quorum = 没有哪个投票者能双向连通足够的节点来凑齐法定人数
 stall-isolated-leader--quorum = { $node } 仍是领导者，但能与它双向通信的节点不足提交法定人数
 stall-no-successor--quorum = { $node } 能联系到的节点不足提交法定人数，而新的领导者还没选出
@@ -72,6 +72,10 @@ brief-committed-entry--observers = 算上观察者，{ $entry } 的副本已经�
 brief-committed--self-count = 算上领导者，这次写入的副本已经足够，它已提交。
 brief-committed-entry--self-count = 算上领导者，{ $entry } 的副本已经足够，它已提交。
 raft-older-term--on-all = { $index } 的条目已在足够多的节点上，但它属于{ $term }。它会随{ $current } 的条目提交，或在每个节点都有{ $node } 的全部旧条目后提交。
+headline-older-term--on-all = { $write } 虽已写入 { $nodes }，但它属于之前的{ $term_word }，可能要等新条目一起提交。
+headline-only-non-voters--self-count = { $write } 还没写入任何投票者。
+headline-only-non-voters--observers = { $write } 还没写入任何投票者。
+headline-joint-older-term--on-all = { $write } 在新旧配置中的副本都够了，但它属于之前的{ $term_word }，可能要等新条目一起提交。
 because-older-term--on-all = { $entry } 已在足够多的节点上，但它属于之前的{ $term_word }。它会随{ $leader } 在{ $start } 的{ $entry_word }提交，或在每个节点都有此前的全部日志后提交。
 answer-entry-older--on-all = 它属于之前的{ $term_word }，将与{ $term } 的条目一起提交，或在所有节点都拥有领导者之前的全部条目时提交。
 raft-commit-learned--unverified-commit = { $node } 将 commitIndex 推进到{ $index }，但并未确认自己的{ GLOSSARY("log", "日志") }与领导者一致。

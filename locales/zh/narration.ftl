@@ -8,14 +8,14 @@ violated-leader-completeness = 新领导者缺少已提交的{ $entry_word }。
 violated-state-machine-safety = 同一{ $index_word }上提交了不同的{ $entries_word }。
 violated-same-state = 两个状态机应用了同样多的{ $entries_word }，状态却不同。
 violated-discarded = { $node } 丢弃了已提交的{ $entry }，持有它的投票者已经不够。
-violated-monotonic-epoch = 节点的{ $term_word }回退了。
-violated-monotonic-commit = 节点的提交位置（{ $commit_word }）回退了。
+violated-monotonic-epoch = 有节点退回了之前的{ $term_word }。
+violated-monotonic-commit = 有节点的提交位置（{ $commit_word }）倒退了。
 violated-high-watermark-on-majority = 领导者提交了尚未复制到多数派的数据。
-violated-leader-high-watermark = 领导者的提交位置（{ $commit_word }）低于此前某任领导者。
+violated-leader-high-watermark = 新领导者的提交位置（{ $commit_word }）比之前的领导者还低。
 violated-linearizable-reads = 客户端读到了过期数据。
 violated-exactly-once = 重试的命令被应用了两次。
 
-headline-violation = { $violation }安全性被破坏。
+headline-violation = { $violation }这违反了安全性。
 headline-committed = { $write } 已提交。
 headline-lost-after-heal = 网络恢复后，{ $write } 将会丢失。
 headline-will-be-lost = { $write } 将会丢失。
@@ -23,56 +23,62 @@ headline-lost = { $write } 已丢失。
 headline-leader-in-term = { $node }（{ $term }）
 headline-leaders = 同时有 { $count } 个领导者：{ $list }。
 headline-no-voters = 没有运行中的投票者。
-headline-too-few = 只有 { $left } 个投票者在运行，需要 { $need } 个。
+headline-too-few = 需要 { $need } 个投票者，现在只有 { $left } 个在运行。
 headline-enough-votes = { $candidate } 获得 { $votes } 票。
-headline-candidate = { $candidate } 是候选人，已有 { $votes } 票，需要 { $need } 票。
-headline-candidates = { $candidates } 是候选人，各需 { $need } 票。
+headline-candidate = { $votes ->
+        [0] 候选人{ $candidate } 还没有得票，当选需要 { $need } 票。
+       *[other] 候选人{ $candidate } 目前有 { $votes } 票，当选需要 { $need } 票。
+    }
+headline-candidates = { $candidates } 都是候选人，拿到 { $need } 票才能当选。
 election-can-win = { $nodes } 仍可能当选。
-election-each-needs = 各需要 { $need } 票。
+election-each-needs = 当选需要 { $need } 票。
 election-requests-votes = { $nodes } 正在请求投票。
-election-requests-pre-votes = { $nodes } 正在请求预投票。
+election-requests-pre-votes = { $nodes } 正在进行预投票。
 election-cannot-win = { $node } 无法在{ $term } 当选：{ $reasons }。
 election-cannot-win-pre-vote = { $node } 无法通过这次预投票：{ $reasons }。
 election-paused = { $pause }期间，{ $nodes } 无法当选。
-election-paused-and = { $pause }期间，{ $node } 无法在{ $term } 当选，因为{ $reasons }。
-election-logs-behind = { $nodes } 无法当选：太多投票者的日志比它们的新。
-election-too-few-left = { $nodes } 无法当选：剩下的选票不够。
+election-paused-and = { $reasons }，所以在{ $pause }期间，{ $node } 无法在{ $term } 当选。
+election-logs-behind = { $nodes } 都无法当选：日志比它们新的投票者太多了。
+election-too-few-left = 能争取的选票已经不够，{ $nodes } 这一轮无法当选。
 election-list = { $list }，{ $next }
 election-and = { $first }，{ $second }
-election-log-behind = 太多投票者的日志比它的新
-election-voted-for = { $nodes } 已投给{ $rival }
-election-voted-for-self = { $nodes } 已投给自己
-election-voted-for-others = { $nodes } 已投给其他候选人
+election-log-behind = 日志比它新的投票者太多了
+election-rival-ahead = { $rival } 已经拿走了太多选票
+election-voted-for = { $nodes } 把票投给了{ $rival }
+election-voted-for-self = { $nodes } 把票投给了自己
+election-voted-for-others = { $nodes } 把票投给了别人
 election-logs-ahead = { $nodes } 的日志比它的新
 election-later-term = { $nodes } 已进入更高的{ $term_word }
 election-has-leader = { $nodes } 仍认可现任领导者
-election-rejected = { $nodes } 拒绝了它
+election-rejected = { $nodes } 拒绝给它投票
 election-down = { $nodes } 已宕机
 election-unreachable = { $nodes } 联系不上
 election-paused-without-link = { $nodes } 已暂停且链路不通
-election-silent = 等不到{ $nodes } 的选票
+election-silent = { $nodes } 的选票不会送达
 repeats-pre-votes-granted = { $nodes } 接连同意了 { $count } 个预投票请求。
 repeats-rejections-sent = { $nodes } 接连拒绝了 { $count } 个请求。
 repeats-rejections-received = { $nodes } 接连被拒绝了 { $count } 次。
-repeats-pre-votes-received = { $nodes } 接连收到 { $count } 张预投票。
+repeats-pre-votes-received = { $nodes } 在预投票中接连拿到 { $count } 票。
 repeats-votes-received = { $nodes } 接连收到 { $count } 张选票。
-headline-no-leader = 没有领导者。
+headline-no-leader = 目前没有领导者。
 headline-controller-count = { $count } 个控制器
 headline-node-count = { $count } 个节点
-headline-replicating = { $write } 已保存在 { $nodes }上，需要 { $need } 个才能提交。
-headline-older-term = { $write } 已保存在 { $nodes }上，但它属于之前的{ $term_word }。
-headline-replicated = { $write } 已保存在 { $nodes }上，达到多数派。
+headline-replicating = { $write } 已写入 { $nodes }，要写入 { $need } 个才能提交。
+headline-older-term = { $write } 虽已写入 { $nodes }，但它属于之前的{ $term_word }，不能单独提交。
+headline-replicated = { $write } 已写入 { $nodes }，超过了半数。
 headline-voter-count = { $count } 个投票者
-headline-non-voter-count = { $count } 个非投票者
 headline-mixed-count = { $all } 个节点（其中 { $count } 个是投票者）
 headline-mixed-replicated = { $write } 已保存在 { $count } 个节点上，其中包括过半的投票者。
-headline-needs-voters = { $write } 已保存在 { $nodes }上，需要 { $need } 个投票者才能提交。
-headline-voters-older-term = { $write } 已保存在 { $nodes }上，但它属于之前的{ $term_word }。
-headline-joint-replicating = { $old_size } 个旧投票者中有 { $old } 个保存了 { $write }，{ $new_size } 个新投票者中有 { $new } 个。两组都过半才能提交。
-headline-joint-replicated = { $write } 在新旧两组投票者中都已复制到多数派。
-headline-joint-older-term = { $write } 在新旧两组投票者中都已复制到多数派，但它属于之前的{ $term_word }。
-headline-joint-candidate = { $node } 是候选人，在旧投票者中得到 { $old } 票（需要 { $old_need } 票），在新投票者中得到 { $new } 票（需要 { $new_need } 票）。
-headline-joint-pre-vote = { $node } 正在请求预投票，在旧投票者中得到 { $old } 票（需要 { $old_need } 票），在新投票者中得到 { $new } 票（需要 { $new_need } 票）。
+headline-needs-voters = { $write } 已写入 { $nodes }，要写入 { $need } 个投票者才能提交。
+headline-only-non-voters = { $write } 还没写入任何投票者，其他节点上的副本不算数。
+headline-joint-replicating = { $write } 要在新旧配置中都过半才能提交，目前{ $shortfall }。
+headline-joint-replicated = { $write } 在新旧两个配置中都已复制到多数派。
+headline-joint-older-term = { $write } 在新旧配置中的副本都够了，但它属于之前的{ $term_word }，不能单独提交。
+headline-joint-candidate = 候选人{ $node } 还没凑够选票：{ $shortfall }。
+headline-joint-pre-vote = { $node } 还没通过预投票：{ $shortfall }。
+headline-lacks-old = 旧配置中还差 { $count } 个节点
+headline-lacks-new = 新配置中还差 { $count } 个节点
+headline-lacks-both = 旧配置中还差 { $old } 个节点，新配置中还差 { $new } 个
 headline-joint-candidates = { $nodes } 是候选人。
 headline-leads-alone = { $leader } 是唯一的投票者，也是{ $term } 的领导者。
 headline-leads = { $leader } 是{ $term } 的领导者。
@@ -130,18 +136,24 @@ stall-cannot-commit = 新的写入无法提交
 stall-no-leader = 一直选不出领导者
 stall-unstable-leader = 领导者总是当不长
 stall-no-commits = 写入一直没有提交
-stall-while-paused = { $pause }期间，{ $symptom }，因为{ $cause }。
+stall-while-paused = { $pause }期间，{ $symptom }：{ $cause }。
 stall-read = 读取同样需要多数派，所以客户端只能等待。
-stall-lease-read = 读取需要多数派或租约，所以客户端只能等待。
+stall-lease-read = 没有多数派就无法续租，所以读取也只能等待。
 
 stall-too-few = { $running ->
         [0] 没有投票者在运行
-       *[other] 只有 { $running } 个投票者在运行，需要 { $need } 个
+       *[other] 至少要有 { $need } 个投票者在运行，现在只剩 { $running } 个
     }
-stall-too-few-old = 旧投票者中有 { $running } 个在运行，需要 { $need } 个
-stall-too-few-new = 新投票者中有 { $running } 个在运行，需要 { $need } 个
+stall-too-few-old = { $running ->
+        [0] 旧配置中的投票者都没在运行，而至少需要 { $need } 个
+       *[other] 旧配置中至少要有 { $need } 个投票者在运行，现在只剩 { $running } 个
+    }
+stall-too-few-new = { $running ->
+        [0] 新配置中的投票者都没在运行，而至少需要 { $need } 个
+       *[other] 新配置中至少要有 { $need } 个投票者在运行，现在只剩 { $running } 个
+    }
 stall-lost-disks = { $nodes } 丢失了磁盘，剩余的投票者不足
-stall-partitioned = 无论分区的哪一侧，运行中的投票者都不足以构成多数派
+stall-partitioned = 分区的任何一侧都凑不齐多数派
 stall-disconnected = 没有投票者能与多数派双向通信
 stall-isolated-leader = { $node } 仍是领导者，但无法与多数派双向通信
 stall-no-successor = { $node } 与多数派失去联系，而多数派还没选出新的领导者
@@ -199,7 +211,7 @@ reason-observes-many = 该节点复制日志，但不在 { $count } 个投票者
 reason-observes = 该节点复制日志。只有{ $voters } 可以投票。
 reason-waits = 该节点正在等待领导者。如果先超时，它就会发起选举。
 reason-minority = 该节点联系不上领导者，也联系不上多数派。
-reason-would-lose = 该节点无法当选，因为太多投票者的日志比它的新。
+reason-would-lose = 日志比该节点新的投票者太多了，所以它无法当选。
 reason-resigned = 该节点已退位，正在请投票者选出继任者。
 narration-client-searches = 客户端不知道谁是领导者，所以先尝试{ $node }。点击“播放”，看它如何寻找领导者。
 

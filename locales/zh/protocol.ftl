@@ -392,6 +392,7 @@ step-rejects-request = { $node } 拒绝了{ $other } 的请求
 step-expired-timer = { $node } 处理了到期的计时器
 step-other-inputs = 它还处理了另外 { $count } 个消息或计时器事件
 step-both = { $first }。{ $second }
+step-reply = { $node } 收到{ $other } 的回复
 step-response = { $rpc } 响应
 step-timer = { $node } 的计时器触发：{ $name }
 step-runs-task = { $node } 执行任务：{ $name }

@@ -35,7 +35,7 @@ test("D01 a newcomer sees an election and what causes it, and reads who leads an
   await until(page, "somebody asks", async () => /is a candidate/.test(await headline(page)));
   assert.match(await says(page), /times out and starts/);
   await until(page, "a leader", async () => /^Node \d is the leader in term 1\.$/.test(await headline(page)));
-  assert.match((await page.locator(".callout text").allTextContents()).join(" "), /I win term 1. I have 3 votes, which is a majority/);
+  assert.match((await page.locator(".callout text").allTextContents()).join(" "), /I’ve won term 1. I have 3 votes, which is a majority/);
   const [leader] = await leaders(page);
   assert.equal(leader, `${(await headline(page)).match(/Node \d/)[0]}, leader, term 1`);
   await node(page, leader.match(/\d/)[0]).click();

@@ -98,7 +98,7 @@ test("a failed consistency check marks both entries, and its response names the 
     assert.ok(steps < 40);
     await ask(page, "step");
   }
-  assert.match(await statement.textContent(), /It expects term 6 at index 3, but I have term 5 there/);
+  assert.match(await statement.textContent(), /The leader expects term 6 at index 3, but my entry is from term 5/);
   assert.equal(await page.locator(".slot[data-offset='2'] > .checked").count(), 2);
   await page.locator(".message-label", { hasText: "no match at index 3" }).waitFor();
 });

@@ -40,7 +40,7 @@ test("quorum sizes are safe exactly if they intersect", async (t) => {
   await page.locator(".counterexample .entry").first().waitFor({ timeout: 60_000 });
   assert.equal(await page.locator(".verdict.alarm").count(), 1);
   await button(page, "Step through it").click();
-  assert.match(await headline(page), /Safety is violated/);
+  assert.match(await headline(page), /That is a safety violation/);
   await page.getByText("This run deviates from Raft. 3 to elect, 1 to commit.").waitFor();
 
   await whatIf(page, "Experiment");
@@ -104,7 +104,7 @@ test("the result is wider than the list, and its picture is in view on a laptop"
   assert.equal(await verdict(page), "Unsafe");
   const [cluster, logs, result, list] = await Promise.all([".still", ".counterexample", ".prediction", ".changes"].map((it) => page.locator(it).boundingBox()));
   assert.ok(result.width > 2 * list.width && [cluster, logs].every((it) => it.y + it.height < 650), JSON.stringify({ cluster, logs, result, list }));
-  assert.match(await page.locator(".still .callout").textContent(), /I win term 1/);
+  assert.match(await page.locator(".still .callout").textContent(), /I’ve won term 1/);
 });
 
 test("the current moment has labelled checkboxes, and a sweep lists the nodes by name", async (t) => {

@@ -61,7 +61,7 @@ fn the_headline_names_both_candidates_when_one_is_ahead() {
     while [1, 2].iter().all(|&it| session.sim().votes(id(it)).unwrap().granted.len() == 1) && session.step() {}
     assert_eq!(
         narration(&session, false).headline.plain(&[]),
-        "Node 1 can still win. Node 2 cannot win term 1: node 1 voted for itself, and nodes 3, 4 and 5 voted for node 1."
+        "Node 1 can still win. Node 2 cannot win term 1: too many votes have gone to node 1."
     );
 }
 
@@ -74,7 +74,12 @@ fn figure_8_gives_no_replica_target_for_an_entry_of_an_earlier_term() {
             headlines.push(narration(&session, false).headline.plain(&[]));
         }
     }
-    assert!(headlines.iter().any(|it| it == "y = 2 is on 2 nodes but is from an earlier term."), "{headlines:#?}");
+    assert!(
+        headlines
+            .iter()
+            .any(|it| it == "y = 2 is on 2 nodes, but it is from an earlier term and cannot commit on its own."),
+        "{headlines:#?}"
+    );
     assert!(!headlines.iter().any(|it| it.starts_with("y = 2") && it.contains("to commit")), "{headlines:#?}");
 }
 

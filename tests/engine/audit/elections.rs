@@ -8,8 +8,9 @@ use super::report::{Exemption, Report};
 use super::{disks, pauses, runs};
 use crate::properties::random::{Random, try_apply};
 use crate::seeds::{sample, seeds};
+use raftwerk::outcome::candidate_status::candidate_status;
 use raftwerk::raft::{Family, RoleKind, TimerKind, Traffic, Verdict};
-use raftwerk::reports::Ballot;
+use raftwerk::reports::{Ballot, describe_defeat};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Sim, TraceEventKind};
@@ -56,7 +57,7 @@ const LOG_REASON: &str = "too many voters have more up-to-date logs";
 const REASONS: [(&str, Fact); 12] = [
     ("voted for itself", |sim, voter, candidate, _| rival_vote(sim, voter, candidate) == Some(voter)),
     ("voted for themselves", |sim, voter, candidate, _| rival_vote(sim, voter, candidate) == Some(voter)),
-    ("voted for others", |sim, voter, candidate, _| rival_vote(sim, voter, candidate).is_some()),
+    ("voted for other candidates", |sim, voter, candidate, _| rival_vote(sim, voter, candidate).is_some()),
     ("voted for node", |sim, voter, candidate, text| {
         rival_vote(sim, voter, candidate)
             .is_some_and(|rival| rival != voter && text.ends_with(&format!("for node {rival}")))
@@ -66,13 +67,13 @@ const REASONS: [(&str, Fact); 12] = [
     ("a leader", |sim, voter, candidate, _| {
         has_rejected(sim, voter, candidate) && status(sim, voter).is_some_and(|it| it.leader.is_some())
     }),
-    ("rejected it", |sim, voter, candidate, _| has_rejected(sim, voter, candidate)),
+    ("refused to vote for it", |sim, voter, candidate, _| has_rejected(sim, voter, candidate)),
     (" down", |sim, voter, _, _| status(sim, voter).is_none()),
     ("unreachable", |sim, voter, candidate, _| is_running(sim, voter) && !is_linked(sim, voter, candidate)),
     ("paused and disconnected", |sim, voter, candidate, _| {
         sim.is_paused(id(voter)) && !is_linked(sim, voter, candidate)
     }),
-    ("no vote is coming", |sim, voter, candidate, _| {
+    ("no vote from", |sim, voter, candidate, _| {
         // A late pre-vote looks like a vote, but its sender has not voted in this term.
         sim.status(id(voter)).is_none_or(|it| it.voted != Some(id(candidate)) || it.epoch < term(sim, candidate))
             || !sim.flights().any(|(key, flight)| {
@@ -89,11 +90,14 @@ fn leaves_no_majority(sim: &Sim, candidate: u8, lost: &Nodes) -> bool {
 
 /// Whether the reasons are true, and enough to defeat the candidate without the votes of `paused`.
 fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, paused: &Nodes, report: &mut Report) -> bool {
-    static SUBJECT: LazyLock<Regex> =
-        LazyLock::new(|| Regex::new(r"nodes? [0-9]+(?:(?:, | and )[0-9]+)*|([0-9]+) voters").unwrap());
+    static SUBJECT: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"nodes? [0-9]+(?:(?:, | and )[0-9]+)*").unwrap());
     static CLAUSE_END: LazyLock<Regex> = LazyLock::new(|| Regex::new("([a-z]|node [0-9]+), (?:and )?").unwrap());
     if reasons == LOG_REASON {
         return leaves_no_majority(sim, candidate, &those(sim, |voter| is_ahead(sim, voter, candidate)));
+    }
+    if let Some(rival) = reasons.strip_prefix("too many votes have gone to node ") {
+        let rival = Some(rival.parse().expect("a node"));
+        return leaves_no_majority(sim, candidate, &those(sim, |voter| rival_vote(sim, voter, candidate) == rival));
     }
     let mut lost = paused.clone();
     for clause in CLAUSE_END.replace_all(reasons, "$1\n").lines() {
@@ -101,10 +105,8 @@ fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, paused: &Nodes, repo
         let Some(((words, fact), subject)) = reason.zip(SUBJECT.captures(clause)) else { return false };
         report.reach(words, || reasons.to_owned());
         let fitting = those(sim, |voter| voter != candidate && fact(sim, voter, candidate, clause));
-        let named = subject.get(1).map_or_else(|| named_nodes(&subject[0]), |_| fitting.clone());
-        if !named.is_subset(&fitting)
-            || subject.get(1).is_some_and(|count| count.as_str().parse::<usize>().unwrap() > fitting.len())
-        {
+        let named = named_nodes(&subject[0]);
+        if !named.is_subset(&fitting) {
             return false;
         }
         lost.extend(named);
@@ -231,8 +233,17 @@ fn is_asking(sim: &Sim, node: u8) -> bool {
     has_role(sim, node, RoleKind::Candidate) || has_role(sim, node, RoleKind::Prospective)
 }
 
+/// Checks the reasons that a headline leaves to *Why?*.
+fn has_full_reasons(session: &Session, node: u8, paused: &Nodes, report: &mut Report) -> bool {
+    let Some(status) = status(session.sim(), node) else { return false };
+    let text = describe_defeat(session, status.role, id(node), &candidate_status(session, id(node))).plain(&[]);
+    let text = text.trim_end_matches('.').replace("epoch", "term").replace("; as for the other voters,", ":");
+    explains_defeat(session.sim(), node, text.split_once(": ").map_or("", |(_, reasons)| reasons), paused, report)
+}
+
 /// The kind of a sentence about the nodes, and whether it is true.
-fn judge(sim: &Sim, named: &Nodes, predicate: &str, report: &mut Report) -> Option<(&'static str, bool)> {
+fn judge(session: &Session, named: &Nodes, predicate: &str, report: &mut Report) -> Option<(&'static str, bool)> {
+    let sim = session.sim();
     let all = |test: &dyn Fn(u8) -> bool| named.iter().all(|&node| is_asking(sim, node) && test(node));
     let all_run_as = |role| all(&|node| has_role(sim, node, role) && is_running(sim, node));
     if !predicate.starts_with("cannot win") {
@@ -244,7 +255,7 @@ fn judge(sim: &Sim, named: &Nodes, predicate: &str, report: &mut Report) -> Opti
             _ => None,
         };
     }
-    let (verdict, reasons) = pauses::split_reason(predicate).unwrap_or((predicate, ""));
+    let (verdict, reasons) = predicate.split_once(": ").unwrap_or((predicate, ""));
     let (verdict, paused) = pauses::split_condition(verdict);
     // The verdict has to survive the resume of any node that it does not name.
     let resumed = pauses::resume_others(sim, &paused);
@@ -258,15 +269,16 @@ fn judge(sim: &Sim, named: &Nodes, predicate: &str, report: &mut Report) -> Opti
     let mut explains = |node, reasons| explains_defeat(sim, node, reasons, &paused, report);
     let (kind, is_explained) = match (verdict, reasons) {
         ("cannot win", LOG_REASON) => (3, named.iter().all(|&node| explains(node, LOG_REASON))),
-        ("cannot win", "there are not enough votes left") => (4, true),
-        ("cannot win", "") => (8, is_conditional && (named.len() > 1 || leaves_no_majority(sim, node, &paused))),
+        ("cannot win", "there are not enough votes left") => {
+            (4, named.iter().all(|&node| has_full_reasons(session, node, &paused, report)))
+        }
+        ("cannot win", "") => {
+            (8, is_conditional && named.iter().all(|&node| has_full_reasons(session, node, &paused, report)))
+        }
         _ if has_role(sim, node, RoleKind::Prospective) => {
             (5, verdict == "cannot win this pre-vote" && explains(node, reasons))
         }
-        _ => (
-            if is_conditional { 8 } else { 6 },
-            verdict == format!("cannot win term {}", term(sim, node)) && explains(node, reasons),
-        ),
+        _ => (6, verdict == format!("cannot win term {}", term(sim, node)) && explains(node, reasons)),
     };
     Some((KINDS[kind], have_lost && is_explained))
 }
@@ -303,7 +315,7 @@ pub fn audit_verdicts(session: &Session, text: &str, report: &mut Report) -> boo
         } else {
             SENTENCE.captures(sentence).and_then(|parts| {
                 mentioned.extend(named_nodes(&parts[1]));
-                judge(sim, &named_nodes(&parts[1]), &parts[2], report)
+                judge(session, &named_nodes(&parts[1]), &parts[2], report)
             })
         };
         match verdict {

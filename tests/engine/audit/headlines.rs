@@ -25,6 +25,7 @@ struct Claim<'a> {
 
 /// The leader's copy of the write that a headline names.
 struct Write {
+    /// Whether its term keeps it from being committed by counting copies.
     is_old: bool,
     holders: Nodes,
     voting_holders: Nodes,
@@ -44,8 +45,8 @@ impl Write {
     }
 
     /// Whether more copies would commit it.
-    fn has_target(&self, sim: &Sim) -> bool {
-        !self.has_quorum() && (!self.is_old || counts_older_entries(sim))
+    fn has_target(&self) -> bool {
+        !self.has_quorum() && !self.is_old
     }
 
     fn has_quorum(&self) -> bool {
@@ -80,7 +81,7 @@ impl Claim<'_> {
         let holders = holders(sim, offset, entry);
         let is_uncommitted = status(sim, leader)?.committed.unwrap_or(0) <= offset;
         is_uncommitted.then(|| Write {
-            is_old: entry.epoch < term(sim, leader),
+            is_old: entry.epoch < term(sim, leader) && !counts_older_entries(sim),
             voting_holders: voters_among(sim, leader, &holders),
             holders,
             voter_sets: voter_sets(sim, leader),
@@ -92,10 +93,9 @@ impl Claim<'_> {
     fn counts_copies(&self, write: &Write) -> bool {
         let (phrase, [on_nodes, on_voters]) = (&self.parts[1], [write.holders.len(), write.voting_holders.len()]);
         let is_plain = !phrase.contains("voter");
-        (write.voter_sets.len() == 1 || write.is_old && !is_plain)
+        write.voter_sets.len() == 1
             && match numbers(phrase)[..] {
                 [all, voters] => (all, voters) == (on_nodes, on_voters),
-                [all] if phrase.contains("non-voter") => (all, 0) == (on_nodes, on_voters),
                 // Any node counts only if every node is a voter.
                 [all] => {
                     all == on_nodes
@@ -128,6 +128,28 @@ impl Claim<'_> {
             && self.tally(self.node(), role) == Some((1..self.parts.len()).map(|index| self.number(index)).collect())
     }
 
+    /// Whether the second placeholder says what the old and the new voters lack, given each set's count and quorum.
+    fn is_shortfall(&self, tally: &[usize]) -> bool {
+        let &[old, old_need, new, new_need] = tally else { return false };
+        self.parts[1]
+            == match [old_need.saturating_sub(old), new_need.saturating_sub(new)] {
+                [old, 0] => format!("{old} more of the old voters"),
+                [0, new] => format!("{new} more of the new voters"),
+                [old, new] => format!("{old} more of the old voters and {new} of the new"),
+            }
+    }
+
+    fn lacks_votes(&self, role: RoleKind) -> bool {
+        self.names_all(role) && self.tally(self.node(), role).is_some_and(|tally| self.is_shortfall(&tally))
+    }
+
+    /// Whether the last placeholder says what follows for a write of an earlier term.
+    fn has_consequence(&self) -> bool {
+        let commits_on_all = self.sim.settings().protocol.changes().contains(&"commit_if_on_all");
+        let expected = if commits_on_all { "may have to wait for a newer entry" } else { "cannot commit on its own" };
+        self.parts.last().is_some_and(|part| part == expected)
+    }
+
     fn are(&self, role: RoleKind) -> bool {
         self.nodes(0).len() > 1 && self.names_all(role)
     }
@@ -154,7 +176,7 @@ impl Claim<'_> {
 type Check = fn(&Claim<'_>) -> bool;
 
 /// Terms are called epochs in KRaft; the audit replaces that word first.
-const HEADLINES: [(&str, Check); 22] = [
+const HEADLINES: [(&str, Check); 23] = [
     ("There is no leader.", |it| leaders(it.sim).is_empty()),
     ("{nodes} is the leader in term {n}.", |it| leaders(it.sim) == it.nodes(0) && it.is_term_of(it.node(), 1)),
     ("{nodes}, the only voter, is the leader in term {n}.", |it| {
@@ -171,15 +193,9 @@ const HEADLINES: [(&str, Check); 22] = [
         listed == actual && it.parts[0].replace("Two", "2") == actual.len().to_string()
     }),
     ("{nodes} is a candidate with {n} votes?; {n} (?:is|are) needed.", |it| it.has_tally(RoleKind::Candidate)),
-    (
-        "{nodes} is a candidate with {n} votes? from the old voters \\({n} needed\\) \
-         and {n} from the new \\({n} needed\\).",
-        |it| it.has_tally(RoleKind::Candidate),
-    ),
+    ("{nodes} is a candidate and still needs votes from {*}.", |it| it.lacks_votes(RoleKind::Candidate)),
     ("{nodes} has {n} pre-votes?; {n} (?:is|are) needed.", |it| it.has_tally(RoleKind::Prospective)),
-    ("{nodes} has {n} pre-votes? from the old voters \\({n} needed\\) and {n} from the new \\({n} needed\\).", |it| {
-        it.has_tally(RoleKind::Prospective)
-    }),
+    ("{nodes} still needs pre-votes from {*}.", |it| it.lacks_votes(RoleKind::Prospective)),
     ("{nodes} are requesting pre-votes.", |it| it.are(RoleKind::Prospective)),
     ("{nodes} are candidates. Each needs {n} votes?.", |it| {
         let needs = |&node: &u8| matches!(it.tally(node, RoleKind::Candidate).as_deref(), Some(&[_, need]) if need == it.number(1));
@@ -187,17 +203,23 @@ const HEADLINES: [(&str, Check); 22] = [
     }),
     ("{nodes} are candidates.", |it| it.are(RoleKind::Candidate)),
     ("Split vote: no candidate can win the election for term {n}.", |it| it.is_split()),
-    ("{*} is on {n} of {n} old voters and {n} of {n} new voters. It needs a majority of each to commit.", |it| {
-        let counts = [1, 2, 3, 4].map(|index| it.number(index));
+    ("{*} still has to reach {*} before it can commit.", |it| {
         it.write().is_some_and(|write| {
-            write.has_target(it.sim) && write.counts().iter().flat_map(|set| &set[..2]).eq(&counts)
+            let tally: Vec<_> = write.counts().iter().flat_map(|&[have, _, need]| [have, need]).collect();
+            write.has_target() && it.is_shortfall(&tally)
         })
+    }),
+    ("{*} has not reached a voter yet(, and copies on other nodes do not count|).", |it| {
+        let changes = it.sim.settings().protocol.changes();
+        let counts_others = ["only_voters", "removed_does_not_count"].iter().any(|name| changes.contains(name));
+        it.write().is_some_and(|write| write.voting_holders.is_empty()) && it.parts[1].is_empty() == counts_others
     }),
     ("{*} is on a majority of both the old and the new voters.", |it| {
         it.write().is_some_and(|write| write.voter_sets.len() == 2 && write.has_quorum() && !write.is_old)
     }),
-    ("{*} is on a majority of both the old and the new voters but is from an earlier term.", |it| {
-        it.write().is_some_and(|write| write.voter_sets.len() == 2 && write.has_quorum() && write.is_old)
+    ("{*} is on enough old and new voters, but it is from an earlier term and {*}.", |it| {
+        it.has_consequence()
+            && it.write().is_some_and(|write| write.voter_sets.len() == 2 && write.has_quorum() && write.is_old)
     }),
     ("{*} is on {*}; {n} are needed to commit it.", needs_more_copies),
     ("{*} is on {*}. It must reach {n} voters? to commit.", needs_more_copies),
@@ -206,11 +228,11 @@ const HEADLINES: [(&str, Check); 22] = [
             write.holders.len() == it.number(1) && write.voter_sets.len() == 1 && write.has_quorum() && !write.is_old
         })
     }),
-    ("{*} is on {*}, a majority.", |it| {
+    ("{*} is on {*}, which is a majority.", |it| {
         it.write().is_some_and(|write| it.counts_copies(&write) && write.has_quorum() && !write.is_old)
     }),
-    ("{*} is on {*},? but is from an earlier term.", |it| {
-        it.write().is_some_and(|write| it.counts_copies(&write) && write.is_old)
+    ("{*} is on {n} (?:node|controller)s?, but it is from an earlier term and {*}.", |it| {
+        it.has_consequence() && it.write().is_some_and(|write| write.holders.len() == it.number(1) && write.is_old)
     }),
     ("{*} is committed.", |it| {
         let commits = |node| {
@@ -235,9 +257,8 @@ fn is_unapplied(it: &Claim<'_>) -> bool {
 }
 
 fn needs_more_copies(it: &Claim<'_>) -> bool {
-    it.write().is_some_and(|write| {
-        it.counts_copies(&write) && write.has_target(it.sim) && write.counts()[0][2] == it.number(2)
-    })
+    it.write()
+        .is_some_and(|write| it.counts_copies(&write) && write.has_target() && write.counts()[0][2] == it.number(2))
 }
 
 /// Whether the numbers in the line below the headline are those of one voter set, where it gives a majority.
@@ -289,6 +310,11 @@ pub fn audit(session: &Session, report: &mut Report) {
         Part::Thing(Referent::Entry(offset), _) => Some(*offset),
         _ => None,
     });
+    // The templates have a digit for zero.
+    let text = match text.split_once(" yet; it needs ") {
+        Some((votes, need)) => format!("{}; {}", votes.replace(" no ", " 0 "), need.replace('.', " are needed.")),
+        None => text,
+    };
     let found = TEMPLATES
         .iter()
         .zip(HEADLINES)
@@ -298,7 +324,7 @@ pub fn audit(session: &Session, report: &mut Report) {
         return;
     };
     report.reach(name, || text.clone());
-    if text.contains(" is on ") && !names_appended_write(session, &text, &brief) {
+    if [" is on ", " reach"].iter().any(|words| text.contains(words)) && !names_appended_write(session, &text, &brief) {
         report.fault(session, "the headline is about another write than the line below it".into(), || brief.clone());
     }
     if !check(&Claim { sim, parts, offset }) {

@@ -22,11 +22,6 @@ pub fn paused(sim: &Sim) -> Nodes {
     those(sim, |node| sim.is_paused(id(node)))
 }
 
-/// Separates a verdict from its reason, which follows a colon, or "because" if the verdict names a pause.
-pub fn split_reason(text: &str) -> Option<(&str, &str)> {
-    text.split_once(": ").or_else(|| text.split_once(", because "))
-}
-
 /// Separates a final "while node 3 is paused" from a verdict.
 pub fn split_condition(text: &str) -> (&str, Nodes) {
     let parts = text.rsplit_once(" while ").filter(|(_, it)| it.trim_end_matches('.').ends_with(" paused"));
@@ -139,11 +134,7 @@ fn two_candidates_cannot_win_while_the_deciding_voter_is_paused() {
     pause(&mut session, 3);
     time_out(&mut session, 1);
     time_out(&mut session, 2);
-    assert_eq!(
-        headline(&session),
-        "Node 1 cannot win term 1 while node 3 is paused, because node 2 voted for itself. \
-         Node 2 cannot win term 1 while node 3 is paused, because node 1 voted for itself."
-    );
+    assert_eq!(headline(&session), "Nodes 1 and 2 cannot win while node 3 is paused.");
     let outcome = reports::outcomes(&session, 0)["excluded"][0]["text"].to_string();
     for text in [answer(&session, 1), node_reason(&session, 1), outcome] {
         assert!(text.contains("while node 3 is paused."), "{text}");
@@ -174,7 +165,7 @@ fn a_write_waits_for_paused_followers_and_stalled_disks() {
         assert_eq!(node_reason(&session, 2), "This leader cannot commit a new write while nodes 1 and 3 are paused.");
         assert_eq!(
             headline(&session),
-            "No new write can commit while nodes 1 and 3 are paused, because only 1 voter is running, \
+            "No new write can commit while nodes 1 and 3 are paused: only 1 voter is running, \
              and 2 are needed. Resume nodes 1 and 3."
         );
     }
@@ -206,7 +197,7 @@ fn a_paused_leader_is_not_called_isolated() {
     session.set_playhead(session.playhead_us() + 20_000_000);
     assert_eq!(
         headline(&session),
-        "Writes are not committing while node 2 is paused, because no other node has taken over as the leader. \
+        "Writes are not committing while node 2 is paused: no other node has taken over as the leader. \
          Resume node 2."
     );
 }
@@ -223,9 +214,5 @@ pub fn paused_rival() -> Session {
 
 #[test]
 fn a_defeat_that_outlasts_a_pause_has_no_condition() {
-    assert_eq!(
-        headline(&paused_rival()),
-        "Node 2 is paused. Node 1 cannot win term 1: node 2 voted for itself, node 4 is unreachable, \
-         and node 3 is paused and disconnected."
-    );
+    assert_eq!(headline(&paused_rival()), "Node 2 is paused. Node 1 cannot win: there are not enough votes left.");
 }

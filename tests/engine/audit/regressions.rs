@@ -33,13 +33,13 @@ fn a_leader_that_steps_down_also_states_its_second_result() {
         &quotation(
             "1.AVVOsQ2DQAz03SVKCqR8l0SiYQLEPGxDi0BswAaMQIkoGAobRMFZss8n-2wI-JgJfCbDHcku4CxJTkAPI5zTl42MBDI0hsbQaF9AGdzUG4Uk-0l-y0d02OX1sPynduiLsspeY_eOF-ZmWx87ErmeSA",
         ),
-        &["I see term 2 and step down.", "No vote for node", "Its log is"],
+        &["I’ve just stepped down because term 2 has begun.", "No vote for node", "Its log is"],
     );
     assert_says(
         &quotation(
             "1.AW1NOwoCURBLMqgrLIjNU8HGI4i9HsTCg9jYL8j2nkFLj-ABPImFtZhZECx2BuaTmSQMcgIENShgXxT8gv-thDvlhOhZFoKUhVJiSkyJCTML1cRIRhFSR0iqujcTaqEyMSLXwDw09lUcdmbLfftY3Jr2vNo2193heT-u35tpVexzurw-8QUgeDXXg",
         ),
-        &["I see term 2 and step down.", "my log from index"],
+        &["I’ve just stepped down because term 2 has begun.", "my log from index"],
     );
 }
 
@@ -48,19 +48,22 @@ fn the_callout_and_the_inspector_say_what_a_standard_node_would_do() {
     for (link, standard) in [
         (
             "1.AU2NsQmAUBBDLzkERT_aCg7gTm6kIK5gLTiGlZVzOIQ5QTDHhUeKBA7W1qA2QZYMPyX7BH1yOagzQkyHjGEgI2NkjIxqK15wq6BSoUdR6oblaPdpmc-y3_LYu9bxxgMGEeiWA",
-            "would not commit",
+            "less of the log would be committed",
         ),
-        ("1.AR2KsQ2AMBADfc4jIRoQNWOwBwOwf0VBk_T5xG5Op6PgXQenEpYQEMpFQcJ5DbIN01_vc6-Z0Or_bR0MhMaIQ", "would not win"),
+        (
+            "1.AR2KsQ2AMBADfc4jIRoQNWOwBwOwf0VBk_T5xG5Op6PgXQenEpYQEMpFQcJ5DbIN01_vc6-Z0Or_bR0MhMaIQ",
+            "would not be enough to win",
+        ),
         (
             "1.ARWLyQmAQBRDs-BHENSDRyvwZAl2aC8WIAgWNpkXyHIITS1YOSFlKLBTCESZCTumCBJjlCBnhtq_Y7vOsf_-537nBgZ2dH_A",
             "would not accept",
         ),
         (
             "1.AX2PMQrCQBRE_5-fxEQi2qkgCym8hCBWdlpbeAY9gZVtQGIl2HkBGysvYO0RLLyH_gla2PgXZmeGfcuumpppWzraElPEQfTfBPmO_mwfG8xF4Uug7mHqAooC7MAO7CBdvzBXacBbMaAGiKI-5kAOSR00YzTGjDFijMTrGo5JxOwSukR6ZhmdxnxXGCyrW_9cVrtieryeVqPLfHGY3YePstiMJ-s0-Mef--2r-QY3VhAHA",
-            "would not commit",
+            "less of the log would be committed",
         ),
     ] {
-        assert_says(&quotation(link), &["Changed rule", standard]);
+        assert_says(&quotation(link), &["Under the standard rules", standard]);
         let session = open(link);
         let reaction = past_event(&session, session.position()).unwrap().reaction.unwrap();
         assert_says(&reaction.standard_behaviour.unwrap(), &[standard]);
@@ -118,7 +121,7 @@ fn a_failed_check_after_a_commit_does_not_make_it_a_changed_rule() {
     let text = quotation(
         "1.AAEEAAgCZATIAQXIAQYACgILAQwBBQ0FAgAAAgAF9gYEAvjSAYDuBcCaDKCNBqCNBgMBAAUNAAEBATNfQAENEh01IA0AAAAAl9IhqZxMrKdCAPD0B6DsEMTiKKXmJevRCw0ZkAP6AQUAG2WQvwUZkAP6AQUAG2aQvwUDBAAAARPwkwkABAABBAAOAQQKAKmJHRPwkwkWAf71YgcBBAPg1APAqQfgpxIAAAQEBQ8AAAAADUTCIjakXLI2YBLkDPwI_AIA-ImvAgHxmv2cDwz0ywBw",
     );
-    assert!(text.contains("offset 9") && !text.contains("Changed rule"), "{text}");
+    assert!(text.contains("offset 9") && !text.contains(" rule"), "{text}");
 }
 
 #[test]
@@ -194,7 +197,7 @@ fn a_forgotten_vote_or_term_is_a_changed_rule_however_long_ago_the_restart_was()
             for _ in 0..2 {
                 assert_says(
                     &Callout::for_last_event(&session).unwrap().quotation(),
-                    &["Node 2 gets my vote.", "Changed rule"],
+                    &["Node 2 gets my vote.", "Under the standard rules"],
                 );
             }
         }

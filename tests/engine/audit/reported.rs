@@ -103,12 +103,12 @@ fn headlines_count_the_right_nodes() {
     for (session, expected) in [
         (
             open_link(cases::LATE_SNAPSHOT),
-            "Node 3 discarded the committed entry 3, leaving it on too few voters. Safety is violated.",
+            "Node 3 discarded the committed entry 3, leaving it on too few voters. That is a safety violation.",
         ),
         (open_link(cases::LEARNERS), "x = 1 is on 4 nodes, including 1 voter. It must reach 2 voters to commit."),
         (
             cases::joint_write(),
-            "x = 1 is on 1 of 3 old voters and 0 of 3 new voters. It needs a majority of each to commit.",
+            "x = 1 still has to reach 1 more of the old voters and 2 of the new before it can commit.",
         ),
         (
             cases::three_way_partition(),
@@ -123,7 +123,7 @@ fn headlines_count_the_right_nodes() {
 fn a_stall_is_reported_only_after_it_has_lasted_and_also_after_rewinding() {
     let mut session = cases::leader_that_cannot_receive();
     session.run_ms(5_000);
-    let (early, before) = (session.position(), "x = 1 is on 3 nodes, a majority.");
+    let (early, before) = (session.position(), "x = 1 is on 3 nodes, which is a majority.");
     assert_eq!(headline(&session), before);
     session.run_ms(2_000);
     assert_eq!(

@@ -47,7 +47,10 @@ fn an_election_without_a_pre_vote_begins_with_its_trigger() {
 #[test]
 fn each_of_two_messages_is_told_with_its_own_sender() {
     let link = STALE_REQUEST_AND_HEARTBEAT;
-    assert_says(&quotation(link), &["I reject node 1’s request.", "My timer keeps running", "I now follow node 2"]);
+    assert_says(
+        &quotation(link),
+        &["I’m rejecting node 1’s request.", "My timer keeps running", "I’m now following node 2"],
+    );
     for text in [sentence, brief, inspected_effect].map(|text_of| text_of(link)) {
         assert_says(&text, &["rejects node 1’s request", "does not reset the timer", "node 2"]);
     }
@@ -69,14 +72,14 @@ fn an_acknowledgement_does_not_get_the_reason_of_a_rejection_in_the_same_event()
 
 #[test]
 fn each_of_two_appends_is_told_with_its_own_count() {
-    assert_eq!(quotation(TWO_APPENDS).matches("I append 1 entry.").count(), 2);
+    assert_eq!(quotation(TWO_APPENDS).matches("I’m appending 1 entry.").count(), 2);
     assert_eq!(sentence(TWO_APPENDS).matches("appends 1 entry.").count(), 2);
 }
 
 #[test]
 fn a_timeout_is_told_before_the_rejection_that_it_causes() {
     let link = TIMEOUT_AND_VOTE_REQUEST;
-    assert_says(&quotation(link), &["I’ve timed out.", "No vote for node", "voted for myself in term 1"]);
+    assert_says(&quotation(link), &["I’ve timed out, so", "No vote for node", "voted for myself in term 1"]);
     for (text, verb) in [(sentence(link), "rejects"), (brief(link), "rejects"), (inspected_effect(link), "refuses")] {
         assert_says(&text, &["timeout expired", verb]);
     }

@@ -192,7 +192,7 @@ struct Diagnosis<'a> {
 }
 
 fn diagnosis(headline: &str) -> Option<Diagnosis<'_>> {
-    let (symptom, rest) = pauses::split_reason(headline)?;
+    let (symptom, rest) = headline.split_once(": ")?;
     let (symptom, _) = pauses::split_condition(symptom);
     let (cause, advice) = rest.split_once(". ")?;
     Some(Diagnosis { symptom: SYMPTOMS.into_iter().find(|it| *it == symptom)?, cause, advice })

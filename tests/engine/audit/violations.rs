@@ -146,10 +146,10 @@ const VIOLATIONS: [(&str, Check); 14] = [
         let (applied, state) = machine(it.after, it.node).expect("the node is up");
         it.past.machines.get(&applied).map_or(it.trusts_unseen, |known| *known != state)
     }),
-    ("A node’s term decreased.", |it| {
+    ("A node went back to an earlier term.", |it| {
         term(it.after, it.node) < it.past.highest_terms[&it.node] || it.past.lost_terms.contains(&it.node)
     }),
-    ("A node’s {*} decreased.", |it| commit(it.after, it.node) < commit(it.before, it.node)),
+    ("A node’s {*} went backwards.", |it| commit(it.after, it.node) < commit(it.before, it.node)),
     ("A leader committed data that was not stored on a majority of the voters.", |it| it.commits_on_minority()),
     ("{nodes} discarded the committed {*}, leaving it on too few voters.", |it| it.discards_committed_entry()),
     ("A leader’s {*} is below an earlier leader’s.", |it| commit(it.after, it.node) < it.past.highest_commit),
@@ -186,7 +186,10 @@ impl Past {
         let node = violation.replica.0 + 1;
         let text = disks::audit_remarks(session, headline(session), report);
         let text = text.replace("Epoch", "Term").replace("epoch", "term").replace("record", "entry");
-        let text = text.replace("entrys", "entries").replace("a entry", "an entry").replace(" Safety is violated.", "");
+        let text = text
+            .replace("entrys", "entries")
+            .replace("a entry", "an entry")
+            .replace(" That is a safety violation.", "");
         let found =
             VIOLATIONS.into_iter().find_map(|(name, check)| Some((Template::new(name).read(&text)?, name, check)));
         match found {
@@ -226,5 +229,5 @@ pub fn expected() -> impl Iterator<Item = String> {
     VIOLATIONS
         .into_iter()
         .map(|(name, _)| name.to_owned())
-        .filter(|name| name != "A node’s {*} decreased." && !name.starts_with("A leader deleted"))
+        .filter(|name| name != "A node’s {*} went backwards." && !name.starts_with("A leader deleted"))
 }

@@ -20,7 +20,12 @@ pub enum Departure {
     CommitsMore,
     /// The twin counts different votes or replicas, but reaches the same decision.
     CountsOthers,
-    ActsDifferently,
+    OtherRole,
+    OtherTerm,
+    OtherLog,
+    OtherNextIndex,
+    /// The twin does not answer the client that the node answered.
+    DoesNotAnswer,
 }
 
 /// Whether the node has accepted a request of another node in the last event.
@@ -61,7 +66,7 @@ fn bookkeeping_difference(
         Outcome::AwaitReplicas | Outcome::RefuseCommit => {
             (actual_progress?.matched != standard_progress?.matched).then_some(Departure::CountsOthers)
         }
-        Outcome::Backtrack => (actual_progress?.next != standard_progress?.next).then_some(Departure::ActsDifferently),
+        Outcome::Backtrack => (actual_progress?.next != standard_progress?.next).then_some(Departure::OtherNextIndex),
         _ => None,
     }
 }
@@ -112,8 +117,14 @@ impl Departure {
             Some(if has_accepted(standard_sim, node) { Self::Accepts } else { Self::DoesNotAccept })
         } else if is_about_commits && committed_end(standard_sim) > committed_end(actual_sim) {
             Some(Self::CommitsMore)
-        } else if has_other_state || answers_client(actual_sim) && !answers_client(standard_sim) {
-            Some(Self::ActsDifferently)
+        } else if has_other_state {
+            Some(match [actual_sim, standard_sim].map(|sim| role_and_term(sim, node)) {
+                [actual, standard] if actual == standard => Self::OtherLog,
+                [Some((_, actual)), Some((_, standard))] if actual != standard => Self::OtherTerm,
+                _ => Self::OtherRole,
+            })
+        } else if answers_client(actual_sim) && !answers_client(standard_sim) {
+            Some(Self::DoesNotAnswer)
         } else {
             bookkeeping_difference(decision?, actual_sim, standard_sim)
         }

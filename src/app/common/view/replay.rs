@@ -1,5 +1,6 @@
 //! What the page takes from the [`Replay`] of an event, besides its decisions.
 
+use super::wording;
 use crate::decision::{Departure, Replay};
 use crate::label;
 use crate::raft::ReplicaId;
@@ -9,17 +10,19 @@ use crate::sim::{Sim, TraceEventKind};
 
 /// For each input: what `node` would have done under the standard rules, as a sentence, if that is something else.
 pub fn standard_behaviours(session: &Session, replay: &Replay, node: ReplicaId) -> Vec<Option<String>> {
-    let sentence = |departure| {
-        label!(match departure {
-            Departure::DoesNotAccept => "departure-does-not-accept",
-            Departure::Accepts => "departure-accepts",
-            Departure::DoesNotWin => "departure-does-not-win",
-            Departure::Wins => "departure-wins",
-            Departure::CommitsLess => "departure-commits-less",
-            Departure::CommitsMore => "departure-commits-more",
-            Departure::CountsOthers => "departure-counts-others",
-            Departure::ActsDifferently => "departure-acts-differently",
-        })
+    let sentence = |departure| match departure {
+        Departure::DoesNotAccept => label!("departure-does-not-accept"),
+        Departure::Accepts => label!("departure-accepts"),
+        Departure::DoesNotWin => label!("departure-does-not-win"),
+        Departure::Wins => label!("departure-wins"),
+        Departure::CommitsLess => label!("departure-commits-less"),
+        Departure::CommitsMore => label!("departure-commits-more"),
+        Departure::CountsOthers => label!("departure-counts-others"),
+        Departure::OtherRole => label!("departure-other-role"),
+        Departure::OtherTerm => label!("departure-other-term", term_word = wording::words(session).epoch),
+        Departure::OtherLog => label!("departure-other-log"),
+        Departure::OtherNextIndex => label!("departure-other-next-index"),
+        Departure::DoesNotAnswer => label!("departure-does-not-answer"),
     };
     Departure::by_input(session, replay, node).into_iter().map(|departure| departure.map(sentence)).collect()
 }

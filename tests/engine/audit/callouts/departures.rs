@@ -15,7 +15,16 @@ const OUTDATED_LOG: &str = "a vote for an outdated log";
 const MINORITY_WIN: &str = "a win without a majority of this term";
 const MINORITY_COMMIT: &str = "a commit without a majority's acknowledgement";
 const OLD_COMMIT: &str = "a commit of an earlier term's entry";
-pub const EXPECTED: [&str; 5] = [SECOND_VOTE, OUTDATED_LOG, MINORITY_WIN, MINORITY_COMMIT, OLD_COMMIT];
+pub const EXPECTED: [&str; 8] = [
+    SECOND_VOTE,
+    OUTDATED_LOG,
+    MINORITY_WIN,
+    MINORITY_COMMIT,
+    OLD_COMMIT,
+    "GrantVote despite an objection",
+    "Append despite an objection",
+    "Commit despite an objection",
+];
 
 const UNJUDGED: Exemption =
     Exemption { reason: "a changed rule in KRaft, on a slow disk or with new voters", percent_max: 20 };
@@ -88,7 +97,19 @@ fn contradiction(session: &Session, event: &Event<'_>) -> Option<&'static str> {
 pub fn audit(session: &Session, event: &Event<'_>, report: &mut Report) {
     let (callout, protocol) = (event.callout, &event.after.settings().protocol);
     let detail = || format!("{callout:?} of node {}", number(callout.node));
-    let says_changed = callout.quotation().contains("Changed rule");
+    let says_changed = ["changed rule", "standard rules"].iter().any(|words| callout.quotation().contains(words));
+    let excuses: &[&str] = match callout.outcome {
+        Outcome::GrantVote => &["one_vote", "compare_logs", "lease_needs_votes", "pre_vote_lease"],
+        Outcome::Append => &["check_prev", "refuse_old_term"],
+        Outcome::Commit => &["count_own_term", "own_epoch", "commit_if_on_all"],
+        _ => &[],
+    };
+    if callout.reason.is_ignored {
+        report.reach(&format!("{:?} despite an objection", callout.outcome), detail);
+        if !event.changes(excuses) {
+            report.fault(session, "no changed rule excuses the objection".to_owned(), detail);
+        }
+    }
     if protocol.changes().is_empty() {
         if says_changed {
             report.fault(session, "a changed rule in a standard run".to_owned(), detail);
@@ -113,7 +134,7 @@ pub fn audit(session: &Session, event: &Event<'_>, report: &mut Report) {
     match contradiction(session, event) {
         Some(kind) if says_changed => report.reach(kind, detail),
         Some(kind) => report.fault(session, format!("{kind} is given as standard"), detail),
-        None if callout.outcome == Outcome::Win && can_judge_win && claim.contains("would not win") => {
+        None if callout.outcome == Outcome::Win && can_judge_win && claim.contains("would not be enough to win") => {
             report.fault(session, "a standard win is given as changed".to_owned(), detail);
         }
         None => {}

@@ -26,9 +26,11 @@ const SEVERAL: &str = "a callout about several inputs";
 const RELEASES: Exemption =
     Exemption { reason: "whether an event that sends withheld messages needs a callout", percent_max: 2 };
 /// Random runs rarely produce these.
-const RARE: [&str; 4] = [
+const RARE: [&str; 6] = [
+    "I need {n} (?:pre-)?votes? and have none.",
+    "I’ve lost touch with the voters and need {n}.",
     "I was still the leader in term {n}.",
-    "I win but step down at once.",
+    "I’ve won, but I have to step down.",
     "The previous entry is in my snapshot, so I don’t need to check it.",
     "I already voted for it in term {n}, when it had a different directory ID.",
 ];
@@ -61,7 +63,8 @@ fn hides_second_result(event: &Event<'_>) -> bool {
     let has_changed_log = event.is().role == RoleKind::Follower
         && event.is().leader.is_some()
         && event.is().end_offset != event.was().end_offset;
-    ["I step down.", "I withdraw."].contains(&event.callout.result.as_str()) && (votes.count() == 1 || has_changed_log)
+    ["I’m stepping down.", "I’m dropping out of the election."].contains(&event.callout.result.as_str())
+        && (votes.count() == 1 || has_changed_log)
 }
 
 fn audit_callout(session: &Session, event: &Event<'_>, report: &mut Report) {
@@ -122,10 +125,10 @@ fn audit_order(session: &Session, replay: &Replay, callouts: &[Option<Callout>],
             (Some(callout), ..) => Some(format!("{} {}", callout.result, callout.reason.text)),
             _ if (was.role, was.epoch, was.leader) == (is.role, is.epoch, is.leader) => None,
             (_, RoleKind::Candidate, _) if input.source == InputSource::Timer => {
-                Some(format!("I’ve timed out. I’m starting an election for term {}.", is.epoch))
+                Some(format!("I’ve timed out, so I’m starting an election for term {}.", is.epoch))
             }
             (_, RoleKind::Follower, Some(leader)) => {
-                Some(format!("I now follow node {} in term {}.", leader.0 + 1, is.epoch))
+                Some(format!("I’m now following node {} in term {}.", leader.0 + 1, is.epoch))
             }
             _ => Some(String::new()),
         }

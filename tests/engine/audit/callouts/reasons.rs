@@ -53,11 +53,13 @@ fn keeps_timer(event: &Event<'_>) -> bool {
     was.is_some() && was == is
 }
 
-/// Whether the values are the count and the quorum of the voter set that the reason names, or of the only one.
+/// Whether the values are the count and the quorum of the only voter set, or what is missing in the named one.
 fn falls_short(event: &Event<'_>, tallies: &[[u64; 3]], values: &[u64]) -> bool {
     let named = ["old voters", "new voters"].iter().position(|name| event.callout.reason.text.contains(name));
+    let Some(&[have, _, need]) = tallies.get(named.unwrap_or(0)) else { return false };
     tallies.len() == 1 + usize::from(named.is_some())
-        && matches!(tallies[named.unwrap_or(0)], [have, _, need] if [have, need] == values && have < need)
+        && have < need
+        && (if named.is_some() { [need - have] == values } else { [have, need] == values })
         && event.follows(false)
 }
 
@@ -68,6 +70,13 @@ fn has_both_majorities(event: &Event<'_>) -> bool {
 
 fn is_from_earlier_term(event: &Event<'_>, term: u64) -> bool {
     event.term_at(event.after, event.subject()) == Some(term) && term < event.is().epoch.into() && event.follows(false)
+}
+
+fn has_lost_contact(event: &Event<'_>, values: &[u64]) -> bool {
+    let peers = event.before.replica(event.callout.node).and_then(Replica::peers).unwrap_or_default();
+    let is_heard = |node: &u8| peers.iter().any(|peer| peer.is_counted && peer.id.0 + 1 == *node);
+    event.tallies(true).iter().any(|&[have, _, need]| [have, need] == values && have < need)
+        && event.counted().iter().all(is_heard)
 }
 
 pub static ALL: &[(&str, Claim)] = &[
@@ -86,20 +95,20 @@ pub static ALL: &[(&str, Claim)] = &[
     ("Its log is as up-to-date as mine: both are empty.", |event, _| {
         compares(event, |theirs, own| theirs.length + own.length == 0)
     }),
-    ("Its log is as up-to-date as mine: both end at index {n}, term {n}.", |event, values| {
+    ("Its log is as up-to-date as mine: both end at index {n} in term {n}.", |event, values| {
         compares(event, |_, own| (own.length, own.term) == (event.offset(values[0]) + 1, values[1]))
     }),
-    ("Changed rule: only length counts. Its log has {n} entry, and mine has {n}.", |event, values| {
+    ("Under the changed rule, only length matters: it has {n} entry, and I have {n}.", |event, values| {
         event.changes(&["longest_log_wins"])
             && event.follows(values[0] >= values[1])
             && event.logs(|theirs, own| [theirs.length, own.length] == values)
     }),
-    ("Changed rule: only last terms count. Its last term is {n}; mine is {n}.", |event, values| {
+    ("Under the changed rule, length doesn’t matter, and both our logs end in term {n}.", |event, values| {
         event.changes(&["last_term_only"])
-            && event.follows(values[0] >= values[1])
-            && event.logs(|theirs, own| [theirs.term, own.term] == values)
+            && event.follows(true)
+            && event.logs(|theirs, own| [theirs.term, own.term] == [values[0]; 2])
     }),
-    ("Changed rule: its log must be more up-to-date than mine, but they’re tied.", |event, _| {
+    ("Under the changed rule, a log that’s only as up-to-date as mine isn’t enough.", |event, _| {
         event.changes(&["strictly_newer_log"]) && event.follows(false) && event.logs(|theirs, own| theirs == own)
     }),
     ("I already voted for node {n} in term {n}.", |event, values| {
@@ -110,16 +119,16 @@ pub static ALL: &[(&str, Claim)] = &[
             && event.was().epoch == event.is().epoch
     }),
     ("I already voted for myself in term {n}.", |event, values| has_voted(event, event.node().into(), values[0])),
-    ("Changed rule: my vote for node {n} still counts in term {n}.", |event, values| {
+    ("Under the changed rule, my vote for node {n} still stands in term {n}.", |event, values| {
         event.changes(&["keep_vote_across_terms"]) && has_voted(event, values[0], values[1])
     }),
-    ("Changed rule: my vote for myself still counts in term {n}.", |event, values| {
+    ("Under the changed rule, my vote for myself still stands in term {n}.", |event, values| {
         event.changes(&["keep_vote_across_terms"]) && has_voted(event, event.node().into(), values[0])
     }),
     ("I already voted for it in term {n}, when it had a different directory ID.", |event, values| {
         event.has_term(values[0]) && event.was().voted == event.callout.peer && event.follows(false)
     }),
-    ("The directory ID in the request isn’t mine.", |event, _| {
+    ("It’s meant for a voter with a different directory ID.", |event, _| {
         event.after.directory(event.callout.node) > 1 && event.follows(false)
     }),
     ("I’m still the leader in term {n}.", |event, values| {
@@ -128,7 +137,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I was still the leader in term {n}.", |event, values| {
         event.has_left(RoleKind::Leader) && u64::from(event.was().epoch) == values[0] && event.follows(false)
     }),
-    ("I heard from a leader only {n} ms ago, within the {n} ms timeout.", |event, values| {
+    ("I heard from a leader {n} ms ago, and the {n} ms timeout hasn’t passed.", |event, values| {
         let raftwerk::raft::ProtocolSettings::Classic(raft) = &event.after.settings().protocol else { return false };
         values[0] < values[1]
             && values[1] == u64::from(raft.election_min_ms)
@@ -167,10 +176,13 @@ pub static ALL: &[(&str, Claim)] = &[
     ("Node {n} has already won term {n}.", |event, values| {
         event.is().leader.map(number) == Some(values[0]) && event.has_term(values[1])
     }),
-    ("I have {n} (?:pre-)?votes?; {n} (?:is|are) needed.", |event, values| {
+    ("I need {n} (?:pre-)?votes? and have none.", |event, values| {
+        falls_short(event, &event.tallies(false), &[0, values[0]]) && event.marks_voters()
+    }),
+    ("I have {n} (?:pre-)?votes? but need {n}.", |event, values| {
         falls_short(event, &event.tallies(false), values) && event.marks_voters()
     }),
-    ("I have {n} (?:pre-)?votes? from the (?:old|new) voters; {n} (?:is|are) needed.", |event, values| {
+    ("I’m still {n} (?:pre-)?votes? short among the (?:old|new) voters.", |event, values| {
         falls_short(event, &event.tallies(false), values) && event.marks_voters()
     }),
     ("I have {n} (?:pre-)?votes?, which is a majority.", |event, values| {
@@ -185,29 +197,25 @@ pub static ALL: &[(&str, Claim)] = &[
         has_both_majorities(event) && event.marks_replicas()
     }),
     // The check of the result counts the rejections.
-    ("I need both majorities, but too many voters said no.", |event, _| {
+    ("I need majorities of the old and the new voters, but too many said no.", |event, _| {
         event.voter_sets().len() == 2 && event.callout.result.starts_with("I’ve lost") && event.marks_voters()
     }),
-    ("I know of {n} copy among the (?:old|new) voters; {n} (?:is|are) needed.", |event, values| {
+    ("I’m still {n} copy short among the (?:old|new) voters.", |event, values| {
         falls_short(event, &event.tallies(true), values) && event.marks_replicas()
     }),
-    ("The sender was in term {n}, but I’m already in term {n}.", |event, values| {
+    ("The request was sent in term {n}, but I’m already in term {n}.", |event, values| {
         is_stale(event, values) && !(keeps_timer(event) && event.agrees() == Some(false))
     }),
-    ("It’s from term {n}, but I’m already in term {n}. My timer keeps running.", |event, values| {
+    ("It was sent in term {n}, but I’m in term {n}. My timer keeps running.", |event, values| {
         is_stale(event, values) && keeps_timer(event)
     }),
-    ("I’ve just learned of term {n}; I was still in term {n}.", |event, values| {
-        event.got(|message| u64::from(message.summary.epoch) == values[0])
-            && u64::from(event.was().epoch) == values[1]
-            && values[0] > values[1]
+    ("I was in term {n}, but term {n} has begun.", |event, values| {
+        event.got(|message| u64::from(message.summary.epoch) == values[1])
+            && u64::from(event.was().epoch) == values[0]
+            && values[0] < values[1]
     }),
-    ("Only {n} voters? stayed in contact; {n} (?:is|are) needed.", |event, values| {
-        let peers = event.before.replica(event.callout.node).and_then(Replica::peers).unwrap_or_default();
-        let is_heard = |node: &u8| peers.iter().any(|peer| peer.is_counted && peer.id.0 + 1 == *node);
-        event.tallies(true).iter().any(|&[have, _, need]| [have, need] == values && have < need)
-            && event.counted().iter().all(is_heard)
-    }),
+    ("I’ve stayed in touch with only {n} voters? but need {n}.", has_lost_contact),
+    ("I’ve lost touch with the voters and need {n}.", |event, values| has_lost_contact(event, &[0, values[0]])),
     ("Too few voters fetched from me before my {n} ms timer fired.", |event, values| {
         let raftwerk::raft::ProtocolSettings::KRaft(kraft) = &event.after.settings().protocol else { return false };
         values[0] == u64::from(kraft.fetch_timeout_ms) * 3 / 2 && has_cause(event, "QuorumLost")
@@ -224,10 +232,10 @@ pub static ALL: &[(&str, Claim)] = &[
     ("The previous entry matches: we both have term {n} at index {n}.", |event, values| {
         expects(event, values[1], values[0], Some(values[0]))
     }),
-    ("It expects term {n} at index {n}, but I have no entry there.", |event, values| {
+    ("The leader expects a term {n} entry at index {n}, but I have nothing there.", |event, values| {
         expects(event, values[1], values[0], None)
     }),
-    ("It expects term {n} at index {n}, but I have term {n} there.", |event, values| {
+    ("The leader expects term {n} at index {n}, but my entry is from term {n}.", |event, values| {
         values[0] != values[2] && expects(event, values[1], values[0], Some(values[2]))
     }),
     ("The previous entry is in my snapshot, so I don’t need to check it.", |event, _| {
@@ -240,7 +248,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("The leader’s response starts at index {n}, right where my log ends.", |event, values| {
         event.was().end_offset == values[0] && event.frames(values[0])
     }),
-    ("Its entry from term {n} reach index {n}, but mine stop before index {n}.", |event, values| {
+    ("Its entry from term {n} reach index {n}, but mine end before index {n}.", |event, values| {
         event.got(|fetch| {
             (fetch.field(&["lastFetchedEpoch"]), fetch.field(&["fetchOffset"]))
                 == (Some(values[0]), Some(values[1] + 1))
@@ -248,7 +256,11 @@ pub static ALL: &[(&str, Claim)] = &[
             && event.term_at(event.before, values[2]).is_none_or(|term| term > values[0])
             && (values[2] == 0 || event.term_at(event.before, values[2] - 1) <= Some(values[0]))
     }),
-    ("I have nothing from term {n}, and term {n} ends before index {n}.", |event, values| {
+    ("Its last entry is from term {n}, and I have nothing that old.", |event, values| {
+        event.got(|fetch| fetch.field(&["lastFetchedEpoch"]) == Some(values[0]))
+            && event.term_at(event.before, 0).is_none_or(|term| term > values[0])
+    }),
+    ("I have nothing from term {n}; my term {n} entry end before index {n}.", |event, values| {
         let &[missing, reported, end] = values else { return false };
         let term_at = |index| event.term_at(event.before, index);
         event.got(|fetch| fetch.field(&["lastFetchedEpoch"]) == Some(missing))
@@ -257,7 +269,7 @@ pub static ALL: &[(&str, Claim)] = &[
             && term_at(end).is_none_or(|term| term > missing)
             && end.checked_sub(1).map_or(Some(0), term_at) == Some(reported)
     }),
-    ("Node {n} rejected my request, so its nextIndex goes from {n} to {n}.", |event, values| {
+    ("Node {n} rejected my request, so I’ve moved its nextIndex from {n} to {n}.", |event, values| {
         let peers = event.before.replica(event.callout.node).and_then(Replica::peers).unwrap_or_default();
         event.got(|response| number(response.from) == values[0] && response.summary.verdict == Verdict::Refused)
             && peers.iter().any(|peer| number(peer.id) == values[0] && peer.next == Some(values[1] - 1))
@@ -278,7 +290,7 @@ pub static ALL: &[(&str, Claim)] = &[
         event.term_at(event.before, event.subject()) == Some(values[0])
             && theirs.is_none_or(|entry| u64::from(entry.epoch) != values[0])
     }),
-    ("Changed rule: I delete everything after the request’s entry, even without a conflict.", |event, _| {
+    ("Under the changed rule, everything after the request’s entry goes, conflict or not.", |event, _| {
         event.changes(&["cut_at_conflict"])
     }),
     ("(?:A majority has|I assume enough nodes have) it, and it’s from my current term.", |event, _| {
@@ -287,7 +299,10 @@ pub static ALL: &[(&str, Claim)] = &[
             && event.marks_replicas()
             && event.follows(true)
     }),
-    ("I know of {n} copy; {n} (?:is|are) needed.", |event, values| {
+    ("As far as I know, no voter has it.", |event, _| {
+        event.counted().is_empty() && event.marks_replicas() && event.follows(false)
+    }),
+    ("I know of {n} copy but need {n}.", |event, values| {
         falls_short(event, &event.tallies(true), values) && event.marks_replicas()
     }),
     ("(?:A majority has|Enough nodes have) it, but it’s from term {n}, not my current term.", |event, values| {
@@ -297,7 +312,9 @@ pub static ALL: &[(&str, Claim)] = &[
             && is_from_earlier_term(event, values[0])
             && event.marks_replicas()
     }),
-    ("It’s from term {n}, not my current term.", |event, values| is_from_earlier_term(event, values[0])),
+    ("It’s from term {n}, so counting replicas proves nothing.", |event, values| {
+        is_from_earlier_term(event, values[0])
+    }),
     ("I know of only {n} copy.", |event, values| {
         event.counted().len() as u64 == values[0] && event.marks_replicas() && event.follows(false)
     }),
@@ -312,7 +329,7 @@ pub static ALL: &[(&str, Claim)] = &[
             uncommitted.any(|entry| matches!(entry.payload, Payload::Members { .. } | Payload::Voters { .. }));
         (has_entry || event.after.last_step().iter().any(is_pending)) && event.follows(false)
     }),
-    ("Changed rule: counting non-voters, I know of {n} copy; {n} (?:is|are) needed.", |event, values| {
+    ("Under the changed rule, non-voters count, so I have {n} copy and need {n}.", |event, values| {
         event.changes(&["only_voters", "removed_does_not_count"])
             && [event.counted().len() as u64, event.tallies(true)[0][2]] == values
             && event.follows(values[0] >= values[1])

@@ -57,13 +57,9 @@ pub static ALL: &[(&str, Claim)] = &[
     }),
     ("No vote for node {n}.", |event, values| denies(event, values[0]) && is_asked(event, false)),
     ("No pre-vote for node {n}.", |event, values| denies(event, values[0]) && is_asked(event, true)),
-    ("Changed rule: {*} granted anyway.", |event, _| {
-        event.changes(&["one_vote", "compare_logs", "lease_needs_votes", "pre_vote_lease"])
-            && event.callout.peer.is_some_and(|peer| event.responds(number(peer), Verdict::Granted))
-    }),
-    ("I reject node {n}’s request.", |event, values| event.responds(values[0], Verdict::Refused)),
+    ("I’m rejecting node {n}’s request.", |event, values| event.responds(values[0], Verdict::Refused)),
     ("Node {n}’s log diverges from mine.", |event, values| event.responds(values[0], Verdict::Refused)),
-    ("I win term {n}.", |event, values| {
+    ("I’ve won term {n}.", |event, values| {
         event.is().role == RoleKind::Leader
             && event.before.replica(event.callout.node).is_none_or(|was| was.status() != event.is())
             && event.has_term(values[0])
@@ -75,50 +71,51 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I can’t start an election yet.", |event, _| event.is().role == RoleKind::Prospective && can_win(event)),
     ("I’ve lost this election.", |event, _| event.was().role == RoleKind::Candidate && has_lost(event)),
     ("I’ve lost the pre-vote.", |event, _| event.was().role == RoleKind::Prospective && has_lost(event)),
-    ("I see term {n} and step down.", |event, values| {
+    ("I’ve just stepped down because term {n} has begun.", |event, values| {
         event.has_left(RoleKind::Leader) && event.has_term(values[0]) && event.was().epoch < event.is().epoch
     }),
     ("I’m sending my snapshot.", |event, _| sends_snapshot(event)),
-    ("I install the leader’s snapshot.", |event, _| {
+    ("I’m installing the leader’s snapshot.", |event, _| {
         let end = |sim: &Sim| sim.latest_snapshot(event.callout.node).map(|(end, _)| end.end_offset);
         end(event.after) != end(event.before) || event.changes(&["keep_known"])
     }),
-    ("I withdraw.", |event, _| event.has_left(RoleKind::Candidate) && event.is().role != RoleKind::Leader),
-    ("I step down.", |event, _| event.has_left(RoleKind::Leader)),
-    ("I resign.", |event, _| event.has_left(RoleKind::Leader)),
-    ("I win but step down at once.", |event, _| {
+    ("I’m dropping out of the election.", |event, _| {
+        event.has_left(RoleKind::Candidate) && event.is().role != RoleKind::Leader
+    }),
+    ("I’ve just dropped out of the election.", |event, _| {
+        event.has_left(RoleKind::Candidate) && event.is().role != RoleKind::Leader
+    }),
+    ("I’m stepping down.", |event, _| event.has_left(RoleKind::Leader)),
+    ("I’m resigning.", |event, _| event.has_left(RoleKind::Leader)),
+    ("I’ve won, but I have to step down.", |event, _| {
         let has_won = notes_of(event.after.last_step())
             .any(|note| note.role_change().is_some_and(|change| change.to == RoleKind::Leader));
         has_won && event.is().role != RoleKind::Leader
     }),
-    ("I append {n} entry.", |event, values| event.is().end_offset == event.was().end_offset + values[0]),
-    ("Changed rule: I accept the request anyway.", |event, _| {
-        event.changes(&["check_prev", "refuse_old_term"]) && event.is().end_offset > event.was().end_offset
-    }),
+    ("I’m appending {n} entry.", |event, values| event.is().end_offset == event.was().end_offset + values[0]),
     ("I’ll retry from index {n}.", |event, values| {
         let peers = event.after.replica(event.callout.node).and_then(Replica::peers).unwrap_or_default();
         peers.iter().any(|peer| Some(peer.id) == event.callout.peer && peer.next == Some(values[0] - 1))
             && !sends_snapshot(event)
     }),
-    ("I overwrite my log from index {n}.", |event, values| {
+    ("I’m overwriting my log from index {n}.", |event, values| {
         let differs = |index| event.term_at(event.before, index) != event.term_at(event.after, index);
         differs(values[0])
             && (values[0] == 1 || !differs(values[0] - 1) || event.term_at(event.after, values[0] - 1).is_none())
     }),
-    ("I truncate my log from index {n}.", |event, values| {
+    ("I’m truncating my log from index {n}.", |event, values| {
         event.is().end_offset == event.offset(values[0]) && event.is().end_offset < event.was().end_offset
     }),
-    ("I commit index {n}.", |event, values| commits(event, values) && event.is().role == RoleKind::Leader),
-    ("Changed rule: I commit index {n} anyway.", |event, values| {
-        commits(event, values) && event.changes(&["count_own_term", "own_epoch", "commit_if_on_all"])
-    }),
+    ("I’m committing index {n}.", |event, values| commits(event, values) && event.is().role == RoleKind::Leader),
     ("I can’t commit index {n} yet.", |event, values| awaits_commit(event, values) && !was_committed(event, values)),
     ("I can’t tell yet whether index {n} is committed.", |event, values| {
         awaits_commit(event, values) && was_committed(event, values)
     }),
-    ("I reject this membership change.", |event, _| {
+    ("I’m rejecting this membership change.", |event, _| {
         let is_refusal = |line: &TraceEvent| matches!(line.what, TraceEventKind::Refused(_));
         event.is().role == RoleKind::Leader && event.after.last_step().iter().any(is_refusal)
     }),
-    ("I mark index {n} as committed.", |event, values| commits(event, values) && event.is().role != RoleKind::Leader),
+    ("I’m marking index {n} as committed.", |event, values| {
+        commits(event, values) && event.is().role != RoleKind::Leader
+    }),
 ];

@@ -22,7 +22,8 @@ fn a_prediction_ends_with_a_counterexample_or_with_the_amount_searched() {
     for variant in [Variant::VolatileTerm, Variant::UseStaleResponses, Variant::CommitIfOnAll] {
         let report = last_report(variant);
         assert!(
-            matches!(&report, Some(worker::Report::Shrunk(counterexample)) if counterexample.says.ends_with("Safety is violated.")),
+            matches!(&report, Some(worker::Report::Shrunk(counterexample))
+                if counterexample.says.ends_with("That is a safety violation.")),
             "{report:?}"
         );
     }

@@ -107,9 +107,9 @@ fn a_failed_attempt_goes_to_the_decision_that_stopped_it() {
         (
             "who-leads",
             vec![restart(4), time_out(4), time_out(4)],
-            "Node 4: “I haven’t won yet. I have 2 votes; 3 are needed",
+            "Node 4: “I haven’t won yet. I have 2 votes but need 3",
         ),
-        ("who-leads", vec![restart(4), restart(2), time_out(2)], "Node 2: “I win term 1."),
+        ("who-leads", vec![restart(4), restart(2), time_out(2)], "Node 2: “I’ve won term 1."),
     ];
     for (lesson, actions, expected) in cases {
         let mut visit = Visit::at_challenge(lesson);

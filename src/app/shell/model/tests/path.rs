@@ -115,7 +115,8 @@ fn each_attack_ends_at_the_decision_of_the_shared_node_and_offers_a_counterexamp
     let decisions = [
         (
             2,
-            "Node 3: “I reject node 1’s request. It’s from term 2, but I’m already in term 3. My timer keeps running.”",
+            "Node 3: “I’m rejecting node 1’s request. It was sent in term 2, but I’m in term 3. \
+             My timer keeps running.”",
         ),
         (3, "Node 3: “No vote for node 5. Its log is less up-to-date: it ends in term 1, mine in term 2.”"),
         (5, "Node 3: “No vote for node 5. Its log is less up-to-date: it ends in term 1, mine in term 2.”"),
@@ -136,7 +137,7 @@ fn the_voters_meet_the_holders_that_the_student_chose() {
     visit.select(&[2, 1, 1, 4]);
     assert!(!visit.is_solved());
     visit.select(&[5]);
-    assert!(visit.is_solved() && visit.quotation().starts_with("Node 2: “I commit index 2."));
+    assert!(visit.is_solved() && visit.quotation().starts_with("Node 2: “I’m committing index 2."));
 
     visit.play(NEXT);
     visit.select(&[1, 3, 4]);

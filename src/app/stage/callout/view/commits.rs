@@ -80,7 +80,9 @@ pub(super) fn leader_commit(speaker: Speaker<'_>) -> Option<Statement> {
     let is_unaware = decision.outcome != Outcome::Commit && is_committed(sim, decision.node, offset);
     let entry_term = || Some(speaker.term_text(entry_on(sim, decision.node, offset)?.epoch.into()));
     let reason_text = if is_unaware && is_from_older_term {
-        label!("callout-unaware-term", term = entry_term()?, term_word = term_word)
+        label!("callout-unaware-term", term = entry_term()?)
+    } else if replica_count == 0 && decision.outcome == Outcome::AwaitReplicas {
+        label!("callout-no-replicas")
     } else if is_unaware {
         label!("callout-unaware-count", have = replica_count)
     } else if is_from_older_term {
@@ -89,9 +91,7 @@ pub(super) fn leader_commit(speaker: Speaker<'_>) -> Option<Statement> {
         label!("callout-counts-non-voters", have = replica_count, need = majority)
     } else if let Some(voter_sets) = voters.both() {
         match joint_shortfall(counted_nodes, voter_sets) {
-            Some((name, have, need)) => {
-                label!("callout-joint-too-few-replicas", voters = name, have = have, need = need)
-            }
+            Some((name, missing)) => label!("callout-joint-too-few-replicas", voters = name, count = missing),
             None => label!("callout-joint-replicated"),
         }
     } else if decision.outcome == Outcome::Commit {
@@ -100,7 +100,6 @@ pub(super) fn leader_commit(speaker: Speaker<'_>) -> Option<Statement> {
         label!("callout-too-few-replicas", have = replica_count, need = majority)
     };
     let conclusion = match decision.outcome {
-        _ if decision.ignores_rule() => label!("callout-commit-anyway", index = index_text),
         Outcome::Commit => label!("callout-commit", index = index_text),
         _ if is_unaware => label!("callout-commit-unknown", index = index_text),
         _ => label!("callout-no-commit", index = index_text),

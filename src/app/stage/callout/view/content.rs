@@ -27,8 +27,8 @@ pub struct Callout {
     /// What it has decided, such as granting a vote.
     pub result: String,
     pub reason: Reason,
-    /// If the run changes a rule of the protocol: what the standard rules would have decided. `None` if the result or
-    /// the reason already mentions the change.
+    /// If the run changes a rule of the protocol: what the standard rules would have decided. `None` if the reason
+    /// already mentions the change.
     pub standard_outcome: Option<String>,
     /// What it says about each later input of the same event.
     pub later_statements: Vec<String>,
@@ -48,9 +48,13 @@ impl Callout {
             }
             None => elections::new_role(session, &replay.inputs[index], first.node),
         };
-        let earlier_statements = (0..first_index).filter_map(statement).chain(first.role_change.clone());
+        let mut earlier_statements: Vec<_> = (0..first_index).filter_map(statement).collect();
+        if !earlier_statements.is_empty() && first.peer.is_some() {
+            earlier_statements.push(label!("callout-also-message"));
+        }
+        earlier_statements.extend(first.role_change.clone());
         Some(Self {
-            role_change: earlier_statements.reduce(|text, next| language().both(&text, &next)),
+            role_change: earlier_statements.into_iter().reduce(|text, next| language().both(&text, &next)),
             later_statements: (first_index + 1..callouts.len()).filter_map(statement).collect(),
             ..first
         })
@@ -63,7 +67,7 @@ impl Callout {
         let changed_rule_prefix = label!("callout-changed-rule");
         for (callout, standard_outcome) in callouts.iter_mut().zip(standard_behaviours(session, replay, node)) {
             if let Some(callout) = callout
-                && !callout.result.starts_with(&changed_rule_prefix)
+                && !callout.reason.is_ignored
                 && !callout.reason.text.starts_with(&changed_rule_prefix)
             {
                 callout.standard_outcome = standard_outcome;
@@ -135,7 +139,7 @@ impl Callout {
             outcome,
             role_change: None,
             result,
-            reason,
+            reason: Reason { is_ignored: decision.ignores_rule(), ..reason },
             standard_outcome: None,
             later_statements: Vec::new(),
         })
@@ -161,7 +165,8 @@ impl Callout {
         let untold_count = self.later_statements.len() - told.len();
         let told = told.map(|statement| label!("callout-then", statement = statement.as_str()));
         let untold = (untold_count > 0).then(|| label!("callout-more", count = untold_count));
-        let additions = self.standard_outcome.clone().into_iter().chain(told).chain(untold);
+        let excuse = self.reason.is_ignored.then(|| label!("callout-ignores-rule"));
+        let additions = excuse.into_iter().chain(self.standard_outcome.clone()).chain(told).chain(untold);
         additions.fold(self.reason.text.clone(), |text, addition| language().both(&text, &addition))
     }
 

@@ -21,28 +21,26 @@ fn log_comparison_reason(speaker: Speaker<'_>) -> Option<Reason> {
     let log_lengths = check.compared(&["lastLogIndex", "lastOffset"])?;
     let [their_term, own_term] = [last_terms.theirs, last_terms.own].map(|term| speaker.term_text(term));
     let verdict = if check.has_failed() { label!("callout-log-behind") } else { label!("callout-log-ahead") };
-    let text = if speaker.has_rule_change("longest_log_wins") {
-        label!("callout-only-lengths", theirs = log_lengths.theirs, own = log_lengths.own)
-    } else if speaker.has_rule_change("last_term_only") {
-        label!("callout-only-terms", theirs = last_terms.theirs, own = last_terms.own)
-    } else {
-        match (log_lengths.theirs, log_lengths.own) {
-            (0, 1..) => label!("callout-their-log-empty"),
-            (1.., 0) => label!("callout-own-log-empty"),
-            _ if last_terms.theirs != last_terms.own => {
-                label!("callout-last-terms", verdict = verdict, theirs = their_term, own = own_term)
-            }
-            (theirs, own) if theirs != own => {
-                label!(
-                    if theirs < own { "callout-shorter-log" } else { "callout-longer-log" },
-                    term = own_term,
-                    entries = speaker.entry_count_text(theirs.abs_diff(own))
-                )
-            }
-            _ if check.has_failed() => label!("callout-not-newer"),
-            (_, 0) => label!("callout-both-logs-empty"),
-            (_, length) => label!("callout-equal-logs", index = speaker.index_text(length - 1), term = own_term),
+    let text = match (log_lengths.theirs, log_lengths.own) {
+        (0, 1..) => label!("callout-their-log-empty"),
+        (1.., 0) => label!("callout-own-log-empty"),
+        (theirs @ 1.., own) if speaker.has_rule_change("longest_log_wins") => {
+            label!("callout-only-lengths", theirs = theirs, own = own)
         }
+        _ if last_terms.theirs != last_terms.own => {
+            label!("callout-last-terms", verdict = verdict, theirs = their_term, own = own_term)
+        }
+        (1.., _) if speaker.has_rule_change("last_term_only") => label!("callout-only-terms", term = own_term),
+        (theirs, own) if theirs != own => {
+            label!(
+                if theirs < own { "callout-shorter-log" } else { "callout-longer-log" },
+                term = own_term,
+                entries = speaker.entry_count_text(theirs.abs_diff(own))
+            )
+        }
+        _ if check.has_failed() => label!("callout-not-newer"),
+        (_, 0) => label!("callout-both-logs-empty"),
+        (_, length) => label!("callout-equal-logs", index = speaker.index_text(length - 1), term = own_term),
     };
     let own = log_lengths.own.checked_sub(1).map(|offset| (*node, offset));
     let theirs = log_lengths.theirs.checked_sub(1).and_then(|offset| speaker.peer_entry(offset, last_terms.theirs));
@@ -109,7 +107,6 @@ pub(super) fn vote(speaker: Speaker<'_>) -> Option<Statement> {
         has_checked(&[RuleName::PreVoteContact]) || is_kraft && !has_checked(&[RuleName::OneVote, RuleName::NoLeader]);
     let vote_noun = if is_pre_vote { label!("callout-pre-vote") } else { label!("callout-vote") };
     let outcome_text = match decision.outcome {
-        _ if decision.ignores_rule() => label!("callout-grant-anyway", vote = vote_noun),
         Outcome::GrantVote => label!("callout-grant", node = candidate_name, vote = vote_noun),
         _ => label!("callout-deny", node = candidate_name, vote = vote_noun),
     };
@@ -141,13 +138,12 @@ pub(super) fn tally(speaker: Speaker<'_>) -> Option<Statement> {
         Some(need) if is_lost && !rejected_by.is_empty() => {
             label!("callout-rejections", needed = votes_text(need), count = rejected_by.len(), all = voters.all().len())
         }
+        Some(need) if vote_count == 0 => label!("callout-no-votes", needed = votes_text(need)),
         Some(need) if vote_count < need => label!("callout-tally", tally = votes_text(vote_count), need = need),
         Some(_) => label!(for speaker.phrases(), "callout-enough-votes", tally = votes_text(vote_count)),
         None if is_lost => label!("callout-joint-rejections"),
         None => match joint_shortfall(granted_by, voters.both()?) {
-            Some((name, have, need)) => {
-                label!("callout-joint-tally", tally = votes_text(have.into()), voters = name, need = need)
-            }
+            Some((name, missing)) => label!("callout-joint-tally", tally = votes_text(missing.into()), voters = name),
             None => label!("callout-joint-enough-votes"),
         },
     };
@@ -198,7 +194,7 @@ pub(super) fn role_change(speaker: Speaker<'_>) -> Option<String> {
             label!("callout-step-down-for", term = term)
         }
         (Outcome::StepDown, _) => step_down(speaker).map(|(outcome_text, _)| outcome_text)?,
-        _ => label!("callout-concede"),
+        _ => label!("callout-conceded"),
     })
 }
 
@@ -217,6 +213,9 @@ pub(super) fn new_role(session: &Session, input: &HandledInput, node: ReplicaId)
         }
         _ => is_new_term.then(|| label!("callout-enter-term", term = term)),
     };
-    let timeout = (input.source == InputSource::Timer).then(|| label!("callout-time-out"));
-    timeout.into_iter().chain(statement).reduce(|first, second| wording::language().both(&first, &second))
+    match (input.source, statement) {
+        (InputSource::Timer, Some(statement)) => Some(label!("callout-after-timeout", statement = statement)),
+        (InputSource::Timer, None) => Some(label!("callout-time-out")),
+        (_, statement) => statement,
+    }
 }

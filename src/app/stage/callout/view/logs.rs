@@ -45,6 +45,8 @@ fn diverging_epoch_reason(speaker: Speaker<'_>) -> Option<Reason> {
             theirs = speaker.index_text(last_offset),
             own = speaker.index_text(end_offsets.own)
         )
+    } else if end_offsets.own == 0 {
+        label!("callout-no-such-epoch", term = term)
     } else {
         label!("callout-unknown-epoch", term = term, own = speaker.term_text(epochs.own), end = end_offsets.own)
     };
@@ -64,12 +66,7 @@ pub(super) fn append(speaker: Speaker<'_>) -> Option<Statement> {
         }
         (_, None) => label!("callout-previous-in-snapshot").into(),
     };
-    let action_text = if decision.ignores_rule() {
-        label!("callout-append-anyway")
-    } else {
-        label!("callout-append", appended = speaker.entry_count_text(entry_count))
-    };
-    Some((action_text, reason))
+    Some((label!("callout-append", appended = speaker.entry_count_text(entry_count)), reason))
 }
 
 /// A node rejects a replication request, because the logs or the terms differ.

@@ -22,6 +22,8 @@ pub struct Reason {
     pub variables: Vec<(ReplicaId, &'static [&'static str])>,
     /// The nodes that it counted towards a majority.
     pub counted_nodes: ReplicaSet,
+    /// Whether this is an objection that a changed rule lets the node ignore.
+    pub is_ignored: bool,
 }
 
 impl From<String> for Reason {
@@ -119,11 +121,12 @@ impl Speaker<'_> {
     }
 }
 
-/// The first voter set of a joint configuration in which the counted nodes are no majority: its name, the count in it,
-/// and its majority.
-pub(super) fn joint_shortfall(counted_nodes: ReplicaSet, [old, new]: [ReplicaSet; 2]) -> Option<(String, u32, u32)> {
+/// The first voter set of a joint configuration in which the counted nodes are no majority: its name, and how many
+/// more of its nodes are needed.
+pub(super) fn joint_shortfall(counted_nodes: ReplicaSet, [old, new]: [ReplicaSet; 2]) -> Option<(String, u32)> {
     [(label!("callout-old-voters"), old), (label!("callout-new-voters"), new)]
         .into_iter()
         .map(|(name, set)| (name, set.intersection(counted_nodes).len(), Voters::new(set).majority()))
         .find(|(_, count, majority)| count < majority)
+        .map(|(name, count, majority)| (name, majority - count))
 }

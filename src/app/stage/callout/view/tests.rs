@@ -19,7 +19,7 @@ const AREAS: [(f64, f64, f64); 4] =
     [(660.0, 496.0, 16.0), (508.0, 488.0, 16.0), (615.0, 560.0, 21.4), (390.0, 281.0, 16.0)];
 /// Among the longest in each language.
 const TEXTS: [[&str; 2]; 2] = [
-    ["Node 3 gets my pre-vote.", "Its log is as up-to-date as mine: both end at offset 12, epoch 3."],
+    ["Node 3 gets my pre-vote.", "Its log is as up-to-date as mine: both end at offset 12 in epoch 3."],
     ["我把预投票投给节点 3。", "它的日志比我的新：都止于纪元 3，但它长度为 12，我为 11。"],
 ];
 

@@ -10,7 +10,7 @@ use crate::session::Session;
 use crate::text::{Phrases, Sentence};
 use crate::tr;
 
-/// More voters than this are counted instead of named.
+/// A headline leaves a longer list of voters to *Why?*.
 const NAMED_VOTERS_MAX: u32 = 4;
 
 /// The Fluent message with this id, about some nodes.
@@ -18,24 +18,32 @@ fn describe_nodes(phrases: Phrases<'_>, message_id: &str, nodes: ReplicaSet) -> 
     tr!(message_id, nodes = phrases.nodes(nodes), count = nodes.len()).capital()
 }
 
-/// The clauses that say why these voters will not vote for a candidate.
-fn obstacle_clauses(session: &Session, obstacle: VoteObstacle, voters: ReplicaSet) -> Vec<Sentence> {
+/// The clauses that say why these voters will not vote for a candidate. `is_sufficient` means that they alone
+/// defeat it.
+fn obstacle_clauses(
+    session: &Session,
+    obstacle: VoteObstacle,
+    voters: ReplicaSet,
+    is_sufficient: bool,
+) -> Vec<Sentence> {
     let phrases = wording::phrases(session);
-    let names = |voters: ReplicaSet| match voters.len() {
-        ..=NAMED_VOTERS_MAX => phrases.nodes(voters),
-        count => tr!("headline-voter-count", count = count),
-    };
     let vote_of = |voter| session.sim().status(voter)?.voted;
     let rivals: ReplicaSet = voters.iter().filter_map(vote_of).collect();
     let message_id = match obstacle {
         VoteObstacle::VotedForRival if voters.iter().all(|voter| vote_of(voter) == Some(voter)) => {
             "election-voted-for-self"
         }
+        VoteObstacle::VotedForRival if rivals.len() == 1 && is_sufficient => {
+            return vec![tr!("election-rival-ahead", rival = phrases.nodes(rivals))];
+        }
         VoteObstacle::VotedForRival if rivals.len() == 1 => {
             let supporters = voters.without(rivals);
-            let support = tr!("election-voted-for", nodes = names(supporters), rival = phrases.nodes(rivals));
-            let mut clauses =
-                if supporters == voters { Vec::new() } else { obstacle_clauses(session, obstacle, rivals) };
+            let support = tr!("election-voted-for", nodes = phrases.nodes(supporters), rival = phrases.nodes(rivals));
+            let mut clauses = if supporters == voters {
+                Vec::new()
+            } else {
+                obstacle_clauses(session, obstacle, rivals, is_sufficient)
+            };
             clauses.push(support);
             return clauses;
         }
@@ -49,15 +57,17 @@ fn obstacle_clauses(session: &Session, obstacle: VoteObstacle, voters: ReplicaSe
         VoteObstacle::PausedWithoutLink => "election-paused-without-link",
         VoteObstacle::Silent => "election-silent",
     };
-    vec![tr!(message_id, nodes = names(voters), count = voters.len(), term_word = phrases.terminology.epoch)]
+    vec![tr!(message_id, nodes = phrases.nodes(voters), count = voters.len(), term_word = phrases.terminology.epoch)]
 }
 
 /// Says that a candidate cannot win, with all the reasons.
-pub(crate) fn describe_defeat(session: &Session, role: RoleKind, id: ReplicaId, status: &CandidateStatus) -> Sentence {
+pub fn describe_defeat(session: &Session, role: RoleKind, id: ReplicaId, status: &CandidateStatus) -> Sentence {
     let reasons = match status {
         CandidateStatus::TooFewVotes(reasons) | CandidateStatus::WhilePaused { reasons, .. } => {
-            let mut clauses =
-                reasons.iter().flat_map(|&(obstacle, voters)| obstacle_clauses(session, obstacle, voters));
+            let is_sufficient = reasons.len() == 1 && matches!(status, CandidateStatus::TooFewVotes(_));
+            let mut clauses = reasons
+                .iter()
+                .flat_map(|&(obstacle, voters)| obstacle_clauses(session, obstacle, voters, is_sufficient));
             let last = clauses.next_back().unwrap_or_default();
             match clauses.reduce(|list, next| tr!("election-list", list = list, next = next)) {
                 Some(list) => tr!("election-and", first = list, second = last),
@@ -80,9 +90,21 @@ pub(crate) fn describe_defeat(session: &Session, role: RoleKind, id: ReplicaId, 
     tr!(message_id, node = node, term = term, reasons = reasons).capital()
 }
 
-/// Says that these candidates cannot win. Only a single one gets detailed reasons.
+/// Whether the reasons for a defeat are few enough to take in at a glance.
+fn fits_headline(status: &CandidateStatus) -> bool {
+    let CandidateStatus::TooFewVotes(reasons) = status else { return *status == CandidateStatus::LogBehind };
+    match reasons[..] {
+        [(obstacle, voters)] => obstacle == VoteObstacle::VotedForRival || voters.len() <= NAMED_VOTERS_MAX,
+        [(_, first), (_, second)] => first.len() == 1 && second.len() == 1,
+        _ => false,
+    }
+}
+
+/// Says that these candidates cannot win. Only a single one gets detailed reasons, and only if they are short.
 fn describe_defeats(session: &Session, role: RoleKind, losers: &[(ReplicaId, CandidateStatus)]) -> Sentence {
-    if let [(id, status)] = losers {
+    if let [(id, status)] = losers
+        && fits_headline(status)
+    {
         return describe_defeat(session, role, *id, status);
     }
     let (while_paused, for_good): (Vec<_>, Vec<_>) =
@@ -137,10 +159,6 @@ pub(super) fn election_headline(session: &Session, role: RoleKind) -> Option<Sen
     let details = match losers.as_slice() {
         [] if remaining_candidates.len() < 2 || !can_all_win => return None,
         [] => describe_votes_needed(session, remaining_candidates).unwrap_or_default(),
-        [(first_id, first_status), (second_id, second_status)] if remaining_candidates.is_empty() => phrases.join([
-            describe_defeat(session, role, *first_id, first_status),
-            describe_defeat(session, role, *second_id, second_status),
-        ]),
         losers => describe_defeats(session, role, losers),
     };
     let paused_candidates = remaining_candidates.intersection(paused_nodes(sim));

@@ -31,23 +31,20 @@ pub(super) struct Summary {
     pub stall: Option<Stall>,
 }
 
-/// For the old and the new voters: how many of `nodes` are among them, how many they are, and their majority.
-fn joint_counts(voters: Voters, nodes: ReplicaSet) -> Option<[[u32; 3]; 2]> {
-    Some(voters.both()?.map(|set| [set.intersection(nodes).len(), set.len(), Voters::new(set).majority()]))
+/// How many of the old and the new voters are needed besides `nodes`. `None` if none are, or outside joint consensus.
+fn joint_shortfall(voters: Voters, nodes: ReplicaSet) -> Option<Sentence> {
+    match voters.both()?.map(|set| Voters::new(set).majority().saturating_sub(set.intersection(nodes).len())) {
+        [0, 0] => None,
+        [old, 0] => Some(tr!("headline-lacks-old", count = old)),
+        [0, new] => Some(tr!("headline-lacks-new", count = new)),
+        [old, new] => Some(tr!("headline-lacks-both", old = old, new = new)),
+    }
 }
 
-/// A candidate's votes among the old and the new voters. `None` outside joint consensus.
+/// The votes that a candidate lacks during joint consensus.
 fn joint_tally(sim: &Sim, message_id: &str, node: ReplicaId) -> Option<Sentence> {
     let tally = sim.votes(node)?;
-    let [[old_count, _, old_majority], [new_count, _, new_majority]] = joint_counts(tally.voters, tally.granted)?;
-    Some(tr!(
-        message_id,
-        node = language().who(node),
-        old = old_count,
-        old_need = old_majority,
-        new = new_count,
-        new_need = new_majority
-    ))
+    Some(tr!(message_id, node = language().who(node), shortfall = joint_shortfall(tally.voters, tally.granted)?))
 }
 
 /// The progress of an uncommitted write, if the cluster has non-voters or a joint configuration. `is_old` means that
@@ -61,25 +58,23 @@ fn replication_progress(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: b
     let voting_holders: ReplicaSet = all_holders.iter().filter(|&id| sim.is_voter(id)).collect();
     let write_text = language().write(write.key, write.value);
     let write = Sentence::from(Part::Thing(Referent::Entry(write.offset), write_text.into()));
-    let holders_phrase = if all_holders == voting_holders {
+    if voting_holders.is_empty() && !is_old {
+        return Some(tr!(for phrases, "headline-only-non-voters", write = write));
+    }
+    let holders_phrase = if is_old {
+        tr!("headline-node-count", count = all_holders.len())
+    } else if all_holders == voting_holders {
         tr!("headline-voter-count", count = voting_holders.len())
-    } else if voting_holders.is_empty() {
-        tr!("headline-non-voter-count", count = all_holders.len())
     } else {
         tr!("headline-mixed-count", all = all_holders.len(), count = voting_holders.len())
     };
     let is_on_majority = voters.is_majority(voting_holders);
-    Some(match (joint_counts(voters, voting_holders), is_on_majority, is_old) {
-        (Some([[old_count, old_size, _], [new_count, new_size, _]]), false, false) => tr!(
-            "headline-joint-replicating",
-            write = write,
-            old = old_count,
-            old_size = old_size,
-            new = new_count,
-            new_size = new_size
-        ),
+    Some(match (voters.both(), is_on_majority, is_old) {
+        (Some(_), false, false) => {
+            tr!("headline-joint-replicating", write = write, shortfall = joint_shortfall(voters, voting_holders)?)
+        }
         (Some(_), true, false) => tr!("headline-joint-replicated", write = write),
-        (Some(_), true, true) => tr!("headline-joint-older-term", write = write, term_word = term_word),
+        (Some(_), true, true) => tr!(for phrases, "headline-joint-older-term", write = write, term_word = term_word),
         (None, false, false) => {
             tr!("headline-needs-voters", write = write, nodes = holders_phrase, need = voters.majority())
         }
@@ -87,7 +82,9 @@ fn replication_progress(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: b
             tr!(for phrases, "headline-mixed-replicated", write = write, count = all_holders.len())
         }
         (None, true, false) => tr!(for phrases, "headline-replicated", write = write, nodes = holders_phrase),
-        (_, _, true) => tr!("headline-voters-older-term", write = write, nodes = holders_phrase, term_word = term_word),
+        (_, _, true) => {
+            tr!(for phrases, "headline-older-term", write = write, nodes = holders_phrase, term_word = term_word)
+        }
     })
 }
 
@@ -212,9 +209,7 @@ pub(super) fn summary(session: &Session, last_change: Option<Change>) -> Summary
             appended_write_progress(sim, node).unwrap_or(general_headline)
         }
         // If the rule of §5.4.2 is disabled, a write of an earlier term only needs more copies, like any other.
-        (Headline::Waits { write, on: holder_count, need: needed_count, .. }, _)
-            if holder_count < needed_count && commits_older_by_count(sim) =>
-        {
+        (Headline::Waits { write, on: holder_count, need: needed_count, .. }, _) if commits_older_by_count(sim) => {
             Headline::Waits { write, on: holder_count, need: needed_count, is_old: false }
         }
         (headline, _) => headline,

@@ -6,7 +6,7 @@ use crate::app::common::view::inputs::{SHORT_TEXT_INPUTS_MAX, told_inputs};
 use crate::app::common::view::rpc::MessageNamer;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::Change;
-use crate::raft::{NoteCategory, ReplicaId, RoleKind, StateMachineRequest, TaskKind, Verdict};
+use crate::raft::{NoteCategory, ReplicaId, RoleKind, StateMachineRequest, TaskKind, Traffic, Verdict};
 use crate::session::Session;
 use crate::sim::{
     Action, ClientTimer, Command, EventName, ExtendedNote, Input, InputSource, StepTrace, TraceEvent, TraceEventKind,
@@ -145,6 +145,11 @@ fn trigger_name(session: &Session, namer: &MessageNamer, event: &TraceEvent) -> 
         TraceEventKind::Delivered { is_wasted: true, .. } => return Some(tr!("step-missed-message", node = node_name)),
         TraceEventKind::Delivered { from, .. } if from == event.replica => {
             return Some(tr!("step-own-fetch", node = node_name));
+        }
+        TraceEventKind::Delivered { from, summary, .. }
+            if summary.traffic() == Traffic::Votes && summary.verdict != Verdict::REQUEST =>
+        {
+            return Some(sentence(("step-reply", event.replica, from)));
         }
         TraceEventKind::Delivered { from, number, summary, .. } => {
             let rpc_name = summary.kind.rpc().map(|_| namer.name_summary((from, event.replica, number), &summary).name);

@@ -192,7 +192,7 @@ impl Narrator<'_> {
         };
         // The picture marks the nodes whose votes or copies were counted, unless the speaker is the only one.
         let counted_nodes = Some(callout.reason.counted_nodes).filter(|nodes| nodes.len() > 1).unwrap_or_default();
-        let reason = Reason { text: reason_text, counted_nodes, ..callout.reason };
+        let reason = Reason { text: reason_text, counted_nodes, is_ignored: false, ..callout.reason };
         Some(Callout { speaker_name: self.name(callout.node), result: result_text, reason, ..callout })
     }
 

@@ -5,6 +5,8 @@ callout-voted-for-self--kept-vote = 按修改后的规则，我之前投给自�
 callout-enough-votes--quorum = 我拿到了 { $tally }，达到了法定人数。
 callout-replicated--quorum = 它是当前{ $term_word }写入的，副本也够数了。
 callout-replicated--unverified-match = 它是当前{ $term_word }写入的，而且我假定副本已经够数。
+callout-joint-replicated--unverified-match = 我假定它在新旧两个配置中都已复制到多数派。
+callout-earlier-term--unverified-match = 我假定副本已经够数，但它是{ $term } 写入的，不属于当前{ $term_word }。
 callout-earlier-term--quorum = 副本虽然够了，但它是{ $term } 写入的，不属于当前{ $term_word }。
 callout-earlier-term--observers = 副本虽然够了，但它是{ $term } 写入的，不属于当前{ $term_word }。
 callout-earlier-term--self-count = 副本虽然够了，但它是{ $term } 写入的，不属于当前{ $term_word }。
@@ -39,7 +41,7 @@ reason-minority--quorum = 该节点联系不上领导者，能联系到的节点
 brief-vote-granted--second-vote = { $voter } 投票给{ $to }。
 rejection-own-vote--kept-vote = 它曾投票给自己，而新任期不会清空 votedFor
 rejection-voted--kept-vote = 它曾投票给{ $other }，而新任期不会清空 votedFor
-because-votes-cast--kept-vote = 它需要 { $need } 票，但{ $voters } 的 votedFor 是其他节点。它仍有可能赢得之后的选举。
+because-votes-cast--kept-vote = 它需要 { $need } 票，但{ $voters } 的 votedFor 仍是其他节点。它仍有可能赢得之后的选举。
 raft-elected--stale-votes = { $node } 已计得足够的选票，其中可能有先前选举的选票。它成为{ $term } 的{ GLOSSARY("leader", "领导者") }，并向其他节点发送 AppendEntries。
 preview-late-vote--stale-votes = 投出赞成票
 
@@ -85,7 +87,7 @@ preview-truncates--always-truncates = 截断日志
 ## Membership changes and leadership transfer
 
 raft-members--committed-configuration = { $node } 在{ $index } 追加新配置，它在{ GLOSSARY("committed", "提交") }之后才生效。{ $members }
-raft-joint-voters--one-majority = 旧投票者（{ $old }）和新投票者（{ $voters }）合为一组，其中任一{ GLOSSARY("majority", "多数派") }即可做出决定。
+raft-joint-voters--one-majority = 旧配置（{ $old }）和新配置（{ $voters }）合为一组，其中任一{ GLOSSARY("majority", "多数派") }即可做出决定。
 raft-transfer-waits--early-transfer = { $node } 开始将领导权转移给{ $to }，并停止接受命令。它不等待对方追上日志。
 raft-timeout-now-sent--early-transfer = 无论{ $to } 的{ GLOSSARY("log", "日志") }是否最新，{ $node } 都向它发送 TimeoutNow。
 

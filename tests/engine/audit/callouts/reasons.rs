@@ -193,7 +193,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I have a majority of both the old and the new voters.", |event, _| {
         has_both_majorities(event) && event.marks_voters()
     }),
-    ("It’s on a majority of both the old and the new voters.", |event, _| {
+    ("(?:It’s|I assume it’s) on a majority of both the old and the new voters.", |event, _| {
         has_both_majorities(event) && event.marks_replicas()
     }),
     // The check of the result counts the rejections.
@@ -305,7 +305,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I know of {n} copy but need {n}.", |event, values| {
         falls_short(event, &event.tallies(true), values) && event.marks_replicas()
     }),
-    ("(?:A majority has|Enough nodes have) it, but it’s from term {n}, not my current term.", |event, values| {
+    ("(?:A majority has it|Enough nodes have it|I assume it’s replicated), but it’s from term {n}, not my current term.", |event, values| {
         let counts_non_voters = event.changes(&["only_voters", "removed_does_not_count"])
             && event.callout.reason.text.starts_with("Enough");
         (counts_non_voters || event.tallies(true).iter().all(|[have, _, need]| have >= need))

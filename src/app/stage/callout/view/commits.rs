@@ -92,7 +92,7 @@ pub(super) fn leader_commit(speaker: Speaker<'_>) -> Option<Statement> {
     } else if let Some(voter_sets) = voters.both() {
         match joint_shortfall(counted_nodes, voter_sets) {
             Some((name, missing)) => label!("callout-joint-too-few-replicas", voters = name, count = missing),
-            None => label!("callout-joint-replicated"),
+            None => label!(for speaker.phrases(), "callout-joint-replicated"),
         }
     } else if decision.outcome == Outcome::Commit {
         label!(for speaker.phrases(), "callout-replicated", term_word = term_word)

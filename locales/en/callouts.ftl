@@ -43,7 +43,7 @@ callout-only-lengths = Under the changed rule, only length matters: it has { $th
 callout-only-terms = Under the changed rule, length doesn’t matter, and both our logs end in { $term }.
 callout-not-newer = Under the changed rule, a log that’s only as up-to-date as mine isn’t enough.
 callout-voted = I already voted for node { $node } in { $term }.
-callout-repeated-vote = I’m repeating the vote I gave it in { $term }.
+callout-repeated-vote = I’ve already voted for it in { $term }.
 callout-voted-for-self = I already voted for myself in { $term }.
 callout-voted-for-other-disk = I already voted for it in { $term }, when it had a different directory ID.
 callout-other-voter = It’s meant for a voter with a different directory ID.
@@ -101,8 +101,8 @@ callout-more = { $count ->
         [one] One more decision follows.
        *[other] { $count } more decisions follow.
     }
-callout-older-term = The request was sent in { $theirs }, but I’m already in { $own }.
-callout-timer-kept = It was sent in { $theirs }, but I’m in { $own }. My timer keeps running.
+callout-older-term = The message is from { $theirs }, but I’m already in { $own }.
+callout-timer-kept = The message is from { $theirs }, but I’m in { $own }. My timer keeps running.
 callout-higher-term = I was in { $own }, but { $theirs } has begun.
 callout-lost-contact = { $have ->
         [0] I’ve lost touch with the voters and need { $need }.
@@ -140,7 +140,7 @@ callout-snapshot-covers = It covers the log up to { $index }.
 callout-replace = I’m overwriting my log from { $index }.
 callout-conflict = The leader’s entry there is from { $theirs }; mine was from { $own }.
 callout-truncate = I’m truncating my log from { $index }.
-callout-leader-lacks = My record there was from { $own }, and the leader doesn’t have it.
+callout-leader-lacks = That record is from { $own }, and the leader doesn’t have it.
 callout-always-truncates = Under the changed rule, everything after the request’s entries goes, conflict or not.
 
 ## Commits

@@ -117,7 +117,7 @@ headline-node-count = { $count ->
         [one] { $count } node
        *[other] { $count } nodes
     }
-headline-replicating = { $write } is on { $nodes }; { $need } are needed to commit it.
+headline-replicating = { $write } is on { $nodes }. It must reach { $need } to commit.
 headline-older-term = { $write } is on { $nodes }, but it is from an earlier { $term_word } and cannot commit on its own.
 headline-replicated = { $write } is on { $nodes }, which is a majority.
 headline-voter-count = { $count } { $count ->

@@ -270,7 +270,7 @@ fn at_every_beat_a_saved_bid_has_as_many_copies_as_its_design_demands() {
 #[test]
 fn the_tour_explains_each_term_where_it_first_uses_it() {
     let definitions = [
-        "They start as followers, and each waits a random time for a leader",
+        "They start as followers, waiting to hear from a leader",
         "becomes a candidate and starts an election",
         "Raft divides time into terms",
         "Node 1 votes for itself",
@@ -282,7 +282,7 @@ fn the_tour_explains_each_term_where_it_first_uses_it() {
         "最先超时，成为候选人",
         "把时间分成一个个任期",
         "投票给自己",
-        "两票就是多数派",
+        "两个就构成多数派",
         "出价列表末尾添加一个条目",
         "就算已提交",
     ];

@@ -221,7 +221,7 @@ const HEADLINES: [(&str, Check); 23] = [
         it.has_consequence()
             && it.write().is_some_and(|write| write.voter_sets.len() == 2 && write.has_quorum() && write.is_old)
     }),
-    ("{*} is on {*}; {n} are needed to commit it.", needs_more_copies),
+    ("{*} is on {*}. It must reach {n} to commit.", needs_more_copies),
     ("{*} is on {*}. It must reach {n} voters? to commit.", needs_more_copies),
     ("{*} is on {n} nodes, including a majority of the voters.", |it| {
         it.write().is_some_and(|write| {

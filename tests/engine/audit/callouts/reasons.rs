@@ -114,7 +114,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I already voted for node {n} in term {n}.", |event, values| {
         has_voted(event, values[0], values[1]) && event.was().epoch == event.is().epoch
     }),
-    ("I’m repeating the vote I gave it in term {n}.", |event, values| {
+    ("I’ve already voted for it in term {n}.", |event, values| {
         event.callout.peer.is_some_and(|peer| has_voted(event, number(peer), values[0]))
             && event.was().epoch == event.is().epoch
     }),
@@ -203,10 +203,10 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I’m still {n} copy short among the (?:old|new) voters.", |event, values| {
         falls_short(event, &event.tallies(true), values) && event.marks_replicas()
     }),
-    ("The request was sent in term {n}, but I’m already in term {n}.", |event, values| {
+    ("The message is from term {n}, but I’m already in term {n}.", |event, values| {
         is_stale(event, values) && !(keeps_timer(event) && event.agrees() == Some(false))
     }),
-    ("It was sent in term {n}, but I’m in term {n}. My timer keeps running.", |event, values| {
+    ("The message is from term {n}, but I’m in term {n}. My timer keeps running.", |event, values| {
         is_stale(event, values) && keeps_timer(event)
     }),
     ("I was in term {n}, but term {n} has begun.", |event, values| {
@@ -281,7 +281,7 @@ pub static ALL: &[(&str, Claim)] = &[
             && event.term_at(event.before, index) == Some(values[1])
             && event.frames(index)
     }),
-    ("My entry there was from term {n}, and the leader doesn’t have it.", |event, values| {
+    ("That entry is from term {n}, and the leader doesn’t have it.", |event, values| {
         let leader = event
             .is()
             .leader

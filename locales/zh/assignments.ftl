@@ -2,7 +2,7 @@
 
 assignment-create = 创建作业
 assignment-intro = 全班共用一个链接，但每人的题目不同。学生做完后把一小段结果文本发给你，本页面即可自动评分。
-assignment-not-secure = 作业不防作弊，只适合练习，不适合考试。页面不验证学号，学生可以换个浏览器先看答案，也可以伪造结果。
+assignment-not-secure = 作业没有防作弊措施，只适合练习，不适合考试。页面不验证学号，学生可以换个浏览器先看答案，也可以伪造结果。
 assignment-title = 标题（可选）
 assignment-create-link = 生成链接
 assignment-earlier = 此浏览器中的作业
@@ -84,13 +84,13 @@ assignment-incomplete = 未完成：共 { $total } 题，已答 { $answered } �
 assignment-conflict-counted = 不一致：该学号有多份答案不同的结果。这一份已计入（答对 { $correct } 题）。
 assignment-conflict = 不一致：该学号有多份答案不同的结果。这一份未计入（答对 { $correct } 题）。
 assignment-identical = 重复：与之前的一份结果相同，不再计入。
-assignment-superseded = 重复：已计入另一份更完整的结果，其中包含这些答案。
+assignment-superseded = 重复：另一份结果更完整，已包含这些答案，成绩以那一份为准。
 assignment-foreign = 其他作业：这份结果属于“{ $name }”，未计入。
 assignment-damaged = 已损坏：部分文本缺失或被改动，学号也可能有误。未计入，请让学生重新发送。
 assignment-newer = 格式较新：这份结果需要较新版本的 Raftwerk 才能读取，未计入。
-assignment-no-result = 此文件、邮件或附件中没有找到结果。压缩包请先解压，电子表格请另存为 CSV，PDF 和 Word 文件请复制出文本。如果仍然不行，请让学生用纯文本重发。
+assignment-no-result = 此文件、邮件或附件中没有找到结果。压缩包请先解压，电子表格请另存为 CSV，PDF 和 Word 文件请复制其中的文本再粘贴。如果仍然不行，请让学生用纯文本重发。
 assignment-undecoded = 此邮件未能解码，可能遗漏了结果。首次读取邮件需要联网，请刷新页面后重新添加，或从邮件程序中复制文本并粘贴。
-assignment-unreadable = 无法读取数据，或超出了每次 30 MB 的上限。
+assignment-unreadable = 无法读取数据，或数据量超出了单次 30 MB 的上限。
 assignment-rule-raft-current-term = 过期的候选人
 assignment-rule-raft-one-vote = 每个任期一票
 assignment-rule-raft-up-to-date = 日志至少一样新

@@ -27,7 +27,7 @@ note-message-queued = { $node } 正忙于{ $work }，来自{ $from } 的消息�
 note-request-queued = { $node } 正忙于{ $work }，该请求只能排队等待。
 note-queue-full = { $node } 的队列已达到上限 { $limit }，因此丢弃了一条消息或请求。
 note-node-busy = { $node } 正忙于{ $work }，该任务必须等待。
-note-withheld = { $node } 有 { $count } 条消息要等工作做完才发送。
+note-withheld = { $node } 暂缓发送 { $count } 条消息，等手头的工作做完再发。
 note-released = { $node } 发出之前暂缓发送的 { $count } 条消息。
 note-acknowledged-synced = { $node } 还没把{ $entry } 同步到磁盘，所以只确认前面的部分。
 note-sync-interrupted = { $node } 丢失了尚未同步的写入，不过这些写入都还没有对外确认。
@@ -47,7 +47,7 @@ slow-shorten-sync = 请缩短同步时间。
 slow-shorten-apply = 请缩短应用时间。
 slow-shorten-snapshot = 请缩短快照时间。
 
-outlook-unproven-during-work = Raftwerk 没有找到让该节点当选的办法。尚未完成的工作仍可能改变投票结果。
+outlook-unproven-during-work = Raftwerk 没有找到让该节点当选的办法。不过还有工作没做完，投票结果仍可能改变。
 answer-includes-syncs = 其中包括{ $nodes } 同步磁盘的时间。
 answer-stalled-disks = { $nodes } 的磁盘卡住了，恢复后才能投票。
 

@@ -36,7 +36,7 @@ notice-scheduled = 操作将在 { $time } 执行。
 notice-not-yet = 已模拟 { $seconds } 秒，条件仍未满足。
 notice-never = 当前状态下无法满足该条件。请先发起一次写入，或制造故障。
 notice-nothing-left = 没有更多事件了。
-notice-full = 模拟已达最大长度。请回退或新建模拟。
+notice-full = 模拟已达最大长度。请回退到较早的时刻，或新建模拟。
 notice-recording = 正在录制视频，暂停模拟即可结束录制。
 notice-newer = 本页面有新版本可用。
 notice-was-hidden = 你离开此标签页时，模拟自动暂停了。
@@ -49,7 +49,7 @@ notice-keep-waiting = 继续等待
 notice-reload = 重新加载
 notice-later = 暂不更新
 
-skip-full = 等不到条件满足，模拟就会达到长度上限。
+skip-full = 还没等条件满足，模拟就会达到长度上限。
 skip-resigned = { $old } 在{ $new } 当选之前就已退位。
 skip-stepped-down = { $old } 在{ $new } 当选之前就已退位。
 skip-periodic-writes = 有客户端一直在写入。

@@ -1,7 +1,7 @@
 ## Navigation
 
 practice-title = 练习
-practice-intro = 题目由模拟生成。哪条规则答错了，之后就会多考哪条。
+practice-intro = 题目根据模拟过程生成。你在哪条规则上出错，之后就会多考哪条。
 practice-keywords = 练习 习题 测验 考试 作业 练习卷 practice
 practice-kinds = 题型
 practice-election = 选举
@@ -62,14 +62,14 @@ practice-incorrect = 回答有误。
 practice-given = 你的答案：{ $answer }
 practice-rule = 起决定作用的规则
 practice-missed = 需要复习的规则
-practice-rule-own-term = 领导者推进 commitIndex 时，目标条目必须属于当前任期。
-practice-rule-majority = 领导者必须确认条目已存到过半节点上，才能提交。
+practice-rule-own-term = 领导者只能把 commitIndex 推进到当前任期的条目处。
+practice-rule-majority = 领导者必须确认过半节点都保存了某个条目，才能提交它。
 practice-rule-votes = 候选人需要获得过半节点的选票。
 practice-replay = 重播
 practice-open = 在模拟器中打开这次模拟
 practice-progress = 你的进度：共 { $total } 题，答对 { $correct } 题
 practice-score = 共 { $total } 题，答对 { $correct } 题
-practice-review = 之后会多出一些考查这条规则的题。
+practice-review = 之后的题目会更多地考查这条规则。
 practice-not-saved = 浏览器存储已满、被禁用或无法读取，进度未能保存。离开本页后，进度将丢失。
 
 ## Explanations
@@ -78,9 +78,9 @@ practice-why-adopts = 请求的任期（{ $term }）高于 currentTerm（{ $own 
 practice-why-stale = 请求的任期（{ $term }）低于 currentTerm（{ $own }），因此节点必须拒绝请求，自己的任期不变。
 practice-why-voted = 节点在任期 { $term } 已投票给节点 { $voted }，因此必须拒绝请求。
 practice-why-own-vote = 节点在任期 { $term } 已投票给自己，因此必须拒绝请求。
-practice-why-old-own-vote = 节点虽然投过自己，但那一票只在任期 { $own } 有效。候选人的日志至少与投票者的一样新，因此投票者同意投票。
+practice-why-old-own-vote = 节点虽然给自己投过票，但那一票只在任期 { $own } 有效。候选人的日志至少与投票者的一样新，因此投票者同意投票。
 practice-voted-for-self = 投给了自己
-practice-why-repeated = 节点在任期 { $term } 投的正是这个候选人（节点 { $voted }），而且对方的日志至少和自己的一样新，所以再次同意投票。
+practice-why-repeated = 节点在任期 { $term } 的那一票本来就投给了这个候选人（节点 { $voted }），而且对方的日志至少和自己的一样新，所以再次同意投票。
 practice-why-new-term = 之前投给节点 { $voted } 的那一票只在任期 { $own } 有效。候选人的日志至少与投票者的一样新，因此投票者同意投票。
 practice-why-older = 候选人最后一个条目的任期是 { $term }，而投票者的是 { $own }。比较日志要先看任期再看长度，所以投票者必须拒绝请求。
 practice-why-newer = 候选人最后一个条目的任期是 { $term }，投票者的是 { $own }。比较日志要先看任期再看长度，所以投票者同意投票。
@@ -94,7 +94,7 @@ practice-why-appends = 跟随者在 prevLogIndex（{ $index }）处的条目任�
 practice-why-unchanged = 既然拒绝了请求，日志和 commitIndex 就都不变。
 practice-why-commit-min = leaderCommit 是 { $commit }，请求中最后一个条目的索引是 { $last }。跟随者取两者中较小的，把 commitIndex 设为 { $own }。
 practice-why-commit-same = leaderCommit（{ $commit }）没有超过跟随者的 commitIndex，所以 commitIndex 仍为 { $own }。
-practice-why-stored = 节点 1 至 5 的 matchIndex 现在是 { $indexes }（领导者自己取日志的最后索引）。至少三个节点都达到的最高索引是 N = { $index }。
+practice-why-stored = 节点 1 至 5 的 matchIndex 现在是 { $indexes }（领导者按自己最后一个条目的索引算）。至少三个节点都达到的最高索引是 N = { $index }。
 practice-why-no-majority = N 没有超过 commitIndex，所以 commitIndex 仍为 { $commit }。
 practice-why-old-term = 该条目属于任期 { $term }，而 currentTerm 是 { $own }，因此 commitIndex 必须保持为 { $commit }。
 practice-why-commits = 该条目属于当前任期（{ $term }），因此 commitIndex 推进到 { $index }。
@@ -140,14 +140,14 @@ practice-why-counted = 算上自己的一票，你现在有 { $votes } 票，但
 practice-why-rejected = 对方虽然拒绝了，但任期并不比你高，所以选举继续。你仍有 { $votes } 票，需要 3 票。
 practice-why-duplicate = 节点 { $node } 的响应重复送达了。每个节点只算一票，所以你仍只有 { $votes } 票。
 practice-why-elected = 算上自己的一票，你现在有 { $votes } 票，已经过半，所以你是任期 { $term } 的领导者。
-practice-why-backtracks = 你在索引 { $index } 处的条目，节点 { $node } 还没有。所以要把它的 nextIndex 减到 { $index }，下次请求就会带上该条目，并改为检查前一个条目。
+practice-why-backtracks = 节点 { $node } 缺少你日志中索引 { $index } 处的条目，所以要把它的 nextIndex 减到 { $index }，下次请求就会带上该条目，并改为检查前一个条目。
 practice-why-steps-down = 响应的任期是 { $term }，而你的是 { $own }，说明已经有了新的选举，所以你要进入新任期并成为跟随者。
 
 ## Answering on the stage
 
 practice-ask-vote = 节点 { $node } 请你投它一票。你同意吗？
 practice-ask-append = 节点 { $node } 发来了条目。你接受吗？
-practice-ask-commit = 节点 { $node } 确认收到了条目。你能提交哪些？
+practice-ask-commit = 节点 { $node } 确认收到了条目。你能提交到哪里？
 practice-ask-next = 节点 { $node } 拒绝了你的请求。该从哪个条目开始重发？
 practice-ask-tally = 节点 { $node } 回复了你的投票请求。你现在是什么角色？
 practice-ask-role = 节点 { $node } 拒绝了你的请求。你现在是什么角色？
@@ -159,14 +159,14 @@ practice-confirmed = { $field }：{ $value }
 practice-your-log = 你
 practice-node-selected = 节点 { $node }（已选）
 practice-outcome = 结果：{ $values }
-practice-help-log = 请在表中排出处理后的日志。点击请求中的条目即可追加；点击自己的条目，会连同后面的一起删除。再点一次可撤销。
-practice-help-commit = 表中各跟随者的进度还没有根据这个响应更新。
+practice-help-log = 请在表中排出处理后的日志。点击请求中的条目即可追加；点击自己的条目，会删除它和后面的所有条目。再点一次可撤销。
+practice-help-commit = 表中显示的是收到这个响应之前各跟随者的进度。
 practice-help-follower-commit = 你的 commitIndex 要向领导者看齐，但不能超过请求中最后一个条目的索引，也不能后退。
 practice-help-election = 请选出所有能当选的节点。条目上的数字表示任期。
-practice-hint-vote = 请求的任期比你低就拒绝，比你高就进入该任期。每个任期只投给一个候选人。比较双方的最后一个条目：对方的任期必须更高，或者任期相同且索引不比你的小。
-practice-hint-append = 请求的任期比你低就拒绝，比你高就进入该任期。前一个条目的索引和任期都对得上，才能接受。如有条目冲突（索引相同、任期不同），就连同后面的一起删除，再追加缺少的条目。最后按请求中的提交索引提交，但不能超过请求的最后一个条目。
-practice-hint-commit = 算上你自己和刚响应的节点，看看至少三个节点都有的条目中，哪个最靠后。如果它属于当前任期，就可以连同之前的条目一起提交。
-practice-hint-election = 算上自己的一票，候选人需要三票。投票者会比较双方的最后一个条目：如果自己的任期更高，或任期相同而索引更大，就拒绝投票。
+practice-hint-vote = 请求的任期比你的低就拒绝，比你的高就进入该任期。每个任期只投给一个候选人。投票前还要比较双方的最后一个条目：对方条目的任期必须更高，或者任期相同且索引不比你的小。
+practice-hint-append = 请求的任期比你的低就拒绝，比你的高就进入该任期。前一个条目的索引和任期都对得上，才能接受。如有条目冲突（索引相同、任期不同），就连同后面的一起删除，再追加缺少的条目。最后提交到请求给出的提交索引处，但不能超过请求的最后一个条目。
+practice-hint-commit = 算上你自己和刚响应的节点，看看哪些条目至少有三个副本，再找出其中最后一个。如果它属于当前任期，就可以连同之前的条目一起提交。
+practice-hint-election = 算上自己的一票，候选人需要三票。投票者会比较双方的最后一个条目：如果自己那条的任期更高，或任期相同而索引更大，就拒绝投票。
 practice-hint-role = 任何节点发现更高的任期，都要进入该任期并成为跟随者。候选人得到三个不同节点的选票即成为领导者。已计入的票显示在你的节点上方。
 practice-hint-next = nextIndex 表示你估计跟随者从哪个位置起缺少条目。一致性检查每失败一次，就把它减一。
 practice-counterexample = 看看没有这条规则会怎样

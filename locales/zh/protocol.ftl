@@ -224,7 +224,7 @@ executor-phase-state = 检查状态
 executor-phase-wait = 线程阻塞
 executor-phase-message = 处理消息
 executor-phase-listeners = 通知监听器
-executor-diverged-by-work = 由于处理需要时间，两种模式在此出现差异。轮询模式下，整轮工作做完才发消息；独立事件模式下，则先发消息，再由下一个任务应用条目。
+executor-diverged-by-work = 由于执行任务需要时间，两种模式在此出现差异。轮询模式下，整轮工作做完才发消息；独立事件模式下，则先发消息，再由下一个任务应用条目。
 executor-diverged = 执行到这个事件时，两种执行器模式的状态出现了差异。
 executor-too-long = 只比较模拟的前 { $count } 个事件。
 task-message = inbound-message（来自 { $from }）
@@ -286,7 +286,7 @@ inspector-commit = 提交索引
 inspector-high-watermark = 高水位
 inspector-no-match = 不匹配处
 inspector-leader = 领导者
-inspector-deciding = 这一行起决定作用。
+inspector-deciding = 结果取决于这一行。
 inspector-if-delivered = 若送达：
 inspector-if-run = 若现在发生：
 inspector-delivered = 已送达
@@ -315,7 +315,7 @@ inspector-previous-message = 上一条消息
 inspector-change = 回到此前
 inspector-key = 按键：{ $key }
 inspector-drag = 也可以把消息拖到接收方。
-inspector-invitation = 选择一个箭头，或把它拖到接收方。
+inspector-invitation = 请点击一个箭头，或把箭头拖到接收方。
 
 ## The list of steps
 

@@ -9,7 +9,7 @@ toolbar-two-candidates = 两个候选人
 toolbar-tie = 选票瓜分
 toolbar-tie-with-crash = 选票瓜分（使节点 { $node } 崩溃）
 toolbar-no-two-candidates = 现在无法让两个节点在同一任期成为候选人。请先恢复网络、重启节点或让领导者崩溃。
-toolbar-no-tie = 现在无法制造选票瓜分：既要有两个日志足够新的候选人，又要有多数节点互相连通，才能最终选出领导者。
+toolbar-no-tie = 现在无法制造选票瓜分。这需要两个日志足够新的候选人，还需要多数节点互相连通，以便最终选出领导者。
 toolbar-too-few-timers = 至少要有两个节点能超时，才会出现选票瓜分。
 toolbar-split = 分开
 
@@ -18,14 +18,14 @@ toolbar-hint-crash = 请选择让哪个节点崩溃。
 toolbar-hint-crash-or-restart = 请选择节点：运行中的会崩溃，已崩溃的会重启。
 toolbar-hint-partition = 请点选或圈出要分到同一侧的节点。
 toolbar-hint-selected = 已选择：{ $nodes }。
-toolbar-no-leader = { $node } 无法连接到领导者。请继续播放，直到这一侧选出领导者。
+toolbar-no-leader = { $node } 无法连接到领导者。请继续播放，直到它所在的一侧选出领导者。
 toolbar-no-reads = KRaft 不处理客户端的读请求。如需读取，请切换到 Raft。
 toolbar-one-node = 网络分区至少需要两个节点。请先添加节点。
 
 ## 添加节点
 
-add-node-election = { $node } 已启动，正在等待领导者。
-add-node-first-commit = { $node } 已启动。领导者必须先提交一个本任期的条目。
+add-node-election = { $node } 已启动，正在等待集群选出领导者。
+add-node-first-commit = { $node } 已启动，但要等领导者先提交一个本任期的条目，才能加入集群。
 add-node-catch-up = { $node } 正在追赶领导者的日志。
 add-node-configuration = { $node } 已成为投票者，新配置正在提交。
 add-node-full = 一个集群最多有 { $count } 个节点。
@@ -33,7 +33,7 @@ add-node-fixed-voters = 此集群的投票者是固定的。如需添加节点�
 add-node-static-quorum = 此集群的投票者是固定的。请新建集群，并在“全部设置”中将“仲裁类型”设为“动态”。
 add-node-partitioned = 请先恢复网络，再添加节点。
 add-node-no-quorum = 多数投票者在运行时才能添加节点，请先重启一个投票者。
-add-node-too-long = 此模拟过长，无法添加节点。请新建集群。
+add-node-too-long = 这次模拟已运行太久，无法再添加节点。请新建集群。
 add-node-no-leader = 集群选不出领导者，无法添加节点。
 add-node-no-catch-up = 新节点追不上领导者的日志，添加失败。
 add-node-no-commit = 领导者无法提交日志，未能添加节点。
@@ -61,7 +61,7 @@ disks-set-durations = 设置耗时
 disks-stall = 磁盘卡顿时长
 disks-end-stall = 结束卡顿
 disks-data-loss = 数据丢失
-disks-outside-assumptions = Raft 假定节点确认过的数据不会从磁盘上丢失。如果同步间隔大于 0、从备份恢复或条目损坏，这一假定就不再成立。
+disks-outside-assumptions = Raft 假定节点确认过的数据不会从磁盘上丢失。一旦同步间隔大于 0、节点从备份恢复，或者有条目损坏，这一假定就不再成立。
 disks-sync-interval = 同步间隔
 disks-power-failure = 断电
 disks-back-up = 备份

@@ -117,9 +117,9 @@ headline-node-count = { $count ->
         [one] { $count } node
        *[other] { $count } nodes
     }
-headline-replicating = { $write } is on { $nodes }. It must reach { $need } to commit.
-headline-older-term = { $write } is on { $nodes }, but it is from an earlier { $term_word } and cannot commit on its own.
-headline-replicated = { $write } is on { $nodes }, which is a majority.
+headline-replicating = { $write } has reached { $nodes }. It cannot commit until { $need } have it.
+headline-older-term = { $write } has reached { $nodes }. It is from an earlier { $term_word }, so it can only commit along with something newer.
+headline-replicated = { $write } has reached { $nodes }, which is a majority.
 headline-voter-count = { $count } { $count ->
         [one] voter
        *[other] voters
@@ -131,15 +131,15 @@ headline-mixed-count = { $all } { $all ->
         [one] voter
        *[other] voters
     }
-headline-mixed-replicated = { $write } is on { $count } nodes, including a majority of the voters.
-headline-needs-voters = { $write } is on { $nodes }. It must reach { $need } { $need ->
-        [one] voter
-       *[other] voters
-    } to commit.
+headline-mixed-replicated = { $write } has reached { $count } nodes, including a majority of the voters.
+headline-needs-voters = { $write } has reached { $nodes }. It cannot commit until { $need } { $need ->
+        [one] voter has
+       *[other] voters have
+    } it.
 headline-only-non-voters = { $write } has not reached a voter yet, and copies on other nodes do not count.
 headline-joint-replicating = { $write } still has to reach { $shortfall } before it can commit.
-headline-joint-replicated = { $write } is on a majority of both the old and the new voters.
-headline-joint-older-term = { $write } is on enough old and new voters, but it is from an earlier { $term_word } and cannot commit on its own.
+headline-joint-replicated = { $write } has reached a majority of both the old and the new voters.
+headline-joint-older-term = { $write } has reached enough old and new voters. It is from an earlier { $term_word }, so it can only commit along with something newer.
 headline-joint-candidate = { $node } is a candidate and still needs votes from { $shortfall }.
 headline-joint-pre-vote = { $node } still needs pre-votes from { $shortfall }.
 headline-lacks-old = { $count } more of the old voters

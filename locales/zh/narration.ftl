@@ -26,11 +26,11 @@ headline-no-voters = 没有运行中的投票者。
 headline-too-few = 需要 { $need } 个投票者，现在只有 { $left } 个在运行。
 headline-enough-votes = { $candidate } 获得 { $votes } 票。
 headline-candidate = { $votes ->
-        [0] 候选人{ $candidate } 还没有得票，当选需要 { $need } 票。
-       *[other] 候选人{ $candidate } 目前有 { $votes } 票，当选需要 { $need } 票。
+        [0] { $candidate } 正在竞选，还没有得票，当选需要 { $need } 票。
+       *[other] { $candidate } 正在竞选，已有 { $votes } 票，当选需要 { $need } 票。
     }
 headline-candidates = { $candidates } 都是候选人，拿到 { $need } 票才能当选。
-election-can-win = { $nodes } 仍可能当选。
+election-can-win = { $nodes } 还有机会当选。
 election-each-needs = 当选需要 { $need } 票。
 election-requests-votes = { $nodes } 正在请求投票。
 election-requests-pre-votes = { $nodes } 正在进行预投票。
@@ -63,18 +63,18 @@ repeats-votes-received = { $nodes } 接连收到 { $count } 张选票。
 headline-no-leader = 目前没有领导者。
 headline-controller-count = { $count } 个控制器
 headline-node-count = { $count } 个节点
-headline-replicating = 已有 { $nodes }存下 { $write }，要有 { $need } 个才能提交。
-headline-older-term = 已有 { $nodes }存下 { $write }，但它属于之前的{ $term_word }，不能直接提交。
-headline-replicated = 已有 { $nodes }存下 { $write }，超过了半数。
+headline-replicating = 已有 { $nodes }存下 { $write }，要凑够 { $need } 个才能提交。
+headline-older-term = 已有 { $nodes }存下 { $write }，但这条日志是在之前的{ $term_word }写入的，只能随后面的新日志一起提交。
+headline-replicated = 存下 { $write } 的已有 { $nodes }，超过了半数。
 headline-voter-count = { $count } 个投票者
 headline-mixed-count = { $all } 个节点（其中 { $count } 个是投票者）
 headline-mixed-replicated = { $write } 已保存在 { $count } 个节点上，其中包括过半的投票者。
-headline-needs-voters = 已有 { $nodes }存下 { $write }，要复制到 { $need } 个投票者才能提交。
+headline-needs-voters = 已有 { $nodes }存下 { $write }，要凑够 { $need } 个投票者才能提交。
 headline-only-non-voters = 还没有投票者存下 { $write }，其他节点上的副本不算数。
 headline-joint-replicating = { $write } 的副本数在新旧配置中都过半才能提交，目前{ $shortfall }。
 headline-joint-replicated = { $write } 在新旧两个配置中都已复制到多数派。
 headline-joint-older-term = { $write } 在新旧配置中的副本都够了，但它属于之前的{ $term_word }，不能单独提交。
-headline-joint-candidate = 候选人{ $node } 还没凑够选票：{ $shortfall }。
+headline-joint-candidate = { $node } 正在竞选，还没凑够选票：{ $shortfall }。
 headline-joint-pre-vote = { $node } 还没通过预投票：{ $shortfall }。
 headline-lacks-old = 旧配置中还差 { $count } 个节点
 headline-lacks-new = 新配置中还差 { $count } 个节点

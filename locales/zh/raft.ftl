@@ -70,12 +70,12 @@ raft-asks-for-read-index = { $node } 的数据可能滞后，所以先向{ $to }
 raft-read-waits = { $node } 要等当前任期有了{ GLOSSARY("committed", "已提交") }的条目，才处理读请求。
 
 raft-why-election-restriction = 节点投票前，要确认候选人的日志至少和自己的一样新：先比较最后一个条目的任期，再比较日志长度。这样，当选者一定存有之前各任期提交的所有条目。
-raft-why-leader-active = 节点收到领导者的消息后，在最小选举超时时间内不会给任何候选人投票。这样，重新加入的节点就干扰不了正常工作的领导者。
+raft-why-leader-active = 节点收到领导者的消息后，在最短选举超时时间内不会给任何候选人投票。这样，重新加入的节点就干扰不了正常工作的领导者。
 raft-why-stale-term = 任期相当于逻辑时钟。节点拒绝或忽略旧任期的消息，发现更高的任期则成为跟随者。
 raft-why-one-vote = 节点在每个任期最多投一票。它先持久化 votedFor 再响应，所以重启后仍记得投给了谁。
 raft-why-majority = 算上自己的一票，候选人得票过半才能当选。任意两个多数派必有交集，且每个节点在一个任期内最多投一票，因此每个任期最多有一个领导者。
 raft-why-election-safety = 每个任期最多选出一个领导者（选举安全性）。
-raft-why-append-only = 只有领导者才能接受命令，而且它从不删除或覆盖自己日志中的条目（领导者只追加）。新领导者可以追加空操作条目，以尽快提交之前任期的条目。
+raft-why-append-only = 只有领导者才能接受命令，而且它从不删除或覆盖自己日志中的条目（即“领导者只追加”原则）。新领导者可以追加空操作条目，以尽快提交之前任期的条目。
 raft-why-consistency-check = AppendEntries 会指明新条目接在哪个条目后面。跟随者如果有该条目，就保留一致的部分，只追加缺少的，所以请求即使迟到也无妨。
 raft-why-log-matching = 两份日志若有索引和任期都相同的条目，则该条目及之前的内容完全相同（日志匹配）。领导者不断回退 nextIndex，找到这样的条目后，跟随者再替换掉后面冲突的条目。
 raft-why-match-index = 领导者为每个跟随者记录两个索引：下次从哪里开始发送（nextIndex），以及已确认复制到哪里（matchIndex）。即使收到迟到的响应，matchIndex 也不会减小。

@@ -107,7 +107,7 @@ test("why a write is not done, at the write itself", async () => {
   await stroke(page, [first, first % 5 + 1]);
   await act(page, first, /^Write here/);
   await ask(page, "play");
-  await until(page, "the write waits", async () => /is on 2 nodes\. It must reach 3 to commit/.test(await headline(page)));
+  await until(page, "the write waits", async () => /has reached 2 nodes\. It cannot commit until 3 have it/.test(await headline(page)));
   await ask(page, "pause");
   await button(page, "Protocol").click();
   await page.getByRole("table", { name: "Logs" }).locator("button.entry").last().click();

@@ -93,7 +93,7 @@ test("nothing jumps while a partition heals and a log is repaired", async (t) =>
 test("a failed consistency check marks both entries, and its response names the index", async (t) => {
   const page = await visit(t, "?lesson=log-repair&chapter=2", { viewport: LAPTOP });
   await page.locator(".lesson").waitFor();
-  const statement = page.locator(".quotation", { hasText: "but I have term" });
+  const statement = page.locator(".quotation", { hasText: "but my entry is from term" });
   for (let steps = 0; await statement.count() === 0; steps += 1) {
     assert.ok(steps < 40);
     await ask(page, "step");

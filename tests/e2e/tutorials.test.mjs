@@ -51,7 +51,7 @@ test("an election is stepped, explained and shared", async (t) => {
   await election.shows(page, "voted for");
   await inspect(page, "Show response", "Deliver");
   await selectArrow(page, 2, 3);
-  await election.shows(page, "Node 3 rejects");
+  await election.shows(page, "Node 3 refuses");
   await inspect(page, "Deliver");
   await deliverWithResponse(page, 1, 4);
   await election.shows(page, "Node 1 is the leader");

@@ -274,7 +274,7 @@ fn the_tour_explains_each_term_where_it_first_uses_it() {
         "becomes a candidate and starts an election",
         "Raft divides time into terms",
         "Node 1 votes for itself",
-        "Two out of three is a majority",
+        "a majority: two votes out of three",
         "adds an entry to its ordered list of bids",
         "the leader’s new entry, so it is committed",
         "whose log is less up-to-date than its own",
@@ -284,7 +284,7 @@ fn the_tour_explains_each_term_where_it_first_uses_it() {
         "投票给自己",
         "两个就构成多数派",
         "出价列表末尾添加一个条目",
-        "就算已提交",
+        "多数节点上，于是提交成功",
     ];
     for code in raftwerk::text::TONGUES.iter().map(|language| language.code) {
         let errors = super::glossary::used_too_early(code, &reading_order(&tour(code), false), &definitions);

@@ -146,7 +146,11 @@ impl Claim<'_> {
     /// Whether the last placeholder says what follows for a write of an earlier term.
     fn has_consequence(&self) -> bool {
         let commits_on_all = self.sim.settings().protocol.changes().contains(&"commit_if_on_all");
-        let expected = if commits_on_all { "may have to wait for a newer entry" } else { "cannot commit on its own" };
+        let expected = if commits_on_all {
+            "may have to wait for a newer entry"
+        } else {
+            "can only commit along with something newer"
+        };
         self.parts.last().is_some_and(|part| part == expected)
     }
 
@@ -214,24 +218,24 @@ const HEADLINES: [(&str, Check); 23] = [
         let counts_others = ["only_voters", "removed_does_not_count"].iter().any(|name| changes.contains(name));
         it.write().is_some_and(|write| write.voting_holders.is_empty()) && it.parts[1].is_empty() == counts_others
     }),
-    ("{*} is on a majority of both the old and the new voters.", |it| {
+    ("{*} has reached a majority of both the old and the new voters.", |it| {
         it.write().is_some_and(|write| write.voter_sets.len() == 2 && write.has_quorum() && !write.is_old)
     }),
-    ("{*} is on enough old and new voters, but it is from an earlier term and {*}.", |it| {
+    ("{*} has reached enough old and new voters. It is from an earlier term, so it {*}.", |it| {
         it.has_consequence()
             && it.write().is_some_and(|write| write.voter_sets.len() == 2 && write.has_quorum() && write.is_old)
     }),
-    ("{*} is on {*}. It must reach {n} to commit.", needs_more_copies),
-    ("{*} is on {*}. It must reach {n} voters? to commit.", needs_more_copies),
-    ("{*} is on {n} nodes, including a majority of the voters.", |it| {
+    ("{*} has reached {*}. It cannot commit until {n} have it.", needs_more_copies),
+    ("{*} has reached {*}. It cannot commit until {n} (?:voter has|voters have) it.", needs_more_copies),
+    ("{*} has reached {n} nodes, including a majority of the voters.", |it| {
         it.write().is_some_and(|write| {
             write.holders.len() == it.number(1) && write.voter_sets.len() == 1 && write.has_quorum() && !write.is_old
         })
     }),
-    ("{*} is on {*}, which is a majority.", |it| {
+    ("{*} has reached {*}, which is a majority.", |it| {
         it.write().is_some_and(|write| it.counts_copies(&write) && write.has_quorum() && !write.is_old)
     }),
-    ("{*} is on {n} (?:node|controller)s?, but it is from an earlier term and {*}.", |it| {
+    ("{*} has reached {n} (?:node|controller)s?. It is from an earlier term, so it {*}.", |it| {
         it.has_consequence() && it.write().is_some_and(|write| write.holders.len() == it.number(1) && write.is_old)
     }),
     ("{*} is committed.", |it| {
@@ -324,7 +328,7 @@ pub fn audit(session: &Session, report: &mut Report) {
         return;
     };
     report.reach(name, || text.clone());
-    if [" is on ", " reach"].iter().any(|words| text.contains(words)) && !names_appended_write(session, &text, &brief) {
+    if text.contains(" reach") && !names_appended_write(session, &text, &brief) {
         report.fault(session, "the headline is about another write than the line below it".into(), || brief.clone());
     }
     if !check(&Claim { sim, parts, offset }) {

@@ -105,7 +105,10 @@ fn headlines_count_the_right_nodes() {
             open_link(cases::LATE_SNAPSHOT),
             "Node 3 discarded the committed entry 3, leaving it on too few voters. That is a safety violation.",
         ),
-        (open_link(cases::LEARNERS), "x = 1 is on 4 nodes, including 1 voter. It must reach 2 voters to commit."),
+        (
+            open_link(cases::LEARNERS),
+            "x = 1 has reached 4 nodes, including 1 voter. It cannot commit until 2 voters have it.",
+        ),
         (
             cases::joint_write(),
             "x = 1 still has to reach 1 more of the old voters and 2 of the new before it can commit.",
@@ -123,7 +126,7 @@ fn headlines_count_the_right_nodes() {
 fn a_stall_is_reported_only_after_it_has_lasted_and_also_after_rewinding() {
     let mut session = cases::leader_that_cannot_receive();
     session.run_ms(5_000);
-    let (early, before) = (session.position(), "x = 1 is on 3 nodes, which is a majority.");
+    let (early, before) = (session.position(), "x = 1 has reached 3 nodes, which is a majority.");
     assert_eq!(headline(&session), before);
     session.run_ms(2_000);
     assert_eq!(

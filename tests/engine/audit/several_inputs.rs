@@ -49,7 +49,7 @@ fn each_of_two_messages_is_told_with_its_own_sender() {
     let link = STALE_REQUEST_AND_HEARTBEAT;
     assert_says(
         &quotation(link),
-        &["I’m rejecting node 1’s request.", "My timer keeps running", "I’m now following node 2"],
+        &["I’m rejecting node 1’s request.", "don’t reset my timer", "I’m now following node 2"],
     );
     for text in [sentence, brief, inspected_effect].map(|text_of| text_of(link)) {
         assert_says(&text, &["rejects node 1’s request", "does not reset the timer", "node 2"]);
@@ -83,5 +83,5 @@ fn a_timeout_is_told_before_the_rejection_that_it_causes() {
     for (text, verb) in [(sentence(link), "rejects"), (brief(link), "rejects"), (inspected_effect(link), "refuses")] {
         assert_says(&text, &["timeout expired", verb]);
     }
-    assert_says(&step_name(link), &["timed out", "rejected node"]);
+    assert_says(&step_name(link), &["timed out", "said no to node"]);
 }

@@ -114,7 +114,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I already voted for node {n} in term {n}.", |event, values| {
         has_voted(event, values[0], values[1]) && event.was().epoch == event.is().epoch
     }),
-    ("I’ve already voted for it in term {n}.", |event, values| {
+    ("That confirms my earlier vote in term {n}.", |event, values| {
         event.callout.peer.is_some_and(|peer| has_voted(event, number(peer), values[0]))
             && event.was().epoch == event.is().epoch
     }),
@@ -137,7 +137,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I was still the leader in term {n}.", |event, values| {
         event.has_left(RoleKind::Leader) && u64::from(event.was().epoch) == values[0] && event.follows(false)
     }),
-    ("I heard from a leader {n} ms ago, and the {n} ms timeout hasn’t passed.", |event, values| {
+    ("I heard from a leader {n} ms ago, within the {n} ms election timeout.", |event, values| {
         let raftwerk::raft::ProtocolSettings::Classic(raft) = &event.after.settings().protocol else { return false };
         values[0] < values[1]
             && values[1] == u64::from(raft.election_min_ms)
@@ -185,6 +185,9 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I’m still {n} (?:pre-)?votes? short among the (?:old|new) voters.", |event, values| {
         falls_short(event, &event.tallies(false), values) && event.marks_voters()
     }),
+    ("I needed only 1 (?:pre-)?vote.", |event, _| {
+        matches!(event.tallies(false)[..], [[1, _, 1]]) && event.follows(true) && event.marks_voters()
+    }),
     ("I have {n} (?:pre-)?votes?, which is a majority.", |event, values| {
         matches!(event.tallies(false)[..], [[have, _, need]] if have == values[0] && have >= need)
             && event.follows(true)
@@ -206,7 +209,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("The message is from term {n}, but I’m already in term {n}.", |event, values| {
         is_stale(event, values) && !(keeps_timer(event) && event.agrees() == Some(false))
     }),
-    ("The message is from term {n}, but I’m in term {n}. My timer keeps running.", |event, values| {
+    ("Messages from term {n} don’t count in term {n}, and they don’t reset my timer.", |event, values| {
         is_stale(event, values) && keeps_timer(event)
     }),
     ("I was in term {n}, but term {n} has begun.", |event, values| {
@@ -229,7 +232,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("The request starts at index 1, so there’s no previous entry to check.", |event, _| {
         event.got(|request| request.field(&["prevLogIndex"]) == Some(0))
     }),
-    ("The previous entry matches: we both have term {n} at index {n}.", |event, values| {
+    ("The previous entry matches: both logs have a term {n} entry at index {n}.", |event, values| {
         expects(event, values[1], values[0], Some(values[0]))
     }),
     ("The leader expects a term {n} entry at index {n}, but I have nothing there.", |event, values| {
@@ -305,13 +308,17 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I know of {n} copy but need {n}.", |event, values| {
         falls_short(event, &event.tallies(true), values) && event.marks_replicas()
     }),
-    ("(?:A majority has it|Enough nodes have it|I assume it’s replicated), but it’s from term {n}, not my current term.", |event, values| {
-        let counts_non_voters = event.changes(&["only_voters", "removed_does_not_count"])
-            && event.callout.reason.text.starts_with("Enough");
-        (counts_non_voters || event.tallies(true).iter().all(|[have, _, need]| have >= need))
-            && is_from_earlier_term(event, values[0])
-            && event.marks_replicas()
-    }),
+    (
+        "(?:A majority has it|Enough nodes have it|I assume it’s replicated), \
+         but it’s from term {n}, not my current term.",
+        |event, values| {
+            let counts_non_voters = event.changes(&["only_voters", "removed_does_not_count"])
+                && event.callout.reason.text.starts_with("Enough");
+            (counts_non_voters || event.tallies(true).iter().all(|[have, _, need]| have >= need))
+                && is_from_earlier_term(event, values[0])
+                && event.marks_replicas()
+        },
+    ),
     ("It’s from term {n}, so counting replicas proves nothing.", |event, values| {
         is_from_earlier_term(event, values[0])
     }),

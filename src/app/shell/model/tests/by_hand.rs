@@ -185,7 +185,7 @@ fn the_headline_and_the_steps_agree_with_a_count_of_the_votes() {
                 results.insert("won");
             } else if contenders.is_empty() {
                 assert_eq!(headline, format!("Split vote: no candidate can win term {term}."), "seed {seed}");
-                assert_eq!(invitation.unwrap(), "Select a candidate to time it out.");
+                assert_eq!(invitation.unwrap(), "Select a candidate to make it time out.");
                 results.insert("split");
             } else {
                 let claimed = (

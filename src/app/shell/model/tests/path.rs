@@ -115,8 +115,8 @@ fn each_attack_ends_at_the_decision_of_the_shared_node_and_offers_a_counterexamp
     let decisions = [
         (
             2,
-            "Node 3: “I’m rejecting node 1’s request. The message is from term 2, but I’m in term 3. \
-             My timer keeps running.”",
+            "Node 3: “I’m rejecting node 1’s request. Messages from term 2 don’t count in term 3, \
+             and they don’t reset my timer.”",
         ),
         (3, "Node 3: “No vote for node 5. Its log is less up-to-date: it ends in term 1, mine in term 2.”"),
         (5, "Node 3: “No vote for node 5. Its log is less up-to-date: it ends in term 1, mine in term 2.”"),

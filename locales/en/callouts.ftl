@@ -43,7 +43,7 @@ callout-only-lengths = Under the changed rule, only length matters: it has { $th
 callout-only-terms = Under the changed rule, length doesn’t matter, and both our logs end in { $term }.
 callout-not-newer = Under the changed rule, a log that’s only as up-to-date as mine isn’t enough.
 callout-voted = I already voted for node { $node } in { $term }.
-callout-repeated-vote = That confirms my earlier vote in { $term }.
+callout-repeated-vote = I already chose it for { $term }, so my answer is the same.
 callout-voted-for-self = I already voted for myself in { $term }.
 callout-voted-for-other-disk = I already voted for it in { $term }, when it had a different directory ID.
 callout-other-voter = It’s meant for a voter with a different directory ID.
@@ -70,7 +70,7 @@ callout-await-votes = I haven’t won yet.
 callout-await-pre-votes = I can’t start an election yet.
 callout-lose = I’ve lost this election.
 callout-lose-pre-vote = I’ve lost the pre-vote.
-callout-rejections = I need { $needed }, but { $all ->
+callout-rejections = I needed { $needed }, but { $all ->
         [one] the only voter
        *[other] { $count } of the { $all } voters
     } said no.
@@ -78,9 +78,9 @@ callout-tally = I have { $tally } but need { $need }.
 callout-no-votes = I need { $needed } and have none.
 callout-enough-votes = I have { $tally }, which is a majority.
 callout-sole-vote = I needed only { $tally }.
-callout-old-voters = the old voters
-callout-new-voters = the new voters
-callout-joint-tally = I’m still { $tally } short among { $voters }.
+callout-old-voters = the old configuration
+callout-new-voters = the new configuration
+callout-joint-tally = I’m still { $tally } short in { $voters }.
 callout-joint-enough-votes = I have a majority of both the old and the new voters.
 callout-joint-rejections = I need majorities of the old and the new voters, but too many said no.
 callout-concede = I’m dropping out of the election.
@@ -91,7 +91,6 @@ callout-step-down-for = I’ve just stepped down because { $term } has begun.
 callout-resign = I’m resigning.
 callout-time-out = I’ve timed out.
 callout-after-timeout = I’ve timed out, so { $statement }
-callout-also-message = I also have a message to handle.
 callout-start-election = I’m starting an election for { $term }.
 callout-request-pre-votes = I’m asking for pre-votes.
 callout-follow = I’m now following node { $node } in { $term }.
@@ -164,7 +163,7 @@ callout-joint-replicated = It’s on a majority of both the old and the new vote
 callout-joint-too-few-replicas = I’m still { $count } { $count ->
         [one] copy
        *[other] copies
-    } short among { $voters }.
+    } short in { $voters }.
 callout-earlier-term = A majority has it, but it’s from { $term }, not my current { $term_word }.
 callout-counts-non-voters = Under the changed rule, non-voters count, so I have { $have } { $have ->
         [one] copy

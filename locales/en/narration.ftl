@@ -102,7 +102,7 @@ election-paused-without-link = { $nodes } { $count ->
         [one] is
        *[other] are
     } paused and disconnected
-election-silent = no vote from { $nodes } will reach it
+election-silent = it will not get a vote from { $nodes }
 repeats-pre-votes-granted = { $nodes } granted { $count } pre-votes in a row.
 repeats-rejections-sent = { $nodes } rejected { $count } requests in a row.
 repeats-rejections-received = { $nodes } got { $count } rejections in a row.
@@ -136,15 +136,24 @@ headline-needs-voters = { $write } has reached { $nodes }. It cannot commit unti
         [one] voter has
        *[other] voters have
     } it.
-headline-only-non-voters = { $write } has not reached a voter yet, and copies on other nodes do not count.
-headline-joint-replicating = { $write } still has to reach { $shortfall } before it can commit.
+headline-only-non-voters = { $write } has not reached a voter yet, and copies on non-voters do not count.
+headline-joint-replicating = { $write } cannot commit until it reaches { $shortfall }.
 headline-joint-replicated = { $write } has reached a majority of both the old and the new voters.
 headline-joint-older-term = { $write } has reached enough old and new voters. It is from an earlier { $term_word }, so it can only commit along with something newer.
 headline-joint-candidate = { $node } is a candidate and still needs votes from { $shortfall }.
 headline-joint-pre-vote = { $node } still needs pre-votes from { $shortfall }.
-headline-lacks-old = { $count } more of the old voters
-headline-lacks-new = { $count } more of the new voters
-headline-lacks-both = { $old } more of the old voters and { $new } of the new
+headline-lacks-old = { $count } more { $count ->
+        [one] voter
+       *[other] voters
+    } in the old configuration
+headline-lacks-new = { $count } more { $count ->
+        [one] voter
+       *[other] voters
+    } in the new configuration
+headline-lacks-both = { $old } more { $old ->
+        [one] voter
+       *[other] voters
+    } in the old configuration and { $new } more in the new one
 headline-joint-candidates = { $nodes } are candidates.
 headline-leads-alone = { $leader }, the only voter, is the leader in { $term }.
 headline-leads = { $leader } is the leader in { $term }.
@@ -216,7 +225,7 @@ brief-start-raft = These { $count } nodes replicate one log and need a leader. T
 
 ## Stalls
 
-stall-cannot-commit = No new write can commit
+stall-cannot-commit = New writes cannot commit
 stall-no-leader = Nobody is getting elected
 stall-unstable-leader = Leaders keep getting deposed
 stall-no-commits = Writes are not committing
@@ -225,7 +234,7 @@ stall-read = A pending read also needs a majority, so its client has to wait.
 stall-lease-read = A pending read has to wait too, since a lease cannot be renewed without a majority.
 
 stall-too-few = { $running ->
-        [0] no voter is running
+        [0] no voters are running
         [one] only 1 voter is running, and { $need } are needed
        *[other] only { $running } voters are running, and { $need } are needed
     }
@@ -248,7 +257,7 @@ stall-too-few-new = { $running ->
 stall-lost-disks = { $nodes } lost { $count ->
         [one] its disk
        *[other] their disks
-    }, so too few voters remain
+    }, which leaves too few nodes that can vote
 stall-partitioned = no side of the partition has enough running voters for a majority
 stall-disconnected = no voter has a two-way connection to a majority
 stall-isolated-leader = { $node } is still the leader but cannot exchange messages with a majority
@@ -297,7 +306,7 @@ stall-reset-clocks = Reset the clock rates.
 stall-submit = Submit a new write.
 stall-wait = Wait for another election.
 stall-no-known-repair = There is no known fix.
-stall-no-repair = Restarting will not help.
+stall-no-repair = Restarting nodes will not help.
 
 ## Reasons for a node's state
 

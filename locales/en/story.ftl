@@ -6,7 +6,7 @@ welcome-title = See how Raft works
 welcome-about = Raft lets several servers agree on the same data, even when some fail.
 welcome-story = Invent Raft yourself
 welcome-story-about = Start with one server, break it, and fix it. 25 minutes, no background needed.
-welcome-choice = Watch Raft at work, or spend 25 minutes designing it.
+welcome-choice = Watch Raft at work, or invent it yourself in 25 minutes.
 welcome-election = Step through an election
 welcome-sandbox = Open the sandbox
 welcome-replicating = A client asks the servers to store a value.
@@ -146,6 +146,7 @@ story-says-second-vote = I already voted for { $who }, but no rule forbids a sec
 story-says-voted = I already voted for { $who }.
 story-says-first-vote = I hadn’t voted yet in term { $term }.
 story-says-forgotten-vote = I don’t remember voting in term { $term }.
+story-says-stale-request = Its request is from term { $theirs }, and I’m already in term { $own }.
 story-says-no-comparison = No rule tells me to compare our logs.
 story-says-only-lengths = I only compare log lengths: its length is { $theirs }, and mine is { $own }.
 story-says-only-terms = I only compare last terms: its last term is { $theirs }, and mine is { $own }.
@@ -160,8 +161,8 @@ story-says-enough-votes = I have { $have ->
 story-says-take-over = I’m taking over as the primary.
 story-says-silence = No heartbeat arrived before my timer expired.
 story-says-leader = I’m the leader.
-story-says-candidate = I’m asking for votes.
-story-says-timeout = I’ve timed out, voted for myself and restarted my timer.
+story-says-candidate = I’ve timed out, so I’m asking for votes.
+story-says-timeout = I’ve voted for myself and restarted my timer.
 
 ## The list of lessons
 

@@ -24,7 +24,7 @@ answer-unknown = 原因不明。
 ## Headlines and narration
 
 headline-split-vote = 选票被瓜分了，没有候选人能在{ $term } 当选。
-headline-pre-vote = 预投票需要 { $need } 票，{ $node } { $votes ->
+headline-pre-vote = 通过预投票需要 { $need } 票，{ $node } { $votes ->
         [0] 还没有得票
        *[other] 已有 { $votes } 票
     }。
@@ -84,4 +84,4 @@ answer-entry-older = 该条目属于之前的{ $term_word }，只能随{ $term }
 answer-can-commit = 仍有可能提交，比如在{ $leader } 担任领导者的情况下。
 answer-can-commit-repaired = 仍有可能提交，例如让所有节点正常运行、互相连通，再由{ $leader } 担任领导者。
 answer-never-commits = 永远无法提交：存有这段日志的节点得不到{ $nodes } 的选票，都无法当选。
-answer-commit-undetermined = 没有找到提交的办法，但这不代表一定无法提交。
+answer-commit-undetermined = 没有找到能让它提交的步骤，但这不代表一定无法提交。

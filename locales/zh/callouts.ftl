@@ -76,7 +76,6 @@ callout-step-down-for = { $term } 已经开始，所以我退位了。
 callout-resign = 我主动退位。
 callout-time-out = 我超时了。
 callout-after-timeout = 计时器超时了，所以{ $statement }
-callout-also-message = 另外还有一条消息要处理。
 callout-start-election = 我发起{ $term } 的选举。
 callout-request-pre-votes = 我发起预投票。
 callout-follow = 我开始跟随{ $term } 的领导者节点 { $node }。
@@ -85,7 +84,7 @@ callout-enter-and-request = 我进入{ $term }，并发起预投票。
 callout-then = 接着：{ $statement }
 callout-more = 之后还有 { $count } 个决定。
 callout-older-term = 这是{ $theirs } 的请求，而我已经进入{ $own } 了。
-callout-timer-kept = 这是{ $theirs } 的请求，而我已经进入{ $own } 了，所以计时器照常走。
+callout-timer-kept = 这是{ $theirs } 的过期请求，我已进入{ $own }，不会为它重新计时。
 callout-higher-term = 我原本在{ $own }，现在得知{ $theirs } 已经开始了。
 callout-lost-contact = { $have ->
         [0] 我得和 { $need } 个投票者保持联系，现在一个也联系不上。

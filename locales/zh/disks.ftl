@@ -45,7 +45,7 @@ slow-snapshot = { $nodes } 将快照写入磁盘最多需要 { $duration }
 slow-end-stall = 请先让卡顿的磁盘恢复正常。
 slow-shorten-sync = 请缩短同步时间。
 slow-shorten-apply = 请缩短应用时间。
-slow-shorten-snapshot = 请缩短快照时间。
+slow-shorten-snapshot = 请缩短生成快照的耗时。
 
 outlook-unproven-during-work = Raftwerk 没有找到让该节点当选的办法。不过还有工作没做完，投票结果仍可能改变。
 answer-includes-syncs = 其中包括{ $nodes } 同步磁盘的时间。

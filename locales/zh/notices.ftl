@@ -15,7 +15,7 @@ link-unknown-help = 本页面无法读取格式版本为 { $version } 的链接�
 link-invalid = 链接包含无效的场景
 link-invalid-help = { $path } 有误：{ $error }。
 
-notice-cannot-open = 无法打开：{ $reason }。现有内容未受影响。
+notice-cannot-open = 无法打开：{ $reason }。你当前打开的内容不受影响。
 notice-field-error = { $path }：{ $error }
 notice-damaged = 链接不完整或已损坏
 notice-unknown-version = 不支持链接格式 { $version }
@@ -24,7 +24,7 @@ notice-the-start = 开头
 notice-command = 第 { $number } 条命令
 notice-the-shared-moment = 分享的时刻
 notice-differs = 重放结果与分享的模拟不一致，差异出现在{ $from }与{ $to }之间。
-notice-not-opened = 该模拟没有打开，现有内容未受影响。
+notice-not-opened = 该模拟没有打开，你当前打开的内容不受影响。
 notice-replaced = 之前的模拟已保存。
 notice-no-lesson = 无法打开该课程、章节或变体：内容不存在或加载失败。
 notice-left-lesson = 你已进入沙盒，课程已暂停。

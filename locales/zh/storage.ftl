@@ -1,12 +1,12 @@
 ### Saved runs, files and exports.
 
-failure-file-unreadable = 无法读取 { $detail }。现有内容未受影响。
-failure-saved-file-incomplete = 此 Raftwerk HTML 文件末尾缺失，请重新下载。现有内容未受影响。
-failure-saved-file-damaged = 此 Raftwerk HTML 文件中的链接已损坏，请让对方重发一份。现有内容未受影响。
-failure-saved-file-empty = 此 HTML 文件只有 Raftwerk 本身，不含已保存的模拟、课程或作业。现有内容未受影响。
-failure-saved-file-snapshot = 此文件是浏览器保存的页面快照（MHTML），不含 Raftwerk 链接。如需保存为文件，请依次选择“分享”和“下载为 HTML”。现有内容未受影响。
-failure-saved-file-too-large = 此 Raftwerk HTML 文件超过了 20 MB 的上限，说明有人改动过，请让对方重发一份。现有内容未受影响。
-failure-saved-file-not-alone = 请单独打开 Raftwerk HTML 文件，不要同时选择其他文件。现有内容未受影响。
+failure-file-unreadable = 无法读取 { $detail }。你当前打开的内容不受影响。
+failure-saved-file-incomplete = 此 Raftwerk HTML 文件末尾缺失，请重新下载。你当前打开的内容不受影响。
+failure-saved-file-damaged = 此 Raftwerk HTML 文件中的链接已损坏，请让对方重发一份。你当前打开的内容不受影响。
+failure-saved-file-empty = 此 HTML 文件只有 Raftwerk 本身，不含已保存的模拟、课程或作业。你当前打开的内容不受影响。
+failure-saved-file-snapshot = 此文件是浏览器保存的页面快照（MHTML），不含 Raftwerk 链接。如需保存为文件，请依次选择“分享”和“下载为 HTML”。你当前打开的内容不受影响。
+failure-saved-file-too-large = 此 Raftwerk HTML 文件超过了 20 MB 的上限，说明有人改动过，请让对方重发一份。你当前打开的内容不受影响。
+failure-saved-file-not-alone = 请单独打开 Raftwerk HTML 文件，不要同时选择其他文件。你当前打开的内容不受影响。
 failure-picture = 图片导出失败（{ $detail }）。
 failure-video = 视频导出失败（{ $detail }）。
 failure-video-unsupported = 此浏览器无法录制视频，请改为导出图片。

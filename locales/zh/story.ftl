@@ -143,6 +143,7 @@ story-says-second-vote = 我已经投给了{ $who }，但没有规则禁止再�
 story-says-voted = 我已经投给了{ $who }。
 story-says-first-vote = 这是我在任期 { $term } 第一次投票。
 story-says-forgotten-vote = 我不记得在任期 { $term } 投过票。
+story-says-stale-request = 这是任期 { $theirs } 的请求，而我已经进入任期 { $own } 了。
 story-says-no-comparison = 没有规则要求我比较日志。
 story-says-only-lengths = 我只比较日志长度：它有 { $theirs } 个条目，我有 { $own } 个。
 story-says-only-terms = 我只比较最后一个条目的任期：它的是 { $theirs }，我的是 { $own }。
@@ -151,8 +152,8 @@ story-says-enough-votes = 我有 { $have } 票，足够了。
 story-says-take-over = 我来当主机。
 story-says-silence = 计时器走完了，还没收到心跳。
 story-says-leader = 我是领导者。
-story-says-candidate = 请大家投我一票。
-story-says-timeout = 我超时了，已经投了自己一票，并重新开始计时。
+story-says-candidate = 我超时了，请大家投我一票。
+story-says-timeout = 我已经投给了自己，并重新开始计时。
 
 ## The list of lessons
 

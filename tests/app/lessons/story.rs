@@ -270,7 +270,7 @@ fn at_every_beat_a_saved_bid_has_as_many_copies_as_its_design_demands() {
 #[test]
 fn the_tour_explains_each_term_where_it_first_uses_it() {
     let definitions = [
-        "They start as followers, waiting to hear from a leader",
+        "They start as followers, waiting for a leader",
         "becomes a candidate and starts an election",
         "Raft divides time into terms",
         "Node 1 votes for itself",

@@ -131,11 +131,11 @@ impl Claim<'_> {
     /// Whether the second placeholder says what the old and the new voters lack, given each set's count and quorum.
     fn is_shortfall(&self, tally: &[usize]) -> bool {
         let &[old, old_need, new, new_need] = tally else { return false };
-        self.parts[1]
+        self.parts[1].replace("1 more voter ", "1 more voters ")
             == match [old_need.saturating_sub(old), new_need.saturating_sub(new)] {
-                [old, 0] => format!("{old} more of the old voters"),
-                [0, new] => format!("{new} more of the new voters"),
-                [old, new] => format!("{old} more of the old voters and {new} of the new"),
+                [old, 0] => format!("{old} more voters in the old configuration"),
+                [0, new] => format!("{new} more voters in the new configuration"),
+                [old, new] => format!("{old} more voters in the old configuration and {new} more in the new one"),
             }
     }
 
@@ -207,13 +207,13 @@ const HEADLINES: [(&str, Check); 23] = [
     }),
     ("{nodes} are candidates.", |it| it.are(RoleKind::Candidate)),
     ("Split vote: no candidate can win the election for term {n}.", |it| it.is_split()),
-    ("{*} still has to reach {*} before it can commit.", |it| {
+    ("{*} cannot commit until it reaches {*}.", |it| {
         it.write().is_some_and(|write| {
             let tally: Vec<_> = write.counts().iter().flat_map(|&[have, _, need]| [have, need]).collect();
             write.has_target() && it.is_shortfall(&tally)
         })
     }),
-    ("{*} has not reached a voter yet(, and copies on other nodes do not count|).", |it| {
+    ("{*} has not reached a voter yet(, and copies on non-voters do not count|).", |it| {
         let changes = it.sim.settings().protocol.changes();
         let counts_others = ["only_voters", "removed_does_not_count"].iter().any(|name| changes.contains(name));
         it.write().is_some_and(|write| write.voting_holders.is_empty()) && it.parts[1].is_empty() == counts_others

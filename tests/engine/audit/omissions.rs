@@ -156,7 +156,7 @@ pub fn audit(session: &Session, past: &Past, chain: &Value, report: &mut Report)
     // A majority commits, and a minority cannot, under any rules.
     let is_independent_of_rules =
         last["code"] == "committed" && topic == "commit" && last["args"]["is_on_majority"] == true
-            || last["text"].as_str().unwrap().starts_with("No new write can commit");
+            || last["text"].as_str().unwrap().starts_with("New writes cannot commit");
     let explains_rule = changes.len() == 1
         && links.iter().any(|it| it["is_deviation"] == true)
         && chain["reason"].as_str().is_some_and(|it| !it.contains("each disk keeps"));

@@ -165,7 +165,7 @@ fn a_write_waits_for_paused_followers_and_stalled_disks() {
         assert_eq!(node_reason(&session, 2), "This leader cannot commit a new write while nodes 1 and 3 are paused.");
         assert_eq!(
             headline(&session),
-            "No new write can commit while nodes 1 and 3 are paused: only 1 voter is running, \
+            "New writes cannot commit while nodes 1 and 3 are paused: only 1 voter is running, \
              and 2 are needed. Resume nodes 1 and 3."
         );
     }

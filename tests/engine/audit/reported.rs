@@ -111,11 +111,11 @@ fn headlines_count_the_right_nodes() {
         ),
         (
             cases::joint_write(),
-            "x = 1 still has to reach 1 more of the old voters and 2 of the new before it can commit.",
+            "x = 1 cannot commit until it reaches 1 more voter in the old configuration and 2 more in the new one.",
         ),
         (
             cases::three_way_partition(),
-            "No new write can commit: no side of the partition has enough running voters for a majority. Heal the partition.",
+            "New writes cannot commit: no side of the partition has enough running voters for a majority. Heal the partition.",
         ),
     ] {
         assert_eq!(headline(&session), expected);

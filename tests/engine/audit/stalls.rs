@@ -14,7 +14,7 @@ use std::sync::LazyLock;
 
 /// The first is a prediction; the others describe the recent past.
 pub const SYMPTOMS: [&str; 4] = [
-    "No new write can commit",
+    "New writes cannot commit",
     "Nobody is getting elected",
     "Leaders keep getting deposed",
     "Writes are not committing",
@@ -78,7 +78,7 @@ fn too_few_run(sim: &Sim, parts: &[String], set: Option<usize>) -> bool {
 
 const CAUSES: [(&str, Check); 26] = [
     ("no other node has taken over as the leader", |sim, _| newest_leader(sim).is_some_and(|it| sim.is_paused(id(it)))),
-    ("no voter is running", |sim, _| those(sim, |node| is_running(sim, node) && is_voter(sim, node)).is_empty()),
+    ("no voters are running", |sim, _| those(sim, |node| is_running(sim, node) && is_voter(sim, node)).is_empty()),
     ("only {n} voters? (?:is|are) running, and {n} are needed", |sim, parts| too_few_run(sim, parts, None)),
     ("(?:only )?(none|[0-9]+) of the old voters (?:is|are) running, and {n} (?:is|are) needed", |sim, parts| {
         too_few_run(sim, parts, Some(0))
@@ -86,7 +86,7 @@ const CAUSES: [(&str, Check); 26] = [
     ("(?:only )?(none|[0-9]+) of the new voters (?:is|are) running, and {n} (?:is|are) needed", |sim, parts| {
         too_few_run(sim, parts, Some(1))
     }),
-    ("{nodes} lost (?:its disk|their disks), so too few voters remain", |sim, parts| {
+    ("{nodes} lost (?:its disk|their disks), which leaves too few nodes that can vote", |sim, parts| {
         named_nodes(&parts[0]).iter().all(|&node| sim.directory(id(node)) > 1)
     }),
     ("no side of the partition has enough running voters for a majority", |sim, _| {
@@ -394,7 +394,7 @@ pub fn audit(mut session: Session, report: &mut Report) {
         let text = if advice.starts_with("Submit") { format!("{text} {:?}", session.leader()) } else { text.clone() };
         let is_repeated = followed.last() == Some(&text) || followed.len() > 8;
         let is_hopeless =
-            ["There is no known fix.", "Restarting will not help."].iter().any(|it| advice.starts_with(it));
+            ["There is no known fix.", "Restarting nodes will not help."].iter().any(|it| advice.starts_with(it));
         let kind = cause.replace(char::is_numeric, "").replace(", ", "");
         if !is_true || is_repeated || is_hopeless && recovers_after_all_repairs(&session) {
             let fault = if is_true { format!("the advice is wrong: {kind}") } else { format!("false: {symptom}") };

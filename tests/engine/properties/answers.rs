@@ -151,7 +151,7 @@ fn figure_8_is_about_index_2_and_both_entries_can_survive() {
     let cell = |row: usize| table.rows[row].cells[1].clone().expect("an entry");
     assert_eq!(cell(4).state, CellState::Differs);
     assert_has(&headline(&session).replace(' ', ""), &cell(0).label.replace(' ', ""));
-    assert_has(&headline(&session), "on 3 nodes, but it is from an earlier term");
+    assert_has(&headline(&session), "reached 3 nodes. It is from an earlier term");
 }
 
 #[test]

@@ -55,7 +55,8 @@ fn keeps_timer(event: &Event<'_>) -> bool {
 
 /// Whether the values are the count and the quorum of the only voter set, or what is missing in the named one.
 fn falls_short(event: &Event<'_>, tallies: &[[u64; 3]], values: &[u64]) -> bool {
-    let named = ["old voters", "new voters"].iter().position(|name| event.callout.reason.text.contains(name));
+    let named =
+        ["old configuration", "new configuration"].iter().position(|name| event.callout.reason.text.contains(name));
     let Some(&[have, _, need]) = tallies.get(named.unwrap_or(0)) else { return false };
     tallies.len() == 1 + usize::from(named.is_some())
         && have < need
@@ -114,7 +115,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I already voted for node {n} in term {n}.", |event, values| {
         has_voted(event, values[0], values[1]) && event.was().epoch == event.is().epoch
     }),
-    ("That confirms my earlier vote in term {n}.", |event, values| {
+    ("I already chose it for term {n}, so my answer is the same.", |event, values| {
         event.callout.peer.is_some_and(|peer| has_voted(event, number(peer), values[0]))
             && event.was().epoch == event.is().epoch
     }),
@@ -147,13 +148,13 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I restarted only {n} ms ago, so a leader may still hold a lease.", |event, _| {
         event.after.settings().protocol.has_leases() && event.was().leader.is_none() && event.follows(false)
     }),
-    ("I need {n} {*}, but {n} of the {n} voters said no.", |event, values| {
+    ("I needed {n} {*}, but {n} of the {n} voters said no.", |event, values| {
         let rejecting = event.voter_sets()[0].intersection(&event.rejecting()).count() as u64;
         matches!(event.tallies(false)[..], [[_, all, need]] if [need, rejecting, all] == values)
             && event.follows(false)
             && event.marks_voters()
     }),
-    ("I need 1 (?:pre-)?vote, but the only voter said no.", |event, _| {
+    ("I needed 1 (?:pre-)?vote, but the only voter said no.", |event, _| {
         matches!(&event.voter_sets()[..], [set] if set.len() == 1 && set.is_subset(&event.rejecting()))
             && event.follows(false)
             && event.marks_voters()
@@ -182,7 +183,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I have {n} (?:pre-)?votes? but need {n}.", |event, values| {
         falls_short(event, &event.tallies(false), values) && event.marks_voters()
     }),
-    ("I’m still {n} (?:pre-)?votes? short among the (?:old|new) voters.", |event, values| {
+    ("I’m still {n} (?:pre-)?votes? short in the (?:old|new) configuration.", |event, values| {
         falls_short(event, &event.tallies(false), values) && event.marks_voters()
     }),
     ("I needed only 1 (?:pre-)?vote.", |event, _| {
@@ -203,7 +204,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I need majorities of the old and the new voters, but too many said no.", |event, _| {
         event.voter_sets().len() == 2 && event.callout.result.starts_with("I’ve lost") && event.marks_voters()
     }),
-    ("I’m still {n} copy short among the (?:old|new) voters.", |event, values| {
+    ("I’m still {n} copy short in the (?:old|new) configuration.", |event, values| {
         falls_short(event, &event.tallies(true), values) && event.marks_replicas()
     }),
     ("The message is from term {n}, but I’m already in term {n}.", |event, values| {

@@ -175,6 +175,7 @@ fn check_callout(tab: &BrowserTab, facts: &Facts) -> Option<String> {
             before.status(id)?.voted?.index() as u64 + 1 == earlier
         }
         _ if has("second vote") => before.status(id)?.voted == Some(id),
+        [_, theirs, own] if has("Its request is from") => theirs < own && own == u64::from(status.epoch),
         [_, term] if has("hadn’t voted") => {
             let mut history =
                 (0..facts.session.position()).filter_map(|step| facts.session.after_step(step)?.status(id));

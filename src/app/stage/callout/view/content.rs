@@ -49,9 +49,6 @@ impl Callout {
             None => elections::new_role(session, &replay.inputs[index], first.node),
         };
         let mut earlier_statements: Vec<_> = (0..first_index).filter_map(statement).collect();
-        if !earlier_statements.is_empty() && first.peer.is_some() {
-            earlier_statements.push(label!("callout-also-message"));
-        }
         earlier_statements.extend(first.role_change.clone());
         Some(Self {
             role_change: earlier_statements.into_iter().reduce(|text, next| language().both(&text, &next)),

@@ -138,7 +138,10 @@ impl Narrator<'_> {
             RuleName::UpToDate if self.session.base().protocol.switched_off().contains(&"compare_logs") => {
                 label!("story-says-no-comparison")
             }
-            _ => callout.reason.text.clone(),
+            _ => match check.compared(&["term"]).filter(|terms| terms.theirs < terms.own) {
+                Some(terms) => label!("story-says-stale-request", theirs = terms.theirs, own = terms.own),
+                None => callout.reason.text.clone(),
+            },
         };
         Some((result_text, reason_text))
     }

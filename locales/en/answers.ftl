@@ -31,14 +31,11 @@ answer-unknown = The cause is unknown.
 
 headline-split-vote = Split vote: no candidate can win the election for { $term }.
 headline-pre-vote = { $votes ->
-        [0] { $node } has no pre-votes yet; it needs { $need }.
+        [0] { $node } has no pre-votes yet. It needs { $need }.
        *[other] { $node } has { $votes } { $votes ->
             [one] pre-vote
            *[other] pre-votes
-        }; { $need } { $need ->
-            [one] is
-           *[other] are
-        } needed.
+        }. It needs { $need }.
     }
 brief-pre-vote-starts = { $node } times out. It requests pre-votes and stays in { $term }.
 brief-resignation-ends = { $node } times out after resigning. It enters { $term } and then requests pre-votes.

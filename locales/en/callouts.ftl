@@ -4,7 +4,7 @@ callout-quotation = { $node }: “{ $result } { $reason }”
 callout-speaker = { $node }: { $result }
 # Every reason that names a changed rule starts with this.
 callout-changed-rule = Under the changed rule,
-callout-ignores-rule = The changed rule lets me ignore that.
+callout-ignores-rule = But the changed rule lets me ignore that.
 
 ## What the standard rules would have done
 
@@ -26,7 +26,8 @@ departure-does-not-answer = Under the standard rules, the client would not get a
 callout-vote = vote
 callout-pre-vote = pre-vote
 callout-grant = Node { $node } gets my { $vote }.
-callout-deny = No { $vote } for node { $node }.
+callout-deny = I won’t vote for node { $node }.
+callout-deny-pre-vote = Node { $node } doesn’t get my pre-vote.
 callout-log-behind = Its log is less up-to-date
 callout-log-ahead = Its log is more up-to-date
 callout-last-terms = { $verdict }: it ends in { $theirs }, mine in { $own }.
@@ -39,13 +40,13 @@ callout-equal-logs = Its log is as up-to-date as mine: both end at { $index } in
 callout-only-lengths = Under the changed rule, only length matters: it has { $theirs } { $theirs ->
         [one] entry
        *[other] entries
-    }, and I have { $own }.
+    }; I have { $own }.
 callout-only-terms = Under the changed rule, length doesn’t matter, and both our logs end in { $term }.
 callout-not-newer = Under the changed rule, a log that’s only as up-to-date as mine isn’t enough.
 callout-voted = I already voted for node { $node } in { $term }.
-callout-repeated-vote = I already chose it for { $term }, so my answer is the same.
+callout-repeated-vote = I voted for it earlier in { $term }, so my answer is the same.
 callout-voted-for-self = I already voted for myself in { $term }.
-callout-voted-for-other-disk = I already voted for it in { $term }, when it had a different directory ID.
+callout-voted-for-other-disk = I voted for it in { $term }, when it had a different directory ID.
 callout-other-voter = It’s meant for a voter with a different directory ID.
 callout-still-leader = I’m still the leader in { $term }.
 callout-was-leader = I was still the leader in { $term }.

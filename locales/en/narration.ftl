@@ -35,14 +35,11 @@ headline-enough-votes = { $candidate } has { $votes } { $votes ->
        *[other] votes
     }.
 headline-candidate = { $votes ->
-        [0] { $candidate } is a candidate with no votes yet; it needs { $need }.
+        [0] { $candidate } is a candidate with no votes yet. It needs { $need }.
        *[other] { $candidate } is a candidate with { $votes } { $votes ->
             [one] vote
            *[other] votes
-        }; { $need } { $need ->
-            [one] is
-           *[other] are
-        } needed.
+        }. It needs { $need }.
     }
 headline-candidates = { $candidates } are candidates. Each needs { $need } { $need ->
         [one] vote
@@ -140,7 +137,7 @@ headline-only-non-voters = { $write } has not reached a voter yet, and copies on
 headline-joint-replicating = { $write } cannot commit until it reaches { $shortfall }.
 headline-joint-replicated = { $write } has reached a majority of both the old and the new voters.
 headline-joint-older-term = { $write } has reached enough old and new voters. It is from an earlier { $term_word }, so it can only commit along with something newer.
-headline-joint-candidate = { $node } is a candidate and still needs votes from { $shortfall }.
+headline-joint-candidate = { $node } is a candidate and still needs the support of { $shortfall }.
 headline-joint-pre-vote = { $node } still needs pre-votes from { $shortfall }.
 headline-lacks-old = { $count } more { $count ->
         [one] voter

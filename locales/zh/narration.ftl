@@ -38,12 +38,12 @@ election-cannot-win = { $node } 无法在{ $term } 当选：{ $reasons }。
 election-cannot-win-pre-vote = { $node } 无法通过这次预投票：{ $reasons }。
 election-paused = { $pause }期间，{ $nodes } 无法当选。
 election-paused-and = { $reasons }，所以在{ $pause }期间，{ $node } 无法在{ $term } 当选。
-election-logs-behind = { $nodes } 都无法当选：日志比它们新的投票者太多了。
-election-too-few-left = 能争取的选票已经不够，{ $nodes } 这一轮无法当选。
+election-logs-behind = { $nodes } 都无法当选：它们的日志不够新，拿不到足够的选票。
+election-too-few-left = { $nodes } 已经凑不够票数，这一轮无法当选。
 election-list = { $list }，{ $next }
 election-and = { $first }，{ $second }
-election-log-behind = 日志比它新的投票者太多了
-election-rival-ahead = 投给{ $rival } 的票已经太多了
+election-log-behind = 它的日志不够新，拿不到足够的选票
+election-rival-ahead = 除去投给{ $rival } 的票，剩下的已经不够了
 election-voted-for = { $nodes } 把票投给了{ $rival }
 election-voted-for-self = { $nodes } 把票投给了自己
 election-voted-for-others = { $nodes } 把票投给了别人
@@ -68,10 +68,10 @@ headline-older-term = 已有 { $nodes }存下 { $write }，但这条日志是在
 headline-replicated = 已有 { $nodes }存下 { $write }，副本数已经过半。
 headline-voter-count = { $count } 个投票者
 headline-mixed-count = { $all } 个节点（其中 { $count } 个是投票者）
-headline-mixed-replicated = { $write } 已保存在 { $count } 个节点上，其中包括过半的投票者。
-headline-needs-voters = 已有 { $nodes }存下 { $write }，要凑够 { $need } 个投票者才能提交。
+headline-mixed-replicated = 已有 { $count } 个节点存下 { $write }；只算投票者，也已经过半。
+headline-needs-voters = { $write } 要有 { $need } 个投票者存下才能提交，目前只有 { $nodes }存下了它。
 headline-only-non-voters = 还没有投票者存下 { $write }，其他节点上的副本不算数。
-headline-joint-replicating = { $write } 的副本数在新旧配置中都过半才能提交，目前{ $shortfall }。
+headline-joint-replicating = 要提交 { $write }，新旧配置中都得有过半节点存下它，目前{ $shortfall }。
 headline-joint-replicated = { $write } 在新旧两个配置中都已复制到多数派。
 headline-joint-older-term = { $write } 在新旧配置中的副本都够了，但它属于之前的{ $term_word }，不能单独提交。
 headline-joint-candidate = { $node } 正在竞选，还没凑够选票：{ $shortfall }。
@@ -88,7 +88,7 @@ answer-timed-out = 它还没得到足够的选票就超时了。
 answer-committed = 这次写入在{ $term } 追加到日志，现在已有 { $count } 份副本。
 answer-committed-later = 这次写入在{ $term } 追加到日志，后来才随{ $later } 的{ $entry_word }一起提交。
 answer-lost-pre-vote = { $node } 没有通过预投票。
-headline-unapplied = { $write } 已提交，但要等{ $term } 的条目提交后，领导者{ $leader } 才会应用它。
+headline-unapplied = { $write } 已提交，但要等{ $term } 的条目提交后，领导者（{ $leader }）才会把它应用到状态机。
 
 brief-elected-alone = 该节点只凭自己的一票就能当选。
 brief-elected = { $leader } 得到了当选所需的 { $need } 票。
@@ -152,7 +152,7 @@ stall-too-few-new = { $running ->
         [0] 新配置中的投票者都没在运行，而至少需要 { $need } 个
        *[other] 新配置中至少要有 { $need } 个投票者在运行，现在只剩 { $running } 个
     }
-stall-lost-disks = { $nodes } 的磁盘数据丢了，剩下的投票者不够
+stall-lost-disks = { $nodes } 的磁盘数据丢了，剩下的投票者已经不够了
 stall-partitioned = 分区的任何一侧都凑不齐多数派
 stall-disconnected = 没有投票者能与多数派双向通信
 stall-isolated-leader = { $node } 仍是领导者，但无法与多数派双向通信
@@ -192,7 +192,7 @@ stall-reset-clocks = 请重置时钟速率。
 stall-submit = 请发起一次新的写入。
 stall-wait = 请等待下一次选举。
 stall-no-known-repair = 目前还不知道如何修复。
-stall-no-repair = 重启也无济于事。
+stall-no-repair = 重启节点也没用。
 
 ## Reasons for a node's state
 

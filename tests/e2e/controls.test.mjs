@@ -485,7 +485,7 @@ test("figure 7 has the paper's names, and figure 8 says why an entry that three 
   const other = await open(browser, scenario("figure-8d"));
   const { page } = other;
   let isSaid = false;
-  for (let i = 0; i < 400 && !isSaid; i += 1) { await stepEvent(page); isSaid = /but it is from an earlier term/.test(await headline(page)); }
+  for (let i = 0; i < 400 && !isSaid; i += 1) { await stepEvent(page); isSaid = /It is from an earlier term/.test(await headline(page)); }
   assert.ok(isSaid);
   await button(page, "Protocol").click();
   await page.getByRole("table", { name: "Logs" }).getByRole("row").nth(1).locator(".entry").nth(1).click();

@@ -56,10 +56,12 @@ export const arrowPoint = (page, label) => page.locator(`.message[aria-label*="$
 });
 
 /** A closed line around a node, which starts on the background. @param {Locator} node @returns {Promise<Point[]>} */
-export const loopAround = (node) => node.locator(".body").evaluate((body) => {
-  const { x, y, width, height } = body.getBoundingClientRect();
+export const loopAround = (node) => node.locator(".target").evaluate((target) => {
+  // The body pulses, so the loop is measured from the touch target. A touch just outside that still snaps to the node.
+  const RADIUS = 0.75;
+  const { x, y, width, height } = target.getBoundingClientRect();
   const corners = Array.from({ length: 8 }, (_, index) => index * Math.PI / 4)
-    .map((angle) => [x + width * (0.5 + Math.cos(angle)), y + height * (0.5 + Math.sin(angle))]);
+    .map((angle) => [x + width * (0.5 + RADIUS * Math.cos(angle)), y + height * (0.5 + RADIUS * Math.sin(angle))]);
   const start = corners.findIndex((corner) => document.elementFromPoint(...corner)?.matches(".stage"));
   return [...corners.slice(start), ...corners.slice(0, start + 1)];
 });

@@ -81,7 +81,7 @@ test("without scripts, the first screen leads to the story, whose wrong repairs 
 test("one click on a figure of the story plays its run to the moment that the figure shows", async (t) => {
   const page = await visit(t, "read/en/invent-raft.html", STATIC);
   await page.locator("#chapter-21 > .scene figure").click();
-  await page.frameLocator("iframe").locator(".callout", { hasText: "No vote for node 3." }).waitFor({ timeout: 60_000 });
+  await page.frameLocator("iframe").locator(".callout", { hasText: "I won’t vote for node 3." }).waitFor({ timeout: 60_000 });
 });
 
 test("a selected figure runs its chapter in place, and nothing loads the simulator earlier", async (t) => {

@@ -35,7 +35,7 @@ fn a_preview_begins_with_the_end_of_a_leadership() {
 #[test]
 fn a_vote_counts_only_once_it_is_received() {
     let session = open_link("1.AAEDAQQA3AsBuBcC9AMPAAAFAQEIAwClkGsBl86mnAgQoXMDw");
-    assert_eq!(narration(&session, false).headline.plain(&[]), "Node 5 is a candidate with 1 vote; 3 are needed.");
+    assert_eq!(narration(&session, false).headline.plain(&[]), "Node 5 is a candidate with 1 vote. It needs 3.");
     assert_preview(&session, "Node 5 now has 2 votes; 3 are needed");
     let voter = (1..5).find(|&it| session.sim().status(id(it)).unwrap().voted.is_none()).unwrap();
     assert_preview(&session, &format!("Node {voter} votes for node 5"));

@@ -196,9 +196,9 @@ const HEADLINES: [(&str, Check); 23] = [
             leaders(it.sim).iter().map(|&node| format!("{:?}", [node.into(), term(it.sim, node)])).collect();
         listed == actual && it.parts[0].replace("Two", "2") == actual.len().to_string()
     }),
-    ("{nodes} is a candidate with {n} votes?; {n} (?:is|are) needed.", |it| it.has_tally(RoleKind::Candidate)),
-    ("{nodes} is a candidate and still needs votes from {*}.", |it| it.lacks_votes(RoleKind::Candidate)),
-    ("{nodes} has {n} pre-votes?; {n} (?:is|are) needed.", |it| it.has_tally(RoleKind::Prospective)),
+    ("{nodes} is a candidate with {n} votes?. It needs {n}.", |it| it.has_tally(RoleKind::Candidate)),
+    ("{nodes} is a candidate and still needs the support of {*}.", |it| it.lacks_votes(RoleKind::Candidate)),
+    ("{nodes} has {n} pre-votes?. It needs {n}.", |it| it.has_tally(RoleKind::Prospective)),
     ("{nodes} still needs pre-votes from {*}.", |it| it.lacks_votes(RoleKind::Prospective)),
     ("{nodes} are requesting pre-votes.", |it| it.are(RoleKind::Prospective)),
     ("{nodes} are candidates. Each needs {n} votes?.", |it| {
@@ -315,8 +315,8 @@ pub fn audit(session: &Session, report: &mut Report) {
         _ => None,
     });
     // The templates have a digit for zero.
-    let text = match text.split_once(" yet; it needs ") {
-        Some((votes, need)) => format!("{}; {}", votes.replace(" no ", " 0 "), need.replace('.', " are needed.")),
+    let text = match text.split_once(" yet. It needs ") {
+        Some((votes, need)) => format!("{}. It needs {need}", votes.replace(" no ", " 0 ")),
         None => text,
     };
     let found = TEMPLATES

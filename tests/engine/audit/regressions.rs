@@ -33,7 +33,7 @@ fn a_leader_that_steps_down_also_states_its_second_result() {
         &quotation(
             "1.AVVOsQ2DQAz03SVKCqR8l0SiYQLEPGxDi0BswAaMQIkoGAobRMFZss8n-2wI-JgJfCbDHcku4CxJTkAPI5zTl42MBDI0hsbQaF9AGdzUG4Uk-0l-y0d02OX1sPynduiLsspeY_eOF-ZmWx87ErmeSA",
         ),
-        &["I’ve just stepped down because term 2 has begun.", "No vote for node", "Its log is"],
+        &["I’ve just stepped down because term 2 has begun.", "I won’t vote for node", "Its log is"],
     );
     assert_says(
         &quotation(

@@ -79,7 +79,7 @@ fn each_of_two_appends_is_told_with_its_own_count() {
 #[test]
 fn a_timeout_is_told_before_the_rejection_that_it_causes() {
     let link = TIMEOUT_AND_VOTE_REQUEST;
-    assert_says(&quotation(link), &["I’ve timed out, so", "No vote for node", "voted for myself in term 1"]);
+    assert_says(&quotation(link), &["I’ve timed out, so", "I won’t vote for node", "voted for myself in term 1"]);
     for (text, verb) in [(sentence(link), "rejects"), (brief(link), "rejects"), (inspected_effect(link), "refuses")] {
         assert_says(&text, &["timeout expired", verb]);
     }

@@ -79,8 +79,10 @@ impl Event<'_> {
     /// Whether the result is a yes. `None` if it says that a changed rule overrides the reason.
     pub fn agrees(&self) -> Option<bool> {
         let starts_with = |words: &[&str]| words.iter().any(|word| self.callout.result.starts_with(word));
-        (!self.callout.reason.is_ignored)
-            .then(|| !starts_with(&["No ", "I’m rejecting", "I can’t", "I haven’t", "I’ve lost"]))
+        (!self.callout.reason.is_ignored).then(|| {
+            !self.callout.result.contains("doesn’t get")
+                && !starts_with(&["I won’t", "I’m rejecting", "I can’t", "I haven’t", "I’ve lost"])
+        })
     }
 
     /// Whether the result follows from a condition that holds, or does not.

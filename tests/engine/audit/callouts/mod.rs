@@ -32,7 +32,7 @@ const RARE: [&str; 6] = [
     "I was still the leader in term {n}.",
     "I’ve won, but I have to step down.",
     "The previous entry is in my snapshot, so I don’t need to check it.",
-    "I already voted for it in term {n}, when it had a different directory ID.",
+    "I voted for it in term {n}, when it had a different directory ID.",
 ];
 
 static CLAIMS: LazyLock<Vec<(Template, Claim)>> = LazyLock::new(|| {

@@ -99,7 +99,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("Its log is as up-to-date as mine: both end at index {n} in term {n}.", |event, values| {
         compares(event, |_, own| (own.length, own.term) == (event.offset(values[0]) + 1, values[1]))
     }),
-    ("Under the changed rule, only length matters: it has {n} entry, and I have {n}.", |event, values| {
+    ("Under the changed rule, only length matters: it has {n} entry; I have {n}.", |event, values| {
         event.changes(&["longest_log_wins"])
             && event.follows(values[0] >= values[1])
             && event.logs(|theirs, own| [theirs.length, own.length] == values)
@@ -115,7 +115,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("I already voted for node {n} in term {n}.", |event, values| {
         has_voted(event, values[0], values[1]) && event.was().epoch == event.is().epoch
     }),
-    ("I already chose it for term {n}, so my answer is the same.", |event, values| {
+    ("I voted for it earlier in term {n}, so my answer is the same.", |event, values| {
         event.callout.peer.is_some_and(|peer| has_voted(event, number(peer), values[0]))
             && event.was().epoch == event.is().epoch
     }),
@@ -126,7 +126,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("Under the changed rule, my vote for myself still stands in term {n}.", |event, values| {
         event.changes(&["keep_vote_across_terms"]) && has_voted(event, event.node().into(), values[0])
     }),
-    ("I already voted for it in term {n}, when it had a different directory ID.", |event, values| {
+    ("I voted for it in term {n}, when it had a different directory ID.", |event, values| {
         event.has_term(values[0]) && event.was().voted == event.callout.peer && event.follows(false)
     }),
     ("It’s meant for a voter with a different directory ID.", |event, _| {

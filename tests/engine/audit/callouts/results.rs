@@ -55,8 +55,8 @@ pub static ALL: &[(&str, Claim)] = &[
     ("Node {n} gets my pre-vote.", |event, values| {
         event.responds(values[0], Verdict::Granted) && is_asked(event, true)
     }),
-    ("No vote for node {n}.", |event, values| denies(event, values[0]) && is_asked(event, false)),
-    ("No pre-vote for node {n}.", |event, values| denies(event, values[0]) && is_asked(event, true)),
+    ("I won’t vote for node {n}.", |event, values| denies(event, values[0]) && is_asked(event, false)),
+    ("Node {n} doesn’t get my pre-vote.", |event, values| denies(event, values[0]) && is_asked(event, true)),
     ("I’m rejecting node {n}’s request.", |event, values| event.responds(values[0], Verdict::Refused)),
     ("Node {n}’s log diverges from mine.", |event, values| event.responds(values[0], Verdict::Refused)),
     ("I’ve won term {n}.", |event, values| {

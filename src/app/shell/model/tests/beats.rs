@@ -83,7 +83,7 @@ fn the_run_stops_at_the_decision_and_frames_what_was_compared() {
     visit.play(NO);
     assert_eq!(
         visit.quotation(),
-        "Node 2: “No vote for node 5. Its log is less up-to-date: it ends in term 3, mine in term 4.”"
+        "Node 2: “I won’t vote for node 5. Its log is less up-to-date: it ends in term 3, mine in term 4.”"
     );
     assert_eq!((visit.framed(), visit.card().verdict), (vec![(2, 3), (5, 2)], None));
     assert_eq!(visit.card().beat.unwrap().highlighted_phrase, "the last entries");
@@ -158,7 +158,7 @@ fn the_answer_waits_while_a_class_votes() {
     visit.play(NO);
     assert!(visit.card().question.is_some() && visit.page.callout.is_none());
     visit.play(Effect::Lesson(LessonMsg::Next));
-    assert!(visit.quotation().contains("No vote for node 5"));
+    assert!(visit.quotation().contains("I won’t vote for node 5"));
 }
 
 #[test]
@@ -228,7 +228,7 @@ fn an_interrupted_answer_keeps_its_sentence_and_plays_again_on_return() {
     assert_eq!(visit.beat(), Some(1));
     visit.send(Effect::Lesson(LessonMsg::Leave));
     visit.play(Effect::Lesson(LessonMsg::Resume));
-    assert!(visit.beat() == Some(0) && visit.quotation().contains("No vote for node 5"));
+    assert!(visit.beat() == Some(0) && visit.quotation().contains("I won’t vote for node 5"));
 }
 
 #[test]

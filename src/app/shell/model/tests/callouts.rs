@@ -103,7 +103,11 @@ fn the_view_of_a_node_has_only_its_own_callouts() {
 #[test]
 fn a_failed_attempt_goes_to_the_decision_that_stopped_it() {
     let cases = [
-        ("why-consensus", vec![restart(3), time_out(3)], "Node 2: “No vote for node 3. Its log is 2 entries shorter"),
+        (
+            "why-consensus",
+            vec![restart(3), time_out(3)],
+            "Node 2: “I won’t vote for node 3. Its log is 2 entries shorter",
+        ),
         (
             "who-leads",
             vec![restart(4), time_out(4), time_out(4)],

@@ -118,8 +118,8 @@ fn each_attack_ends_at_the_decision_of_the_shared_node_and_offers_a_counterexamp
             "Node 3: “I’m rejecting node 1’s request. Messages from term 2 don’t count in term 3, \
              and they don’t reset my timer.”",
         ),
-        (3, "Node 3: “No vote for node 5. Its log is less up-to-date: it ends in term 1, mine in term 2.”"),
-        (5, "Node 3: “No vote for node 5. Its log is less up-to-date: it ends in term 1, mine in term 2.”"),
+        (3, "Node 3: “I won’t vote for node 5. Its log is less up-to-date: it ends in term 1, mine in term 2.”"),
+        (5, "Node 3: “I won’t vote for node 5. Its log is less up-to-date: it ends in term 1, mine in term 2.”"),
     ];
     for (chapter, quotation) in decisions {
         let mut visit = Visit::at_exercise("safety-argument", chapter);
@@ -142,11 +142,11 @@ fn the_voters_meet_the_holders_that_the_student_chose() {
     visit.play(NEXT);
     visit.select(&[1, 3, 4]);
     assert_eq!(visit.bands(), ["store x = 7: nodes 2, 4 and 5", "your voters: nodes 1, 3 and 4"]);
-    assert!(visit.quotation().starts_with("Node 4: “No vote for node 3."));
+    assert!(visit.quotation().starts_with("Node 4: “I won’t vote for node 3."));
     assert!(visit.card().text.plain(&[]).starts_with("The two groups share node 4."));
 
     visit.select(&[4, 2]);
-    assert!(visit.quotation().starts_with("Node 2: “No vote for node 3."));
+    assert!(visit.quotation().starts_with("Node 2: “I won’t vote for node 3."));
     visit.play(NEXT);
     assert_eq!((visit.stage(), visit.bands().len()), (Stage::Shown(StudentResponse::ShowMe), 2));
 }

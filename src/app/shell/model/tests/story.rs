@@ -212,7 +212,7 @@ fn the_student_can_attack_a_repaired_design_and_sees_the_rule_stop_them() {
     act(&mut tab, node(3), "Force timeout");
     assert_eq!(card(&tab).headline, "The new rule stopped you.");
     let quotation = tab.page().callout.as_ref().unwrap().quotation();
-    assert!(quotation.starts_with("Node 2: “No vote for node 3. Its log is 1 entry shorter"), "{quotation}");
+    assert!(quotation.starts_with("Node 2: “I won’t vote for node 3. Its log is 1 entry shorter"), "{quotation}");
     press(&mut tab, "Continue");
     assert_eq!(chapter(&tab), "long-log");
 }

@@ -108,7 +108,8 @@ pub(super) fn vote(speaker: Speaker<'_>) -> Option<Statement> {
     let vote_noun = if is_pre_vote { label!("callout-pre-vote") } else { label!("callout-vote") };
     let outcome_text = match decision.outcome {
         Outcome::GrantVote => label!("callout-grant", node = candidate_name, vote = vote_noun),
-        _ => label!("callout-deny", node = candidate_name, vote = vote_noun),
+        _ if is_pre_vote => label!("callout-deny-pre-vote", node = candidate_name),
+        _ => label!("callout-deny", node = candidate_name),
     };
     Some((outcome_text, reason))
 }

@@ -34,7 +34,7 @@ callout-last-terms = { $verdict }: it ends in { $theirs }, mine in { $own }.
 callout-shorter-log = Its log is { $entries } shorter than mine, and both end in { $term }.
 callout-longer-log = Its log is { $entries } longer than mine, and both end in { $term }.
 callout-their-log-empty = Its log is empty, so it’s less up-to-date than mine.
-callout-own-log-empty = Its log is more up-to-date, since mine is empty.
+callout-own-log-empty = My log is empty, so the candidate’s is more up-to-date.
 callout-both-logs-empty = Its log is as up-to-date as mine: both are empty.
 callout-equal-logs = Its log is as up-to-date as mine: both end at { $index } in { $term }.
 callout-only-lengths = Under the changed rule, only length matters: it has { $theirs } { $theirs ->
@@ -107,7 +107,7 @@ callout-timer-kept = Messages from { $theirs } don’t count in { $own }, and th
 callout-higher-term = I was in { $own }, but { $theirs } has begun.
 callout-lost-contact = { $have ->
         [0] I’ve lost touch with the voters and need { $need }.
-       *[other] I’ve stayed in touch with only { $have } { $have ->
+       *[other] I’m in contact with only { $have } { $have ->
             [one] voter
            *[other] voters
         } but need { $need }.
@@ -124,8 +124,8 @@ callout-reject-change = I’m rejecting this membership change.
 callout-change-unfinished = The previous change isn’t committed yet.
 callout-log-start = The request starts at index 1, so there’s no previous entry to check.
 callout-previous-matches = The previous entry matches: both logs have a { $term } entry at { $index }.
-callout-previous-missing = The leader expects a { $theirs } entry at { $index }, but I have nothing there.
-callout-previous-differs = The leader expects { $theirs } at { $index }, but my entry is from { $own }.
+callout-previous-missing = I’d need a { $theirs } entry at { $index }, but I have nothing there.
+callout-previous-differs = I’d need a { $theirs } entry at { $index }, but mine is from { $own }.
 callout-previous-in-snapshot = The previous entry is in my snapshot, so I don’t need to check it.
 callout-continues-log = The leader’s response starts at { $index }, right where my log ends.
 callout-diverges = Node { $node }’s log diverges from mine.

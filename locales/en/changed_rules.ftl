@@ -22,7 +22,7 @@ raft-older-term--quorum = A commit quorum has the entry at { $index }, but that 
 because-older-term--quorum = A commit quorum has { $entry }, which is from an earlier { $term_word }, so counting replicas does not prove that it is safe. To commit it, { $leader } must commit the first { $entry_word } of its own { $term_word }, at { $start }.
 answer-too-slow--quorum = A round trip to an election quorum takes at least { $trip } ms, but this node’s election timeout is at most { $timeout } ms. The node times out before the votes arrive.
 violated-high-watermark-on-majority--quorum = A leader committed data that was not stored on a commit quorum of the voters.
-headline-replicated--quorum = { $write } has reached { $nodes }, which is a commit quorum.
+headline-replicated--quorum = { $write } has reached a commit quorum ({ $nodes }).
 headline-mixed-replicated--quorum = { $write } has reached { $count } nodes, including a commit quorum of the voters.
 brief-elected-alone--quorum = The node’s own vote is an election quorum.
 brief-bare-quorum--quorum = { $node } is down. That leaves { $left } { $left ->
@@ -31,7 +31,7 @@ brief-bare-quorum--quorum = { $node } is down. That leaves { $left } { $left ->
     }, just enough for a quorum.
 brief-committed--quorum = The write has reached a commit quorum, and the leader commits it.
 brief-committed-entry--quorum = { $entry } has reached a commit quorum, and the leader commits it.
-stall-partitioned--quorum = no side of the partition has enough running voters for a quorum
+stall-partitioned--quorum = no side of the partition can form a quorum
 stall-disconnected--quorum = no voter has a two-way connection to a quorum
 stall-isolated-leader--quorum = { $node } is still the leader but cannot exchange messages with a commit quorum
 stall-no-successor--quorum = { $node } cannot reach a commit quorum, and no new leader has been elected yet

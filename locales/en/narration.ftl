@@ -99,7 +99,10 @@ election-paused-without-link = { $nodes } { $count ->
         [one] is
        *[other] are
     } paused and disconnected
-election-silent = it will not get a vote from { $nodes }
+election-silent = { $count ->
+        [one] { $nodes }’s vote is
+       *[other] the votes of { $nodes } are
+    } not coming
 repeats-pre-votes-granted = { $nodes } granted { $count } pre-votes in a row.
 repeats-rejections-sent = { $nodes } rejected { $count } requests in a row.
 repeats-rejections-received = { $nodes } got { $count } rejections in a row.
@@ -115,8 +118,8 @@ headline-node-count = { $count ->
        *[other] { $count } nodes
     }
 headline-replicating = { $write } has reached { $nodes }. It cannot commit until { $need } have it.
-headline-older-term = { $write } has reached { $nodes }. It is from an earlier { $term_word }, so it can only commit along with something newer.
-headline-replicated = { $write } has reached { $nodes }, which is a majority.
+headline-older-term = { $write } has reached { $nodes }. It is from an earlier { $term_word }, so it cannot commit until the current { $term_word }’s first { $entry_word } does.
+headline-replicated = { $write } has reached a majority ({ $nodes }).
 headline-voter-count = { $count } { $count ->
         [one] voter
        *[other] voters
@@ -136,8 +139,8 @@ headline-needs-voters = { $write } has reached { $nodes }. It cannot commit unti
 headline-only-non-voters = { $write } has not reached a voter yet, and copies on non-voters do not count.
 headline-joint-replicating = { $write } cannot commit until it reaches { $shortfall }.
 headline-joint-replicated = { $write } has reached a majority of both the old and the new voters.
-headline-joint-older-term = { $write } has reached enough old and new voters. It is from an earlier { $term_word }, so it can only commit along with something newer.
-headline-joint-candidate = { $node } is a candidate and still needs the support of { $shortfall }.
+headline-joint-older-term = { $write } has reached enough old and new voters. It is from an earlier { $term_word }, so it cannot commit until the current { $term_word }’s first { $entry_word } does.
+headline-joint-candidate = { $node } is a candidate and still needs { $shortfall }.
 headline-joint-pre-vote = { $node } still needs pre-votes from { $shortfall }.
 headline-lacks-old = { $count } more { $count ->
         [one] voter
@@ -255,7 +258,7 @@ stall-lost-disks = { $nodes } lost { $count ->
         [one] its disk
        *[other] their disks
     }, which leaves too few nodes that can vote
-stall-partitioned = no side of the partition has enough running voters for a majority
+stall-partitioned = no side of the partition can form a majority
 stall-disconnected = no voter has a two-way connection to a majority
 stall-isolated-leader = { $node } is still the leader but cannot exchange messages with a majority
 stall-no-successor = { $node } is isolated from the majority, which has not elected a new leader yet

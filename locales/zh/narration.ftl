@@ -54,7 +54,7 @@ election-rejected = { $nodes } 拒绝给它投票
 election-down = { $nodes } 已宕机
 election-unreachable = { $nodes } 联系不上
 election-paused-without-link = { $nodes } 已暂停且链路不通
-election-silent = 它收不到{ $nodes } 的选票
+election-silent = { $nodes } 的选票送不到
 repeats-pre-votes-granted = { $nodes } 接连同意了 { $count } 个预投票请求。
 repeats-rejections-sent = { $nodes } 接连拒绝了 { $count } 个请求。
 repeats-rejections-received = { $nodes } 接连被拒绝了 { $count } 次。
@@ -64,16 +64,16 @@ headline-no-leader = 目前没有领导者。
 headline-controller-count = { $count } 个控制器
 headline-node-count = { $count } 个节点
 headline-replicating = 已有 { $nodes }存下 { $write }，要凑够 { $need } 个才能提交。
-headline-older-term = 已有 { $nodes }存下 { $write }，但这条日志是在之前的{ $term_word }写入的，只能随后面的新日志一起提交。
+headline-older-term = 已有 { $nodes }存下 { $write }，但它是在之前的{ $term_word }写入的，只能随当前{ $term_word }的{ $entry_word }一起提交。
 headline-replicated = 已有 { $nodes }存下 { $write }，副本数已经过半。
 headline-voter-count = { $count } 个投票者
-headline-mixed-count = { $all } 个节点（其中 { $count } 个是投票者）
+headline-mixed-count = { $count } 个投票者（算上非投票者共 { $all } 个节点）
 headline-mixed-replicated = 已有 { $count } 个节点存下 { $write }；只算投票者，也已经过半。
-headline-needs-voters = { $write } 要有 { $need } 个投票者存下才能提交，目前只有 { $nodes }存下了它。
+headline-needs-voters = 已有 { $nodes }存下 { $write }，要凑够 { $need } 个才能提交。
 headline-only-non-voters = 还没有投票者存下 { $write }，其他节点上的副本不算数。
 headline-joint-replicating = 要提交 { $write }，新旧配置中都得有过半节点存下它，目前{ $shortfall }。
 headline-joint-replicated = { $write } 在新旧两个配置中都已复制到多数派。
-headline-joint-older-term = { $write } 在新旧配置中的副本都够了，但它属于之前的{ $term_word }，不能单独提交。
+headline-joint-older-term = { $write } 在新旧配置中的副本都够了，但它是在之前的{ $term_word }写入的，只能随当前{ $term_word }的{ $entry_word }一起提交。
 headline-joint-candidate = { $node } 正在竞选，还没凑够选票：{ $shortfall }。
 headline-joint-pre-vote = { $node } 还没通过预投票：{ $shortfall }。
 headline-lacks-old = 旧配置中还差 { $count } 个节点
@@ -141,7 +141,7 @@ stall-read = 读取同样需要多数派确认，所以客户端只能等待。
 stall-lease-read = 得不到多数派确认就无法续租，所以读取也只能等待。
 
 stall-too-few = { $running ->
-        [0] 没有投票者在运行
+        [0] 投票者都已停止运行
        *[other] 至少要有 { $need } 个投票者在运行，现在只剩 { $running } 个
     }
 stall-too-few-old = { $running ->

@@ -77,7 +77,7 @@ fn figure_8_gives_no_replica_target_for_an_entry_of_an_earlier_term() {
     assert!(
         headlines
             .iter()
-            .any(|it| it == "y = 2 has reached 2 nodes. It is from an earlier term, so it can only commit along with something newer."),
+            .any(|it| it == "y = 2 has reached 2 nodes. It is from an earlier term, so it cannot commit until the current term’s first entry does."),
         "{headlines:#?}"
     );
     assert!(!headlines.iter().any(|it| it.starts_with("y = 2") && it.contains("to commit")), "{headlines:#?}");

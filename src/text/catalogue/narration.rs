@@ -103,7 +103,8 @@ pub fn headline(locale: Locale, terminology: &Terminology, headline: &Headline) 
             };
             let write = write_name(locale, write);
             if is_from_older_term {
-                say!(locale, "headline-older-term", write, nodes, term_word = terminology.epoch)
+                let (term_word, entry_word) = (terminology.epoch, terminology.entry);
+                say!(locale, "headline-older-term", write, nodes, term_word, entry_word)
             } else if count < need {
                 say!(locale, "headline-replicating", write, nodes, need)
             } else {

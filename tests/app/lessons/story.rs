@@ -283,7 +283,6 @@ fn the_tour_explains_each_term_where_it_first_uses_it() {
         "把时间分成一个个任期",
         "投票给自己",
         "两个就构成多数派",
-        "出价列表末尾添加一个条目",
         "多数节点上，于是提交成功",
     ];
     for code in raftwerk::text::TONGUES.iter().map(|language| language.code) {

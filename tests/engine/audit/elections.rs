@@ -73,7 +73,7 @@ const REASONS: [(&str, Fact); 12] = [
     ("paused and disconnected", |sim, voter, candidate, _| {
         sim.is_paused(id(voter)) && !is_linked(sim, voter, candidate)
     }),
-    ("will not get a vote from", |sim, voter, candidate, _| {
+    ("not coming", |sim, voter, candidate, _| {
         // A late pre-vote looks like a vote, but its sender has not voted in this term.
         sim.status(id(voter)).is_none_or(|it| it.voted != Some(id(candidate)) || it.epoch < term(sim, candidate))
             || !sim.flights().any(|(key, flight)| {

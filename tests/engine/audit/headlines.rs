@@ -149,9 +149,9 @@ impl Claim<'_> {
         let expected = if commits_on_all {
             "may have to wait for a newer entry"
         } else {
-            "can only commit along with something newer"
+            "cannot commit until the current term’s first entry does"
         };
-        self.parts.last().is_some_and(|part| part == expected)
+        self.parts.last().is_some_and(|part| part.replace("record", "entry") == expected)
     }
 
     fn are(&self, role: RoleKind) -> bool {
@@ -197,7 +197,7 @@ const HEADLINES: [(&str, Check); 23] = [
         listed == actual && it.parts[0].replace("Two", "2") == actual.len().to_string()
     }),
     ("{nodes} is a candidate with {n} votes?. It needs {n}.", |it| it.has_tally(RoleKind::Candidate)),
-    ("{nodes} is a candidate and still needs the support of {*}.", |it| it.lacks_votes(RoleKind::Candidate)),
+    ("{nodes} is a candidate and still needs {*}.", |it| it.lacks_votes(RoleKind::Candidate)),
     ("{nodes} has {n} pre-votes?. It needs {n}.", |it| it.has_tally(RoleKind::Prospective)),
     ("{nodes} still needs pre-votes from {*}.", |it| it.lacks_votes(RoleKind::Prospective)),
     ("{nodes} are requesting pre-votes.", |it| it.are(RoleKind::Prospective)),
@@ -232,7 +232,7 @@ const HEADLINES: [(&str, Check); 23] = [
             write.holders.len() == it.number(1) && write.voter_sets.len() == 1 && write.has_quorum() && !write.is_old
         })
     }),
-    ("{*} has reached {*}, which is a majority.", |it| {
+    ("{*} has reached a majority \\({*}\\).", |it| {
         it.write().is_some_and(|write| it.counts_copies(&write) && write.has_quorum() && !write.is_old)
     }),
     ("{*} has reached {n} (?:node|controller)s?. It is from an earlier term, so it {*}.", |it| {

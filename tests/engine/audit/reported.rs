@@ -115,7 +115,7 @@ fn headlines_count_the_right_nodes() {
         ),
         (
             cases::three_way_partition(),
-            "New writes cannot commit: no side of the partition has enough running voters for a majority. Heal the partition.",
+            "New writes cannot commit: no side of the partition can form a majority. Heal the partition.",
         ),
     ] {
         assert_eq!(headline(&session), expected);
@@ -126,7 +126,7 @@ fn headlines_count_the_right_nodes() {
 fn a_stall_is_reported_only_after_it_has_lasted_and_also_after_rewinding() {
     let mut session = cases::leader_that_cannot_receive();
     session.run_ms(5_000);
-    let (early, before) = (session.position(), "x = 1 has reached 3 nodes, which is a majority.");
+    let (early, before) = (session.position(), "x = 1 has reached a majority (3 nodes).");
     assert_eq!(headline(&session), before);
     session.run_ms(2_000);
     assert_eq!(

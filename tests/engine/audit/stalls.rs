@@ -89,7 +89,7 @@ const CAUSES: [(&str, Check); 26] = [
     ("{nodes} lost (?:its disk|their disks), which leaves too few nodes that can vote", |sim, parts| {
         named_nodes(&parts[0]).iter().all(|&node| sim.directory(id(node)) > 1)
     }),
-    ("no side of the partition has enough running voters for a majority", |sim, _| {
+    ("no side of the partition can form a majority", |sim, _| {
         none_has_quorum(sim, |from, to| sim.groups().of(id(from)) == sim.groups().of(id(to)))
     }),
     ("no voter has a two-way connection to a majority", |sim, _| {

@@ -202,7 +202,7 @@ fn pre_votes_and_a_fetch_to_oneself_are_named() {
             ]);
         }
         let (pre_vote, vote) = text.split_once("won the pre-vote").expect("a pre-vote is won");
-        assert_has(pre_vote, "has 1 pre-vote; ");
+        assert_has(pre_vote, "has 1 pre-vote. It needs ");
         assert_has(pre_vote, "not binding");
         assert!(!pre_vote.contains("one vote per") && vote.contains("one vote per"));
         assert_eq!(text.contains("sent this Fetch request to itself"), protocol["kraft"].is_object());

@@ -92,7 +92,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("Its log is empty, so it’s less up-to-date than mine.", |event, _| {
         compares(event, |theirs, _| theirs.length == 0)
     }),
-    ("Its log is more up-to-date, since mine is empty.", |event, _| compares(event, |_, own| own.length == 0)),
+    ("My log is empty, so the candidate’s is more up-to-date.", |event, _| compares(event, |_, own| own.length == 0)),
     ("Its log is as up-to-date as mine: both are empty.", |event, _| {
         compares(event, |theirs, own| theirs.length + own.length == 0)
     }),
@@ -218,7 +218,7 @@ pub static ALL: &[(&str, Claim)] = &[
             && u64::from(event.was().epoch) == values[0]
             && values[0] < values[1]
     }),
-    ("I’ve stayed in touch with only {n} voters? but need {n}.", has_lost_contact),
+    ("I’m in contact with only {n} voters? but need {n}.", has_lost_contact),
     ("I’ve lost touch with the voters and need {n}.", |event, values| has_lost_contact(event, &[0, values[0]])),
     ("Too few voters fetched from me before my {n} ms timer fired.", |event, values| {
         let raftwerk::raft::ProtocolSettings::KRaft(kraft) = &event.after.settings().protocol else { return false };
@@ -236,10 +236,10 @@ pub static ALL: &[(&str, Claim)] = &[
     ("The previous entry matches: both logs have a term {n} entry at index {n}.", |event, values| {
         expects(event, values[1], values[0], Some(values[0]))
     }),
-    ("The leader expects a term {n} entry at index {n}, but I have nothing there.", |event, values| {
+    ("I’d need a term {n} entry at index {n}, but I have nothing there.", |event, values| {
         expects(event, values[1], values[0], None)
     }),
-    ("The leader expects term {n} at index {n}, but my entry is from term {n}.", |event, values| {
+    ("I’d need a term {n} entry at index {n}, but mine is from term {n}.", |event, values| {
         values[0] != values[2] && expects(event, values[1], values[0], Some(values[2]))
     }),
     ("The previous entry is in my snapshot, so I don’t need to check it.", |event, _| {

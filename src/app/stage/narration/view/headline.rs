@@ -69,12 +69,15 @@ fn replication_progress(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: b
         tr!("headline-mixed-count", all = all_holders.len(), count = voting_holders.len())
     };
     let is_on_majority = voters.is_majority(voting_holders);
+    let entry_word = phrases.terminology.entry;
     Some(match (voters.both(), is_on_majority, is_old) {
         (Some(_), false, false) => {
             tr!("headline-joint-replicating", write = write, shortfall = joint_shortfall(voters, voting_holders)?)
         }
         (Some(_), true, false) => tr!("headline-joint-replicated", write = write),
-        (Some(_), true, true) => tr!(for phrases, "headline-joint-older-term", write = write, term_word = term_word),
+        (Some(_), true, true) => {
+            tr!(for phrases, "headline-joint-older-term", write = write, term_word = term_word, entry_word = entry_word)
+        }
         (None, false, false) => {
             tr!("headline-needs-voters", write = write, nodes = holders_phrase, need = voters.majority())
         }
@@ -82,9 +85,14 @@ fn replication_progress(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: b
             tr!(for phrases, "headline-mixed-replicated", write = write, count = all_holders.len())
         }
         (None, true, false) => tr!(for phrases, "headline-replicated", write = write, nodes = holders_phrase),
-        (_, _, true) => {
-            tr!(for phrases, "headline-older-term", write = write, nodes = holders_phrase, term_word = term_word)
-        }
+        (_, _, true) => tr!(
+            for phrases,
+            "headline-older-term",
+            write = write,
+            nodes = holders_phrase,
+            term_word = term_word,
+            entry_word = entry_word
+        ),
     })
 }
 

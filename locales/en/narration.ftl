@@ -140,7 +140,7 @@ headline-only-non-voters = { $write } has not reached a voter yet, and copies on
 headline-joint-replicating = { $write } cannot commit until it reaches { $shortfall }.
 headline-joint-replicated = { $write } has reached a majority of both the old and the new voters.
 headline-joint-older-term = { $write } has reached enough old and new voters. It is from an earlier { $term_word }, so it cannot commit until the current { $term_word }’s first { $entry_word } does.
-headline-joint-candidate = { $node } is a candidate and still needs { $shortfall }.
+headline-joint-candidate = { $node } is a candidate and still needs a yes from { $shortfall }.
 headline-joint-pre-vote = { $node } still needs pre-votes from { $shortfall }.
 headline-lacks-old = { $count } more { $count ->
         [one] voter
@@ -166,7 +166,7 @@ answer-committed = It was appended in { $term } and is now in { $count } { $coun
        *[other] logs
     }.
 answer-committed-later = It was appended in { $term } and committed together with a later { $entry_word } from { $later }.
-headline-unapplied = { $write } is committed, but { $leader }, the leader, cannot apply it until an entry from { $term } commits.
+headline-unapplied = { $write } is committed, but { $leader }, the leader, will not know that until it commits an entry from { $term }.
 
 brief-elected-alone = The node’s own vote is a majority.
 brief-elected = { $leader } got the { $need } { $need ->

@@ -88,7 +88,7 @@ answer-timed-out = 它还没得到足够的选票就超时了。
 answer-committed = 这次写入在{ $term } 追加到日志，现在已有 { $count } 份副本。
 answer-committed-later = 这次写入在{ $term } 追加到日志，后来才随{ $later } 的{ $entry_word }一起提交。
 answer-lost-pre-vote = { $node } 没有通过预投票。
-headline-unapplied = { $write } 已提交，但要等{ $term } 的条目提交后，领导者（{ $leader }）才会把它应用到状态机。
+headline-unapplied = { $write } 已提交，但领导者（{ $leader }）要等提交了{ $term } 的条目才会知道。
 
 brief-elected-alone = 该节点只凭自己的一票就能当选。
 brief-elected = { $leader } 得到了当选所需的 { $need } 票。

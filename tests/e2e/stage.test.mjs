@@ -93,12 +93,12 @@ test("nothing jumps while a partition heals and a log is repaired", async (t) =>
 test("a failed consistency check marks both entries, and its response names the index", async (t) => {
   const page = await visit(t, "?lesson=log-repair&chapter=2", { viewport: LAPTOP });
   await page.locator(".lesson").waitFor();
-  const statement = page.locator(".quotation", { hasText: "but mine is from term" });
+  const statement = page.locator(".quotation", { hasText: "Our logs differ" });
   for (let steps = 0; await statement.count() === 0; steps += 1) {
     assert.ok(steps < 40);
     await ask(page, "step");
   }
-  assert.match(await statement.textContent(), /I’d need a term 6 entry at index 3, but mine is from term 5/);
+  assert.match(await statement.textContent(), /Our logs differ: the leader has term 6 at index 3; I have term 5/);
   assert.equal(await page.locator(".slot[data-offset='2'] > .checked").count(), 2);
   await page.locator(".message-label", { hasText: "no match at index 3" }).waitFor();
 });

@@ -197,7 +197,7 @@ const HEADLINES: [(&str, Check); 23] = [
         listed == actual && it.parts[0].replace("Two", "2") == actual.len().to_string()
     }),
     ("{nodes} is a candidate with {n} votes?. It needs {n}.", |it| it.has_tally(RoleKind::Candidate)),
-    ("{nodes} is a candidate and still needs {*}.", |it| it.lacks_votes(RoleKind::Candidate)),
+    ("{nodes} is a candidate and still needs a yes from {*}.", |it| it.lacks_votes(RoleKind::Candidate)),
     ("{nodes} has {n} pre-votes?. It needs {n}.", |it| it.has_tally(RoleKind::Prospective)),
     ("{nodes} still needs pre-votes from {*}.", |it| it.lacks_votes(RoleKind::Prospective)),
     ("{nodes} are requesting pre-votes.", |it| it.are(RoleKind::Prospective)),
@@ -246,7 +246,10 @@ const HEADLINES: [(&str, Check); 23] = [
         };
         !those(it.sim, commits).is_empty()
     }),
-    ("{*} is committed, but {nodes}, the leader, cannot apply it until an entry from term {n} commits.", is_unapplied),
+    (
+        "{*} is committed, but {nodes}, the leader, will not know that until it commits an entry from term {n}.",
+        is_unapplied,
+    ),
 ];
 
 fn is_unapplied(it: &Claim<'_>) -> bool {

@@ -267,7 +267,7 @@ fn a_chain_of_three_names_pre_vote_and_links_to_its_lesson() {
 fn a_committed_write_awaits_an_entry_of_the_new_term() {
     assert_eq!(
         headline(&open_link(cases::UNAPPLIED_WRITE)),
-        "x = 1 is committed, but node 2, the leader, cannot apply it until an entry from term 2 commits."
+        "x = 1 is committed, but node 2, the leader, will not know that until it commits an entry from term 2."
     );
 }
 

@@ -37,6 +37,7 @@ fn describes(name: &str, input: &HandledInput) -> Option<bool> {
         }
         "Node N voted for node N"
         | "Node N said no to node N"
+        | "Node N got a no from node N"
         | "Node N rejected node N’s request"
         | "Node N handled node N’s queued message" => is_from_peer(),
         "Node N was down and missed a message" => sim.replica(node()).is_none(),

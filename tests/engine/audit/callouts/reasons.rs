@@ -92,7 +92,7 @@ pub static ALL: &[(&str, Claim)] = &[
     ("Its log is empty, so it’s less up-to-date than mine.", |event, _| {
         compares(event, |theirs, _| theirs.length == 0)
     }),
-    ("My log is empty, so the candidate’s is more up-to-date.", |event, _| compares(event, |_, own| own.length == 0)),
+    ("Its log is more up-to-date than mine, which is empty.", |event, _| compares(event, |_, own| own.length == 0)),
     ("Its log is as up-to-date as mine: both are empty.", |event, _| {
         compares(event, |theirs, own| theirs.length + own.length == 0)
     }),
@@ -236,10 +236,10 @@ pub static ALL: &[(&str, Claim)] = &[
     ("The previous entry matches: both logs have a term {n} entry at index {n}.", |event, values| {
         expects(event, values[1], values[0], Some(values[0]))
     }),
-    ("I’d need a term {n} entry at index {n}, but I have nothing there.", |event, values| {
+    ("The previous entry is missing: I have no term {n} entry at index {n}.", |event, values| {
         expects(event, values[1], values[0], None)
     }),
-    ("I’d need a term {n} entry at index {n}, but mine is from term {n}.", |event, values| {
+    ("Our logs differ: the leader has term {n} at index {n}; I have term {n}.", |event, values| {
         values[0] != values[2] && expects(event, values[1], values[0], Some(values[2]))
     }),
     ("The previous entry is in my snapshot, so I don’t need to check it.", |event, _| {

@@ -77,7 +77,7 @@ test("a broad finger delivers each arrow of three rivals at its head, beside nod
       await devtools.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints: [{ ...head, radiusX: 20, radiusY: 20 }] });
       await devtools.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
       await pass(page, DELIVERY_MS);
-      assert.match(await currentStep(page), new RegExp(`^Node ${to} (voted for|rejected) node ${from}$`));
+      assert.match(await currentStep(page), new RegExp(`^Node ${to} (voted for|said no to) node ${from}$`));
       await pointer.select(button(page, "Undo"));
       await pass(page, DELIVERY_MS);
     }

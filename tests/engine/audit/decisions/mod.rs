@@ -374,7 +374,7 @@ const REPLICATION: &[(&str, Check)] = &[
     }),
     (
         "{nodes} has nothing to append and drops any uncommitted entries beyond the request. Its last index is {n}.",
-        |it| it.has("cut_at_conflict") && it.is().end_offset == it.n(2),
+        |it| it.has("cut_at_conflict") && it.is().end_offset == it.n(1),
     ),
     ("{nodes} learns that {nodes}’s log matches its own up to index {n} and updates matchIndex.", |it| {
         it.n(2) == 0 || it.stored_on(2).contains(&it.other(1))

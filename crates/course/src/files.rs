@@ -7,6 +7,10 @@ fn resolve(path: impl AsRef<Path>) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
 }
 
+pub fn exists(path: impl AsRef<Path>) -> bool {
+    resolve(path).exists()
+}
+
 pub fn read(path: impl AsRef<Path>) -> String {
     let path = resolve(path);
     fs::read_to_string(&path).unwrap_or_else(|error| panic!("cannot read {}: {error}", path.display()))

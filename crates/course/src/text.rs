@@ -281,13 +281,15 @@ impl WrittenLesson {
     }
 }
 
-/// Reads the text file in a folder of this crate, and converts it. An error names the file.
+/// Reads the text file in a folder of this crate, and converts it. An error names the file. The English text stands in
+/// for a missing translation, which only the release checks reject.
 fn read<W: DeserializeOwned, T>(
     folder: &str,
     language: &str,
     convert: impl FnOnce(W) -> Result<T, String>,
 ) -> Result<T, String> {
-    let path = format!("crates/course/src/{folder}/{language}.toml");
+    let [translation, english] = [language, "en"].map(|code| format!("crates/course/src/{folder}/{code}.toml"));
+    let path = if files::exists(&translation) { translation } else { english };
     let written = toml::from_str(&files::read(&path)).map_err(|error| error.to_string());
     written.and_then(convert).map_err(|error| format!("{path}: {error}"))
 }

@@ -12,6 +12,11 @@ pub fn units(code: &str) -> Vec<Unit> {
     all
 }
 
+/// Whether a lesson has its own text in a language. A new one may still have only its English text.
+pub fn is_written_in(code: &str, lesson: &str) -> bool {
+    files::exists(format!("crates/course/src/lessons/{}/{code}.toml", lesson.replace('-', "_")))
+}
+
 #[test]
 fn with_every_seed_the_solution_succeeds_and_waiting_does_not() {
     for Unit { lesson, challenge, .. } in units("en") {
@@ -60,7 +65,8 @@ fn every_exercise_has_its_text_and_a_reason_for_each_way_to_fail() {
 #[test]
 fn every_outage_links_to_its_source_and_says_what_is_simplified() {
     for (code, marker) in [("en", "simplified"), ("zh", "简化")] {
-        let outages: Vec<_> = units(code).into_iter().filter(|unit| unit.lesson.path == 5).collect();
+        let mut outages = units(code);
+        outages.retain(|unit| unit.lesson.path == 5 && is_written_in(code, &unit.lesson.name));
         assert!(outages.len() >= 8);
         for Unit { lesson, wording, notes, .. } in outages {
             assert!(matches!(&notes.source[..], [_, url] if url.starts_with("https://")), "{}", lesson.name);

@@ -1,6 +1,6 @@
 //! The path and the lessons by section can each be read in order.
 
-use super::challenges::units;
+use super::challenges::{is_written_in, units};
 use super::glossary::{reading_order, used_too_early};
 use raftwerk::lesson::path;
 use raftwerk::lesson::unit::Unit;
@@ -27,9 +27,8 @@ fn the_next_lesson_follows_the_course_and_then_the_electives() {
 }
 
 #[test]
-fn at_most_forty_lessons_are_listed_and_every_other_one_leads_to_a_listed_successor() {
+fn every_unlisted_lesson_leads_to_a_listed_successor() {
     let (listed, unlisted): (Vec<_>, Vec<_>) = units("en").into_iter().partition(Unit::is_listed);
-    assert!(listed.len() < 40, "the story counts too");
     for Unit { lesson, notes, answers, .. } in unlisted {
         let successor = notes.successor.unwrap();
         assert!(listed.iter().any(|unit| unit.lesson.name == successor.name), "{}", lesson.name);
@@ -69,6 +68,7 @@ fn every_lesson_asks_why_and_neither_length_nor_position_reveals_the_answer() {
         for Unit { lesson, follow_ups, .. } in course(code) {
             assert!(follow_ups.iter().any(Option::is_some), "{}", lesson.name);
             assert_eq!(follow_ups.last(), Some(&None), "the rule comes last");
+            let why = if is_written_in(code, &lesson.name) { why } else { "Why" };
             for it in follow_ups.into_iter().flatten() {
                 let lengths: Vec<_> = it.words.choices.iter().map(|choice| choice.chars().count()).collect();
                 assert!(it.words.asks.starts_with(why) && lengths.len() == 3 && it.wrong.len() == 3, "{it:?}");

@@ -36,9 +36,10 @@ fn collect_strings(name: String, value: &Value, texts: &mut Texts) {
 
 fn read_texts(code: &str) -> Texts {
     let mut texts = locales::messages(&format!("locales/{code}"));
-    for path in locales::files("crates/course/src", "toml").iter().filter(|path| path.ends_with("en.toml")) {
-        let lesson = toml::from_str(&files::read(path.with_file_name(format!("{code}.toml")))).unwrap();
-        collect_strings(format!("{} ", path.display()), &lesson, &mut texts);
+    for path in locales::files("crates/course/src", "toml").iter().filter(|path| path.ends_with(format!("{code}.toml")))
+    {
+        let lesson = toml::from_str(&files::read(path)).unwrap();
+        collect_strings(format!("{} ", path.with_file_name("en.toml").display()), &lesson, &mut texts);
     }
     for name in ["story", "tour"] {
         let story = serde_json::from_str(&files::read(format!("lessons/{code}-{name}.json"))).unwrap();

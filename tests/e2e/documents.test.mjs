@@ -174,7 +174,7 @@ test("Share offers the lesson on screen, not the draft", async (t) => {
   assert.equal(await reader.locator(".walkthrough").count(), 0);
 });
 
-test("the draft and the table that version 1.1 stored open in the same tab [quick]", async (t) => {
+test("the draft and the table that version 1.1 stored open in the same tab", async (t) => {
   const page = await visit(t);
   await page.evaluate((stored) => {
     addEventListener("pagehide", () => {

@@ -222,7 +222,7 @@ test("B12 addresses that do not decode are an error, not a crash; a bare # is th
   }
 });
 
-test("B14 D15 sharing twice gives the same link; what is shown is what is copied; it opens there [quick]", async () => {
+test("B14 D15 sharing twice gives the same link; what is shown is what is copied; it opens there", async () => {
   const it = await open(browser, server.address);
   const { page } = it;
   await elect(page);
@@ -611,7 +611,7 @@ test("D45 a frame in whose sandbox no module loads says what is missing", async 
   await page.close();
 });
 
-test("a host page of another origin drives an embedded run, and is refused what the validator refuses [quick]", async () => {
+test("a host page of another origin drives an embedded run, and is refused what the validator refuses", async () => {
   const link = fragment(classic({ seed: "12" }), 20);
   const html = `<!doctype html><title>Host</title><link rel="icon" href="data:,"><iframe src="${server.address}?embed#${link}" width="640" height="460" title="A figure"></iframe>`;
   const host = createServer((_, response) => { response.writeHead(200, { "content-type": "text/html" }).end(html); });

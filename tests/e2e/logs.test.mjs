@@ -63,7 +63,7 @@ test("a test run can be selected, and a violation quotes its evidence", async ()
   await done();
 });
 
-test("a recording leads with its first violation, whose proof fits the first screen and links to a counterexample [quick]", async () => {
+test("a recording leads with its first violation, whose proof fits the first screen and links to a counterexample", async () => {
   const { page, context, done } = await open(browser, server.address, { real: true, viewport: { width: 1366, height: 650 } });
   await drop(page, { "run.log.gz": data("own-raft/rpc-bugs.log.gz") });
   await page.getByRole("combobox").selectOption({ index: 1 });

@@ -39,7 +39,7 @@ for (const kind of KINDS) {
   });
 }
 
-test("a problem can be solved by keyboard, and the back button returns to it [quick]", async () => {
+test("a problem can be solved by keyboard, and the back button returns to it", async () => {
   const { page, done } = await start("?practice=vote&seed=1");
   const press = async (...keys) => { for (const key of keys) await page.keyboard.press(key); };
   await button(page, "Next").press("Enter");

@@ -55,7 +55,7 @@ test("the lesson record of 1.3 keeps its solved challenge and its missed questio
   await page.getByRole("region", { name: "Questions to review" }).getByRole("link", { name: /time out first/ }).waitFor();
 });
 
-test("an attempt of 1.3 continues after a reload [quick]", async (t) => {
+test("an attempt of 1.3 continues after a reload", async (t) => {
   await finish(await visit(t, learner.url, learner.storage), learner);
 });
 
@@ -63,7 +63,7 @@ test("an attempt of 1.3 continues when its lesson opens in a new tab", async (t)
   await finish(await visit(t, "?lesson=who-leads", { localStorage: learner.storage.localStorage }), learner);
 });
 
-test("an assigned attempt of 1.3 continues after a reload, and counts for its student [quick]", async (t) => {
+test("an assigned attempt of 1.3 continues after a reload, and counts for its student", async (t) => {
   const page = await visit(t, student.url, student.storage);
   await finish(page, student);
   await assertBothChallengesCount(page);

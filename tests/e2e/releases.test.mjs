@@ -16,7 +16,7 @@ function rows(page, name) {
 for (const [version, wrongTerm] of [["1.2", 99], ["1.3", 99], ["1.4", 6], ["1.5", 6], ["1.6", 6]]) {
   const [storage, links] = [recorded(`storage-${version}`), recorded(`page-links-${version}`)];
 
-  test(`the run, the student's answers and the collected results of ${version} open [quick]`, async (t) => {
+  test(`the run, the student's answers and the collected results of ${version} open`, async (t) => {
     const page = await visit(t, "", { script: restoring(storage), lessons: true });
     assert.equal(await moment(page), storage.localStorage["raftwerk.run.1"]);
 
@@ -37,7 +37,7 @@ for (const [version, wrongTerm] of [["1.2", 99], ["1.3", 99], ["1.4", 6], ["1.5"
     assert.deepEqual((await rows(page, "Results to check")).map(([id, note]) => [id, note.split(/[:.]/)[0]]), [["Zoë Weiß", "Other assignment"]]);
   });
 
-  test(`the experiment link of ${version} gives the same trials [quick]`, async (t) => {
+  test(`the experiment link of ${version} gives the same trials`, async (t) => {
     const page = await visit(t, relative(links.experiment));
     await button(page, "Download CSV").waitFor({ timeout: 60_000 });
     assert.deepEqual(String((await download(page, "Download CSV")).bytes).trim().split(/\r?\n/), links.experiment_csv);

@@ -40,7 +40,7 @@ async function saveElection(t) {
   return saved;
 }
 
-test("a saved election opens offline at the same moment, and a reload keeps later work [quick]", async (t) => {
+test("a saved election opens offline at the same moment, and a reload keeps later work", async (t) => {
   const { file, link } = await saveElection(t);
   // Without `lessons`, a script writes to the storage before the file loads, and Chromium then sometimes loses it on reload.
   const page = await visit(t, file, { ...OFFLINE, lessons: true });

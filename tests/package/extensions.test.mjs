@@ -10,7 +10,7 @@ const setSyncInterval = (replica, interval) => ({ set_sync_interval: { replica, 
 for (const protocol of ["classic", "kraft"]) {
   const scenario = { format: 1, protocol: { [protocol]: {} }, replicas: 3, disk: { sync_interval_us: 1_000 } };
 
-  test(`${protocol}: a lost write survives links, scenarios and shrinking [quick]`, async () => {
+  test(`${protocol}: a lost write survives links, scenarios and shrinking`, async () => {
     const run = new Simulation(scenario);
     run.elect(1);
     run.run({ until: run.now() + 1_000_000n });
@@ -47,7 +47,7 @@ test("an invalid action names its field and changes nothing", () => {
   assert.equal(run.position(), 0n);
 });
 
-test("a slow disk shows in the state, and a restored backup in a note [quick]", () => {
+test("a slow disk shows in the state, and a restored backup in a note", () => {
   const run = new Simulation({ format: 1, protocol: { classic: {} }, replicas: 3, disk: { sync_us: 10_000 } });
   const disk = (node) => run.state().nodes[node - 1].disk;
   run.elect(1);

@@ -64,25 +64,25 @@ const recordings = (prefix) => readdirSync(inRepository("tests/golden")).filter(
 const files = recordings("package-");
 
 for (const file of files) {
-  test(`results match ${file} [quick]`, () => {
+  test(`results match ${file}`, () => {
     const found = readRecording(file).flatMap(([name, recorded]) => differences(recorded, actual[name], name));
     assert.deepEqual(found, KNOWN_DIFFERENCES[file] ?? []);
   });
 }
 
-test("the scenario files and links of the releases give the recorded runs [quick]", () => {
+test("the scenario files and links of the releases give the recorded runs", () => {
   for (const { name, file, link, digest } of recordings("scenarios-").flatMap(readRecording)) {
     for (const run of [new Simulation(file), Simulation.fromLink(link)]) assert.deepEqual([run.digest(), run.difference()], [digest, null], name);
   }
 });
 
-test("every export and method has a recorded call [quick]", () => {
+test("every export and method has a recorded call", () => {
   assert.deepEqual(unused, [], "add a case to calls.mjs");
   const recorded = new Set(files.flatMap(readRecording).map(([name]) => name));
   assert.deepEqual(Object.keys(actual).filter((name) => !recorded.has(name)), [], "record the next version with record.mjs");
 });
 
-test("only added fields and new wording are tolerated [quick]", () => {
+test("only added fields and new wording are tolerated", () => {
   const old = { code: "leads", text: "Old wording", leader: null, log: [1], position: 1n, sent: { text: "granted", fields: {} } };
   const count = (change) => differences(withoutProse(old), { ...old, ...change }).length;
   assert.equal(count({ text: "New wording", added: 1 }), 0);
@@ -90,7 +90,7 @@ test("only added fields and new wording are tolerated [quick]", () => {
   assert.deepEqual(changes.map(count), changes.map(() => 1));
 });
 
-test("the message count of 1.0 is readable under both keys and is counted once [quick]", () => {
+test("the message count of 1.0 is readable under both keys and is counted once", () => {
   const [{ sent }] = actual["classic costs"];
   assert.ok(sent["entries and answers"] > 0);
   assert.equal(sent["entries and answers"], sent["entries and responses"]);
@@ -108,7 +108,7 @@ test("every listed topic has a chain, the first is the default, and those added 
   }
 });
 
-test("a KRaft scenario of 1.0 opens without its behaviour [quick]", () => {
+test("a KRaft scenario of 1.0 opens without its behaviour", () => {
   const run = new Simulation(JSON.parse(read("tests/golden/kraft-1.0-without-behaviour.json")));
   assert.deepEqual([run.difference(), run.scenario().behaviour], [null, 1]);
 });

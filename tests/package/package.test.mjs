@@ -132,7 +132,7 @@ async function said() {
   return names;
 }
 
-test("an experiment gives the numbers that the command gave, and opens its trials [quick]", async () => {
+test("an experiment gives the numbers that the command gave, and opens its trials", async () => {
   const { experiment } = await importFile(pkg, "node.js");
   const { output } = JSON.parse(readFileSync(inside("tests/golden/cli-experiment.jsonl"), "utf8"));
   const report = await experiment({ trials: 20, settings: [{}, { protocol: "kraft" }] });
@@ -159,7 +159,7 @@ test("no text of a run with separate quorum sizes speaks of a majority or of an 
   assert.doesNotMatch(JSON.stringify(results), / majority|timeout expired/);
 });
 
-test("names that others use stay for ever [quick]", async () => {
+test("names that others use stay for ever", async () => {
   const path = inside("tests/golden/names.txt");
   const now = await said();
   const known = existsSync(path) ? readFileSync(path, "utf8").split("\n").filter(Boolean) : [];
@@ -168,7 +168,7 @@ test("names that others use stay for ever [quick]", async () => {
   else assert.equal(known.length, now.size, "RAFTWERK_WRITE=1 adds new names");
 });
 
-test("a script of 15 lines builds a partition, runs to two leaders and prints a link, which opens the page at that moment [quick]", async () => {
+test("a script of 15 lines builds a partition, runs to two leaders and prints a link, which opens the page at that moment", async () => {
   const [{ code }] = examples("docs/reference/api.md");
   assert.ok(code.trimEnd().split("\n").length <= 15);
   const link = inNode(code).match(/https:\/\/raftwerk\.example\/(#\S+)/)[1];
@@ -183,7 +183,7 @@ test("a script of 15 lines builds a partition, runs to two leaders and prints a 
   await it.done();
 });
 
-test("what is wrong is refused with its code and its field, and nothing has changed [quick]", async () => {
+test("what is wrong is refused with its code and its field, and nothing has changed", async () => {
   const { Simulation } = await importFile(pkg, "node.js");
   const run = new Simulation({ format: 1, protocol: { classic: {} }, replicas: 3, seed: "7" });
   run.run({ condition: { role: { role: "leader" } } });
@@ -310,7 +310,7 @@ test("large values, snapshots and offsets as text are handled, and calls that th
   rollsBack(() => kraft.elect(1), "cannot_be_done");
 });
 
-test("the scenarios, condition names and client numbers of the preview release are accepted [quick]", async () => {
+test("the scenarios, condition names and client numbers of the preview release are accepted", async () => {
   const { Simulation } = await importFile(pkg, "node.js");
   const play = (condition, client) => {
     const run = new Simulation({ format: 1, protocol: { classic: {} }, view: { selection: null, panel: null } });
@@ -327,7 +327,7 @@ test("the scenarios, condition names and client numbers of the preview release a
   }
 });
 
-test("judgeTrace reads named files and bytes, and lists their elections [quick]", async () => {
+test("judgeTrace reads named files and bytes, and lists their elections", async () => {
   const { judgeTrace } = await importFile(pkg, "node.js");
   const data = (name) => readFileSync(new URL(`../trace/data/${name}`, import.meta.url));
   const files = ["n1.log", "n2.log", "n3.log", "n4.log"].map((name) => ({ name, data: data(`etcd-json/${name}`) }));

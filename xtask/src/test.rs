@@ -20,6 +20,13 @@ use std::{env, thread};
 /// every test is in one of them.
 const QUICK_TESTS: &str = r"\[quick\]";
 
+/// The targets in `tests/` and `cli/tests` that the quick tier compiles, besides the unit tests.
+const QUICK_TARGETS: [&str; 4] = ["app", "cli", "engine", "formats"];
+
+/// The modules of native tests that take seconds even with a sample of their cases. The quick tier skips them.
+const SLOW_MODULES: [&str; 7] =
+    ["audit::", "hunt::", "live::", "trace::", "picture_tests::", "search::tests::", "what_if::model::tests::"];
+
 /// The environment variable that sets how many seeds the randomised tests try. See `tests/common/seeds.rs`.
 const SEEDS_VARIABLE: &str = "RAFTWERK_SEEDS";
 
@@ -45,7 +52,7 @@ pub(crate) struct Options {
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
 enum Part {
-    /// The second tier: all seeds, the other browser tests and engines, `crates`, `recorder` and `web`
+    /// The second tier: `native` with all seeds, the other browser tests and engines, `crates`, `recorder` and `web`
     Full,
     /// The Rust tests in src/, tests/ and cli/; RAFTWERK_SEEDS=full selects all seeds
     Native,
@@ -73,13 +80,13 @@ pub(crate) fn test(options: &Options) -> Result<()> {
     match options.part {
         None => quick_tier(options),
         Some(Part::Full) => full_tier(options),
-        Some(Part::Native) => test_native(),
+        Some(Part::Native) => step("native tests", || run(&mut cargo_test())),
         Some(Part::Crates) => test_crates(),
         Some(Part::Recorder) => test_recorder(),
         Some(Part::Web) => test_web(),
         Some(Part::E2e) => {
             let mut node_command = e2e_command(options)?;
-            build(options)?;
+            build(options, &options.paths()?)?;
             step("end-to-end tests", || run(&mut node_command))
         }
         Some(Part::Release) => release_checks(options),
@@ -98,16 +105,18 @@ pub(crate) fn test(options: &Options) -> Result<()> {
     }
 }
 
-/// The native tests with a sample of their cases, and the tagged Node.js tests. Needs only Rust, Node.js and Chromium.
+/// Most native tests with a sample of their cases, and the tagged Node.js tests. Needs only Rust, Node.js and Chromium.
 fn quick_tier(options: &Options) -> Result<()> {
     // Set up the browser and the wasm toolchain before the long steps, because installing them may prompt the user.
     let mut node_command = browser_test_command(Some(QUICK_TESTS), !options.release)?;
     // Pass only the files that contain `[quick]`, because most files start a browser even if no test is selected.
-    node_command.args(options.paths()?.iter().filter(|path| file_contains(path, &QUICK_TESTS.replace('\\', ""))));
+    let mut paths = options.paths()?;
+    paths.retain(|path| file_contains(path, &QUICK_TESTS.replace('\\', "")));
+    node_command.args(&paths);
     Toolchain::new(&[])?;
     in_parallel(
-        || build(options).and_then(|()| step("quick browser and package tests", || run(&mut node_command))),
-        test_native,
+        || build(options, &paths).and_then(|()| step("quick browser tests", || run(&mut node_command))),
+        quick_native_tests,
     )
 }
 
@@ -118,14 +127,15 @@ fn full_tier(options: &Options) -> Result<()> {
     // the empty name: Node.js tries those for the parent of all tests, and a match would select every test.
     let non_quick_pattern = format!("^(?!<root>$)(?![^]*{QUICK_TESTS})[^]");
     let mut node_command = browser_test_command(Some(&non_quick_pattern), !options.release)?;
-    node_command.args(options.paths()?);
+    let paths = options.paths()?;
+    node_command.args(&paths);
     CHROMEDRIVER.require()?;
     GO.require()?;
     Toolchain::new(&[])?;
-    let mut native_tests = cargo_test();
+    let mut native_tests = cargo_test_full();
     native_tests.env(SEEDS_VARIABLE, all_seeds());
     // `test_web` shares the page's build directory, so the page is built first.
-    let build_result = build(options);
+    let build_result = build(options, &paths);
     in_parallel(
         || build_result.and_then(|()| step("other browser and package tests", || run(&mut node_command))),
         || {
@@ -173,9 +183,18 @@ fn cargo_test() -> Command {
     command
 }
 
-fn test_native() -> Result<()> {
-    step("building the native tests", || run(cargo_test().arg("--no-run")))?;
-    step("native tests", || run(&mut cargo_test()))
+/// The full tier imports enough logs to repay the time that optimising their reader takes.
+fn cargo_test_full() -> Command {
+    let mut command = cargo_test();
+    command.args(["--config", "profile.dev.package.raftwerk-trace.opt-level=1"]);
+    command
+}
+
+fn quick_native_tests() -> Result<()> {
+    let targets = QUICK_TARGETS.map(|name| format!("--test={name}"));
+    let skipped = SLOW_MODULES.map(|module| format!("--skip={module}"));
+    step("building the native tests", || run(cargo_test().arg("--lib").args(&targets).arg("--no-run")))?;
+    step("native tests", || run(cargo_test().arg("--lib").args(&targets).arg("--").args(skipped)))
 }
 
 fn all_seeds() -> OsString {
@@ -203,7 +222,7 @@ fn test_crates() -> Result<()> {
 
 /// Tests the Go file that records the RPCs of a student's Raft lab.
 fn test_recorder() -> Result<()> {
-    let mut command = cargo_test();
+    let mut command = cargo_test_full();
     command.args(["--test", "cli", "--", "--ignored", "recorder::"]).env(GO.env_variable, GO.require()?);
     step("recorder tests in Go", || run(&mut command))
 }
@@ -251,8 +270,8 @@ impl Options {
     }
 }
 
-/// Builds what the selected end-to-end tests use.
-fn build(options: &Options) -> Result<()> {
+/// Builds what the end-to-end tests at `paths` use.
+fn build(options: &Options, paths: &[String]) -> Result<()> {
     if options.no_build {
         return Ok(());
     }
@@ -262,7 +281,7 @@ fn build(options: &Options) -> Result<()> {
         quick_site()?
     };
     // A test that uses the npm package mentions its directory, `pkg`.
-    if options.paths()?.iter().any(|path| file_contains(path, "pkg")) {
+    if paths.iter().any(|path| file_contains(path, "pkg")) {
         package(!options.release)?;
     }
 

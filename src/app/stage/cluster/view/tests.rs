@@ -8,6 +8,7 @@ use super::placement::{Point, StageArea, distance};
 use super::scene::{Scene, scene};
 use crate::raft::{Family, ReplicaId, ReplicaSet, Voters};
 use crate::scenario::Run;
+use crate::seeds::sample;
 use crate::session::Session;
 use crate::sim::{Command, Groups, client_id};
 use std::rc::Rc;
@@ -59,7 +60,7 @@ fn the_ring_is_round_and_its_nodes_have_the_size_of_the_design() {
 fn no_arrow_passes_through_a_third_node() {
     // The lowest areas are those of lessons on a phone, which have at most seven nodes.
     let cases = (3..=9).flat_map(|replicas| AREAS.map(|area| (replicas, area)));
-    for (replicas, area) in cases.filter(|&(replicas, (_, height))| replicas <= 7 || height > 200.0) {
+    for (replicas, area) in sample(cases.filter(|&(replicas, (_, height))| replicas <= 7 || height > 200.0)) {
         let mut scene = scene(&elected(Family::PAPER, replicas));
         let (layout, template) = (SceneLayout::new(&scene, &ground(area)), (*scene.flights[0]).clone());
         let ends = || (0..replicas).map(ReplicaId).chain([client_id(0)]);

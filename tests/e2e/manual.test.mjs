@@ -32,7 +32,9 @@ test("no link or anchor is dead in the site [quick]", () => {
 
 test("each page has its own title and description, and is small and outside the offline copy [quick]", () => {
   for (const pattern of [/<title>(.+)</, /name="description" content="(.+)"/]) {
-    assert.equal(new Set(readingPages.map((name) => read(name).match(pattern)[1])).size, readingPages.length);
+    // A lesson that is not translated yet has its English title in every language.
+    const texts = readingPages.map((name) => `${read(name).match(/ lang="(.+?)"/)[1]} ${read(name).match(pattern)[1]}`);
+    assert.equal(new Set(texts).size, readingPages.length);
   }
   for (const name of readingPages) assert.ok(Buffer.byteLength(read(name) + read("reading.css")) < 100_000, name);
   assert.doesNotMatch(read("offline.js"), /manual\/|read\/|reading\.css|raftwerk\.html/);

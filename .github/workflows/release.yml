@@ -26,10 +26,6 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
-      - uses: actions/cache@v5
-        with:
-          path: ~/.cache/raftwerk/tools
-          key: tools-${{ runner.os }}-${{ hashFiles('tools/package-lock.json', 'xtask/src/tools.rs') }}
       - run: rustup toolchain install 1.95 --profile minimal --target wasm32-unknown-unknown
       - run: cargo +1.95 xtask release
       - name: Check that the command needs no glibc after 2.34

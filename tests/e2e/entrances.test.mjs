@@ -63,7 +63,7 @@ test("a failed download says what to do, and offers the lesson as an article", a
   await page.getByRole("link", { name: "Read it as an article" }).click();
   await page.locator("#chapter-2:target").waitFor();
 
-  await page.route("**/opening.js", (route) => route.abort());
+  await page.route("**/opening.js*", (route) => route.abort());
   await page.goto(server.address + LINKS.write);
   await page.getByRole("alert").getByText("Check your connection").waitFor();
 });

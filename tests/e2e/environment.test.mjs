@@ -23,7 +23,7 @@ test("the page starts whatever media type the wasm file has", async (t) => {
 });
 
 test("a missing script is reported", async (t) => {
-  const page = await visit(t, "", { real: true, before: (it) => it.route("**/bridge/index.js", (route) => route.abort()) });
+  const page = await visit(t, "", { real: true, before: (it) => it.route("**/bridge/index.js*", (route) => route.abort()) });
   await page.getByText("Raftwerk did not load").waitFor();
 });
 
@@ -242,7 +242,11 @@ test("an update downloads the languages in use under their new names", async (t)
 
 test("the error screen offers an update if the cached version cannot start", async (t) => {
   const { page, publish } = await visitCopies(t);
-  await page.evaluate(async () => (await caches.open((await caches.keys())[0])).put("bridge/index.js", new Response("", { status: 404 })));
+  await page.evaluate(async () => {
+    const cache = await caches.open((await caches.keys())[0]);
+    const [script] = await cache.keys("bridge/index.js", { ignoreSearch: true });
+    await cache.put(script, new Response("", { status: 404 }));
+  });
   publish("a");
   const tab = await openTab(page);
   await tab.getByText("Raftwerk did not load").waitFor();

@@ -1,7 +1,7 @@
-//! Adds content hashes to the files that the page loads on demand, so that a tab never receives those of another
-//! version.
+//! Adds content hashes to the files that the page loads on demand and to the URLs of its scripts, so that a tab never
+//! receives those of another version.
 
-use crate::files::{LOG_READER, Site, content_hash, on_demand_group};
+use crate::files::{LOG_READER, Site, content_hash, is_hashed, on_demand_group};
 use anyhow::{Context, Result};
 use std::collections::BTreeMap;
 
@@ -10,6 +10,28 @@ impl Site {
     pub fn hash_on_demand_files(&mut self) -> Result<()> {
         self.hash_log_reader()?;
         self.add_hashed_copies()
+    }
+
+    /// Appends `?v=HASH` to each reference to a script whose name has no hash. A host such as GitHub Pages lets
+    /// browsers cache every file for minutes, so a reload would otherwise run old scripts with a new `index.html`.
+    pub fn version_script_urls(&mut self) -> Result<()> {
+        // The service worker must keep its URL. Browsers check it for updates without using their cache.
+        let needs_version = |name: &str| {
+            name.ends_with(".js") && name != "offline.js" && !is_hashed(name) && on_demand_group(name).is_none()
+        };
+        let scripts: Vec<_> = self.files.keys().filter(|name| needs_version(name)).cloned().collect();
+        let version = content_hash(&scripts.iter().map(|name| &self.files[name]).collect::<Vec<_>>());
+        let add_version = |text: &str| {
+            let is_import = (text.starts_with("./") || text.starts_with("../")) && needs_version(text);
+            let is_reference = is_import || scripts.iter().any(|name| name == text);
+            if is_reference { format!("{text}?v={version}") } else { text.to_owned() }
+        };
+        for (name, content) in &mut self.files {
+            if scripts.contains(name) || name == "index.html" || name == "offline.js" {
+                *content = str::from_utf8(content)?.split('"').map(add_version).collect::<Vec<_>>().join("\"").into();
+            }
+        }
+        Ok(())
     }
 
     /// Adds a hash to the names of the script and the wasm of the worker that parses imported logs. They have none yet,
@@ -77,6 +99,27 @@ mod tests {
             .map(|&name| new_site.files.contains_key(name))
             .collect();
         assert_eq!(keeps_name, [true, false, false, true]);
+    }
+
+    #[test]
+    fn a_changed_script_changes_every_url_that_leads_to_it() {
+        let queries = |assets: &str| {
+            let files = [
+                ("index.html", r#"<script src="boot.js" data-js="page-0123456789abcdef.js">"#),
+                ("boot.js", r#"import("./bridge/assets.js"); register("offline.js"); assetUrl("hunter.js")"#),
+                ("offline.js", r#"["./","boot.js","bridge/assets.js"]"#),
+                ("bridge/assets.js", assets),
+                ("hunter.js", ""),
+                ("page-0123456789abcdef.js", ""),
+            ];
+            let mut site = Site { files: files.map(|(name, text)| (name.into(), text.into())).into() };
+            site.version_script_urls().unwrap();
+            let text = String::from_utf8(site.files.into_values().flatten().collect()).unwrap();
+            text.split('"').filter_map(|url| Some(url.split_once('?')?.1.to_owned())).collect::<Vec<_>>()
+        };
+        let (old, new) = (queries("old"), queries("new"));
+        assert_eq!(old, [old[0].as_str(); 4]);
+        assert!(!new.contains(&old[0]));
     }
 
     #[test]

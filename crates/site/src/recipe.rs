@@ -32,6 +32,7 @@ impl Recipe<'_> {
         site.join_stylesheets()?;
         if !self.is_for_dev_server {
             site.enable_offline()?;
+            site.version_script_urls()?;
             site.add_reading_pages(self.root)?;
         }
         Ok(site)

@@ -10,8 +10,8 @@ use yew::prelude::*;
 
 /// Links above this length are cut off by some programs.
 const LINK_WARNING_LENGTH: usize = 2_000;
-/// The page cannot open a longer link, so it offers none.
-const LINK_LENGTH_MAX: usize = crate::scenario::link::FRAGMENT_MAX;
+/// Firefox rejects a longer URL (`network.standard-url.max-length`), so the page offers none.
+const LINK_LENGTH_MAX: usize = 1_048_576;
 
 pub(super) fn link_controls(link: &str, label: &str, copied_text: &UseStateHandle<String>) -> Html {
     html! {

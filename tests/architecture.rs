@@ -575,7 +575,8 @@ fn every_file_belongs_to_a_listed_module_and_to_a_layer_of_its_feature() {
 #[test]
 fn every_stylesheet_is_linked_and_named_after_a_feature() {
     let html = include_str!("../index.html");
-    let names: Vec<_> = fs::read_dir("www/styles").unwrap().map(|it| it.unwrap().file_name()).collect();
+    let mut names: Vec<_> = fs::read_dir("www/styles").unwrap().map(|it| it.unwrap().file_name()).collect();
+    names.retain(|name| name != ".DS_Store");
     for name in names.iter().map(|name| name.to_str().unwrap()) {
         let is_shared = ["controls.css", "layout.css"].contains(&name);
         let has_feature = is_part_of_page(name.trim_end_matches(".css"));

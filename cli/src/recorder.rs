@@ -6,7 +6,7 @@ use anyhow::{Context, Result, ensure};
 use serde_json::json;
 use std::fs;
 use std::io::ErrorKind;
-use std::path::{Path, PathBuf};
+use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 
 const RECORDER_SOURCE: &str = include_str!("../recorder/recorder.go");
 const RECORDER_FILE: &str = "recorder.go";
@@ -47,7 +47,8 @@ pub(crate) fn run(args: &Args, output: &mut Output) -> Result<Verdict> {
         ));
     }
 
-    let path = path.display().to_string();
+    // Windows accepts slashes too, so the output is the same on every system.
+    let path = path.display().to_string().replace(MAIN_SEPARATOR, "/");
     let status_text = if was_written { format!("Wrote {path}.") } else { format!("{path} is up to date.") };
     let edit_instructions: String = EDITS.map(|(old, new)| format!("  replace  {old}\n  with     {new}\n\n")).concat();
     let instructions = format!(

@@ -56,7 +56,8 @@ export const isSandboxed = process.getuid?.() !== 0 && process.env.RAFTWERK_NO_S
 /** The launch options of Chromium, for every driver. `cargo xtask` sets CHROME_PATH. */
 export const chrome = () => ({
   executablePath: process.env.CHROME_PATH ?? process.env.PATH.split(delimiter).map((folder) => join(folder, "chromium")).find(existsSync),
-  args: [...(isSandboxed ? [] : ["--no-sandbox"]), "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync"],
+  // The page would otherwise follow the system's language.
+  args: [...(isSandboxed ? [] : ["--no-sandbox"]), "--accept-lang=en-US", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync"],
 });
 
 /** The headless shell starts faster, but draws text slightly differently from the full browser. */

@@ -18,6 +18,8 @@ const values = (locator) => locator.evaluateAll((all) => all.map((it) => it.valu
 const column = (page, heading) => values(page.locator(`.node-grid [data-label="${heading}"] input`));
 const notes = (page) => page.locator(".steps li > button > span").allTextContents();
 const press = async (page, ...keys) => { for (const key of keys) await page.keyboard.press(key); };
+/** On macOS, the End key scrolls and leaves the caret where it is. */
+const moveToEnd = async (input) => { await input.press("ControlOrMeta+A"); await input.press("ArrowRight"); };
 
 async function paste(page, target, text) {
   await page.evaluate((it) => navigator.clipboard.writeText(it), text);
@@ -39,7 +41,7 @@ test("the correct choice stays correct while it is reworded and moved", async (t
   await page.getByText("Choices and answer").click();
   await paste(page, field(page, "Choice 1"), "Node 1\nNode 1 or 2\n");
   await field(page, "Choice 2 is correct").check();
-  await field(page, "Choice 2").press("End");
+  await moveToEnd(field(page, "Choice 2"));
   await press(page, ...Array(5).fill("Backspace"));
   await page.keyboard.type(" and 3\nNeither");
   await button(page, "Move choice 2 up").click();
@@ -96,7 +98,7 @@ test("a pasted column fills its column, and typed cells outlast an edit of the p
   await press(page, "Control+z");
   assert.deepEqual(await column(page, "currentTerm"), ["", "", ""]);
   await press(page, "Control+y");
-  await page.getByLabel("Paste logs").press("Control+End");
+  await moveToEnd(page.getByLabel("Paste logs"));
   await page.keyboard.type(" 1");
   assert.deepEqual([await column(page, "currentTerm"), await column(page, "log")], [["3", "3", "2"], ["1 1 2", "1 1", "1 1"]]);
   await button(page, "Remove last node").click();

@@ -19,8 +19,8 @@ const running = {};
 export const closeBrowsers = () => Promise.all(Object.values(running).map((engine) => engine.close()));
 
 /** Chromium and Firefox speak WebDriver BiDi, for which there is a library. */
-async function bidi(browser, { executablePath, args }) {
-  running[browser] ??= await load("puppeteer-core").launch({ browser, executablePath, args, headless: true, timeout: 90_000, protocol: "webDriverBiDi", defaultViewport: { width: 1280, height: 720 } });
+async function bidi(browser, options) {
+  running[browser] ??= await load("puppeteer-core").launch({ browser, ...options, headless: true, timeout: 90_000, protocol: "webDriverBiDi", defaultViewport: { width: 1280, height: 720 } });
   const context = await running[browser].createBrowserContext();
   const page = await context.newPage();
   const faults = [];
@@ -75,7 +75,7 @@ async function webkit() {
 
 export const engines = {
   Chromium: () => bidi("chrome", chrome()),
-  Firefox: () => bidi("firefox", { executablePath: FIREFOX_PATH }),
+  Firefox: () => bidi("firefox", { executablePath: FIREFOX_PATH, extraPrefsFirefox: { "intl.accept_languages": "en-US" } }),
   WebKit: webkit,
 };
 

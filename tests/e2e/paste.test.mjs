@@ -19,7 +19,7 @@ async function paste(page, text) {
   await page.evaluate((it) => navigator.clipboard.writeText(it), text);
   await menu(page, "Custom initial state");
   await page.getByLabel("Paste logs").waitFor();
-  await page.keyboard.press("Control+V");
+  await page.keyboard.press("ControlOrMeta+V");
 }
 
 /**
@@ -85,7 +85,7 @@ test("an oversized paste is rejected and leaves the field as it was", async (t) 
   await paste(page, "S1: 1");
   await shows(page, "Read 1 node.");
   await page.evaluate(() => navigator.clipboard.writeText("1 ".repeat(3_000_000)));
-  await page.getByLabel("Paste logs").press("Control+V");
+  await page.getByLabel("Paste logs").press("ControlOrMeta+V");
   await shows(page, "The text is larger than 1 MB");
   assert.equal(await page.getByLabel("Paste logs").inputValue(), "S1: 1");
 });

@@ -29,7 +29,8 @@ after(() => remove(scratch));
 
 /** Unpacks an archive. The files get the current time, so that Cargo does not reuse an earlier build of them. */
 function unpack(name, directory = newDirectory()) {
-  execute("tar", ["-xzmf", released(name)], { cwd: directory });
+  // GNU tar would take the drive letter of a Windows path for a host.
+  execute("tar", ["-xzmf", name, "-C", directory], { cwd: released(".") });
   return directory;
 }
 

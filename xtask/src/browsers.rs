@@ -29,6 +29,9 @@ pub(crate) const CHROME: Program = Program {
         "/Applications/Chromium.app/Contents/MacOS/Chromium",
         r"C:\Program Files\Google\Chrome\Application\chrome.exe",
         r"C:\Program Files (x86)\Google\Chrome\Application\chrome.exe",
+        r"%LOCALAPPDATA%\Google\Chrome\Application\chrome.exe",
+        r"C:\Program Files (x86)\Microsoft\Edge\Application\msedge.exe",
+        "/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge",
     ],
     // These fonts have the metrics of Arial and Times New Roman.
     packages: &["chromium", "fonts-liberation"],
@@ -57,6 +60,7 @@ const FIREFOX: Program = Program {
         "firefox",
         "/Applications/Firefox.app/Contents/MacOS/firefox",
         r"C:\Program Files\Mozilla Firefox\firefox.exe",
+        r"%LOCALAPPDATA%\Mozilla Firefox\firefox.exe",
     ],
     packages: &["firefox-esr"],
 };
@@ -78,7 +82,10 @@ const XVFB: Program = Program {
 impl Program {
     fn find(&self) -> Option<PathBuf> {
         let path_from_env = env::var_os(self.env_variable).map(PathBuf::from);
-        path_from_env.or_else(|| self.candidates.iter().find_map(|candidate| which(candidate).ok()))
+        // Windows installs a program here for a user who is not an administrator.
+        let user_programs = env::var("LOCALAPPDATA").unwrap_or_default();
+        let locate = |candidate: &&str| which(candidate.replace("%LOCALAPPDATA%", &user_programs)).ok();
+        path_from_env.or_else(|| self.candidates.iter().find_map(locate))
     }
 
     /// The program's path, after installing it if necessary.

@@ -79,12 +79,12 @@ pub fn base_url(text: &str) -> Result<String> {
 }
 
 impl Site {
-    /// Reads all files below a directory.
+    /// Reads all files below a directory, except those that the Finder of macOS leaves there.
     pub fn read(directory: &Path) -> Result<Self> {
         let mut site = Self::default();
         for entry in WalkDir::new(directory).follow_links(true) {
             let entry = entry?;
-            if entry.file_type().is_file() {
+            if entry.file_type().is_file() && entry.file_name() != ".DS_Store" {
                 let path_components: Vec<_> =
                     entry.path().strip_prefix(directory)?.iter().map(|part| part.to_string_lossy()).collect();
                 site.files.insert(path_components.join("/"), fs_err::read(entry.path())?);

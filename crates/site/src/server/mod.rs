@@ -8,13 +8,13 @@ pub use responses::Files;
 
 use crate::files::Site;
 use anyhow::{Result, anyhow};
-use socket2::SockRef;
-use std::io::ErrorKind;
-use std::net::{SocketAddr, TcpListener};
+use socket2::{Domain, SockRef, Socket, Type};
+use std::io::{self, ErrorKind};
+use std::net::{SocketAddr, TcpListener, ToSocketAddrs};
 
 /// The connections that may wait to be accepted. The default is 128; a client beyond that waits a second or more to
-/// retry.
-const BACKLOG: i32 = 4_096;
+/// retry. Windows allows more than about 200 only if the number is negated, which is what its `SOMAXCONN_HINT` does.
+const BACKLOG: i32 = if cfg!(windows) { -4_096 } else { 4_096 };
 
 /// A listening socket.
 pub struct Server {
@@ -27,15 +27,30 @@ fn url(address: &SocketAddr) -> String {
     format!("http://{address}/")
 }
 
+/// Like [`TcpListener::bind`], but with [`BACKLOG`], which Windows cannot change once a socket listens.
+fn listen(host: &str, port: u16) -> io::Result<TcpListener> {
+    let mut result = Err(ErrorKind::AddrNotAvailable.into());
+    for address in (host, port).to_socket_addrs()? {
+        result = result.or_else(|_| {
+            let socket = Socket::new(Domain::for_address(address), Type::STREAM, None)?;
+            // This allows an immediate restart. On Windows, it would also let two servers share a port.
+            socket.set_reuse_address(!cfg!(windows))?;
+            socket.bind(&address.into())?;
+            socket.listen(BACKLOG)?;
+            Ok(socket.into())
+        });
+    }
+    result
+}
+
 impl Server {
     /// Starts listening. Port 0 selects a free port.
     pub fn bind(host: &str, port: u16) -> Result<Self> {
-        let listener = TcpListener::bind((host, port)).map_err(|error| match error.kind() {
+        let listener = listen(host, port).map_err(|error| match error.kind() {
             ErrorKind::AddrInUse => anyhow!("port {port} is already in use; choose another with --port"),
             _ => anyhow!("cannot listen on {host}, port {port}: {error}"),
         })?;
         let (socket, bound_address) = (SockRef::from(&listener), listener.local_addr()?);
-        socket.listen(BACKLOG)?;
         let accepts_ipv4 = bound_address.is_ipv4() || socket.only_v6().is_ok_and(|is_v6_only| !is_v6_only);
         let ips = address::reachable_ips(bound_address.ip(), accepts_ipv4, address::interfaces);
         Ok(Self { listener, addresses: ips.into_iter().map(|ip| SocketAddr::new(ip, bound_address.port())).collect() })

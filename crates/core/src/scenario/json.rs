@@ -31,6 +31,7 @@ impl Run {
     /// Like [`from_json`](Self::from_json). Errors that belong to no field have the path `root_path`.
     #[doc(hidden)]
     pub fn read(root_path: &str, text: &str) -> Result<Self, InputError> {
+        let text = text.trim_start_matches('\u{feff}');
         let scenario = read_json(root_path, text).or_else(|error| {
             // Files from before version 1.0 have obsolete fields. If one caused the error, try again without them.
             let upgraded_text = v1::upgrade_file(text, &error.path).ok_or(error)?;

@@ -51,13 +51,18 @@ pub(crate) enum Document {
     Table(Table),
 }
 
+/// Removes a byte order mark and the surrounding white space.
+fn trim(text: &str) -> &str {
+    text.trim_start_matches('\u{feff}').trim()
+}
+
 /// The document in a link or a file; `None` if the text holds something else.
 pub(crate) fn document(text: &str) -> Result<Option<Document>, LinkError> {
-    // A file is JSON, possibly after a byte order mark.
-    if text.trim_start_matches('\u{feff}').trim().starts_with('{') {
+    let text = trim(text);
+    if text.starts_with('{') {
         return Ok(Walkthrough::from_file(text)?.map(Document::Walkthrough));
     }
-    let fragment = without_suffix(fragment_of(text.trim()));
+    let fragment = without_suffix(fragment_of(text));
     match Walkthrough::from_link(&fragment) {
         // A link to a walkthrough is also a link to its first run. If even that is invalid, the error is left to the
         // code that opens runs.
@@ -69,12 +74,27 @@ pub(crate) fn document(text: &str) -> Result<Option<Document>, LinkError> {
 
 /// The branches of a scenario, a backup or a link.
 pub(crate) fn branches(text: &str) -> Result<Vec<SavedBranch>, LinkError> {
-    let text = text.trim();
+    let text = trim(text);
     if !text.starts_with('{') {
         return Ok(vec![decode_link(text)?.ok_or(LinkError::Damaged)?.into()]);
     }
     match EncodedRun::from_file(text) {
         Some(backup) => backup?.branches(),
         None => Ok(vec![Run::from_json(text)?.into()]),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_byte_order_mark_is_ignored() {
+        let run = Run::newcomer().at_start(99);
+        let [file, link] = [run.to_json(), run.to_link()].map(|text| format!("\u{feff}{text}"));
+        assert_eq!(Run::from_json(&file).unwrap().seed, 99);
+        for text in [file, link] {
+            assert_eq!(branches(&text).unwrap()[0].run.seed, 99);
+        }
     }
 }

@@ -67,8 +67,9 @@ export function importLogs(files) {
  * @param {string} text
  */
 export function offer(file, text) {
-  offered = { file, text };
-  send("open", text);
+  // Names are compared in NFC; see forms.js.
+  offered = { file, text: text.normalize() };
+  send("open", offered.text);
 }
 
 export function connectLogs() {

@@ -111,3 +111,11 @@ fn a_paste_beyond_a_limit_is_rejected_by_name() {
     }
     assert!(log(10_000).repeat(25).len() <= BYTES_MAX, "the largest table fits");
 }
+
+#[test]
+fn a_decomposed_accent_is_part_of_its_name() {
+    for name in ["Zoë", "Zoe\u{308}", "Zu\u{308}rich", "E\u{301}mile", "か\u{3099}く"] {
+        let reading = read(&format!("name,role,term,log\n{name},follower,3,1 1 3\nBravo,follower,3,1 1"), &[]);
+        assert_eq!(describe_rows(&reading.rows.unwrap()), format!("{name} Term=3: 1 1 3 / Bravo Term=3: 1 1"));
+    }
+}

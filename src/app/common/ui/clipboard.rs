@@ -6,9 +6,11 @@ use crate::label;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
 
-/// The text of a `paste` event.
+/// The text of a `paste` event, in NFC like that of a field.
 pub fn pasted_text(event: &Event) -> Option<String> {
-    wasm_bindgen::JsCast::dyn_ref::<web_sys::ClipboardEvent>(event)?.clipboard_data()?.get_data("text/plain").ok()
+    let clipboard = wasm_bindgen::JsCast::dyn_ref::<web_sys::ClipboardEvent>(event)?.clipboard_data()?;
+    let text = clipboard.get_data("text/plain").ok()?;
+    Some(js_sys::JsString::from(text.as_str()).normalize("NFC").into())
 }
 
 #[derive(PartialEq, Properties)]

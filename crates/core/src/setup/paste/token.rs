@@ -193,8 +193,10 @@ fn chinese_word(text: &str) -> (Word, usize) {
 /// The word at the start of a text, and its length in bytes. A keyword can have several parts, as in "commit index".
 /// Digits after it are a token of their own.
 fn word(text: &str) -> (Word, usize) {
-    let is_letter = |letter: char| letter.is_alphabetic() && !is_chinese(letter);
-    let is_word_character = |letter: char| letter.is_alphanumeric() && !is_chinese(letter) || letter == '_';
+    // An accent, or the voicing mark of a kana, can be a character of its own.
+    let is_accent = |letter: char| matches!(letter, '\u{300}'..='\u{36f}' | '\u{3099}' | '\u{309a}');
+    let is_letter = |letter: char| letter.is_alphabetic() && !is_chinese(letter) || is_accent(letter);
+    let is_word_character = |letter: char| is_letter(letter) || letter.is_numeric() || letter == '_';
     let next_part_end = |&end: &usize| {
         let length = length_while(text[end..].strip_prefix([' ', '-', '_'])?, is_letter);
         (length > 1).then_some(end + 1 + length)

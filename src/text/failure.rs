@@ -69,6 +69,8 @@ pub enum Failure {
     SavedFileNotAlone,
     /// The URL has opened an earlier state of the saved run with this id.
     EarlierState(String),
+    /// A file is not valid Unicode, and was read in the encoding with this name.
+    GuessedEncoding(String),
 }
 
 impl Failure {
@@ -89,6 +91,7 @@ impl Failure {
             Self::Import(reason) => ("trace-error", reason),
             Self::Folder(name) => ("trace-error-folder", name),
             Self::FileUnreadable(names) => ("failure-file-unreadable", names),
+            Self::GuessedEncoding(name) => ("failure-guessed-encoding", name),
             Self::Picture(error) => ("failure-picture", error),
             Self::Video(error) => ("failure-video", error),
             Self::ExportTime(label) => ("failure-export-time", label),

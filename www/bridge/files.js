@@ -5,7 +5,7 @@ import { openLink } from "./links.js";
 import { importLogs, offer } from "./logs.js";
 import { collectFiles, collectTransfer, isCollecting } from "./results.js";
 import { isSavedFile, isSavedHtml, openSavedFile } from "./saved-file.js";
-import { readText } from "./text.js";
+import { decodeFile } from "./text.js";
 
 /** A larger file cannot be a scenario or a link. */
 const MAX_BYTES = 20_000_000;
@@ -22,10 +22,15 @@ async function openFiles(files) {
       else send("failed", { reason: "saved-file-not-alone" });
       return;
     }
-    const text = files.length === 1 && file.size <= MAX_BYTES ? await readText(file) : "";
+    const mayBeDocument = files.length === 1 && file.size <= MAX_BYTES;
+    const { text, guessedEncoding } = mayBeDocument ? await decodeFile(file) : { text: "" };
     if (openLink(text)) return;
-    if (text.trim() && !text.includes("\0")) offer(file, text);
-    else importLogs(files);
+    if (text.trim() && !text.includes("\0")) {
+      offer(file, text);
+      if (guessedEncoding) send("failed", { reason: "guessed-encoding", detail: guessedEncoding });
+    } else {
+      importLogs(files);
+    }
   } catch {
     send("failed", { reason: "file-unreadable", detail: file.name });
   }
@@ -54,7 +59,7 @@ function openTransfer(transfer) {
   if (folder) send("failed", { reason: "folder", detail: folder.name });
   else if (transfer.files.length > 0 && !isPictureOfText) openFiles([...transfer.files]);
   else if (isSavedHtml(text)) openSavedFile(new Blob([text]));
-  else if (text.trim() && !openLink(text)) send("open", text);
+  else if (text.trim() && !openLink(text)) offer(new File([text], ""), text);
 }
 
 /** @param {Event} event */

@@ -4,8 +4,9 @@
 /** An operation that failed. See `src/text/failure.rs`. */
 export interface Failure {
   reason: "folder" | "file-unreadable" | "log-reader-unavailable" | "picture" | "video" | "video-unsupported" | "worker-blocked"
+    | "guessed-encoding"
     | `saved-file-${"incomplete" | "damaged" | "snapshot" | "empty" | "too-large" | "not-alone"}`;
-  /** The file names, the policy directive, or the browser's error text. */
+  /** The file names, the encoding, the policy directive, or the browser's error text. */
   detail?: string;
 }
 

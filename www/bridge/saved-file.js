@@ -13,7 +13,7 @@ const HEAD_BYTES = 65_536;
 const SNAPSHOT = /^(?:.+\r?\n){0,9}?Snapshot-Content-Location:(.*(?:\r?\n[ \t].*)*)/i;
 
 /**
- * UTF-16 without a byte order mark has a null character beside each ASCII character.
+ * UTF-32 arrives with null characters beside each ASCII character.
  * @param {Blob} blob
  */
 const readHtml = async (blob) => (await readText(blob)).replaceAll("\0", "");

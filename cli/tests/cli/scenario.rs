@@ -12,6 +12,24 @@ fn a_scenario_gives_the_same_run_in_every_form() {
     assert_eq!(raftwerk(&["run", fragment], "").stdout, expected);
     assert_eq!(raftwerk(&["run", "-"], &link).stdout, expected);
     assert_eq!(raftwerk(&["run", "-"], utf16(SCENARIO)).stdout, expected);
+    assert_eq!(raftwerk(&["run", "-"], &utf16(SCENARIO)[2..]).stdout, expected);
+}
+
+#[test]
+fn a_guessed_encoding_keeps_the_title_and_is_named() {
+    let (start, end) = SCENARIO.split_once("Exercise").unwrap();
+    let link = |title: &[u8]| raftwerk(&["link", "-"], [start.as_bytes(), title, end.as_bytes()].concat());
+    let cases: [(&[u8], &str, &str); 4] = [
+        (b"\xdcbung: F\xfchrung", "Übung: Führung", "windows-1252"),
+        (b"Gr\xf6\xdfe", "Größe", "windows-1252"),
+        (b"Raft\xd1\xa1\xbe\xd9", "Raft选举", "GBK"),
+        (b"\xc3\x9cbung \xff", "Übung \u{fffd}", "UTF-8"),
+    ];
+    for (bytes, title, encoding) in cases {
+        let (guessed, exact) = (link(bytes), link(title.as_bytes()));
+        assert_eq!((guessed.status, guessed.stdout), (0, exact.stdout), "{title}");
+        assert!(guessed.stderr.contains(&format!("read as {encoding}")) && !exact.stderr.contains("read as"));
+    }
 }
 
 #[test]

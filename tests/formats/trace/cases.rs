@@ -1,6 +1,6 @@
 //! Small logs in the forms that people and systems produce. Most contain one true fault.
 
-use crate::trace::files::{case, fault_lines, import, path, table, text, try_import};
+use crate::trace::files::{case, fault_lines, import, leaders, path, table, text, try_import};
 use raftwerk::page::log_import::Imported;
 use raftwerk::page::traced::EXAMPLE;
 use raftwerk::trace::{FileProblem, Import, Importer, Limit, ReadError, Replay};
@@ -292,6 +292,21 @@ fn encodings_are_read_and_other_files_are_named() {
     assert_eq!(error(b"\x89PNG\r\n\x1a\n"), "a.log: this is a binary file, not a text log");
     assert_eq!(error(b"PK\x03\x04"), "a.log: this is a zip archive; extract it first");
     assert!(error(&gzip(EXAMPLE.as_bytes())[..90]).starts_with("a.log: the file cannot be read"));
+}
+
+#[test]
+fn names_keep_their_letters_in_windows_encodings_and_beside_a_stray_byte() {
+    let cases: [(&[u8], [&str; 2]); 5] = [
+        (b"M\xfcller leads 1\nM\xf6ller leads 2\n", ["1 Müller", "2 Möller"]),
+        // The first line is also valid UTF-8.
+        (b"\xd2\xbb leads 1\n\xb6\xfe leads 2\n", ["1 一", "2 二"]),
+        (b"M\xc3\xbcller leads 1 \xff\n\xe4\xba\x8c leads 2\n", ["1 Müller", "2 二"]),
+        (b"M\xc3\xbcller leads 1\n\xbd\xda\xb5\xe3 leads 2\n", ["1 Müller", "2 节点"]),
+        (b"Zoe\xcc\x88 leads 1\nZoe leads 2\n", ["1 Zoe\u{308}", "2 Zoe"]),
+    ];
+    for (log, expected) in cases {
+        assert_eq!(leaders(&try_import(&[("", log)], "{node} leads {term} => leader").unwrap()), expected);
+    }
 }
 
 #[test]

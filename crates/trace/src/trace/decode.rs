@@ -1,7 +1,9 @@
-//! Turns a byte stream into lines: gzip, UTF-16, byte order marks, line ends and terminal colours.
+//! Turns a byte stream into lines: gzip, encodings, byte order marks, line ends and terminal colours.
 
+use super::encoding::{detect_utf16, guess};
 use super::error::{FileProblem, Limit};
 use super::lazy_regex::LazyRegex;
+use encoding_rs::{GBK, UTF_16LE};
 use flate2::read::MultiGzDecoder;
 use std::borrow::Cow;
 use std::io::{Cursor, Read};
@@ -26,7 +28,9 @@ pub(super) struct Lines<'a> {
     utf16_decoder: Option<DecodeCodeUnit>,
     /// A high surrogate whose partner is in the next chunk.
     pending_surrogate: Option<u16>,
-    /// UTF-8 text. Everything before `line_start` has already been returned.
+    /// Whether a chunk has looked like GBK. A single line can be too short to tell.
+    is_gbk: bool,
+    /// Text, with UTF-16 converted to UTF-8. Everything before `line_start` has already been returned.
     buffer: Vec<u8>,
     line_start: usize,
     /// Whether the last line ended with CR, so that an LF right after it belongs to the same line end.
@@ -64,12 +68,8 @@ impl<'a> Lines<'a> {
                 return Err(FileProblem::Archive(format_name.into()));
             }
         }
-        // UTF-16 shows in a byte order mark, or in the zero byte beside each of the first two characters.
-        let utf16_decoder: Option<DecodeCodeUnit> = match first_chunk[..] {
-            [0xff, 0xfe, ..] | [1..=255, 0, 1..=255, 0, ..] => Some(u16::from_le_bytes),
-            [0xfe, 0xff, ..] | [0, 1..=255, 0, 1..=255, ..] => Some(u16::from_be_bytes),
-            _ => None,
-        };
+        let utf16_decoder: Option<DecodeCodeUnit> = detect_utf16(&first_chunk)
+            .map(|encoding| if encoding == UTF_16LE { u16::from_le_bytes } else { u16::from_be_bytes });
         // A file is binary if more than 4 % of its first 4 KiB are control characters that no terminal output has. NUL
         // does not count: rotation by truncation leaves runs of it in a text log.
         let control_count =
@@ -83,6 +83,7 @@ impl<'a> Lines<'a> {
             source,
             utf16_decoder,
             pending_surrogate: None,
+            is_gbk: false,
             buffer: Vec::new(),
             line_start: 0,
             after_carriage_return: false,
@@ -94,7 +95,12 @@ impl<'a> Lines<'a> {
 
     fn append(&mut self, bytes: &[u8]) {
         self.bytes_read += bytes.len();
-        let Some(decode) = self.utf16_decoder else { return self.buffer.extend_from_slice(bytes) };
+        let Some(decode) = self.utf16_decoder else {
+            // A chunk can start in the middle of a character, but a line cannot.
+            let line_start = if self.buffer.is_empty() { Some(0) } else { memchr::memchr2(b'\n', b'\r', bytes) };
+            self.is_gbk = self.is_gbk || line_start.is_some_and(|start| guess(&bytes[start..]) == GBK);
+            return self.buffer.extend_from_slice(bytes);
+        };
         let new_units = bytes.as_chunks().0.iter().copied().map(decode);
         let mut code_units: Vec<u16> = self.pending_surrogate.into_iter().chain(new_units).collect();
         self.pending_surrogate = code_units.pop_if(|unit| (0xd800..0xdc00).contains(unit));
@@ -127,8 +133,15 @@ impl<'a> Lines<'a> {
         let bytes = &self.buffer[self.line_start..self.line_start + line_length];
         self.line_start += line_length + usize::from(is_terminated);
         let text = match str::from_utf8(bytes) {
-            Ok(text) => strip_escapes(text),
-            Err(_) => strip_escapes(&String::from_utf8_lossy(bytes)).into_owned().into(),
+            // Programs that share a log may differ in their encoding. But some words in GBK, such as 投票, are also
+            // valid UTF-8 for characters in this range.
+            Ok(text) if !(self.is_gbk && text.contains(|letter| matches!(letter, '\u{180}'..='\u{7ff}'))) => {
+                strip_escapes(text)
+            }
+            _ => {
+                let encoding = if self.is_gbk { GBK } else { guess(bytes) };
+                strip_escapes(&encoding.decode_without_bom_handling(bytes).0).into_owned().into()
+            }
         };
         Ok(Some(Line { text, is_terminated }))
     }

@@ -18,7 +18,7 @@
 //!
 //! | stage | modules |
 //! | --- | --- |
-//! | bytes to lines | `decode` |
+//! | bytes to lines | `decode`, with `encoding` |
 //! | remove the log collector's envelope | `unwrap` |
 //! | read the time | `timestamp`, `clock` |
 //! | read the statement | `readers`, which produce a `parsed_line` |
@@ -43,6 +43,7 @@ mod decode;
 mod detail;
 mod disjoint_sets;
 mod elections;
+mod encoding;
 mod error;
 mod evidence;
 mod histories;
@@ -100,6 +101,8 @@ pub use calls::Calls;
 pub use detail::{ActualContent, Detail, Entry};
 #[doc(hidden)]
 pub use elections::listed_elections;
+#[doc(hidden)]
+pub use encoding::decode_text;
 #[doc(hidden)]
 pub use print_mistakes::PrintMistake;
 #[doc(hidden)]

@@ -43,6 +43,7 @@ use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::raft::ReplicaId;
 use crate::sim::Command;
+use crate::text::Notice;
 
 pub(crate) struct Visit {
     pub page: Page,
@@ -95,6 +96,17 @@ fn no_message_changes_the_run_behind_an_imported_log() {
     }
     visit.send(PageMsg::CheckLogs(TraceMsg::Close));
     assert_eq!((visit.page.session().unwrap().digests(), visit.page.look.overlay()), (before, Overlay::None));
+}
+
+#[test]
+fn a_guessed_encoding_is_named_unless_the_file_was_refused() {
+    let warning = Notice::Failed(serde_json::from_str(r#"{"reason":"guessed-encoding","detail":"GBK"}"#).unwrap());
+    for (file, opens) in [(r#"{"format":1,"protocol":{"classic":{}}}"#, true), (r#"{"format":1}"#, false)] {
+        let mut visit = Visit::new("");
+        visit.send(Effect::Runs(RunsMsg::Given(file.to_owned())));
+        visit.send(Effect::Notify(warning.clone()));
+        assert_eq!(visit.page.notice.unwrap() == warning, opens);
+    }
 }
 
 #[test]

@@ -11,6 +11,7 @@ use super::collection::{NO_RESULT, ReceivedResult, UNDECODED};
 use super::scan::{ENTRIES_MAX, scan};
 use super::submission::END;
 use crate::scenario::plain;
+use crate::trace::decode_text;
 use mail_parser::decoders::base64::base64_decode;
 use mail_parser::decoders::html::html_to_text;
 use mail_parser::{Message, MessageParser, MessagePart, MimeHeaders, PartType};
@@ -120,10 +121,12 @@ fn results_in_message(message: &Message<'_>, depth: usize) -> Vec<MailResult> {
 }
 
 fn results_in_mail(source: &[u8], depth: usize) -> Vec<MailResult> {
-    let mut results = MessageParser::new()
-        .parse(split::without_separator(source))
-        .map(|message| results_in_message(&message, depth))
-        .unwrap_or_default();
+    // Each part names its encoding, but a subject may not.
+    let mail = split::without_separator(source);
+    let (headers, body) = mail.split_at(split::header_block(mail).len());
+    let mail = [decode_text(headers).0.as_bytes(), body].concat();
+    let mut results =
+        MessageParser::new().parse(&mail).map(|message| results_in_message(&message, depth)).unwrap_or_default();
     // Text that was pasted around a mail belongs to none of its parts.
     results.append(&mut results_in_text(split::epilogue(source)));
     let mut stray_results = results_in_text(source);

@@ -63,7 +63,7 @@ pub fn normalized(bytes: &[u8]) -> Vec<u8> {
 }
 
 /// The headers at the start of a text, with their folded lines.
-fn header_block(bytes: &[u8]) -> &[u8] {
+pub fn header_block(bytes: &[u8]) -> &[u8] {
     let header_lines =
         lines(bytes).take_while(|line| header_name(line).is_some() || matches!(line, [b' ' | b'\t', ..]));
     &bytes[..header_lines.map(<[u8]>::len).sum()]

@@ -126,3 +126,12 @@ fn a_truncated_or_too_deeply_nested_mail_is_listed() {
     let nested = (0..12).fold(source, |inner, _| mail("a", &encoded("application/octet-stream", inner)));
     assert_eq!(ids(nested), [UNDECODED]);
 }
+
+#[test]
+fn a_subject_in_an_unnamed_encoding_stays_readable() {
+    for (bytes, subject) in [(&b"\xdcbung"[..], "Übung"), (b"\xd7\xf7\xd2\xb5", "作业")] {
+        let source = [b"Subject: ", bytes, b"\nMIME-Version: 1.0\n\n", result("ann").as_bytes()].concat();
+        assert_eq!(read(&source)[0].0, subject);
+        assert_eq!(ids(source), ["ann"]);
+    }
+}

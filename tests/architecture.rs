@@ -573,6 +573,13 @@ fn every_file_belongs_to_a_listed_module_and_to_a_layer_of_its_feature() {
 }
 
 #[test]
+fn no_selector_in_rust_uses_has_which_firefox_115_rejects() {
+    for (path, source) in files_in(&["src/app"]) {
+        assert!(!source.replace("::has(", "").contains(":has("), "{path:?}");
+    }
+}
+
+#[test]
 fn every_stylesheet_is_linked_and_named_after_a_feature() {
     let html = include_str!("../index.html");
     let mut names: Vec<_> = fs::read_dir("www/styles").unwrap().map(|it| it.unwrap().file_name()).collect();

@@ -210,10 +210,11 @@ pub fn focus(element: &web_sys::Element) {
     let _ = element.unchecked_ref::<web_sys::HtmlElement>().focus();
 }
 
-/// Moves the focus to the first element that matches a selector and can take it.
-pub fn focus_first(selector: &str) {
-    let Ok(matches) = document().query_selector_all(selector) else { return };
-    for element in (0..matches.length()).filter_map(|index| matches.get(index)) {
+/// Moves the focus to the first element that matches a selector and can take it. Selectors that are separated by
+/// semicolons are tried in turn, whereas commas leave the choice to the document's order.
+pub fn focus_first(selectors: &str) {
+    let lists = selectors.split(';').filter_map(|selector| document().query_selector_all(selector).ok());
+    for element in lists.flat_map(|list| (0..list.length()).filter_map(move |index| list.get(index))) {
         focus(element.unchecked_ref());
         if document().active_element().as_deref() == Some(&element) {
             return;

@@ -98,6 +98,7 @@ fn rule_item(rule: &'static ProtocolRule, applied_rule: Option<&AppliedRule>, pr
             {class}
             tabindex={is_search_result.then_some("-1")}
             aria-current={applied_rule.is_some().then_some("true")}
+            data-deciding={is_deciding.then_some("")}
         >
             <details open={is_deciding || is_search_result}>
                 <summary>{ rule_statement(rule, applied_rule, is_disabled) }</summary>
@@ -127,7 +128,7 @@ pub fn RuleList(props: &RuleListProps) -> Html {
         let list_ref = list_ref.clone();
         move |caption_to_follow| {
             if caption_to_follow.is_some() {
-                scroll_into_view(&list_ref, "[aria-current]:has([open])");
+                scroll_into_view(&list_ref, "[data-deciding]");
             }
         }
     });

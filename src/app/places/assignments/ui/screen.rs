@@ -64,7 +64,7 @@ pub const fn focus_after(msg: &AssignmentMsg) -> Option<&'static str> {
         AssignmentMsg::Solve(SolveMsg::ChangeStudent) => "main input",
         AssignmentMsg::Solve(SolveMsg::Answer(AnswerMsg::Submit | AnswerMsg::Back)) => FEEDBACK_SELECTOR,
         // The *Undo* button, or the heading if nothing is left to undo.
-        AssignmentMsg::Collect(CollectMsg::Remove(_) | CollectMsg::Undo) => ".undo, main:not(:has(.undo)) h1",
+        AssignmentMsg::Collect(CollectMsg::Remove(_) | CollectMsg::Undo) => ".undo; main h1",
         AssignmentMsg::Collect(CollectMsg::Open(_)) => ".assignment-answers h2",
         _ => return None,
     })

@@ -17,7 +17,7 @@ const WORKSHEET_PROBLEMS: u64 = 6;
 
 /// The CSS selector of the element that gets the focus after the student confirms a field: the feedback, the field that
 /// lacks a value, or the next question.
-pub const FEEDBACK_SELECTOR: &str = ".feedback h2, .invalid button, .exercise:has(.answer-field:not(.invalid)) h1";
+pub const FEEDBACK_SELECTOR: &str = ".feedback h2, .invalid button; .exercise h1";
 
 pub fn kind_switch(current_kind: Option<Kind>) -> Html {
     let kind = |kind| {

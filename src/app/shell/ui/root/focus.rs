@@ -104,9 +104,7 @@ impl Root {
             AppMsg::Page(
                 PageMsg::Walkthrough(AuthorMsg::Open | AuthorMsg::Delete(_))
                 | PageMsg::IncludedChapter(ChapterMsg::Delete),
-            ) => Some(
-                ".walkthrough-editor .steps [aria-current], .walkthrough-editor:not(:has(.steps [aria-current])) h1",
-            ),
+            ) => Some(".walkthrough-editor .steps [aria-current]; .walkthrough-editor h1"),
             AppMsg::Practice(PracticeMsg::Answer(AnswerMsg::Submit | AnswerMsg::Back)) => Some(FEEDBACK_SELECTOR),
             AppMsg::Assignment(msg) => focus_after(msg),
             AppMsg::Page(PageMsg::Effect(Effect::SetViewpoint(Some(_)))) if self.app.page().look.has_selection() => {

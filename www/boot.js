@@ -19,7 +19,6 @@ const SAYS = {
     broken: ["Raftwerk stopped because of an internal error", "Your run is saved up to your last action."],
     missing: ["Raftwerk did not load", "A file failed to load. Check your connection and reload the page."],
     policy: ["This site blocks Raftwerk", "Its Content Security Policy forbids WebAssembly. The site’s administrator must add 'wasm-unsafe-eval' to script-src."],
-    old: ["This browser cannot run Raftwerk", "The page needs WebAssembly, which is unavailable or disabled in this browser."],
   },
   zh: {
     again: "重新开始",
@@ -33,7 +32,6 @@ const SAYS = {
     broken: ["Raftwerk 因内部错误而停止", "模拟已保存到你的最后一次操作。"],
     missing: ["Raftwerk 没有加载成功", "文件加载失败。请检查网络后刷新页面。"],
     policy: ["本站禁止运行 Raftwerk", "本站的内容安全策略（CSP）禁止了 WebAssembly。网站管理员需要在 script-src 中加入 'wasm-unsafe-eval'。"],
-    old: ["这个浏览器无法运行 Raftwerk", "页面需要 WebAssembly，但此浏览器不支持或已将其禁用。"],
   },
 };
 
@@ -170,8 +168,9 @@ function checkStorage() {
 
 async function start() {
   for (const kind of kinds) addEventListener(kind, remember, true);
+  const styled = CSS.supports("selector(:has(a))") || import("./bridge/has-fallback.js").then(({ emulateHas }) => emulateHas());
   // The download starts at once. Compiling waits, because on a small machine it delays the first picture by 40 to 250 ms.
-  const [response] = await Promise.all([fetch(here("wasm")), painted]);
+  const [response] = await Promise.all([fetch(here("wasm")), painted, styled]);
   const wanted = document.documentElement.lang;
   const loadBridge = async () => {
     const bridge = await import("./bridge/index.js");
@@ -261,11 +260,10 @@ const broken = (error) => show(...says().broken, message || String(error));
 addEventListener("error", (event) => { if (isTrap(event.error)) { event.preventDefault(); broken(event.error); } });
 addEventListener("unhandledrejection", (event) => { if (isTrap(event.reason)) { event.preventDefault(); broken(event.reason); } });
 
-if (typeof WebAssembly === "object") {
+// early.js shows the notice for other browsers.
+if (!globalThis.isUnsupported) {
   start().catch((error) => {
     if (isTrap(error)) broken(error);
     else show(...(isForbidden() ? says().policy : says().missing), String(error));
   });
-} else {
-  show(...says().old, "");
 }

@@ -1,4 +1,26 @@
-// Runs before anything is painted.
+// Runs before anything is painted. Its syntax is that of ES2019, so that browsers too old for the page can still say so.
+
+// These are among the newest features that the page needs.
+self.isUnsupported = !(self.WebAssembly && self.DecompressionStream && CSS.supports("(container-type: size) and (height: 1dvh)"));
+
+if (self.isUnsupported) {
+  const notices = [
+    ["en", "This browser cannot run Raftwerk", "It needs Safari 16.4, Firefox 115, Chrome 109 or later, with WebAssembly enabled.", "Read the lessons as articles"],
+    ["zh", "这个浏览器无法运行 Raftwerk", "需要 Safari 16.4、Firefox 115、Chrome 109 或更新版本，并启用 WebAssembly。", "以文章形式阅读课程"],
+  ];
+  const showNotice = () => {
+    const box = document.getElementById("panic");
+    for (const [lang, heading, text, label] of notices) {
+      // The single file has no articles.
+      const link = self.singleFile ? "" : ` <a href="read/${lang}/index.html">${label}</a>`;
+      box.insertAdjacentHTML("beforeend", `<h1 lang="${lang}">${heading}</h1><p lang="${lang}">${text}${link}</p>`);
+    }
+    document.getElementById("page").style.display = "none";
+    box.hidden = false;
+  };
+  if (document.body) showNotice();
+  else addEventListener("DOMContentLoaded", showNotice);
+}
 
 // Chat programs escape the "#" of a link, or append punctuation and text to its last parameter.
 // bridge/links.js repairs pasted links with this function too.
@@ -20,17 +42,17 @@ if (!location.hash) {
   const asked = new URLSearchParams(location.search);
   const isLink = ["lesson", "practice", "assignment", "election", "embed", "screen", "experiment", "view"].some((name) => asked.has(name));
   let isFirst = !location.hash && !isLink && history.state === null;
-  try { isFirst &&= ["run", "lessons", "last-lesson", "lesson.1.who-leads"].every((name) => localStorage.getItem(`raftwerk.${name}.1`) === null); } catch { /* It keeps nothing. */ }
-  try { isFirst &&= ["screen", "shown-sandbox"].every((name) => sessionStorage.getItem(`raftwerk.${name}.1`) === null); } catch { /* It keeps nothing. */ }
+  try { isFirst = isFirst && ["run", "lessons", "last-lesson", "lesson.1.who-leads"].every((name) => localStorage.getItem(`raftwerk.${name}.1`) === null); } catch { /* It keeps nothing. */ }
+  try { isFirst = isFirst && ["screen", "shown-sandbox"].every((name) => sessionStorage.getItem(`raftwerk.${name}.1`) === null); } catch { /* It keeps nothing. */ }
   document.documentElement.classList.toggle("again", !isFirst);
   // An embed and a presentation have no header, not even before the program arrives.
-  const query = new URLSearchParams(globalThis.singleFile?.search ?? location.search);
+  const query = new URLSearchParams((globalThis.singleFile || location).search);
   document.documentElement.dataset.view = query.has("embed") ? "embedded" : query.has("projector") ? "projector" : "";
 }
 
 // boot.js reports every other failed download, but cannot report its own.
 addEventListener("error", ({ target }) => {
-  if (!target.matches?.("script[data-wasm]") || self.origin === "null") return;
+  if (target !== document.querySelector("script[data-wasm]") || self.origin === "null") return;
   const box = document.getElementById("panic");
   document.getElementById("page").replaceChildren();
   box.textContent = "Raftwerk did not load. Check your connection and reload the page. Raftwerk 没有加载成功。请检查网络后刷新页面。";

@@ -110,9 +110,9 @@ export class Opening {
   #sentence = element("p", { className: "sentence" });
   #picture = element("div", { className: "still" }, ...Array.from({ length: 5 }, () => element("i", {})));
   #status = element("span", {}, this.#text.loading);
-  #advice = element("span", { role: "status" });
+  #advice = element("span", {});
   #footer = element("p", { className: "status" }, this.#status, this.#advice);
-  #bar = element("progress", { ariaLabel: this.#text.loading });
+  #bar = element("progress", {});
   #screen = element("section", { className: "opening-screen" }, this.#heading, this.#sentence, this.#picture, this.#footer, this.#bar);
   #stallTimer = 0;
 
@@ -132,6 +132,8 @@ export class Opening {
     const entrance = entranceOf(parameters);
     const [heading, sentence] = this.#text.entrances[entrance];
     const homework = entrance === "homework" && parameters.get("title")?.replace(/\p{C}/gu, "").slice(0, TITLE_MAX);
+    this.#advice.setAttribute("role", "status");
+    this.#bar.setAttribute("aria-label", this.#text.loading);
     this.#heading.append(heading);
     this.#sentence.append(sentence);
     if (homework) this.#heading.after(element("h2", {}, homework));
@@ -155,7 +157,8 @@ export class Opening {
     const [lessons, sandbox, practice] = places;
     /** @type {Partial<Record<Entrance, Element>>} */
     const placeOf = { election: lessons, lesson: lessons, lecture: lessons, walkthrough: lessons, run: sandbox, table: sandbox, homework: practice, problem: practice };
-    for (const place of places) place.ariaCurrent = place === placeOf[entrance] ? "page" : null;
+    for (const place of places) place.removeAttribute("aria-current");
+    placeOf[entrance]?.setAttribute("aria-current", "page");
   }
 
   /**

@@ -69,6 +69,15 @@ test("D48 a browser without WebAssembly is told so", async () => {
   await it.done();
 });
 
+test("a browser that is too old is sent to the articles, in both languages", async () => {
+  const it = await open(browser, server.address, { real: true, before: (page) => page.addInitScript(() => { delete globalThis.DecompressionStream; }) });
+  await it.page.getByText("It needs Safari 16.4, Firefox 115, Chrome 109").waitFor();
+  const links = await it.page.getByRole("link").evaluateAll((all) => all.map((link) => link.getAttribute("href")));
+  assert.deepEqual(links, ["read/en/index.html", "read/zh/index.html"]);
+  assert.equal(await it.page.getByRole("button").count(), 0);
+  await it.done();
+});
+
 test("D50 without JavaScript the page says what it is, with its picture", async () => {
   const it = await open(browser, server.address, { real: true, javaScriptEnabled: false, before: () => {} });
   await it.page.getByText(/lets you watch a Raft cluster elect a leader.*Enable JavaScript/).waitFor();

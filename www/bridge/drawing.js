@@ -29,6 +29,7 @@ async function inlineFont([family, file]) {
 export async function loadStyles() {
   const rules = [...document.styleSheets]
     .filter(({ href }) => href?.startsWith(singleFile ? "blob:" : `${location.origin}/`))
+    .concat(CSS.supports("selector(:has(a))") ? [] : [...document.adoptedStyleSheets])
     .flatMap(({ cssRules }) => [...cssRules])
     .filter((rule) => !(rule instanceof CSSMediaRule));
   const sheet = new CSSStyleSheet();

@@ -187,10 +187,11 @@ addEventListener("DOMContentLoaded", async () => {
     await show(parsePage(page ?? "index.html"));
   } catch (error) {
     const lines = [
-      ["en", "Raftwerk could not start. This file is damaged, or this viewer cannot run it. Download it again and open it in a current browser."],
-      ["zh", "Raftwerk 无法启动：文件已损坏，或当前查看器无法运行它。请重新下载，并用新版浏览器打开。"],
+      ["en", "Raftwerk could not start. This file is damaged, or this viewer cannot run it. Download it again and open it in Safari 16.4, Firefox 115, Chrome 109 or later."],
+      ["zh", "Raftwerk 无法启动：文件已损坏，或当前查看器无法运行它。请重新下载，并用 Safari 16.4、Firefox 115、Chrome 109 或更新版本打开。"],
       ["en", String(error)],
     ];
-    document.body.replaceChildren(...lines.map(([lang, textContent]) => Object.assign(document.createElement("p"), { lang, textContent, role: "alert" })));
+    document.body.replaceChildren(...lines.map(([lang, textContent]) => Object.assign(document.createElement("p"), { lang, textContent })));
+    for (const line of document.body.children) line.setAttribute("role", "alert");
   }
 });

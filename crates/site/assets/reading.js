@@ -6,6 +6,7 @@ const answers = [...document.querySelectorAll("details")];
 
 function closeFigure() {
   for (const element of document.querySelectorAll("figure :is(iframe, button)")) element.remove();
+  for (const element of document.querySelectorAll(".running")) element.classList.remove("running");
 }
 
 /**
@@ -17,6 +18,7 @@ function runFigure(figure, link) {
   closeFigure();
   const frame = Object.assign(document.createElement("iframe"), { src: `${link.href}&embed`, title: document.title });
   figure.prepend(frame);
+  for (const element of [figure, figure.closest(".scene")]) element?.classList.add("running");
   link.after(closeButton.content.cloneNode(true));
   figure.querySelector("button")?.addEventListener("click", () => {
     closeFigure();

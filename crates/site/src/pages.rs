@@ -74,6 +74,7 @@ impl Site {
             language = escape(page.language),
             title = escape(page.title),
             description = escape(page.description),
+            class = if page.content.starts_with("<article") { "article" } else { "" },
             content = page.content,
             navigation_label = escape(page.navigation_label),
             navigation = page.navigation,

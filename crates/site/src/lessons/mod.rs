@@ -13,8 +13,12 @@ use crate::pages::{Page, description};
 use anyhow::Result;
 use content::{COURSE_SECTION, Content};
 use flate2::read::GzDecoder;
-use std::io::Read;
+use std::io::read_to_string;
 use std::path::Path;
+
+/// Safari draws an SVG image in the light theme even on a dark page, so a light figure needs its own background.
+const FIGURE_STYLE_END: &str =
+    ":root{background:#f7f4ec}@media (prefers-color-scheme:dark){:root{background:none}}</style>";
 
 impl Site {
     /// The content of each language whose story is among the files of the site.
@@ -31,8 +35,7 @@ impl Site {
             for name in content.figures.keys() {
                 let file =
                     fs_err::File::open(repository_root.join(format!("www/figures/{}/{name}.svgz", content.language)))?;
-                let mut svg = Vec::new();
-                GzDecoder::new(file).read_to_end(&mut svg)?;
+                let svg = read_to_string(GzDecoder::new(file))?.replace("</style>", FIGURE_STYLE_END).into_bytes();
                 self.files.insert(format!("read/{}/figures/{name}.svg", content.language), svg);
             }
         }

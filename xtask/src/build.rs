@@ -52,7 +52,8 @@ fn minify(site: &mut Site) -> Result<()> {
     site.write(&directory)?;
     let scripts_and_styles = site.files.keys().filter(|name| name.ends_with(".js") || name.ends_with(".css"));
     let options = ["--minify", "--allow-overwrite", "--log-level=warning", "--outbase=.", "--outdir=."];
-    run(npm_tool("esbuild")?.current_dir(&directory).args(scripts_and_styles).args(options))?;
+    let target = "--target=chrome109,firefox115,safari16.4";
+    run(npm_tool("esbuild")?.current_dir(&directory).args(scripts_and_styles).args(options).arg(target))?;
     *site = Site::read(&directory)?;
     Ok(())
 }

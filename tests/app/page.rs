@@ -159,6 +159,19 @@ fn reconnecting_each_isolated_node_heals_the_partition() {
 }
 
 #[test]
+fn each_side_that_a_node_can_join_has_its_own_key() {
+    let mut environment = Storage::default();
+    let mut page = elected(&mut environment);
+    for node in [1, 2].map(ReplicaId) {
+        let isolate = ClusterAction::CutOff { nodes: ReplicaSet::only(node), with_client: false };
+        page.update(Msg::Act(isolate), 0, &mut environment);
+    }
+    let rows = menu(page.session().expect("a run"), Selected::Node(ReplicaId(1))).expect("its menu").rows;
+    let keys: String = rows.iter().filter(|row| row.text.starts_with("Connect to")).map(|row| row.letter).collect();
+    assert_eq!(keys, "IJ");
+}
+
+#[test]
 fn a_run_too_large_for_a_link_does_not_replace_the_saved_run() {
     let mut environment = Storage::default();
     let before = moment(&elected(&mut environment));

@@ -62,6 +62,7 @@ fn branch_item(branch: &BranchView, &PanelContext { run, session, on_effect, .. 
 pub fn panel(context: &PanelContext<'_>) -> Html {
     let PanelContext { session, on_effect, .. } = *context;
     let other_protocol_name = wording::language().words(session.base().protocol.family().other()).protocol;
+    let on_redo = on_effect.reform(|_| Effect::Branches(BranchMsg::Redo));
     let on_compare = on_effect.reform(|_| Effect::Branches(BranchMsg::Compare(Some(ComparisonTarget::Protocol))));
     html! {
         <section aria-label={label!("panel-branches")}>
@@ -70,7 +71,9 @@ pub fn panel(context: &PanelContext<'_>) -> Html {
             <p class="note">{ label!("panel-branches-help") }</p>
             <ol class="futures">{ for session.branches().iter().map(|branch| branch_item(branch, context)) }</ol>
             if session.to_redo().is_some() {
-                <p class="do">{ button(label!("panel-redo"), "", BranchMsg::Redo, on_effect) }</p>
+                <p class="do">
+                    <Button onclick={on_redo}>{ label!("panel-redo") }</Button>
+                </p>
             }
             <p
                 class="do"

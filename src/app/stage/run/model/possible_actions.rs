@@ -13,8 +13,8 @@ use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
 use crate::sim::{FlightName, Sim};
 
-/// How many other sides of a partition a node is offered to join.
-const JOINS_MAX: usize = 2;
+/// A node is offered to join one other side of a partition for each of these keys.
+const JOIN_KEYS: [char; 2] = ['I', 'J'];
 
 fn offer(label_id: &str, shortcut: char, action: ClusterAction) -> Offer<ClusterAction> {
     Offer::with_key(label!(label_id), shortcut, action)
@@ -77,11 +77,11 @@ fn node_actions(session: &Session, node: ReplicaId) -> Vec<Offer<ClusterAction>>
         offers.push(offer("action-isolate", 'X', isolate));
     }
     // Each other side is named after its first node.
-    for side_member in
-        sides.iter().filter(|side| !side.contains(node)).filter_map(|side| side.iter().next()).take(JOINS_MAX)
+    for (side_member, key) in
+        sides.iter().filter(|side| !side.contains(node)).filter_map(|side| side.iter().next()).zip(JOIN_KEYS)
     {
         let text = wording::plain(session, &language().join(side_member));
-        offers.push(Offer::with_key(text, 'I', ClusterAction::Join { node, with: side_member }));
+        offers.push(Offer::with_key(text, key, ClusterAction::Join { node, with: side_member }));
     }
     let is_leader = replica.status().role == RoleKind::Leader;
     if is_leader && !sim.is_paused(node) {

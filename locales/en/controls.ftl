@@ -231,6 +231,7 @@ navigation-back = Back
 navigation-places = Sections
 navigation-places-at = Sections: { $place }
 settings-title = Settings
+settings-shortcuts = Single-character shortcuts
 settings-language = Language
 settings-language-missing = The language could not be loaded. Check your connection and select it again.
 navigation-help = Help

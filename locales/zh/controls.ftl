@@ -228,6 +228,7 @@ navigation-back = 返回
 navigation-places = 栏目
 navigation-places-at = 栏目：{ $place }
 settings-title = 设置
+settings-shortcuts = 单字符快捷键
 settings-language = 语言
 settings-language-missing = 无法加载该语言。请检查网络后重新选择。
 navigation-help = 帮助

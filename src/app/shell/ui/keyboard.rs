@@ -1,6 +1,7 @@
 //! Maps key presses to actions, unless the focused element handles the key itself.
 
 use super::message::RootMsg;
+use super::settings::has_character_shortcuts;
 use crate::app::common::ui::browser;
 use crate::app::panels::documents::model::history::Direction;
 use crate::app::shell::model::shortcuts::{Key, Shortcut};
@@ -70,6 +71,7 @@ fn recognise_key(event: &KeyboardEvent) -> Option<Key> {
     let (key, is_shifted) = (event.key(), event.shift_key());
     let playback_key = |msg: TimeMsg| Some(Key::Playback(msg));
     match key.as_str() {
+        _ if key.trim().len() == 1 && !has_character_shortcuts() => None,
         "?" => Some(Key::Help),
         "Enter" => Some(Key::Enter),
         "Escape" => Some(Key::Shortcut(Shortcut::Escape)),

@@ -1,7 +1,8 @@
-//! The *Settings* pop-up, with its switches for the theme, animation, presentation mode and the language.
+//! The *Settings* pop-up, with its switches for the theme, animation, presentation mode, shortcuts and the language.
 
+use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::model::preferences::{Choices, Preference, SystemOverride};
-use crate::app::common::ui::browser;
+use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::segmented_control;
 use crate::app::common::ui::languages::load_language;
@@ -10,6 +11,8 @@ use crate::label;
 use crate::text::{LanguageInfo, TONGUES};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
+
+const SHORTCUTS_STORAGE_KEY: &str = "shortcuts.1";
 
 /// Passes the theme and the presentation mode to the styles.
 pub fn apply(preferences: Choices) {
@@ -81,6 +84,29 @@ fn Languages(LanguagesProps { current_code, on_select }: &LanguagesProps) -> Htm
     }
 }
 
+/// Whether digits, letters and punctuation are shortcuts of the whole page. Speech input can type them by accident, so
+/// WCAG 2.1.4 requires a way to turn them off.
+pub(super) fn has_character_shortcuts() -> bool {
+    Browser.item(SHORTCUTS_STORAGE_KEY).is_none()
+}
+
+#[component]
+fn CharacterShortcuts() -> Html {
+    let rerender = use_force_update();
+    let on_select = Callback::from(move |is_on: bool| {
+        Browser.set_item(SHORTCUTS_STORAGE_KEY, (!is_on).then_some("off"));
+        rerender.force_update();
+    });
+    let options = [("page-off", false), ("page-on", true)]
+        .map(|(id, is_on)| (label!(id), is_on == has_character_shortcuts(), is_on));
+    html! {
+        <div class="field">
+            <p>{ label!("settings-shortcuts") }</p>
+            { segmented_control(label!("settings-shortcuts"), options, &on_select) }
+        </div>
+    }
+}
+
 pub fn settings(preferences: Choices, on_prefer: &Callback<Preference>, on_language: &Callback<&'static str>) -> Html {
     use SystemOverride::{No, System, Yes};
     let switch_field = |label_id: &str, options: &[(&str, bool, Preference)]| {
@@ -105,6 +131,7 @@ pub fn settings(preferences: Choices, on_prefer: &Callback<Preference>, on_langu
             { switch_field("page-motion", &motion_options) }
             { switch_field("navigation-presentation", &presentation_options) }
             <Languages current_code={selected_language().code} on_select={on_language.clone()} />
+            <CharacterShortcuts />
         </>
     }
 }

@@ -117,7 +117,7 @@ test("playback only adds rows to the steps, which hold still and are not announc
     before = now;
   }
   assert.match(before.join(), /won the election/);
-  assert.equal(await page.locator(":is([aria-live], [role=status]) .past-steps li, .past-steps [aria-live]").count(), 0);
+  assert.equal(await page.locator(":is([aria-live], [role=status], [data-announce]) .past-steps li, .past-steps :is([aria-live], [data-announce])").count(), 0);
 });
 
 test("a step that changes the address during a reload is kept", async (t) => {

@@ -32,7 +32,7 @@ test("the focus stays in the lesson", async (t) => {
   do {
     await page.keyboard.press("Enter");
     await until(page, "the next control", () => forward.or(giveUp).count());
-    assert.equal(await page.locator(".lesson:focus-within").count(), 1);
+    await page.locator(".lesson:focus-within").waitFor();
     await forward.or(giveUp).focus();
     await pass(page, 400);
   } while (await giveUp.count() === 0);

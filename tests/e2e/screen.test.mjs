@@ -211,11 +211,11 @@ test("D05 D52 B26 the headline speaks, politely, and heartbeats are silent", asy
   const it = await open(browser, server.address);
   const { page } = it;
   // Whoever steps hears the sentence about the step too; while time goes on, only the headline speaks.
-  const polite = page.locator("main [aria-live=polite]", { hasText: /./ });
+  const polite = page.locator("main :is([aria-live=polite], [data-announce=true])", { hasText: /./ });
   assert.equal(await polite.count(), 2);
   await page.evaluate(() => {
     globalThis.said = [];
-    const live = document.querySelector(".headline[aria-live]");
+    const live = document.querySelector(".headline[data-announce=true]");
     new MutationObserver(() => { if (globalThis.said.at(-1) !== live.textContent) globalThis.said.push(live.textContent); })
       .observe(live, { childList: true, characterData: true, subtree: true });
   });

@@ -170,6 +170,7 @@ test("by keyboard, the focus goes to each task, then to the way forward, and Ent
   const key = async (name) => {
     await page.keyboard.press(name);
     await pass(page, 350);
+    await page.locator("#page :focus").waitFor({ state: "attached" });
   };
   const hasFocus = async (selector) => await page.locator(`${selector}:focus`).count() > 0;
   const tabTo = async (selector, direction = "Tab") => {
@@ -181,7 +182,7 @@ test("by keyboard, the focus goes to each task, then to the way forward, and Ent
   await page.locator(".lesson").waitFor();
   for (const { id, activity } of chapters.slice(0, -1)) {
     for (let beat = 1; beat < text[id].says.length; beat += 1) await key("Enter");
-    if (text[id].asks && !activity.rematch) assert.ok(await hasFocus(".question h1"), id);
+    if (text[id].asks && !activity.rematch) await page.locator(".question h1:focus").waitFor();
     if (activity.attack) {
       await key("Enter");
       assert.equal(await page.locator(".question h1").textContent(), text[id].asks);
@@ -200,7 +201,7 @@ test("by keyboard, the focus goes to each task, then to the way forward, and Ent
       for (let beat = 0; beat < (text[id].trials?.[choice].shows.length ?? 1); beat += 1) await key("Enter");
     }
     if (activity.explore) await tabTo(".do > :first-child");
-    if (activity.attack || activity.repair) assert.ok(await hasFocus(".lesson .primary"), id);
+    if (activity.attack || activity.repair) await page.locator(".lesson .primary:focus").waitFor();
     await key("Enter");
   }
   await page.locator(".story-figure").waitFor();

@@ -1,5 +1,6 @@
 // Connects the running page to the browser features that are driven from JavaScript.
 
+import { connectAccessibility } from "./accessibility.js";
 import { singleFile } from "./assets.js";
 import { connectDownloads } from "./download.js";
 import { connectHost } from "./embed.js";
@@ -21,6 +22,7 @@ export function connect(program) {
   const root = /** @type {Element} */ (document.getElementById("page"));
   tolerateTranslation(root);
   guardLessonInput(root);
+  connectAccessibility(root);
   connectDownloads();
   connectForms();
   connectLogs();

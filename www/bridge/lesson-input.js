@@ -1,5 +1,4 @@
-// A lesson replaces its controls at every step. This module drops a repeated press that was meant for the previous controls,
-// and keeps the keyboard focus in the lesson.
+// A lesson replaces its controls at every step. This module drops a repeated press that was meant for the previous controls.
 
 const SETTLE_MS = 300;
 /** The usual limit of operating systems for a double click. */
@@ -23,20 +22,6 @@ function drop(event) {
   event.stopImmediatePropagation();
 }
 
-/**
- * Focuses the lesson, or the text that replaced it, if the focused control was removed or disabled. In the story, the
- * focus goes to the task or the way forward, and leaves the picture when an attempt has ended.
- * @param {Element} root
- */
-function recoverFocus(root) {
-  const hasEnded = root.querySelector(".story .feedback") && document.activeElement?.closest(".stage");
-  const selectors = [".story .lesson:has(.feedback) .primary", ".story .question h1", ".story .lesson .primary", ".lesson", ".words .headline"];
-  const target = selectors.map((selector) => root.querySelector(selector)).find(Boolean);
-  if (!(target instanceof HTMLElement) || !(hasEnded || document.activeElement?.matches("body, :disabled"))) return;
-  if (!target.matches("button, a")) target.tabIndex = -1;
-  target.focus({ preventScroll: true });
-}
-
 /** @param {Element} root The element that Yew renders into. */
 export function guardLessonInput(root) {
   let controls = describeControls(root);
@@ -48,9 +33,7 @@ export function guardLessonInput(root) {
   new MutationObserver(() => {
     const previous = controls;
     controls = describeControls(root);
-    if (previous === controls || !previous) return;
-    changedAt = performance.now();
-    if (lastKeyTarget && document.hasFocus()) recoverFocus(root);
+    if (previous && previous !== controls) changedAt = performance.now();
   }).observe(root, { subtree: true, childList: true, attributeFilter: ["class", "value"] });
 
   addEventListener("click", (event) => {

@@ -70,7 +70,11 @@ pub fn CopyButton(CopyButtonProps { label, text, last_copied_text, kind }: &Copy
     html! {
         <>
             <Button kind={*kind} onclick={on_copy}>
-                { if **last_copied_text == *text { label!("page-copied").into() } else { label.clone() } }
+                if **last_copied_text == *text {
+                    <span data-announce="true">{ label!("page-copied") }</span>
+                } else {
+                    { label.clone() }
+                }
             </Button>
             { local_link_warning(text) }
             if *failure_count > 0 {

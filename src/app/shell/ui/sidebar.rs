@@ -203,7 +203,7 @@ pub fn sidebar(
                         { author_bar(&page.author, &page.lesson_tracker.units, can_add_step, &on_author_msg) }
                     }
                     { content }
-                    <p class="quotation spoken" aria-live="polite">{ quotation }</p>
+                    <p class="quotation spoken" data-announce="true">{ quotation }</p>
                     if let Some((card, context)) = inspection.zip(callbacks.panel_context(page)) {
                         { with_form(page, callbacks, inspector::ui::card::inspector(card, &context)) }
                     }

@@ -76,8 +76,8 @@ fn beat_sentences(
     let sentence_html = |text| render_sentence(text, context.session.names(), context.on_sentence);
     html! {
         <div class="beats">
-            <ol aria-live="off">{ for earlier_sentences.iter().map(|text| html! { <li>{ text.clone() }</li> }) }</ol>
-            <p class="says" aria-atomic="true">
+            <ol>{ for earlier_sentences.iter().map(|text| html! { <li>{ text.clone() }</li> }) }</ol>
+            <p class="says">
                 { sentence_html(text_before) }
                 if !highlighted_phrase.is_empty() {
                     <mark>{ highlighted_phrase.clone() }</mark>
@@ -115,9 +115,9 @@ pub fn show_card(
     let class = classes!("lesson", card.is_walkthrough.then_some("walkthrough"), hides_prose.then_some("prose-hidden"));
     let has_heading = card.answered_question.is_some() || card.question.is_some() || !card.headline.is_empty();
     html! {
-        <section {class} aria-label={name}>
+        <section {class} tabindex="-1" aria-label={name}>
             if let Some((index, count)) = card.progress {
-                <@{if card.is_walkthrough || !has_heading { "h1" } else { "p" }} class="title">
+                <@{if card.is_walkthrough || !has_heading { "h1" } else { "p" }} class="title" tabindex="-1">
                     { card.lesson_number.map(|number| format!("{number}. ")) }
                     { title.clone() }
                     { " · " }
@@ -146,10 +146,12 @@ pub fn show_card(
                     <p class="note skipped">{ skipped_note.clone() }</p>
                 }
                 if let Some(premise) = &card.premise {
-                    <p class="says premise">{ label!("challenge-premise", text = premise.clone()) }</p>
+                    <p class="says premise" data-announce="true">
+                        { label!("challenge-premise", text = premise.clone()) }
+                    </p>
                 }
                 <div
-                    aria-live="polite"
+                    data-announce="true"
                 >
                     if let Some(note) = &card.note {
                         <p class="says">{ note.clone() }</p>
@@ -159,13 +161,13 @@ pub fn show_card(
                     >
                         if let Some(question) = card.answered_question.clone() {
                             if card.headline.is_empty() {
-                                <h1 class="headline answered">{ question }</h1>
+                                <h1 class="headline answered" tabindex="-1">{ question }</h1>
                             } else {
                                 <p class="asked">{ question }</p>
                             }
                         }
                         if !card.headline.is_empty() {
-                            <h1 class="headline">{ card.headline.clone() }</h1>
+                            <h1 class="headline" tabindex="-1">{ card.headline.clone() }</h1>
                         }
                         if let Some(reason) = &card.correction {
                             <p class="says mistake">{ reason.clone() }</p>
@@ -196,9 +198,9 @@ pub fn show_card(
                     }
                 </div>
             </div>
-            <div class="question" aria-live="polite">
+            <div class="question" data-announce="true">
                 if let Some(question) = &card.question {
-                    <h1 class="headline">{ question.clone() }</h1>
+                    <h1 class="headline" tabindex="-1">{ question.clone() }</h1>
                     if let Some(instruction) = &card.instruction {
                         <p class="request">{ instruction.clone() }</p>
                     }

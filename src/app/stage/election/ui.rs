@@ -27,8 +27,8 @@ pub fn panel(&PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Htm
         <>
             <div class="election-text">
                 <p class="title">{ label!("welcome-election") }</p>
-                <h1 class="headline" tabindex="-1" aria-live="polite">{ headline }</h1>
-                <p class="says" aria-live="polite">
+                <h1 class="headline" tabindex="-1" data-announce="true">{ headline }</h1>
+                <p class="says" data-announce="true">
                     { explanation }
                     { " " }
                     if let Some(instruction) = instruction {

@@ -44,7 +44,7 @@ fn rules(run: RunContext<'_>, story_place: StoryPlace<'_>) -> Html {
     };
     html! {
         <section class="story-rules" aria-label={label!("story-protocol")}>
-            <div aria-live="polite">
+            <div data-announce="true">
                 if let Some(rule) = new_rules.first() {
                     <p>
                         <mark>{ label!("story-new-rule", number = earlier_rules.len() + 1, rule = rule.text) }</mark>

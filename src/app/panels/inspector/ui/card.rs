@@ -119,7 +119,7 @@ pub fn inspector(
                 onkeydown={on_key_down(inspection, on_effect)}
             >
                 <div class="inspector-bar">
-                    <h2 id="inspector-title" aria-live={inspection.is_selected.then_some("polite")}>
+                    <h2 id="inspector-title" data-announce={inspection.is_selected.then_some("true")}>
                         { inspection.title.clone() }
                     </h2>
                     if let Some(viewpoint_offer) = &inspection.viewpoint_offer {
@@ -141,7 +141,7 @@ pub fn inspector(
                 </div>
                 { inspection.event.as_ref().map(comparison_table).unwrap_or_default() }
                 if inspection.is_selected {
-                    <p class="effect" aria-live={if run.is_moving { "off" } else { "polite" }}>
+                    <p class="effect" data-announce={(!run.is_moving).to_string()}>
                         if let Some(event) = &inspection.event {
                             { reaction_text(event, session.names()) }
                         }

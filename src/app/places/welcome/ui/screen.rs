@@ -71,7 +71,7 @@ pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election }: &We
     html! {
         <>
             <section class="welcome-text">
-                <h1>{ label!("welcome-title") }</h1>
+                <h1 tabindex="-1">{ label!("welcome-title") }</h1>
                 <p>{ label!("welcome-about") }</p>
                 <Button kind={ButtonKind::Primary} size={ButtonSize::Large} href={address::of_lesson(story::TOUR)}>
                     { label!("tour-title") }

@@ -1,8 +1,8 @@
 //! Moves the keyboard focus to what a message has opened, or back from what it has closed. The target often does not
 //! exist yet, so [`Root::send`] only notes it, and it is focused after the next render.
 //!
-//! `page.look` holds the open panel (the overlay) and the selection. `.by-hand` is the screen of the manual election,
-//! where the user delivers a Raft message by selecting its arrow.
+//! `page.look` holds the open panel (the overlay) and the selection. If the focused element disappears and no rule
+//! here applies, `www/bridge/focus.js` finds its successor.
 
 use super::Root;
 use crate::app::common::model::route::Screen;
@@ -17,22 +17,32 @@ use crate::app::places::practice::ui::screen::FEEDBACK_SELECTOR;
 use crate::app::places::what_if::model::state::WhatIfMsg;
 use crate::app::shell::model::app::AppMsg;
 use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::ui::history::is_framed;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::run::model::effect::{Effect, Redraw};
 use crate::app::stage::run::model::view_state::Overlay;
-use gloo_utils::window;
+use gloo_utils::{document, window};
 
 /// The selector of the glossary term or the rule to which a search result has led.
 const SEARCH_TARGET: &str = ".search-target";
+/// The selector of the heading of any screen.
+pub(super) const HEADING: &str = "h1, [role=heading]";
 
 impl Root {
+    /// A value that changes with the screen. The stage counts as one screen, whatever it shows.
+    fn screen_identity(&self) -> impl PartialEq + use<> {
+        let practice_page = self.app.place_states().practice_page.clone();
+        (self.app.page().screen(), practice_page, self.app.awaits_lesson())
+    }
+
     /// Gives the model a message of the user's, and moves the focus accordingly.
     pub(super) fn send(&mut self, msg: impl Into<AppMsg>) -> Redraw {
         let (msg, page) = (msg.into(), self.app.page());
-        let (overlay_before, screen_before) = (page.look.overlay(), page.screen());
-        let practice_before = self.app.place_states().practice_page.clone();
+        let (overlay_before, screen_before) = (page.look.overlay(), self.screen_identity());
         let target_selector = self.focus_after(&msg);
-        let (is_closing, is_link) = (msg.is_closing(), matches!(msg, AppMsg::FollowLink(_)));
+        let is_closing = msg.is_closing();
+        let is_navigation =
+            matches!(msg, AppMsg::FollowLink(_) | AppMsg::LinkPasted(_) | AppMsg::Go(_) | AppMsg::HistoryMoved(_));
         let selection_before @ (subject, _) = (page.look.subject(), page.look.inspected_event());
         // When the inspector closes, only a keyboard user gets the focus back on its node. For a mouse user nothing is
         // focused, so that Space starts playback.
@@ -41,14 +51,15 @@ impl Root {
         let was_in_tabs = matches!(msg, AppMsg::Page(PageMsg::Effect(Effect::Protocol(_))))
             && browser::has_element(".panel-tabs :focus");
         let is_action = matches!(msg, AppMsg::Page(PageMsg::Effect(Effect::Perform(_))));
-        self.had_arrow_focus |= browser::has_element(".by-hand .message:focus");
         let redraw = self.dispatch(msg);
 
         let page = self.app.page();
         // The rules go from general to specific, and each overrides those before it. A new screen starts at its top.
-        let is_new_screen = page.screen() != screen_before || self.app.place_states().practice_page != practice_before;
-        if is_new_screen || is_link || target_selector == Some("h1") {
-            (self.popup, self.pending_focus) = (None, Some(".screen h1, .by-hand h1, .log-replay .headline[tabindex]"));
+        if self.screen_identity() != screen_before || is_navigation || target_selector == Some("h1") {
+            // A screen that closes returns the focus to its button, and a frame leaves the focus with its host.
+            let returns_to_run = is_closing && page.screen().is_none();
+            let is_focus_in_host = is_framed() && document().has_focus() != Ok(true);
+            (self.popup, self.pending_focus) = (None, (!returns_to_run && !is_focus_in_host).then_some(HEADING));
             window().scroll_to_with_x_and_y(0.0, 0.0);
         }
         if page.look.has_selection() {
@@ -130,15 +141,6 @@ impl Root {
             && let Some(node) = self.main_viewport.motion.node_refs(index).node.cast::<web_sys::Element>()
         {
             browser::focus(&node);
-        }
-    }
-
-    /// Passes the focus from a delivered arrow to a response, or else to a request, or else to a node.
-    pub(super) fn focus_next_arrow() {
-        for selector in [".stage .message.answer", ".stage .message", ".stage .node"] {
-            if !browser::has_focus() {
-                browser::focus_first(selector);
-            }
         }
     }
 

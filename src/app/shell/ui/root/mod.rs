@@ -111,8 +111,6 @@ pub struct Root {
     closed_selection: Option<Selected>,
     /// The panel that the user has just closed.
     closed_panel: Option<Overlay>,
-    /// Whether an arrow had the focus, and may be gone after the next render.
-    had_arrow_focus: bool,
     popup: Option<Popup>,
     is_loading_lessons: bool,
     /// Starts the next slice of grading an assignment's results.
@@ -158,10 +156,9 @@ impl Component for Root {
             requested_frame: None,
             last_frame_ms: None,
             is_in_frame: false,
-            pending_focus: None,
+            pending_focus: (!history::is_framed() && !browser::is_embedded()).then_some(focus::HEADING),
             closed_selection: None,
             closed_panel: None,
-            had_arrow_focus: false,
             popup: None,
             is_loading_lessons: false,
             grading_timer: None,
@@ -236,9 +233,6 @@ impl Component for Root {
         }
         if let Some(closed_selection) = self.closed_selection.take() {
             self.focus_deselected(closed_selection);
-        }
-        if std::mem::take(&mut self.had_arrow_focus) {
-            Self::focus_next_arrow();
         }
         if let Some(overlay) = self.closed_panel.take() {
             Self::focus_opener(overlay);

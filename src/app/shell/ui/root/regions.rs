@@ -71,8 +71,8 @@ impl Root {
         let menu = source
             .menu()
             .map(|menu| Annotation { foreground: action_menu(&menu, layout, on_effect), ..Annotation::default() });
-        let client_descriptions =
-            self.main_viewport.clients.iter().map(|client| html! { <p>{ client.description() }</p> });
+        let clients_with_receipts = self.main_viewport.clients.iter().filter(|client| !client.receipts.is_empty());
+        let client_descriptions = clients_with_receipts.map(|client| html! { <p>{ client.description() }</p> });
         let compared_table = table_width_rem.and_then(|width_rem| source.compared_table(width_rem));
 
         html! {
@@ -96,7 +96,7 @@ impl Root {
                     on_press={self.callbacks.cluster_input.clone()}
                 />
                 if !self.main_viewport.clients.is_empty() {
-                    <div class="spoken receipts" aria-live="polite">{ for client_descriptions }</div>
+                    <div class="spoken receipts" data-announce="true">{ for client_descriptions }</div>
                 }
                 { comparison::current_heading(run) }
                 { comparison::compared_run_view(

@@ -49,7 +49,9 @@ impl Root {
             return html! {
                 <main key={language().code()} class="page">
                     { self.header() }
-                    <p class="words" role="status">{ crate::label!("lessons-loading") }</p>
+                    <p class="words" role="heading" aria-level="1" tabindex="-1">
+                        { crate::label!("lessons-loading") }
+                    </p>
                 </main>
             };
         }

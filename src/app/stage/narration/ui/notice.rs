@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 pub fn notice(text: String, button_label: Option<&'static str>, on_click: &Callback<()>) -> Html {
     html! {
-        <p class="notice" role="status">
+        <p class="notice" data-announce="true">
             { text }
             if let Some(button_label) = button_label {
                 { " " }

@@ -76,7 +76,8 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
             <p class={classes!("title", props.has_question.then_some("asked"))}>{ props.title.clone() }</p>
             <h1
                 class={classes!("headline", violation_step.map(|_| "alarm"), is_headline_long.then_some("long"))}
-                aria-live="polite"
+                tabindex="-1"
+                data-announce="true"
             >
                 { render(&narration.headline) }
             </h1>
@@ -88,18 +89,18 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 </p>
             }
             if props.is_line_replaced {
-                <p class="says" aria-live="polite" />
+                <p class="says" />
             } else if narration.brief.is_empty() {
-                <p class="says" aria-live={if *has_callout { "off" } else { "polite" }}>{ render(&narration.full) }</p>
+                <p class="says" data-announce={(!has_callout).to_string()}>{ render(&narration.full) }</p>
             } else {
                 // During playback, a screen reader announces only the headline.
-                <p class="says" aria-live={if *is_playing { "off" } else { "polite" }}>{ render(&narration.brief) }</p>
+                <p class="says" data-announce={(!is_playing).to_string()}>{ render(&narration.brief) }</p>
             }
             if let Some(repeated_outcome_summary) = &props.repeated_outcome_summary {
                 <p class="says repeats">{ render(repeated_outcome_summary) }</p>
             }
             if let Some(glossary_definition) = &props.glossary_definition {
-                <p class="note" role="status">{ glossary_definition.clone() }</p>
+                <p class="note" data-announce="true">{ glossary_definition.clone() }</p>
             }
             <p class="do">
                 if props.is_at_start {

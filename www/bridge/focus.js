@@ -1,0 +1,86 @@
+// Passes the focus on when its element is removed, hidden or disabled. Otherwise it would fall to the body, and users of a
+// keyboard or a screen reader would lose their place. Deliberate moves are in `src/app/shell/ui/root/focus.rs`.
+
+const FOCUSABLE = ":is(a[href], button, input, select, textarea, summary, [tabindex]):not(:disabled)";
+const CONTROL = "a, button, input, select, summary, [role=button]";
+/**
+ * Each row is a region that has lost the focus, followed by its successors in order of preference. Only the story passes
+ * the focus to a button of the lesson, because a repeated Enter could otherwise reveal an answer.
+ */
+const SUCCESSORS = [
+  [".story", ".story .question h1", ".story .lesson .primary"],
+  [".stage", ".stage .message.answer[tabindex='0']", ".stage .message[tabindex='0']", ".stage .node"],
+  [".past-steps", ".past-steps [tabindex='0']"],
+  [".toolbar", ".toolbar button"],
+  [".playback", ".playback button"],
+];
+
+/** @type {Element[]} The focused element and its ancestors, which it no longer knows once it is removed. */
+let path = [];
+let wasRemoved = false;
+let usesKeyboard = false;
+let hadFeedback = false;
+
+/** @param {Element} element */
+export const isShown = (element) => element.getClientRects().length > 0 && getComputedStyle(element).visibility === "visible";
+
+/**
+ * Focuses the first element that can take the focus. After a click, that is never a control, so Space still starts playback.
+ * @param {Element[]} candidates
+ */
+function focusFirst(candidates) {
+  for (const candidate of candidates.filter((it) => it.matches(FOCUSABLE) && (usesKeyboard || !it.matches(CONTROL)))) {
+    /** @type {HTMLElement} */ (candidate).focus({ preventScroll: true });
+    if (document.activeElement === candidate) return;
+  }
+}
+
+/** @param {Element} root The element that Yew renders into. */
+export function recoverFocus(root) {
+  const all = (/** @type {string} */ selector) => [...root.querySelectorAll(selector)];
+  const [focused, ...ancestors] = path;
+  // When an attempt in the story ends, the focus leaves the picture for the way forward.
+  const hasFeedback = root.querySelector(".story .feedback") !== null;
+  const hasAttemptEnded = usesKeyboard && hasFeedback && !hadFeedback && focused?.closest(".stage");
+  hadFeedback = hasFeedback;
+  // A frame never takes the focus from its host.
+  if (!focused || (window !== top && !document.hasFocus())) return;
+  const isUsable = focused.matches(FOCUSABLE) && isShown(focused);
+  if (isUsable && !hasAttemptEnded) {
+    if (document.activeElement === focused) return;
+    // Yew reorders elements by inserting them again, which takes their focus. A click beside them takes it on purpose.
+    if (wasRemoved) focusFirst([focused]);
+    else path = [];
+    return;
+  }
+  const selectors = SUCCESSORS.flatMap(([region, ...successors]) => ancestors.some((it) => it.matches(region)) ? successors : []);
+  focusFirst([
+    ...hasFeedback ? all(".lesson .primary") : [],
+    ...selectors.flatMap(all),
+    ...ancestors.flatMap((it) => [it, ...it.querySelectorAll("h1, h2")]),
+    ...all(FOCUSABLE),
+  ]);
+}
+
+/**
+ * @param {Element} root
+ * @param {() => void} onChange Called when the content, the focus or the window's size has changed.
+ */
+export function watchPage(root, onChange) {
+  new MutationObserver((records) => {
+    wasRemoved ||= document.activeElement !== path[0] && records.some((it) => [...it.removedNodes].some((node) => node.contains(path[0] ?? null)));
+    onChange();
+  }).observe(root, { subtree: true, childList: true, characterData: true, attributeFilter: ["class", "disabled", "tabindex"] });
+  const remember = () => {
+    path = [];
+    wasRemoved = false;
+    for (let it = document.activeElement; it && it !== document.body; it = it.parentElement) path.push(it);
+    if (path.length > 0) path.push(root);
+    onChange();
+  };
+  addEventListener("focusin", remember);
+  for (const type of ["focusout", "resize"]) addEventListener(type, onChange);
+  addEventListener("keydown", () => { usesKeyboard = true; }, true);
+  addEventListener("pointerdown", () => { usesKeyboard = false; }, true);
+  remember();
+}

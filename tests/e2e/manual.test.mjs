@@ -40,6 +40,13 @@ test("each page has its own title and description, and is small and outside the 
   assert.doesNotMatch(read("offline.js"), /manual\/|read\/|reading\.css|raftwerk\.html/);
 });
 
+test("the articles and their figures have the page's colours", () => {
+  const palette = read("../../www/styles/common.css", import.meta.url);
+  const colours = (css, name) => css.match(new RegExp(`--${name}:[^;]+`, "g")).join().match(/#\w+/g);
+  for (const name of ["paper", "sheet", "ink", "soft", "line"]) assert.deepEqual(colours(read("reading.css"), name), colours(palette, name));
+  assert.ok(read("read/en/figures/who-leads-1.svg").includes(`background:${colours(palette, "paper")[0]}`));
+});
+
 test("the manual has no script, and a lesson only the one that runs its figures [quick]", () => {
   for (const name of readingPages) {
     const isLesson = name.startsWith("read/") && !name.endsWith("/index.html");

@@ -50,6 +50,9 @@ jobs:
       - run: rustup toolchain install 1.95 --profile minimal --component clippy,rustfmt --target wasm32-unknown-unknown
       # Firefox does not start as root if another user owns the home directory.
       - run: HOME=/root cargo xtask ${{ matrix.task }}
+      - name: The audit, the architecture and the package's golden results, which the quick tier omits
+        if: matrix.task == 'test'
+        run: cargo xtask test native && cargo xtask test e2e golden
 
   readme:
     name: The README's commands on ${{ matrix.os }}

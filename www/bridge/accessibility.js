@@ -7,6 +7,7 @@ import { recoverFocus, watchPage } from "./focus.js";
 export function connectAccessibility(root) {
   const announce = createAnnouncer(root);
   const update = () => {
+    if (root.hasAttribute("data-focus-pending")) return;
     recoverFocus(root);
     announce();
   };

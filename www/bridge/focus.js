@@ -70,7 +70,7 @@ export function watchPage(root, onChange) {
   new MutationObserver((records) => {
     wasRemoved ||= document.activeElement !== path[0] && records.some((it) => [...it.removedNodes].some((node) => node.contains(path[0] ?? null)));
     onChange();
-  }).observe(root, { subtree: true, childList: true, characterData: true, attributeFilter: ["class", "disabled", "tabindex"] });
+  }).observe(root, { subtree: true, childList: true, characterData: true, attributeFilter: ["class", "disabled", "tabindex", "data-focus-pending"] });
   const remember = () => {
     path = [];
     wasRemoved = false;

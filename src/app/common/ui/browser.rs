@@ -222,6 +222,13 @@ pub fn focus_first(selectors: &str) {
     }
 }
 
+/// Makes `www/bridge/accessibility.js` wait. After a slow render, Yew pauses before the focus can be moved.
+pub fn set_focus_pending(is_pending: bool) {
+    if let Some(root) = document().get_element_by_id("page") {
+        let _ = root.toggle_attribute_with_force("data-focus-pending", is_pending);
+    }
+}
+
 /// Whether an element other than the body has the focus.
 pub fn has_focus() -> bool {
     document().active_element().is_some_and(|element| element.tag_name() != "BODY")

@@ -4,7 +4,7 @@
 //! `page.look` holds the open panel (the overlay) and the selection. If the focused element disappears and no rule
 //! here applies, `www/bridge/focus.js` finds its successor.
 
-use super::Root;
+use super::{HEADING, Root};
 use crate::app::common::model::route::Screen;
 use crate::app::common::ui::browser;
 use crate::app::panels::walkthrough::model::chapters::ChapterMsg;
@@ -25,8 +25,6 @@ use gloo_utils::{document, window};
 
 /// The selector of the glossary term or the rule to which a search result has led.
 const SEARCH_TARGET: &str = ".search-target";
-/// The selector of the heading of any screen.
-pub(super) const HEADING: &str = "h1, [role=heading]";
 
 impl Root {
     /// A value that changes with the screen. The stage counts as one screen, whatever it shows.

@@ -52,6 +52,8 @@ use yew::prelude::*;
 const GRADING_SLICE_MS: f64 = 30.0;
 /// The same for a hidden tab, which may get only one timer per second.
 const HIDDEN_GRADING_SLICE_MS: f64 = 1_000.0;
+/// The selector of the heading of any screen.
+const HEADING: &str = "h1, [role=heading]";
 
 thread_local! {
     /// The model, between the startup task that creates it and the one that renders it.
@@ -156,7 +158,7 @@ impl Component for Root {
             requested_frame: None,
             last_frame_ms: None,
             is_in_frame: false,
-            pending_focus: (!history::is_framed() && !browser::is_embedded()).then_some(focus::HEADING),
+            pending_focus: (!history::is_framed() && !browser::is_embedded()).then_some(HEADING),
             closed_selection: None,
             closed_panel: None,
             popup: None,
@@ -223,6 +225,9 @@ impl Component for Root {
     }
 
     fn view(&self, _: &Context<Self>) -> Html {
+        if self.pending_focus.is_some() {
+            browser::set_focus_pending(true);
+        }
         let show_progress = |percent| report::progress_bar(percent, &self.callbacks.page.reform(PageMsg::CheckLogs));
         html! { <>{ self.app.page().import_percent.map(show_progress).unwrap_or_default() }{ self.content() }</> }
     }
@@ -231,6 +236,7 @@ impl Component for Root {
         if let Some(selector) = self.pending_focus.take() {
             browser::focus_first(selector);
         }
+        browser::set_focus_pending(false);
         if let Some(closed_selection) = self.closed_selection.take() {
             self.focus_deselected(closed_selection);
         }

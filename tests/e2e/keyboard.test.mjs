@@ -95,3 +95,11 @@ test("single-character shortcuts can be turned off, and the other keys still wor
   for (const key of ["2", "?"]) await press(page, key, ".header .settings");
   await press(page, "ArrowRight", ".header .settings", /is a candidate/);
 });
+
+test("a scrolling element keeps the focus that the browser gives it", async (t) => {
+  const page = await visit(t, "?election", { real: true });
+  const text = page.locator(".by-hand .says");
+  await text.evaluate((it) => Object.assign(it.style, { minHeight: 0, height: "1em", overflow: "auto" }));
+  for (const key of ["Tab", "Shift"]) await page.keyboard.press(key);
+  assert.ok(await text.evaluate((it) => it.matches(":focus")));
+});

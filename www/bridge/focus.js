@@ -45,7 +45,8 @@ export function recoverFocus(root) {
   hadFeedback = hasFeedback;
   // A frame never takes the focus from its host.
   if (!focused || (window !== top && !document.hasFocus())) return;
-  const isUsable = focused.matches(FOCUSABLE) && isShown(focused);
+  // Browsers also give the focus to a scrolling element that has no `tabindex`.
+  const isUsable = focused.matches(`${FOCUSABLE}, :focus:not(:disabled)`) && isShown(focused);
   if (isUsable && !hasAttemptEnded) {
     if (document.activeElement === focused) return;
     // Yew reorders elements by inserting them again, which takes their focus. A click beside them takes it on purpose.

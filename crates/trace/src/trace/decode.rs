@@ -28,7 +28,7 @@ pub(super) struct Lines<'a> {
     utf16_decoder: Option<DecodeCodeUnit>,
     /// A high surrogate whose partner is in the next chunk.
     pending_surrogate: Option<u16>,
-    /// Whether a chunk has looked like GBK. A single line can be too short to tell.
+    /// Whether the latest chunk with more than ASCII looked like GBK. A single line can be too short to tell.
     is_gbk: bool,
     /// Text, with UTF-16 converted to UTF-8. Everything before `line_start` has already been returned.
     buffer: Vec<u8>,
@@ -98,7 +98,9 @@ impl<'a> Lines<'a> {
         let Some(decode) = self.utf16_decoder else {
             // A chunk can start in the middle of a character, but a line cannot.
             let line_start = if self.buffer.is_empty() { Some(0) } else { memchr::memchr2(b'\n', b'\r', bytes) };
-            self.is_gbk = self.is_gbk || line_start.is_some_and(|start| guess(&bytes[start..]) == GBK);
+            if let Some(lines) = line_start.map(|start| &bytes[start..]).filter(|lines| !lines.is_ascii()) {
+                self.is_gbk = guess(lines) == GBK;
+            }
             return self.buffer.extend_from_slice(bytes);
         };
         let new_units = bytes.as_chunks().0.iter().copied().map(decode);

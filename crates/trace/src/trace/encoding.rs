@@ -1,5 +1,5 @@
 //! Guesses the encoding of a file. Windows programs save "ANSI" text without a label: as Windows-1252 in Western
-//! countries, and as GBK in China. Valid UTF-8 is always taken as such, although a word or two of GBK can pass for it.
+//! countries, and as GBK in China. A file of valid UTF-8 is taken as such, although a word of GBK can pass for it.
 //!
 //! `www/bridge/text.js` applies the same rules with the browser's decoders, which keeps their tables out of the page.
 

@@ -1,9 +1,10 @@
-// Records what a released page stores and shares during the story, Play a node, assignments and a lecture, and the markup
-// that holds the link in its saved HTML files. See "Recorded results" in docs/reference/promises.md.
+// Records what a released page stores and shares during the story, a lesson's answer, an election by hand, Play a node,
+// assignments and a lecture, and the markup that holds the link in its saved HTML files.
+// See "Recorded results" in docs/reference/promises.md.
 
 import { readFileSync } from "node:fs";
 import { submit, wrong } from "../e2e/answer.mjs";
-import { act, ask, button, forceTimeout, launch, menu, moment, open, serve, stepEvent } from "../e2e/browser.mjs";
+import { act, ask, button, forceTimeout, launch, menu, moment, node, open, serve, skipBeats, stepEvent } from "../e2e/browser.mjs";
 import { grade } from "../e2e/grading.mjs";
 import { SITE, START_TAG, golden, record, storageOf } from "../e2e/recordings.mjs";
 import { download } from "../e2e/visitor.mjs";
@@ -16,7 +17,7 @@ const [server, browser] = [await serve(directory), await launch()];
 const files = {};
 
 /**
- * Does some work in a new browser profile, and adds the URL and the storage that a reload then finds to its result.
+ * Does some work in a new browser profile, and adds the history entry and the storage after a reload to its result.
  * @param {string} url
  * @param {(page: Page) => Promise<object | void>} work
  */
@@ -24,9 +25,9 @@ async function visit(url, work) {
   const { page, done } = await open(browser, new URL(url, server.address).href, { real: true, lessons: true });
   const result = await work(page);
   await page.reload();
-  const state = { url: page.url(), storage: await storageOf(page) };
+  const entry = { url: page.url(), state: await page.evaluate(() => history.state), storage: await storageOf(page) };
   await done();
-  return { ...result, ...state };
+  return { ...result, ...entry };
 }
 
 /**
@@ -158,6 +159,24 @@ async function beginGoal(page) {
   return { moment: await moment(page) };
 }
 
+/**
+ * Times out two nodes and delivers two of their requests.
+ * @param {Page} page
+ */
+async function contestElection(page) {
+  for (const id of [2, 4]) await node(page, id).click();
+  for (let step = 0; step < 2; step += 1) await page.locator(".election-buttons .primary").click();
+  await button(page, "Share").click();
+  return { link: await page.locator("#link").inputValue(), moment: await moment(page) };
+}
+
+/** @param {Page} page */
+async function beginAnswer(page) {
+  await skipBeats(page);
+  await button(page, "Just show me").click();
+  await page.waitForFunction(() => sessionStorage.getItem("raftwerk.answer-beat.1"));
+}
+
 try {
   await visit("?view=simple", shareRun);
   const visits = {
@@ -166,6 +185,8 @@ try {
     assignments: [await setHomework(false), await setHomework(true)],
     author: await visit("?view=simple", writeLecture),
     lecture: await visit(files.lecture.link.replace("#", "?step=2#"), beginGoal),
+    election: await visit("?election", contestElection),
+    answer: await visit("?lesson=joint-consensus&chapter=4", beginAnswer),
     files,
   };
   record(`visits-${version}`, JSON.parse(JSON.stringify(visits).replaceAll(server.address, SITE)));

@@ -17,7 +17,7 @@ use crate::lesson::{Course, Stage, StudentResponse};
 use crate::raft::ReplicaId;
 use serde_json::{Value, json};
 
-const VERSIONS: [&str; 3] = ["1.4", "1.5", "1.6"];
+const VERSIONS: [&str; 4] = ["1.4", "1.5", "1.6", "1.7"];
 
 fn recorded(name: &str, version: &str) -> Value {
     serde_json::from_str(&std::fs::read_to_string(format!("tests/golden/{name}-{version}.json")).unwrap()).unwrap()
@@ -38,7 +38,7 @@ fn storage(visit: &Value) -> Storage {
 }
 
 fn reloaded(visit: &Value) -> BrowserTab {
-    BrowserTab::with(storage(visit), text(&visit["url"]))
+    BrowserTab::with_history_state(storage(visit), text(&visit["url"]), visit["state"].as_str())
 }
 
 fn new_tab(visit: &Value, url: &str) -> BrowserTab {
@@ -82,7 +82,7 @@ fn finish_attempt(tab: &mut BrowserTab, visit: &Value) {
 
 #[test]
 fn results_since_1_3_keep_their_grades_for_every_case_of_every_challenge() {
-    for set in ["1.3", "1.4", "1.5", "1.6"]
+    for set in ["1.3", "1.4", "1.5", "1.6", "1.7"]
         .map(|version| recorded("grades", version))
         .iter()
         .flat_map(|sets| sets.as_array().unwrap())
@@ -222,4 +222,21 @@ fn a_link_keeps_the_view_of_its_node() {
         let tab = BrowserTab::open(link);
         assert_eq!((tab.moment(), tab.page().context().viewer()), (Route::parse(link).fragment, Some(ReplicaId(1))));
     }
+}
+
+#[test]
+fn an_election_by_hand_keeps_its_steps_in_its_link_and_after_a_reload() {
+    let election = &recorded("visits", "1.7")["election"];
+    for tab in [BrowserTab::open(text(&election["link"])), reloaded(election)] {
+        assert!(tab.page().runs.election().is_some());
+        assert_eq!(tab.moment(), text(&election["moment"]));
+        assert_eq!(tab.page().source().steps().unwrap().len(), 4);
+    }
+}
+
+#[test]
+fn an_answer_that_was_playing_continues() {
+    let tab = reloaded(&recorded("visits", "1.7")["answer"]);
+    let passage = tab.page().school.unfinished_passage().unwrap();
+    assert_eq!((passage.is_answer, passage.index), (true, 0));
 }

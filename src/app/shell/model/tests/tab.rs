@@ -64,11 +64,15 @@ impl BrowserTab {
     }
 
     pub fn with(storage: Storage, url: &str) -> Self {
-        let app = App::new(Entry::parse(url, None), LoadConditions::default(), None, Box::new(storage.clone()));
+        Self::with_history_state(storage, url, None)
+    }
+
+    pub fn with_history_state(storage: Storage, url: &str, state: Option<&str>) -> Self {
+        let app = App::new(Entry::parse(url, state), LoadConditions::default(), None, Box::new(storage.clone()));
         let mut tab = Self {
             app,
             storage,
-            entries: vec![HistoryEntry { address: url.into(), url: url.into(), state: None }],
+            entries: vec![HistoryEntry { address: url.into(), url: url.into(), state: state.map(Into::into) }],
             index: 0,
             is_hurried: false,
             now_ms: 0.0,

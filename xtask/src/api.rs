@@ -9,8 +9,8 @@ use anyhow::{Context, Result, ensure};
 use raftwerk_site::Site;
 use std::path::{Path, PathBuf};
 
-/// The commit of release 1.6.0. Update it after each release, so that the additions are protected too.
-const BASELINE_COMMIT: &str = "03a21aa34de619048661b9e94c1a5835a82a3745";
+/// The commit of release 1.7.0. Update it after each release, so that the additions are protected too.
+const BASELINE_COMMIT: &str = "174fd932a6aa4a84d65f24629c49b42cf755f009";
 
 /// The crates in `crates/` that are API only through the library. The engine is also released under its own name.
 const MERGED_CRATES: [&str; 2] = ["core", "trace"];

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { button, load } from "./browser.mjs";
+import { WITH_DRAWING, axeViolations } from "./axe.mjs";
+import { button } from "./browser.mjs";
 import { LINKS, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -10,10 +11,7 @@ const visit = setUp();
 test("axe finds nothing in a lesson and in both views [quick]", async (t) => {
   const check = async (page, selector) => {
     await page.locator(selector).waitFor();
-    await page.evaluate(load("axe-core").source);
-    // A drawing's words are not in the order of its accessible name.
-    const { violations } = await page.evaluate(() => globalThis.axe.run({ resultTypes: ["violations"], rules: { "label-content-name-mismatch": { enabled: false } } }));
-    assert.deepEqual(violations.map((it) => `${it.id}: ${it.nodes[0].html}`), [], selector);
+    assert.deepEqual(await axeViolations(page, WITH_DRAWING), [], selector);
   };
   const options = { real: true, reducedMotion: "reduce" };
   await check(await visit(t, "?lesson=who-leads", options), ".lesson");

@@ -6,7 +6,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { submit, wrong } from "./answer.mjs";
-import { button, go, launch, lessonList, load, open, serve } from "./browser.mjs";
+import { axeViolations } from "./axe.mjs";
+import { button, go, launch, lessonList, open, serve } from "./browser.mjs";
 import { gradeClass } from "./grading.mjs";
 
 let server;
@@ -249,9 +250,7 @@ for (const [name, lang, options] of [["light desktop", "zh", {}], ["dark phone",
     const { page, done } = await start(`?assignment&lang=${lang}`, options);
     const check = async (selector) => {
       await page.locator(selector).first().waitFor();
-      await page.evaluate(load("axe-core").source);
-      const violations = await page.evaluate(async () => (await globalThis.axe.run()).violations);
-      assert.deepEqual(violations.map((it) => `${it.id}: ${it.nodes[0].html}`), [], selector);
+      assert.deepEqual(await axeViolations(page), [], selector);
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth) <= page.viewportSize().width, selector);
     };
     await check("fieldset");

@@ -132,6 +132,9 @@ export const ready = (page) => page.locator("main:not(.first)").waitFor();
 /** Lets time pass for the page, in milliseconds. */
 export const pass = (page, ms) => page.clock.runFor(ms);
 
+/** Skips to the end of all CSS animations and transitions. They run in real time, so `pass` does not advance them. */
+export const finishAnimations = (page) => page.evaluate(() => document.getAnimations().forEach((animation) => animation.finish()));
+
 /** Lets time pass until something is so. */
 export async function until(page, what, isSo, seconds = 60) {
   for (let passed = 0; !(await isSo()); passed += 250) {

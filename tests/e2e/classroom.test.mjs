@@ -2,7 +2,8 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { ask, button, go, headline, load, menu, pass, ready, until } from "./browser.mjs";
+import { axeViolations } from "./axe.mjs";
+import { ask, button, go, headline, menu, pass, ready, until } from "./browser.mjs";
 import { download, dropFile, logs, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -157,12 +158,9 @@ test("the walkthrough of Figure 8 shows the logs of the paper", async (t) => {
 for (const [colorScheme, width, height] of [["light", 1280, 720], ["dark", 320, 700]]) {
   test(`the editors are accessible and fit, ${colorScheme} at ${width} px`, async (t) => {
     const page = await visit(t, "", { real: true, colorScheme, viewport: { width, height } });
-    await page.evaluate(load("axe-core").source);
     const check = async (selector) => {
       await page.locator(selector).waitFor();
-      await page.waitForFunction(() => document.getAnimations().every((animation) => animation.playState !== "running"));
-      const { violations } = await page.evaluate((it) => globalThis.axe.run(it), selector);
-      assert.deepEqual(violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`)), []);
+      assert.deepEqual(await axeViolations(page, { within: selector }), []);
       assert.ok(await page.locator(selector).evaluate((it) => it.scrollWidth <= it.clientWidth + 1), selector);
     };
     await paste(page, "Quiz 3\nLeader: 1 1 3\nS2: 1 1 2\nS3: 1 2");

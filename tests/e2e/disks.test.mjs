@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { act, button, elect, load, moment, until } from "./browser.mjs";
+import { axeViolations } from "./axe.mjs";
+import { act, button, elect, moment, until } from "./browser.mjs";
 import { setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -45,6 +46,5 @@ test("a duration above one hour names its field and changes nothing, and axe fin
   await button(page, "Set durations").click();
   assert.equal(await page.locator(".drawer").getByRole("alert").textContent(), "Apply time per entry: The limit is 3600000 ms.");
   assert.equal(await moment(page), before);
-  await page.evaluate(load("axe-core").source);
-  assert.deepEqual((await page.evaluate(() => window.axe.run(".drawer"))).violations.map(({ id }) => id), []);
+  assert.deepEqual(await axeViolations(page, { within: ".drawer" }), []);
 });

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { button, headline, load, moment, node, pass, ready } from "./browser.mjs";
+import { WITH_DRAWING, axeViolations } from "./axe.mjs";
+import { button, headline, moment, node, pass, ready } from "./browser.mjs";
 import { arrowPoint, centreOf, DEVICES, pointerOf } from "./pointer.mjs";
 import { setUp } from "./visitor.mjs";
 
@@ -99,9 +100,7 @@ test("the keyboard completes an election without losing the focus, and axe finds
   await page.locator(".past-steps [aria-current]").press("ArrowDown");
   await page.keyboard.press("Enter");
   await page.locator(".past-steps [aria-current]", { hasText: "Node 3 got node 5’s vote" }).waitFor();
-  await page.evaluate(load("axe-core").source);
-  const { violations } = await page.evaluate(() => globalThis.axe.run({ rules: { "label-content-name-mismatch": { enabled: false } } }));
-  assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), []);
+  assert.deepEqual(await axeViolations(page, WITH_DRAWING), []);
 });
 
 test("playback only adds rows to the steps, which hold still and are not announced", async (t) => {

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { action, button, forceTimeout, headline, inspector, load, moment, nextEvent, node, onArrow, pass, position } from "./browser.mjs";
+import { WITH_DRAWING, axeViolations } from "./axe.mjs";
+import { action, button, forceTimeout, headline, inspector, moment, nextEvent, node, onArrow, pass, position } from "./browser.mjs";
 import { LINKS, setUp, variable } from "./visitor.mjs";
 
 const visit = setUp();
@@ -108,12 +109,9 @@ test("with reduced motion, a paused picture has the exact timers", async (t) => 
 for (const [colorScheme, screen] of [["light", LAPTOP], ["dark", PHONE]]) {
   test(`axe finds nothing in the inspector: ${colorScheme}`, async (t) => {
     const page = await withCandidates(t, [1, 2], { ...screen, colorScheme, real: true, reducedMotion: "reduce" });
-    await page.evaluate(load("axe-core").source);
     for (const target of [page.locator(".message").first(), action(page, "Deliver"), action(page, "More"), node(page, 3), action(page, /^Times out/)]) {
       await target.press("Enter");
-      // A drawing's words are not in the order of its accessible name.
-      const { violations } = await page.evaluate(() => globalThis.axe.run({ rules: { "label-content-name-mismatch": { enabled: false } } }));
-      assert.deepEqual(violations.map((it) => `${it.id}: ${it.nodes[0].html}`), [], await title(page));
+      assert.deepEqual(await axeViolations(page, WITH_DRAWING), [], await title(page));
     }
   });
 }

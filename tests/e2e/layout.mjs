@@ -1,11 +1,23 @@
 // Finds text that overlaps, is cut or is too small, and things that are out of view.
 
+import { finishAnimations } from "./browser.mjs";
+
+/** Makes a check run in a page whose animations have ended. Text that is about to fade in would count as absent. */
+const afterAnimations = (check) => async (page, options) => {
+  await finishAnimations(page);
+  return page.evaluate(check, options);
+};
+
+export const findFaults = afterAnimations(textFaults);
+export const findStageFaults = afterAnimations(stageFaults);
+export const findCrossedWords = afterAnimations(crossedWords);
+
 /**
  * Runs in the page. Text that has been scrolled out of its own panel is not a fault.
  * @param {{ minSize: number, inView: string[] }} options `inView` are selectors, each of which must match something,
  *   and only things that are whole on the screen.
  */
-export function findFaults({ minSize, inView }) {
+function textFaults({ minSize, inView }) {
   const screen = { left: 0, top: 0, right: innerWidth, bottom: innerHeight };
   const isInside = (box, outer) => box.left >= outer.left - 1.5 && box.top >= outer.top - 1.5 && box.right <= outer.right + 1.5 && box.bottom <= outer.bottom + 1.5;
   const isShown = (element) => element.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !element.closest(".spoken") && getComputedStyle(element).clipPath !== "inset(50%)";
@@ -97,7 +109,7 @@ export function nodePlaces() {
  * @param {{ entryHeights?: [rows: number, height: number][], wholeText?: boolean }} options The least height of an
  *   entry for each largest number of rows, and whether the narration must be readable without scrolling.
  */
-export function findStageFaults({ entryHeights = [], wholeText = true }) {
+function stageFaults({ entryHeights = [], wholeText = true }) {
   const faults = [];
   const nodes = [...document.querySelectorAll(".page > .stage .node")].map((node) => {
     const { e: x, f: y } = node.transform.baseVal.consolidate().matrix;
@@ -137,7 +149,7 @@ export function findStageFaults({ entryHeights = [], wholeText = true }) {
 }
 
 /** Runs in the page. With up to five nodes, finds words that an arrow or a mark runs through, and text that leaves the picture. */
-export function findCrossedWords() {
+function crossedWords() {
   const stage = document.querySelector(".page > .stage");
   if (!stage?.checkVisibility({ visibilityProperty: true }) || stage.querySelectorAll(".node").length > 5) return [];
   const picture = stage.getBoundingClientRect();

@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { act, ask, button, elect, forceTimeout, inspector, pass } from "./browser.mjs";
+import { act, ask, button, elect, finishAnimations, forceTimeout, inspector, pass } from "./browser.mjs";
 import { findCrossedWords, findFaults, findStageFaults, nodePlaces } from "./layout.mjs";
 import { LINKS, scenario, setUp } from "./visitor.mjs";
 
@@ -76,13 +76,13 @@ async function inspect(page, name, viewport, options) {
   await page.setViewportSize(viewport);
   await page.evaluate(() => dispatchEvent(new Event("resize")));
   await pass(page, 550);
-  await page.evaluate(() => document.getAnimations().forEach((animation) => animation.finish()));
+  await finishAnimations(page);
   const label = `${name} ${viewport.width}x${viewport.height}`;
   if (process.env.RAFTWERK_SHOTS) await page.screenshot({ path: `${process.env.RAFTWERK_SHOTS}/${label.replaceAll(" ", "_")}.png` });
   const isDesigned = viewport === LAPTOP || viewport === PHONE;
   const entryHeights = viewport === LAPTOP && await page.locator(".page:is(.protocol, .with-outline)").count() === 0 ? ENTRY_HEIGHTS : [];
-  const faults = [...await page.evaluate(findFaults, { minSize: 12, ...options }), ...await page.evaluate(findStageFaults, { entryHeights, wholeText: isDesigned })];
-  if (isDesigned) faults.push(...await page.evaluate(findCrossedWords));
+  const faults = [...await findFaults(page, { minSize: 12, ...options }), ...await findStageFaults(page, { entryHeights, wholeText: isDesigned })];
+  if (isDesigned) faults.push(...await findCrossedWords(page));
   return faults.map((fault) => `${label}: ${fault}`);
 }
 
@@ -222,9 +222,8 @@ for (const [device, [query, minSize, viewport]] of Object.entries(DEVICES)) {
       const checkSteps = async (phase, count) => {
         for (let step = 0; step < count; step += 1) {
           await pass(page, 140);
-          await page.evaluate(() => document.getAnimations().forEach((animation) => animation.finish()));
-          const found = await page.evaluate(findFaults, { minSize, inView: [".node .body"] });
-          found.push(...await page.evaluate(findCrossedWords));
+          const found = await findFaults(page, { minSize, inView: [".node .body"] });
+          found.push(...await findCrossedWords(page));
           faults.push(...found.map((fault) => `${phase} ${step}: ${fault}`));
           places.add(JSON.stringify(await page.evaluate(nodePlaces)));
           await page.keyboard.press("ArrowRight");
@@ -249,13 +248,13 @@ for (const [device, [query, minSize, viewport]] of Object.entries(DEVICES)) {
 test("the check finds words under an arrow and outside the picture", async (t) => {
   const page = await visit(t, "", { viewport: LAPTOP, reducedMotion: "reduce" });
   await forceTimeout(page, 1);
-  assert.deepEqual(await page.evaluate(findCrossedWords), []);
+  assert.deepEqual(await findCrossedWords(page), []);
   await page.evaluate(() => {
     const { x, y } = document.querySelector(".message .trail").getPointAtLength(10);
     document.querySelector(".vote").setAttribute("transform", `translate(${x} ${y + 7})`);
     document.querySelector(".mark-key").setAttribute("transform", "translate(0 30)");
   });
-  assert.deepEqual(await page.evaluate(findCrossedWords), ["under 1→2: 1", "outside: asks for a vote"]);
+  assert.deepEqual(await findCrossedWords(page), ["under 1→2: 1", "outside: asks for a vote"]);
 });
 
 test("with forced colours, every label and mark differs from its background", async (t) => {
@@ -265,7 +264,7 @@ test("with forced colours, every label and mark differs from its background", as
     const seen = new Set();
     for (let step = 0; step < 16; step += 1) {
       await ask(page, "step");
-      await page.evaluate(() => document.getAnimations().forEach((animation) => animation.finish()));
+      await finishAnimations(page);
       const signs = await page.locator(".stage :is(text, .mark path, .vote path)").evaluateAll((all) => all.map((sign) => {
         const shape = (sign.closest(".callout") ?? sign.parentElement).querySelector(":scope > :is(rect, .body, circle:not(.target))");
         const background = shape ? getComputedStyle(shape).fill : getComputedStyle(document.body).backgroundColor;
@@ -371,7 +370,7 @@ test("the protocol view never cuts its narration during an election, also at 200
     const page = await visit(t, "?view=protocol", { viewport, reducedMotion: "reduce" });
     for (const id of [1, 2]) await forceTimeout(page, id);
     for (let event = 2; event < 22; event += 1) {
-      const faults = await page.evaluate(findFaults, { minSize: 12, inView: [".narration > :is(.headline, .says)"] });
+      const faults = await findFaults(page, { minSize: 12, inView: [".narration > :is(.headline, .says)"] });
       assert.deepEqual(faults.filter((it) => it.includes(".narration")), [], `event ${event} at ${viewport.width}`);
       await page.keyboard.press("ArrowRight");
     }
@@ -386,14 +385,24 @@ test("the check finds small, cut, overlapping and missing text", async (t) => {
     third.setAttribute("transform", "translate(-400 100)");
     document.querySelector(".says").style.fontSize = "11px";
   });
-  const faults = await page.evaluate(findFaults, { minSize: 12, inView: [".tally"] });
+  const faults = await findFaults(page, { minSize: 12, inView: [".tally"] });
   assert.deepEqual([...new Set(faults.map((fault) => fault.split(":")[0]))].sort(), ["absent", "cut", "overlap", "small"]);
+});
+
+test("the check judges fading text by how it ends", async (t) => {
+  const page = await visit(t, "", { viewport: LAPTOP });
+  await page.evaluate(() => {
+    const timing = { delay: 60_000, duration: 100, fill: "both" };
+    document.querySelector(".headline").animate({ opacity: [0, 1] }, timing);
+    document.querySelector(".says").animate({ opacity: [1, 0] }, timing);
+  });
+  assert.deepEqual(await findFaults(page, { minSize: 12, inView: [".headline", ".says"] }), ["absent: .says"]);
 });
 
 test("the check finds a crossed node, a low entry, cut narration and a node that moves", async (t) => {
   const page = await visit(t, LINKS.write, { viewport: LAPTOP });
   const [options, places] = [{ entryHeights: ENTRY_HEIGHTS }, await page.evaluate(nodePlaces)];
-  assert.deepEqual(await page.evaluate(findStageFaults, options), []);
+  assert.deepEqual(await findStageFaults(page, options), []);
   await page.evaluate(() => {
     const [one, other, third] = document.querySelectorAll(".node");
     const [a, b] = [one, third].map((node) => node.transform.baseVal.consolidate().matrix);
@@ -401,7 +410,7 @@ test("the check finds a crossed node, a low entry, cut narration and a node that
     document.querySelector(".slot > .entry").style.height = "39px";
     document.querySelector(".narration .headline").style.paddingBottom = "800px";
   });
-  const faults = await page.evaluate(findStageFaults, options);
+  const faults = await findStageFaults(page, options);
   assert.deepEqual([...new Set(faults.map((fault) => fault.split(":")[0]))].sort(), ["crossed", "low", "narration"]);
   assert.notDeepEqual(await page.evaluate(nodePlaces), places);
 });
@@ -411,7 +420,7 @@ test("seven next events fit on a laptop, and no control moves from the start to 
   const places = () => page.locator(".panel, .panel-tabs, .tab-panel .buttons, .transport > button:not(.clock)").evaluateAll((all) => all.map((it) => JSON.stringify(it.getBoundingClientRect())));
   const atStart = await places();
   for (const id of [1, 3]) await forceTimeout(page, id);
-  assert.deepEqual(await page.evaluate(findFaults, { minSize: 12, inView: [".next-events li:nth-child(7)", ".next-events li:nth-child(-n+7)"] }), []);
+  assert.deepEqual(await findFaults(page, { minSize: 12, inView: [".next-events li:nth-child(7)", ".next-events li:nth-child(-n+7)"] }), []);
   assert.deepEqual(await places(), atStart);
   await button(page, "Until idle").click();
   await ask(page, { apply: { append: { replica: Number(await page.locator(".node.leader").getAttribute("data-node")), key: 0, value: "7", count: 1 } } });

@@ -2,19 +2,18 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { button, load, menu, pass, skipBeats } from "./browser.mjs";
+import { axeViolations } from "./axe.mjs";
+import { button, menu, pass, skipBeats } from "./browser.mjs";
 import { setUp } from "./visitor.mjs";
 
 const visit = setUp();
 
 /** @param {import("playwright-core").Page} page */
 async function assertAccessible(page) {
-  await page.evaluate(load("axe-core").source);
   // axe waits for timers.
   await page.clock.resume();
-  const { violations } = await page.evaluate(() => globalThis.axe.run({ exclude: [[".stage"]] }));
+  assert.deepEqual(await axeViolations(page, { within: { exclude: [[".stage"]] } }), []);
   await page.clock.pauseAt(await page.evaluate(() => Date.now() + 60_000));
-  assert.deepEqual(violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`)), []);
 }
 
 test("a lecture of lesson chapters and an own moment runs from one link and a clicker", async (t) => {

@@ -4,7 +4,8 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { go, load, ready, site } from "./browser.mjs";
+import { axeViolations } from "./axe.mjs";
+import { go, ready, site } from "./browser.mjs";
 import { setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -60,9 +61,8 @@ test("axe finds nothing in the manual, and no page is wider than a phone", async
   page.on("console", (message) => errors.push(message.text()));
   const check = async (name, hasColours) => {
     await page.goto(home + name);
-    await page.evaluate(load("axe-core").source);
-    const { violations } = await page.evaluate((enabled) => globalThis.axe.run({ preload: false, resultTypes: ["violations"], rules: { "color-contrast": { enabled } } }), hasColours);
-    errors.push(...violations.map((it) => `${name}: ${it.id}: ${it.nodes[0].html}`));
+    const violations = await axeViolations(page, { preload: false, rules: { "color-contrast": { enabled: hasColours } } });
+    errors.push(...violations.map((violation) => `${name}: ${violation}`));
     if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) errors.push(`${name} is too wide`);
   };
   // Contrast is slow to check, and all pages have the same colours.

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { act, button, chooseChange, elect, go, load, menu, moment, setting, skipBeats, until } from "./browser.mjs";
+import { WITH_DRAWING, axeViolations } from "./axe.mjs";
+import { act, button, chooseChange, elect, go, menu, moment, setting, skipBeats, until } from "./browser.mjs";
 import { LINKS, openShare, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -14,12 +15,6 @@ const current = (page) => page.locator(".places [aria-current]").textContent();
 async function expectPlace(page, name) {
   await page.locator(PLACES[name]).waitFor();
   assert.equal(await current(page), name);
-}
-
-async function violations(page) {
-  await page.evaluate(load("axe-core").source);
-  const result = await page.evaluate(() => globalThis.axe.run({ resultTypes: ["violations"], rules: { "label-content-name-mismatch": { enabled: false } } }));
-  return result.violations.map((it) => `${it.id}: ${it.nodes[0].html}`);
 }
 
 test("every screen has the same header in the same position", async (t) => {
@@ -51,12 +46,12 @@ for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 760 
     for (const name of ["Practice", "What if?", "Check logs"]) {
       await go(page, name);
       await expectPlace(page, name);
-      assert.deepEqual(await violations(page), [], name);
+      assert.deepEqual(await axeViolations(page, WITH_DRAWING), [], name);
     }
     await go(page, "Settings");
-    assert.deepEqual(await violations(page), []);
+    assert.deepEqual(await axeViolations(page, WITH_DRAWING), []);
     await button(page, "Share").click();
-    assert.deepEqual(await violations(page), []);
+    assert.deepEqual(await axeViolations(page, WITH_DRAWING), []);
   });
 }
 

@@ -4,7 +4,8 @@ import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { submit, wrong } from "./answer.mjs";
-import { button, go, launch, load, open, serve, setting, until } from "./browser.mjs";
+import { WITH_DRAWING, axeViolations } from "./axe.mjs";
+import { button, go, launch, open, serve, setting, until } from "./browser.mjs";
 
 let server;
 let browser;
@@ -178,12 +179,7 @@ for (const [name, lang, options] of [["light desktop", "zh", {}], ["dark phone",
     const { page, done } = await start(`?practice=none&lang=${lang}`, options);
     const check = async (selector) => {
       await page.locator(selector).first().waitFor();
-      await page.evaluate(load("axe-core").source);
-      // Colours are judged at the end of their transitions.
-      await page.evaluate(() => document.getAnimations().forEach((animation) => animation.finish()));
-      // A drawing's words are not in the order of its accessible name.
-      const violations = await page.evaluate(async () => (await globalThis.axe.run({ rules: { "label-content-name-mismatch": { enabled: false } } })).violations);
-      assert.deepEqual(violations.map((it) => `${it.id}: ${it.nodes[0].html}`), [], page.url());
+      assert.deepEqual(await axeViolations(page, WITH_DRAWING), [], page.url());
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth) <= page.viewportSize().width, page.url());
     };
     await check("main [role=alert]");

@@ -3,7 +3,8 @@
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { action, button, headline, launch, load, menu, nextEvent, open, pass, position, runEvent, serve, until } from "./browser.mjs";
+import { axeViolations } from "./axe.mjs";
+import { action, button, headline, launch, menu, nextEvent, open, pass, position, runEvent, serve, until } from "./browser.mjs";
 import { findFaults } from "./layout.mjs";
 import { LINKS, logs, variable } from "./visitor.mjs";
 
@@ -24,7 +25,7 @@ async function visibleArrows(page) {
   await page.mouse.move(0, 0);
   const lengths = await page.locator(".arrows .trail").evaluateAll((paths) => paths.map((path) => path.getTotalLength()));
   assert.ok(lengths.every((length) => length > 12), String(lengths));
-  assert.deepEqual(await page.evaluate(findFaults, { minSize: 12, inView: [".message-label text"] }), []);
+  assert.deepEqual(await findFaults(page, { minSize: 12, inView: [".message-label text"] }), []);
   const labels = await page.locator(".message-label").evaluateAll((all) => all.map((it) => [it.dataset.link, ...[...it.querySelectorAll("text")].map((text) => text.textContent)].join(" ")));
   assert.equal(await page.locator(".heads .message-mark:not(.routine)").count(), await page.locator(".message:not(.routine)").count(), "each message has a mark");
   // The label of a broadcast can stand on any of its arrows.
@@ -244,14 +245,11 @@ for (const [colorScheme, width, height, tabs] of [
     const { page, done } = await start("?view=protocol", { colorScheme, viewport: { width, height }, real: true });
     await fire(page, 1);
     await deliver(page, 1, 2);
-    await page.evaluate(load("axe-core").source);
     for (const tab of tabs) {
       await button(page, tab).click();
-      const violations = await page.evaluate(async () => (await globalThis.axe.run()).violations);
       // The name of a node is a sentence, which does not repeat the digits and words of its drawing literally.
-      const isDrawing = (id, html) => id === "label-content-name-mismatch" && html.includes("data-node=");
-      const found = violations.flatMap(({ id, nodes }) => nodes.filter(({ html }) => !isDrawing(id, html)).map(({ html }) => `${id}: ${html}`));
-      assert.deepEqual(found, [], tab);
+      const isDrawing = (violation) => /^label-content-name-mismatch: .*data-node=/.test(violation);
+      assert.deepEqual((await axeViolations(page)).filter((violation) => !isDrawing(violation)), [], tab);
     }
     await done();
   });

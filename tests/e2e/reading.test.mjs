@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { button, load, site } from "./browser.mjs";
+import { axeViolations } from "./axe.mjs";
+import { button, site } from "./browser.mjs";
 import { FOLDER, LANGUAGES, SCREEN, describe, figures, showFigure } from "./figures.mjs";
 import { setUp } from "./visitor.mjs";
 
@@ -127,9 +128,8 @@ test("axe finds nothing on a reading page of any kind, and none is wider than a 
       await page.goto(new URL(`../${language}/${name}.html`, page.url()).href);
       if (name !== "index") await page.getByRole("checkbox").check();
       assert.equal(await page.locator("details:not([open])").count(), 0);
-      await page.evaluate(load("axe-core").source);
-      const { violations } = await page.evaluate(() => globalThis.axe.run({ preload: false, resultTypes: ["violations"] }));
-      errors.push(...violations.map((it) => `${name}: ${it.id}: ${it.nodes[0].html}`));
+      const violations = await axeViolations(page, { preload: false });
+      errors.push(...violations.map((violation) => `${name}: ${violation}`));
       if (await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)) errors.push(`${name} is too wide`);
     }
   }

@@ -3,6 +3,7 @@
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
+import { WITH_DRAWING, axeViolations } from "./axe.mjs";
 import { act, action, ask, button, elect, go, launch, leaders, letters, menu, moment, node, open, pass, position, ready, serve, tab, until, whatIf } from "./browser.mjs";
 
 let server;
@@ -155,14 +156,10 @@ test("forced colours keep shapes and text apart", async () => {
 
 for (const colorScheme of ["light", "dark"]) {
   test(`axe finds nothing in any state, ${colorScheme}`, async () => {
-    const axe = readFileSync(`${process.env.RAFTWERK_NPM}/axe-core/axe.min.js`, "utf8");
     const look = async (page, what) => {
-      // Evaluated from here, so the page's policy does not apply to it.
       await page.clock.resume();
-      const run = (where, how) => page.evaluate(`${axe}; axe.run(${where}, ${JSON.stringify(how)}).then((r) => r.violations.map((v) => v.id + ": " + v.nodes.map((n) => n.target + " " + n.failureSummary).join("; ")))`);
-      const words = "label-content-name-mismatch";
-      // In a drawing words stand where there is room; their order is that of the accessible name.
-      const found = [...await run("document", { rules: { [words]: { enabled: false } } }), ...await run("{ exclude: [['.stage']] }", { runOnly: [words] })];
+      const namesOutsideDrawing = { within: { exclude: [[".stage"]] }, runOnly: ["label-content-name-mismatch"] };
+      const found = [...await axeViolations(page, WITH_DRAWING), ...await axeViolations(page, namesOutsideDrawing)];
       all.push(...found.map((it) => `${what}: ${it}`));
     };
     const all = [];

@@ -108,12 +108,12 @@ test("nine nodes have clear links and readable entries, and 25 nodes show all th
   await openScenario(page, { title: "Nine", replicas: 9 });
   await act(page, await elect(page), /^Write here/);
   await pass(page, 700);
-  assert.deepEqual(await page.evaluate(findStageFaults, { entryHeights: [[9, 28]] }), []);
+  assert.deepEqual(await findStageFaults(page, { entryHeights: [[9, 28]] }), []);
   for (const view of ["simple", "protocol"]) {
     const many = await visit(t, `?view=${view}${LINKS.many}`, { viewport: LAPTOP });
     await pass(many, 700);
     assert.equal(await many.locator(".node-table tbody th").count(), 25);
-    assert.deepEqual(await many.evaluate(findFaults, { minSize: 12, inView: [".node-table tbody th", ".node .body"] }), []);
+    assert.deepEqual(await findFaults(many, { minSize: 12, inView: [".node-table tbody th", ".node .body"] }), []);
   }
 });
 

@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { button, load, pass, ready, until } from "./browser.mjs";
+import { WITH_DRAWING, axeViolations } from "./axe.mjs";
+import { button, pass, ready, until } from "./browser.mjs";
 import { setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -43,13 +44,6 @@ const FIRST_USES = {
   "check": /consistency/i,
   "rematch": /RequestVote|AppendEntries|state machine/,
 };
-
-async function axeFindings(page) {
-  await page.evaluate(load("axe-core").source);
-  // A drawing's words are not in the order of its accessible name.
-  const { violations } = await page.evaluate(() => globalThis.axe.run({ rules: { "label-content-name-mismatch": { enabled: false } } }));
-  return violations.map((it) => `${it.id}: ${it.nodes[0].html}`);
-}
 
 /** The parts of the card and the picture that are not wholly in view. */
 const outOfView = (page) => page.locator(".lesson :is(.says, .headline, .request, .do > *, .button), .receipt, .callout, .node .body, .stored-value, .story-rules mark, .node-table tr").evaluateAll((all) => all.filter((it) => {
@@ -221,7 +215,7 @@ test("axe finds nothing on the first screen or in the story, in light and dark",
     await page.locator("h1").first().waitFor();
     for (const colorScheme of ["light", "dark"]) {
       await page.emulateMedia({ colorScheme });
-      assert.deepEqual(await axeFindings(page), [], url);
+      assert.deepEqual(await axeViolations(page, WITH_DRAWING), [], url);
     }
   }
 });

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { act, ask, button, elect, load, moment, names, node, pass, position, until } from "./browser.mjs";
+import { axeViolations } from "./axe.mjs";
+import { act, ask, button, elect, moment, names, node, pass, position, until } from "./browser.mjs";
 import { LINKS, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -109,11 +110,9 @@ test("playback and the timeline are in view in lessons, embeds and presentations
 test("axe finds nothing with a hint or an open menu, on a laptop and on a phone", async (t) => {
   for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 760 }]) {
     const page = await visit(t, LINKS.write, { ...still, real: true, viewport });
-    await page.evaluate(load("axe-core").source);
     for (const name of [/^(Set up|More)$/, "Adaptive", "Partition"]) {
       await button(page, name).click();
-      const { violations } = await page.evaluate(() => globalThis.axe.run({ include: [[".toolbar"], ["footer"]] }, { resultTypes: ["violations"] }));
-      assert.deepEqual(violations.map((it) => `${it.id}: ${it.nodes[0].html}`), [], String(name));
+      assert.deepEqual(await axeViolations(page, { within: ".toolbar, footer" }), [], String(name));
       await page.keyboard.press("Escape");
     }
   }

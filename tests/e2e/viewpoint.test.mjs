@@ -2,7 +2,8 @@
 
 import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
-import { act, button, elect, launch, load, moment, names, open, serve } from "./browser.mjs";
+import { WITH_DRAWING, axeViolations } from "./axe.mjs";
+import { act, button, elect, launch, moment, names, open, serve } from "./browser.mjs";
 
 let server;
 let browser;
@@ -34,10 +35,7 @@ for (const [protocol, colorScheme] of [["Raft", "light"], ["KRaft", "dark"]]) {
 
     const embed = await open(browser, `${server.address}?embed&node=${viewer}#${link.split("#").at(-1)}`, { colorScheme, real: true });
     assert.deepEqual(await names(embed.page), seen);
-    await embed.page.evaluate(load("axe-core").source);
-    // A drawing's words are not in the order of its accessible name.
-    const violations = await embed.page.evaluate(async () => (await globalThis.axe.run({ rules: { "label-content-name-mismatch": { enabled: false } } })).violations);
-    assert.deepEqual(violations.map((it) => `${it.id}: ${it.nodes[0].html}`), []);
+    assert.deepEqual(await axeViolations(embed.page, WITH_DRAWING), []);
     await embed.done();
   });
 }

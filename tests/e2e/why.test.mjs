@@ -3,7 +3,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { ask, button, chooseChange, forceTimeout, headline, load, menu, pass, position, until, whatIf } from "./browser.mjs";
+import { axeViolations } from "./axe.mjs";
+import { ask, button, chooseChange, forceTimeout, headline, menu, pass, position, until, whatIf } from "./browser.mjs";
 import { findFaults } from "./layout.mjs";
 import { logs, openScenario, setUp } from "./visitor.mjs";
 
@@ -17,9 +18,7 @@ const fire = (page, id) => forceTimeout(page, id);
 const verdict = (page) => page.locator('[aria-busy="false"] > .chain').waitFor();
 
 async function assertAccessible(page, selector) {
-  await page.evaluate(load("axe-core").source);
-  const { violations } = await page.evaluate((it) => window.axe.run(it), selector);
-  assert.deepEqual(violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`)), []);
+  assert.deepEqual(await axeViolations(page, { within: selector }), []);
 }
 
 test("a lost write names the wiped disk, leads to its events, and replays safely without it", async (t) => {
@@ -131,7 +130,7 @@ test("the chain and the reason of every counterexample are in view on a laptop",
     }
     await button(page, "Why?").click();
     await page.locator(".reason").waitFor();
-    const faults = await page.evaluate(findFaults, { minSize: 12, inView: [".chain li", ".reason"] });
+    const faults = await findFaults(page, { minSize: 12, inView: [".chain li", ".reason"] });
     hidden.push(...faults.map((fault) => `${change}: ${fault}`));
     await button(page, "Close").click();
   }

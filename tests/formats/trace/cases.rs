@@ -310,6 +310,15 @@ fn names_keep_their_letters_in_windows_encodings_and_beside_a_stray_byte() {
 }
 
 #[test]
+fn a_long_log_can_change_from_gbk_to_utf8() {
+    let padding = "nothing happens\n".repeat(5_000);
+    // These Cyrillic letters are also valid GBK.
+    let log = [b"\xbd\xda\xb5\xe3 leads 1\n", padding.as_bytes(), "узел leads 2\n".as_bytes()].concat();
+    let trace = try_import(&[("", &log)], "{node} leads {term} => leader").unwrap();
+    assert_eq!(leaders(&trace), ["1 节点", "2 узел"]);
+}
+
+#[test]
 fn an_import_survives_the_transfer_from_the_worker() {
     let imported = Imported::from_text(&case("L01-member-replaced.log"), "");
     assert_eq!(format!("{:?}", Imported::from_bytes(&imported.to_bytes())), format!("{:?}", Some(imported)));

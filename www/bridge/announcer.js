@@ -1,12 +1,12 @@
-// Gives a screen reader each new sentence once, whole and in reading order. Components mark a paragraph or a heading, or a
-// group of them, with `data-announce="true"`.
+// Gives a screen reader each new sentence once, whole and in reading order. Components mark a sentence, a paragraph or a
+// heading, or a group of paragraphs and headings, with `data-announce="true"`.
 //
 // `aria-live` on those elements would not do: a live region that appears together with its text is silent, Yew changes only
 // the words that differ, and a heading that also receives the focus is read twice.
 
 import { isShown } from "./focus.js";
 
-const SENTENCES = ":is(h1, h2, p, span)[data-announce], [data-announce] :is(h1, p)";
+const SENTENCES = ":is(h1, h2, p, span, b, a)[data-announce], [data-announce] :is(h1, p)";
 
 /**
  * Returns the function that announces what is new since its last call.

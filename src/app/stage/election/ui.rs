@@ -28,13 +28,13 @@ pub fn panel(&PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Htm
             <div class="election-text">
                 <p class="title">{ label!("welcome-election") }</p>
                 <h1 class="headline" tabindex="-1" data-announce="true">{ headline }</h1>
-                <p class="says" data-announce="true">
-                    { explanation }
+                <p class="says">
+                    <span data-announce="true">{ explanation }</span>
                     { " " }
                     if let Some(instruction) = instruction {
-                        <b>{ instruction }</b>
+                        <b data-announce="true">{ instruction }</b>
                     } else {
-                        <a href={address::of_lesson(TOUR)}>{ label!("election-tour") }</a>
+                        <a href={address::of_lesson(TOUR)} data-announce="true">{ label!("election-tour") }</a>
                     }
                 </p>
             </div>

@@ -13,6 +13,7 @@ pub mod message_filter;
 pub mod milestone;
 pub mod observation;
 pub mod replay;
+pub mod retries;
 pub mod rpc;
 pub mod table_parts;
 pub mod values;

@@ -2,7 +2,6 @@
 //! The page uses [`PageMsg`] instead, and this file converts between the two.
 
 use crate::app::common::model::preferences::ChoicesMsg;
-use crate::app::panels::events::model::Bulk;
 use crate::app::panels::new_cluster::model::form::NewClusterMsg;
 use crate::app::panels::outcomes::model::ShowMe;
 use crate::app::panels::state_editor::model::form::EditorMsg;
@@ -12,6 +11,7 @@ use crate::app::places::check_logs::model::state::TraceMsg;
 use crate::app::places::what_if::model::find_violation::HuntMsg;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::cluster::model::actions::ClusterAction;
+use crate::app::stage::playback::model::bulk::Bulk;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;

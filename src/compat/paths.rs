@@ -116,8 +116,8 @@ pub mod page {
     #[doc(hidden)]
     pub mod protocol {
         pub use crate::app::common::model::route::VIEW_PARAMETERS as PARAMETERS;
-        pub use crate::app::panels::events::model::{Bulk, Scope};
         pub use crate::app::panels::rules::view::Rules;
+        pub use crate::app::stage::playback::model::bulk::{Bulk, Scope};
         pub use crate::app::stage::run::model::protocol_view::{Pane, ProtocolMsg, ProtocolView};
         pub use crate::compat::panels::{Logs, Panels};
     }

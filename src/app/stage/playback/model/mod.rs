@@ -1,5 +1,6 @@
 //! Decides how fast a run plays, where it pauses, and how far a step or a skip goes.
 
+pub mod bulk;
 pub mod callouts;
 mod obstacle;
 pub mod player;

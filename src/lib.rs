@@ -42,6 +42,7 @@ pub mod reports {
     pub use crate::app::stage::cluster::view::ballot::Ballot;
     pub use crate::app::stage::narration::view::election::describe_defeat;
     pub use crate::app::stage::steps::view::list::{StepFilter, listed_steps};
+    pub use crate::app::stage::steps::view::shown::ShownSteps;
 }
 
 /// The entry points for the page's binaries. They are not a stable interface.

@@ -186,7 +186,7 @@ halt-executor-full = { $node } stops because its executor queue is full and cann
 halt-task-loop = { $node } stops because it ran too many tasks at a single instant of simulated time.
 
 call-sent = { $actor } sends request { $number } to { $to }, which it assumes is the leader.
-call-resent = { $actor } resends request { $number } to { $to } (attempt { $attempt }).
+call-resent = { $actor } retries request { $number } at { $to } (attempt { $attempt }).
 call-accepted = { $actor } accepts { $client }’s request { $number }, assigns it { $offset } and will respond once the request is committed.
 call-declined = { $actor } is not the leader. It rejects request { $number } and redirects { $client } to { $leader }.
 call-no-leader = { $actor } is not the leader and does not know of one, so it rejects { $client }’s request { $number }.

@@ -15,12 +15,18 @@ toolbar-split = Split
 
 toolbar-hint-write = Select the leader to write to.
 toolbar-hint-crash = Select the node to crash.
-toolbar-hint-crash-or-restart = Select a node to crash it, or a crashed node to restart it.
+toolbar-hint-restart = Select the node to restart.
 toolbar-hint-partition = Select the nodes on one side, or draw a line around them.
 toolbar-hint-selected = Selected: { $nodes }.
 toolbar-no-leader = { $node } cannot reach a leader. Play until its side elects one.
 toolbar-no-reads = KRaft does not serve client reads. Switch to Raft to read.
 toolbar-one-node = A partition needs at least two nodes. Add a node first.
+toolbar-write-needs-leader = A write needs a leader. Elect one first.
+toolbar-leader-paused = The leader is paused. Resume it first.
+toolbar-no-timers = No node has a running election timer.
+toolbar-all-up = No node is down.
+toolbar-all-down = All nodes are down.
+toolbar-messages-wait = The remaining messages are held, or are waiting for a paused node.
 
 ## Add node
 

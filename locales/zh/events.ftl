@@ -144,7 +144,7 @@ halt-executor-full = { $node } 的执行器队列已满，放不下必须执行�
 halt-task-loop = { $node } 在同一时刻执行的任务过多，因此停止运行。
 
 call-sent = { $actor } 认为{ $to } 是领导者，向它发送请求 { $number }。
-call-resent = { $actor } 向{ $to } 重发请求 { $number }（第 { $attempt } 次尝试）。
+call-resent = { $actor } 向{ $to } 重试请求 { $number }（第 { $attempt } 次尝试）。
 call-accepted = { $actor } 接受{ $client } 的请求 { $number }（{ $offset }），将在提交后响应。
 call-declined = { $actor } 不是领导者，所以拒绝请求 { $number }，并将{ $client } 重定向到{ $leader }。
 call-no-leader = { $actor } 不是领导者，也不知道领导者是谁，只好拒绝{ $client } 的请求 { $number }。

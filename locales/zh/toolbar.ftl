@@ -15,12 +15,18 @@ toolbar-split = 分开
 
 toolbar-hint-write = 请选择向哪个领导者写入。
 toolbar-hint-crash = 请选择让哪个节点崩溃。
-toolbar-hint-crash-or-restart = 请选择节点：运行中的会崩溃，已崩溃的会重启。
+toolbar-hint-restart = 请选择重启哪个节点。
 toolbar-hint-partition = 请点选或圈出要分到同一侧的节点。
 toolbar-hint-selected = 已选择：{ $nodes }。
 toolbar-no-leader = { $node } 无法连接到领导者。请继续播放，直到它所在的一侧选出领导者。
 toolbar-no-reads = KRaft 不处理客户端的读请求。如需读取，请切换到 Raft。
 toolbar-one-node = 网络分区至少需要两个节点。请先添加节点。
+toolbar-write-needs-leader = 写入需要领导者，请先选出一个。
+toolbar-leader-paused = 领导者已暂停，请先让它恢复运行。
+toolbar-no-timers = 所有节点的选举计时器都没有运行。
+toolbar-all-up = 没有宕机的节点。
+toolbar-all-down = 所有节点都已宕机。
+toolbar-messages-wait = 剩下的消息被扣留，或正在等待已暂停的节点。
 
 ## 添加节点
 

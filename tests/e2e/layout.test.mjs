@@ -6,7 +6,7 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { act, ask, button, elect, finishAnimations, forceTimeout, inspector, pass } from "./browser.mjs";
+import { act, ask, button, deliverAll, elect, finishAnimations, forceTimeout, inspector, pass } from "./browser.mjs";
 import { findCrossedWords, findFaults, findStageFaults, nodePlaces } from "./layout.mjs";
 import { LINKS, scenario, setUp } from "./visitor.mjs";
 
@@ -422,7 +422,7 @@ test("seven next events fit on a laptop, and no control moves from the start to 
   for (const id of [1, 3]) await forceTimeout(page, id);
   assert.deepEqual(await findFaults(page, { minSize: 12, inView: [".next-events li:nth-child(7)", ".next-events li:nth-child(-n+7)"] }), []);
   assert.deepEqual(await places(), atStart);
-  await button(page, "Until idle").click();
+  await deliverAll(page);
   await ask(page, { apply: { append: { replica: Number(await page.locator(".node.leader").getAttribute("data-node")), key: 0, value: "7", count: 1 } } });
   await button(page, "Step").click();
   await page.locator(".node-table [data-term]").first().waitFor();

@@ -4,7 +4,7 @@ import { after, before, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { axeViolations } from "./axe.mjs";
-import { action, button, headline, launch, menu, nextEvent, open, pass, position, runEvent, serve, until } from "./browser.mjs";
+import { action, button, deliverAll, headline, launch, menu, nextEvent, open, pass, position, runEvent, serve, until } from "./browser.mjs";
 import { findFaults } from "./layout.mjs";
 import { LINKS, logs, variable } from "./visitor.mjs";
 
@@ -81,7 +81,7 @@ test("a split vote is stepped by hand, seen, and shared [quick]", async () => {
   await copy.done();
   await page.keyboard.press("Escape");
 
-  await button(page, "Until idle").click();
+  await deliverAll(page);
   assert.match(await headline(page), /split vote/i);
   assert.deepEqual(await variable(page, "votedFor"), ["1", "3", "3", "1"]);
   assert.deepEqual(await page.locator(".tally").evaluateAll((all) => all.map((tally) => [...tally.querySelectorAll(".granted")].map((vote) => vote.textContent).join(""))), ["14", "23"]);
@@ -102,12 +102,12 @@ test("Figure 8 is rebuilt from a new cluster in at most 40 actions", async (cont
   };
   await press("Protocol");
   await fire(page, 2);
-  await press("Until idle");
+  await deliverAll(page);
   await onNode(2, /^Write here/);
-  await press("Until idle");
+  await deliverAll(page);
 
   await fire(page, 1);
-  await press("Until idle");
+  await deliverAll(page);
   await onNode(1, /^Write here/);
   await deliver(page, 1, 2);
   await press("Drop all");
@@ -115,7 +115,7 @@ test("Figure 8 is rebuilt from a new cluster in at most 40 actions", async (cont
 
   await onNode(1, /^Crash/);
   await fire(page, 5);
-  await press("Until idle");
+  await deliverAll(page);
   await onNode(5, /^Write here/);
   await press("Drop all");
   assert.deepEqual(await logs(page), ["1 2", "1 2", "1", "1", "1 3"], "(b)");
@@ -124,10 +124,10 @@ test("Figure 8 is rebuilt from a new cluster in at most 40 actions", async (cont
   await onNode(1, /^Restart/);
   await fire(page, 1);
   await fire(page, 1);
-  await press("Deliver all", "Deliver all");
+  await press("One wave", "One wave");
   await nextEvent(page, /AppendEntries.* to node 4$/).click();
   await action(page, "Drop").click();
-  await press("Until idle");
+  await deliverAll(page);
   await onNode(1, /^Write here/);
   assert.deepEqual(await logs(page), ["1 2 4", "1 2", "1 2", "1", "1 3"], "(c)");
 
@@ -135,7 +135,7 @@ test("Figure 8 is rebuilt from a new cluster in at most 40 actions", async (cont
   await onNode(5, /^Restart/);
   await fire(page, 5);
   await fire(page, 5);
-  await press("Until idle");
+  await deliverAll(page);
   assert.deepEqual(await logs(page), Array(5).fill("1 3"), "(d)");
   const actions = await page.evaluate(() => globalThis.actions);
   context.diagnostic(`${actions} actions`);

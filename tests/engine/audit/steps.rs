@@ -4,10 +4,10 @@ use super::facts::{id, numbers};
 use super::report::{Exemption, Report};
 use super::{disks, inputs, runs};
 use crate::seeds::seeds;
-use raftwerk::raft::{ReplicaId, RoleKind};
-use raftwerk::reports::{StepFilter, listed_steps};
+use raftwerk::raft::{Entry, Log, Payload, ReplicaId, RoleKind, Verdict};
+use raftwerk::reports::{ShownSteps, StepFilter, listed_steps};
 use raftwerk::session::Session;
-use raftwerk::sim::{HandledInput, InputSource, TraceEventKind};
+use raftwerk::sim::{HandledInput, InputSource, Sim, TraceEventKind};
 
 const PAUSED: StepFilter = StepFilter { has_last_event: true, has_future: false };
 
@@ -16,10 +16,26 @@ const UNCHECKED: Exemption =
 
 /// Whether a name describes an input. `None` if there is no check for it.
 fn describes(name: &str, input: &HandledInput) -> Option<bool> {
+    if let Some((name, _)) = name.split_once(" (the message was sent before") {
+        let has_crossed = input.after.last_step().iter().any(|event| {
+            matches!(event.what, TraceEventKind::Delivered { from, .. } if input.before.is_blocked(from, event.replica))
+        });
+        return describes(name, input).map(|is_true| is_true && has_crossed);
+    }
+    if let Some((node, rest)) = name.split_once(" stepped down and ").or(name.split_once(" stepped down, but ")) {
+        return Some(
+            describes(&format!("{node} stepped down"), input)? && describes(&format!("{node} {rest}"), input)?,
+        );
+    }
+    if name.starts_with("Node") && name.contains(" = ") {
+        return describes_writes(name, input);
+    }
     let (sim, kind, nodes) = (&input.after, name.replace(char::is_numeric, "N"), numbers(name));
     let named = |index: usize| id(nodes[index].try_into().expect("a node"));
     let (node, is_from_peer) = (|| named(0), || named(0) != named(1) && input.source == InputSource::Message(named(1)));
     let (was, is) = (|| input.before.status(node()).expect("a node"), || sim.status(node()).expect("a node"));
+    let answers = |verdict| is_from_peer() && may_have_answered(input, named(1), verdict);
+    let has_vote_of = || sim.votes(node()).is_some_and(|votes| votes.granted.contains(named(1)));
     Some(match kind.trim() {
         "An executor task ran" | "Node N’s timer fired: next request" | "Node N’s timer fired: retry" => false,
         "Node N crashed" | "Node N stopped" => sim.replica(node()).is_none(),
@@ -35,11 +51,21 @@ fn describes(name: &str, input: &HandledInput) -> Option<bool> {
         "Node N fetched from itself while looking for the leader" => {
             input.source == InputSource::Message(node()) || is_delivered(input, node(), node())
         }
-        "Node N voted for node N"
-        | "Node N said no to node N"
-        | "Node N got a no from node N"
-        | "Node N rejected node N’s request"
-        | "Node N handled node N’s queued message" => is_from_peer(),
+        "Node N voted for node N" => answers(Verdict::Granted) && is().voted == Some(named(1)),
+        "Node N gave node N a pre-vote" => {
+            answers(Verdict::Granted) && (is().voted.is_none() || is().voted == was().voted)
+        }
+        "Node N said no to node N" => answers(Verdict::Refused) && (is().voted.is_none() || is().voted == was().voted),
+        "Node N got node N’s vote" | "Node N got node N’s pre-vote" => is_from_peer() && has_vote_of(),
+        "Node N got a no from node N" => {
+            is_from_peer() && received(input).is_none_or(|(verdict, _)| verdict == Verdict::Refused)
+        }
+        "Node N rejected node N’s request" => answers(Verdict::Refused),
+        "Node N rejected node N’s old term" | "Node N rejected node N’s old epoch" => {
+            answers(Verdict::Refused) && received(input).is_some_and(|(_, term)| term < was().epoch)
+        }
+        "Node N told node N that their logs don’t match" => answers(Verdict::Refused) && has_mismatch(input),
+        "Node N handled node N’s queued message" => is_from_peer(),
         "Node N was down and missed a message" => sim.replica(node()).is_none(),
         "Node N stepped down" => was().role == RoleKind::Leader && is().role != RoleKind::Leader,
         "The network was partitioned" => sim.groups().last() > 0,
@@ -48,7 +74,71 @@ fn describes(name: &str, input: &HandledInput) -> Option<bool> {
             is_from_peer() || named(0) != named(1) && is_delivered(input, named(1), node())
         }
         _ if kind.starts_with("Node N’s timer fired") => !matches!(input.source, InputSource::Message(_)),
-        _ if kind.starts_with("Node N") && kind.contains("vote") && nodes.len() == 2 => is_from_peer(),
+        _ => return None,
+    })
+}
+
+/// The verdict and the term of the message that has just arrived.
+fn received(input: &HandledInput) -> Option<(Verdict, u32)> {
+    input.after.last_step().iter().find_map(|event| match event.what {
+        TraceEventKind::Delivered { summary, .. } => Some((summary.verdict, summary.epoch)),
+        _ => None,
+    })
+}
+
+/// A slow disk can hold the response back, so there may be none.
+fn may_have_answered(input: &HandledInput, peer: ReplicaId, verdict: Verdict) -> bool {
+    let responses = input.after.last_step().iter().filter_map(|event| match event.what {
+        TraceEventKind::Sent { to, summary, .. } if to == peer && summary.verdict != Verdict::REQUEST => {
+            Some(summary.verdict)
+        }
+        _ => None,
+    });
+    let verdicts: Vec<_> = responses.collect();
+    verdicts.is_empty() || verdicts.contains(&verdict)
+}
+
+fn has_mismatch(input: &HandledInput) -> bool {
+    format!("{:?}", input.after.last_step()).contains("Mismatch")
+}
+
+/// The values that `log` has in entries that `other` neither has nor has compacted.
+fn values_only_in(log: &Log, other: &Log) -> Vec<u64> {
+    let offsets = (other.start().end_offset..log.end_offset()).filter(|&offset| log.get(offset) != other.get(offset));
+    let value_at = |offset| match log.get(offset)? {
+        Entry { payload: Payload::Set { value, .. }, .. } => Some(value),
+        _ => None,
+    };
+    offsets.filter_map(value_at).collect()
+}
+
+/// Whether a text names these values, or gives their number and the last one.
+fn lists(text: &str, values: &[u64]) -> bool {
+    let named: Vec<u64> = text.split(" = ").skip(1).map(|rest| numbers(rest)[0] as u64).collect();
+    if text.contains("writes, up to") {
+        numbers(text)[0] == values.len() && values.ends_with(&named)
+    } else {
+        named == values
+    }
+}
+
+fn describes_writes(name: &str, input: &HandledInput) -> Option<bool> {
+    let [_, number, verb, writes] = name.splitn(4, ' ').collect::<Vec<_>>()[..] else { return None };
+    let node = id(number.parse().expect("a node"));
+    let log_in = |sim: &Sim| sim.log(node).cloned().unwrap_or_default();
+    let appended = values_only_in(&log_in(&input.after), &log_in(&input.before));
+    let deleted = values_only_in(&log_in(&input.before), &log_in(&input.after));
+    Some(match verb {
+        "appended" => lists(writes, &appended) && deleted.is_empty(),
+        "deleted" => lists(writes, &deleted) && appended.is_empty(),
+        "replaced" => {
+            writes.split_once(" with ").is_some_and(|(old, new)| lists(old, &deleted) && lists(new, &appended))
+        }
+        "committed" => {
+            lists(writes, &values_only_in(input.after.committed_log(), input.before.committed_log()))
+                && input.after.status(node)?.committed != input.before.status(node)?.committed
+        }
+        "rejected" => has_mismatch(input) && appended.is_empty(),
         _ => return None,
     })
 }
@@ -68,8 +158,9 @@ fn every_event_has_a_specific_and_true_name() {
         run.names.clear();
         let end = run.position.min(400);
         let mut session = Session::from_run(run.rewound()).expect("the run opens");
+        let steps = ShownSteps::default();
         while session.position() < end && session.step_and_look() {
-            let Some(event) = listed_steps(&session, PAUSED).pop() else { continue };
+            let Some(event) = steps.list(&session, 0, PAUSED).pop() else { continue };
             // The names are in the order of the inputs, but need not mention all of them.
             let inputs = inputs::last(&session);
             let mut remaining = inputs.iter();
@@ -86,7 +177,9 @@ fn every_event_has_a_specific_and_true_name() {
     }
     let expected = [
         "A read was submitted",
-        "A write was submitted",
+        "Node N appended x = N",
+        "Node N committed x = N",
+        "Node N rejected node N’s old term",
         "Node N crashed",
         "Node N was paused",
         "Node N synced its disk",
@@ -108,9 +201,43 @@ fn an_early_step_keeps_the_name_and_the_position_that_it_had() {
             let original = listed_steps(&session, PAUSED).pop().expect("a step");
             assert_eq!(original.position, step.position, "seed {seed}");
             // Of an event with several inputs, only the action or the win is kept.
-            assert!(original.name.split(". ").any(|name| name == step.name), "seed {seed}: {original:?}, {step:?}");
+            assert!(
+                original.name.split(". ").any(|name| name.split(" (").next() == Some(&step.name)),
+                "seed {seed}: {original:?}, {step:?}"
+            );
             early += 1;
         }
     }
     assert!(early > 0);
+}
+
+#[test]
+fn the_audit_notices_swapped_names() {
+    let opposites = [
+        ("Node N voted for node M", "Node N said no to node M"),
+        ("Node N got node M’s vote", "Node N got a no from node M"),
+        ("Node N appended x = M", "Node N deleted x = M"),
+        ("Node N appended x = M", "Node N committed x = M"),
+        ("Node N rejected node M’s old term", "Node N told node M that their logs don’t match"),
+    ];
+    let mut unnoticed: Vec<_> = opposites.into_iter().flat_map(|(one, other)| [(one, other), (other, one)]).collect();
+    for mut run in (0..200).map(runs::random) {
+        run.names.clear();
+        let end = run.position.min(600);
+        let mut session = Session::from_run(run.rewound()).expect("the run opens");
+        let steps = ShownSteps::default();
+        while session.position() < end && session.step_and_look() {
+            let [input] = &inputs::last(&session)[..] else { continue };
+            let Some(step) = steps.list(&session, 0, PAUSED).pop() else { continue };
+            let [first, second] = numbers(&step.name)[..] else { continue };
+            let fill =
+                |template: &str| template.replace(" N", &format!(" {first}")).replace(" M", &format!(" {second}"));
+            unnoticed
+                .retain(|(right, wrong)| fill(right) != step.name || describes(&fill(wrong), input) != Some(false));
+        }
+        if unnoticed.is_empty() {
+            return;
+        }
+    }
+    panic!("these swaps are not noticed: {unnoticed:?}");
 }

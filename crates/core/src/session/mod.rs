@@ -356,7 +356,8 @@ impl Session {
     }
 
     /// Like [`visit`](Self::visit), with the cluster after each step. Position 0 is the start.
-    pub(crate) fn visit_states(&self, first_step: u64, last_step: u64, visitor: &mut dyn FnMut(&Sim)) {
+    #[doc(hidden)]
+    pub fn visit_states(&self, first_step: u64, last_step: u64, visitor: &mut dyn FnMut(&Sim)) {
         self.history.visit(first_step, last_step.min(self.length()), |sim, _| visitor(sim));
     }
 

@@ -196,6 +196,9 @@ impl MessageNamer {
             // A client's request, whose operation is `want`, and the reply, whose status is `says`.
             NetworkMessage::Ask(request) => {
                 rpc.title = request_name(request.want, request.key, request.value);
+                if request.attempt > 0 {
+                    rpc.title = label!("rpc-retry", request = rpc.title.as_str());
+                }
                 rpc.name.clone_from(&rpc.title);
             }
             NetworkMessage::Reply(reply) => match reply.says {

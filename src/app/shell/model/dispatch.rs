@@ -18,6 +18,7 @@ use crate::app::panels::why::model::WhyMsg;
 use crate::app::stage::narration::model::offered_safeguard;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::{Effect, Redraw};
+use crate::app::stage::run::model::redirected_writes::with_redirected_writes;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::text::Notice;
 
@@ -72,7 +73,7 @@ impl Page {
             PageMsg::ReplayWithSafeguard => {
                 let safeguard = offered_safeguard(self.context(), self.source().controls());
                 if let Some((session, safeguard)) = session.zip(safeguard) {
-                    self.begin_run(with_safeguard(&session.run(), safeguard), environment);
+                    self.begin_run(with_redirected_writes(with_safeguard(&session.run(), safeguard)), environment);
                     self.apply(Effect::Playback(TimeMsg::PlayPause), environment);
                 }
             }

@@ -13,6 +13,7 @@ use crate::app::common::model::preferences::ChoicesMsg;
 use crate::app::stage::cluster::model::actions::commands;
 use crate::app::stage::election::model::{ElectionInput, restart};
 use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::playback::model::round::Round;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
@@ -47,7 +48,8 @@ impl Page {
             return self.apply_move(election_move, environment);
         }
         // After an action on the run, Ctrl+Z undoes that action, even if the walkthrough editor is open.
-        self.documents.undo_targets_run |= matches!(effect, Effect::Perform(_) | Effect::Toolbar(_));
+        self.documents.undo_targets_run |=
+            matches!(effect, Effect::Perform(_) | Effect::PerformExactly(_) | Effect::Toolbar(_));
         let is_protocol_view = self.look.is_close;
         match effect {
             // While an imported log is open, the playback buttons move through it instead of the run.
@@ -79,13 +81,21 @@ impl Page {
             Effect::ToggleProse => self.look.hides_prose ^= true,
             Effect::EndWalkthrough => self.control().end_walkthrough(),
             Effect::PlayBranch { from, session, name } => self.control().play_branch(from, *session, name, environment),
-            Effect::Act(action) => {
-                self.apply_all(self.session().map(|session| Effect::perform(commands(session, action))), environment);
+            Effect::Act(action) => self.apply(Effect::perform(self.context().commands(action, 0)), environment),
+            Effect::ActExactly(action) => {
+                let Some(session) = self.session() else { return };
+                let actions = commands(session, action).into_iter().map(Into::into).collect();
+                self.apply(Effect::PerformExactly(actions), environment);
             }
+            Effect::PerformExactly(actions) => self.control().perform_exactly(&actions, environment),
             Effect::Toolbar(msg) => self.control().update_toolbar(msg, environment),
             Effect::Perform(actions) => self.control().perform_actions(actions, environment),
             Effect::Schedule(at_us) => self.later_us = at_us,
             Effect::Unschedule(plan) => self.control().unschedule(plan, environment),
+            // A round has changed nothing until its first wave arrives.
+            Effect::Branches(BranchMsg::Undo) if self.time.round.is_some_and(Round::is_at_first_wave) => {
+                self.time.stop()
+            }
             // With no edit left, *Undo* returns to the previous run.
             Effect::Branches(BranchMsg::Undo)
                 if self.session().is_some_and(|session| session.to_undo().is_none())

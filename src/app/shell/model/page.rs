@@ -28,6 +28,7 @@ use crate::app::stage::run::model::protocol_view::ProtocolView;
 use crate::app::stage::run::model::toolbar::Toolbar;
 use crate::app::stage::run::model::view_state::ViewState;
 use crate::app::stage::saved_runs::model::current::Runs;
+use crate::app::stage::steps::view::shown::ShownSteps;
 use crate::app::stage::viewpoint::model::NodeViews;
 use crate::session::Session;
 use crate::text::Notice;
@@ -77,6 +78,7 @@ pub struct Page {
     pub(crate) outcome_sampling: OutcomeSampling,
     pub(crate) panels: PanelState,
     pub(crate) recording: Recording,
+    pub(crate) shown_steps: ShownSteps,
     pub(crate) state_editor: StateEditor,
     pub(crate) toolbar: Toolbar,
     /// What one node knows, while the user sees the run as that node.
@@ -112,6 +114,7 @@ impl Page {
             outcome_sampling: OutcomeSampling::default(),
             panels: PanelState::default(),
             recording: Recording::default(),
+            shown_steps: ShownSteps::default(),
             state_editor: StateEditor::restore(environment),
             toolbar: Toolbar::default(),
             viewpoint: NodeViews::default(),

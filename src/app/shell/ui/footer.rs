@@ -4,13 +4,16 @@ use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::shell::model::page::Page;
+use crate::app::stage::cluster::view::writes::has_waiting_write;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::playback::ui::destinations::destination_menu;
 use crate::app::stage::playback::ui::speed::SpeedMenu;
 use crate::app::stage::playback::ui::transport::{Transport, button_icon};
 use crate::app::stage::run::model::controls::PlaybackControls;
 use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::toolbar::ToolbarMsg;
 use crate::app::stage::run::model::view_state::Overlay;
+use crate::app::stage::toolbar::ui::action::action_button;
 use crate::label;
 use yew::prelude::*;
 
@@ -37,6 +40,19 @@ fn branches_button(page: &Page, on_effect: &Callback<Effect>) -> Html {
     }
 }
 
+/// *Deliver all* and *Drop all*.
+fn round_buttons(page: &Page, kind: ButtonKind, on_effect: &Callback<Effect>) -> Html {
+    let run = page.context();
+    html! {
+        if page.source().controls().has_round_buttons {
+            <div class="round">
+                { action_button(run, kind, label!("bulk-deliver"), ToolbarMsg::DeliverAll, on_effect) }
+                { action_button(run, kind, label!("bulk-drop"), ToolbarMsg::DropAll, on_effect) }
+            </div>
+        }
+    }
+}
+
 /// `clock` is the element into which each animation frame writes the time.
 pub fn footer(
     page: &Page,
@@ -48,6 +64,8 @@ pub fn footer(
     // `is_primary`: playing or stepping is the page's main action. `is_adaptive`: the speed adapts to the events.
     let PlaybackControls { is_playing, is_primary, is_adaptive } = page.source().playback_controls();
     let is_protocol_view = page.look.is_close;
+    let awaits_commit = page.source().controls().has_commit_skip && page.session().is_some_and(has_waiting_write);
+    let folded_buttons = round_buttons(page, ButtonKind::MenuItem, on_effect);
     html! {
         <footer class="playback">
             <Transport
@@ -56,8 +74,9 @@ pub fn footer(
                 is_step_primary={is_primary && is_protocol_view}
                 send={on_time.clone()}
             >
-                { destination_menu(is_adaptive, on_time) }
+                { destination_menu(is_adaptive, awaits_commit, folded_buttons, on_time) }
             </Transport>
+            { round_buttons(page, ButtonKind::Secondary, on_effect) }
             <SpeedMenu pace={page.time.pace()} {is_adaptive} send={on_time.clone()} />
             <div class="track">
                 <span class="clock" role="timer" aria-label={label!("page-simulated-time")} ref={clock} />

@@ -185,11 +185,7 @@ pub fn sidebar(
     let on_author_msg = callbacks.page.reform(PageMsg::Walkthrough);
     let sandbox_session = page.session().filter(|_| !page.look.is_setting_up() && page.school.course().is_none());
     let quotation = page.callout.as_ref().map(Callout::quotation);
-    // The inspector gives the same reason in its own text.
-    let inline_callout = page
-        .callout
-        .as_ref()
-        .filter(|_| !is_callout_in_cluster && inspection.is_none_or(|inspection| !inspection.is_selected));
+    let inline_callout = if is_callout_in_cluster { None } else { page.callout.as_ref() };
     html! {
         <>
             <>{ drawer }</>

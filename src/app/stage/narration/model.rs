@@ -1,7 +1,10 @@
 //! Adapts the [narration](crate::app::stage::narration), a headline and a line about the last change, to what the user
 //! is doing: playing, stepping, using the protocol view, adding a node, or viewing the answer to a question in a link.
 
+use crate::app::common::view::changes::change_at;
+use crate::app::common::view::flights::drops_ending_at;
 use crate::app::common::view::wording::{language, phrases};
+use crate::app::stage::cluster::view::walls::Wall;
 use crate::app::stage::narration::view::answer::Answer;
 use crate::app::stage::narration::view::last_event::describe_last_event;
 use crate::app::stage::narration::view::stall::Safeguard;
@@ -10,9 +13,9 @@ use crate::app::stage::playback::model::repeats::RepeatedOutcome;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
 use crate::session::Session;
-use crate::sim::{Command, TraceEventKind, client_number};
+use crate::sim::{Command, Sim, TraceEventKind, client_number};
 use crate::text::Sentence;
-use crate::tr;
+use crate::{label, tr};
 
 /// The option, PreVote or CheckQuorum, with which the page offers to replay a run that has stalled without it.
 pub fn offered_safeguard(run: RunContext<'_>, controls: Controls) -> Option<Safeguard> {
@@ -36,20 +39,29 @@ pub fn is_line_replaced_by_callout(run: RunContext<'_>) -> bool {
         && question_answer(run).is_none()
 }
 
-/// Whether the last event was a dropped message or a client's request. The narration must then describe that event,
-/// because an earlier change would be mistaken for its result.
-fn is_drop_or_client_request(session: &Session) -> bool {
-    session.last_step().iter().any(|event| {
-        matches!(
-            event.what,
-            TraceEventKind::Command(Command::Drop { .. } | Command::ClientRequest { .. } | Command::ClientRead { .. })
-        )
-    })
+/// Whether the last event was an action that has changed no node yet, such as a drop or a client's request. The
+/// narration must then describe that event, because an earlier change would be mistaken for its result.
+fn is_action_without_change(session: &Session) -> bool {
+    let trace = session.last_step();
+    let is_action = trace.iter().any(
+        |event| matches!(event.what, TraceEventKind::Command(command) if !matches!(command, Command::RunNow { .. })),
+    );
+    is_action && change_at(session, session.begun(), trace).is_none()
+}
+
+/// How to go on from a paused moment in the simple view.
+pub fn invitation(session: &Session, controls: Controls) -> Option<String> {
+    if session.sim().flights().next().is_some() {
+        return Some(label!("inspector-invitation"));
+    }
+    // A leader repeats an unanswered request only with its next heartbeat, so *Deliver all* alone may not be enough.
+    let is_clock_stopped = session.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Command(_)));
+    (controls.has_round_buttons && is_clock_stopped).then(|| label!("bulk-nothing-in-flight"))
 }
 
 /// Says why a client has just sent its request to a node other than the leader.
 fn misdirected_request(session: &Session) -> Option<Sentence> {
-    let (leader, _) = session.leader().filter(|_| is_drop_or_client_request(session))?;
+    let (leader, _) = session.leader().filter(|_| is_action_without_change(session))?;
     session.last_step().iter().find_map(|event| match event.what {
         TraceEventKind::Sent { to, .. } if client_number(event.replica).is_some() && to != leader => {
             Some(tr!("narration-client-searches", node = language().who(to)))
@@ -77,14 +89,20 @@ pub fn repeated_outcome(run: RunContext<'_>) -> Option<Sentence> {
     Some(tr!(message_id, nodes = nodes, count = count).capital())
 }
 
+/// Says why messages are passing through a partition or a blocked link. Their arrows may have no room for a label.
+pub fn wall_remark(sim: &Sim) -> Option<Sentence> {
+    let wall = sim.flights().find_map(|(key, _)| Wall::between(sim, key.from, key.to))?;
+    Some(tr!("wall-remark", sent = wall.why_crossed()))
+}
+
 /// The narration for the current moment; `None` if no run is open.
 pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     let (session, is_paused) = (run.session?, !run.playback.is_going());
     let is_protocol_view = run.view_state.is_close;
     // Usually the last notable change is described. After a single step or some actions, it is the last event.
     let is_detailed = is_protocol_view && is_paused && session.begun() > 0;
-    let describes_last_event = is_detailed
-        || is_paused && (run.playback.is_single() || run.is_sandbox() && is_drop_or_client_request(session));
+    let describes_last_event =
+        is_detailed || is_paused && (run.playback.is_single() || run.is_sandbox() && is_action_without_change(session));
     let mut narration = narration(session, describes_last_event);
     if is_detailed {
         // If the run changes a rule of the protocol, add what the standard rule would have decided.
@@ -93,6 +111,10 @@ pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     }
     if !is_protocol_view && let Some(reason) = misdirected_request(session) {
         narration.brief = reason;
+    }
+    let drop_count = drops_ending_at(session, session.position());
+    if !is_protocol_view && describes_last_event && drop_count > 1 {
+        narration.brief = tr!("bulk-dropped", count = drop_count);
     }
     // While a node is being added, the headline reports its progress, unless there is a safety violation to report.
     let node_addition = run.addition().filter(|_| narration.broken.is_none());

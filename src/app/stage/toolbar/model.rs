@@ -10,7 +10,7 @@ use crate::lesson::challenge::Tool;
 use crate::outcome::contest::node_to_crash_for_tie;
 use crate::sim::Sim;
 
-const SANDBOX_TOOLS: [Tool; 5] = [Tool::Timeout, Tool::Write, Tool::Read, Tool::Crash, Tool::Partition];
+const SANDBOX_TOOLS: [Tool; 6] = [Tool::Timeout, Tool::Write, Tool::Read, Tool::Crash, Tool::Restart, Tool::Partition];
 
 #[derive(Clone, Debug)]
 pub struct ToolButton {

@@ -9,30 +9,55 @@ use crate::app::stage::playback::model::bulk::{Bulk, Scope};
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
 use crate::raft::ReplicaId;
-use crate::sim::{EventName, FlightName};
+use crate::sim::{EventName, FlightName, Sim};
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct BulkProps {
     pub nodes: Vec<(ReplicaId, String)>,
+    /// The actions that apply to some message.
+    pub possible_actions: Vec<Bulk>,
     pub send: Callback<Bulk>,
 }
 
+/// The actions on the messages of one node, in the order of `BY_NODE_LABEL_IDS`.
+const fn actions_by_node(id: ReplicaId) -> [Bulk; 4] {
+    [
+        Bulk::Deliver(Scope::From(id)),
+        Bulk::Deliver(Scope::To(id)),
+        Bulk::Drop(Scope::From(id)),
+        Bulk::Drop(Scope::To(id)),
+    ]
+}
+
+const BY_NODE_LABEL_IDS: [&str; 4] = ["bulk-deliver-from", "bulk-deliver-to", "bulk-drop-from", "bulk-drop-to"];
+
+/// During playback all count as possible, because their buttons would flicker.
+pub fn possible_bulk_actions(sim: &Sim, is_playing: bool) -> Vec<Bulk> {
+    let on_all_messages = [Bulk::DeliverUntilIdle, Bulk::Deliver(Scope::All), Bulk::Drop(Scope::All)];
+    sim.ids()
+        .flat_map(actions_by_node)
+        .chain(on_all_messages)
+        .filter(|action| is_playing || action.can_act(sim))
+        .collect()
+}
+
 #[component]
-pub fn BulkActions(BulkProps { nodes, send }: &BulkProps) -> Html {
+pub fn BulkActions(BulkProps { nodes, possible_actions, send }: &BulkProps) -> Html {
     let is_open = use_state_eq(|| false);
     let toggle = Callback::from({
         let is_open = is_open.clone();
         move |_| is_open.set(!*is_open)
     });
-    let node_button_row = |action_label: String, action_for_node: fn(ReplicaId) -> Bulk| {
+    let on_click = |action: Bulk| possible_actions.contains(&action).then(|| click_handler(action, send));
+    let node_button_row = |(row, label_id): (usize, &str)| {
         let button = |(id, name): &(ReplicaId, String)| {
             html! {
                 <Button
                     size={ButtonSize::Small}
-                    label={format!("{action_label} {name}")}
-                    onclick={click_handler(action_for_node(*id), send)}
+                    label={format!("{} {name}", label!(label_id))}
+                    onclick={on_click(actions_by_node(*id)[row])}
                 >
                     { name.clone() }
                 </Button>
@@ -40,7 +65,7 @@ pub fn BulkActions(BulkProps { nodes, send }: &BulkProps) -> Html {
         };
         html! {
             <p class="buttons small">
-                <span>{ action_label.clone() }</span>
+                <span>{ label!(label_id) }</span>
                 { for nodes.iter().map(button) }
             </p>
         }
@@ -48,17 +73,17 @@ pub fn BulkActions(BulkProps { nodes, send }: &BulkProps) -> Html {
     html! {
         <>
             <p class="buttons small">
-                <Button size={ButtonSize::Small} onclick={click_handler(Bulk::Deliver(Scope::All), send)}>
+                <Button size={ButtonSize::Small} onclick={on_click(Bulk::DeliverUntilIdle)}>
                     { label!("bulk-deliver") }
                 </Button>
                 <Button
                     size={ButtonSize::Small}
-                    title={label!("bulk-idle-hint")}
-                    onclick={click_handler(Bulk::DeliverUntilIdle, send)}
+                    title={label!("bulk-wave-hint")}
+                    onclick={on_click(Bulk::Deliver(Scope::All))}
                 >
-                    { label!("bulk-idle") }
+                    { label!("bulk-wave") }
                 </Button>
-                <Button size={ButtonSize::Small} onclick={click_handler(Bulk::Drop(Scope::All), send)}>
+                <Button size={ButtonSize::Small} onclick={on_click(Bulk::Drop(Scope::All))}>
                     { label!("bulk-drop") }
                 </Button>
                 <Button size={ButtonSize::Small} expanded={*is_open} onclick={toggle}>
@@ -66,12 +91,7 @@ pub fn BulkActions(BulkProps { nodes, send }: &BulkProps) -> Html {
                 </Button>
             </p>
             if *is_open {
-                <div class="by-node">
-                    { node_button_row(label!("bulk-deliver-from"), |id| Bulk::Deliver(Scope::From(id))) }
-                    { node_button_row(label!("bulk-deliver-to"), |id| Bulk::Deliver(Scope::To(id))) }
-                    { node_button_row(label!("bulk-drop-from"), |id| Bulk::Drop(Scope::From(id))) }
-                    { node_button_row(label!("bulk-drop-to"), |id| Bulk::Drop(Scope::To(id))) }
-                </div>
+                <div class="by-node">{ for BY_NODE_LABEL_IDS.into_iter().enumerate().map(node_button_row) }</div>
             }
         </>
     }

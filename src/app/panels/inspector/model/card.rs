@@ -11,6 +11,7 @@ use crate::app::panels::inspector::view::comparison::Topic;
 use crate::app::panels::inspector::view::event::{EventStatus, EventView, event_view};
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
 use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::cluster::view::writes::recent_receipts;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::offer::Offer;
@@ -161,11 +162,22 @@ fn election_timer_offer(run: RunContext<'_>, sim: &Sim, subject: Selected) -> Op
     ))
 }
 
+/// For the sandbox's client: what it knows about its last writes.
+fn list_of_writes(run: RunContext<'_>, subject: Selected) -> Option<Sentence> {
+    if subject != Selected::Client(0) || !run.is_sandbox() {
+        return None;
+    }
+    let session = run.session?;
+    let sentences = recent_receipts(session).map(|receipt| tr!("client-receipt", receipt = receipt.text()));
+    Some(wording::phrases(session).join(sentences)).filter(|list| !list.is_empty())
+}
+
 /// Whether an offer of the card makes a button with these commands redundant.
 fn offers_same_command(offer: &Offer, commands: &[Command]) -> bool {
     let Effect::Perform(actions) = &offer.effect else { return false };
     let ([action], &[command]) = (actions.as_slice(), commands) else { return false };
-    action.as_command() == Some(command)
+    let is_write = |command| matches!(command, Command::ClientRequest { .. });
+    action.as_command().is_some_and(|offered| offered == command || is_write(offered) && is_write(command))
 }
 
 impl Inspection {
@@ -204,7 +216,7 @@ impl Inspection {
         }
         let inspection = inspection.unwrap_or_else(|| Self {
             title: if subject == Selected::PARTITION { label!("toolbar-partition") } else { details.title.clone() },
-            text: details.reason.clone(),
+            text: list_of_writes(run, subject).unwrap_or_else(|| details.reason.clone()),
             actions: run.actions_on(subject),
             timer_offer: election_timer_offer(run, session.sim(), subject),
             viewpoint_offer: match subject {

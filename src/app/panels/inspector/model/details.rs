@@ -3,7 +3,8 @@
 //!
 //! Every subject has the same structure (a sentence, fields, tables and actions), so one component draws them all.
 
-use crate::app::common::view::rpc::request_name;
+use crate::app::common::view::flights::{duplicate, find_flight};
+use crate::app::common::view::rpc::{MessageNamer, accessible_name, request_name};
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::events::view::pending::{QueuedTask, tasks};
 use crate::app::panels::events::view::rows::message_actions;
@@ -17,7 +18,9 @@ use crate::explain::{Question, entry_at, entry_on, holders};
 use crate::label;
 use crate::raft::{Replica, ReplicaId, RoleKind, Traffic, Verdict};
 use crate::session::Session;
-use crate::sim::{ClientOperation, Command, EventName, FlightName, LinkConditions, TraceEventKind, client_id, fate};
+use crate::sim::{
+    ClientOperation, Command, EventName, Flight, FlightName, LinkConditions, TraceEventKind, client_id, fate,
+};
 use crate::text::fluent::constant;
 use crate::text::{Sentence, capital};
 
@@ -293,12 +296,17 @@ fn message_details(session: &Session, name: FlightName) -> Option<Details> {
     let in_flight_description = describe(session, Selected::Message(name));
     let (mut buttons, mut numeric_fields) = (Vec::new(), Vec::new());
     if in_flight_description.is_some() {
-        numeric_fields = vec![Purpose::Delay(name), Purpose::Again(from, to, number)];
+        numeric_fields = vec![Purpose::Delay(name)];
+        numeric_fields.extend(duplicate(session.sim(), name).map(|_| Purpose::Again(from, to, number)));
+        // A message that is held, or waits for a paused receiver (`door_us`), has no arrival time to swap.
+        let has_arrival_time = |flight: &Flight| flight.held.is_none() && flight.door_us.is_none();
+        let is_swappable = find_flight(session.sim(), name).is_some_and(has_arrival_time);
+        let namer = MessageNamer::in_flight(session);
         buttons.extend(session.sim().flights().filter_map(|(key, flight)| {
             let other_flight = (key.from, key.to, key.number, key.is_copy);
-            // A message that is held, or waits for a paused receiver (`door_us`), has no arrival time to swap.
-            let can_swap = other_flight != name && flight.held.is_none() && flight.door_us.is_none();
-            let label = EventName::from(other_flight).to_string();
+            let can_swap = is_swappable && other_flight != name && has_arrival_time(flight);
+            let rpc = namer.name_message((key.from, key.to, key.number), &flight.message);
+            let label = accessible_name(session, &rpc, key.from, key.to);
             can_swap.then(|| command_button(language().swap(&label), Command::Swap { one: name, other: other_flight }))
         }));
         buttons.truncate(SWAPS_MAX);

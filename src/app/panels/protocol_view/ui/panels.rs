@@ -8,7 +8,7 @@ use crate::app::common::ui::number_field::input_value;
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
 use crate::app::panels::events::ui::list::event_list;
-use crate::app::panels::events::ui::next_events::{BulkActions, NextEvents};
+use crate::app::panels::events::ui::next_events::{BulkActions, NextEvents, possible_bulk_actions};
 use crate::app::panels::executor::ui::panel::ExecutorPanel;
 use crate::app::panels::outcomes::model::ShowMe;
 use crate::app::panels::protocol_view::model::contents::Contents;
@@ -26,6 +26,7 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::protocol_view::{Pane, ProtocolMsg};
+use crate::app::stage::run::model::toolbar::ToolbarMsg;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
 use crate::raft::{ReplicaSet, Variant};
@@ -247,9 +248,20 @@ impl Panels<'_> {
             return Html::default();
         };
         let nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::short_node_name(session, id))).collect();
+        let possible_actions = possible_bulk_actions(session.sim(), run.is_moving);
+        let send = Callback::from({
+            let is_sandbox = run.is_sandbox();
+            let on_effect = self.on_effect.clone();
+            let on_bulk_action = self.callbacks.on_bulk_action.clone();
+            // A lesson controls playback itself, so its waves arrive at once.
+            move |action| match action {
+                Bulk::DeliverUntilIdle if is_sandbox => on_effect.emit(Effect::Toolbar(ToolbarMsg::DeliverAll)),
+                _ => on_bulk_action.emit(action),
+            }
+        });
         let next_events = html! {
             <>
-                <BulkActions {nodes} send={self.callbacks.on_bulk_action.clone()} />
+                <BulkActions {nodes} {possible_actions} {send} />
                 <NextEvents
                     events={events.clone()}
                     previews={self.contents.previews.clone()}

@@ -160,9 +160,13 @@ pub(super) fn exercise_layout(
     send: &Callback<AnswerMsg>,
 ) -> Html {
     let (problem, is_unanswered) = (&attempt.problem, attempt.answer().is_none());
+    let crashed_nodes = match &problem.question {
+        Question::Election(election) => election.crashed_nodes,
+        _ => ReplicaSet::default(),
+    };
     let on_select = match &problem.question {
-        Question::Election(election) if is_unanswered => {
-            let (crashed_nodes, send) = (election.crashed_nodes, send.clone());
+        Question::Election(_) if is_unanswered => {
+            let send = send.clone();
             Some(Callback::from(move |id: ReplicaId| {
                 if !crashed_nodes.contains(id) {
                     send.emit(AnswerMsg::Edit(Edit::Choose(Field::Winners, u64::from(id.0) + 1)));
@@ -198,6 +202,7 @@ pub(super) fn exercise_layout(
                     at_us={board.at_us}
                     is_still={has_reduced_motion}
                     selected_nodes={board.selected_winners}
+                    disabled_nodes={crashed_nodes}
                     is_asking={on_select.is_some()}
                     on_select={on_select.clone()}
                 />

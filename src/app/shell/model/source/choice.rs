@@ -18,11 +18,14 @@ pub fn current_source(page: &Page) -> Box<dyn Source + '_> {
     }
     // While the user fills in *New cluster*, the stage shows the cluster that the form describes.
     let preview = page.panels.new_cluster.preview.as_deref().filter(|_| context.view_state.is_setting_up());
+    let (run_generation, _) = page.runs.generation();
     let run_source = RunSource {
         context,
         preview,
         mode_comparison: &page.mode_comparison,
         outcome_sampling: &page.outcome_sampling,
+        shown_steps: &page.shown_steps,
+        run_generation,
     };
     let Some(session) = context.session else { return Box::new(run_source) };
     if page.runs.election().is_some() {

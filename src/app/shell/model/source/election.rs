@@ -17,7 +17,7 @@ use crate::app::stage::election::view::{election_scene, vocabulary};
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
 use crate::app::stage::run::model::protocol_view::Pane;
-use crate::app::stage::steps::view::list::ListedStep;
+use crate::app::stage::steps::view::list::{ListedStep, every_step};
 use crate::app::stage::story::view::badges::story_badges;
 use crate::app::stage::story::view::callout::story_callout;
 use crate::app::stage::timeline::view::content::Timeline;
@@ -67,7 +67,7 @@ impl Source for ElectionSource<'_> {
     }
 
     fn steps(&self) -> Option<Vec<ListedStep>> {
-        self.run_source.steps()
+        Some(every_step(self.session))
     }
 
     fn controls(&self) -> Controls {

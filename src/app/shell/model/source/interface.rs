@@ -11,6 +11,7 @@ use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::cluster::view::writes::WriteReceipt;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::context::RunContext;
@@ -51,6 +52,11 @@ pub trait Source {
     /// The clients that are drawn with their names and the results of their requests.
     fn clients(&self) -> Vec<NamedClient> {
         Vec::new()
+    }
+
+    /// What the sandbox's client knows about its last write.
+    fn write_receipt(&self) -> Option<WriteReceipt> {
+        None
     }
 
     /// The coloured bands that mark groups of nodes, such as two majorities.

@@ -16,6 +16,8 @@ use crate::app::stage::cluster::view::carried_entries::{CarriedEntriesByMessage,
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::receipts::named_clients;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
+use crate::app::stage::cluster::view::walls::{clear_old_crosses, finish_lost_arrows};
+use crate::app::stage::cluster::view::writes::{WriteReceipt, last_receipt, show_last_write};
 use crate::app::stage::narration::model::narrate;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
@@ -24,7 +26,8 @@ use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
 use crate::app::stage::run::model::protocol_view::Pane;
-use crate::app::stage::steps::view::list::{ListedStep, StepFilter, listed_steps};
+use crate::app::stage::steps::view::list::{ListedStep, StepFilter};
+use crate::app::stage::steps::view::shown::ShownSteps;
 use crate::app::stage::timeline::view::content::Timeline;
 use crate::app::stage::timeline::view::leader_timeline::{leadership_timeline, other_branches};
 use crate::app::stage::toolbar::model::{ToolbarContent, buttons};
@@ -40,6 +43,9 @@ pub struct RunSource<'a> {
     pub mode_comparison: &'a ModeComparison,
     /// The estimated share of each outcome of an election.
     pub outcome_sampling: &'a OutcomeSampling,
+    pub shown_steps: &'a ShownSteps,
+    /// It changes when another run opens.
+    pub run_generation: u64,
 }
 
 impl RunSource<'_> {
@@ -51,6 +57,11 @@ impl RunSource<'_> {
         let mut scene = scene(session).without(self.context.view_state.hidden);
         // A lesson shows a client only once its run has one.
         scene.client.take_if(|_| self.context.lesson_player.course().is_some() && session.sim().clients().is_empty());
+        clear_old_crosses(&mut scene, session, self.context.is_sandbox());
+        if self.context.is_sandbox() {
+            finish_lost_arrows(&mut scene, session);
+            show_last_write(&mut scene, session);
+        }
         Some(scene)
     }
 }
@@ -76,6 +87,10 @@ impl Source for RunSource<'_> {
         let shows_responses = self.context.references().is_some_and(|references| references.has_receipts);
         let Some(session) = self.context.session.filter(|_| shows_responses) else { return Vec::new() };
         named_clients(session.sim(), self.context.reached_beat().and_then(|beat| beat.client))
+    }
+
+    fn write_receipt(&self) -> Option<WriteReceipt> {
+        if self.context.is_sandbox() { last_receipt(self.context.session?) } else { None }
     }
 
     /// The coloured bands through the nodes of each majority, in a chapter about majorities.
@@ -148,8 +163,10 @@ impl Source for RunSource<'_> {
     fn steps(&self) -> Option<Vec<ListedStep>> {
         let context = self.context;
         let session = context.session.filter(|_| context.is_sandbox() && !context.view_state.is_close)?;
-        let filter = StepFilter { has_last_event: !context.is_moving, has_future: !context.has_open_question() };
-        Some(listed_steps(session, filter))
+        // A wave ends with whichever message was due last, which is rarely worth a row.
+        let has_last_event = !context.playback.is_going() && context.playback.wave_end != Some(session.position());
+        let filter = StepFilter { has_last_event, has_future: !context.has_open_question() };
+        Some(self.shown_steps.list(session, self.run_generation, filter))
     }
 
     fn toolbar_content(&self) -> ToolbarContent {
@@ -165,6 +182,9 @@ impl Source for RunSource<'_> {
             has_view_switches: self.context.session.is_some() && !self.context.view_state.is_setting_up(),
             reveal_switch: self.context.view_state.viewpoint,
             has_narration_buttons: true,
+            // The protocol view has them above its list of events.
+            has_round_buttons: self.context.is_sandbox() && is_simple_view,
+            has_commit_skip: true,
             has_selectable_entries: true,
             has_first_difference_button: true,
             has_timeline_bar: true,

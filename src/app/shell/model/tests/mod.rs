@@ -21,6 +21,7 @@ mod releases;
 mod reloads;
 mod routes;
 mod safeguards;
+mod sandbox;
 mod skips;
 mod story;
 mod story_attacks;

@@ -5,6 +5,7 @@ use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
+use crate::lesson::challenge::Tool;
 use crate::raft::{Family, ReplicaId};
 use crate::scenario::Run;
 use crate::session::{Condition, Session};
@@ -70,7 +71,7 @@ fn crash_waits_for_its_target_and_suspends_playback() {
     assert_eq!(visit.page.context().toolbar_hint(), None);
     visit.press(&[ToolbarMsg::Use(NodeTool::Crash), ToolbarMsg::Dismiss, ToolbarMsg::Pick(leader)]);
     assert!(visit.session().sim().replica(leader).is_none());
-    visit.press(&[ToolbarMsg::Use(NodeTool::Crash), ToolbarMsg::Pick(leader)]);
+    visit.press(&[ToolbarMsg::Use(NodeTool::OnNode(Tool::Restart)), ToolbarMsg::Pick(leader)]);
     assert!(visit.session().sim().replica(leader).is_some());
 }
 
@@ -84,9 +85,7 @@ fn a_write_to_the_minority_is_announced_as_lost() {
     visit.press(&[ToolbarMsg::Use(NodeTool::Partition), ToolbarMsg::Split]);
     assert_eq!(visit.session().sim().groups().last(), 0, "no node is selected yet");
     visit.press(&[far, old, peer, far].map(ToolbarMsg::Pick));
-    visit.press(&[ToolbarMsg::Split, ToolbarMsg::Use(NodeTool::Write), ToolbarMsg::Pick(far)]);
-    assert!(visit.page.context().toolbar_hint().unwrap().contains("cannot reach a leader"));
-    visit.press(&[ToolbarMsg::Use(NodeTool::Write), ToolbarMsg::Pick(peer)]);
+    visit.press(&[ToolbarMsg::Split, ToolbarMsg::Use(NodeTool::Write)]);
     visit.until(Condition::Leaders(2));
     visit.press(&[ToolbarMsg::Use(NodeTool::Write), ToolbarMsg::Pick(far)]);
     visit.steps(60);

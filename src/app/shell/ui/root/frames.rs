@@ -16,6 +16,7 @@ use crate::app::stage::cluster::ui::term_colours::set_visible_terms;
 use crate::app::stage::cluster::view::arrows::MessageDetails;
 use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::playback::model::player::Pace;
+use crate::app::stage::playback::model::round::Round;
 use crate::app::stage::run::model::effect::Redraw;
 use crate::app::stage::timeline::ui::bar::x_at_time;
 use crate::raft::ReplicaSet;
@@ -111,6 +112,7 @@ impl Root {
         let work_periods = self.main_viewport.badges.iter().map(|badges| badges.work_span_us).collect();
         self.main_viewport.motion.set_work_periods(work_periods);
         self.main_viewport.clients = source.clients().into();
+        self.main_viewport.write_receipt = source.write_receipt();
         self.main_viewport.lay_out(scene, playhead_us, &delivered_messages);
         let callout = self.app.page().callout.as_ref().zip(self.main_viewport.layout.as_ref());
         self.bubble = callout
@@ -182,6 +184,7 @@ impl Root {
         {
             self.main_viewport.motion.set_playing(needs_frame);
             self.compared_viewport.motion.set_playing(needs_frame);
+            self.main_viewport.motion.set_wave_progress(self.app.page().time.round.map_or(0.0, Round::progress));
             let is_smooth = !has_reduced_motion && !needs_frame;
             let shown_us = self.main_viewport.motion.smoothed_time_us(playhead_us, now_ms, is_smooth);
             needs_frame |= self.main_viewport.motion.draw(scene, layout, shown_us, now_ms, has_reduced_motion)

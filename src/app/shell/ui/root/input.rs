@@ -45,7 +45,9 @@ impl Root {
                 self.pointed_message = message;
                 return self.redraw();
             }
-            ClusterInput::Grab(message) => Effect::Inspect(message.into()),
+            // Playback pauses, so that the message does not arrive while it is being dragged.
+            ClusterInput::Grab if self.app.page().is_moving() => Effect::Playback(TimeMsg::PlayPause),
+            ClusterInput::Grab => return Redraw::Nothing,
             ClusterInput::Select(Selected::Node(id)) if self.app.page().toolbar.tool().is_some() => {
                 Effect::Toolbar(ToolbarMsg::Pick(id))
             }

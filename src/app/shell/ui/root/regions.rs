@@ -87,6 +87,7 @@ impl Root {
                     pointed={self.pointed_nodes.union(self.app.page().toolbar.picked_nodes())}
                     annotation={menu.or(callout).unwrap_or_default()}
                     clients={self.main_viewport.clients.clone()}
+                    write_receipt={self.main_viewport.write_receipt.clone()}
                     groups={source.bands()}
                     is_by_hand={source.controls().is_by_hand}
                     badges={self.main_viewport.badges.clone()}

@@ -111,13 +111,12 @@ fn regroup(session: &Session, client_count: usize, new_group: impl Fn(ReplicaId,
 /// Converts an action into the commands that perform it, in order. Reads and writes use the first client.
 #[must_use]
 pub fn commands(session: &Session, action: ClusterAction) -> Vec<Command> {
-    commands_for_client(session, action, 0)
+    commands_for_client(session, action, 0, next_value(session.sim()))
 }
 
-/// Like [`commands`], with the client that reads or writes.
-pub(crate) fn commands_for_client(session: &Session, action: ClusterAction, client: u8) -> Vec<Command> {
+/// Like [`commands`], with the client that reads or writes, and the value of a write.
+pub(crate) fn commands_for_client(session: &Session, action: ClusterAction, client: u8, value: u64) -> Vec<Command> {
     let sim = session.sim();
-    let value = next_value(sim);
     let add_first_client =
         || sim.clients().is_empty().then(|| Command::AddClient { options: ClientOptions::default() });
     match action {

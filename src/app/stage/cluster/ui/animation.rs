@@ -97,6 +97,8 @@ struct AnimationState {
     key: Key,
     bundles: Bundles,
     is_playing: bool,
+    /// How much of their remaining way the arrows have travelled while the clock stands still.
+    wave_progress: f64,
     /// The virtual time on screen, which follows a step with a short delay: from, to, and since when.
     time_transition: Option<(u64, u64, f64)>,
 }
@@ -170,6 +172,10 @@ impl Motion {
     /// With reduced motion, timers and arrows advance in coarse steps during playback, and are exact otherwise.
     pub fn set_playing(&self, is_playing: bool) {
         self.state.borrow_mut().is_playing = is_playing;
+    }
+
+    pub fn set_wave_progress(&self, progress: f64) {
+        self.state.borrow_mut().wave_progress = progress;
     }
 
     /// The elements of an arrow.
@@ -382,6 +388,9 @@ impl AnimationState {
             // A new arrow starts at a quarter of its length.
             animation.progress =
                 (arrow.progress(shown_us) + animation.nudge - arrow.nudge).min(1.0) * (0.25 + 0.75 * growth);
+            if !has_reduced_motion && arrow.flight.held.is_none() {
+                animation.progress += (arrow.max_progress - animation.progress) * self.wave_progress;
+            }
             if animation.refs.trail.get().is_some() {
                 draw(arrow, &animation.refs, animation.progress);
             } else {

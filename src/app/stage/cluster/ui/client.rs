@@ -5,6 +5,7 @@
 //! Each part is drawn around the centre of the figure, with y pointing down. Its offsets are multiples of the figure's
 //! radius or of the font size, so that the drawing scales as a whole.
 
+use super::write_receipt::draw_write_receipt;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::{ClusterInput, px, text_line};
 use crate::app::stage::cluster::view::arrows::Arrows;
@@ -13,6 +14,7 @@ use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::float;
 use crate::app::stage::cluster::view::scene::{self, Scene};
 use crate::app::stage::cluster::view::shapes::{text_width, translation};
+use crate::app::stage::cluster::view::writes::WriteReceipt;
 use crate::label;
 use crate::raft::ReplicaId;
 use yew::prelude::*;
@@ -74,6 +76,7 @@ fn anonymous_client(client: &scene::Client) -> NamedClient {
 /// its name on its outer side. A single one is inside the ring, with both below it.
 pub fn client_figures(
     named_clients: &[NamedClient],
+    write_receipt: Option<&WriteReceipt>,
     scene: &Scene,
     layout: &SceneLayout,
     arrows: &Arrows,
@@ -112,7 +115,9 @@ pub fn client_figures(
             >
                 <circle class="target" r={px((1.1 * radius).max(if is_in_corner { 22.0 } else { 14.0 }))} />
                 { figure(radius) }
-                if has_name {
+                if let Some(receipt) = write_receipt {
+                    { draw_write_receipt(receipt, scene, layout, arrows) }
+                } else if has_name {
                     <g class="name" transform={translation(name_position)}>
                         { text_line(&client.name, 0.0, font_size) }
                     </g>

@@ -189,14 +189,13 @@ impl Component for MessageDrag {
                 };
                 gesture.dragged_to = props.pointer_position(&event).filter(is_dragging);
                 let starts_drag = gesture.can_drag && !was_dragging && gesture.dragged_to.is_some();
-                if starts_drag && let Some(&message) = gesture.messages.first() {
-                    props.on_press.emit(ClusterInput::Grab(message));
+                if starts_drag && !gesture.messages.is_empty() {
+                    props.on_press.emit(ClusterInput::Grab);
                 }
             }
             ("pointerup", Some(gesture)) => {
                 gesture.is_pointer_down = false;
                 if let Some(message) = props.message_at_receiver(gesture) {
-                    props.on_press.emit(ClusterInput::Grab(message));
                     props.on_press.emit(ClusterInput::Act(ClusterAction::Deliver(message)));
                 }
             }

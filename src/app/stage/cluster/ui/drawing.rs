@@ -25,6 +25,7 @@ use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::{TEXT_REM, interpolate};
 use crate::app::stage::cluster::view::scene::{Link, Scene};
 use crate::app::stage::cluster::view::shapes::{cross, point, translation};
+use crate::app::stage::cluster::view::writes::WriteReceipt;
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::sim::FlightName;
@@ -69,6 +70,12 @@ pub struct ClusterViewProps {
     /// If there are any, they replace the scene's client.
     #[prop_or_default]
     pub clients: Rc<[NamedClient]>,
+    /// It takes the place of the name of the scene's client.
+    #[prop_or_default]
+    pub write_receipt: Option<WriteReceipt>,
+    /// The nodes that ignore a click.
+    #[prop_or_default]
+    pub disabled_nodes: ReplicaSet,
     /// Groups of nodes to highlight with coloured bands.
     #[prop_or_default]
     pub groups: Vec<Band>,
@@ -99,6 +106,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
                 partition_letter={layout.side_letter(node_index)}
                 {badges}
                 vote={voted_for_label}
+                is_disabled={props.disabled_nodes.contains(node.id)}
                 is_referenced={props.referenced.contains(node.id)}
                 is_selected={is_subject_selected(Selected::Node(node.id)) || props.pointed.contains(node.id)}
                 on_press={on_press.clone()}
@@ -165,7 +173,7 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             { motion.bundles() }
             <g class="arrows">{ for separate_arrows.clone().map(draw_line) }</g>
             <g>{ for arriving_arrows }</g>
-            { client_figures(clients, scene, layout, arrows, *selected, on_press) }
+            { client_figures(clients, props.write_receipt.as_ref(), scene, layout, arrows, *selected, on_press) }
             <g class="nodes">{ for scene.nodes.iter().enumerate().map(draw_node) }</g>
             <g class="node-notes" aria-hidden="true">{ for all_notes }</g>
             <g aria-hidden="true">{ for arrows.arrows.iter().filter(|arrow| arrow.label.is_some()).map(draw_label) }</g>

@@ -18,3 +18,4 @@ pub mod standalone;
 pub mod svg;
 pub mod term_colours;
 pub mod viewport;
+mod write_receipt;

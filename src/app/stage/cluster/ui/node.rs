@@ -31,6 +31,7 @@ pub struct NodeProps {
     pub partition_letter: Option<char>,
     pub refs: NodeRefs,
     pub is_selected: bool,
+    pub is_disabled: bool,
     /// Whether the text of a lesson is about it.
     pub is_referenced: bool,
     pub on_press: Callback<ClusterInput>,
@@ -89,6 +90,7 @@ pub fn Node(props: &NodeProps) -> Html {
             transform={translation(position.at)}
             role="button"
             tabindex="0"
+            aria-disabled={props.is_disabled.then_some("true")}
             aria-label={node.name.clone()}
             aria-description={description}
             data-node={node.id.to_string()}

@@ -32,6 +32,8 @@ pub struct StandaloneClusterProps {
     pub on_frame: Option<Callback<f64, Option<u64>>>,
     #[prop_or_default]
     pub selected_nodes: ReplicaSet,
+    #[prop_or_default]
+    pub disabled_nodes: ReplicaSet,
     /// The nodes that the text beside it is about.
     #[prop_or_default]
     pub referenced_nodes: ReplicaSet,
@@ -151,6 +153,7 @@ impl Component for StandaloneCluster {
                         arrows={motion.arrows()}
                         {motion}
                         selected={None}
+                        disabled_nodes={ctx.props().disabled_nodes}
                         pointed={*selected_nodes}
                         badges={self.viewport.badges.clone()}
                         size={(layout.ground().width, layout.ground().height)}

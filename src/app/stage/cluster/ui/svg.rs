@@ -16,7 +16,7 @@ pub enum ClusterInput {
     /// The pointer is on this message, or has left it.
     Hover(Option<FlightName>),
     /// The user has begun to drag a message.
-    Grab(FlightName),
+    Grab,
     /// Clears the selection.
     Background,
 }

@@ -6,10 +6,11 @@ use crate::app::common::ui::browser;
 use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::view::arrows::MessageDetails;
 use crate::app::stage::cluster::view::badges::Badges;
-use crate::app::stage::cluster::view::clients::NamedClient;
+use crate::app::stage::cluster::view::clients::{NamedClient, Receipt};
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::StageArea;
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::cluster::view::writes::WriteReceipt;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default)]
@@ -20,6 +21,7 @@ pub struct Viewport {
     /// The badges of each node, by id.
     pub badges: Rc<[Badges]>,
     pub clients: Rc<[NamedClient]>,
+    pub write_receipt: Option<WriteReceipt>,
     pub details: MessageDetails,
     area: Option<StageArea>,
 }
@@ -39,7 +41,8 @@ impl Viewport {
         let Some(layout) = &mut self.layout else { return };
         let nodes = layout.lay_out_nodes(scene, &self.badges);
         let receipt = self.clients.first().and_then(|client| client.receipts.last());
-        let receipt_half_width = receipt.map(|receipt| receipt.width() * layout.client_font_size() / 2.0);
+        let receipt_width = receipt.map(Receipt::width).or(self.write_receipt.as_ref().map(WriteReceipt::width));
+        let receipt_half_width = receipt_width.map(|width| width * layout.client_font_size() / 2.0);
         // Components share the layout, so writing to it makes a copy. Do that only if something has changed.
         if (&layout.nodes, layout.receipt_half_width) != (&nodes, receipt_half_width) {
             let layout = Rc::make_mut(layout);

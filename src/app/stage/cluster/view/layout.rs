@@ -255,6 +255,8 @@ impl SceneLayout {
         areas.extend(self.client_placement.iter().flat_map(ClientPlacement::areas));
         if let Some((x, y)) = self.client.filter(|_| scene.client.is_some()) {
             areas.extend(self.client_caption_area().into_iter().chain([Rect::square((x, y), 0.8 * client_radius)]));
+            // Words just above the client's head would look like its speech.
+            areas.push(Rect::square((x, y - 1.6 * client_radius), 0.8 * client_radius));
             let centre = (x, y + 0.7 * client_radius + 1.5 * rem);
             areas.extend(self.receipt_half_width.map(|half_width| Rect { centre, half_size: (half_width, rem) }));
         }

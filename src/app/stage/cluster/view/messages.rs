@@ -79,6 +79,9 @@ impl Flight {
             return f64::from(thousandths) / 1_000.0;
         }
         let (sent_us, arrives_us) = self.flight_us;
+        if self.lost.is_some() && at_us >= arrives_us {
+            return 1.0;
+        }
         let duration_us = arrives_us.saturating_sub(sent_us).max(1) as f64;
         (at_us.saturating_sub(sent_us) as f64 / duration_us).min(1.0)
     }
@@ -137,15 +140,22 @@ fn was_manipulated(session: &Session, flight_name: FlightName) -> bool {
     })
 }
 
-/// The messages that an action has just dropped. They stay until the next event that is not a drop, but no longer than
-/// until they would have arrived.
+/// The messages that an action has just dropped. They stay until the next event that is not a drop or a new wall, but
+/// no longer than until they would have arrived.
 fn dropped_flights(session: &Session) -> impl Iterator<Item = Flight> {
     let now_us = session.playhead_us();
     let past_actions = session.actions().iter().rev().skip_while(|action| action.step >= session.position());
-    // Walk back through the actions and the steps together, for as long as each step was a drop.
-    let latest_drops = past_actions.zip((0..session.position()).rev()).take_while(|(action, step)| {
-        action.step == *step && matches!(action.command.as_command(), Some(Command::Drop { .. }))
-    });
+    // Walk back through the actions and the steps together: past a new wall, and then for as long as each step was a drop.
+    let latest_actions =
+        past_actions.zip((0..session.position()).rev()).take_while(|(action, step)| action.step == *step);
+    let latest_drops = latest_actions
+        .skip_while(|(action, _)| {
+            matches!(
+                action.command.as_command(),
+                Some(Command::Partition { .. } | Command::SetCut { is_cut: true, .. })
+            )
+        })
+        .take_while(|(action, _)| matches!(action.command.as_command(), Some(Command::Drop { .. })));
     latest_drops.take(RECENT_ACTIONS_MAX).filter_map(move |(action, _)| {
         let Command::Drop { from, to, number, is_copy: false } = action.command.as_command()? else { return None };
         // The simulator no longer has the message, so it is rebuilt from the event that sent it.
@@ -159,7 +169,8 @@ fn dropped_flights(session: &Session) -> impl Iterator<Item = Flight> {
         });
         let (sent_us, arrives_us, summary) = times_and_summary.filter(|&(_, arrives_us, _)| arrives_us > now_us)?;
         let thousandths = action.at_us.saturating_sub(sent_us) * 1_000 / arrives_us.saturating_sub(sent_us).max(1);
-        let lost_progress = Some(Some(u16::try_from(thousandths).unwrap_or(1_000)));
+        let ends_at_wall = session.sim().is_blocked(from, to);
+        let lost_progress = Some((!ends_at_wall).then(|| u16::try_from(thousandths).unwrap_or(1_000)));
         let rpc = MessageNamer::since(session, sent_us).name_summary((from, to, number), &summary);
         Some(Flight { lost: lost_progress, ..basic_flight(&rpc, (from, to), number, &summary, (sent_us, arrives_us)) })
     })

@@ -22,6 +22,8 @@ pub mod receipts;
 pub mod ring;
 pub mod scene;
 pub mod shapes;
+pub mod walls;
+pub mod writes;
 
 #[cfg(test)]
 mod picture_tests;

@@ -5,7 +5,9 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::sentence::{SentenceMsg, render_sentence};
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::language;
-use crate::app::stage::narration::model::{is_line_replaced_by_callout, offered_safeguard, repeated_outcome};
+use crate::app::stage::narration::model::{
+    invitation, is_line_replaced_by_callout, offered_safeguard, repeated_outcome, wall_remark,
+};
 use crate::app::stage::narration::view::stall::Safeguard;
 use crate::app::stage::narration::view::summary;
 use crate::app::stage::playback::model::player::TimeMsg;
@@ -15,7 +17,9 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
+use crate::raft::TimerKind;
 use crate::session::Edit;
+use crate::sim::{Command, EventName};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -35,8 +39,8 @@ pub struct NarrationPanelProps {
     /// Whether a node has a [speech bubble](crate::app::stage::callout), which a screen reader then announces instead
     /// of that line.
     pub has_callout: bool,
-    /// A summary of the last step, if it covered a series of identical outcomes.
-    pub repeated_outcome_summary: Option<crate::text::Sentence>,
+    /// A second line: the summary of a series of identical outcomes, or why messages pass through a partition.
+    pub remark: Option<crate::text::Sentence>,
     /// The definition of the glossary term that the user has selected.
     pub glossary_definition: Option<String>,
     /// Whether the run is at its start, where the primary action is to begin playback.
@@ -49,8 +53,8 @@ pub struct NarrationPanelProps {
     pub is_at_answer: bool,
     /// Whether the page shows only that question and its answer, without the playback controls.
     pub withholds_controls: bool,
-    /// Whether to say how a message is delivered by hand.
-    pub shows_delivery_hint: bool,
+    /// How to deliver a message by hand, or what to do if there is none.
+    pub invitation: Option<String>,
     pub has_paused_lesson: bool,
     /// The label of the *Undo* button, if there is an edit to undo.
     pub undo_label: Option<String>,
@@ -96,8 +100,8 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 // During playback, a screen reader announces only the headline.
                 <p class="says" data-announce={(!is_playing).to_string()}>{ render(&narration.brief) }</p>
             }
-            if let Some(repeated_outcome_summary) = &props.repeated_outcome_summary {
-                <p class="says repeats">{ render(repeated_outcome_summary) }</p>
+            if let Some(remark) = &props.remark {
+                <p class="says repeats">{ render(remark) }</p>
             }
             if let Some(glossary_definition) = &props.glossary_definition {
                 <p class="note" data-announce="true">{ glossary_definition.clone() }</p>
@@ -135,7 +139,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                     </Button>
                 }
                 if let Some(undo_label) = &props.undo_label {
-                    <Button onclick={on_effect.reform(|_| Effect::Branches(BranchMsg::Undo))}>
+                    <Button class="undo" onclick={on_effect.reform(|_| Effect::Branches(BranchMsg::Undo))}>
                         { undo_label.clone() }
                     </Button>
                 }
@@ -148,8 +152,8 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                     </Button>
                 }
             </p>
-            if props.shows_delivery_hint {
-                <p class="note invitation">{ label!("inspector-invitation") }</p>
+            if let Some(invitation) = &props.invitation {
+                <p class="note invitation">{ invitation.clone() }</p>
             }
         </>
     }
@@ -174,23 +178,24 @@ pub fn panel(
 ) -> Html {
     let has_buttons = controls.has_narration_buttons;
     let undo_label = run.to_undo().filter(|_| has_buttons).map(|edit| match edit {
+        // *Write* ends with the timer of a KRaft leader's batch.
+        Edit::Act(Command::RunNow { event: EventName::Timer { timer, .. } }) if timer.kind == TimerKind::Linger => {
+            label!("page-undo")
+        }
         Edit::Act(command) | Edit::Plan(command) => language().undo(command).to_owned(),
         Edit::Name(_) | Edit::Remove(_) | Edit::Search => label!("page-undo"),
     });
 
     let is_at_answer = has_buttons && run.is_at_question_ending();
     let is_protocol_view = run.view_state.is_close;
-    let shows_delivery_hint = has_buttons
-        && !is_at_answer
-        && !run.playback.is_going()
-        && !is_protocol_view
-        && session.sim().flights().next().is_some();
+    let is_inviting = has_buttons && !is_at_answer && !run.playback.is_going() && !is_protocol_view;
+    let wall_remark = if has_buttons { wall_remark(session.sim()) } else { None };
     html! {
         <NarrationPanel
-            repeated_outcome_summary={repeated_outcome(run)}
+            remark={repeated_outcome(run).or(wall_remark)}
             has_callout={run.callout.is_some()}
             is_line_replaced={is_line_replaced_by_callout(run)}
-            {shows_delivery_hint}
+            invitation={if is_inviting { invitation(session, controls) } else { None }}
             {title}
             narration={narration.clone()}
             node_names={Rc::from(session.names())}

@@ -3,6 +3,7 @@
 //! entries.
 
 use super::columns::{Logs, Slot, SlotState};
+use crate::app::common::view::retries::is_retry;
 use crate::app::common::view::table_parts::Withheld;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::{committed_entry, entry_on, is_same_entry, stored_log};
@@ -147,7 +148,9 @@ impl Logs for RunLogs<'_> {
 
     fn command(&self, row: usize, offset: u64, is_full: bool) -> String {
         let Some(log) = self.node_logs[row].as_ref().map(|node_log| node_log.log) else { return String::new() };
+        let is_retry = log.get(offset).is_some_and(|entry| is_retry(self.session.sim(), offset, entry.epoch));
         match log.get(offset).map(|entry| entry.payload) {
+            Some(payload) if is_full && is_retry => label!("table-retry", write = language().short_payload(payload)),
             Some(Payload::Members { old, .. }) if !old.is_empty() => "C_old,new".to_owned(),
             Some(Payload::Members { voters, learners, .. }) => self.configuration_text(log, offset, voters, learners),
             Some(Payload::Voters { members, .. }) => label!("table-voters", nodes = self.node_list(members)),

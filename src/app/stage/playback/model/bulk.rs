@@ -1,14 +1,14 @@
-//! The buttons above *Next events* that deliver or drop many messages at once, turned into one command for each
-//! message.
+//! The actions that deliver or drop many messages at once, turned into one command for each message.
 
+use crate::executor::NEVER;
 use crate::raft::{ReplicaId, Traffic};
 use crate::session::Session;
 use crate::sim::{Command, EventName, Placed, Sim};
 
-/// *Deliver until idle* starts no further round after this many deliveries.
+/// `DeliverUntilIdle` starts no further wave after this many deliveries.
 const DELIVERIES_MAX: usize = 300;
-/// It also stops after this many rounds of routine traffic, because KRaft replicas never stop fetching.
-const ROUTINE_ROUNDS_MAX: u32 = 3;
+/// It also stops after this many waves of routine traffic, because KRaft replicas never stop fetching.
+pub(super) const ROUTINE_WAVES_MAX: u32 = 3;
 
 /// Selects messages by their sender or receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,49 +28,57 @@ pub enum Bulk {
     Drop(Scope),
 }
 
+/// How many messages have been sent so far, apart from heartbeats and empty fetches.
+pub(super) fn notable_message_count(sim: &Sim) -> u64 {
+    let counts = sim.sent().map(u64::from);
+    counts.iter().sum::<u64>() - counts[Traffic::HEARTBEATS as usize]
+}
+
 impl Bulk {
-    /// The commands for the messages that are in flight now.
-    fn commands_for_round(self, sim: &Sim) -> Vec<Command> {
-        let scope = match self {
-            Self::Deliver(scope) | Self::Drop(scope) => scope,
-            Self::DeliverUntilIdle => Scope::All,
-        };
-        let command_for = |event: EventName, is_blocked: bool| {
-            let EventName::Delivery { from, to, number, is_copy } = event else { return None };
-            let is_in_scope = [Scope::All, Scope::From(from), Scope::To(to)].contains(&scope);
-            match self {
-                _ if !is_in_scope => None,
-                Self::Drop(_) => Some(Command::Drop { from, to, number, is_copy }),
-                _ => (!is_blocked).then_some(Command::RunNow { event }),
+    /// The command for a message that is due at `at_us`, if the action applies to it.
+    fn command_for(self, event: EventName, at_us: u64) -> Option<Command> {
+        let EventName::Delivery { from, to, number, is_copy } = event else { return None };
+        match self {
+            Self::Deliver(scope) | Self::Drop(scope)
+                if ![Scope::All, Scope::From(from), Scope::To(to)].contains(&scope) =>
+            {
+                None
             }
-        };
-        // A message is never due while it is held or its receiver is paused. It can then only be dropped.
-        sim.pending()
-            .into_iter()
-            .filter_map(|pending_event| command_for(pending_event.name, pending_event.at_us == crate::executor::NEVER))
-            .collect()
+            Self::Drop(_) => Some(Command::Drop { from, to, number, is_copy }),
+            // A message is never due while it is held or its receiver is paused. It can then only be dropped.
+            _ => (at_us != NEVER).then_some(Command::RunNow { event }),
+        }
+    }
+
+    /// The commands for the messages that are in flight now.
+    fn commands_for_wave(self, sim: &Sim) -> Vec<Command> {
+        sim.pending().into_iter().filter_map(|event| self.command_for(event.name, event.at_us)).collect()
+    }
+
+    /// Whether the action applies to any message.
+    pub(crate) fn can_act(self, sim: &Sim) -> bool {
+        sim.flights()
+            .any(|(key, _)| self.command_for((key.from, key.to, key.number, key.is_copy).into(), key.at_us).is_some())
     }
 
     /// The commands that carry out the action; empty if it applies to no message.
     #[must_use]
     pub fn commands(self, session: &Session) -> Vec<Command> {
         if self != Self::DeliverUntilIdle {
-            return self.commands_for_round(session.sim());
+            return self.commands_for_wave(session.sim());
         }
-        // Play the rounds on a copy of the cluster, to learn which messages each round causes.
-        let (mut sim, mut commands, mut routine_rounds) = (session.sim().clone(), Vec::new(), 0);
-        while commands.len() < DELIVERIES_MAX && routine_rounds < ROUTINE_ROUNDS_MAX {
-            let sent_counts_before = *sim.sent();
-            for command in self.commands_for_round(&sim) {
+        // Play the waves on a copy of the cluster, to learn which messages each one causes.
+        let mut sim = session.sim().clone();
+        let mut commands = Vec::new();
+        let mut routine_waves = 0;
+        while commands.len() < DELIVERIES_MAX && routine_waves < ROUTINE_WAVES_MAX {
+            let count_before = notable_message_count(&sim);
+            for command in self.commands_for_wave(&sim) {
                 if sim.apply(Placed::by_hand(sim.steps(), session.playhead_us(), command)).is_ok() {
                     commands.push(command);
                 }
             }
-            // `sent` counts messages by category. A round is routine if it caused nothing but heartbeats.
-            let is_routine = (0..sent_counts_before.len()).all(|category| {
-                category == Traffic::HEARTBEATS as usize || sent_counts_before[category] == sim.sent()[category]
-            });
-            routine_rounds = if is_routine { routine_rounds + 1 } else { 0 };
+            routine_waves = if notable_message_count(&sim) == count_before { routine_waves + 1 } else { 0 };
         }
         commands
     }

@@ -5,6 +5,7 @@ pub mod callouts;
 mod obstacle;
 pub mod player;
 pub mod repeats;
+pub mod round;
 mod skip;
 pub mod speed;
 mod stepping;

@@ -95,6 +95,7 @@ impl Obstacle {
             // The skip waited for several leaders at once, but one may merely have followed the other.
             Some(Condition::Leaders(2..)) => succession(session, start_position),
             Some(Condition::Idle | Condition::Leaders(1)) => cut_off(sim),
+            Some(Condition::Next(Jump::Commit)) => sim.leader().and_then(|(leader, _)| in_minority(sim, leader)),
             // A condition numbers the nodes from 1, and 0 does not name a particular one.
             Some(Condition::Committed { node: node @ 1.., .. }) => in_minority(sim, ReplicaId(node - 1)),
             _ => None,

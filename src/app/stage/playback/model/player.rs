@@ -5,6 +5,7 @@
 //! notable [`Change`]. The player has no clock: [`PlaybackState::tick`] receives the elapsed real time.
 
 use super::callouts::{CalloutPauses, callout_reading_ms};
+use super::round::Round;
 use super::skip::{Skip, SkipFailure, Target};
 use super::speed::{adaptive_speed, change_pause_ms, reading_ms_for_words, to_f64};
 use super::stepping::{step_back, step_back_over_repeats, step_forward, step_over_repeats};
@@ -135,6 +136,10 @@ pub struct PlaybackState {
     pub(crate) groups_repeats: bool,
     /// The next virtual time at which the scene changes without an event.
     pub(crate) redraw_us: Option<u64>,
+    /// The round that is playing instead of the clock.
+    pub(crate) round: Option<Round>,
+    /// The position after the last wave of a round, until the user acts again.
+    pub(crate) wave_end: Option<u64>,
 }
 
 /// The result of one frame.
@@ -152,10 +157,10 @@ impl PlaybackState {
         matches!(self.stop_condition, Some(StopCondition::UserPause))
     }
 
-    /// Whether playback, a skip or a timed pause is in progress, so that ticks are needed.
+    /// Whether playback, a skip, a round or a timed pause is in progress, so that ticks are needed.
     #[must_use]
     pub const fn is_going(&self) -> bool {
-        self.stop_condition.is_some()
+        self.stop_condition.is_some() || self.round.is_some()
     }
 
     /// The selected playback speed.
@@ -174,17 +179,20 @@ impl PlaybackState {
         self.is_single
     }
 
-    /// Stops playback or a skip.
+    /// Stops playback, a skip or a round.
     pub const fn stop(&mut self) {
         self.is_fast_forwarding = false;
         self.stop_condition = None;
+        self.round = None;
         self.callout_pauses.pause_position = None;
         self.speed_us_per_ms = 0.0;
         self.pause_left_ms = 0.0;
     }
 
-    /// Pauses briefly after a user action, so that the user can look at the cluster before playback continues.
+    /// Pauses briefly after a user action, so that the user can look at the cluster before playback continues. A
+    /// round does not continue.
     pub const fn look_first(&mut self) {
+        self.round = None;
         self.pause_left_ms = ACTION_PAUSE_MS;
         self.speed_us_per_ms = 0.0;
         self.is_single = false;
@@ -200,6 +208,7 @@ impl PlaybackState {
     /// delivered a message. Decisions that were already shown get callouts again.
     pub(crate) fn pause_after_action(&mut self, session: &Session) {
         self.look_first();
+        self.wave_end = None;
         self.callout_pauses.shown_decisions.clear();
         if self.callout_pauses.is_enabled && self.is_going() {
             self.pause_for_callout(session);

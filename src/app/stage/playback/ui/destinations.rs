@@ -15,13 +15,19 @@ const CONDITIONS: [(Condition, &str); 3] = [
     (Condition::Idle, "navigation-until-only-heartbeats-remain"),
 ];
 
-/// `can_search` says whether playback can run until a condition holds.
-pub fn destination_menu(can_search: bool, send: &Callback<TimeMsg>) -> Html {
+/// `can_search` says whether playback can run until a condition holds. `folded_buttons` are shown where the footer
+/// has no room for them.
+pub fn destination_menu(can_search: bool, awaits_commit: bool, folded_buttons: Html, send: &Callback<TimeMsg>) -> Html {
     // The class `spoken` marks text that is only for screen readers.
     let caption = html! { <span class="spoken">{ label!("navigation-go-to") }</span> };
     let menu_item = |label_id: &str, msg| menu_item(label!(label_id), click_handler(msg, send));
     html! {
         <Dropdown kind={ButtonKind::Secondary} class="destinations" title={label!("navigation-go-to")} {caption}>
+            { folded_buttons }
+            // The menu opens upwards, so an entry at its top moves no other.
+            if can_search && awaits_commit {
+                { menu_item("navigation-until-the-next-commit", TimeMsg::Until(Condition::Next(Jump::Commit))) }
+            }
             { menu_item("page-next-event", TimeMsg::Step { is_event: true }) }
             if can_search {
                 { for CONDITIONS.map(|(condition, label_id)| menu_item(label_id, TimeMsg::Until(condition))) }

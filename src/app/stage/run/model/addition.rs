@@ -157,7 +157,7 @@ impl Addition {
 }
 
 /// Rejects an addition that is known to fail without simulating it.
-fn check_preconditions(session: &Session) -> Result<(), AdditionRefusal> {
+pub(super) fn check_preconditions(session: &Session) -> Result<(), AdditionRefusal> {
     let (sim, protocol) = (session.sim(), &session.base().protocol);
     let count_events = || session.branches().iter().map(|branch| branch.length).sum::<u64>();
     let has_custom_quorum_sizes = protocol.quorum().is_some();

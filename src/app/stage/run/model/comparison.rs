@@ -3,6 +3,7 @@
 //! The user can compare with another branch (an alternative history of the same run), or with the other protocol (Raft
 //! or KRaft) under the same seed and faults. A lesson can also supply the second run itself.
 
+use super::redirected_writes::with_redirected_writes;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::executor::NEVER;
 use crate::session::Session;
@@ -42,7 +43,7 @@ fn open_target(session: &Session, target: ComparisonTarget) -> Option<Session> {
         ComparisonTarget::Future(id) => session.beside(id),
         ComparisonTarget::Protocol => {
             let run = session.run();
-            Session::from_run(run.under(run.protocol.family().other()).into_new_run()).ok()
+            Session::from_run(with_redirected_writes(run.under(run.protocol.family().other()).into_new_run())).ok()
         }
     }
 }

@@ -12,6 +12,10 @@ pub struct Controls {
     pub reveal_switch: Option<Viewpoint>,
     /// Whether the narration offers to start, explain, undo and replay the run, and to deliver a message.
     pub has_narration_buttons: bool,
+    /// Whether the footer has *Deliver all* and *Drop all*.
+    pub has_round_buttons: bool,
+    /// Whether playback offers to skip to the next commit while a write is waiting.
+    pub has_commit_skip: bool,
     pub has_selectable_entries: bool,
     /// Whether there is a button that goes to the first event in which two compared branches differ.
     pub has_first_difference_button: bool,

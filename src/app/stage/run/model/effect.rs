@@ -71,6 +71,10 @@ pub enum Effect {
     Toolbar(ToolbarMsg),
     /// Performs actions as one undoable edit.
     Perform(Vec<Action>),
+    /// A program's `Act`, which has no [side effects](super::side_effects).
+    ActExactly(ClusterAction),
+    /// A program's `Perform`, which has none either.
+    PerformExactly(Vec<Action>),
     /// Schedules the next action for this virtual time, in microseconds.
     Schedule(Option<u64>),
     Unschedule(Plan<Action>),

@@ -4,7 +4,10 @@
 
 use super::offer::Offer;
 use super::possible_actions::possible_actions;
-use crate::app::stage::cluster::model::actions::{self, Selected};
+use super::toolbar::{NodeTool, ToolbarMsg};
+use crate::app::stage::cluster::model::actions::{self, ClusterAction, Selected};
+use crate::app::stage::cluster::view::scene::next_value;
+use crate::app::stage::cluster::view::writes::unused_value;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::label;
@@ -37,23 +40,41 @@ impl RunContext<'_> {
             .is_none_or(|attempt| commands.iter().all(|&command| attempt.challenge.allows(command.into())))
     }
 
+    /// The commands of an action. `client` is the one that reads or writes.
+    pub(crate) fn commands(&self, action: ClusterAction, client: u8) -> Vec<Command> {
+        let Some(session) = self.session else { return Vec::new() };
+        let value = if self.lesson_player.has_task() { next_value(session.sim()) } else { unused_value(session) };
+        actions::commands_for_client(session, action, client, value)
+    }
+
     /// The actions that are both possible and allowed.
     pub(crate) fn actions_on(&self, subject: Selected) -> Vec<Offer> {
         let Some(session) = self.session else { return Vec::new() };
         let node = if let Selected::Node(id) = subject { Some(id) } else { None };
         let client_number = if let Selected::Client(number) = subject { number } else { 0 };
-        let usual_offers = possible_actions(session, subject)
-            .into_iter()
-            .map(|offer| offer.map(|action| actions::commands_for_client(session, action, client_number)));
+        let mut usual_offers = possible_actions(session, subject);
+        let mut single_attempt = None;
+        if self.acts_on_picture()
+            && let Some(write) = usual_offers.iter_mut().find(|offer| offer.effect == ClusterAction::Write)
+        {
+            // *Write* means the same as in the toolbar, so the client's own way of writing gets another name.
+            let toolbar_write = ToolbarMsg::Use(NodeTool::Write);
+            if client_number == 0 && self.offers_actions() && self.obstacle_to(toolbar_write).is_none() {
+                single_attempt = Some(write.clone().map(|_| Effect::Toolbar(toolbar_write)));
+            }
+            *write = Offer::with_key(label!("action-write-with-retries"), 'E', ClusterAction::Write);
+        }
+        let usual_offers =
+            usual_offers.into_iter().map(|offer| offer.map(|action| self.commands(action, client_number)));
         // A selected node may get further buttons: those of `challenge_actions`, and one that opens *Disks*.
         let challenge_node =
             node.filter(|&id| self.challenge_attempt().is_some() && session.sim().replica(id).is_some());
         let disk_node = node.filter(|_| self.offers_actions() && self.allows_any(&DISK_TOOLS));
-        usual_offers
+        let offers = usual_offers
             .chain(challenge_node.into_iter().flat_map(challenge_actions))
             .filter(|offer| self.allows(&offer.effect))
             .map(|offer| offer.map(Effect::perform))
-            .chain(disk_node.map(|id| Offer::with_key(label!("disks-menu"), 'K', Effect::ShowDisk(Some(id)))))
-            .collect()
+            .chain(disk_node.map(|id| Offer::with_key(label!("disks-menu"), 'K', Effect::ShowDisk(Some(id)))));
+        single_attempt.into_iter().chain(offers).collect()
     }
 }

@@ -24,6 +24,9 @@ pub enum ToolbarMsg {
     Messages,
     Heal,
     AddNode,
+    /// Plays a [round](crate::app::stage::playback::model::round), or finishes the one that is playing.
+    DeliverAll,
+    DropAll,
     /// Fires the election timers of all nodes at once.
     SplitVote,
     /// Makes two nodes candidates in the same term.

@@ -1,12 +1,14 @@
-//! Queries about the toolbar: whether it offers actions, and which hint it shows while a [`Tool`] waits for the user to
+//! Queries about the toolbar: which actions it offers, and which hint it shows while a [`Tool`] waits for the user to
 //! select a node.
 
-use super::addition::Addition;
+use super::addition::{Addition, check_preconditions};
 use super::context::RunContext;
-use super::toolbar::NodeTool;
+use super::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::common::view::wording;
+use crate::app::stage::playback::model::bulk::Bulk;
 use crate::label;
 use crate::lesson::challenge::Tool;
+use crate::lesson::story::leaders;
 
 impl<'a> RunContext<'a> {
     /// Whether playback waits for the user, who is reading a panel or the inspector, or choosing a target.
@@ -35,15 +37,10 @@ impl<'a> RunContext<'a> {
         let (toolbar, session) = (&self.toolbar, self.session.filter(|_| self.offers_actions())?);
         let instruction = toolbar.tool.map(|tool| match tool {
             NodeTool::OnNode(Tool::Timeout) => label!("toolbar-hint-timeout"),
+            NodeTool::OnNode(Tool::Restart) => label!("toolbar-hint-restart"),
             NodeTool::OnNode(_) => label!("toolbar-hint-node"),
             NodeTool::Write => label!("toolbar-hint-write"),
-            NodeTool::Crash
-                if !self.allows_any(&[Tool::Restart])
-                    || session.sim().ids().all(|id| session.sim().replica(id).is_some()) =>
-            {
-                label!("toolbar-hint-crash")
-            }
-            NodeTool::Crash => label!("toolbar-hint-crash-or-restart"),
+            NodeTool::Crash => label!("toolbar-hint-crash"),
             NodeTool::Partition if toolbar.picked_nodes.is_empty() => label!("toolbar-hint-partition"),
             NodeTool::Partition => wording::plain(
                 session,
@@ -51,6 +48,35 @@ impl<'a> RunContext<'a> {
             ),
         });
         toolbar.refusal.clone().or(instruction)
+    }
+
+    /// Why a button has nothing to act on. It is then disabled, and gives this reason if it is pressed anyway.
+    pub(crate) fn obstacle_to(&self, msg: ToolbarMsg) -> Option<String> {
+        let session = self.session?;
+        let sim = session.sim();
+        let is_up = |id| sim.replica(id).is_some();
+        let can_time_out = |id| !sim.is_paused(id) && sim.campaign(id).is_some();
+        let is_direct_write = msg == ToolbarMsg::Use(NodeTool::Write) && self.acts_on_picture();
+        let label_id = match msg {
+            _ if is_direct_write && sim.leader().is_none() => "toolbar-write-needs-leader",
+            _ if is_direct_write && leaders(sim).all(|(id, _)| sim.is_paused(id)) => "toolbar-leader-paused",
+            ToolbarMsg::Use(NodeTool::OnNode(Tool::Timeout)) if !sim.ids().any(can_time_out) => "toolbar-no-timers",
+            ToolbarMsg::Use(NodeTool::OnNode(Tool::Restart | Tool::Wipe)) if sim.ids().all(is_up) => "toolbar-all-up",
+            ToolbarMsg::Use(NodeTool::Crash) if !sim.ids().any(is_up) => "toolbar-all-down",
+            ToolbarMsg::Use(NodeTool::Partition) if sim.replicas() == 1 => "toolbar-one-node",
+            ToolbarMsg::Read if !session.base().protocol.answers_clients() => "toolbar-no-reads",
+            ToolbarMsg::DeliverAll | ToolbarMsg::DropAll if sim.flights().next().is_none() => "toolbar-no-messages",
+            ToolbarMsg::DeliverAll if !Bulk::DeliverUntilIdle.can_act(sim) => "toolbar-messages-wait",
+            ToolbarMsg::AddNode => return check_preconditions(session).err().map(|refusal| refusal.text(session)),
+            _ => return None,
+        };
+        Some(label!(label_id))
+    }
+
+    /// Whether to draw a button as disabled. Messages come and go during playback, so their buttons would flicker.
+    pub(crate) fn is_unavailable(&self, msg: ToolbarMsg) -> bool {
+        let would_flicker = self.is_moving && matches!(msg, ToolbarMsg::DeliverAll | ToolbarMsg::DropAll);
+        !would_flicker && self.obstacle_to(msg).is_some()
     }
 
     /// Whether the selected nodes are some of the nodes, but not all.

@@ -1,17 +1,23 @@
-//! Selects the steps for the list below the narration: the user's actions, and the events with a notable
-//! [change](crate::explain::Change). Only the last [`SEARCHED_STEPS_MAX`] events are examined in full. Of earlier ones,
-//! the list has the actions and the election wins.
+//! Selects the steps for the list below the narration: the user's actions, the events with a notable
+//! [change](crate::explain::Change), rejections and retries. Only the last [`SEARCHED_STEPS_MAX`] events are examined
+//! in full. Of earlier ones, the list has the actions, the election wins, and what it has [shown](super::shown).
 
+use super::facts::step_facts;
 use super::names::{name_of_action, name_of_win, step_name};
+use super::writes::{Rejection, retry_target};
 use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, change_at};
+use crate::app::common::view::flights::drops_ending_at;
 use crate::app::common::view::rpc::MessageNamer;
+use crate::label;
 use crate::raft::RoleKind;
 use crate::session::Session;
-use crate::sim::{Action, Command, MarkKind, StepTrace, TraceEventKind};
+use crate::sim::{Action, Command, EventName, MarkKind, Placed, StepTrace};
 use std::collections::BTreeMap;
 
-/// The most steps that are listed before the present, and after it.
+/// The most steps that are looked for before the present, and after it.
 pub(crate) const STEPS_MAX: usize = 50;
+/// The most steps on each side that stay in the list because it has shown them.
+const SHOWN_STEPS_MAX: usize = 200;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ListedStep {
@@ -31,26 +37,44 @@ pub(crate) fn last_event(session: &Session) -> Option<(u64, String)> {
     let current_position = session.begun();
     let trace = session.trace_at(current_position).filter(|_| current_position > 0)?;
     let name =
-        step_name(session, &message_namer(session), trace, |events| change_at(session, current_position, events));
+        step_name(
+            session,
+            &message_namer(session),
+            trace,
+            /* facts */ None,
+            |events| change_at(session, current_position, events),
+        );
     Some((trace.at_us()?, name))
 }
 
-/// Whether the user asked for an action. The page adds a client by itself, before the user's first request.
-const fn is_by_user(action: Action) -> bool {
-    !matches!(action, Action::Command(Command::AddClient { .. }))
+/// Whether an action is listed whatever its result. The page adds a client by itself, a delivery counts like any other
+/// event, and a series of drops is listed once, at its end.
+fn is_listed_action(session: &Session, action: &Placed<Action>) -> bool {
+    let is_drop = |action: &Placed<Action>| matches!(action.command, Action::Command(Command::Drop { .. }));
+    match action.command.as_command() {
+        Some(Command::AddClient { .. } | Command::RunNow { event: EventName::Delivery { .. } }) => false,
+        Some(Command::Drop { .. }) => !action_ending_at(session, action.step + 2).is_some_and(is_drop),
+        _ => true,
+    }
 }
 
-fn has_user_action(trace: StepTrace<'_>) -> bool {
-    let mut kinds = trace.events.iter().map(|event| event.what);
-    trace.action().is_some()
-        || kinds.any(|kind| matches!(kind, TraceEventKind::Command(command) if is_by_user(command.into())))
+fn action_ending_at(session: &Session, position: u64) -> Option<&Placed<Action>> {
+    let index = session.actions().binary_search_by_key(&position, |action| action.step + 1).ok()?;
+    session.actions().get(index)
+}
+
+fn is_notable(session: &Session, position: u64, trace: StepTrace<'_>) -> bool {
+    change_at(session, position, trace.events).is_some()
+        || action_ending_at(session, position).is_some_and(|action| is_listed_action(session, action))
+        || Rejection::find(trace.events).is_some()
+        || retry_target(trace.events).is_some()
 }
 
 /// The last `max_count` actions and wins up to `end_position`, newest first. Unlike other steps, these are known
 /// without their traces, so they stay in the list however many heartbeats follow.
 fn early_steps(session: &Session, end_position: u64, max_count: usize) -> impl Iterator<Item = ListedStep> {
     let actions =
-        session.actions().iter().rev().filter(|action| action.step < end_position && is_by_user(action.command));
+        session.actions().iter().rev().filter(|action| action.step < end_position && is_listed_action(session, action));
     let actions = actions.filter_map(|action| Some((action.step + 1, name_of_action(session, action.command)?)));
     let marks = session.marks().iter().rev().filter(|mark| (1..=end_position).contains(&mark.step));
     let wins = marks.filter(|mark| matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. }));
@@ -68,25 +92,64 @@ pub struct StepFilter {
     pub has_future: bool,
 }
 
+/// The names of steps, by position.
+pub(super) type Names = BTreeMap<u64, String>;
+
+/// Adds a step. The end of a series of drops stands for those of them that are not listed yet.
+fn add_step(names: &mut Names, session: &Session, ListedStep { position, name }: ListedStep) {
+    let previous_position = names.range(..position).next_back().map_or(0, |(&position, _)| position);
+    let drop_count = drops_ending_at(session, position).min(position - previous_position);
+    names
+        .entry(position)
+        .or_insert_with(|| if drop_count > 1 { label!("step-drops", count = drop_count) } else { name });
+}
+
+/// Adds the steps near the present to `names`, and lists them all. `lists_every_event` includes the routine ones.
+pub(super) fn extend_list(
+    names: &mut Names,
+    session: &Session,
+    filter: StepFilter,
+    lists_every_event: bool,
+) -> Vec<ListedStep> {
+    let present = session.begun();
+    let position_if_listed = |(position, trace): (u64, StepTrace<'_>)| {
+        let is_listed =
+            lists_every_event || filter.has_last_event && position == present || is_notable(session, position, trace);
+        (is_listed && trace.at_us().is_some()).then_some(position)
+    };
+    let early_end = present.saturating_sub(SEARCHED_STEPS_MAX);
+    let past_traces = session.traces().rev().filter(|&(position, _)| early_end < position && position <= present);
+    let mut positions: Vec<_> = past_traces.filter_map(position_if_listed).take(STEPS_MAX).collect();
+    for step in early_steps(session, early_end, STEPS_MAX - positions.len()) {
+        add_step(names, session, step);
+    }
+    positions.reverse();
+    let future_traces = session.traces().filter(|&(position, _)| filter.has_future && position > present);
+    positions.extend(future_traces.filter_map(position_if_listed).take(STEPS_MAX));
+    positions.retain(|position| !names.contains_key(position));
+
+    let namer = message_namer(session);
+    let facts = step_facts(session, &positions);
+    for position in positions {
+        let Some(trace) = session.trace_at(position) else { continue };
+        let name =
+            step_name(session, &namer, trace, facts.get(&position), |events| change_at(session, position, events));
+        add_step(names, session, ListedStep { position, name });
+    }
+    let first = names.range(..=present).nth_back(SHOWN_STEPS_MAX - 1).map_or(0, |(&position, _)| position);
+    let last = names.range(present + 1..).nth(SHOWN_STEPS_MAX - 1).map_or(u64::MAX, |(&position, _)| position);
+    names.retain(|position, _| (first..=last).contains(position));
+    let visible_names = names.range(..=if filter.has_future { last } else { present });
+    visible_names.map(|(&position, name)| ListedStep { position, name: name.clone() }).collect()
+}
+
 /// The steps near the present, oldest first.
 pub fn listed_steps(session: &Session, filter: StepFilter) -> Vec<ListedStep> {
-    let (current_position, namer) = (session.begun(), message_namer(session));
-    let list_if_notable = |(position, trace): (u64, StepTrace<'_>)| {
-        let change = change_at(session, position, trace.events);
-        let is_listed =
-            filter.has_last_event && position == current_position || change.is_some() || has_user_action(trace);
-        (is_listed && trace.at_us().is_some()).then(|| ListedStep {
-            position,
-            name: step_name(session, &namer, trace, |events| change_at(session, position, events)),
-        })
-    };
-    let early_end = current_position.saturating_sub(SEARCHED_STEPS_MAX);
-    let past_traces =
-        session.traces().rev().filter(|&(position, _)| early_end < position && position <= current_position);
-    let mut steps: Vec<_> = past_traces.filter_map(list_if_notable).take(STEPS_MAX).collect();
-    steps.extend(early_steps(session, early_end, STEPS_MAX - steps.len()));
-    steps.reverse();
-    let future_traces = session.traces().filter(|&(position, _)| filter.has_future && position > current_position);
-    steps.extend(future_traces.filter_map(list_if_notable).take(STEPS_MAX));
-    steps
+    extend_list(&mut Names::new(), session, filter, /* lists_every_event */ false)
+}
+
+/// All events near the present, for a run in which the user has chosen each of them.
+pub fn every_step(session: &Session) -> Vec<ListedStep> {
+    let filter = StepFilter { has_last_event: true, has_future: true };
+    extend_list(&mut Names::new(), session, filter, /* lists_every_event */ true)
 }

@@ -1,6 +1,8 @@
 //! Names a step for the list below the narration, in one short sentence. It reports the user's action; or else a
 //! notable [`Change`], such as a vote; or else the message, timer or task that triggered the step.
 
+use super::facts::StepFacts;
+use super::writes::{self, Rejection};
 use crate::app::common::view::flights::triggering_event;
 use crate::app::common::view::inputs::{SHORT_TEXT_INPUTS_MAX, told_inputs};
 use crate::app::common::view::rpc::MessageNamer;
@@ -105,7 +107,11 @@ fn change_template(change: Change, input: &Input) -> Option<NameTemplate> {
         Change::Counted { candidate, from, is_yes: false } => ("step-counts-rejection", candidate, from),
         Change::Counted { candidate, from, .. } if is_pre_vote => ("step-counts-pre-vote", candidate, from),
         Change::Counted { candidate, from, .. } => ("step-counts", candidate, from),
-        Change::Deposed(node) => about_node("step-steps-down", node),
+        Change::Deposed(node) => match notes.filter(|note| note.ballot().is_some()).find_map(|note| note.vote()) {
+            Some((candidate, true)) if !is_pre_vote => ("step-steps-down-and-votes", node, candidate),
+            Some((candidate, false)) => ("step-steps-down-and-rejects", node, candidate),
+            _ => about_node("step-steps-down", node),
+        },
         Change::Stopped(node) => about_node("step-stops", node),
         Change::Started(node) => about_node("step-starts", node),
         Change::Committed { leader, .. } => about_node("step-commits", leader),
@@ -196,14 +202,49 @@ fn queued_input_name(input: &Input) -> Option<Sentence> {
     }))
 }
 
-fn input_name(session: &Session, namer: &MessageNamer, change: Option<Change>, input: &Input) -> Sentence {
+fn action_name(session: &Session, action: Action) -> Option<Sentence> {
+    writes::direct_write(action)
+        .or_else(|| writes::client_write(session, action))
+        .or_else(|| action_template(action).map(sentence))
+}
+
+/// The name of an input that is part of a write's story.
+fn write_name(session: &Session, change: Option<Change>, input: &Input, facts: &StepFacts) -> Option<Sentence> {
+    let rejection = || Some(Rejection::find(&input.events)?.name(facts, wording::words(session).epoch));
+    let steps_down = notes_of(&input.events)
+        .filter_map(|note| note.role_change())
+        .any(|change| change.from == Some(RoleKind::Leader));
+    match change {
+        Some(Change::Committed { leader, .. }) => writes::commit(leader, facts),
+        Some(Change::Deposed(node) | Change::Cut(node)) if steps_down => {
+            writes::log_change(tr!("step-steps-down-and", node = language().who(node)), facts)
+        }
+        Some(Change::Log(node) | Change::Cut(node) | Change::Role(node)) => {
+            writes::log_change(language().who(node), facts).or_else(rejection)
+        }
+        Some(_) => None,
+        None => rejection().or_else(|| writes::retry(&input.events, facts)),
+    }
+}
+
+fn input_name(
+    session: &Session,
+    namer: &MessageNamer,
+    change: Option<Change>,
+    input: &Input,
+    facts: &StepFacts,
+) -> Sentence {
     let trace = input.trace();
     let command_action = trace.events.iter().find_map(|event| match event.what {
         TraceEventKind::Command(command) => Some(command.into()),
         _ => None,
     });
-    let notable_template =
-        trace.action().or(command_action).and_then(action_template).or_else(|| change_template(change?, input));
+    let notable_sentence = trace
+        .action()
+        .or(command_action)
+        .and_then(|action| action_name(session, action))
+        .or_else(|| write_name(session, change, input, facts))
+        .or_else(|| change_template(change?, input).map(sentence));
     let trigger_sentence = || {
         queued_input_name(input).or_else(|| trace.events.iter().find_map(|event| trigger_name(session, namer, event)))
     };
@@ -212,7 +253,7 @@ fn input_name(session: &Session, namer: &MessageNamer, change: Option<Change>, i
         && trace.notes().any(|(_, note)| matches!(note, ExtendedNote::WorkFinished { .. }));
     // A routine step is named after its trigger, unless it finishes slow work such as a disk sync.
     let routine_sentence = || if ends_work { work_sentence() } else { trigger_sentence().or_else(work_sentence) };
-    notable_template.map(sentence).or_else(routine_sentence).unwrap_or_else(|| tr!("step-task")).capital()
+    notable_sentence.or_else(routine_sentence).unwrap_or_else(|| tr!("step-task")).capital()
 }
 
 /// Names each input of a step, in order. `change_of` classifies the trace of one input.
@@ -220,6 +261,7 @@ pub(crate) fn step_name(
     session: &Session,
     namer: &MessageNamer,
     trace: StepTrace<'_>,
+    facts: Option<&StepFacts>,
     change_of: impl Fn(&[TraceEvent]) -> Option<Change>,
 ) -> String {
     let mut inputs = told_inputs(trace);
@@ -228,7 +270,18 @@ pub(crate) fn step_name(
         let mut free_places = 1..SHORT_TEXT_INPUTS_MAX;
         inputs.retain(|input| input.is_trigger || change_of(&input.events).is_some() && free_places.next().is_some());
     }
-    let names = inputs.iter().map(|input| input_name(session, namer, change_of(&input.events), input));
+    // The facts are about the whole step, so they cannot be divided among several changes.
+    let no_facts = StepFacts::default();
+    let facts = facts.unwrap_or(&no_facts);
+    let change_count = inputs.iter().filter(|input| change_of(&input.events).is_some()).count();
+    let input_facts = if change_count <= 1 { facts } else { &no_facts };
+    let names = inputs.iter().map(|input| {
+        let name = input_name(session, namer, change_of(&input.events), input, input_facts);
+        match facts.wall {
+            Some(wall) if input.is_trigger => tr!("step-through-wall", step = name, sent = wall.why_crossed()),
+            _ => name,
+        }
+    });
     let others = (inputs.len() < input_count).then(|| tr!("step-other-inputs", count = input_count - inputs.len()));
     let name = names.chain(others).reduce(|first, second| tr!("step-both", first = first, second = second));
     wording::plain(session, &name.unwrap_or_default())
@@ -236,7 +289,7 @@ pub(crate) fn step_name(
 
 /// The name of an action, without its trace. `None` if it only ran an event early.
 pub(super) fn name_of_action(session: &Session, action: Action) -> Option<String> {
-    Some(wording::plain(session, &sentence(action_template(action)?).capital()))
+    Some(wording::plain(session, &action_name(session, action)?.capital()))
 }
 
 pub(super) fn name_of_win(session: &Session, leader: ReplicaId) -> String {

@@ -20,12 +20,14 @@ use yew::prelude::*;
 fn action_buttons(run: RunContext<'_>, buttons: Vec<ToolButton>, on_effect: &Callback<Effect>) -> Html {
     let render_button = |ToolButton { name, text, effect }| {
         let is_active = matches!(effect, Effect::Toolbar(ToolbarMsg::Use(tool)) if run.toolbar.tool() == Some(tool));
+        let unavailable = matches!(effect, Effect::Toolbar(msg) if run.is_unavailable(msg));
         // A clicked button does not keep the focus, so that Space toggles playback instead of pressing it again.
         let onmousedown = |event: MouseEvent| browser::clear_focus(&event);
         html! {
             <Button
                 attribute={("data-action", name.to_owned())}
                 pressed={is_active.then_some(true)}
+                {unavailable}
                 {onmousedown}
                 onclick={click_handler(effect, on_effect)}
             >

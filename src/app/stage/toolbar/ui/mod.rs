@@ -1,5 +1,6 @@
 //! Draws the toolbar, its hint and its menus.
 
+pub mod action;
 pub mod bar;
 mod hint;
 pub mod menu;

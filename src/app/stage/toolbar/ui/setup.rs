@@ -1,13 +1,16 @@
 //! The *Set up* menu. In a narrow toolbar it is called *More*, and also holds the controls that do not fit.
 
+use super::action::action_button;
 use crate::app::common::ui::browser;
+use crate::app::common::ui::button::ButtonKind;
 use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::dropdown::{Dropdown, menu_item, radio_item};
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::toolbar::ToolbarMsg;
+use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
+use crate::lesson::challenge::Tool;
 use yew::prelude::*;
 
 /// The text of an option, whether it is selected, and what selecting it does.
@@ -30,7 +33,7 @@ fn panel_items(on_effect: &Callback<Effect>) -> Html {
 
 pub fn setup_menu(run: RunContext<'_>, switches: &[Switch], on_effect: &Callback<Effect>) -> Html {
     let has_panels = run.is_sandbox() && !browser::is_embedded();
-    let action_item = |text, msg| menu_item(text, click_handler(Effect::Toolbar(msg), on_effect));
+    let action_item = |text, msg| action_button(run, ButtonKind::MenuItem, text, msg, on_effect);
     let switch_group = |(name, options): &Switch| {
         let option_item = |(text, is_selected, on_select): &SwitchOption| {
             radio_item(
@@ -55,6 +58,9 @@ pub fn setup_menu(run: RunContext<'_>, switches: &[Switch], on_effect: &Callback
     html! {
         <Dropdown class={classes!("set-up", (!has_panels).then_some("only-folded"))} {caption}>
             <div class="folded" role="group">
+                <div class="folded-restart">
+                    { action_item(label!("action-restart"), ToolbarMsg::Use(NodeTool::OnNode(Tool::Restart))) }
+                </div>
                 { action_item(label!("action-read"), ToolbarMsg::Read) }
                 { action_item(label!("toolbar-add-node"), ToolbarMsg::AddNode) }
                 if has_panels {

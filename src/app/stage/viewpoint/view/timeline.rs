@@ -19,7 +19,7 @@ pub fn own_steps(session: &Session, observations: &Observations) -> Vec<ListedSt
     let to_listed_step = |observation: &Observation| ListedStep {
         position: observation.step,
         name: observation.with_trace(session, observations.node, |trace| {
-            step_name(session, &namer, trace, |events| change(events, /* is_commit */ true))
+            step_name(session, &namer, trace, /* facts */ None, |events| change(events, /* is_commit */ true))
         }),
     };
     observations.events().iter().skip(first_index).map(to_listed_step).collect()

@@ -1,12 +1,17 @@
 //! The words of a message's label. They come from [`Flight::says`], which has the RPC and its term, such as
 //! `RequestVote t2`. A response has a second line with a check mark or a cross, and its outcome.
 
+use crate::app::stage::cluster::view::lines::wrap;
 use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::cluster::view::walls::Wall;
 use crate::label;
 use crate::sim::client_number;
 
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// The widths at which the long and the short label of a message in a wall are wrapped, in units of the font size.
+const WALL_LABEL_WIDTHS: [f64; 2] = [6.5, 5.5];
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LabelText {
     /// The RPC. It is empty for a response in the story, which has not introduced RPCs yet.
     name: String,
@@ -14,10 +19,17 @@ pub struct LabelText {
     detail: String,
     /// "held" or "lost".
     status: String,
+    /// The wall that the message passes through. Its label then says only why.
+    pub wall: Option<Wall>,
 }
 
 impl LabelText {
     pub fn new(flight: &Flight, scene: &Scene) -> Self {
+        if flight.held.is_none()
+            && let Some(wall) = Wall::crossed_by(flight, scene)
+        {
+            return Self { wall: Some(wall), ..Self::default() };
+        }
         let (title, outcome) = flight.says.split_once('\n').unwrap_or((&flight.says, ""));
         // The mark already shows the entries, which are in brackets, and the sign of the outcome.
         let [title, outcome] = [title, outcome].map(|text| text.split(" [").next().unwrap_or_default());
@@ -34,11 +46,14 @@ impl LabelText {
         // A response to a client belongs to no RPC.
         let name = if client_number(flight.to).is_some() { "" } else { name };
         let status = flight.held.map(|_| label!("arrow-held")).or_else(|| flight.lost.map(|_| label!("arrow-lost")));
-        Self { name: name.to_owned(), detail, status: status.unwrap_or_default() }
+        Self { name: name.to_owned(), detail, status: status.unwrap_or_default(), wall: None }
     }
 
     /// The lines of the whole label, and of a short one.
     pub fn long_and_short(&self) -> [Vec<String>; 2] {
+        if let Some(wall) = self.wall {
+            return WALL_LABEL_WIDTHS.map(|width| wrap(&wall.why_crossed(), width));
+        }
         let without_empty =
             |parts: [&String; 2]| Vec::from_iter(parts.into_iter().filter(|part| !part.is_empty()).cloned());
         let long = without_empty([&self.name, &without_empty([&self.detail, &self.status]).join(" · ")]);

@@ -144,13 +144,14 @@ pub(super) fn add_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLayo
         std::cmp::Reverse((flight.held.is_none(), !is_routine, flight.flight_us.0, order))
     });
     let Some(&(current_index, ..)) = messages.first() else { return };
-    messages.sort_by_key(|(_, flight, _)| !is_chosen(flight));
+    messages.sort_by_key(|(_, flight, text)| (!is_chosen(flight), text.wall.is_none()));
     let referenced_nodes = attention.referenced_nodes;
     let mut labeller = Labeller { arrows, layout, taken_areas: layout.reserved_areas(scene), referenced_nodes, at_us };
     let mut shown_texts = Vec::new();
     for (index, flight, text) in &messages {
-        // Only its words show that a message is held.
+        // Only its words show that a message is held, or why it passes through a wall.
         let is_needed = flight.held.is_some()
+            || text.wall.is_some()
             || attention.sentence.as_ref().is_some_and(|sentence| text.is_mentioned(flight, sentence));
         if is_chosen(flight) {
             labeller.attach(text, &[*index], Hidden::Itself);

@@ -11,13 +11,18 @@ use crate::sim::{Action, Command, Plan};
 use crate::text::Notice;
 
 impl RunControl<'_> {
-    /// Performs actions as one edit, or schedules them if a time was set. Playback continues.
+    /// Performs the user's actions, with their [side effects](crate::app::stage::run::model::side_effects).
     pub(crate) fn perform_actions(
         &mut self,
         actions: impl IntoIterator<Item = impl Into<Action>>,
         environment: &mut dyn PageEnvironment,
     ) {
-        let actions: Vec<Action> = actions.into_iter().map(Into::into).collect();
+        let actions = self.context().with_side_effects(actions.into_iter().map(Into::into).collect());
+        self.perform_exactly(&actions, environment);
+    }
+
+    /// Performs actions as one edit, or schedules them if a time was set. Playback continues.
+    pub(crate) fn perform_exactly(&mut self, actions: &[Action], environment: &mut dyn PageEnvironment) {
         // If the action runs the inspected event, the inspector stays open to show the result. During a task it
         // closes anyway, because it would suspend the playback that follows.
         let is_inspected = |event| actions == [Command::RunNow { event }.into()];
@@ -25,7 +30,7 @@ impl RunControl<'_> {
             self.view_state.deselect();
         }
         self.toolbar.cancel();
-        if let Some(reason) = self.context().challenge_refusal(&actions) {
+        if let Some(reason) = self.context().challenge_refusal(actions) {
             *self.schedule_at_us = None;
             return self.refuse(reason);
         }
@@ -39,7 +44,7 @@ impl RunControl<'_> {
         let schedule_at_us = self.schedule_at_us.take_if(|_| schedulable_actions.is_some());
         let previous_branch = session.branch();
         let result = match schedule_at_us {
-            None => session.perform_all(&actions),
+            None => session.perform_all(actions),
             Some(at_us) => schedulable_actions
                 .into_iter()
                 .flatten()

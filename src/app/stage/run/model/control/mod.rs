@@ -10,6 +10,7 @@ mod challenge;
 mod chapters;
 mod playback;
 mod question;
+mod round;
 mod story;
 mod toolbar;
 mod tour;

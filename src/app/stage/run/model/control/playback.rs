@@ -94,6 +94,9 @@ impl RunControl<'_> {
         if self.compared_run.as_ref().is_some_and(ComparedRun::is_behind) {
             return Redraw::All;
         }
+        if let Some(round) = self.playback.round {
+            return self.tick_round(round, elapsed_ms, environment);
+        }
         let (Some(session), Some(scene)) = (self.runs.session_mut(), scene) else { return Redraw::Nothing };
         let (had_callout, was_playing) = (self.playback.is_lingering_on_callout(session), self.playback.is_going());
         let frame = self.playback.tick(elapsed_ms, session, scene, word_count);

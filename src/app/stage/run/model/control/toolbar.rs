@@ -6,6 +6,7 @@ use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::view::flights::message_of;
 use crate::app::common::view::wording;
 use crate::app::stage::cluster::model::actions::{ClusterAction, Selected, commands};
+use crate::app::stage::playback::model::bulk::{Bulk, Scope};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::addition::Addition;
 use crate::app::stage::run::model::effect::Effect;
@@ -29,23 +30,27 @@ impl RunControl<'_> {
         let Some(session) = self.runs.session().filter(|_| self.context().offers_actions()) else { return };
         let (sim, can_split) = (session.sim(), self.context().can_split());
         let is_partitioned = sim.groups().last() > 0;
+        let acts_on_picture = self.context().acts_on_picture();
+        let leader_ids: Vec<_> = leaders(sim).map(|(id, _)| id).collect();
         self.view_state.deselect();
         let action = match (msg, self.toolbar.tool) {
             (ToolbarMsg::Dismiss, _) => return self.toolbar.cancel(),
             (ToolbarMsg::Use(tool), Some(active_tool)) if tool == active_tool => return self.toolbar.cancel(),
-            // The user has to select the target of a write only if there may be several.
-            (ToolbarMsg::Use(NodeTool::Write), _) if !is_partitioned && leaders(sim).count() < 2 => {
-                ClusterAction::Write
+            _ if let Some(obstacle) = self.context().obstacle_to(msg) => return self.refuse(obstacle),
+            // The user has to select a leader only if there are several.
+            (ToolbarMsg::Use(NodeTool::Write), _) if acts_on_picture && let [leader] = leader_ids[..] => {
+                ClusterAction::WriteHere(leader)
             }
-            (ToolbarMsg::Use(NodeTool::Partition), _) if sim.replicas() == 1 => {
-                return self.refuse(label!("toolbar-one-node"));
+            (ToolbarMsg::Use(NodeTool::Write), _) if !is_partitioned && leader_ids.len() < 2 => ClusterAction::Write,
+            (ToolbarMsg::DeliverAll, _) => return self.deliver_all(environment),
+            (ToolbarMsg::DropAll, _) => {
+                return self.perform_actions(Bulk::Drop(Scope::All).commands(session), environment);
             }
             (ToolbarMsg::Use(tool), _) => {
                 self.toolbar.cancel();
                 return self.toolbar.tool = Some(tool);
             }
-            (ToolbarMsg::Read, _) if session.base().protocol.answers_clients() => ClusterAction::Read,
-            (ToolbarMsg::Read, _) => return self.refuse(label!("toolbar-no-reads")),
+            (ToolbarMsg::Read, _) => ClusterAction::Read,
             (ToolbarMsg::Messages, _) => {
                 return match sim.pending().into_iter().find(|event| message_of(event.name).is_some()) {
                     Some(event) => self.view_state.select_event(event.name),
@@ -70,11 +75,7 @@ impl RunControl<'_> {
                 Some(leader) => ClusterAction::WriteHere(leader),
                 None => return self.refuse(label!("toolbar-no-leader", node = wording::node(session, node))),
             },
-            (ToolbarMsg::Pick(node), Some(NodeTool::Crash)) if sim.replica(node).is_some() => {
-                ClusterAction::Crash(node)
-            }
-            // On a node that is down, the *Crash* tool restarts it.
-            (ToolbarMsg::Pick(node), Some(NodeTool::Crash)) => ClusterAction::Start { node, is_wiped: false },
+            (ToolbarMsg::Pick(node), Some(NodeTool::Crash)) => return self.use_on_node(Tool::Crash, node, environment),
             (ToolbarMsg::Pick(node), Some(NodeTool::Partition)) => {
                 // Toggle the node in the selection.
                 let (picked_nodes, toggled_set) = (self.toolbar.picked_nodes, ReplicaSet::only(node));
@@ -86,7 +87,7 @@ impl RunControl<'_> {
             }
             (ToolbarMsg::Pick(_) | ToolbarMsg::Split, _) => return,
         };
-        self.perform_actions(commands(session, action), environment);
+        self.perform_actions(self.context().commands(action, 0), environment);
     }
 
     /// Performs the node's action of this kind. If it has several, the inspector offers them.

@@ -1,0 +1,119 @@
+//! The sandbox's buttons do what their labels and the picture suggest.
+
+mod every_action;
+mod rounds;
+mod steps;
+mod walls;
+mod writes;
+
+use super::Visit;
+use super::tab::Random;
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::branch_message::BranchMsg;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::toolbar::ToolbarMsg;
+use crate::raft::{Family, Payload, ReplicaId};
+use crate::session::Session;
+use crate::sim::Sim;
+
+struct Sandbox {
+    visit: Visit,
+}
+
+impl Sandbox {
+    fn new(family: Family) -> Self {
+        let mut visit = Visit::new("");
+        visit.send(PageMsg::SwitchProtocol(family));
+        Self { visit }
+    }
+
+    /// Node 1 leads, and no message is in flight.
+    fn elected(family: Family) -> Self {
+        let mut sandbox = Self::new(family);
+        sandbox.click("Force timeout, 1, Deliver all");
+        sandbox
+    }
+
+    fn session(&self) -> &Session {
+        self.visit.page.session().unwrap()
+    }
+
+    fn sim(&self) -> &Sim {
+        self.session().sim()
+    }
+
+    fn watch(&mut self) {
+        while self.visit.page.is_moving() {
+            self.visit.send(PageMsg::Tick(250.0));
+        }
+    }
+
+    /// Clicks buttons and nodes by their labels, and watches each result.
+    fn click(&mut self, labels: &str) {
+        for label in labels.split(", ") {
+            let effect = match label {
+                "Deliver all" => Effect::Toolbar(ToolbarMsg::DeliverAll),
+                "Drop all" => Effect::Toolbar(ToolbarMsg::DropAll),
+                "Split" => Effect::Toolbar(ToolbarMsg::Split),
+                "Cancel" => Effect::Toolbar(ToolbarMsg::Dismiss),
+                "Undo" => Effect::Branches(BranchMsg::Undo),
+                "Step" => Effect::Playback(TimeMsg::Step { is_event: false }),
+                "Back" => Effect::Playback(TimeMsg::Back { is_event: false }),
+                _ if let Ok(number) = label.parse::<u8>() => Effect::Toolbar(ToolbarMsg::Pick(ReplicaId(number - 1))),
+                _ => {
+                    let buttons = self.visit.page.source().toolbar_content().buttons;
+                    buttons.into_iter().find(|button| button.text == label).expect(label).effect
+                }
+            };
+            self.visit.send(effect);
+            self.watch();
+        }
+    }
+
+    fn click_at_random(&mut self, random: &mut Random) {
+        let node = random.pick(&[1, 2, 3, 4, 5]);
+        let network = if self.sim().is_whole() { "Partition, N, 1, Split" } else { "Heal" };
+        let clicks = random.pick(&[
+            "Write, N",
+            "Write, N",
+            "Deliver all",
+            "Deliver all",
+            "Drop all",
+            "Step, Step, Step",
+            "Crash, N",
+            "Restart, N",
+            "Force timeout, N, Deliver all",
+            network,
+        ]);
+        self.click(&format!("{}, Cancel", clicks.replace('N', &node.to_string())));
+    }
+
+    fn use_card(&mut self, subject: Selected, label: &str) {
+        let offer = self.visit.page.context().actions_on(subject).into_iter().find(|offer| offer.text == label);
+        self.visit.send(offer.expect(label).effect);
+    }
+
+    /// The values in a node's log.
+    fn values(&self, node_number: u8) -> Vec<u64> {
+        let log = crate::explain::stored_log(self.sim(), ReplicaId(node_number - 1)).unwrap();
+        let value_at = |offset| match log.get(offset)?.payload {
+            Payload::Set { value, .. } => Some(value),
+            _ => None,
+        };
+        (0..log.end_offset()).filter_map(value_at).collect()
+    }
+
+    fn step_names(&self) -> Vec<String> {
+        self.visit.page.source().steps().unwrap().into_iter().map(|step| step.name).collect()
+    }
+
+    fn receipt(&self) -> String {
+        self.visit.page.source().write_receipt().unwrap().text()
+    }
+
+    fn crossing_count(&self) -> usize {
+        self.sim().flights().filter(|(key, _)| self.sim().is_blocked(key.from, key.to)).count()
+    }
+}

@@ -1,0 +1,82 @@
+//! Keeps the messages in a scene consistent with its *walls*: the partition and the blocked links.
+
+use super::messages::Flight;
+use super::scene::Scene;
+use crate::label;
+use crate::raft::ReplicaId;
+use crate::session::Session;
+use crate::sim::{Command, EventName, SendOutcome, Sim, TraceEvent, TraceEventKind, client_id, client_number};
+use std::rc::Rc;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Wall {
+    Partition,
+    BlockedLink,
+}
+
+impl Wall {
+    /// The wall that stops new messages on a link.
+    pub fn between(sim: &Sim, from: ReplicaId, to: ReplicaId) -> Option<Self> {
+        if sim.groups().are_apart(from, to) {
+            return Some(Self::Partition);
+        }
+        sim.is_cut(from, to).then_some(Self::BlockedLink)
+    }
+
+    /// The wall of a scene that a message passes through.
+    pub fn crossed_by(flight: &Flight, scene: &Scene) -> Option<Self> {
+        // A scene has the side of only the first client.
+        let has_side = |id| client_number(id).is_none_or(|number| number == 0);
+        let side_of = |id| {
+            scene.groups.iter().position(|group| {
+                id == client_id(0) && group.has_client || group.nodes.iter().any(|&index| scene.nodes[index].id == id)
+            })
+        };
+        if flight.lost.is_some() {
+            return None;
+        }
+        if has_side(flight.from) && has_side(flight.to) && side_of(flight.from) != side_of(flight.to) {
+            return Some(Self::Partition);
+        }
+        let is_blocked =
+            scene.links.iter().any(|link| (link.from, link.to) == (flight.from, flight.to) && link.takes.is_none());
+        is_blocked.then_some(Self::BlockedLink)
+    }
+
+    /// Why a message gets through it.
+    pub fn why_crossed(self) -> String {
+        match self {
+            Self::Partition => label!("arrow-before-partition"),
+            Self::BlockedLink => label!("arrow-before-block"),
+        }
+    }
+}
+
+/// Removes the crosses of the messages that were lost before the network was last healed. In the sandbox, the clock
+/// may stand still while crosses pile up, so any action other than a delivery clears them.
+pub fn clear_old_crosses(scene: &mut Scene, session: &Session, is_sandbox: bool) {
+    let Some(oldest_us) = session.lost().iter().map(|lost| lost.sent.at_us).min() else { return };
+    let clears_crosses = |event: &TraceEvent| match event.what {
+        TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } }) => false,
+        TraceEventKind::Command(Command::Heal | Command::SetCut { is_cut: false, .. }) => true,
+        TraceEventKind::Command(_) => is_sandbox,
+        _ => false,
+    };
+    let past_steps = session.recent().rev().skip_while(|&(step, _)| step > session.begun());
+    let events = past_steps.flat_map(|(_, trace)| trace.iter().rev()).take_while(|event| event.at_us >= oldest_us);
+    for event in events.skip_while(|event| !clears_crosses(event)) {
+        if let TraceEventKind::Sent { to, number, fate: SendOutcome::Lost | SendOutcome::Cut, .. } = event.what {
+            scene.flights.retain(|flight| flight.id() != (event.replica, to, number));
+        }
+    }
+}
+
+/// Extends the arrows of lost messages to their crosses if the last step was the user's, because no time passes then.
+pub fn finish_lost_arrows(scene: &mut Scene, session: &Session) {
+    if session.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Command(_))) {
+        for flight in scene.flights.iter_mut().filter(|flight| flight.lost.is_some()) {
+            let (sent_us, _) = flight.flight_us;
+            Rc::make_mut(flight).flight_us = (sent_us, session.playhead_us());
+        }
+    }
+}

@@ -1,0 +1,64 @@
+//! Delivers the waves of a [round](crate::app::stage::playback::model::round). Each is recorded only when it arrives,
+//! so the user can pause or act in between. *Undo* takes back all of them.
+
+use super::RunControl;
+use crate::app::common::model::environment::PageEnvironment;
+use crate::app::stage::playback::model::bulk::{Bulk, Scope};
+use crate::app::stage::playback::model::round::Round;
+use crate::app::stage::run::model::effect::Redraw;
+use crate::text::Notice;
+
+impl RunControl<'_> {
+    /// Starts a round. If one is playing, it is finished at once.
+    pub(super) fn deliver_all(&mut self, environment: &mut dyn PageEnvironment) {
+        self.toolbar.cancel();
+        self.view_state.move_on();
+        if self.playback.round.is_none() {
+            self.playback.stop();
+            self.playback.round = self.runs.session().map(|session| Round::new(session.sim()));
+            return;
+        }
+        while let Some(round) = self.playback.round {
+            self.deliver_wave(round, environment);
+        }
+    }
+
+    /// Moves the current wave by one animation frame.
+    pub(super) fn tick_round(
+        &mut self,
+        mut round: Round,
+        elapsed_ms: f64,
+        environment: &mut dyn PageEnvironment,
+    ) -> Redraw {
+        round.advance(elapsed_ms);
+        if round.progress() < 1.0 {
+            self.playback.round = Some(round);
+            return Redraw::Motion;
+        }
+        self.deliver_wave(round, environment);
+        Redraw::All
+    }
+
+    fn deliver_wave(&mut self, round: Round, environment: &mut dyn PageEnvironment) {
+        self.playback.round = None;
+        let Some(session) = self.runs.session_mut() else { return };
+        let deliveries = Bulk::Deliver(Scope::All).commands(session);
+        let end_position = session.position() + deliveries.len() as u64;
+        if round.is_at_first_wave() {
+            self.perform_actions(deliveries, environment);
+        } else {
+            if let Err(error) = deliveries.into_iter().try_for_each(|delivery| session.perform_without_undo(delivery)) {
+                *self.notice = Some(Notice::Cannot(error));
+            }
+            // Rebuild the state before the last event, so that the view can show what changed.
+            session.look_back();
+            self.save_edit(environment);
+        }
+        if let Some(session) = self.runs.session()
+            && session.position() == end_position
+        {
+            self.playback.wave_end = Some(end_position);
+            self.playback.round = round.after_wave(session.sim());
+        }
+    }
+}

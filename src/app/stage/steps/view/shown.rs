@@ -1,0 +1,45 @@
+//! Keeps a step in the list once it has been shown, even if it was routine or its trace is no longer retained.
+
+use super::list::{ListedStep, Names, StepFilter, extend_list};
+use crate::app::common::view::wording::language;
+use crate::session::Session;
+use crate::sim::{Action, Placed};
+use std::sync::{Arc, Mutex, PoisonError};
+
+/// The names, and the version of the run that they describe.
+#[derive(Debug, Default)]
+struct Memory {
+    names: Names,
+    run_generation: u64,
+    language_code: &'static str,
+    actions: Vec<Placed<Action>>,
+}
+
+/// Unlike a `RefCell`, a `Mutex` lets the released `Page` stay unwind-safe.
+#[derive(Clone, Debug, Default)]
+pub struct ShownSteps(Arc<Mutex<Memory>>);
+
+/// The last position at which two versions of a run agree.
+fn last_shared_position(one: &[Placed<Action>], other: &[Placed<Action>]) -> u64 {
+    let shared_count = one.iter().zip(other).take_while(|(one, other)| one == other).count();
+    [one, other].iter().filter_map(|actions| Some(actions.get(shared_count)?.step)).min().unwrap_or(u64::MAX)
+}
+
+impl ShownSteps {
+    /// The steps to show now, oldest first. `run_generation` changes when another run opens.
+    pub fn list(&self, session: &Session, run_generation: u64, filter: StepFilter) -> Vec<ListedStep> {
+        let memory = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let language_code = language().code();
+        if memory.run_generation != run_generation || memory.language_code != language_code {
+            *memory = Memory { run_generation, language_code, ..Memory::default() };
+        }
+        let last_valid = last_shared_position(&memory.actions, session.actions()).min(session.length());
+        // The name of an unfinished step changes with each of its tasks.
+        let is_finished = |position: u64| !session.is_open() || position != session.begun();
+        memory.names.retain(|&position, _| position <= last_valid && is_finished(position));
+        session.actions().clone_into(&mut memory.actions);
+        let steps = extend_list(&mut memory.names, session, filter, /* lists_every_event */ false);
+        memory.names.retain(|&position, _| is_finished(position));
+        steps
+    }
+}

@@ -40,9 +40,11 @@ pub mod reports {
     pub use crate::app::places::what_if::view::needs::action_explanations;
     pub use crate::app::stage::callout::view::content::Callout;
     pub use crate::app::stage::cluster::view::ballot::Ballot;
+    pub use crate::app::stage::election::view::election_text;
     pub use crate::app::stage::narration::view::election::describe_defeat;
     pub use crate::app::stage::steps::view::list::{StepFilter, listed_steps};
     pub use crate::app::stage::steps::view::shown::ShownSteps;
+    pub use crate::app::stage::story::view::callout::story_callout;
 }
 
 /// The entry points for the page's binaries. They are not a stable interface.

@@ -17,6 +17,17 @@ violated-exactly-once = A retried command was applied twice.
 
 headline-violation = { $violation } That is a safety violation.
 headline-committed = { $write } is committed.
+headline-also-commits = { $write } is committed, and that also commits { $other } from { $term }.
+headline-also-commits-several = { $write } is committed, and that also commits { $count } writes from before { $term }.
+headline-rival-write = { $write } is only on { $nodes }. { $rivals } { $count ->
+        [one] has
+       *[other] have
+    } { $other } at the same { $index_word }.
+headline-older-on-majority = { $write } is on a majority but is not committed, because it is from an earlier { $term_word }.
+headline-overwritten = { $write } was on a majority but never committed. Now { $other } has overwritten it on { $nodes }.
+headline-deleted = { $write } was on a majority but never committed. Now it has been deleted from { $nodes }.
+headline-retry = a retry of { $write }
+headline-retry-first = A retry of { $write }
 headline-lost-after-heal = { $write } will be lost when the partition heals.
 headline-will-be-lost = { $write } will be lost.
 headline-lost = { $write } was lost.
@@ -63,9 +74,11 @@ election-cannot-win-pre-vote = { $node } cannot win this pre-vote: { $reasons }.
 election-paused = { $nodes } cannot win while { $pause }.
 election-paused-and = { $node } cannot win { $term } while { $pause }; as for the other voters, { $reasons }.
 election-logs-behind = { $nodes } cannot win: too many voters have more up-to-date logs.
+election-all-cut-off = { $nodes } cannot win: they cannot reach a majority.
 election-too-few-left = { $nodes } cannot win: there are not enough votes left.
 election-list = { $list }, { $next }
 election-and = { $first }, and { $second }
+election-cut-off = it cannot reach a majority
 election-log-behind = too many voters have more up-to-date logs
 election-rival-ahead = too many votes have gone to { $rival }
 election-voted-for = { $nodes } voted for { $rival }

@@ -1,8 +1,8 @@
 //! Checks each ballot against the responses that were delivered, and each verdict on a candidate by playing on.
 
 use super::facts::{
-    Nodes, delivers, has_role, headline, id, is_running, log, named_nodes, nodes, status, suffices, term, those,
-    voter_sets,
+    Nodes, delivers, has_role, headline, id, is_running, leaders, log, named_nodes, nodes, status, suffices, term,
+    those, voter_sets, voters_among,
 };
 use super::report::{Exemption, Report};
 use super::{disks, pauses, runs};
@@ -53,6 +53,9 @@ fn has_rejected(sim: &Sim, voter: u8, candidate: u8) -> bool {
 
 const LOG_REASON: &str = "too many voters have more up-to-date logs";
 
+const CUT_OFF_REASON: &str = "it cannot reach a majority";
+pub const OUTRANKED: &str = "a leader outranks a candidate of a later term";
+
 /// The words that identify each reason, and its meaning.
 const REASONS: [(&str, Fact); 12] = [
     ("voted for itself", |sim, voter, candidate, _| rival_vote(sim, voter, candidate) == Some(voter)),
@@ -92,6 +95,23 @@ fn leaves_no_majority(sim: &Sim, candidate: u8, lost: &Nodes) -> bool {
 fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, paused: &Nodes, report: &mut Report) -> bool {
     static SUBJECT: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"nodes? [0-9]+(?:(?:, | and )[0-9]+)*").unwrap());
     static CLAUSE_END: LazyLock<Regex> = LazyLock::new(|| Regex::new("([a-z]|node [0-9]+), (?:and )?").unwrap());
+    let is_out_of_reach = |voter| voter != candidate && !is_linked(sim, voter, candidate);
+    if reasons == CUT_OFF_REASON {
+        report.reach(CUT_OFF_REASON, || reasons.to_owned());
+        let lost = those(sim, |voter| is_out_of_reach(voter) || status(sim, voter).is_none());
+        return leaves_no_majority(sim, candidate, &lost);
+    }
+    // No other reason may replace this one, whatever the voters do behind the partition.
+    let tally = sim.votes(id(candidate)).unwrap_or_default();
+    let is_silent = |voter| {
+        !tally.granted.union(tally.refused).contains(id(voter))
+            && sim.ids().all(|node| !sim.has_unfinished_work(node))
+            && !sim.flights().any(|(key, _)| [key.from, key.to].contains(&id(candidate)))
+    };
+    let cut_off = those(sim, |voter| is_out_of_reach(voter) && is_running(sim, voter) && is_silent(voter));
+    if leaves_no_majority(sim, candidate, &cut_off) && sim.ids().all(|node| sim.replica(node).is_some()) {
+        return false;
+    }
     if reasons == LOG_REASON {
         return leaves_no_majority(sim, candidate, &those(sim, |voter| is_ahead(sim, voter, candidate)));
     }
@@ -272,6 +292,7 @@ fn judge(session: &Session, named: &Nodes, predicate: &str, report: &mut Report)
         ("cannot win", "there are not enough votes left") => {
             (4, named.iter().all(|&node| has_full_reasons(session, node, &paused, report)))
         }
+        ("cannot win", "they cannot reach a majority") => (4, named.iter().all(|&node| explains(node, CUT_OFF_REASON))),
         ("cannot win", "") => {
             (8, is_conditional && named.iter().all(|&node| has_full_reasons(session, node, &paused, report)))
         }
@@ -329,6 +350,36 @@ pub fn audit_verdicts(session: &Session, text: &str, report: &mut Report) -> boo
         report.fault(session, "a candidate has no verdict".to_owned(), || text.to_owned());
     }
     true
+}
+
+/// Beside candidates of later terms, the headline is about the leader exactly if it has a majority out of their reach.
+pub fn audit_precedence(session: &Session, text: &str, report: &mut Report) {
+    let sim = session.sim();
+    let [leader] = Vec::from_iter(leaders(sim))[..] else { return };
+    let later = those(sim, |node| term(sim, node) > term(sim, leader));
+    let candidates = &later & &those(sim, |node| is_asking(sim, node));
+    if candidates.is_empty() {
+        return;
+    }
+    let unreached = &those(sim, |node| candidates.iter().all(|&candidate| !delivers(sim, candidate, node))) - &later;
+    let side =
+        &unreached & &those(sim, |node| is_running(sim, node) && (node == leader || is_linked(sim, node, leader)));
+    let voters = voters_among(sim, leader, &side);
+    let carries_on = side.contains(&leader)
+        && suffices(sim, &voters, &voter_sets(sim, leader), true)
+        && candidates.iter().all(|&candidate| leaves_no_majority(sim, candidate, &voters));
+    let is_crossing = sim
+        .flights()
+        .any(|(key, _)| candidates.iter().any(|&it| id(it) == key.from) && side.iter().any(|&it| id(it) == key.to));
+    let says = |phrases: &[&str]| phrases.iter().any(|phrase| text.contains(phrase));
+    if says(&["is the leader in", "has reached", "is only on"]) {
+        report.reach(OUTRANKED, || text.to_owned());
+        if !carries_on {
+            report.fault(session, "the headline hides an election".to_owned(), || text.to_owned());
+        }
+    } else if carries_on && !is_crossing && says(&[" win", "candidate", "pre-votes"]) {
+        report.fault(session, "a cut-off candidate has the headline".to_owned(), || text.to_owned());
+    }
 }
 
 /// The responses that each node has received since it took its role in its term.
@@ -421,6 +472,7 @@ fn audit_run(run: Run, report: &mut Report) {
         if !those(sim, |node| is_asking(sim, node)).is_empty() {
             let text = disks::audit_remarks(&session, headline(&session).replace("epoch", "term"), report);
             audit_verdicts(&session, &text, report);
+            audit_precedence(&session, &text, report);
             audit_finality(&session, &text, report);
         }
     }
@@ -438,5 +490,7 @@ fn ballots_and_verdicts_are_true_under_every_change() {
     audit_run(runs::changed(321), &mut report);
     audit_run(disks::random(746, false), &mut report);
     audit_run(pauses::paused_rival().run(), &mut report);
-    report.finish(KINDS.into_iter().chain(REASONS.map(|(words, _)| words)).map(str::to_owned));
+    report.finish(
+        KINDS.into_iter().chain([CUT_OFF_REASON, OUTRANKED]).chain(REASONS.map(|(words, _)| words)).map(str::to_owned),
+    );
 }

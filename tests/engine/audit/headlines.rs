@@ -6,7 +6,8 @@ use super::facts::{
     without_read,
 };
 use super::report::Report;
-use super::{disks, elections, losses, stalls};
+use super::retries::without_retries;
+use super::{disks, earlier_terms, elections, losses, stalls};
 use raftwerk::raft::{Entry, Payload, RoleKind};
 use raftwerk::session::Session;
 use raftwerk::sim::Sim;
@@ -304,6 +305,8 @@ pub fn audit(session: &Session, report: &mut Report) {
         in_standard_terms(&narration.brief.plain(&[]), sim),
     );
     let text = disks::audit_remarks(session, without_read(session, text), report);
+    let [text, brief] = [text, brief].map(|sentence| without_retries(&sentence));
+    elections::audit_precedence(session, &text, report);
     if !brief_is_true(sim, &brief) {
         report.fault(session, "a false majority below the headline".into(), || brief.clone());
     }
@@ -317,6 +320,9 @@ pub fn audit(session: &Session, report: &mut Report) {
         Part::Thing(Referent::Entry(offset), _) => Some(*offset),
         _ => None,
     });
+    if offset.is_some_and(|offset| earlier_terms::audit(session, &text, offset, report)) {
+        return;
+    }
     // The templates have a digit for zero.
     let text = match text.split_once(" yet. It needs ") {
         Some((votes, need)) => format!("{}. It needs {need}", votes.replace(" no ", " 0 ")),

@@ -19,7 +19,7 @@ const UNPLAYED_FUTURE: Exemption =
 const UNSEARCHED_PAST: Exemption =
     Exemption { reason: "the past of a lost write is searched at another event", percent_max: 99 };
 
-fn is_write(entry: Entry, name: &str) -> bool {
+pub fn is_write(entry: Entry, name: &str) -> bool {
     let Payload::Set { key, value } = entry.payload else { return false };
     let letter = ('x'..='z').chain('a'..'x').nth(key.into());
     name == format!("{} = {value}", letter.map_or_else(|| format!("k{key}"), String::from))

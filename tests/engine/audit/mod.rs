@@ -5,6 +5,7 @@
 
 mod blame;
 mod briefs;
+mod by_hand;
 mod callouts;
 mod cases;
 mod chains;
@@ -12,6 +13,7 @@ mod changes;
 mod commits;
 mod decisions;
 mod disks;
+mod earlier_terms;
 mod elections;
 mod facts;
 mod forecasts;
@@ -19,6 +21,7 @@ mod headlines;
 pub mod incidents;
 mod inputs;
 mod inspector;
+mod lectures;
 mod losses;
 mod moments;
 mod omissions;
@@ -29,8 +32,10 @@ mod regressions;
 mod replicas;
 mod report;
 mod reported;
+mod retries;
 pub mod runs;
 mod several_inputs;
+mod staging;
 mod stalls;
 mod steps;
 mod tables;
@@ -126,6 +131,15 @@ fn lost_writes_are_reported_truthfully_after_a_split_brain() {
         audit_events(run, &mut report);
     }
     report.finish(losses::expected());
+}
+
+#[test]
+fn headlines_are_true_in_variations_of_figure_8() {
+    let mut report = Report::default();
+    for run in seeds(40).map(staging::improvised).chain(seeds(4).map(staging::kraft_figure_8)) {
+        audit_events(run, &mut report);
+    }
+    report.finish(earlier_terms::expected().chain([elections::OUTRANKED.to_owned()]));
 }
 
 #[test]

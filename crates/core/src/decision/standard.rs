@@ -90,7 +90,11 @@ impl Departure {
         let compare = |input: &HandledInput| {
             // The twin gets the same messages, but other timers may expire between them.
             let index = twin_inputs.iter().position(|twin_input| twin_input.source == input.source)?;
-            Self::of(input, &twin_inputs.remove(index).after, node)
+            let twin_input = twin_inputs.remove(index);
+            let departure = Self::of(input, &twin_input.after, node)?;
+            // Entries that the node lost earlier are no result of this input.
+            let had_other_log = is_for_vote && log_end(&input.before, node) != log_end(&twin_input.before, node);
+            if departure == Self::OtherLog && had_other_log { None } else { Some(departure) }
         };
         inputs.iter().map(compare).collect()
     }

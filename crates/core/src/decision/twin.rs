@@ -8,7 +8,7 @@
 //! block is skipped if the twin equals the node, and neither an action nor a change of its role is near.
 
 use super::replay::Event;
-use crate::raft::{Replica, ReplicaId, RoleKind, Status};
+use crate::raft::{Log, Replica, ReplicaId, RoleKind, Status};
 use crate::session::{Session, Twin, TwinKey};
 use crate::sim::{Command, MarkKind, NodeState, Sim, TraceEvent, TraceEventKind};
 use std::collections::BTreeSet;
@@ -21,9 +21,13 @@ const RECENT_BLOCKS: u64 = 2;
 /// many changes of role ago.
 const ROLE_CHANGES_MIN: usize = 32;
 
+fn stored_log(sim: &Sim, node: ReplicaId) -> Option<&Log> {
+    sim.log(node).or_else(|| sim.disk_log(node))
+}
+
 /// The length of a node's log and the term of its last entry.
 pub(super) fn log_end(sim: &Sim, node: ReplicaId) -> Option<(u64, u32)> {
-    sim.log(node).or_else(|| sim.disk_log(node)).map(|log| (log.end_offset(), log.last_epoch()))
+    stored_log(sim, node).map(|log| (log.end_offset(), log.last_epoch()))
 }
 
 pub(super) fn role_and_term(sim: &Sim, node: ReplicaId) -> Option<(RoleKind, u32)> {
@@ -37,19 +41,26 @@ fn involves(event: &TraceEvent, node: ReplicaId) -> bool {
     }
 }
 
+/// Whether the twin has all of the node's entries, and perhaps more.
+fn extends_log(twin_sim: &Sim, actual_sim: &Sim, node: ReplicaId) -> bool {
+    let Some((twin_log, log)) = stored_log(twin_sim, node).zip(stored_log(actual_sim, node)) else { return false };
+    let Some(last_offset) = log.end_offset().checked_sub(1) else { return true };
+    last_offset < twin_log.start().end_offset
+        || twin_log.get(last_offset).is_some_and(|entry| entry.epoch == log.last_epoch())
+}
+
 /// Whether the node's messages still fit its twin. The twin may be in a later term, which the node has forgotten.
-fn still_fits(twin_sim: &Sim, actual_sim: &Sim, node: ReplicaId) -> bool {
+fn still_fits(twin_sim: &Sim, actual_sim: &Sim, TwinKey { node, is_for_vote }: TwinKey) -> bool {
     let [(twin_role, twin_term), (role, term)] = [twin_sim, actual_sim].map(|sim| role_and_term(sim, node).unzip());
-    twin_role == role && twin_term >= term && log_end(twin_sim, node) == log_end(actual_sim, node)
+    // A vote request does not depend on the voter's log, so it also fits a twin with entries that the node has lost.
+    let has_fitting_log = log_end(twin_sim, node) == log_end(actual_sim, node)
+        || is_for_vote && role != Some(RoleKind::Leader) && extends_log(twin_sim, actual_sim, node);
+    twin_role == role && twin_term >= term && has_fitting_log
 }
 
 /// Takes the twin from one position to another. `None` stands for the node's actual state.
-fn follow(
-    session: &Session,
-    node: ReplicaId,
-    positions: Range<u64>,
-    mut state: Option<NodeState>,
-) -> Option<NodeState> {
+fn follow(session: &Session, key: TwinKey, positions: Range<u64>, mut state: Option<NodeState>) -> Option<NodeState> {
+    let node = key.node;
     let mut node_steps = BTreeSet::new();
     session.visit_traces(positions.start + 1, positions.end, &mut |step, trace| {
         let is_acted_on = trace.action().is_some_and(|action| action.place() == node);
@@ -60,7 +71,7 @@ fn follow(
     // next visit compares the two results, and keeps the twin's state if it still fits.
     session.visit_states(positions.start, positions.end, &mut |actual_sim| {
         if let Some(standard_sim) = standard_sim.take() {
-            state = standard_sim.node_state(node).filter(|_| still_fits(&standard_sim, actual_sim, node));
+            state = standard_sim.node_state(node).filter(|_| still_fits(&standard_sim, actual_sim, key));
         }
         if node_steps.contains(&(actual_sim.steps() + 1)) {
             let mut twin_sim = actual_sim.with_standard_rules(node, state.take().as_ref());
@@ -104,7 +115,7 @@ fn after_blocks(session: &Session, key: TwinKey, block_count: u64) -> Option<Nod
         let eventful: BTreeSet<u64> = action_blocks.chain(role_blocks).flat_map(|block| [block, block + 1]).collect();
         for block in next_block..block_count {
             if state.is_some() || eventful.contains(&block) {
-                state = follow(session, key.node, block * BLOCK_EVENTS..(block + 1) * BLOCK_EVENTS, state)
+                state = follow(session, key, block * BLOCK_EVENTS..(block + 1) * BLOCK_EVENTS, state)
                     .filter(|state| sim_after(block + 1).is_some_and(|sim| may_differ(&sim, key, state)));
             }
         }
@@ -119,5 +130,5 @@ fn after_blocks(session: &Session, key: TwinKey, block_count: u64) -> Option<Nod
 /// The state that a node would have at a position under the standard rules. `None` stands for its actual state.
 pub(super) fn twin_state(session: &Session, key: TwinKey, position: u64) -> Option<NodeState> {
     let old_blocks = (position / BLOCK_EVENTS).saturating_sub(RECENT_BLOCKS);
-    follow(session, key.node, old_blocks * BLOCK_EVENTS..position, after_blocks(session, key, old_blocks))
+    follow(session, key, old_blocks * BLOCK_EVENTS..position, after_blocks(session, key, old_blocks))
 }

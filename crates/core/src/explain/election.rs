@@ -84,6 +84,35 @@ pub fn deposing_voters(sim: &Sim, leader: ReplicaId) -> Option<ReplicaSet> {
         .then_some(later_term_voters)
 }
 
+/// Whether the leader can commit with voters that the candidates of later terms need, but cannot reach.
+pub(super) fn is_leader_undisturbed(sim: &Sim) -> bool {
+    let Some((leader, term)) = sim.leader() else { return false };
+    let Some(replica) = sim.replica(leader) else { return false };
+    let is_in_later_term = |id| sim.status(id).is_some_and(|status| status.epoch > term);
+    let seeks_votes = |id| {
+        sim.replica(id).is_some_and(|node| matches!(node.status().role, RoleKind::Candidate | RoleKind::Prospective))
+    };
+    let candidates: ReplicaSet = sim.ids().filter(|&id| is_in_later_term(id) && seeks_votes(id)).collect();
+    let is_disturbed = |id| {
+        is_in_later_term(id)
+            || candidates.iter().any(|candidate| delivers(sim, candidate, id))
+            // A message that was sent before its link was blocked still arrives.
+            || sim.flights().any(|(key, flight)| {
+                key.to == id && candidates.contains(key.from) && flight.message.summary().epoch > term
+            })
+    };
+    if sim.is_paused(leader) || is_disturbed(leader) {
+        return false;
+    }
+    let voters = sim.settings().protocol.committers(replica.votes().voters);
+    let reached_voters = reach(sim, leader, voters).without(wiped_voters(sim, replica));
+    let supporters: ReplicaSet = reached_voters.iter().filter(|&id| !is_disturbed(id)).collect();
+    // With other voters or a smaller quorum, a candidate may win without them.
+    let needs_supporters =
+        |id| sim.votes(id).is_some_and(|votes| !votes.voters.is_majority(votes.voters.all().without(supporters)));
+    voters.is_majority(supporters) && candidates.iter().all(needs_supporters)
+}
+
 /// The node's leader, if it reaches too few voters to commit, yet keeps resetting the node's election timer.
 pub fn suppressing_leader(sim: &Sim, id: ReplicaId) -> Option<ReplicaId> {
     let (protocol, status) = (&sim.settings().protocol, sim.status(id)?);

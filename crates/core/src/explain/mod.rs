@@ -38,6 +38,8 @@ pub use election::{
 #[doc(hidden)]
 pub use entry::{acknowledged, commits_older_by_count, committed_entry, is_same_entry, stored_log};
 pub use entry::{commit_status, copies, entry_at, entry_on, holders, is_superseded};
+#[doc(hidden)]
+pub use moment::majority_headline;
 pub use moment::{Change, Headline, Write, change, headline};
 pub use reason::{Reason, reason};
 pub(crate) use trial::rejects_until_timer_fires;

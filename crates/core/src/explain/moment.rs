@@ -6,7 +6,7 @@
 //!
 //! An *epoch* is a term, and a *note* is a node's record of something that it did and why.
 
-use super::election::{has_quorum, votes_cast};
+use super::election::{has_quorum, is_leader_undisturbed, votes_cast};
 use super::entry::{divergence_offset, voting_holders};
 use crate::raft::{
     AnyNote, Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RequestError, RoleKind, Status, Votes,
@@ -330,6 +330,16 @@ fn election_headline(sim: &Sim, running_states: &[(ReplicaId, Status, Votes)]) -
 /// The headline for the current state. `last_change` is `None` if its trace is no longer retained.
 #[must_use]
 pub fn headline(sim: &Sim, last_change: Option<Change>) -> Headline {
+    select_headline(sim, last_change, /* prefers_leader */ false)
+}
+
+/// Like [`headline`], but a leader with a working majority outranks the candidates that cannot reach that majority.
+#[must_use]
+pub fn majority_headline(sim: &Sim, last_change: Option<Change>) -> Headline {
+    select_headline(sim, last_change, is_leader_undisturbed(sim))
+}
+
+fn select_headline(sim: &Sim, last_change: Option<Change>, prefers_leader: bool) -> Headline {
     if let Some(violation) = sim.violations().first() {
         let Violation { property, epoch, step, offset, .. } = *violation;
         let missing_write = offset
@@ -372,7 +382,7 @@ pub fn headline(sim: &Sim, last_change: Option<Change>) -> Headline {
         }
         [(leader, epoch)] => match election {
             // The others are already electing its successor.
-            Some((election_epoch, headline)) if election_epoch > epoch => headline,
+            Some((election_epoch, headline)) if election_epoch > epoch && !prefers_leader => headline,
             _ => {
                 let write_headline =
                     uncommitted_write_headline(sim, leader, last_change).filter(|_| !has_steady_writes);

@@ -34,6 +34,8 @@ pub enum VoteObstacle {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CandidateStatus {
     CanWin,
+    /// A partition or blocked links keep it from too many of the running voters.
+    CutOff,
     /// The voters with more up-to-date logs are enough to defeat it.
     LogBehind,
     /// These voters together are enough to defeat it.
@@ -63,6 +65,10 @@ fn final_rejections(sim: &Sim, candidate: ReplicaId) -> ReplicaSet {
     tally.refused.without(tally.granted).iter().filter(|&voter| !may_grant(voter)).collect()
 }
 
+fn are_linked(sim: &Sim, candidate: ReplicaId, voter: ReplicaId) -> bool {
+    delivers(sim, candidate, voter) && delivers(sim, voter, candidate)
+}
+
 /// The most lasting reason why a voter does not vote for a node.
 fn vote_obstacle(session: &Session, candidate: ReplicaId, voter: ReplicaId) -> Option<VoteObstacle> {
     let (sim, protocol) = (session.sim(), &session.base().protocol);
@@ -76,6 +82,8 @@ fn vote_obstacle(session: &Session, candidate: ReplicaId, voter: ReplicaId) -> O
     Some(match has_rejected {
         // Under changed rules, the reason for a rejection cannot be inferred from the voter's state.
         true if has_changed_rules => VoteObstacle::Rejected,
+        // What a voter does out of the candidate's reach does not change why its vote is missing.
+        false if is_running(sim, voter) && !are_linked(sim, candidate, voter) => VoteObstacle::Unreachable,
         _ if voter_status.epoch > own_status.epoch => VoteObstacle::LaterTerm,
         _ if !is_pre_vote
             && voter_status.epoch == own_status.epoch
@@ -87,10 +95,22 @@ fn vote_obstacle(session: &Session, candidate: ReplicaId, voter: ReplicaId) -> O
         true if is_pre_vote && has_leader() => VoteObstacle::HasLeader,
         true => VoteObstacle::Rejected,
         false if sim.replica(voter).is_none() => VoteObstacle::Down,
-        false if delivers(sim, candidate, voter) && delivers(sim, voter, candidate) => VoteObstacle::Silent,
-        false if sim.is_paused(voter) => VoteObstacle::PausedWithoutLink,
-        false => VoteObstacle::Unreachable,
+        false if are_linked(sim, candidate, voter) => VoteObstacle::Silent,
+        false => VoteObstacle::PausedWithoutLink,
     })
+}
+
+/// The nodes whose logs are more up-to-date than a candidate's with entries from before its term. Under the standard
+/// rules they would refuse it anyway, so their later votes and terms do not change why it loses.
+fn ahead_before_term(sim: &Sim, candidate: ReplicaId) -> ReplicaSet {
+    if !sim.settings().protocol.changes().is_empty() {
+        return ReplicaSet::default();
+    }
+    let term = sim.status(candidate).map_or(0, |status| status.epoch);
+    let own_end = sim.log(candidate).map(Log::last);
+    sim.ids()
+        .filter(|&id| sim.log(id).is_some_and(|log| log.last_epoch() < term && Some(log.last()) > own_end))
+        .collect()
 }
 
 /// Names the most lasting reasons that together defeat a node, given the voters that will not vote for it while
@@ -110,10 +130,17 @@ fn explain_defeat(
             .insert(voter);
     }
     let denies_majority = |lost_votes: ReplicaSet| !voters.is_majority(voters.all().without(lost_votes));
-    if paused.is_empty()
-        && voters_by_obstacle.get(&VoteObstacle::LogAhead).is_some_and(|&voters_ahead| denies_majority(voters_ahead))
-    {
-        return CandidateStatus::LogBehind;
+    if paused.is_empty() {
+        let voters_with = |obstacle| voters_by_obstacle.get(&obstacle).copied().unwrap_or_default();
+        let unreachable_voters = voters_with(VoteObstacle::Unreachable);
+        let down_voters = voters_with(VoteObstacle::Down);
+        if denies_majority(unreachable_voters.union(down_voters)) && !denies_majority(down_voters) {
+            return CandidateStatus::CutOff;
+        }
+        let voters_ahead = ahead_before_term(session.sim(), id).intersection(unavailable_voters);
+        if denies_majority(voters_ahead.union(voters_with(VoteObstacle::LogAhead))) {
+            return CandidateStatus::LogBehind;
+        }
     }
     // Leaves out each reason without which the others still suffice, starting with the least lasting.
     let (mut reasons, mut lost_votes): (Vec<_>, _) =

@@ -9,9 +9,9 @@ use crate::app::stage::story::view::scene::SceneSimplifier;
 use crate::explain::{Change, change};
 use crate::lesson::story::Vocabulary;
 use crate::outcome::candidate_status::{CandidateStatus, candidate_status};
-use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Traffic};
+use crate::raft::{Ballot, ReplicaId, ReplicaSet, RoleKind, Traffic};
 use crate::session::Session;
-use crate::sim::{Sim, TraceEventKind};
+use crate::sim::{Sim, TraceEventKind, notes_of};
 use crate::text::Sentence;
 use crate::{label, tr};
 use std::rc::Rc;
@@ -49,6 +49,21 @@ fn term_of(sim: &Sim, node: ReplicaId) -> u32 {
     sim.status(node).map_or(0, |status| status.epoch)
 }
 
+/// Says what will become of the vote that a node has just granted.
+fn rule_of_vote(session: &Session, voter: ReplicaId, has_stepped_down: bool) -> Option<String> {
+    let status = session.sim().status(voter)?;
+    let candidate = session.sim().status(status.voted?)?;
+    Some(if candidate.epoch > status.epoch {
+        label!("election-stale-vote", term = status.epoch)
+    } else if has_stepped_down {
+        label!("election-leader-votes")
+    } else if candidate.role == RoleKind::Leader {
+        label!("election-spare-vote", term = status.epoch)
+    } else {
+        label!("election-vote-in-flight")
+    })
+}
+
 /// States the rule of Raft that explains the last step.
 fn rule_of_last_step(session: &Session) -> String {
     let delivery = session.last_step().iter().find_map(|event| match event.what {
@@ -60,11 +75,18 @@ fn rule_of_last_step(session: &Session) -> String {
         return label!("election-old-term");
     }
     let is_commit = false;
-    match change(session.last_step(), is_commit) {
+    let change = change(session.last_step(), is_commit);
+    if let Some((voter, _)) = delivery
+        && notes_of(session.last_step()).any(|note| note.ballot() == Some(Ballot::Granted))
+        && let Some(rule) = rule_of_vote(session, voter, change == Some(Change::Deposed(voter)))
+    {
+        return rule;
+    }
+    match change {
         Some(Change::Campaigns(_)) if session.position() == 1 => label!("election-first-term"),
         Some(Change::Campaigns(node)) if term(node) > 1 => label!("election-later-candidate"),
         Some(Change::Campaigns(_)) => label!("election-candidate"),
-        Some(Change::Vote { is_yes: true, .. }) => label!("election-vote-in-flight"),
+        Some(Change::Deposed(_)) => label!("election-leader-steps-down"),
         Some(Change::Vote { is_yes: false, .. }) => label!("election-one-vote"),
         _ => label!("election-majority"),
     }

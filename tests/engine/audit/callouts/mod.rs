@@ -2,6 +2,7 @@
 
 mod departures;
 mod event;
+mod lost_logs;
 mod reasons;
 mod results;
 
@@ -153,11 +154,13 @@ fn audit_run(mut run: Run, report: &mut Report) {
     run.names.clear();
     let mut session = Session::from_run(run.rewound()).expect("the run opens");
     let (mut replicas, mut received) = (Replicas::default(), Vec::new());
+    let mut restarts = lost_logs::Restarts::default();
     let mut has_heard_leader = BTreeSet::new();
     replicas.observe(session.sim());
     while session.position() < end && session.sim().violations().is_empty() && session.step_and_look() {
         let replay = Replay::past(&session, session.begun()).expect("an event has happened");
         let (before, after) = (replay.before(), session.sim());
+        restarts.observe(before, after);
         let earlier = received.len();
         received.extend(after.last_step().iter().filter_map(|event| {
             let TraceEventKind::Delivered { from, number, summary, .. } = event.what else { return None };
@@ -196,6 +199,7 @@ fn audit_run(mut run: Run, report: &mut Report) {
                     configured: if before.replica(callout.node).is_some() { before } else { after },
                 };
                 audit_callout(&session, &event, report);
+                restarts.audit(&session, &event, report);
             } else if !report.skips(RELEASES, releases)
                 && let Some(decision) = visible_decision(before, after)
             {
@@ -217,4 +221,13 @@ fn every_decision_has_a_callout_with_true_values_and_the_right_reason() {
     }
     let sentences = CLAIMS.iter().map(|(template, _)| template.text).filter(|text| !RARE.contains(text));
     report.finish(sentences.chain(departures::EXPECTED).chain([SEVERAL]).map(str::to_owned));
+}
+
+#[test]
+fn a_voter_tells_of_its_lost_log_and_of_what_that_changes() {
+    let mut report = Report::default();
+    for run in seeds(40).map(lost_logs::forgetful_election) {
+        audit_run(run, &mut report);
+    }
+    report.finish(lost_logs::EXPECTED.into_iter().map(str::to_owned));
 }

@@ -6,7 +6,7 @@
 //! An [`Inquiry`] holds a moment of a run and its history, about which we can ask several questions. An
 //! [`Investigation`] answers one of them: it replays the run without each suspect, to see if the effect remains.
 
-use super::focus::inquire;
+use super::focus::{inquire, inquire_stably};
 use super::remarks::{cause_names, general_reason, remark};
 use super::text::{link_sentence, title};
 use crate::app::common::view::{codes, wording};
@@ -60,7 +60,7 @@ pub fn causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
 /// with which the page describes the current moment, and any release may choose another headline.
 #[must_use]
 pub fn stable_causes(session: &Session, topic: Option<Topic>) -> Option<Value> {
-    let focused_inquiry = inquire(session);
+    let focused_inquiry = inquire_stably(session);
     let unfocused_inquiry = focused_inquiry.without_focus();
     let topics = unfocused_inquiry.stable_topics();
     let topic = topic.or(topics.first().copied())?;

@@ -3,7 +3,7 @@
 //! [`Decision`].
 
 use super::speaker::{Reason, Speaker};
-use super::{commits, elections, logs};
+use super::{commits, elections, logs, lost_log};
 use crate::app::common::view::inputs::SHORT_TEXT_INPUTS_MAX;
 use crate::app::common::view::replay::standard_behaviours;
 use crate::app::common::view::wording::{self, language};
@@ -81,14 +81,22 @@ impl Callout {
         // A KRaft node can reject its own Fetch, but the picture does not show that message.
         let decision = Decision::about(input)
             .filter(|decision| decision.outcome != Outcome::RejectRequest || decision.peer != Some(decision.node))?;
-        match decision.follow_up(&input.after).and_then(|follow_up| Self::for_decision(session, input, &follow_up)) {
-            Some(follow_up) => {
-                let speaker =
-                    Speaker { session, sim_before: &input.before, sim_after: &input.after, decision: &decision };
-                Some(Self { role_change: elections::role_change(speaker), ..follow_up })
-            }
-            None => Self::for_decision(session, input, &decision),
+        let mut callout = match Self::for_follow_up(session, input, &decision) {
+            Some((callout, _)) => callout,
+            None => Self::for_decision(session, input, &decision)?,
+        };
+        if callout.outcome == Outcome::GrantVote {
+            callout.reason.lost_log = lost_log::describe(session, &input.before, callout.node);
         }
+        Some(callout)
+    }
+
+    /// If `decision` is a change of role that led to a second decision: the callout for both, and the second one.
+    fn for_follow_up(session: &Session, input: &HandledInput, decision: &Decision) -> Option<(Self, Decision)> {
+        let follow_up = decision.follow_up(&input.after)?;
+        let callout = Self::for_decision(session, input, &follow_up)?;
+        let speaker = Speaker { session, sim_before: &input.before, sim_after: &input.after, decision };
+        Some((Self { role_change: elections::role_change(speaker), ..callout }, follow_up))
     }
 
     /// The callout of a leader that rejects a membership change, because the previous one is unfinished.
@@ -106,11 +114,15 @@ impl Callout {
         }
     }
 
-    /// Like [`Self::for_last_event`], but only for the event's last decision, which it returns too.
+    /// Like [`Self::for_last_event`], but only for the event's last decision, which it returns too. Of the
+    /// decisions that can follow a change of role, it tells only a granted vote.
     pub(crate) fn with_decision(session: &Session) -> Option<(Self, Decision)> {
         let replay = Replay::past(session, session.begun())?;
         let (input, decision) = replay.inputs.iter().rev().find_map(|input| Some((input, Decision::about(input)?)))?;
-        Some((Self::for_decision(session, input, &decision)?, decision))
+        match Self::for_follow_up(session, input, &decision) {
+            Some((callout, vote)) if vote.outcome == Outcome::GrantVote => Some((callout, vote)),
+            _ => Some((Self::for_decision(session, input, &decision)?, decision)),
+        }
     }
 
     fn for_decision(session: &Session, input: &HandledInput, decision: &Decision) -> Option<Self> {
@@ -163,7 +175,12 @@ impl Callout {
         let told = told.map(|statement| label!("callout-then", statement = statement.as_str()));
         let untold = (untold_count > 0).then(|| label!("callout-more", count = untold_count));
         let excuse = self.reason.is_ignored.then(|| label!("callout-ignores-rule"));
-        let additions = excuse.into_iter().chain(self.standard_outcome.clone()).chain(told).chain(untold);
+        let additions = excuse
+            .into_iter()
+            .chain(self.reason.lost_log.clone())
+            .chain(self.standard_outcome.clone())
+            .chain(told)
+            .chain(untold);
         additions.fold(self.reason.text.clone(), |text, addition| language().both(&text, &addition))
     }
 

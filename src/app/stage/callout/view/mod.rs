@@ -4,6 +4,7 @@ mod commits;
 pub mod content;
 mod elections;
 mod logs;
+mod lost_log;
 pub mod placement;
 pub mod speaker;
 #[cfg(test)]

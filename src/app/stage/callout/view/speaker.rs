@@ -24,6 +24,8 @@ pub struct Reason {
     pub counted_nodes: ReplicaSet,
     /// Whether this is an objection that a changed rule lets the node ignore.
     pub is_ignored: bool,
+    /// Says that the log which a voter compared has lost entries.
+    pub lost_log: Option<String>,
 }
 
 impl From<String> for Reason {

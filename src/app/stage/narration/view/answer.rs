@@ -4,7 +4,8 @@
 
 use super::brief::brief;
 use super::headline::{Summary, summary};
-use super::lost_write::{LostWrite, linked_name};
+use super::lost_write::LostWrite;
+use super::write_names::linked_name;
 use crate::app::common::view::changes::{change_at, last_notable_change};
 use crate::app::common::view::milestone::{Campaign, Milestone};
 use crate::app::common::view::wording::{self, language};
@@ -55,7 +56,7 @@ impl Answer {
     fn loss(session: &Session, WriteFate { offset, entry, .. }: WriteFate) -> Self {
         let lost_write = LostWrite::of(session.sim(), offset, entry);
         let explanation = lost_write.explanation(session.sim(), wording::phrases(session));
-        Self { headline: lost_write.headline(), explanation, lesson: Some("two-leaders") }
+        Self { headline: lost_write.headline(session.sim()), explanation, lesson: Some("two-leaders") }
     }
 
     fn commit(session: &Session, WriteFate { offset, entry, .. }: WriteFate) -> Self {
@@ -72,7 +73,7 @@ impl Answer {
         } else {
             tr!("answer-committed", term = term_name, count = holders(sim, offset, entry).len())
         };
-        Self { headline: tr!("headline-committed", write = linked_name(offset, entry)), explanation, lesson: None }
+        Self { headline: tr!("headline-committed", write = linked_name(sim, offset, entry)), explanation, lesson: None }
     }
 }
 

@@ -5,9 +5,10 @@
 //! cases in which it would be misleading.
 
 use super::disks;
+use super::write_names::name_retries;
 use crate::app::common::view::inputs::{as_if_scheduled, told_inputs};
 use crate::app::common::view::wording;
-use crate::explain::{Change, Write, is_forced_timeout};
+use crate::explain::{Change, Write, entry_on, is_forced_timeout};
 use crate::raft::{Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
 use crate::sim::{Command, Input, InputSource, Sim, StepTrace, TraceEvent, TraceEventKind, client_id, notes_of};
@@ -245,8 +246,9 @@ pub(super) fn brief(session: &Session, step: u64, change: Change, trace: &[Trace
     match &told_inputs(trace)[..] {
         [input] => {
             let context = change_context(session, step, change);
-            specific_brief(session, change, input, &context)
-                .unwrap_or_else(|| wording::step_phrases(session, &input.events).brief(change, &context))
+            let sentence = specific_brief(session, change, input, &context)
+                .unwrap_or_else(|| wording::step_phrases(session, &input.events).brief(change, &context));
+            name_retries(session.sim(), sentence, &|offset| entry_on(session.sim(), changed_node(change)?, offset))
         }
         // A brief draws on the present state, which shows only the result of the last input.
         _ => wording::describe(session, as_if_scheduled(trace), false),

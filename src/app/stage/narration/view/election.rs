@@ -74,6 +74,7 @@ pub fn describe_defeat(session: &Session, role: RoleKind, id: ReplicaId, status:
                 None => last,
             }
         }
+        CandidateStatus::CutOff => tr!(for wording::phrases(session), "election-cut-off"),
         _ => tr!("election-log-behind"),
     };
     let (phrases, node) = (wording::phrases(session), language().who(id));
@@ -92,7 +93,9 @@ pub fn describe_defeat(session: &Session, role: RoleKind, id: ReplicaId, status:
 
 /// Whether the reasons for a defeat are few enough to take in at a glance.
 fn fits_headline(status: &CandidateStatus) -> bool {
-    let CandidateStatus::TooFewVotes(reasons) = status else { return *status == CandidateStatus::LogBehind };
+    let CandidateStatus::TooFewVotes(reasons) = status else {
+        return matches!(status, CandidateStatus::LogBehind | CandidateStatus::CutOff);
+    };
     match reasons[..] {
         [(obstacle, voters)] => obstacle == VoteObstacle::VotedForRival || voters.len() <= NAMED_VOTERS_MAX,
         [(_, first), (_, second)] => first.len() == 1 && second.len() == 1,
@@ -120,6 +123,9 @@ fn describe_defeats(session: &Session, role: RoleKind, losers: &[(ReplicaId, Can
     });
     if let Some(paused) = pauses.reduce(ReplicaSet::union) {
         return tr!("election-paused", nodes = phrases.nodes(nodes), pause = phrases.pause(paused)).capital();
+    }
+    if losers.iter().all(|(_, status)| *status == CandidateStatus::CutOff) {
+        return tr!(for phrases, "election-all-cut-off", nodes = phrases.nodes(nodes)).capital();
     }
     let are_behind = losers.iter().all(|(_, status)| *status == CandidateStatus::LogBehind);
     let message_id = if are_behind { "election-logs-behind" } else { "election-too-few-left" };

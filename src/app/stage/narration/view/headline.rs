@@ -7,13 +7,13 @@
 //! Of its variants, `Broken` is a safety violation, `Asks` a candidate that requests votes, `Done` a committed write,
 //! and `Waits` an uncommitted one, which is stored `on` some number of voters.
 
-use super::disks;
 use super::election::election_headline;
 use super::lost_write::LostWrite;
-use super::stall;
+use super::write_names::name_retries;
+use super::{disks, earlier_terms, news, stall};
 use crate::app::common::view::wording::{self, language};
 use crate::explain::stall::{Cause, Past, Stall, diagnose, without_quorum};
-use crate::explain::{Change, Headline, Write, commits_older_by_count, headline, holders};
+use crate::explain::{Change, Headline, Write, commits_older_by_count, entry_at, entry_on, holders, majority_headline};
 use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::session::Session;
 use crate::sim::{Property, Sim, Violation};
@@ -21,7 +21,8 @@ use crate::text::{Part, Phrases, Referent, Sentence};
 use crate::tr;
 
 /// The headline, and what the rest of the narration needs to know about it.
-pub(super) struct Summary {
+#[derive(Default)]
+pub(crate) struct Summary {
     pub text: Sentence,
     /// The lesson that explains it.
     pub lesson_id: Option<&'static str>,
@@ -29,6 +30,8 @@ pub(super) struct Summary {
     pub loss_explanation: Option<Sentence>,
     /// The stall that the headline reports.
     pub stall: Option<Stall>,
+    /// Whether the write in the headline is lost or has been overwritten.
+    pub is_about_loss: bool,
 }
 
 /// How many of the old and the new voters are needed besides `nodes`. `None` if none are, or outside joint consensus.
@@ -200,9 +203,38 @@ const fn lesson_for(stall: Stall) -> Option<&'static str> {
     }
 }
 
-/// Builds the headline. A [stall](crate::explain::stall::Stall) takes precedence over a lost write, that over an
+/// What the headline is about, apart from stalls and losses.
+pub(crate) fn situation(session: &Session, last_change: Option<Change>) -> Headline {
+    let headline = majority_headline(session.sim(), last_change);
+    // A commit stays in the headline while the other followers catch up.
+    if let Headline::Leads { leader, .. } = headline
+        && let Some(commit) = news::last_commit(session, leader)
+    {
+        return majority_headline(session.sim(), Some(commit));
+    }
+    headline
+}
+
+/// Builds the headline. A write that has just been overwritten takes precedence over the leader and its pending writes.
+pub(crate) fn summary(session: &Session, last_change: Option<Change>) -> Summary {
+    let headline = situation(session, last_change);
+    let is_routine = matches!(headline, Headline::Waits { .. } | Headline::Leads { .. });
+    let summary = summary_of(session, headline, last_change);
+    if is_routine
+        && summary.stall.is_none()
+        && !summary.is_about_loss
+        && let Some(text) = earlier_terms::overwritten_write(session)
+    {
+        let phrases = wording::phrases(session);
+        let text = phrases.join([text, disks::remark(session.sim(), phrases, session.playhead_us())]);
+        return Summary { text, lesson_id: Some("old-entry"), is_about_loss: true, ..Summary::default() };
+    }
+    summary
+}
+
+/// Describes a situation. A [stall](crate::explain::stall::Stall) takes precedence over a lost write, that over an
 /// unapplied write, and that over the usual wording. A safety violation is always reported.
-pub(super) fn summary(session: &Session, last_change: Option<Change>) -> Summary {
+pub(crate) fn summary_of(session: &Session, headline: Headline, last_change: Option<Change>) -> Summary {
     let (sim, phrases) = (session.sim(), wording::phrases(session));
     let (marks, actions) = (session.marks(), session.actions());
     let past = Past {
@@ -210,7 +242,7 @@ pub(super) fn summary(session: &Session, last_change: Option<Change>) -> Summary
         marks: &marks[..marks.partition_point(|mark| mark.step <= session.position())],
         actions: &actions[..actions.partition_point(|action| action.step < session.position())],
     };
-    let headline = match (headline(sim, last_change), last_change) {
+    let headline = match (headline, last_change) {
         // The line below the headline names the write that a node has just appended. With several pending writes, the
         // headline has to be about the same one.
         (general_headline @ Headline::Waits { is_old: false, .. }, Some(Change::Log(node))) => {
@@ -230,18 +262,19 @@ pub(super) fn summary(session: &Session, last_change: Option<Change>) -> Summary
     if let Some(stall) = stall {
         let waiting_read = stall::waiting_read(session, stall).unwrap_or_default();
         let text = phrases.join([stall::describe(session, stall), waiting_read]);
-        return Summary { text, lesson_id: lesson_for(stall), loss_explanation: None, stall: Some(stall) };
+        return Summary { text, lesson_id: lesson_for(stall), stall: Some(stall), ..Summary::default() };
     }
     let has_nothing_pending = matches!(headline, Headline::Leads { .. } | Headline::Leaders(_) | Headline::Done(_));
     if has_nothing_pending && let Some(lost_write) = LostWrite::find(session) {
         let loss_explanation = Some(lost_write.explanation(sim, phrases));
-        let text = phrases.join([lost_write.headline(), disks::remark(sim, phrases, past.now_us)]);
-        return Summary { text, lesson_id: Some("two-leaders"), loss_explanation, stall: None };
+        let text = phrases.join([lost_write.headline(sim), disks::remark(sim, phrases, past.now_us)]);
+        return Summary { text, lesson_id: Some("two-leaders"), loss_explanation, stall: None, is_about_loss: true };
     }
     if let Headline::Leads { leader, epoch, .. } = headline
         && let Some(text) = unapplied_write(sim, phrases, leader, epoch)
     {
-        return Summary { text, lesson_id: Some("old-entry"), loss_explanation: None, stall: None };
+        let text = name_retries(sim, text, &|offset| entry_on(sim, leader, offset));
+        return Summary { text, lesson_id: Some("old-entry"), ..Summary::default() };
     }
     let election_text = match headline {
         Headline::Asks { .. } | Headline::Rivals { .. } => election_headline(session, RoleKind::Candidate),
@@ -256,8 +289,13 @@ pub(super) fn summary(session: &Session, last_change: Option<Change>) -> Summary
         remark => remark,
     };
     let text = election_text
+        .or_else(|| earlier_terms::describe(session, &headline))
         .or_else(|| specific_headline(sim, phrases, &headline))
         .unwrap_or_else(|| phrases.headline(&headline));
-    let text = phrases.join([text, remark]);
-    Summary { text, lesson_id: headline.lesson(), loss_explanation: None, stall: None }
+    let named_entry = |offset| match headline {
+        Headline::Waits { .. } => entry_on(sim, sim.leader()?.0, offset),
+        _ => entry_at(sim, offset),
+    };
+    let text = phrases.join([name_retries(sim, text, &named_entry), remark]);
+    Summary { text, lesson_id: headline.lesson(), ..Summary::default() }
 }

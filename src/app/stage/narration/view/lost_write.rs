@@ -2,15 +2,15 @@
 //! because the cluster has committed conflicting entries. A typical example is a write to a leader in the minority of a
 //! partition.
 
-use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, change_at};
-use crate::app::common::view::wording::language;
+use super::news::last_truncation;
+use super::write_names::{linked_name, write_name};
 use crate::app::common::view::write_fate::{ENTRIES_MAX, may_commit_elsewhere};
 use crate::explain::durability::has_guarantees;
-use crate::explain::{Change, committed_entry, holders, is_superseded};
+use crate::explain::{committed_entry, holders, is_superseded};
 use crate::raft::{Entry, Log, Payload, ReplicaId};
 use crate::session::Session;
-use crate::sim::{Sim, TraceEventKind};
-use crate::text::{Part, Phrases, Referent, Sentence};
+use crate::sim::Sim;
+use crate::text::{Phrases, Sentence};
 use crate::tr;
 
 /// Whether the lost entry is still in some node's log.
@@ -37,16 +37,6 @@ pub(crate) struct LostWrite {
     status: Status,
 }
 
-/// The write in an entry, as text; `None` for other kinds of entry.
-fn write_name(entry: Entry) -> Option<String> {
-    if let Payload::Set { key, value } = entry.payload { Some(language().write(key, value)) } else { None }
-}
-
-/// The name of a write, linked to its entry.
-pub(super) fn linked_name(offset: u64, entry: Entry) -> Sentence {
-    Part::Thing(Referent::Entry(offset), write_name(entry).unwrap_or_default().into()).into()
-}
-
 /// Finds the tail of a log that conflicts with the committed entries, and returns its first write that cannot commit as
 /// another entry either, for example after a retry.
 fn first_lost_write(sim: &Sim, log: &Log) -> Option<(u64, Entry)> {
@@ -57,25 +47,6 @@ fn first_lost_write(sim: &Sim, log: &Log) -> Option<(u64, Entry)> {
     entries.find(|(_, entry)| {
         matches!(entry.payload, Payload::Set { .. }) && !may_commit_elsewhere(sim, divergence_offset, entry.payload)
     })
-}
-
-/// The step and the node of the last log truncation, if it is still news: it is recent, and no action, election or
-/// fault has followed it.
-fn last_truncation(session: &Session) -> Option<(u64, ReplicaId)> {
-    let position = session.begun();
-    for (step, trace) in session.recent().rev().skip_while(|&(step, _)| step > position) {
-        if step + SEARCHED_STEPS_MAX <= position
-            || trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)))
-        {
-            return None;
-        }
-        match change_at(session, step, trace) {
-            Some(Change::Cut(node)) => return Some((step, node)),
-            None | Some(Change::Log(_) | Change::Role(_) | Change::Deposed(_) | Change::Committed { .. }) => {}
-            Some(_) => return None,
-        }
-    }
-    None
 }
 
 impl LostWrite {
@@ -108,8 +79,8 @@ impl LostWrite {
         Some(Self { offset, entry, status: Status::Deleted })
     }
 
-    pub(super) fn headline(self) -> Sentence {
-        let write = linked_name(self.offset, self.entry);
+    pub(super) fn headline(self, sim: &Sim) -> Sentence {
+        let write = linked_name(sim, self.offset, self.entry);
         match self.status {
             Status::AwaitsHeal => tr!("headline-lost-after-heal", write = write),
             Status::AwaitsRepair => tr!("headline-will-be-lost", write = write),
@@ -120,7 +91,7 @@ impl LostWrite {
     /// Says what was committed instead.
     pub(super) fn explanation(self, sim: &Sim, phrases: Phrases<'_>) -> Sentence {
         let term = phrases.term(self.entry.epoch);
-        match committed_entry(sim, self.offset).and_then(write_name) {
+        match committed_entry(sim, self.offset).and_then(|entry| write_name(sim, self.offset, entry)) {
             Some(committed_write) => {
                 tr!("brief-lost-to-write", term = term, other = committed_write, index_word = phrases.terminology.place)
             }

@@ -179,6 +179,9 @@ impl Narrator<'_> {
 
     /// Rewords the usual callout. `None` if the story has not introduced this kind of decision.
     fn reword(&self, callout: Callout, decision: &Decision) -> Option<Callout> {
+        if callout.role_change.is_some() && self.vocabulary < Vocabulary::Terms {
+            return None;
+        }
         let (result_text, reason_text) = match callout.outcome {
             Outcome::Commit | Outcome::RefuseCommit | Outcome::AwaitReplicas => {
                 self.describe_commit(&callout, decision)?

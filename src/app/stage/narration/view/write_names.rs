@@ -1,0 +1,43 @@
+//! Names the writes in the narration. A client's retry has the same value as its first attempt, so it is called a retry.
+
+use crate::app::common::view::retries::is_retry;
+use crate::app::common::view::wording::language;
+use crate::label;
+use crate::raft::{Entry, Payload};
+use crate::sim::Sim;
+use crate::text::{Part, Referent, Sentence};
+
+fn name(sim: &Sim, offset: u64, entry: Entry, starts_sentence: bool) -> Option<String> {
+    let Payload::Set { key, value } = entry.payload else { return None };
+    let write = language().write(key, value);
+    if !is_retry(sim, offset, entry.epoch) {
+        return Some(write);
+    }
+    // Capitalising the sentence afterwards would turn the key x into X.
+    Some(label!(if starts_sentence { "headline-retry-first" } else { "headline-retry" }, write = write))
+}
+
+/// The write in an entry, for the middle of a sentence; `None` for other kinds of entry.
+pub(super) fn write_name(sim: &Sim, offset: u64, entry: Entry) -> Option<String> {
+    name(sim, offset, entry, /* starts_sentence */ false)
+}
+
+/// The write that starts a sentence, linked to its entry.
+pub(super) fn linked_name(sim: &Sim, offset: u64, entry: Entry) -> Sentence {
+    let text = name(sim, offset, entry, /* starts_sentence */ true).unwrap_or_default();
+    Part::Thing(Referent::Entry(offset), text.into()).into()
+}
+
+/// Renames the retries in a sentence that was built from keys and values alone. `entry_at` gives the entry that the
+/// sentence means by an offset.
+pub(super) fn name_retries(sim: &Sim, mut sentence: Sentence, entry_at: &dyn Fn(u64) -> Option<Entry>) -> Sentence {
+    for (index, part) in sentence.parts.iter_mut().enumerate() {
+        if let Part::Thing(Referent::Entry(offset), text) = part
+            && let Some(entry @ Entry { payload: Payload::Set { key, value }, .. }) = entry_at(*offset)
+            && *text == language().write(key, value)
+        {
+            *text = name(sim, *offset, entry, index == 0).unwrap_or_default().into();
+        }
+    }
+    sentence
+}

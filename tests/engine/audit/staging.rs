@@ -1,0 +1,195 @@
+//! Stages runs as a lecturer does, with the sandbox's buttons.
+
+use super::facts::{has_role, id, log, newest_leader};
+use crate::properties::random::Random;
+use crate::properties::script::Script;
+use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, RoleKind, TimerKind};
+use raftwerk::scenario::Run;
+use raftwerk::session::Session;
+use raftwerk::sim::{Command, EventName, FlightName, Groups, Sim};
+
+/// A KRaft follower can keep fetching while the clock stands still.
+const WAVES_MAX: usize = 16;
+
+/// How the messages of a round arrive.
+#[derive(Clone, Copy, Debug)]
+pub enum Pace {
+    /// By command, wave after wave, while the clock stands still.
+    Waves,
+    /// By command, in the random order of this seed.
+    Shuffled(u64),
+    /// When they are due.
+    Play,
+}
+
+/// A command that the cluster rejects is left out, so that any sequence of calls gives a run.
+#[derive(Clone)]
+pub struct Lecture {
+    pub session: Session,
+    pace: Pace,
+}
+
+impl Lecture {
+    pub fn new(run: Run, pace: Pace) -> Self {
+        Self { session: Session::from_run(run.into_new_run()).expect("the run opens"), pace }
+    }
+
+    pub fn act(&mut self, command: Command) -> &mut Self {
+        _ = self.session.act(command);
+        self
+    }
+
+    fn messages(&self) -> Vec<FlightName> {
+        self.session.sim().flights().map(|(key, _)| (key.from, key.to, key.number, key.is_copy)).collect()
+    }
+
+    pub fn deliver_all(&mut self) -> &mut Self {
+        for _ in 0..WAVES_MAX {
+            let mut wave = self.messages();
+            match self.pace {
+                Pace::Waves => {}
+                Pace::Shuffled(seed) => {
+                    let mut random = Random::new((seed << 16) + self.session.position());
+                    wave.sort_by_cached_key(|_| random.below(1_000));
+                }
+                Pace::Play => {
+                    self.session.run_ms(50);
+                    continue;
+                }
+            }
+            for message in wave {
+                self.act(Command::RunNow { event: message.into() });
+            }
+        }
+        self
+    }
+
+    pub fn play_until(&mut self, is_reached: impl Fn(&Sim) -> bool) -> &mut Self {
+        let end = self.session.position() + 300;
+        while !is_reached(self.session.sim()) && self.session.position() < end && self.session.step() {}
+        self
+    }
+
+    fn drop_where(&mut self, is_dropped: impl Fn(ReplicaId, ReplicaId) -> bool) -> &mut Self {
+        for (from, to, number, is_copy) in self.messages().into_iter().filter(|&(from, to, ..)| is_dropped(from, to)) {
+            self.act(Command::Drop { from, to, number, is_copy });
+        }
+        self
+    }
+
+    pub fn drop_all(&mut self) -> &mut Self {
+        self.drop_where(|_, _| true)
+    }
+
+    pub fn partition(&mut self, side: &[u8]) -> &mut Self {
+        let mut groups = Groups::default();
+        side.iter().for_each(|&node| groups.put(id(node), 1));
+        self.drop_where(|from, to| groups.are_apart(from, to)).act(Command::Partition { groups })
+    }
+
+    /// Blocks only what a node sends.
+    pub fn block(&mut self, node: u8, peers: &[u8]) -> &mut Self {
+        for &peer in peers {
+            self.act(Command::SetCut { from: id(node), to: id(peer), is_cut: true });
+        }
+        self
+    }
+
+    pub fn heal(&mut self) -> &mut Self {
+        self.act(Command::Heal)
+    }
+
+    pub fn crash(&mut self, node: u8) -> &mut Self {
+        self.act(Command::Crash { replica: id(node), keep_unflushed: false })
+    }
+
+    pub fn restart(&mut self, node: u8) -> &mut Self {
+        self.act(Command::Restart { replica: id(node), is_wiped: false })
+    }
+
+    pub fn time_out(&mut self, node: u8) -> &mut Self {
+        let Some(event) = self.session.sim().campaign(id(node)) else { return self };
+        self.act(Command::RunNow { event })
+    }
+
+    /// A Raft leader sends nothing more to a follower that has not answered, until its next heartbeat.
+    pub fn send_heartbeats(&mut self) -> &mut Self {
+        for pending in self.session.sim().pending() {
+            if matches!(pending.name, EventName::Timer { timer, .. } if timer.kind == TimerKind::Heartbeat) {
+                self.act(Command::RunNow { event: pending.name });
+            }
+        }
+        self
+    }
+
+    pub fn elect(&mut self, node: u8) -> &mut Self {
+        for _ in 0..4 {
+            if !has_role(self.session.sim(), node, RoleKind::Leader) {
+                // A KRaft follower rejects pre-votes until it has timed out itself.
+                if self.session.base().protocol.has_pre_vote() {
+                    (1..=5).filter(|&other| other != node).for_each(|other| _ = self.time_out(other).drop_all());
+                }
+                self.time_out(node).deliver_all();
+            }
+        }
+        self
+    }
+
+    pub fn write(&mut self, value: u64) -> &mut Self {
+        let Some(leader) = newest_leader(self.session.sim()) else { return self };
+        let length = log(self.session.sim(), leader).end_offset();
+        self.act(Command::Append { replica: id(leader), key: 0, value, count: 1 });
+        // A KRaft leader waits for more records before it appends a batch.
+        self.play_until(|sim| log(sim, leader).end_offset() > length)
+    }
+
+    /// Adds a part of the paper's Figure 8. Both (d) and (e) follow (c).
+    pub fn figure_8(&mut self, part: char) -> &mut Self {
+        match part {
+            'a' => self.elect(1).write(1).deliver_all().write(2).partition(&[1, 2]).deliver_all(),
+            'b' => self.crash(1).elect(5).write(3).drop_all(),
+            'c' => self.crash(5).restart(1).heal().partition(&[4]).elect(1),
+            'd' => self.crash(1).restart(5).heal().elect(5),
+            _ => self.write(4).deliver_all(),
+        }
+    }
+}
+
+/// Figure 8 in either protocol and at any pace, with random actions between its parts.
+pub fn improvised(seed: u64) -> Run {
+    let mut random = Random::new(seed);
+    let run = if seed % 4 == 3 { Run::of(Family::KRaft) } else { Run::newcomer() };
+    let mut lecture = Lecture::new(run.at_start(seed), random.pick(&[Pace::Waves, Pace::Shuffled(seed), Pace::Play]));
+    for part in random.pick(&["abcde", "abced"]).chars() {
+        lecture.figure_8(part);
+        let node = random.pick(&[1, 2, 3, 4, 5]);
+        let value = lecture.session.position() + 10;
+        match random.below(12) {
+            0 | 1 => lecture.write(value).deliver_all(),
+            2 => lecture.write(value),
+            3 => lecture.time_out(node).deliver_all(),
+            4 => lecture.partition(&[node]).time_out(node).write(value).deliver_all(),
+            5 => lecture.heal().send_heartbeats(),
+            _ => continue,
+        };
+    }
+    lecture.session.run()
+}
+
+/// In KRaft, a write reaches a majority without a record of the new epoch only if the backlog exceeds one Fetch.
+pub fn kraft_figure_8(seed: u64) -> Run {
+    let mut lecture = Lecture::new(kraft_without_pre_vote().resized(3).at_start(seed), Pace::Play);
+    let length = log(lecture.elect(1).deliver_all().session.sim(), 1).end_offset();
+    let has_writes = |node| move |sim: &Sim| log(sim, node).end_offset() > length;
+    lecture.act(Command::Append { replica: id(1), key: 0, value: 1, count: 70 }).play_until(has_writes(1)).drop_all();
+    lecture.crash(1).time_out(3).play_until(|sim| newest_leader(sim).is_some()).drop_all();
+    lecture.crash(3).restart(1).time_out(1).play_until(has_writes(2)).drop_all();
+    lecture.crash(1).restart(3).elect(3).deliver_all().session.run()
+}
+
+pub fn kraft_without_pre_vote() -> Run {
+    let mut run = Run::of(Family::KRaft);
+    let ProtocolSettings::KRaft(kraft) = &mut run.protocol else { unreachable!("the run is one of KRaft") };
+    kraft.rules.pre_vote = false;
+    run
+}

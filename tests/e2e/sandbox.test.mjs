@@ -1,0 +1,112 @@
+// Stages replication in the sandbox's Simple view, with a mouse and with motion on.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { action, button, headline, inspector, node, pass, position, ready } from "./browser.mjs";
+import { findFaults } from "./layout.mjs";
+import { DEVICES, arrowPoint, centreOf, pointerOf } from "./pointer.mjs";
+import { logs, setUp } from "./visitor.mjs";
+
+const visit = setUp();
+const FRAMES_MAX = 100;
+const TABLET = { viewport: { width: 820, height: 1180 } };
+const PROJECTOR = { viewport: { width: 1280, height: 720 } };
+
+/** `click` takes the numbers of nodes, the names of buttons and locators, and watches each round to its end. */
+async function lecturer(t, url = "", device = DEVICES.laptop) {
+  const script = () => addEventListener("click", () => { globalThis.clicks = (globalThis.clicks ?? 0) + 1; }, true);
+  const page = await visit(t, url, { ...device, script });
+  const pointer = await pointerOf(page, device);
+  const locate = (target) => {
+    if (typeof target === "number") return node(page, target);
+    return typeof target === "string" ? button(page, target) : target;
+  };
+  const click = async (...targets) => {
+    for (const target of targets) {
+      await pointer.select(locate(target));
+      for (let frame = 0; await button(page, "Pause").isVisible(); frame += 1) {
+        assert.ok(frame < FRAMES_MAX, "the round does not end");
+        await page.clock.fastForward(500);
+      }
+    }
+  };
+  return { page, click, drag: pointer.drag };
+}
+
+const election = (id) => ["Force timeout", id, "Deliver all"];
+
+test("Figure 8 takes at most 45 clicks, and each part's headline states its point", async (t) => {
+  const { page, click } = await lecturer(t);
+  const sees = async (terms, point) => {
+    assert.deepEqual(await logs(page), terms);
+    assert.equal((await headline(page)).replace(/\s/g, " "), point);
+  };
+  await click(...election(1), "Write", "Deliver all", "Write", "Partition", 1, 2, "Split", "Deliver all");
+  await sees(["1 1", "1 1", "1", "1", "1"], "x = 2 has reached 2 nodes. It cannot commit until 3 have it.");
+
+  await click("Crash", 1, ...election(5), "Write", "Drop all");
+  await sees(["1 1", "1 1", "1", "1", "1 2"], "x = 3 is only on node 5. Nodes 1 and 2 have x = 2 at the same index.");
+
+  // A restarted node is a term behind, so it loses its first election.
+  await click("Crash", 5, "Restart", 1, "Heal", 4, "Isolate", ...election(1), ...election(1));
+  await sees(["1 1", "1 1", "1 1", "1", "1 2"], "x = 2 is on a majority but is not committed, because it is from an earlier term.");
+
+  await click("Crash", 1, "Restart", 5, "Heal", ...election(5), ...election(5));
+  await sees(["1 1", "1 2", "1 2", "1 2", "1 2"], "x = 2 was on a majority but never committed. Now x = 3 has overwritten it on nodes 2 and 3.");
+  const clicks = await page.evaluate(() => globalThis.clicks);
+  t.diagnostic(`${clicks} clicks`);
+  assert.ok(clicks <= 45, `${clicks} clicks`);
+
+  await click("Node 3 appended x = 2", "Write", "Deliver all");
+  const partE = [["1 1 3", "1 1 3", "1 1 3", "1", "1 2"], "x = 4 is committed, and that also commits x = 2 from term 1."];
+  await sees(...partE);
+  await page.clock.resume();
+  await page.reload();
+  await ready(page);
+  await button(page, "Client, x = 4: saved").waitFor();
+  await sees(...partE);
+});
+
+test("a wave travels before it arrives", async (t) => {
+  const { page, click } = await lecturer(t);
+  await click("Force timeout", 1);
+  const length = () => page.locator('.message[data-link="1→3"] .trail').evaluate((path) => path.getTotalLength());
+  const lengthAtRest = await length();
+  await button(page, "Deliver all").click();
+  await pass(page, 350);
+  assert.ok(await length() > 1.3 * lengthAtRest);
+  assert.equal(await position(page), 1);
+  await pass(page, 350);
+  assert.equal(await position(page), 5);
+});
+
+test("a label is hidden until it has its place", async (t) => {
+  const { page, click } = await lecturer(t);
+  await click(...election(1), "Write", "Step");
+  for (const selector of [".message-label", ".heads .message-mark", ".cargo:not([data-landed])"]) {
+    const visibilities = await page.locator(selector).first().evaluate((element) => {
+      const placed = getComputedStyle(element).visibility;
+      element.removeAttribute("transform");
+      return [placed, getComputedStyle(element).visibility];
+    });
+    assert.deepEqual(visibilities, ["visible", "hidden"], selector);
+  }
+});
+
+for (const [name, url, device] of [["laptop", "", DEVICES.laptop], ["projector", "?projector", PROJECTOR], ["tablet", "", TABLET]]) {
+  test(`on a ${name}, no button moves, a drag opens no card, and a card keeps the callout, Undo and the logs`, async (t) => {
+    const { page, click, drag } = await lecturer(t, url, device);
+    const places = () => page.locator(".tools > button, .round > button").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON()));
+    const atStart = await places();
+    for (const label of ["Write", "Restart", "Deliver all", "Drop all"]) assert.ok(await button(page, label).isDisabled(), label);
+    await click("Crash", 5, "Partition", 5, "Split", "Force timeout", 1, "Force timeout", 3);
+    assert.deepEqual(await places(), atStart);
+
+    await drag(await arrowPoint(page, "from node 3 to node 4"), await centreOf(node(page, 4)));
+    await button(page, "Node 4 voted for node 3").or(page.locator(".callout")).first().waitFor();
+    assert.equal(await inspector(page).count(), 0);
+
+    await click(await arrowPoint(page, "from node 1 to node 2"), action(page, "Deliver"));
+    assert.deepEqual(await findFaults(page, { minSize: 12, inView: [".inspector .effect", ".callout", ".undo", ".node-table"] }), []);
+  });
+}

@@ -180,10 +180,14 @@ pub fn improvised(seed: u64) -> Run {
 pub fn kraft_figure_8(seed: u64) -> Run {
     let mut lecture = Lecture::new(kraft_without_pre_vote().resized(3).at_start(seed), Pace::Play);
     let length = log(lecture.elect(1).deliver_all().session.sim(), 1).end_offset();
-    let has_writes = |node| move |sim: &Sim| log(sim, node).end_offset() > length;
-    lecture.act(Command::Append { replica: id(1), key: 0, value: 1, count: 70 }).play_until(has_writes(1)).drop_all();
-    lecture.crash(1).time_out(3).play_until(|sim| newest_leader(sim).is_some()).drop_all();
-    lecture.crash(3).restart(1).time_out(1).play_until(has_writes(2)).drop_all();
+    lecture.partition(&[1]);
+    for value in (0..10).map(|batch| 1 + 7 * batch) {
+        let end = length + value;
+        lecture.act(Command::Append { replica: id(1), key: 0, value, count: 7 });
+        lecture.play_until(|sim| log(sim, 1).end_offset() > end);
+    }
+    lecture.crash(1).heal().time_out(3).play_until(|sim| newest_leader(sim).is_some()).drop_all();
+    lecture.crash(3).restart(1).time_out(1).play_until(|sim| log(sim, 2).end_offset() > length).drop_all();
     lecture.crash(1).restart(3).elect(3).deliver_all().session.run()
 }
 

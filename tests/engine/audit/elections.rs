@@ -109,7 +109,10 @@ fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, paused: &Nodes, repo
             && !sim.flights().any(|(key, _)| [key.from, key.to].contains(&id(candidate)))
     };
     let cut_off = those(sim, |voter| is_out_of_reach(voter) && is_running(sim, voter) && is_silent(voter));
-    if leaves_no_majority(sim, candidate, &cut_off) && sim.ids().all(|node| sim.replica(node).is_some()) {
+    // Under a changed rule and in a pre-vote, only the rejections count.
+    let is_rejected = leaves_no_majority(sim, candidate, &nodes(tally.refused));
+    let are_all_up = sim.ids().all(|node| sim.replica(node).is_some());
+    if leaves_no_majority(sim, candidate, &cut_off) && are_all_up && !is_rejected {
         return false;
     }
     if reasons == LOG_REASON {

@@ -141,7 +141,7 @@ test("clients are added with their options, write once and steadily, and say wha
   await button(all, "Client 1").click();
   const client = region(page, "Client 1");
   assert.equal(await field(client, "request timeout"), "800 ms");
-  await button(client, "Write").click();
+  await button(client, "Write with retries").click();
   await ask(page, "play");
   await until(page, "the write is done", async () => /x = 1.*done|x = 1.*committed/.test(await client.getByRole("table").textContent()));
   await ask(page, "pause");

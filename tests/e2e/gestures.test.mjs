@@ -54,7 +54,8 @@ const GESTURES = [
     await select(await arrowPoint(page, "node 2 to node 5"));
     await sees("RequestVote from 2 to 5");
     await drag(await arrowPoint(page, "node 2 to node 4"), await centreOf(node(page, 4)));
-    await sees(inspector(page).filter({ hasText: /RequestVote from 2 to 4.*Delivered/ }));
+    await sees(page.locator('.message[data-link="4→2"]'));
+    assert.equal(await inspector(page).count(), 0);
   }]),
 
   ["sandbox: a tool acts on the selected node", "", async ({ page, select, sees }) => {

@@ -35,9 +35,11 @@ test("node 4 is elected by dragging, and its deciding vote is rewound and droppe
   await drag(page, 4, 1, 3);
   assert.equal(await position(page), 1, "only the receiver takes a message");
   for (const [from, to] of [[4, 1], [1, 4], [4, 3]]) await drag(page, from, to);
-  assert.match(await inspector(page).textContent(), /RequestVote from 4 to 3.*Delivered/);
+  assert.equal(await inspector(page).count(), 0);
   assert.deepEqual(await page.locator(".node-notes .caption").allTextContents(), ["voted for 4", "voted for 4"]);
   assert.deepEqual(await variable(page, "role"), ["follower", "follower", "follower", "candidate", "follower"]);
+  // A card that is already open follows its message.
+  await page.mouse.click(...await onArrow(page, 3, 4));
   await drag(page, 3, 4);
   assert.match(await headline(page), /^Node 4 is the leader/);
   assert.ok(Math.abs((await firstColumn()).x - place.x) < 1, "the columns hold still");
@@ -60,7 +62,7 @@ test("a finger reaches each of two overlapping arrows, and drags one", async (t)
   for (const [type, ...points] of [["touchStart", await onArrow(page, 1, 4)], ["touchMove", await centre(page, 4)], ["touchEnd"]]) {
     await devtools.send("Input.dispatchTouchEvent", { type, touchPoints: points.map(([x, y]) => ({ x, y })) });
   }
-  await inspector(page).filter({ hasText: /RequestVote from 1 to 4.*Delivered/ }).waitFor();
+  await page.locator('.message[data-link="4→1"]').waitFor();
 });
 
 test("the keyboard alone elects a node, and the focus returns to the picture", async (t) => {

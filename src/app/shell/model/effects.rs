@@ -94,7 +94,7 @@ impl Page {
             Effect::Unschedule(plan) => self.control().unschedule(plan, environment),
             // A round has changed nothing until its first wave arrives.
             Effect::Branches(BranchMsg::Undo) if self.time.round.is_some_and(Round::is_at_first_wave) => {
-                self.time.stop()
+                self.time.stop();
             }
             // With no edit left, *Undo* returns to the previous run.
             Effect::Branches(BranchMsg::Undo)

@@ -122,11 +122,7 @@ pub fn client_figures(
                         { text_line(&client.name, 0.0, font_size) }
                     </g>
                 }
-                <g
-                    transform={translation((0.0, receipts_y))}
-                >
-                    { receipt_stack(&client.receipts, font_size) }
-                </g>
+                <g transform={translation((0.0, receipts_y))}>{ receipt_stack(&client.receipts, font_size) }</g>
             </g>
         })
     };

@@ -47,7 +47,11 @@ pub fn draw_write_receipt(
             if receipt.is_new {
                 { arrow_to_leader(receipt, scene, layout) }
             }
-            <g transform={translation((0.8 * radius, -0.45 * radius))}>{ mark(badge, 0.45 * radius) }</g>
+            <g
+                transform={translation((0.8 * radius, -0.45 * radius))}
+            >
+                { mark(badge, 0.45 * radius) }
+            </g>
             if !arrows.touch(area) && layout.is_between_nodes(area) {
                 <g class="status" transform={translation(words.centre)}>
                     { rounded_rect(words.half_size, 0.3 * font_size) }

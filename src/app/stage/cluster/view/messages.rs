@@ -145,7 +145,7 @@ fn was_manipulated(session: &Session, flight_name: FlightName) -> bool {
 fn dropped_flights(session: &Session) -> impl Iterator<Item = Flight> {
     let now_us = session.playhead_us();
     let past_actions = session.actions().iter().rev().skip_while(|action| action.step >= session.position());
-    // Walk back through the actions and the steps together: past a new wall, and then for as long as each step was a drop.
+    // Walk back through the actions and the steps together: past a new wall, and then over the drops.
     let latest_actions =
         past_actions.zip((0..session.position()).rev()).take_while(|(action, step)| action.step == *step);
     let latest_drops = latest_actions

@@ -11,7 +11,7 @@ use crate::executor::MICROS_PER_MILLI;
 use crate::label;
 use crate::raft::{Payload, ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::{Action, ClientOperation, ClientOptions, Command, Mark, MarkKind, Outcome, Placed};
+use crate::sim::{Action, ClientOperation, ClientOptions, Command, Mark, MarkKind, Outcome, Placed, client_id};
 
 /// How many writes the client's card lists.
 const LISTED_WRITES_MAX: usize = 4;
@@ -176,9 +176,12 @@ pub fn show_last_write(scene: &mut Scene, session: &Session) {
     let is_partition = |placed: &Placed| matches!(placed.command, Command::Partition { .. });
     let follows_partition =
         past_commands(session).take_while(|placed| !is_partition(placed)).any(|placed| is_request(&placed));
+    let uses_network = client.waits
+        || session.sim().clients().iter().any(|client| client.every_us() > 0)
+        || scene.flights.iter().any(|flight| [flight.from, flight.to].contains(&client_id(0)));
     if let Some(leader) = receipt.leader
         && follows_partition
-        && !client.waits
+        && !uses_network
     {
         for group in &mut scene.groups {
             group.has_client = group.nodes.iter().any(|&index| scene.nodes[index].id == leader);

@@ -98,6 +98,8 @@ fn fits_headline(status: &CandidateStatus) -> bool {
     };
     match reasons[..] {
         [(obstacle, voters)] => obstacle == VoteObstacle::VotedForRival || voters.len() <= NAMED_VOTERS_MAX,
+        // The comparison of the logs is the point of such a defeat.
+        [(VoteObstacle::LogAhead, ahead), (_, others)] => ahead.union(others).len() <= NAMED_VOTERS_MAX,
         [(_, first), (_, second)] => first.len() == 1 && second.len() == 1,
         _ => false,
     }

@@ -32,7 +32,7 @@ pub fn destination_menu(can_search: bool, awaits_commit: bool, folded_buttons: H
             if can_search {
                 { for CONDITIONS.map(|(condition, label_id)| menu_item(label_id, TimeMsg::Until(condition))) }
             }
-            <hr/>
+            <hr />
             { menu_item("page-go-to-start", TimeMsg::GoToStep(0)) }
         </Dropdown>
     }

@@ -203,6 +203,12 @@ fn queued_input_name(input: &Input) -> Option<Sentence> {
 }
 
 fn action_name(session: &Session, action: Action) -> Option<Sentence> {
+    // The same command starts a node that has been added.
+    if let Action::Command(Command::Restart { replica, is_wiped: false }) = action
+        && replica.0 < session.base().replicas
+    {
+        return Some(sentence(("step-restarts", replica, replica)));
+    }
     writes::direct_write(action)
         .or_else(|| writes::client_write(session, action))
         .or_else(|| action_template(action).map(sentence))

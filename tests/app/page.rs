@@ -4,7 +4,7 @@ use crate::environment::Storage;
 use crate::seeds::{is_quick, sample};
 use crate::storage::tab::begin_run;
 use raftwerk::lesson::{self, Lesson, LessonStart, LessonWording, Stage, StudentResponse};
-use raftwerk::page::acts::{ClusterAction, Selected, menu};
+use raftwerk::page::acts::{ClusterAction, Selected, commands, menu};
 use raftwerk::page::hunting::{HuntMsg, SearchOptions, Task, work};
 use raftwerk::page::look::{Panel, ViewMsg};
 use raftwerk::page::outside::{PageEnvironment, Slot};
@@ -45,6 +45,19 @@ fn elected(environment: &mut Storage) -> Page {
 
 fn moment(page: &Page) -> String {
     page.session().expect("a run").run().to_link()
+}
+
+#[test]
+fn a_programs_partition_drops_no_message() {
+    let isolate = ClusterAction::CutOff { nodes: ReplicaSet::only(ReplicaId(0)), with_client: false };
+    for msg in [Msg::Act(isolate), Msg::Do(commands(&Session::newcomer(), isolate))] {
+        let environment = &mut Storage::default();
+        let mut page = Page::new("", environment);
+        page.update(Msg::Act(ClusterAction::TimeOut(ReplicaId(0))), 0, environment);
+        page.update(msg, 0, environment);
+        let sim = page.session().expect("a run").sim();
+        assert_eq!(sim.flights().filter(|(key, _)| sim.is_blocked(key.from, key.to)).count(), 4);
+    }
 }
 
 #[test]

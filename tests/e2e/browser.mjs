@@ -165,12 +165,12 @@ export async function skipBeats(page) {
   // A lesson ignores input just after its controls change.
   await pass(page, 350);
 }
-/** What the page says of the moment: its headline. */
 /** Presses *Deliver all*, and waits for its last wave. */
 export async function deliverAll(page) {
   await button(page, "Deliver all").click();
   await until(page, "the round ends", () => button(page, "Play").isVisible());
 }
+/** What the page says of the moment: its headline. */
 export const headline = (page) => page.locator(".headline").first().textContent();
 /** The accessible names of the nodes, by their numbers. */
 export async function names(page) {

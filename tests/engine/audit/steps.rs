@@ -51,7 +51,11 @@ fn describes(name: &str, input: &HandledInput) -> Option<bool> {
         "Node N fetched from itself while looking for the leader" => {
             input.source == InputSource::Message(node()) || is_delivered(input, node(), node())
         }
-        "Node N voted for node N" => answers(Verdict::Granted) && is().voted == Some(named(1)),
+        "Node N voted for node N" => {
+            // A node that a changed rule lets vote twice may remember only its first vote.
+            let is_second_vote = was().voted.is_some() && !sim.settings().protocol.changes().is_empty();
+            answers(Verdict::Granted) && (is().voted == Some(named(1)) || is_second_vote)
+        }
         "Node N gave node N a pre-vote" => {
             answers(Verdict::Granted) && (is().voted.is_none() || is().voted == was().voted)
         }
@@ -105,11 +109,11 @@ fn has_mismatch(input: &HandledInput) -> bool {
 /// The values that `log` has in entries that `other` neither has nor has compacted.
 fn values_only_in(log: &Log, other: &Log) -> Vec<u64> {
     let offsets = (other.start().end_offset..log.end_offset()).filter(|&offset| log.get(offset) != other.get(offset));
-    let value_at = |offset| match log.get(offset)? {
-        Entry { payload: Payload::Set { value, .. }, .. } => Some(value),
-        _ => None,
-    };
-    offsets.filter_map(value_at).collect()
+    offsets.filter_map(|offset| value_of(log.get(offset)?)).collect()
+}
+
+const fn value_of(entry: Entry) -> Option<u64> {
+    if let Payload::Set { value, .. } = entry.payload { Some(value) } else { None }
 }
 
 /// Whether a text names these values, or gives their number and the last one.
@@ -135,7 +139,11 @@ fn describes_writes(name: &str, input: &HandledInput) -> Option<bool> {
             writes.split_once(" with ").is_some_and(|(old, new)| lists(old, &deleted) && lists(new, &appended))
         }
         "committed" => {
-            lists(writes, &values_only_in(input.after.committed_log(), input.before.committed_log()))
+            // Within a task, only the node itself knows what it has committed.
+            let log = log_in(&input.after);
+            let offsets = input.before.committed_log().end_offset()..input.after.status(node)?.committed.unwrap_or(0);
+            let entries = offsets.filter_map(|offset| input.after.ever_committed(offset).or_else(|| log.get(offset)));
+            lists(writes, &Vec::from_iter(entries.filter_map(value_of)))
                 && input.after.status(node)?.committed != input.before.status(node)?.committed
         }
         "rejected" => has_mismatch(input) && appended.is_empty(),

@@ -111,8 +111,11 @@ fn one_message_has_words_and_the_key_explains_every_mark() {
     for_each_moment(&[3, 5], |session, context| {
         for (area, labelled) in AREAS.iter().zip(&mut labelled) {
             let (scene, _, arrows) = draw(session, area, Attention::default());
-            let labels = arrows.arrows.iter().filter(|arrow| arrow.label.is_some()).count();
-            assert!(labels <= 1, "{context}");
+            // A second label may say why messages pass through the partition.
+            let lines = arrows.arrows.iter().filter_map(|arrow| Some(arrow.label.as_ref()?.lines.join(" ")));
+            let (remarks, names): (Vec<_>, Vec<_>) = lines.partition(|text| text == "sent before the partition");
+            let labels = names.len();
+            assert!(labels <= 1 && remarks.len() <= 1, "{context}");
             let is_just_sent =
                 arrows.arrows.iter().any(|arrow| arrow.mark.kind.is_some() && arrow.flight.flight_us.0 == arrows.at_us);
             *labelled += usize::from(is_just_sent) * labels;

@@ -31,7 +31,8 @@ fn is_plain_cluster(sim: &Sim) -> bool {
 /// Other nodes have a different write at the offset of the leader's.
 fn rival_write(session: &Session, offset: u64) -> Option<Sentence> {
     let sim = session.sim();
-    let entry = entry_on(sim, sim.leader()?.0, offset)?;
+    let (leader, _) = sim.leader()?;
+    let entry = entry_on(sim, leader, offset)?;
     let mut entries = sim.ids().filter_map(|id| entry_on(sim, id, offset));
     let rival = entries.find(|&other| other.epoch != entry.epoch && is_write(other))?;
     let own_holders = holders(sim, offset, entry);

@@ -293,7 +293,7 @@ pub(crate) fn summary_of(session: &Session, headline: Headline, last_change: Opt
         .or_else(|| specific_headline(sim, phrases, &headline))
         .unwrap_or_else(|| phrases.headline(&headline));
     let named_entry = |offset| match headline {
-        Headline::Waits { .. } => entry_on(sim, sim.leader()?.0, offset),
+        Headline::Waits { .. } => sim.leader().and_then(|(leader, _)| entry_on(sim, leader, offset)),
         _ => entry_at(sim, offset),
     };
     let text = phrases.join([name_retries(sim, text, &named_entry), remark]);

@@ -1,4 +1,4 @@
-//! Names the writes in the narration. A client's retry has the same value as its first attempt, so it is called a retry.
+//! Names the writes in the narration. A retry has the same value as the first attempt, so its name says "retry".
 
 use crate::app::common::view::retries::is_retry;
 use crate::app::common::view::wording::language;

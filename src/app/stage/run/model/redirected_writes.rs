@@ -18,7 +18,8 @@ pub fn with_redirected_writes(mut run: Run) -> Run {
         if let Action::Command(Command::Append { replica, key, value, count: 1 }) = plan.command {
             while replay.next_due_us() < plan.at_us && replay.position() < EVENTS_MAX && replay.step_unseen() {}
             if leaders(replay.sim()).all(|(leader, _)| leader != replica) {
-                if !std::mem::replace(&mut has_client, true) {
+                if !has_client {
+                    has_client = true;
                     run.plans.push(Plan {
                         command: Command::AddClient { options: ClientOptions::default() }.into(),
                         ..plan

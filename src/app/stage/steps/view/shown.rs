@@ -15,9 +15,11 @@ struct Memory {
     actions: Vec<Placed<Action>>,
 }
 
-/// Unlike a `RefCell`, a `Mutex` lets the released `Page` stay unwind-safe.
 #[derive(Clone, Debug, Default)]
-pub struct ShownSteps(Arc<Mutex<Memory>>);
+pub struct ShownSteps {
+    /// Unlike a `RefCell`, a `Mutex` lets the released `Page` stay unwind-safe.
+    memory: Arc<Mutex<Memory>>,
+}
 
 /// The last position at which two versions of a run agree.
 fn last_shared_position(one: &[Placed<Action>], other: &[Placed<Action>]) -> u64 {
@@ -28,7 +30,7 @@ fn last_shared_position(one: &[Placed<Action>], other: &[Placed<Action>]) -> u64
 impl ShownSteps {
     /// The steps to show now, oldest first. `run_generation` changes when another run opens.
     pub fn list(&self, session: &Session, run_generation: u64, filter: StepFilter) -> Vec<ListedStep> {
-        let memory = &mut *self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let memory = &mut *self.memory.lock().unwrap_or_else(PoisonError::into_inner);
         let language_code = language().code();
         if memory.run_generation != run_generation || memory.language_code != language_code {
             *memory = Memory { run_generation, language_code, ..Memory::default() };

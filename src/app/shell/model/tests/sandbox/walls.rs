@@ -1,8 +1,7 @@
 use super::*;
-use crate::app::stage::cluster::model::actions::{ClusterAction, commands};
+use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::cluster::view::walls::Wall;
 use crate::app::stage::narration::model::wall_remark;
-use crate::page::Msg;
 use crate::raft::ReplicaSet;
 
 fn cross_count(sandbox: &Sandbox) -> usize {
@@ -38,18 +37,16 @@ fn healing_clears_the_crosses_for_good() {
 #[test]
 fn a_programs_partition_lets_earlier_messages_through_and_the_page_says_so() {
     let isolate = ClusterAction::CutOff { nodes: ReplicaSet::only(ReplicaId(0)), with_client: false };
-    for msg in [Msg::Act(isolate), Msg::Do(commands(&Session::newcomer(), isolate))] {
-        let mut sandbox = Sandbox::elected(Family::PAPER);
-        sandbox.click("Write");
-        sandbox.visit.send(msg);
-        assert_eq!(sandbox.crossing_count(), 4);
-        let scene = sandbox.visit.page.scene.as_ref().unwrap();
-        assert!(scene.flights.iter().all(|flight| Wall::crossed_by(flight, scene) == Some(Wall::Partition)));
-        assert_eq!(wall_remark(sandbox.sim()).unwrap().plain(&[]), "Messages sent before the partition still arrive.");
-        sandbox.click("Step");
-        let step = sandbox.step_names().pop().unwrap();
-        assert!(step.ends_with("appended x = 1 (the message was sent before the partition)"), "{step}");
-    }
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.click("Write");
+    sandbox.visit.send(Effect::ActExactly(isolate));
+    assert_eq!(sandbox.crossing_count(), 4);
+    let scene = sandbox.visit.page.scene.as_ref().unwrap();
+    assert!(scene.flights.iter().all(|flight| Wall::crossed_by(flight, scene) == Some(Wall::Partition)));
+    assert_eq!(wall_remark(sandbox.sim()).unwrap().plain(&[]), "Messages sent before the partition still arrive.");
+    sandbox.click("Step");
+    let step = sandbox.step_names().pop().unwrap();
+    assert!(step.ends_with("appended x = 1 (the message was sent before the partition)"), "{step}");
 }
 
 #[test]

@@ -178,6 +178,8 @@ struct Selection<'a> {
     end: u64,
     has_commands: bool,
     space: LogSpace,
+    /// "term" or "epoch", as a large entry spells it out.
+    term_word: &'a str,
     widths: BTreeMap<u64, f64>,
 }
 
@@ -206,7 +208,8 @@ impl Selection<'_> {
             if let Some(new_term) = term.filter(|_| term != previous_term) {
                 let command = self.logs.command(row, offset, self.has_commands);
                 widest_rem = widest_rem.max(match self.space.is_large && !command.is_empty() {
-                    true => (text_rem(&command) * LARGE_COMMAND_SCALE).max(text_rem(&format!("epoch {new_term}"))),
+                    true => (text_rem(&command) * LARGE_COMMAND_SCALE)
+                        .max(text_rem(&format!("{} {new_term}", self.term_word))),
                     false => text_rem(format!("t{new_term} {command}").trim_end()),
                 });
                 previous_term = term;
@@ -255,6 +258,7 @@ pub fn choose_columns(
     focused_offsets: &[u64],
     is_browsing: bool,
     space: LogSpace,
+    term_word: &str,
 ) -> ColumnLayout {
     let count_spare_columns = |used_rem: f64| {
         let counts = 1..=FILLED_COLUMNS.saturating_sub(end).max(1);
@@ -271,7 +275,7 @@ pub fn choose_columns(
         }
     }
     let select = |has_commands: bool| {
-        let mut selection = Selection { logs, end, has_commands, space, widths: BTreeMap::new() };
+        let mut selection = Selection { logs, end, has_commands, space, term_word, widths: BTreeMap::new() };
         // A fold can be wider than the entries that it replaces, so a log that fits is taken whole.
         if end <= COLUMNS_MAX as u64 {
             let all_widths: BTreeMap<u64, f64> = (0..end).map(|offset| (offset, selection.width_rem(offset))).collect();

@@ -201,7 +201,7 @@ impl NodeTable {
         }
         let log_space = LogSpace { width_rem: log_space_rem, is_large: spec.is_large };
         let ColumnLayout { columns, has_commands, spare_columns, used_rem } =
-            choose_columns(logs, end_offset, &spec.focus_offsets, spec.is_browsing, log_space);
+            choose_columns(logs, end_offset, &spec.focus_offsets, spec.is_browsing, log_space, terminology.epoch);
         let content_rem = width_rem - log_space.width_rem + used_rem;
         // Without the roles in between, node 1 and term 2 would read as "1 2". Write the term as "t2" then.
         if let Some((_, terms)) = spec.leading.first_mut().filter(|(key, _)| roles.is_none() && TERM_KEYS.contains(key))

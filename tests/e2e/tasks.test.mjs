@@ -53,7 +53,6 @@ async function doTasks(t, options) {
   await press(node(page, old));
   await press(button(toolbar, "Split"));
   await tool("Write");
-  await press(node(page, old));
   await until(page, "two leaders", async () => (await leaderIds()).length === 2, 120);
   await tool("Write");
   await press(node(page, (await leaderIds()).find((id) => id !== old)));

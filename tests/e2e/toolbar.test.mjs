@@ -70,7 +70,8 @@ test("a refused action says why, and changes nothing", async (t) => {
   const page = await visit(t, "", still);
   await act(page, 2, /^Isolate/);
   const before = await moment(page);
-  await button(page, "Add node").click();
+  assert.ok(await button(page, "Add node").isDisabled());
+  await button(page, "Add node").click({ force: true });
   assert.equal(await hint(page), "Heal the partition before you add a node.");
   await button(page.locator(".toolbar"), "Close").click();
   assert.deepEqual([await hint(page), await moment(page)], ["", before]);

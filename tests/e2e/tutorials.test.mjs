@@ -157,11 +157,13 @@ test("the iframe has RaftScope's size and actions", async (t) => {
   await frame.locator(".slot > .committed").nth(4).waitFor();
   await button(frame, "Pause").click();
   assert.deepEqual(await frame.locator("html").evaluate((it) => [it.scrollWidth, it.scrollHeight]), [800, 580]);
-  for (const state of ["attached", "detached"]) {
-    await frame.locator("[data-action=crash]").click();
-    await frame.locator('.node[data-node="2"]').click();
-    await frame.locator(".node.down").waitFor({ state });
-  }
+  await button(frame, "Crash").click();
+  await node(frame, 2).click();
+  await frame.locator(".node.down").waitFor();
+  await button(frame, "More").click();
+  await frame.getByRole("menuitem", { name: "Restart" }).click();
+  await node(frame, 2).click();
+  await frame.locator(".node.down").waitFor({ state: "detached" });
   await forceTimeout(frame, 3);
   assert.match(await node(frame, 3).getAttribute("aria-label"), /candidate/);
   const request = button(frame, /from node 3 to node 5$/);

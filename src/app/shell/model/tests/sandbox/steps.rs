@@ -34,9 +34,9 @@ fn a_step_that_was_shown_stays_in_the_list() {
         let mut shown = sandbox.step_names();
         for turn in 0..35 {
             if turn < 10 {
-                sandbox.click_at_random(random)
+                sandbox.click_at_random(random);
             } else {
-                sandbox.click("Step")
+                sandbox.click("Step");
             }
             let names = sandbox.step_names();
             assert!(names.starts_with(&shown), "seed {seed}: {shown:#?} became {names:#?}");

@@ -52,7 +52,7 @@ fn is_action_without_change(session: &Session) -> bool {
 /// How to go on from a paused moment in the simple view.
 pub fn invitation(session: &Session, controls: Controls) -> Option<String> {
     if session.sim().flights().next().is_some() {
-        return Some(label!("inspector-invitation"));
+        return Some(label!(if controls.has_round_buttons { "bulk-invitation" } else { "inspector-invitation" }));
     }
     // A leader repeats an unanswered request only with its next heartbeat, so *Deliver all* alone may not be enough.
     let is_clock_stopped = session.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Command(_)));

@@ -5,6 +5,7 @@ use crate::app::common::ui::controls::click_handler;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::ToolbarMsg;
+use crate::label;
 use yew::prelude::*;
 
 pub fn action_button(
@@ -15,5 +16,6 @@ pub fn action_button(
     on_effect: &Callback<Effect>,
 ) -> Html {
     let onclick = click_handler(Effect::Toolbar(msg), on_effect);
-    html! { <Button {kind} unavailable={run.is_unavailable(msg)} {onclick}>{ text }</Button> }
+    let title = (msg == ToolbarMsg::DeliverAll).then(|| label!("bulk-deliver-hint"));
+    html! { <Button {kind} {title} unavailable={run.is_unavailable(msg)} {onclick}>{ text }</Button> }
 }

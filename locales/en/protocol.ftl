@@ -344,6 +344,7 @@ inspector-previous-message = Previous message
 inspector-change = Rewind
 inspector-key = Key: { $key }
 inspector-drag = You can also drag a message to its receiver.
+inspector-missed = { $node } is down, so the message is lost.
 inspector-invitation = Select an arrow, or drag it to its receiver.
 
 ## The list of steps

@@ -328,6 +328,7 @@ inspector-previous-message = 上一条消息
 inspector-change = 回到此前
 inspector-key = 按键：{ $key }
 inspector-drag = 也可以把消息拖到接收方。
+inspector-missed = { $node } 已停止运行，因此这条消息丢失了。
 inspector-invitation = 请点击一个箭头，或把箭头拖到接收方。
 
 ## The list of steps

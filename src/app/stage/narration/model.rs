@@ -49,6 +49,16 @@ fn is_action_without_change(session: &Session) -> bool {
     is_action && change_at(session, session.begun(), trace).is_none()
 }
 
+/// Says that a message that the user has delivered has found its receiver down.
+fn missed_delivery(session: &Session) -> Option<Sentence> {
+    let trace = session.last_step();
+    let delivery =
+        trace.iter().find(|event| matches!(event.what, TraceEventKind::Delivered { is_wasted: true, .. }))?;
+    let is_by_hand = trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)));
+    let is_down = session.sim().ids().any(|id| id == delivery.replica && session.sim().replica(id).is_none());
+    (is_by_hand && is_down).then(|| tr!("inspector-missed", node = language().who(delivery.replica)).capital())
+}
+
 /// How to go on from a paused moment in the simple view.
 pub fn invitation(session: &Session, controls: Controls) -> Option<String> {
     if session.sim().flights().next().is_some() {
@@ -99,10 +109,13 @@ pub fn wall_remark(sim: &Sim) -> Option<Sentence> {
 pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     let (session, is_paused) = (run.session?, !run.playback.is_going());
     let is_protocol_view = run.view_state.is_close;
+    // The last command of a contest or a round is a detail that the user has not chosen.
+    let ends_series = [run.toolbar.contest_position, run.playback.wave_end].contains(&Some(session.position()));
+    let explains_action = run.is_sandbox() && !ends_series;
     // Usually the last notable change is described. After a single step or some actions, it is the last event.
     let is_detailed = is_protocol_view && is_paused && session.begun() > 0;
     let describes_last_event =
-        is_detailed || is_paused && (run.playback.is_single() || run.is_sandbox() && is_action_without_change(session));
+        is_detailed || is_paused && (run.playback.is_single() || explains_action && is_action_without_change(session));
     let mut narration = narration(session, describes_last_event);
     if is_detailed {
         // If the run changes a rule of the protocol, add what the standard rule would have decided.
@@ -111,6 +124,12 @@ pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     }
     if !is_protocol_view && let Some(reason) = misdirected_request(session) {
         narration.brief = reason;
+    }
+    if !is_protocol_view
+        && explains_action
+        && let Some(result) = missed_delivery(session)
+    {
+        narration.brief = result;
     }
     let drop_count = drops_ending_at(session, session.position());
     if !is_protocol_view && describes_last_event && drop_count > 1 {

@@ -51,6 +51,8 @@ pub struct Toolbar {
     pub(super) refusal: Option<String>,
     /// The node that is being added, and the branch in which that happens.
     pub(super) node_addition: Option<(Addition, u32)>,
+    /// The position at which the setup of a contested election has ended.
+    pub(crate) contest_position: Option<u64>,
 }
 
 impl Toolbar {
@@ -66,6 +68,10 @@ impl Toolbar {
 
     /// Ends the choice of a target, and removes a refusal. The progress of an addition stays.
     pub(crate) fn cancel(&mut self) {
-        *self = Self { node_addition: self.node_addition.take(), ..Self::default() };
+        *self = Self {
+            node_addition: self.node_addition.take(),
+            contest_position: self.contest_position,
+            ..Self::default()
+        };
     }
 }

@@ -42,6 +42,11 @@ fn card_actions(sandbox: &mut Sandbox, subject: Selected) -> Vec<(String, Effect
     offers.chain(buttons).chain(fields).filter(|(_, effect)| !matches!(effect, Effect::ShowDisk(_))).collect()
 }
 
+fn line_below_headline(sandbox: &Sandbox) -> String {
+    let narration = sandbox.visit.page.narration().unwrap();
+    if narration.brief.is_empty() { narration.full } else { narration.brief }.plain(&[])
+}
+
 /// What is wrong with the result of an action, if anything. The action is then undone.
 fn fault_of(sandbox: &mut Sandbox, label: &str, act: impl FnOnce(&mut Sandbox)) -> Option<String> {
     let before = sandbox.session().digests();
@@ -49,12 +54,10 @@ fn fault_of(sandbox: &mut Sandbox, label: &str, act: impl FnOnce(&mut Sandbox)) 
     if sandbox.session().digests() == before {
         return Some(format!("{label} does nothing: {:?}", sandbox.visit.page.notice));
     }
-    let description = sandbox.visit.page.narration().unwrap();
-    let line = if description.brief.is_empty() { description.full } else { description.brief };
     println!(
         "{label} | {} | {} | {} in flight",
         sandbox.step_names().pop().unwrap(),
-        line.plain(&[]),
+        line_below_headline(sandbox),
         sandbox.sim().flights().count()
     );
     let crossing_count = sandbox.crossing_count();
@@ -84,9 +87,50 @@ fn every_action_of_the_toolbar_acts_respects_the_walls_and_is_one_step() {
         for clicks in ["Force timeout, 2", "Write", "Crash, 1", "Partition, 1, 2, Split", "Deliver all", "Drop all"] {
             assert_eq!(fault_of(&mut sandbox, clicks, |sandbox| sandbox.click(clicks)), None);
         }
+        for msg in [ToolbarMsg::SplitVote, ToolbarMsg::TwoCandidates, ToolbarMsg::Tie, ToolbarMsg::Read] {
+            if sandbox.visit.page.context().is_unavailable(msg) {
+                assert_eq!((family, msg), (Family::PAPER.other(), ToolbarMsg::Read));
+                continue;
+            }
+            let press = |sandbox: &mut Sandbox| _ = sandbox.visit.send(Effect::Toolbar(msg));
+            assert_eq!(fault_of(&mut healthy(family), &format!("{msg:?}"), press), None);
+        }
         let mut sandbox = troubled(family);
         for clicks in ["Restart, 4", "Heal", "Write", "Deliver all", "Drop all"] {
             assert_eq!(fault_of(&mut sandbox, clicks, |sandbox| sandbox.click(clicks)), None);
         }
     }
+}
+
+/// *Undo* leaves a hidden reserve node, so the digest of the whole state differs.
+#[test]
+fn adding_a_node_keeps_the_write_in_flight_and_is_one_step() {
+    for family in Family::ALL {
+        let mut sandbox = healthy(family);
+        let messages_before = messages(sandbox.sim());
+        sandbox.click("Add node");
+        assert!(sandbox.sim().is_voter(ReplicaId(5)));
+        assert_eq!(sandbox.values(6), [1, 2]);
+        sandbox.click("Undo");
+        assert_eq!(sandbox.sim().replicas(), 5);
+        assert_eq!(messages(sandbox.sim()), messages_before);
+    }
+}
+
+#[test]
+fn a_tie_is_described_by_its_election_and_not_by_the_delays_that_arrange_it() {
+    for family in Family::ALL {
+        let mut sandbox = healthy(family);
+        sandbox.visit.send(Effect::Toolbar(ToolbarMsg::Tie));
+        let line = line_below_headline(&sandbox);
+        assert!(line.contains("starts an election") || line.contains("requests votes"), "{line}");
+    }
+}
+
+#[test]
+fn a_delivery_to_a_crashed_node_is_described_instead_of_an_earlier_change() {
+    let mut sandbox = troubled(Family::PAPER);
+    let is_for_node_4 = |message: &Selected| matches!(message, Selected::Message((_, ReplicaId(3), ..)));
+    sandbox.use_card(messages(sandbox.sim()).into_iter().find(is_for_node_4).unwrap(), "Deliver");
+    assert_eq!(line_below_headline(&sandbox), "Node 4 is down, so the message is lost.");
 }

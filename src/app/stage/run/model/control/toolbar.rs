@@ -17,6 +17,7 @@ use crate::lesson::challenge::Tool;
 use crate::lesson::story::leaders;
 use crate::outcome::contest::{tie_commands, two_candidates};
 use crate::raft::{ReplicaId, ReplicaSet};
+use crate::session::Session;
 use crate::sim::{Command, Sim};
 
 /// The node itself if it is a leader, or else the latest leader on its side of the partition.
@@ -126,10 +127,9 @@ impl RunControl<'_> {
         refusal_id: &str,
         environment: &mut dyn PageEnvironment,
     ) {
-        match setup_commands {
-            Some(commands) => self.perform_actions(commands, environment),
-            None => self.refuse(label!(refusal_id)),
-        }
+        let Some(commands) = setup_commands else { return self.refuse(label!(refusal_id)) };
+        self.perform_actions(commands, environment);
+        self.toolbar.contest_position = self.runs.session().map(Session::position);
     }
 
     /// Fires the election timers of all nodes that are not paused, to provoke a split vote.

@@ -99,7 +99,7 @@ pub fn repeated_outcome(run: RunContext<'_>) -> Option<Sentence> {
     Some(tr!(message_id, nodes = nodes, count = count).capital())
 }
 
-/// Says why messages are passing through a partition or a blocked link. Their arrows may have no room for a label.
+/// Explains why messages still cross a partition or a blocked link, because a crowded picture omits their label.
 pub fn wall_remark(sim: &Sim) -> Option<Sentence> {
     let wall = sim.flights().find_map(|(key, _)| Wall::between(sim, key.from, key.to))?;
     Some(tr!("wall-remark", sent = wall.why_crossed()))

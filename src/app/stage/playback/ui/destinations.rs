@@ -15,8 +15,8 @@ const CONDITIONS: [(Condition, &str); 3] = [
     (Condition::Idle, "navigation-until-only-heartbeats-remain"),
 ];
 
-/// `can_search` says whether playback can run until a condition holds. `folded_buttons` are shown where the footer
-/// has no room for them.
+/// `can_search` says whether playback can run until a condition holds. `folded_buttons` repeats the footer's
+/// *Deliver all* and *Drop all*, which a narrow footer hides.
 pub fn destination_menu(can_search: bool, awaits_commit: bool, folded_buttons: Html, send: &Callback<TimeMsg>) -> Html {
     // The class `spoken` marks text that is only for screen readers.
     let caption = html! { <span class="spoken">{ label!("navigation-go-to") }</span> };

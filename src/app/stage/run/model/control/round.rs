@@ -1,5 +1,5 @@
-//! Delivers the waves of a [round](crate::app::stage::playback::model::round). Each is recorded only when it arrives,
-//! so the user can pause or act in between. *Undo* takes back all of them.
+//! Delivers the waves of a [round](crate::app::stage::playback::model::round). A wave is recorded when it arrives,
+//! so the user can pause or act between waves. The whole round is one undoable edit.
 
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;

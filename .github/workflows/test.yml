@@ -29,7 +29,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        task: ${{ fromJSON(github.event_name == 'push' && '["check", "test", "test full"]' || '["check", "test"]') }}
+        task: ${{ fromJSON(github.event_name == 'push' && '["check", "test", "test full", "test release"]' || '["check", "test"]') }}
     env:
       RAFTWERK_TOOLS: /opt/raftwerk-tools
     steps:

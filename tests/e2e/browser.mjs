@@ -23,6 +23,14 @@ export const importFile = (...parts) => import(pathToFileURL(join(...parts)).hre
 
 const types = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".wasm": "application/wasm", ".json": "application/json", ".svg": "image/svg+xml", ".woff2": "font/woff2", ".webmanifest": "application/manifest+json", ".png": "image/png" };
 
+const lastServed = new Map();
+
+/** Comparing the page's wasm with its last copy is much faster than hashing it for every visit. */
+function etagOf(file, content) {
+  if (!lastServed.get(file)?.content.equals(content)) lastServed.set(file, { content, etag: `"${createHash("sha1").update(content).digest("hex")}"` });
+  return lastServed.get(file).etag;
+}
+
 /** Serves dist/, or another folder, under a sub-path, so that nothing relies on standing at the root. `sent` says how many bytes of files it has sent. `prelude` is code that runs before the page's first script. */
 export async function serve(root = site, { prelude, encodings = [["br", ".br"], ["gzip", ".gz"]] } = {}) {
   let sent = 0;
@@ -40,7 +48,7 @@ export async function serve(root = site, { prelude, encodings = [["br", ".br"], 
       const small = encoding && await readFile(file + suffix);
       const whole = small ?? await readFile(file);
       // What a browser has already is not sent again, as by any host.
-      const etag = `"${createHash("sha1").update(whole).digest("hex")}"`;
+      const etag = etagOf(file, whole);
       if (request.headers["if-none-match"] === etag) { response.writeHead(304, { etag }).end(); return; }
       sent += whole.length;
       response.writeHead(200, small ? { ...type, etag, "content-encoding": encoding } : { ...type, etag }).end(whole);

@@ -134,7 +134,7 @@ fn execute(task: Task) -> Result<ExitCode> {
             build::package(quick)?;
             eprintln!("The npm package is in pkg/. Install it with `npm install ./pkg`.");
         }
-        Task::Release => release::release_dir()?,
+        Task::Release => release::release_dir(|| test::release_checks(/* name_pattern */ None))?,
         Task::Bench(options) => bench::bench(&options)?,
         Task::Hunt(forwarded_args) => return forwarded_args.run("hunt"),
         Task::Trace(forwarded_args) => return forwarded_args.run("trace"),

@@ -1,7 +1,7 @@
 //! Builds everything that is published, and tests that it installs.
 
 use crate::browsers::node_test;
-use crate::build::{VERSION, package, release_site, trunk_site};
+use crate::build::{VERSION, package, quick_site, release_site, trunk_site};
 use crate::process::{cargo, command, empty_directory, output, root, run, step, target_dir};
 use anyhow::{Context, Result, ensure};
 use raftwerk_site::{SINGLE_FILE, Site};
@@ -12,11 +12,15 @@ const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 const CRATES: [&str; 6] =
     ["raftwerk-engine", "raftwerk-core", "raftwerk-trace", "raftwerk", "raftwerk-site", "raftwerk-cli"];
 
-pub(crate) fn release_dir() -> Result<()> {
+/// Builds `release/`, runs `release_checks` on the builds, and tests that the packages install.
+pub(crate) fn release_dir(release_checks: impl FnOnce() -> Result<()>) -> Result<()> {
     let changelog = fs_err::read_to_string(root().join("CHANGELOG.md"))?;
     let has_section = changelog.lines().any(|line| line.starts_with(&format!("## {VERSION} ")));
     ensure!(has_section, "CHANGELOG.md has no section \"## {VERSION} (date)\"");
     build_packages()?;
+    // The checks compare the release build with the quick one.
+    quick_site()?;
+    release_checks()?;
     test_install(None)?;
     println!(
         "Version {VERSION} is in release/:

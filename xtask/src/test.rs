@@ -64,7 +64,7 @@ enum Part {
     Web,
     /// The built page and the npm package: the tests of both tiers
     E2e,
-    /// The checks that need the release builds; runs only by name
+    /// The checks that need the release builds; `cargo xtask release` runs them too
     Release,
     /// Installation from Git and from the release packages; runs only by name
     Install,
@@ -89,7 +89,14 @@ pub(crate) fn test(options: &Options) -> Result<()> {
             build(options, &options.paths()?)?;
             step("end-to-end tests", || run(&mut node_command))
         }
-        Some(Part::Release) => release_checks(options),
+        Some(Part::Release) => {
+            if !options.no_build {
+                quick_site()?;
+                release_site(/* base_url */ None)?;
+                package(/* quick */ false)?;
+            }
+            release_checks(name_pattern)
+        }
         Some(Part::Install) => {
             if !options.no_build {
                 build_packages()?;
@@ -132,7 +139,7 @@ fn full_tier(options: &Options) -> Result<()> {
     CHROMEDRIVER.require()?;
     GO.require()?;
     Toolchain::new(&[])?;
-    let mut native_tests = cargo_test_full();
+    let mut native_tests = cargo_test();
     native_tests.env(SEEDS_VARIABLE, all_seeds());
     // `test_web` shares the page's build directory, so the page is built first.
     let build_result = build(options, &paths);
@@ -158,14 +165,9 @@ fn in_parallel(browser_job: impl FnOnce() -> Result<()>, rust_job: impl FnOnce()
 }
 
 /// Checks the size and the Lighthouse scores of the release builds, and that optimising them changed no result.
-fn release_checks(options: &Options) -> Result<()> {
-    let mut node_command = browser_test_command(options.name.as_deref(), /* quick */ false)?;
+pub(crate) fn release_checks(name_pattern: Option<&str>) -> Result<()> {
+    let mut node_command = browser_test_command(name_pattern, /* quick */ false)?;
     node_command.args(test_files(&["tests/release", "tests/package"])?.values()).arg("tests/e2e/pictures.test.mjs");
-    if !options.no_build {
-        quick_site()?;
-        release_site(/* base_url */ None)?;
-        package(/* quick */ false)?;
-    }
     step("release checks", || run(&mut node_command))
 }
 
@@ -180,13 +182,6 @@ fn cargo_for_product(subcommand: &str) -> Command {
 fn cargo_test() -> Command {
     let mut command = cargo_for_product("test");
     command.arg("--no-fail-fast");
-    command
-}
-
-/// The full tier imports enough logs to repay the time that optimising their reader takes.
-fn cargo_test_full() -> Command {
-    let mut command = cargo_test();
-    command.args(["--config", "profile.dev.package.raftwerk-trace.opt-level=1"]);
     command
 }
 
@@ -222,7 +217,7 @@ fn test_crates() -> Result<()> {
 
 /// Tests the Go file that records the RPCs of a student's Raft lab.
 fn test_recorder() -> Result<()> {
-    let mut command = cargo_test_full();
+    let mut command = cargo_test();
     command.args(["--test", "cli", "--", "--ignored", "recorder::"]).env(GO.env_variable, GO.require()?);
     step("recorder tests in Go", || run(&mut command))
 }

@@ -4,7 +4,7 @@
 //! source.
 
 use crate::process::{command, output, target_dir};
-use crate::tools::{apt_install, npm_tool};
+use crate::tools::{apt_install, lock_cache_directory, npm_tool};
 use anyhow::{Context, Result, ensure};
 use raftwerk_site::{Compiler, TARGET, has_target};
 use std::env;
@@ -26,6 +26,8 @@ pub(crate) struct Toolchain {
 impl Toolchain {
     /// Sets up the wasm target. `tool_directories` are directories to put first on PATH.
     pub(crate) fn new(tool_directories: &[PathBuf]) -> Result<Self> {
+        // Two tasks must not install the target at the same time.
+        let _lock = lock_cache_directory("wasm-target")?;
         let forces_debian = env::var_os("RAFTWERK_WASM").is_some_and(|value| value == "debian");
         let add_target = || output(command("rustup").args(["target", "add", TARGET])).is_some();
         let mut directories = tool_directories.to_vec();

@@ -16,7 +16,7 @@ const WASM_BINDGEN_VERSION: &str = "0.2.130";
 const YEW_FMT_VERSION: &str = "0.6.3";
 
 /// A tool's directory in the cache, locked against concurrent installs until the returned file is dropped.
-fn lock_cache_directory(name: &str) -> Result<(PathBuf, std::fs::File)> {
+pub(crate) fn lock_cache_directory(name: &str) -> Result<(PathBuf, std::fs::File)> {
     let user_cache = (env::var_os("XDG_CACHE_HOME").or_else(|| env::var_os("LOCALAPPDATA")).map(PathBuf::from))
         .or_else(|| env::home_dir().map(|home| home.join(".cache")));
     let tools_directory = (env::var_os("RAFTWERK_TOOLS").map(PathBuf::from))
@@ -130,6 +130,8 @@ pub(crate) fn apt_install(packages: &[&str]) -> Result<()> {
         apt.args(["DEBIAN_FRONTEND=noninteractive", "apt-get"]).stdout(Stdio::null());
         apt
     };
+    // `apt-get` fails if another task is already running it.
+    let _lock = lock_cache_directory("apt")?;
     step(&format!("installing system packages: {package_list}"), || {
         run(apt_get().arg("update"))?;
         run(apt_get().args(["install", "-y", "--no-install-recommends"]).args(packages))

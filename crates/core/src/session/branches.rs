@@ -173,9 +173,20 @@ impl Session {
     #[doc(hidden)]
     pub fn transaction<T, E>(&mut self, change: impl FnOnce(&mut Self) -> Result<T, E>) -> Result<T, E> {
         let mut copy = self.clone();
+        copy.replay_open_step();
         let result = change(&mut copy)?;
         *self = copy;
         Ok(result)
+    }
+
+    /// A copy of a history lacks the trace of its open step. Running that step's tasks again restores it.
+    fn replay_open_step(&mut self) {
+        let position = self.position();
+        let tasks = self.sim().tasks_into();
+        if tasks > 0 {
+            let _ = self.history.seek(position, 0);
+            let _ = self.history.seek(position, tasks);
+        }
     }
 
     /// Adds an undo entry that returns to this moment.
@@ -279,6 +290,7 @@ impl Session {
     fn load_branch(&mut self, branch: &Branch) {
         self.branch_header = branch.header.clone();
         self.history = branch.history.clone();
+        self.replay_open_step();
         self.playhead_us = branch.playhead_us;
         // Rebuild the traces of the recent steps, which a stored branch does not keep.
         self.look_back();

@@ -1,7 +1,7 @@
 ### Decisions of a KRaft node, and the rules behind them.
 
 kraft-fetch-timeout = { $node } could not fetch from { $leader } within the fetch timeout, so it becomes prospective and requests pre-votes while remaining in { $epoch }.
-kraft-named-successor = The leader resigned, and { $node }’s backoff has expired. The node becomes prospective and requests pre-votes while remaining in { $epoch }.
+kraft-named-successor = The leader resigned, and it is { $node }’s turn to seek election. The node becomes prospective and requests pre-votes while remaining in { $epoch }.
 kraft-election-expired = { $node } was not elected in time. It becomes prospective again and requests pre-votes.
 kraft-pre-vote-starts = { $node }’s { GLOSSARY("election-timeout", "election timeout") } expired. The node becomes prospective and requests pre-votes while remaining in { $epoch }.
 kraft-no-pre-vote = PreVote is disabled, so { $node } immediately becomes a { GLOSSARY("candidate", "candidate") } in { $epoch }, votes for itself and requests { GLOSSARY("vote", "votes") }.
@@ -34,21 +34,21 @@ kraft-diverging = { $node } tells { $to } to truncate its diverging { GLOSSARY("
 kraft-wait-over = No new records arrived in time, so { $node } sends { $to } an empty Fetch response.
 kraft-appended = { $node } appends { $records } from the leader. The follower’s { GLOSSARY("log", "log") } end offset is now { $end_offset }.
 kraft-truncated = { $node } truncates its { GLOSSARY("log", "log") } to offset { $end_offset } and resumes fetching from there.
-kraft-up-to-date = { $node } is caught up with the leader. The follower’s { GLOSSARY("log", "log") } end offset is { $end_offset }.
+kraft-up-to-date = { $node } finds no records to append in the Fetch response. Its { GLOSSARY("log", "log") } end offset stays at { $end_offset }.
 kraft-leader-change-appended = { $node } appends a LeaderChange record at { $offset } and waits for a { GLOSSARY("majority", "majority") } to replicate it.
 kraft-high-watermark = { $node }’s { GLOSSARY("high-watermark", "high watermark") } advances to { $to }. All records below that offset are { GLOSSARY("committed", "committed") }.
 kraft-high-watermark-waits = A { GLOSSARY("majority", "majority") } has reached offset { $majority }, but { $node } cannot commit until a majority has the first record of the current epoch, at { $epoch_start }.
 kraft-fell-back = { $from } fetches from offset { $now }, although it had already reached offset { $before }. The node has lost part of its log.
 kraft-high-watermark-stays = { $node }’s { GLOSSARY("high-watermark", "high watermark") } stays at { $at } because only { $have } { $have ->
-        [one] voter has
-       *[other] voters have
-    } fetched past that offset; { $need } { $need ->
+        [one] voter is
+       *[other] voters are
+    } known to have the record at that offset; { $need } { $need ->
         [one] is
        *[other] are
     } needed.
 kraft-request-timed-out = { $node }’s request to { $peer } timed out and can be retried.
 kraft-backoff-over = { $node }’s retry backoff for { $peer } has expired.
-kraft-begin-quorum-skipped = { $node } skips BeginQuorumEpoch because all other voters have fetched recently.
+kraft-begin-quorum-skipped = { $node } sends no BeginQuorumEpoch this time. It skips a voter that has fetched recently, and one whose previous request is unanswered or has just failed.
 kraft-begin-quorum-round = { $node } sends BeginQuorumEpoch to { $count } { $count ->
         [one] voter that has
        *[other] voters that have
@@ -78,7 +78,7 @@ kraft-shutdown-asked = { $node } will stop once another node becomes the leader,
 kraft-shutdown-expired = { $node } stops because its graceful shutdown timed out.
 kraft-shutdown-ended = { $node } completes its shutdown because { $leader } is the leader.
 kraft-shutdown-alone = { $node } shuts down without waiting for a successor.
-kraft-first-successor = { $leader } resigned. As the first preferred successor, { $node } can start an election immediately.
+kraft-first-successor = { $leader } resigned, and { $node } can seek election without waiting.
 kraft-successor-wait = { $leader } resigned, and { $node } waits { $wait_ms } ms to give priority to higher-ranked successors.
 
 kraft-why-election-restriction = A candidate’s log must be at least as up-to-date as the voter’s. Last epochs are compared first, then log end offsets. A voter grants at most one vote per epoch, and none once it knows that epoch’s leader.

@@ -245,6 +245,7 @@ cause-log-length = log length
 cause-voter-set = voter set
 cause-disk-assumption = Raft is safe only if each disk keeps its node’s { $term_word }, its vote and the { $entries_word } that it has acknowledged.
 cause-rivals-reason = Each of these nodes became a candidate before it could vote for anyone else. A candidate votes for itself, so the votes can split. Random timeouts make a repeat unlikely, but only if messages and disk syncs take much less time than a timeout.
+cause-fetch-timeout-reason = KRaft’s fetch timeout is fixed, so followers that last fetched at about the same time also time out together. Each becomes a candidate and votes for itself, so the votes can split. Only the wait before the next attempt is random.
 cause-uncommitted-reason = This { $entry_word } was never committed, so losing it violates no guarantee. A new leader needs only the committed { $entries_word }. Its followers delete whatever conflicts with its log.
 cause-local-read-reason = Raft tolerates partitions, delays and restarts, but they can leave any node’s state machine behind. A local read does not check for that. With ReadIndex, the node would not answer until a majority had confirmed the leader.
 cause-watermark-reason = A new leader does not know how far its predecessor had committed. Under the standard rules, it has no high watermark until a majority has a record of its own epoch. Without that rule, it can report one that is too low.

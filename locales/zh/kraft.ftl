@@ -1,7 +1,7 @@
 ### Decisions of a KRaft node, and the rules behind them.
 
 kraft-fetch-timeout = { $node } 迟迟没能从{ $leader } 拉取数据，拉取超时后成为预候选人并发起预投票，但仍留在{ $epoch }。
-kraft-named-successor = 领导者已退位。{ $node } 退避结束后成为预候选人并发起预投票，但仍留在{ $epoch }。
+kraft-named-successor = 领导者已退位，轮到{ $node } 发起选举。它成为预候选人并发起预投票，但仍留在{ $epoch }。
 kraft-election-expired = { $node } 未能及时当选，于是重新成为预候选人并发起预投票。
 kraft-pre-vote-starts = { $node } { GLOSSARY("election-timeout", "选举超时") }，于是成为预候选人并发起预投票，但仍留在{ $epoch }。
 kraft-no-pre-vote = PreVote 已禁用，{ $node } 立即成为{ $epoch } 的{ GLOSSARY("candidate", "候选人") }，投票给自己并请求{ GLOSSARY("vote", "选票") }。
@@ -34,15 +34,15 @@ kraft-diverging = { $node } 通知{ $to } 截断分叉的{ GLOSSARY("log", "日�
 kraft-wait-over = 等待期间没有新记录，{ $node } 向{ $to } 返回空的 Fetch 响应。
 kraft-appended = { $node } 追加来自领导者的 { $records }，{ GLOSSARY("log", "日志") }末端偏移量变为 { $end_offset }。
 kraft-truncated = { $node } 将{ GLOSSARY("log", "日志") }截断到偏移量 { $end_offset }，再从该位置继续拉取。
-kraft-up-to-date = { $node } 已追上领导者，{ GLOSSARY("log", "日志") }末端偏移量为 { $end_offset }。
+kraft-up-to-date = Fetch 响应中没有{ $node } 可追加的记录，{ GLOSSARY("log", "日志") }末端偏移量仍为 { $end_offset }。
 kraft-leader-change-appended = { $node } 在{ $offset } 处追加 LeaderChange 记录，等待{ GLOSSARY("majority", "多数派") }复制这条记录。
 kraft-high-watermark = { $node } 的{ GLOSSARY("high-watermark", "高水位") }推进到 { $to }，之前的记录均{ GLOSSARY("committed", "已提交") }。
 kraft-high-watermark-waits = 虽然{ GLOSSARY("majority", "多数派") }已把日志复制到偏移量 { $majority }，但要等本纪元的第一条记录（{ $epoch_start }）也复制到多数派，{ $node } 才能提交。
 kraft-fell-back = { $from } 之前已把日志复制到偏移量 { $before }，现在却从 { $now } 拉取，说明它丢失了部分日志。
-kraft-high-watermark-stays = { $node } 的{ GLOSSARY("high-watermark", "高水位") }仍为 { $at }：要有 { $need } 个投票者的拉取进度超过该位置才能推进，目前只有 { $have } 个。
+kraft-high-watermark-stays = { $node } 的{ GLOSSARY("high-watermark", "高水位") }仍为 { $at }：要有 { $need } 个投票者存有该位置的记录才能推进，目前已知的只有 { $have } 个。
 kraft-request-timed-out = { $node } 发给{ $peer } 的请求超时，可以重试。
 kraft-backoff-over = { $node } 退避结束，可以再次向{ $peer } 发送请求。
-kraft-begin-quorum-skipped = 其他投票者最近都拉取过数据，所以{ $node } 无需发送 BeginQuorumEpoch。
+kraft-begin-quorum-skipped = { $node } 这次不发送 BeginQuorumEpoch。最近拉取过的投票者会被跳过，上一个请求尚未得到响应或刚刚失败的也一样。
 kraft-begin-quorum-round = 有 { $count } 个投票者最近没来拉取数据，{ $node } 便向对方发送 BeginQuorumEpoch。
 kraft-heard-leader = { $node } 已知道{ $leader } 是{ $epoch } 的领导者。
 kraft-acknowledged = { $node } 收到{ $voter } 的确认。
@@ -69,7 +69,7 @@ kraft-shutdown-asked = { $node } 要等其他节点接任领导者再关闭，�
 kraft-shutdown-expired = { $node } 没能按时完成优雅关闭，于是直接停止运行。
 kraft-shutdown-ended = { $leader } 已是领导者，{ $node } 完成关闭。
 kraft-shutdown-alone = { $node } 不等待继任者，直接关闭。
-kraft-first-successor = { $leader } 已退位。{ $node } 是第一继任者，可以立即发起选举。
+kraft-first-successor = { $leader } 已退位，{ $node } 无需等待即可发起选举。
 kraft-successor-wait = { $leader } 已退位。{ $node } 等待 { $wait_ms } ms，让排名靠前的继任者先发起选举。
 
 kraft-why-election-restriction = 候选人的日志必须至少和投票者的一样新：先比较最后一条记录的纪元，再比较末端偏移量。投票者每个纪元最多投一票；如果已经知道该纪元的领导者是谁，就不再投票。

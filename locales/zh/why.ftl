@@ -175,6 +175,7 @@ cause-log-length = 日志长度
 cause-voter-set = 投票者集合
 cause-disk-assumption = Raft 保证安全的前提是，各节点磁盘上的{ $term_word }、投票记录和已确认的{ $entries_word }都不会丢失。
 cause-rivals-reason = 这些节点还没来得及给别人投票，自己就成了候选人。候选人都投给自己，所以可能出现选票瓜分。不过超时时间是随机的，只要传递消息和同步磁盘的耗时远小于超时时间，这种情况就很难重演。
+cause-fetch-timeout-reason = KRaft 的拉取超时是固定的，所以最后一次拉取时间相近的跟随者也会一起超时。它们各自成为候选人并投票给自己，于是可能出现选票瓜分。只有下一次尝试前的等待时间才是随机的。
 cause-uncommitted-reason = 该{ $entry_word }从未提交，所以即使丢失也不违反任何保证。新领导者只需拥有已提交的{ $entries_word }，跟随者会删除与新领导者冲突的那部分日志。
 cause-local-read-reason = Raft 虽然能容忍分区、延迟和重启，但这些情况可能让节点的状态机落后，而本地读不检查数据是否最新。改用 ReadIndex 后，节点要等多数派确认领导者仍在任，才会返回结果。
 cause-watermark-reason = 新领导者不知道前任已提交到哪里。按标准规则，它要等本纪元的记录复制到多数节点，才能确定高水位。去掉这条规则，它报告的高水位就可能偏低。

@@ -10,6 +10,7 @@ mod arbitrary_messages;
 mod behaviour_4;
 mod edge_cases;
 mod elections;
+mod failover;
 mod kafka_bugs;
 mod kafka_parity;
 mod leader_state;

@@ -2,8 +2,8 @@
 
 use super::Check;
 use crate::audit::facts::id;
-use raftwerk::raft::{RoleKind, Verdict};
-use raftwerk::sim::InputSource;
+use raftwerk::raft::{Replica, RoleKind, Verdict};
+use raftwerk::sim::{InputSource, Sim};
 
 /// As elsewhere, the templates say "term" for "epoch".
 pub(super) const KRAFT: &[(&str, Check)] = &[
@@ -47,7 +47,7 @@ pub(super) const KRAFT: &[(&str, Check)] = &[
         it.is().end_offset == it.n(2) && it.was().end_offset + it.n(1) == it.n(2)
     }),
     ("{nodes} truncates its log to offset {n} {*}", |it| it.is().end_offset == it.n(1)),
-    ("{nodes} is caught up with the leader. The follower’s log end offset is {n}.", |it| {
+    ("{nodes} finds no records to append in the Fetch response. Its log end offset stays at {n}.", |it| {
         [it.was(), it.is()].map(|status| status.end_offset) == [it.n(1); 2]
     }),
     ("{nodes}’s high watermark advances to {n}. {*}", |it| {
@@ -57,9 +57,24 @@ pub(super) const KRAFT: &[(&str, Check)] = &[
     ("{nodes} sets its high watermark to {n}, {*}", |it| {
         it.has("own_epoch") && (it.is().committed >= Some(it.n(1)) || it.is().role == RoleKind::Resigned)
     }),
-    ("{nodes}’s high watermark stays at {n} because only {n} voters? \\w+ fetched past that offset; {n} {*}", |it| {
-        (it.was().committed..=it.is().committed).contains(&Some(it.n(1))) && it.n(2) < it.n(3)
-    }),
+    (
+        "{nodes}’s high watermark stays at {n} because only {n} voters? \\w+ \
+         known to have the record at that offset; {n} {*}",
+        |it| {
+            // The leader may count itself too, and the voters may change in the same event.
+            let followers_with_record = |sim: &Sim| {
+                let peers = sim.replica(id(it.node)).and_then(Replica::peers).unwrap_or_default();
+                peers
+                    .iter()
+                    .filter(|peer| peer.is_voter && peer.id != id(it.node) && peer.matched > Some(it.n(1)))
+                    .count()
+            };
+            let [before, after] = [it.before, it.after].map(|sim| followers_with_record(sim) as u64);
+            (it.was().committed..=it.is().committed).contains(&Some(it.n(1)))
+                && it.n(2) < it.n(3)
+                && (before.min(after)..=before.max(after) + 1).contains(&it.n(2))
+        },
+    ),
     ("{nodes} writes a batch of {n} records?, and its log end offset becomes {n}. {*}", |it| {
         it.was().end_offset + it.n(1) <= it.n(2) && it.n(2) <= it.is().end_offset
     }),

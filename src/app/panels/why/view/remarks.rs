@@ -12,9 +12,9 @@ use crate::app::common::view::wording::{self, language};
 use crate::cause::{
     Blame, Chain, Claim, Difference, Effect, Event, Factor, Link, Loss, Premise, Remark, Topic, Variable,
 };
-use crate::raft::{AnyNote, NoteCategory, QUORUM, RoleKind, Value};
+use crate::raft::{AnyNote, NoteCategory, QUORUM, ReplicaSet, RoleKind, Value};
 use crate::session::Session;
-use crate::sim::{Property, TraceEventKind};
+use crate::sim::{Command, Property, TraceEventKind};
 use crate::text::{Phrases, Sentence};
 use crate::{label, tr};
 
@@ -222,13 +222,47 @@ pub fn general_reason(session: &Session, chain: &Chain) -> Option<String> {
                 label!("cause-uncommitted-reason", entry_word = terminology.entry, entries_word = terminology.entries)
             })
         }
-        _ if matches!(last_link.event, Event::Defeated { is_split: true, .. }) => Some(label!("cause-rivals-reason")),
+        _ if let Event::Defeated { is_split: true, term, .. } = last_link.event => Some(rivalry_reason(session, term)),
         (Topic::Defeat, ..) => chain.links.iter().find_map(|chain_link| match chain_link.event {
             Event::Rejected { note, .. } => Some(language().rule_of(&note).to_owned()),
             _ => None,
         }),
-        _ if competing_candidates(chain).is_some() => Some(label!("cause-rivals-reason")),
+        _ if let Some((term, _)) = competing_candidates(chain) => Some(rivalry_reason(session, term)),
         _ if last_link.event == Event::Leaderless => None,
         _ => applied_rule(session, last_link).map(str::to_owned),
     }
+}
+
+/// Why a term has several candidates. KRaft's fixed fetch timeout is the reason if it made at least two of them stand.
+fn rivalry_reason(session: &Session, term: u32) -> String {
+    // The followers whose leader has resigned, which ends their wait early.
+    let mut told = ReplicaSet::default();
+    let mut timed_out = ReplicaSet::default();
+    let mut candidates = ReplicaSet::default();
+    for (_, trace) in session.recent() {
+        let is_forced = trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(Command::RunNow { .. })));
+        for event in trace {
+            let node = event.replica;
+            match event.what {
+                TraceEventKind::Delivered { summary, .. } if summary.kind.rpc() == Some("EndQuorumEpoch") => {
+                    told.insert(node);
+                }
+                TraceEventKind::Note(note) if let Some(change) = note.role_change() => {
+                    if change.to == RoleKind::Candidate && change.epoch == term && timed_out.contains(node) {
+                        candidates.insert(node);
+                    }
+                    timed_out.remove(node);
+                    if change.from == Some(RoleKind::Follower) {
+                        if change.to == RoleKind::Prospective && !is_forced && !told.contains(node) {
+                            timed_out.insert(node);
+                        }
+                        told.remove(node);
+                    }
+                }
+                _ => {}
+            }
+        }
+    }
+    let has_fetch_timeout = wording::words(session).pulls;
+    label!(if has_fetch_timeout && candidates.len() > 1 { "cause-fetch-timeout-reason" } else { "cause-rivals-reason" })
 }

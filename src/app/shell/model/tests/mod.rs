@@ -11,6 +11,7 @@ mod faulty_runs;
 mod first_practice;
 mod forms;
 mod inspector;
+mod kraft_reasons;
 mod lecture_editor;
 mod lectures;
 pub mod lessons;

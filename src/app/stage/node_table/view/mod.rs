@@ -3,6 +3,7 @@
 
 pub mod columns;
 pub mod entries;
+mod priority;
 pub mod run;
 pub mod table;
 pub mod variables;

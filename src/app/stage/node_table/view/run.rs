@@ -191,6 +191,7 @@ pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
         spec.trailing.retain(|&(key, _)| key != "nextIndex");
     }
     spec.may_scroll = options.has_all_variables;
+    spec.discussed_keys = options.required_variables.iter().map(|&key| key.to_owned()).collect();
     spec.may_omit_machine = options.prefers_logs && !is_wanted("machine");
     let initial_voters = sim.settings().protocol.voters(sim.replicas());
     let is_reconfigured = || sim.ids().filter_map(|id| sim.votes(id)).any(|votes| votes.voters != initial_voters);

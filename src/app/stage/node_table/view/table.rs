@@ -4,6 +4,7 @@
 use super::columns::{
     Column, ColumnLayout, ENTRY_MIN_REM, ENTRY_REM, LogSpace, Logs, Slot, SlotState, choose_columns, float, text_rem,
 };
+use super::priority::bring_into_view;
 use super::variables::{ABSENT, StateCell, Variable, fits_change};
 use crate::app::common::view::table_parts::{TERM_KEYS, VOTE_KEYS};
 use crate::app::common::view::wording::term_prefix;
@@ -18,6 +19,8 @@ const NAMES_MIN_REM: f64 = 2.25;
 const MACHINE_REM: f64 = 3.5;
 /// If the log would get less than this width, variables may move out of view, to the right.
 const LOG_MIN_REM: f64 = 9.0;
+/// The part of the width that the log keeps in that case.
+const SCROLLED_LOG_SHARE: f64 = 0.4;
 /// If the log needs this width and would get less, the roles are omitted. The cluster view shows them anyway.
 const LOG_ROOMY_REM: f64 = 11.25;
 
@@ -105,8 +108,10 @@ pub struct TableSpec {
     pub roles: Option<Variable>,
     pub leading: Vec<(&'static str, Variable)>,
     pub trailing: Vec<(&'static str, Variable)>,
-    /// Whether all variables but the first trailing one may move out of view, to leave room for the log.
+    /// Whether variables may move out of view, to leave room for the log.
     pub may_scroll: bool,
+    /// The variables that the text is about. They are the last to move out of view.
+    pub discussed_keys: Vec<String>,
     /// Whether the state machine may be omitted, if short logs that diverge then fit whole.
     pub may_omit_machine: bool,
     pub marks: Vec<(ReplicaId, u64, CellMark)>,
@@ -176,11 +181,6 @@ impl NodeTable {
         let mut roles = spec.roles.take().filter(|_| has_room_for_roles && log_allows_roles);
         free_rem -= if roles.is_some() { ROLES_REM } else { 0.0 };
         let mut log_space_rem = free_rem - variables_rem;
-        if log_space_rem < LOG_MIN_REM && spec.may_scroll {
-            // Move all variables behind the log, and keep only the first of them in view.
-            spec.trailing.append(&mut spec.leading);
-            log_space_rem = free_rem - total_rem(&spec.trailing[..spec.trailing.len().min(1)]);
-        }
         // Short logs that diverge are shown whole, as in Figure 7 of the paper. To make room, variables move out of
         // view, or else the roles and the state machine are omitted.
         let diverges = |offset: u64| {
@@ -188,15 +188,21 @@ impl NodeTable {
             terms.next().is_some_and(|first_term| terms.any(|term| term != first_term))
         };
         let whole_log_rem = ENTRY_MIN_REM * float(end_offset) + 0.5;
-        if log_space_rem < whole_log_rem && end_offset <= WHOLE_LOG_MAX && (0..end_offset).any(diverges) {
+        let needs_whole_log = end_offset <= WHOLE_LOG_MAX && (0..end_offset).any(diverges);
+        let least_log_rem = if needs_whole_log { whole_log_rem.max(LOG_MIN_REM).min(free_rem) } else { LOG_MIN_REM };
+        let scrolls = spec.may_scroll && log_space_rem < least_log_rem;
+        if scrolls {
+            spec.trailing.append(&mut spec.leading);
+            let room_rem = free_rem - least_log_rem.max(free_rem * SCROLLED_LOG_SHARE);
+            log_space_rem = free_rem - bring_into_view(&mut spec.trailing, &spec.discussed_keys, room_rem, &column_rem);
+        } else if needs_whole_log && log_space_rem < whole_log_rem && spec.may_omit_machine && !spec.may_scroll {
             let without_roles_rem = free_rem + if roles.is_some() { ROLES_REM } else { 0.0 } - total_rem(&spec.leading);
             let other_variables = spec.trailing.iter().filter(|(key, _)| *key != "machine");
             let without_machine_rem = without_roles_rem - other_variables.map(column_rem).sum::<f64>();
-            if spec.may_scroll {
-                log_space_rem = log_space_rem.max(whole_log_rem.min(free_rem));
-            } else if spec.may_omit_machine && whole_log_rem <= without_machine_rem + 0.5 {
+            if whole_log_rem <= without_machine_rem + 0.5 {
                 spec.trailing.retain(|(key, _)| *key != "machine");
-                (roles, log_space_rem) = (None, without_machine_rem.max(whole_log_rem));
+                roles = None;
+                log_space_rem = without_machine_rem.max(whole_log_rem);
             }
         }
         let log_space = LogSpace { width_rem: log_space_rem, is_large: spec.is_large };
@@ -256,7 +262,7 @@ impl NodeTable {
             columns,
             active_node: None,
             notes: Vec::new(),
-            spare_columns,
+            spare_columns: if scrolls && end_offset > 0 { 0 } else { spare_columns },
             is_large: spec.is_large,
             term_word: terminology.epoch,
             term_prefix: term_prefix(terminology),

@@ -185,7 +185,12 @@ impl VariableReader<'_> {
 
         let is_leader =
             |id: &ReplicaId| status_if_running(current_sim, *id).is_some_and(|status| status.role == RoleKind::Leader);
-        let leaders: Vec<ReplicaId> = current_sim.ids().filter(is_leader).collect();
+        let mut leaders: Vec<ReplicaId> = current_sim.ids().filter(is_leader).collect();
+        // The current leader precedes the stale ones.
+        if let Some(index) = current_sim.leader().and_then(|(current, _)| leaders.iter().position(|&id| id == current))
+        {
+            leaders[..=index].rotate_right(1);
+        }
         // Each leader gets columns for its view of the followers. Without a leader there is one empty set of them, so
         // that the table does not move at an election.
         for leader in leaders.iter().copied().map(Some).chain(leaders.is_empty().then_some(None)) {

@@ -3,13 +3,13 @@
 //!
 //! This file has the selectable names of nodes, terms and entries, and a few shared sentences about elections.
 
-use super::catalogue::selectable;
+use super::catalogue::{Locale, selectable, summarise_note};
 use super::changed_rules::Suffixes;
 use super::fluent::{Argument, format_with_rules};
 use super::language::Language;
 use super::sentence::{Referent, Sentence};
 use super::terminology::Terminology;
-use crate::raft::ReplicaSet;
+use crate::raft::{AnyNote, ReplicaSet};
 use crate::sim::Sim;
 use crate::{label, tr};
 
@@ -34,6 +34,11 @@ impl<'a> Phrases<'a> {
     /// Implements `tr!(for phrases, ...)`.
     pub fn format(self, id: &str, arguments: &[(&str, Argument)]) -> Sentence {
         format_with_rules(self.language.code(), self.suffixes, id, arguments)
+    }
+
+    /// A few words on a note that is particular to its protocol, such as "Appended up to entry 3."
+    pub(crate) fn summarise_note(self, note: AnyNote) -> Option<Sentence> {
+        summarise_note(Locale { code: self.language.code(), suffixes: self.suffixes }, self.terminology, note)
     }
 
     /// Names a set of nodes, as in "nodes 1, 2 and 3".

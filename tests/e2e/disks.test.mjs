@@ -33,8 +33,9 @@ test("a slow sync on the leader shows on the stage, in the table, in the diagram
     return await page.locator(".diagram .waiting").count() > 0;
   });
   await button(page, "Executor").click();
-  assert.match(await page.locator("li.working").textContent(), /sync: .* of 30\.000 s/);
-  assert.match((await page.locator("li.task.due").allTextContents()).join(), /inbound-message from \d waited \d/);
+  assert.match(await page.locator("li.working").textContent(), /still running/);
+  assert.match(await page.locator(".queue-note").first().textContent(), /sync: .* of 30\.000 s/);
+  assert.match((await page.locator("li.task.due").allTextContents()).join(), /inbound-message from node \d waited \d/);
 });
 
 test("a duration above one hour names its field and changes nothing, and axe finds nothing in the panel", async (t) => {

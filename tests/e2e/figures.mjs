@@ -12,7 +12,7 @@ import { pass } from "./browser.mjs";
  * @property {string} source A digest of the runs that it shows.
  * @property {string} [result] The text that the page shows with it, unless it is the question of the chapter.
  * @property {string} [play] The value of the URL parameter that plays its run.
- * @property {boolean} [isWide] Whether it shows executor lanes, which are a list on a narrow screen.
+ * @property {boolean} [isWide] Whether it compares the executor modes, whose three lists need a wide screen.
  */
 
 export const FOLDER = new URL("../../www/figures/", import.meta.url);
@@ -67,7 +67,7 @@ function lessonFigures({ name, variants: [runs], beats: [allBeats] = [[]] }, { c
     if (index + 1 === note_chapter) return [];
     const { opening = [], answer = [] } = allBeats[index] ?? {};
     const [asked, answered] = runs.places[index];
-    const isWide = /executor|threads|modes/.test(REFERENCES[name][index]);
+    const isWide = REFERENCES[name][index].includes("modes");
     /** @type {(suffix: string, play: string, result?: string) => Figure} */
     const at = (suffix, play, result) => ({ ...figure(name, index, suffix, [runs, opening, answer, result], result), play, isWide });
     const first = at("", "opening", then || opening.length === 0 ? undefined : decidingSentence(says, opening));
@@ -112,13 +112,13 @@ export async function showFigure(page, language, { name, lesson, chapter, play, 
   }
 }
 
-/** The nodes, the rows of the table, the states, the executor lanes and the answers to the clients, in words. */
+/** The nodes, the rows of the table, the states, the listed tasks and the answers to the clients, in words. */
 export const describe = (page) => page.evaluate(() => {
   const all = (selector) => [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility({ visibilityProperty: true }));
   const words = (node) => (node.children ? [...node.childNodes].map(words).join(" ") : node.textContent).replace(/\s+/g, " ").trim();
   const node = (it) => [it.ariaLabel, it.querySelector(".stored-value")?.textContent, it.querySelector(".fuse[d]") && it.ariaDescription].filter(Boolean).join(", ");
   const cell = (it) => it.matches(".value") ? `${it.closest("table").rows[0].cells[it.cellIndex].textContent} ${words(it)}` : words(it);
   const row = (it) => [...it.cells].map(cell).filter(Boolean).join(", ");
-  const panels = [...all(".state-diagram .occupied").map((it) => it.ariaLabel), ...all(".executors .lane").map(words)];
+  const panels = [...all(".state-diagram .occupied").map((it) => it.ariaLabel), ...all(".executor :is(h2, .design-name, .past-tasks li:nth-last-child(-n + 3), .mock-clock, .queue-note, .waiting-tasks .task)").map(words)];
   return [...all(".stage .node").map(node), ...all(".node-table tbody tr").map(row), ...panels, ...all(".named-client").map((it) => it.ariaLabel), ...all(".quotation:not(:empty)").map(words)].join("; ");
 });

@@ -120,9 +120,9 @@ const GESTURES = [
     await sees("You did it.");
   }],
 
-  ["lesson: the buttons above the lanes advance the clock and run a task", "?lesson=graceful-shutdown&chapter=3", async ({ page, select, sees, readsOnTo }) => {
+  ["lesson: the button below the tasks advances the clock and runs the next one", "?lesson=graceful-shutdown&chapter=3", async ({ page, select, sees, readsOnTo }) => {
     await readsOnTo("Try it yourself");
-    await select(button(page, "Advance the clock"), button(page, "Run one task"));
+    await select(button(page, "Run node 1’s next task"));
     await sees("The graceful shutdown timed out.");
   }],
 

@@ -6,9 +6,9 @@ import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { act, ask, button, deliverAll, elect, finishAnimations, forceTimeout, inspector, pass } from "./browser.mjs";
+import { act, ask, button, deliverAll, elect, finishAnimations, forceTimeout, inspector, pass, until } from "./browser.mjs";
 import { findCrossedWords, findFaults, findStageFaults, nodePlaces } from "./layout.mjs";
-import { LINKS, scenario, setUp } from "./visitor.mjs";
+import { LINKS, openScenario, scenario, setUp } from "./visitor.mjs";
 
 const visit = setUp();
 const read = (path) => JSON.parse(readFileSync(new URL(`../../${path}`, import.meta.url), "utf8"));
@@ -31,7 +31,7 @@ const CLUSTER = {
   heartbeat: ".message.heartbeat .trail",
   response: ".message:is(.answer, .heard) .trail",
 };
-const EXECUTOR = ".executors :is(svg .lifeline, .lanes .lane:first-child .lane-name)";
+const EXECUTOR = ".executor :is(.mock-clock, .marked)";
 const PANELS = {
   log: ".node-table tbody :is(th, .entry)",
   // The marker is in view even where the column of numbers has to be scrolled to.
@@ -95,8 +95,8 @@ for (const lang of ["en", "zh"]) {
       const firstPlaces = new Map();
       const check = async (page, label, viewport, inView) => {
         faults.push(...await inspect(page, label, viewport, { inView }));
-        // The executor picture covers the nodes.
-        if (await page.locator(".executor-stage").count() > 0) return;
+        // The comparison of executor modes covers the nodes.
+        if (await page.locator(".dock-only").count() > 0) return;
         const places = await page.evaluate(nodePlaces);
         // A second run, a second client and the protocol view each need another arrangement.
         const key = `${viewport.width} ${Object.keys(places).length} ${await page.locator(".pair, .page.protocol, [data-client='1']").count()}`;
@@ -111,7 +111,7 @@ for (const lang of ["en", "zh"]) {
         const isChallenge = index === chapters?.length;
         const { why, exercise } = read(`lessons/${lang}.json`)[name].chapters[index] ?? {};
         const asks = isChallenge ? {} : chapters?.[index].asks;
-        const hasCluster = await page.locator(".executor-stage").count() === 0;
+        const hasCluster = await page.locator(".dock-only").count() === 0;
         const controls = [".lesson .do > *", ...(hasCluster ? [".node .body"] : [])];
         // With reduced motion, each beat waits to be checked.
         const { opening = [], answer = [] } = beats?.[0][index] ?? {};
@@ -143,6 +143,7 @@ for (const lang of ["en", "zh"]) {
         }
         if (why) {
           await page.keyboard.press("PageDown");
+          await until(page, "the follow-up question", async () => await page.locator(".choices.long").count() > 0);
           for (const viewport of [LAPTOP, PHONE]) await check(page, `${label} why`, viewport, [...controls, ".choices.long button", ...selectors(words, true)]);
           const lengths = why.wrong.map((text) => text.length);
           await page.locator(".choices button").nth(lengths.indexOf(Math.max(...lengths))).click();
@@ -262,7 +263,7 @@ test("with forced colours, every label and mark differs from its background", as
     const page = await visit(t, "", { viewport: LAPTOP, reducedMotion: "reduce", forcedColors: "active", colorScheme });
     for (const id of [2, 4]) await forceTimeout(page, id);
     const seen = new Set();
-    for (let step = 0; step < 16; step += 1) {
+    for (let step = 0; step < 24; step += 1) {
       await ask(page, "step");
       await finishAnimations(page);
       const signs = await page.locator(".stage :is(text, .mark path, .vote path)").evaluateAll((all) => all.map((sign) => {
@@ -427,4 +428,53 @@ test("seven next events fit on a laptop, and no control moves from the start to 
   await button(page, "Step").click();
   await page.locator(".node-table [data-term]").first().waitFor();
   assert.deepEqual(await places(), atStart);
+});
+
+for (const [replicas, lang] of [[3, "en"], [5, "zh"], [9, "en"]]) {
+  test(`a node's tasks, the three modes and the state diagram are whole: ${replicas} nodes, ${lang}`, async (t) => {
+    const faults = [];
+    for (const [device, [query, minSize, viewport]] of Object.entries(DEVICES)) {
+      const page = await visit(t, `?view=protocol&tab=executor&lang=${lang}&${query.slice(1)}`, { viewport, reducedMotion: "reduce" });
+      await openScenario(page, { title: "Tasks", protocol: { kraft: {} }, replicas });
+      const check = async (name, inView) => {
+        faults.push(...(await findFaults(page, { minSize, inView })).map((fault) => `${device}, ${name}: ${fault}`));
+      };
+      await forceTimeout(page, 1);
+      const clockTops = new Set();
+      for (let presses = 1; presses <= 6; presses += 1) {
+        await page.locator(".run-task").click();
+        clockTops.add((await page.locator(".mock-clock").boundingBox()).y);
+        await check(`press ${presses}`, [".node .body", ".past-tasks li:last-child", ".mock-clock", ".run-task"]);
+      }
+      assert.equal(clockTops.size, 1, `${device}: the clock line moved`);
+      await page.locator(".run-task + button").click();
+      await check("modes", [".task-queue:first-child .mock-clock", ".run-task"]);
+      await button(page, /^(Rules|规则)$/).click();
+      await button(page, /^(State diagram|状态图)$/).click();
+      await page.locator(".maximise").click();
+      await check("states", [".state-diagram text"]);
+    }
+    assert.deepEqual(faults, []);
+  });
+}
+
+test("Protocol keeps the changed variables and the commit position in view, and its events in columns", async (t) => {
+  for (const [link, key] of [["", "highWatermark"], [LINKS.repair, "commitIndex"]]) {
+    const page = await visit(t, `?view=protocol${link}`, { viewport: LAPTOP, reducedMotion: "reduce" });
+    if (!link) {
+      // The sandbox's KRaft leader starts its log with three wide control records.
+      await button(page, "KRaft").click();
+      await elect(page);
+    }
+    let changeCount = 0;
+    for (let step = 0; step < 16; step += 1) {
+      await ask(page, "step");
+      await pass(page, 70);
+      const changes = await page.locator(".node-table mark").count() > 0 ? [".node-table mark"] : [];
+      changeCount += changes.length;
+      assert.deepEqual(await findFaults(page, { minSize: 12, inView: [`[data-variable=${key}]`, ...changes] }), [], `${key}, step ${step}`);
+      assert.equal(await page.locator(".next-events .preview").evaluateAll((cells) => new Set(cells.map((cell) => cell.offsetLeft)).size), 1);
+    }
+    assert.ok(changeCount > 0);
+  }
 });

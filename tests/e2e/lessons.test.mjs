@@ -325,7 +325,7 @@ test("a lesson shows the panel that it refers to, and the next lesson shows its 
   await it.done();
 
   const last = await open(browser, `${server.address}?lesson=graceful-shutdown&chapter=3`, options);
-  await last.page.locator(".executors .scheduled").getByText("shutdown timeout").waitFor();
+  await last.page.locator(".executor .scheduled").getByText("shutdown timeout").waitFor();
   for (const label of ["Run to the deadline", "Start the challenge", "Just show me"]) {
     await until(last.page, label, async () => await button(last.page, label).count() > 0);
     await button(last.page, label).click();
@@ -333,7 +333,7 @@ test("a lesson shows the panel that it refers to, and the next lesson shows its 
   const next = last.page.locator(".lesson a.primary");
   await until(last.page, "the link to the next lesson", async () => await next.count() > 0);
   await next.click();
-  await last.page.locator(".page:not(:has(.executors)) .lesson").getByText(words.restart.title).waitFor();
+  await last.page.locator(".page:not(:has(.executor)) .lesson").getByText(words.restart.title).waitFor();
   await last.done();
 });
 

@@ -151,26 +151,25 @@ test("a KRaft election is stepped task by task, in both executor modes", async (
   await pass(page, 600);
   assert.deepEqual(await visibleArrows(page), ["1 PreVote"]);
   await button(page, "Executor").click();
-  const [run, advance] = [button(page, "Run one task"), button(page, "Advance the clock")];
-  if (await advance.isEnabled()) await advance.click();
-  await run.click();
-  assert.deepEqual(await texts(page, "svg .task.due .name"), ["PreVote"]);
-  assert.ok(await advance.isDisabled(), "a due task runs before the clock moves");
-  await run.click();
-  assert.equal((await texts(page, "svg .task.ran .name")).filter((name) => name === "PreVote").length, 1);
-  const timeouts = page.getByRole("button", { name: /^Cancel the task “election timeout” \(Node 5/ });
-  await timeouts.press("Enter");
-  assert.deepEqual(await texts(page, "svg .task.cancelled .name"), ["election timeout"]);
+  await button(page.getByRole("group", { name: "Node to follow" }), "5").press("Enter");
+  await button(page.locator(".waiting-tasks"), /^election timeout/).press("Enter");
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  assert.deepEqual(await texts(page, ".task.cancelled b"), ["election timeout"]);
+  assert.equal(await page.locator(".waiting-tasks:focus").count(), 1);
   await page.keyboard.press("Control+z");
+  await page.locator('.stage [data-node="1"]').click();
+  await page.locator("summary.task", { hasText: "4 request timeouts" }).press("Enter");
+  assert.equal(await button(page.locator(".waiting-tasks"), /^request timeout/).count(), 4);
+  await button(page, "Run node 1’s next task").focus();
+  for (let presses = 0; await page.locator('.node.leader[data-node="1"]').count() === 0; presses += 1) {
+    assert.ok(presses < 35);
+    await page.keyboard.press("Enter");
+  }
+  assert.match((await texts(page, ".task.ran")).at(-1), /Vote response: Became the leader of epoch 1/);
+  await page.keyboard.press("ArrowRight");
   await button(page, "Compare modes").click();
-  await until(page, "a leader", async () => {
-    await page.keyboard.press("ArrowRight");
-    return await page.locator('.node.leader[data-node="1"]').count() === 1;
-  });
-  assert.match((await texts(page, "li.task.cancelled")).join(), /election timeout/);
-  const designs = /^Polling thread \(illustration\).*,One poll event · (\d+) tasks run,Separate events · (\d+)/;
-  const [, poll, separate] = (await texts(page, ".lane-name")).join().match(designs);
-  assert.ok(Number(separate) > Number(poll), `${separate} and ${poll}`);
+  assert.match((await texts(page, ".task.marked b")).join(), /^handle message,poll,inbound-message from node \d$/);
   assert.equal(await page.locator(".tab-panel [role=status]").count(), 0, "both modes are in the same state");
   await done();
 });

@@ -96,8 +96,8 @@ async function doTasks(t, options) {
   await tool("KRaft");
   await tool("Protocol");
   await press(button(page, "Executor"));
-  await button(page, "Run one task").waitFor();
-  assert.match(await page.locator(".lane-name").first().textContent(), /unattached/);
+  await button(page, /^Run node \d’s next task$/).waitFor();
+  assert.match((await names(page))[0], /unattached/);
   return counts;
 }
 

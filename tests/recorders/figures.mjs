@@ -11,6 +11,11 @@ async function trace() {
   const [{ traceBoxes }, { flatten }, { create }] = await Promise.all(["boxes", "drawing", "svg"].map((name) => import(`./bridge/${name}.js`)));
   const GAP = 12;
   for (const animation of document.getAnimations()) animation.cancel();
+  // A figure cannot scroll, so it leaves out the tasks that are not wholly in view.
+  for (const row of document.querySelectorAll(".task-queue :is(li, .queue-note)")) {
+    const [box, list] = [row, row.closest(".scrolls")].map((element) => element.getBoundingClientRect());
+    if (!row.checkVisibility() || box.top < list.top - 1 || box.bottom > list.bottom + 1) row.style.visibility = "hidden";
+  }
   const drawing = (svg) => {
     const { a, b, c, d, e, f } = svg.getScreenCTM();
     return create("g", { transform: `matrix(${[a, b, c, d, e, f].join(" ")})` }, ...[...svg.children].flatMap(flatten));
@@ -22,7 +27,7 @@ async function trace() {
   };
   const figure = document.body.appendChild(create("svg", {}));
   let [height, width] = [GAP, innerWidth];
-  for (const selector of [".page .stage", ".callout.block", ".pair .comparison-heading", ".node-table table", ".dock .legend", ".state-diagram > svg", ".diagram > svg"]) {
+  for (const selector of [".page .stage", ".callout.block", ".pair .comparison-heading", ".node-table table", ".dock .legend", ".state-diagram > svg", ".diagram > svg", ".executor h2", ".task-queues"]) {
     const parts = [...document.querySelectorAll(selector)].filter((it) => it.checkVisibility({ visibilityProperty: true }));
     const row = figure.appendChild(create("g", {}, ...parts.flatMap(shapes)));
     for (const it of [...row.querySelectorAll("*")].reverse()) {

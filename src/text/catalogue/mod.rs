@@ -107,3 +107,10 @@ fn describe_note(locale: Locale, node: ReplicaId, note: &AnyNote) -> Sentence {
     }
     .capital()
 }
+
+pub(super) fn summarise_note(locale: Locale, terminology: &Terminology, note: AnyNote) -> Option<Sentence> {
+    match note {
+        Either::KRaft(note) => kraft::tasks::summarise(locale, terminology, note),
+        Either::Classic(note) => classic::tasks::summarise(locale, terminology, note),
+    }
+}

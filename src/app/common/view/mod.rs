@@ -8,6 +8,7 @@ pub mod consistency_check;
 pub mod counterexample;
 pub mod disk_work;
 pub mod flights;
+pub mod halt;
 pub mod inputs;
 pub mod message_filter;
 pub mod milestone;

@@ -58,7 +58,8 @@ impl Page {
                 (TimeMsg::Pace(pace), Some(_)) => self.time.set_pace(pace),
                 (msg, Some(imported_logs)) => imported_logs.move_time(msg),
             },
-            Effect::AdvanceClock => self.control().advance_clock(environment),
+            Effect::RunNextTask(node) => self.control().run_next_task(node, environment),
+            Effect::ShowTasks(node) => self.protocol_view.task_node = Some(node),
             Effect::Runs(msg) => self.open(msg, environment),
             Effect::Begin(run) => self.begin_run(*run, environment),
             Effect::ShowWalkthroughStep(step) => self.control().show_step(&step, environment),
@@ -139,7 +140,7 @@ impl Page {
             }
             Effect::ShowPane(pane) => self.control().show_pane(pane),
             Effect::Protocol(msg) => self.protocol_view.update(msg),
-            Effect::Maximise(is_maximised) => self.protocol_view.maximise(is_maximised),
+            Effect::Maximise(is_maximised) => self.protocol_view.is_maximised = is_maximised,
             Effect::Inspect(event) => self.look.select_event(event),
             Effect::InspectAt(position, event) => {
                 self.control().update_playback(TimeMsg::GoToStep(position), environment);

@@ -81,6 +81,7 @@ impl Page {
         let is_protocol_view = self.look.is_close;
         let lesson_pane = || self.context().references().and_then(|references| references.pane);
         let pane = if is_protocol_view { Some(self.protocol_view.pane) } else { lesson_pane() };
+        self.control().update_task_node(pane);
         // The comparison of executor modes is computed only while its pane is shown.
         let (generation, _) = self.runs.generation();
         self.mode_comparison.follow(self.runs.session().filter(|_| pane == Some(Pane::Modes)), generation);

@@ -3,6 +3,7 @@
 
 pub mod notes;
 pub mod rules;
+pub mod tasks;
 
 use super::locale::{Locale, Localized};
 use super::shared;

@@ -3,7 +3,7 @@
 //! A KRaft leader shuts down, and stops once it has a successor. In a second run its followers are down, so mock time
 //! advances to its shutdown timeout.
 //!
-//! Every chapter shows the *Executor* panel, which lists each node's tasks.
+//! Every chapter shows the *Executor* panel, which lists one node's tasks.
 //!
 //! See [how to read a script](super#reading-a-script).
 

@@ -1,10 +1,9 @@
 //! Computes the data and the text of the *Executor* panel from a run.
 
-pub mod geometry;
-pub mod lanes;
+pub mod history;
+pub mod list;
 pub mod other_mode;
 pub mod picture;
 mod polling_thread;
 pub mod queues;
-#[cfg(test)]
-mod tests;
+mod summary;

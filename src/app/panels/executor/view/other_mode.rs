@@ -4,6 +4,7 @@
 //! The modes do not take the same number of steps: a self-rescheduling poll can wake up with nothing to do. The mirror
 //! therefore follows the run's events by time, node and name, not by position.
 
+use super::history::HISTORY_EVENTS_MAX;
 use super::queues::{ExecutorSnapshot, Executors};
 use crate::raft::ExecutorMode;
 use crate::session::Session;
@@ -20,6 +21,8 @@ pub struct Mirror {
     /// The position in the original run that `sim` has reached, and the hashes of the run there. The hashes change if
     /// the user rewinds and acts differently.
     synced_to: (u64, Option<Digests>),
+    /// The recent trace events of `sim`.
+    history: Vec<TraceEvent>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -105,7 +108,11 @@ impl Mirror {
             ExecutorMode::SeparateEvents => ExecutorMode::OnePoll,
             ExecutorMode::OnePoll => ExecutorMode::SeparateEvents,
         };
-        Self { sim: Sim::with_extensions(settings, session.sim().extensions().clone()), synced_to: (0, None) }
+        Self {
+            sim: Sim::with_extensions(settings, session.sim().extensions().clone()),
+            synced_to: (0, None),
+            history: Vec::new(),
+        }
     }
 
     /// The other mode at the session's current event; `None` beyond [`EVENTS_MAX`].
@@ -126,24 +133,25 @@ impl Mirror {
         if synced_step > previous_step || digests_after(synced_step) != synced_digests {
             *self = Self::new(session);
         }
-        let mut trace = Vec::new();
         session.visit_traces(self.synced_to.0 + 1, previous_step, &mut |_, original_step| {
-            mirror_step(&mut self.sim, original_step, 0, &mut trace);
-            trace.clear();
+            mirror_step(&mut self.sim, original_step, 0, &mut self.history);
+            if self.history.len() > 2 * HISTORY_EVENTS_MAX {
+                self.history.drain(..HISTORY_EVENTS_MAX);
+            }
         });
         self.synced_to = (previous_step, digests_after(previous_step));
 
         // The current event runs on a copy, and only as far as it has in the original.
         let (mut mirror_sim, original_sim) = (self.sim.clone(), session.sim());
+        let mut trace = Vec::new();
         if session.begun() > 0 {
             mirror_step(&mut mirror_sim, session.last_trace(), original_sim.tasks_into(), &mut trace);
         }
         // In the middle of an event (`is_open`), a difference does not count as divergence.
         let is_same_state = original_sim.sent() == mirror_sim.sent()
             && original_sim.ids().all(|id| original_sim.status(id) == mirror_sim.status(id));
-        Some((
-            ExecutorSnapshot::new(session, &mirror_sim, Some(&self.sim), &trace),
-            !is_same_state && !session.is_open(),
-        ))
+        let mut snapshot = ExecutorSnapshot::new(session, &mirror_sim, Some(&self.sim), &trace);
+        snapshot.history = [&self.history[..], &trace].concat();
+        Some((snapshot, !is_same_state && !session.is_open()))
     }
 }

@@ -2,42 +2,48 @@
 //! waits for a message, handles it, notifies listeners, and checks its state.
 //!
 //! The thread is not simulated. It makes the same calls to `poll()` as the executor mode with one poll task, so its
-//! [`Lane`] (a node's row of task cards) is derived from that mode's lane.
+//! [`TaskList`] is derived from the list of that mode.
 
-use super::lanes::{Card, Lane, TaskState};
+use super::list::{Row, TaskList, TaskState};
+use super::summary::time_between;
 use crate::label;
+use crate::raft::TaskKind;
 
-/// Splits one poll task into a card for each phase of the thread's loop, between two waits.
-fn phase_cards(poll_card: &Card) -> Vec<Card> {
-    let phase_card = |name| Card::new(name, poll_card.detail.clone(), TaskState::Ran, poll_card.sort_key);
-    let Some(message) = poll_card.received.clone() else {
-        return vec![Card { sent: poll_card.sent.clone(), ..phase_card(label!("executor-phase-state")) }];
-    };
-    let (responses, requests) = poll_card.sent.iter().cloned().partition(|sent_message| sent_message.is_response);
-    vec![
-        Card { received: Some(message), sent: responses, ..phase_card(label!("executor-phase-message")) },
-        phase_card(label!("executor-phase-listeners")),
-        Card { sent: requests, ..phase_card(label!("executor-phase-state")) },
-    ]
+/// A phase of the thread's loop that has nothing to report.
+fn phase(label_id: &str, poll: &Row) -> Row {
+    Row { name: label!(label_id), message: None, summary: String::new(), ..poll.clone() }
 }
 
-/// Redraws a lane of poll tasks as the phases of the thread.
-pub fn polling_thread_lane(poll_lane: &Lane) -> Lane {
-    let mut past_cards: Vec<Card> = Vec::new();
-    for card in poll_lane.past_cards.iter().flat_map(phase_cards) {
-        match past_cards.last_mut() {
-            // Handling a message ends with a state check. If another poll follows at the same time (a card's `detail`),
-            // its state check is merged into that card.
-            Some(last_card) if last_card.name == card.name && last_card.detail == card.detail => {
-                last_card.sent.extend(card.sent);
+/// Rewrites a list of poll tasks as the phases of the thread.
+pub fn polling_thread_list(polls: &TaskList) -> TaskList {
+    let mut past: Vec<Row> = Vec::new();
+    for poll in &polls.past {
+        if let Some(previous) = past.last().filter(|previous| previous.at_us < poll.at_us) {
+            let time = label!("executor-lasted", time = time_between(previous.at_us, poll.at_us));
+            past.push(Row { time, state: TaskState::Ran, ..phase("executor-phase-wait", poll) });
+        }
+        if poll.kind != TaskKind::Poll {
+            past.push(poll.clone());
+        } else if poll.message.is_none() {
+            past.push(Row { name: label!("executor-phase-state"), ..poll.clone() });
+        } else {
+            past.push(Row { name: label!("executor-phase-message"), ..poll.clone() });
+            if poll.state == TaskState::Ran {
+                past.push(phase("executor-phase-listeners", poll));
             }
-            _ => past_cards.push(card),
         }
     }
-    // A thread has no queue of tasks. Its future is a single wait, which ends when the last queued poll is due.
-    let wait_card = |card: &Card| {
-        Card::new(label!("executor-phase-wait"), card.detail.clone(), TaskState::Scheduled, card.sort_key)
-    };
-    let future_cards = poll_lane.waiting_cards().next_back().map(wait_card).into_iter().collect();
-    Lane { past_cards, future_cards, can_cancel: false, ..poll_lane.clone() }
+    // A thread has no queue of tasks, only the next phase of its loop.
+    let next_phase = polls.waiting.iter().find(|row| row.kind == TaskKind::Poll).map(|poll| match poll.state {
+        TaskState::Due => Row { time: label!("executor-next"), ..phase("executor-phase-state", poll) },
+        _ => phase("executor-phase-wait", poll),
+    });
+    TaskList {
+        title: label!("executor-thread"),
+        subtitle: label!("executor-thread-origin"),
+        past,
+        waiting: next_phase.into_iter().collect(),
+        notes: polls.notes.clone(),
+        ..TaskList::default()
+    }
 }

@@ -7,6 +7,7 @@ use crate::raft::{ExecutorMode, ReplicaId, TaskKind};
 use crate::session::Session;
 use crate::sim::{Command, Sim, TraceEvent, TraceEventKind};
 use crate::tr;
+use std::collections::BTreeMap;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Task {
@@ -36,6 +37,8 @@ pub(crate) struct NodeExecutor {
     pub name: String,
     /// For a stopped executor, `ran` ends with its last task, and `cancelled` has the tasks that it dropped.
     pub queues: Queues,
+    /// The kind of each task that is waiting or was just cancelled, by its number.
+    pub kinds: BTreeMap<u64, TaskKind>,
     pub is_stopped: bool,
     pub can_cancel: bool,
     /// The number of received messages that wait in Kafka's `RaftMessageQueue`. Only [`ExecutorMode::OnePoll`] has it.
@@ -57,6 +60,8 @@ pub(crate) struct ExecutorSnapshot {
     pub nodes: Vec<NodeExecutor>,
     /// What happened in the last event.
     pub trace: Vec<TraceEvent>,
+    /// What happened recently, including that event. It is empty until the caller supplies it.
+    pub history: Vec<TraceEvent>,
 }
 
 /// Reads the queues after one event. `sim_before` is the state before it, which reveals the cancelled tasks.
@@ -145,10 +150,13 @@ impl QueueReader<'_> {
         let client = self.sim.raft_client(id);
         let work = self.sim.node_work(id, self.now_us);
         let progress = |work| Progress::of(work, self.now_us);
+        let tasks = self.queued_before(id).chain(client.into_iter().flat_map(|client| client.queue()));
+        let dropped_tasks = self.sim.stopped_executor(id).into_iter().flat_map(|executor| executor.dropped.clone());
         NodeExecutor {
             id,
             name: wording::node(self.session, id),
             queues: self.running_queues(id).or_else(|| self.stopped_queues(id)).unwrap_or_default(),
+            kinds: dropped_tasks.chain(tasks).map(|(_, number, kind)| (number, kind)).collect(),
             is_stopped: client.is_none(),
             can_cancel: client.is_some() && !self.sim.is_paused(id),
             queued_messages: client.map_or(0, |client| client.inbox_len()),
@@ -167,7 +175,7 @@ impl ExecutorSnapshot {
         let now_us = session.playhead_us().max(sim.now_us());
         let reader = QueueReader { session, sim, sim_before, trace, now_us };
         let nodes = sim.ids().map(|id| reader.node(id)).collect();
-        Self { mode: sim.settings().client.form, now_us, nodes, trace: trace.to_vec() }
+        Self { mode: sim.settings().client.form, now_us, nodes, trace: trace.to_vec(), history: Vec::new() }
     }
 }
 

@@ -27,7 +27,7 @@ use crate::app::stage::run::model::protocol_view::Pane;
 use crate::label;
 use crate::lesson::challenge::Tool;
 use crate::outcome::outcomes;
-use crate::raft::ReplicaSet;
+use crate::raft::ReplicaId;
 use crate::session::Session;
 use crate::sim::Sim;
 use std::rc::Rc;
@@ -93,16 +93,14 @@ fn executor_picture(
     let subject = if compares_modes {
         Subject::Designs
     } else if references.has_threads && !is_protocol_view {
-        Subject::Threads
+        Subject::Thread
     } else {
-        Subject::Executors
+        Subject::Executor
     };
-    let focused_nodes = match run.protocol_view.selected() {
-        Some(Selected::Node(id)) if references.nodes.is_empty() => ReplicaSet::only(id),
-        _ => references.nodes,
-    };
-    let focus = Focus { nodes: focused_nodes, task: references.task };
-    Picture { warning: warning.clone(), ..Picture::new(session, snapshots, subject, focus) }
+    let node = run.protocol_view.task_node.unwrap_or(ReplicaId(0));
+    let task = if references.nodes.contains(node) { references.task } else { None };
+    let focus = Focus { subject, node, task, elapsed_us: run.playback.task_moves.elapsed_us(session) };
+    Picture { warning: warning.clone(), ..Picture::new(session, snapshots, focus) }
 }
 
 impl Contents {
@@ -206,6 +204,10 @@ pub fn run_table(
     let offsets: Vec<u64> = selected_offset.into_iter().chain(run.referenced_offsets()).collect();
     // The entries that a node's speech bubble or a lesson's narration mentions get a frame.
     let framed_entries = (run.callout.is_some() || run.lesson_player.passage().is_some()).then(|| run.framed_entries());
+    let mut variables = references.variables;
+    if is_protocol_view && let Some(callout) = run.callout {
+        variables.extend(callout.reason.variables.iter().flat_map(|&(_, keys)| keys));
+    }
     let options = TableOptions {
         width_rem: space.width_rem,
         is_large: space.is_large,
@@ -213,7 +215,7 @@ pub fn run_table(
         has_all_variables: is_protocol_view,
         prefers_logs: run.walkthrough().is_some(),
         has_votes,
-        required_variables: &references.variables,
+        required_variables: &variables,
         unfolded_offsets: &offsets,
         scrolled_offset: run.protocol_view.first_entry,
         selected_message,

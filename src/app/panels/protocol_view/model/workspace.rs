@@ -26,6 +26,8 @@ impl Arrangement {
             Self::Simple(only_pane) => only_pane == Some(pane),
             // Who can win and which entries are safe depend on the logs, so the table stays beside those panes.
             Self::Tabs(tab) => tab == pane || pane == Pane::State && matches!(tab, Pane::Election | Pane::Entries),
+            // These panes need the table's height too.
+            Self::Workspace(tab @ (Pane::Executor | Pane::Modes | Pane::States)) => tab == pane,
             Self::Workspace(tab) => tab == pane || pane == Pane::State,
         }
     }
@@ -42,11 +44,16 @@ pub fn arrange_run(run: RunContext<'_>, screen_size_rem: (f64, f64)) -> Arrangem
         return Arrangement::Simple(run.references().map_or(Some(Pane::State), |references| references.pane));
     }
     let pane = run.protocol_view.pane;
+    // *Share* covers the tab, and can export the screen as an image, which should have the table.
+    let is_sharing = run.view_state.overlay() == Overlay::Share;
     if fits_workspace(screen_size_rem) && run.compared_run.is_none() && pane != Pane::State {
-        Arrangement::Workspace(pane)
+        Arrangement::Workspace(if is_sharing && !Arrangement::Workspace(pane).shows(Pane::State) {
+            Pane::Next
+        } else {
+            pane
+        })
     } else {
-        // *Share* can export the screen as an image, which should have the table whichever tab was open.
-        Arrangement::Tabs(if run.view_state.overlay() == Overlay::Share { Pane::State } else { pane })
+        Arrangement::Tabs(if is_sharing { Pane::State } else { pane })
     }
 }
 

@@ -9,7 +9,7 @@ use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
 use crate::app::panels::events::ui::list::event_list;
 use crate::app::panels::events::ui::next_events::{BulkActions, NextEvents, possible_bulk_actions};
-use crate::app::panels::executor::ui::panel::ExecutorPanel;
+use crate::app::panels::executor::ui::panel::executor_panel;
 use crate::app::panels::outcomes::model::ShowMe;
 use crate::app::panels::protocol_view::model::contents::Contents;
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
@@ -76,12 +76,10 @@ pub struct Panels<'a> {
     pub contents: &'a Contents,
     /// The message whose arrow is under the pointer.
     pub hovered_message: Option<FlightName>,
-    /// The width and the height of the sequence diagram or the executor picture, in pixels.
+    /// The width and the height of the sequence diagram, in pixels.
     pub diagram_size: Point,
     /// The size of 1 rem in pixels.
     pub rem: f64,
-    /// Whether the page is laid out for a projector.
-    pub is_slide: bool,
     /// Whether the table has a place of its own on this screen, and so needs no tab.
     pub has_table_room: bool,
     pub callbacks: &'a PanelCallbacks,
@@ -93,7 +91,7 @@ impl Panels<'_> {
         match self.arrangement {
             Arrangement::Simple(None) => Html::default(),
             Arrangement::Simple(Some(pane)) => self.dock(pane, Html::default()),
-            Arrangement::Tabs(pane) => self.dock(pane, html! { <div class="panel-bar">{ self.tabs(pane) }</div> }),
+            Arrangement::Tabs(pane) => self.dock(pane, self.bar(pane)),
             Arrangement::Workspace(pane) => self.workspace(pane),
         }
     }
@@ -124,38 +122,44 @@ impl Panels<'_> {
         }
     }
 
-    /// The layout for large screens: a panel with tabs, which can be maximised, and a second one for the node table.
+    /// The layout for large screens: a panel with tabs, and a second one for the node table.
     fn workspace(self, pane: Pane) -> Html {
-        // While a toolbar action such as *Crash* waits for the user to pick a node, the cluster must stay visible.
-        let is_maximised = self.run.protocol_view.fills_stage() && self.run.toolbar.tool().is_none();
-        let (button_label, icon_path) = if is_maximised {
-            (label!("frame-restore"), "M14 7H9V2M2 9H7V14")
-        } else {
-            (label!("frame-maximise"), "M9 3H13V7M7 13H3V9")
-        };
+        let has_table = self.arrangement.shows(Pane::State);
+        let is_maximised = self.run.is_panel_maximised();
+        let class = classes!("panel", "tab-panel", (!has_table).then_some("tall"), is_maximised.then_some("maximised"));
         html! {
             <>
-                <section
-                    class={classes!("panel", "tab-panel", is_maximised.then_some("maximised"))}
-                    aria-label={label!(tab_label_id(pane))}
-                >
-                    <div class="panel-bar">
-                        { self.tabs(pane) }
-                        <Button
-                            kind={ButtonKind::Quiet}
-                            size={ButtonSize::Small}
-                            class="maximise"
-                            label={button_label.clone()}
-                            title={button_label}
-                            onclick={click_handler(Effect::Maximise(!is_maximised), self.on_effect)}
-                        >
-                            { button_icon(icon_path) }
-                        </Button>
-                    </div>
+                <section {class} aria-label={label!(tab_label_id(pane))}>
+                    { self.bar(pane) }
                     <div class="panel-body">{ self.pane_body(pane) }</div>
                 </section>
-                { self.dock(Pane::State, Html::default()) }
+                if has_table {
+                    { self.dock(Pane::State, Html::default()) }
+                }
             </>
+        }
+    }
+
+    /// The tabs, and the button that gives their panel the space of the cluster view.
+    fn bar(self, pane: Pane) -> Html {
+        let is_maximised = self.run.is_panel_maximised();
+        let button_label = label!(if is_maximised { "frame-restore" } else { "frame-maximise" });
+        html! {
+            <div class="panel-bar">
+                { self.tabs(pane) }
+                if pane != Pane::Modes && self.run.compared_run.is_none() {
+                    <Button
+                        kind={ButtonKind::Quiet}
+                        size={ButtonSize::Small}
+                        class="maximise"
+                        label={button_label.clone()}
+                        title={button_label}
+                        onclick={click_handler(Effect::Maximise(!is_maximised), self.on_effect)}
+                    >
+                        { button_icon(if is_maximised { "M14 7H9V2M2 9H7V14" } else { "M9 3H13V7M7 13H3V9" }) }
+                    </Button>
+                }
+            </div>
         }
     }
 
@@ -302,7 +306,6 @@ impl Panels<'_> {
         };
         // In the simple view, only a lesson shows a pane other than the node table.
         let is_lesson = matches!(self.arrangement, Arrangement::Simple(_));
-        let is_challenge = || run.references().is_some_and(|references| references.is_challenge);
         match (pane, contents) {
             (Pane::Next, _) => self.events(),
             (Pane::Rules | Pane::AllRules, Contents { rules: Some(rules), .. }) => html! {
@@ -330,18 +333,9 @@ impl Panels<'_> {
                 // The key gives each part its own scroll position.
                 html! { <key={format!("{pane:?}")}>{ pane_switch(&ANALYSES) }{ self.analysis(pane) }</> }
             }
-            (Pane::Executor | Pane::Modes, Contents { executor_picture: Some(picture), .. }) => html! {
-                <ExecutorPanel
-                    picture={picture.clone()}
-                    {is_lesson}
-                    can_run={!run.has_open_question() && !is_challenge()}
-                    referenced_nodes={run.references().unwrap_or_default().nodes}
-                    size={self.diagram_size}
-                    rem={self.rem}
-                    is_slide={self.is_slide}
-                    on_effect={on_effect.clone()}
-                />
-            },
+            (Pane::Executor | Pane::Modes, Contents { executor_picture: Some(picture), .. }) => {
+                executor_panel(run, picture, is_lesson, on_effect)
+            }
             (Pane::Sequence, Contents { sequence: Some(sequence), .. }) => html! {
                 <>
                     // The lessons use the diagram to show delays.

@@ -1,17 +1,11 @@
 //! The state diagram of a protocol, with the state of each node and the transition of the last event.
 
 use crate::app::common::view::wording;
-use crate::app::stage::cluster::view::placement::Point;
 use crate::label;
 use crate::raft::RoleKind::{self, Candidate, Follower, Leader, Prospective, Resigned, Unattached};
 use crate::raft::{Replica, ReplicaId};
 use crate::session::Session;
 use crate::sim::TraceEventKind;
-
-/// The width and the height of the SVG view box. All positions in this file are in its units.
-pub const VIEW_BOX_SIZE: Point = (420.0, 180.0);
-/// Where the transitions that are possible in every state begin.
-pub const ANY_STATE_CENTRE: Point = (58.0, 90.0);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Edge {
@@ -65,16 +59,23 @@ fn edges(session: &Session) -> Vec<Edge> {
         .collect()
 }
 
-const fn box_centre(role: RoleKind, is_kraft: bool) -> Point {
-    match (role, is_kraft) {
-        (Follower, true) => (58.0, 28.0),
-        (Candidate, true) => (362.0, 28.0),
-        (Leader, true) => (362.0, 152.0),
-        (Follower, false) => (58.0, 90.0),
-        (Candidate, false) => (362.0, 90.0),
-        (Prospective, _) => (210.0, 28.0),
-        (Leader, false) | (Resigned, _) => (210.0, 152.0),
-        (Unattached, _) => (58.0, 152.0),
+impl Edge {
+    /// The usual cause in a few words, to stand beside the arrow.
+    pub fn name(self, has_pre_vote: bool) -> String {
+        label!(match (self.from, self.to) {
+            _ if self.condition_id == "states-fetch-timeout" => "timer-fetch",
+            (None, Follower) => "states-name-finds-leader",
+            (None, _) => "states-name-higher-epoch",
+            (Some(Follower), Candidate) if has_pre_vote => "states-name-transfer",
+            (Some(Prospective), Candidate) if has_pre_vote => "states-name-wins-pre-vote",
+            (Some(Prospective), Candidate) => "states-name-at-once",
+            (Some(Prospective), _) => "states-name-pre-vote-fails",
+            (_, Leader) => "states-name-wins",
+            (Some(Candidate), Follower) => "states-name-loses",
+            (Some(Leader), Resigned) => "states-name-resigns",
+            (Some(Leader), _) => "states-name-steps-down",
+            _ => "timer-timeout",
+        })
     }
 }
 
@@ -82,7 +83,6 @@ const fn box_centre(role: RoleKind, is_kraft: bool) -> Point {
 pub struct State {
     pub role: RoleKind,
     pub name: &'static str,
-    pub centre: Point,
     /// The names of the running nodes that are in it.
     pub node_names: Vec<String>,
 }
@@ -95,6 +95,8 @@ pub struct StateDiagram {
     pub taken_edges: Vec<Edge>,
     /// Describes the last transition: the node, its old and new state, and the condition.
     pub caption: String,
+    pub is_kraft: bool,
+    pub has_pre_vote: bool,
 }
 
 /// The role changes in the last event. A start does not count, and only a candidate can re-enter its own state.
@@ -120,7 +122,7 @@ pub fn state_diagram(session: &Session) -> StateDiagram {
     let state = |role| {
         let nodes = sim.ids().filter(|&id| sim.replica(id).is_some_and(|node| node.status().role == role));
         let nodes = nodes.map(|id| wording::short_node_name(session, id)).collect();
-        State { role, name: terminology.role(role), centre: box_centre(role, is_kraft), node_names: nodes }
+        State { role, name: terminology.role(role), node_names: nodes }
     };
     let roles = [Unattached, Follower, Prospective, Candidate, Leader, Resigned];
     let states = roles.into_iter().filter(|&role| edges.iter().any(|edge| edge.to == role)).map(state).collect();
@@ -135,7 +137,14 @@ pub fn state_diagram(session: &Session) -> StateDiagram {
         ))
     });
     let taken = transitions(session).filter_map(|(_, from, to)| find_edge(&edges, from, to)).collect();
-    StateDiagram { states, edges, taken_edges: taken, caption: caption.unwrap_or_else(|| label!("states-none")) }
+    StateDiagram {
+        states,
+        edges,
+        taken_edges: taken,
+        caption: caption.unwrap_or_else(|| label!("states-none")),
+        is_kraft,
+        has_pre_vote: session.base().protocol.has_pre_vote(),
+    }
 }
 
 #[cfg(test)]

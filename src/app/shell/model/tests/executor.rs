@@ -1,13 +1,18 @@
 //! The executor picture in whole visits.
 
 use super::tab::BrowserTab;
+use crate::app::panels::new_cluster::model::settings::with_protocol;
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
+use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::ViewMsg;
+use crate::raft::{Family, ReplicaId};
+use crate::scenario::Run;
+use crate::sim::{Command, Groups};
 
 fn arrangement(tab: &BrowserTab) -> Arrangement {
     tab.page().source().arrangement((85.0, 40.0))
@@ -19,19 +24,65 @@ fn moment(tab: &BrowserTab) -> (u64, u32, u64) {
     (session.position(), session.sim().tasks_into(), session.playhead_us())
 }
 
+fn executor_tab(family: Family) -> BrowserTab {
+    BrowserTab::open(&format!("?view=protocol&tab=executor#{}", with_protocol(&Run::newcomer(), family).to_link()))
+}
+
 #[test]
-fn advancing_the_clock_runs_no_task_and_a_link_keeps_each_moment() {
-    let mut tab = BrowserTab::sandbox();
-    tab.send(Effect::ShowPane(Some(Pane::Executor)));
-    assert!(tab.page().protocol_view.fills_stage());
-    for _ in 0..20 {
-        let ((position, tasks, _), next_us) = (moment(&tab), tab.page().session().unwrap().next_due_us());
-        tab.send(Effect::AdvanceClock);
-        assert_eq!(moment(&tab), (position, tasks, next_us));
-        assert_eq!(moment(&BrowserTab::open(&format!("#{}", tab.moment()))), moment(&tab));
-        tab.send(Effect::Playback(TimeMsg::Task));
-        assert!(moment(&tab) > (position, tasks, next_us) && moment(&tab).2 == next_us);
-        assert_eq!(moment(&BrowserTab::open(&format!("#{}", tab.moment()))), moment(&tab));
+fn one_button_elects_a_node_and_back_and_a_link_return_to_each_press() {
+    for node in (0..5).map(ReplicaId) {
+        let mut tab = executor_tab(Family::PAPER.other());
+        assert!(!tab.page().protocol_view.fills_stage());
+        let event = tab.page().session().unwrap().sim().campaign(node).unwrap();
+        tab.send(Effect::perform([Command::RunNow { event }]));
+        let mut moments = Vec::new();
+        while tab.page().session().unwrap().leader().is_none() {
+            assert_eq!(tab.page().protocol_view.task_node, Some(node));
+            moments.push(moment(&tab));
+            tab.send(Effect::RunNextTask(node));
+            let shared = BrowserTab::open(&format!("?view=protocol&tab=executor#{}", tab.moment()));
+            assert_eq!((moment(&shared), shared.page().protocol_view.task_node), (moment(&tab), Some(node)));
+            assert!(moments.len() <= 35, "node {node}");
+        }
+        println!("node {node} is elected in {} presses", moments.len());
+        assert_eq!(tab.page().session().unwrap().leader(), Some((node, 1)));
+        while let Some(earlier_moment) = moments.pop() {
+            tab.send(Effect::Playback(TimeMsg::Back { is_event: false }));
+            assert_eq!(moment(&tab), earlier_moment);
+        }
+    }
+}
+
+#[test]
+fn the_list_stays_with_the_selected_node_until_another_is_chosen() {
+    let mut tab = executor_tab(Family::PAPER);
+    tab.send(Effect::View(ViewMsg::Choose(Some(Selected::Node(ReplicaId(2))))));
+    assert_eq!(tab.page().protocol_view.task_node, Some(ReplicaId(2)));
+    tab.send(Effect::ShowTasks(ReplicaId(3)));
+    for _ in 0..10 {
+        assert_eq!(tab.page().protocol_view.task_node, Some(ReplicaId(3)));
+        tab.send(Effect::Playback(TimeMsg::Step { is_event: true }));
+    }
+}
+
+#[test]
+fn if_no_task_can_come_the_run_stays_and_the_page_says_why() {
+    let replica = ReplicaId(0);
+    let mut groups = Groups::default();
+    groups.put(replica, 1);
+    let queue = executor_tab(Family::PAPER).page().session().unwrap().sim().raft_client(replica).unwrap().queue();
+    let cancellations = queue.iter().map(|&(_, task, _)| Command::Cancel { replica, number: task.try_into().unwrap() });
+    for (commands, reason) in [
+        (vec![Command::Crash { replica, keep_unflushed: false }], "is down"),
+        (vec![Command::Pause { replica }], "is paused"),
+        (cancellations.chain([Command::Partition { groups }]).collect(), "its queue is empty"),
+    ] {
+        let mut tab = executor_tab(Family::PAPER);
+        tab.send(Effect::perform(commands));
+        let start = moment(&tab);
+        tab.send(Effect::RunNextTask(replica));
+        let (text, _) = tab.page().notice_text().unwrap();
+        assert!(text.contains(reason) && moment(&tab) == start, "{text}");
     }
 }
 

@@ -393,7 +393,7 @@ fn a_question_asks_for_a_node_only_if_its_choices_are_nodes_on_screen() {
         ("who-leads", 0, true),
         ("stale-controller", 2, false),
         ("partial-partition", 1, false),
-        ("event-executor", 4, false),
+        ("event-executor", 4, true),
     ] {
         let mut visit = Visit::new("");
         visit.begin(name, chapter, 0);

@@ -74,6 +74,10 @@ impl Root {
         let clients_with_receipts = self.main_viewport.clients.iter().filter(|client| !client.receipts.is_empty());
         let client_descriptions = clients_with_receipts.map(|client| html! { <p>{ client.description() }</p> });
         let compared_table = table_width_rem.and_then(|width_rem| source.compared_table(width_rem));
+        let referenced = match run.references() {
+            Some(references) => references.nodes,
+            None => run.protocol_view.task_node.into_iter().collect(),
+        };
 
         html! {
             <>
@@ -92,7 +96,7 @@ impl Root {
                     is_by_hand={source.controls().is_by_hand}
                     badges={self.main_viewport.badges.clone()}
                     pointed_message={self.pointed_message}
-                    referenced={self.app.page().context().references().unwrap_or_default().nodes}
+                    {referenced}
                     is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()}
                     on_press={self.callbacks.cluster_input.clone()}
                 />
@@ -154,7 +158,6 @@ impl Root {
             hovered_message: self.pointed_message,
             diagram_size: sizes.diagram_size,
             rem: sizes.rem,
-            is_slide: page.choices.is_projector,
             has_table_room: fits_workspace(sizes.screen_rem()) && page.session().is_some() && page.beside.is_none(),
             callbacks: &callbacks.panels,
             on_effect: &callbacks.effect,
@@ -168,18 +171,11 @@ impl Root {
         let arrangement_classes = match self.arrangement {
             Arrangement::Simple(None) => "",
             Arrangement::Simple(Some(Pane::State)) => "docked",
-            // In a lesson, the executor's pane replaces the cluster view, unless a challenge needs that for actions.
-            Arrangement::Simple(Some(Pane::Executor | Pane::Modes))
-                if run.references().is_some_and(|references| !references.is_challenge) =>
-            {
-                "docked wide-dock executor-stage"
-            }
+            Arrangement::Simple(Some(Pane::Executor)) => "docked wide-dock with-queue",
+            Arrangement::Simple(Some(Pane::Modes)) => "docked wide-dock dock-only",
             Arrangement::Simple(Some(_)) => "docked wide-dock",
-            Arrangement::Tabs(Pane::Executor | Pane::Modes)
-                if run.toolbar.tool().is_none() && run.lesson_player.course().is_none() =>
-            {
-                "protocol docked tabbed executor-tab"
-            }
+            Arrangement::Tabs(_) if run.is_panel_maximised() => "protocol docked tabbed dock-only",
+            Arrangement::Tabs(Pane::Executor) => "protocol docked tabbed with-queue",
             Arrangement::Tabs(_) => "protocol docked tabbed",
             Arrangement::Workspace(_) => "protocol docked workspace",
         };

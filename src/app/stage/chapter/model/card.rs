@@ -51,8 +51,8 @@ pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
         let mut card = LessonChapter { session, course, narration, is_playing, has_tried, is_resumed }.card();
         let rule = run.references().and_then(|references| references.rule);
         card.counterexample_link = rule.map(|rule| counterexample_link(Family::PAPER, rule));
-        // The executor's lanes replace the cluster, so there is no node to select.
-        if matches!(run.references().and_then(|references| references.pane), Some(Pane::Executor | Pane::Modes)) {
+        // The comparison of executor modes replaces the cluster, so there is no node to select.
+        if run.references().and_then(|references| references.pane) == Some(Pane::Modes) {
             card.instruction = None;
         }
         if !is_playing {

@@ -5,6 +5,7 @@
 //! notable [`Change`]. The player has no clock: [`PlaybackState::tick`] receives the elapsed real time.
 
 use super::callouts::{CalloutPauses, callout_reading_ms};
+use super::next_task::TaskMoves;
 use super::round::Round;
 use super::skip::{Skip, SkipFailure, Target};
 use super::speed::{adaptive_speed, change_pause_ms, reading_ms_for_words, to_f64};
@@ -140,6 +141,7 @@ pub struct PlaybackState {
     pub(crate) round: Option<Round>,
     /// The position after the last wave of a round, until the user acts again.
     pub(crate) wave_end: Option<u64>,
+    pub(crate) task_moves: TaskMoves,
 }
 
 /// The result of one frame.
@@ -245,6 +247,9 @@ impl PlaybackState {
             TimeMsg::Back { is_event } => {
                 self.stop();
                 self.is_single = is_event;
+                if self.task_moves.reverse(session) {
+                    return None;
+                }
                 match self.viewer {
                     Some(node) => session.seek(previous_event_position(session, node)),
                     None if is_event => session.step_back(),
@@ -284,6 +289,14 @@ impl PlaybackState {
             TimeMsg::Pace(pace) => self.pace = pace,
         }
         None
+    }
+
+    /// Runs a node's [next task](super::next_task). Returns a notice if none comes.
+    pub(crate) fn run_next_task(&mut self, session: &mut Session, node: ReplicaId) -> Option<Notice> {
+        self.stop();
+        self.is_single = true;
+        self.skip_failure = Some(self.task_moves.run_next(session, node).err()?);
+        Some(if session.is_full() { Notice::Full } else { Notice::Never })
     }
 
     /// Starts a skip, which can be undone like an action.

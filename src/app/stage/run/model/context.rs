@@ -118,4 +118,10 @@ impl<'a> RunContext<'a> {
     pub(crate) fn refers_to_votes(&self) -> bool {
         self.references().is_some_and(|references| references.has_votes)
     }
+
+    /// Whether the tab's panel covers the cluster view. It does not while an action such as *Crash* waits for the user
+    /// to pick a node, or while two runs are compared.
+    pub(crate) fn is_panel_maximised(&self) -> bool {
+        self.protocol_view.fills_stage() && self.toolbar.tool().is_none() && self.compared_run.is_none()
+    }
 }

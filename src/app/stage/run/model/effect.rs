@@ -32,8 +32,10 @@ pub enum Redraw {
 pub enum Effect {
     /// Plays, steps or seeks.
     Playback(TimeMsg),
-    /// Moves the clock to the next event, without running that event.
-    AdvanceClock,
+    /// Runs a node's next task, after whatever has to happen first.
+    RunNextTask(ReplicaId),
+    /// Lists a node's tasks in the *Executor* panel.
+    ShowTasks(ReplicaId),
     /// Opens a link, a file or a saved run, or deletes a saved run.
     Runs(RunsMsg),
     /// Starts a new run.

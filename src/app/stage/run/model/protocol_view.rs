@@ -4,8 +4,8 @@
 use super::view_state::{Overlay, ViewState};
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::raft::Family;
 use crate::raft::checks::ProtocolRule;
+use crate::raft::{Family, ReplicaId};
 
 /// The width of an event in the sequence diagram at each zoom level, in rem.
 const EVENT_WIDTHS_REM: [f64; 5] = [6.0, 3.2, 1.6, 0.8, 0.4];
@@ -57,8 +57,10 @@ pub struct ProtocolView {
     /// The rule that a search has led to, until a tab is selected.
     pub(crate) found_rule: Option<(Family, &'static ProtocolRule)>,
     pub(crate) is_maximised: bool,
-    /// The executor picture needs more space, so it has its own setting, which is initially true.
-    is_executor_maximised: bool,
+    /// The node whose tasks are listed; `None` while the *Executor* panel is closed.
+    pub(crate) task_node: Option<ReplicaId>,
+    /// The node that was last selected or named by a lesson. When it changes, that panel follows.
+    pub(crate) discussed_node: Option<ReplicaId>,
 }
 
 impl Default for ProtocolView {
@@ -72,7 +74,8 @@ impl Default for ProtocolView {
             requested_selection: None,
             found_rule: None,
             is_maximised: false,
-            is_executor_maximised: true,
+            task_node: None,
+            discussed_node: None,
         }
     }
 }
@@ -93,22 +96,10 @@ impl ProtocolView {
         self.selection.map(|(selected, _)| selected)
     }
 
-    const fn shows_executor(&self) -> bool {
-        matches!(self.pane, Pane::Executor | Pane::Modes)
-    }
-
-    /// Whether the panel of the selected tab is maximised.
+    /// Whether the panel of the selected tab is maximised. The three lists of a comparison always need that space.
     #[must_use]
     pub const fn fills_stage(&self) -> bool {
-        if self.shows_executor() { self.is_executor_maximised } else { self.is_maximised }
-    }
-
-    pub(crate) const fn maximise(&mut self, is_maximised: bool) {
-        if self.shows_executor() {
-            self.is_executor_maximised = is_maximised;
-        } else {
-            self.is_maximised = is_maximised;
-        }
+        self.is_maximised || matches!(self.pane, Pane::Modes)
     }
 
     /// How many events a sequence diagram of this width shows: as many as fit beside a margin of 4 rem, from 3 to 200.
@@ -120,7 +111,9 @@ impl ProtocolView {
 
     /// Clears the state that belongs to the previous run.
     pub(crate) fn reset(&mut self) {
-        (self.first_entry, self.found_rule) = (None, None);
+        self.first_entry = None;
+        self.found_rule = None;
+        self.task_node = None;
     }
 
     /// Copies the selection from the view state, but keeps the previous one while *Share* is open.

@@ -3,6 +3,7 @@
 //! Acting during a lesson leaves that lesson, unless it has set the student a task.
 
 use super::RunControl;
+use super::tasks::active_node;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::model::actions;
 use crate::app::stage::run::model::toolbar::Toolbar;
@@ -53,6 +54,10 @@ impl RunControl<'_> {
         if let Err(error) = result {
             *self.notice = Some(Notice::Cannot(error));
             return;
+        }
+        // After an action such as a forced timeout, the tasks of interest are those of its node.
+        if let ([_], None, Some(node)) = (actions, schedule_at_us, active_node(session)) {
+            self.protocol_view.task_node = Some(node);
         }
         self.finish_action(previous_branch, schedule_at_us, environment);
     }

@@ -12,6 +12,7 @@ mod playback;
 mod question;
 mod round;
 mod story;
+mod tasks;
 mod toolbar;
 mod tour;
 mod viewpoint;

@@ -68,15 +68,6 @@ impl RunControl<'_> {
         Some(session.position().cmp(&course.begins()))
     }
 
-    /// Pauses at the time of the next event, before that event has run.
-    pub(crate) fn advance_clock(&mut self, environment: &mut dyn PageEnvironment) {
-        self.playback.stop();
-        if let Some(session) = self.runs.session_mut() {
-            session.set_playhead(session.next_due_us());
-        }
-        self.save_run(environment);
-    }
-
     /// Advances by one animation frame, and returns what must be redrawn. Playback waits while a run is still being
     /// opened, or a compared run is catching up. `word_count` is the length of the narration, and sets the pause for
     /// reading it.

@@ -1,6 +1,10 @@
 //! The state of the comparison in the [*Executor* panel](super). While it is on screen, a [`Mirror`] replays the run in
 //! the other executor mode: with one poll task if the run has separate tasks, and vice versa.
 
+#[cfg(test)]
+mod tests;
+
+use crate::app::panels::executor::view::history::recent_events;
 use crate::app::panels::executor::view::other_mode::{EVENTS_MAX, Mirror};
 use crate::app::panels::executor::view::queues::ExecutorSnapshot;
 use crate::label;
@@ -36,7 +40,8 @@ impl ModeComparison {
         is_comparing: bool,
     ) -> (Vec<ExecutorSnapshot>, Option<String>) {
         let trace = if sim_before.is_some() { session.last_step() } else { &[] };
-        let run_executors = ExecutorSnapshot::new(session, session.sim(), sim_before, trace);
+        let mut run_executors = ExecutorSnapshot::new(session, session.sim(), sim_before, trace);
+        run_executors.history = recent_events(session);
         match &self.other_mode {
             _ if !is_comparing => (vec![run_executors], None),
             Some((mirror_executors, has_diverged)) => {

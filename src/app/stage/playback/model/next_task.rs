@@ -1,0 +1,114 @@
+//! Runs the next task of one node's executor. If none is due, the rest of the cluster and the clock run until one is.
+//! Each such move is remembered, so that *Back* can reverse it.
+
+use crate::app::common::view::disk_work::format_duration;
+use crate::app::common::view::halt::halt_reason;
+use crate::app::common::view::wording;
+use crate::label;
+use crate::raft::ReplicaId;
+use crate::session::Session;
+use crate::sim::{Digests, TraceEventKind};
+
+/// How many events of the other nodes may pass in one move, so that the page stays responsive.
+const EVENTS_MAX: u32 = 10_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Moment {
+    position: u64,
+    tasks: u32,
+    playhead_us: u64,
+    /// These tell the same position on two branches apart.
+    digests: Digests,
+}
+
+impl Moment {
+    fn of(session: &Session) -> Self {
+        Self {
+            position: session.position(),
+            tasks: session.sim().tasks_into(),
+            playhead_us: session.playhead_us(),
+            digests: session.digests(),
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug)]
+struct Move {
+    from: Moment,
+    to: Moment,
+}
+
+/// The moves that the user has made, oldest first.
+#[derive(Clone, Debug, Default)]
+pub struct TaskMoves(Vec<Move>);
+
+/// False if the node is halted, and the run has no later action that could change that.
+pub fn can_run_task(session: &Session, node: ReplicaId) -> bool {
+    let has_later_action = session.actions().last().is_some_and(|action| action.step >= session.position());
+    halt_reason(session, node).is_none() || has_later_action || !session.scheduled().is_empty()
+}
+
+/// The number of the node's last task in the current event.
+fn last_task(session: &Session, node: ReplicaId) -> Option<u64> {
+    session.last_step().iter().rev().find_map(|event| match event.what {
+        TraceEventKind::Task { number, .. } if event.replica == node => Some(number),
+        _ => None,
+    })
+}
+
+/// Returns false if the node has run no task within [`EVENTS_MAX`] events.
+fn run_until_task(session: &mut Session, node: ReplicaId) -> bool {
+    let previous_task = last_task(session, node);
+    for _ in 0..EVENTS_MAX {
+        // A whole event is much faster, because a single task copies the cluster.
+        let is_elsewhere = !session.is_open() && session.sim().next_event().is_some_and(|event| event.replica != node);
+        let has_stepped = if is_elsewhere { session.step() } else { session.step_task() };
+        if !has_stepped {
+            return false;
+        }
+        if last_task(session, node).is_some_and(|task| Some(task) != previous_task) {
+            return true;
+        }
+    }
+    false
+}
+
+impl TaskMoves {
+    /// Runs the node's next task. If none comes, the session stays as it is, and the error says why.
+    pub fn run_next(&mut self, session: &mut Session, node: ReplicaId) -> Result<(), String> {
+        let from = Moment::of(session);
+        session.transaction(|ahead| {
+            if run_until_task(ahead, node) {
+                return Ok(());
+            }
+            let is_empty = ahead.sim().raft_client(node).is_some_and(|client| client.queue().is_empty());
+            let label_id = if is_empty { "executor-no-task" } else { "executor-no-task-soon" };
+            let time = format_duration(ahead.playhead_us().saturating_sub(from.playhead_us));
+            Err(halt_reason(ahead, node)
+                .unwrap_or_else(|| label!(label_id, node = wording::node(ahead, node), time = time)))
+        })?;
+        self.0.push(Move { from, to: Moment::of(session) });
+        Ok(())
+    }
+
+    /// The index of the move that has led to the session's moment.
+    fn index_at(&self, session: &Session) -> Option<usize> {
+        let now = Moment::of(session);
+        self.0.iter().rposition(|task_move| task_move.to == now)
+    }
+
+    /// How far the clock advanced in the move that has led here.
+    pub fn elapsed_us(&self, session: &Session) -> u64 {
+        self.index_at(session).map_or(0, |index| session.playhead_us().saturating_sub(self.0[index].from.playhead_us))
+    }
+
+    /// Reverses the move that has led here. Returns false if there is none.
+    pub fn reverse(&mut self, session: &mut Session) -> bool {
+        let Some(index) = self.index_at(session) else { return false };
+        let Moment { position, tasks, playhead_us, .. } = self.0[index].from;
+        self.0.truncate(index);
+        session.seek_task(position, tasks);
+        session.set_playhead(playhead_us);
+        true
+    }
+}

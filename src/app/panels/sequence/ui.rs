@@ -54,7 +54,7 @@ fn active_node(sequence: &Sequence) -> Option<ReplicaId> {
 }
 
 /// The part of a lifeline from `start` to `end_x`, in the style of a role and the colour of a term.
-pub fn lifeline_segment((role, term): Phase, start: Point, end_x: f64) -> Html {
+fn lifeline_segment((role, term): Phase, start: Point, end_x: f64) -> Html {
     html! {
         <path
             class={classes!("phase", role_class(role), term_class(term))}
@@ -64,7 +64,7 @@ pub fn lifeline_segment((role, term): Phase, start: Point, end_x: f64) -> Html {
 }
 
 /// The line of a message, which ends in a head or, if it was lost, in a cross. The fraction 1.0 means the whole route.
-pub fn arrow_shape(route: &Route, is_lost: bool, rem: f64) -> Html {
+fn arrow_shape(route: &Route, is_lost: bool, rem: f64) -> Html {
     html! {
         <>
             <path class="trail" d={route.path(1.0)} />

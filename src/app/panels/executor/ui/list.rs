@@ -144,7 +144,9 @@ pub fn TaskQueue(QueueProps { picture, index, on_effect }: &QueueProps) -> Html 
                 if is_selected {
                     <p class="buttons small">
                         { action_button(label!("executor-cancel"), Command::Cancel { replica, number }.into()) }
-                        if !list.is_blocked { { action_button(label!("executor-fail"), Action::FailTask { replica, number }) } }
+                        if !list.is_blocked {
+                            { action_button(label!("executor-fail"), Action::FailTask { replica, number }) }
+                        }
                     </p>
                 }
             </li>
@@ -163,7 +165,13 @@ pub fn TaskQueue(QueueProps { picture, index, on_effect }: &QueueProps) -> Html 
                     <span>{ list.subtitle.clone() }</span>
                 </p>
             }
-            <div ref={past_ref} class="past-tasks scrolls" tabindex="0" role="group" aria-label={label!("executor-past")}>
+            <div
+                ref={past_ref}
+                class="past-tasks scrolls"
+                tabindex="0"
+                role="group"
+                aria-label={label!("executor-past")}
+            >
                 <ol>{ for list.past.iter().map(plain_row) }</ol>
             </div>
             <p class="mock-clock">

@@ -54,7 +54,11 @@ pub fn executor_panel(
             if let Some(warning) = &picture.warning {
                 <p role="status">{ warning.clone() }</p>
             }
-            <div class="task-queues">{ for (0..picture.lists.len()).map(queue) }</div>
+            <div
+                class="task-queues"
+            >
+                { for (0..picture.lists.len()).map(queue) }
+            </div>
             <div class="executor-tools">
                 if !is_lesson || picture.subject == Subject::Executor && !is_challenge {
                     <Button

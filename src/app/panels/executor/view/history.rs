@@ -78,7 +78,7 @@ impl<'a> NodeHistory<'a> {
             match event.what {
                 // A restarted node has a new executor.
                 TraceEventKind::Command(Command::Restart { replica, .. }) if replica == node => {
-                    history = Self::default()
+                    history = Self::default();
                 }
                 _ if event.replica != node => {}
                 TraceEventKind::Delivered { from, number, summary, is_wasted: false }

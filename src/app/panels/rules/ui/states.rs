@@ -161,11 +161,7 @@ pub fn diagram(state_diagram: &StateDiagram, is_full: bool) -> Html {
     };
     html! {
         <div class={classes!("state-diagram", is_full.then_some("full scrolls"))}>
-            <svg
-                viewBox={view_box}
-                role="group"
-                aria-label={label!("states-diagram")}
-            >
+            <svg viewBox={view_box} role="group" aria-label={label!("states-diagram")}>
                 { for edges.iter().map(edge) }
                 if edges.iter().any(|edge| edge.from.is_none()) {
                     <text transform={translation(centre_of(None))} y="5">{ label!("states-any") }</text>

@@ -1,6 +1,6 @@
-//! Static checks. All of them run, fastest first, and all failures are reported.
+//! Static checks. All of them run, and all failures are reported.
 
-use crate::process::{cargo, combine_results, run, step, target_dir};
+use crate::process::{cargo, combine_results, in_parallel, run, step, target_dir};
 use crate::toolchain::Toolchain;
 use crate::tools::npm_tool;
 use crate::{api, format, go};
@@ -28,7 +28,7 @@ pub(crate) fn check(part: Option<Part>) -> Result<()> {
         Some(Part::Go) => go::check_format(),
         Some(Part::Rust) => check_rust(),
         Some(Part::Api) => api::check(),
-        None => combine_results([go::check_format(), check_javascript(), check_rust(), api::check()]),
+        None => in_parallel(|| combine_results([go::check_format(), check_javascript(), check_rust()]), api::check),
     }
 }
 

@@ -77,3 +77,14 @@ pub(crate) fn combine_results(results: impl IntoIterator<Item = Result<()>>) -> 
     ensure!(failures.is_empty(), "{}", failures.join("\n       "));
     Ok(())
 }
+
+/// Runs two jobs side by side, because builds and browser tests often leave a core idle.
+pub(crate) fn in_parallel(
+    first: impl FnOnce() -> Result<()>,
+    second: impl FnOnce() -> Result<()> + Send,
+) -> Result<()> {
+    std::thread::scope(|scope| {
+        let second = scope.spawn(second);
+        combine_results([first(), second.join().expect("no step panics")])
+    })
+}

@@ -4,7 +4,7 @@ use crate::browsers::{CHROME, CHROMEDRIVER, node_test, nodejs, set_up_other_brow
 use crate::build::{package, quick_site, release_site, site_dir};
 use crate::format;
 use crate::go::{self, GO};
-use crate::process::{cargo, combine_results, root, run, step, target_dir};
+use crate::process::{cargo, combine_results, in_parallel, root, run, step, target_dir};
 use crate::release::{build_packages, test_install};
 use crate::toolchain::Toolchain;
 use crate::tools::wasm_bindgen;
@@ -42,6 +42,9 @@ pub(crate) struct Options {
     /// e2e: use the release builds of the page and the npm package
     #[arg(long)]
     release: bool,
+    /// full: run the native tests with the quick tier's sample of seeds, for a slow machine
+    #[arg(long)]
+    sample: bool,
     /// Use the quick builds, which is the default
     #[arg(long, hide = true, conflicts_with = "release")]
     quick: bool,
@@ -75,6 +78,7 @@ enum Part {
 pub(crate) fn test(options: &Options) -> Result<()> {
     let name_pattern = options.name.as_deref();
     ensure!(options.files.is_empty() || options.part == Some(Part::E2e), "test files apply to `test e2e` only");
+    ensure!(!options.sample || options.part == Some(Part::Full), "--sample applies to `test full` only");
     let uses_node = matches!(options.part, Some(Part::E2e | Part::Release | Part::Install | Part::Hosting));
     ensure!(name_pattern.is_none() || uses_node, "--name applies to the parts e2e, release, install and hosting only");
     match options.part {
@@ -139,29 +143,23 @@ fn full_tier(options: &Options) -> Result<()> {
     CHROMEDRIVER.require()?;
     GO.require()?;
     Toolchain::new(&[])?;
-    let mut native_tests = cargo_test();
-    native_tests.env(SEEDS_VARIABLE, all_seeds());
     // `test_web` shares the page's build directory, so the page is built first.
     let build_result = build(options, &paths);
     in_parallel(
         || build_result.and_then(|()| step("other browser and package tests", || run(&mut node_command))),
         || {
             combine_results([
-                step("native tests, all seeds", || run(&mut native_tests)),
+                if options.sample {
+                    step("native tests, sampled seeds", || run(&mut cargo_test()))
+                } else {
+                    step("native tests, all seeds", || run(cargo_test().env(SEEDS_VARIABLE, all_seeds())))
+                },
                 test_crates(),
                 test_recorder(),
                 test_web(),
             ])
         },
     )
-}
-
-/// Builds and browser tests often leave a core idle, so the Rust tests run beside them.
-fn in_parallel(browser_job: impl FnOnce() -> Result<()>, rust_job: impl FnOnce() -> Result<()> + Send) -> Result<()> {
-    thread::scope(|scope| {
-        let rust_job = scope.spawn(rust_job);
-        combine_results([browser_job(), rust_job.join().expect("no step panics")])
-    })
 }
 
 /// Checks the size and the Lighthouse scores of the release builds, and that optimising them changed no result.

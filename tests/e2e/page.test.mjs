@@ -223,6 +223,8 @@ test("Escape closes a panel and gives the focus back, and ends the view for a pr
   for (const name of ["Lessons", "Share", "Settings"]) {
     await button(page, name).press("Enter");
     await page.locator(".lessons, .header [aria-expanded=true]").waitFor();
+    // On a busy machine, the page moves the focus some time after the panel appears.
+    await until(page, "the focus settles", async () => await page.locator("[data-focus-pending]").count() === 0);
     await page.keyboard.press("Escape");
     await until(page, `the focus on ${name}`, async () => await focused() === name);
   }

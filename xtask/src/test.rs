@@ -4,7 +4,7 @@ use crate::browsers::{CHROME, CHROMEDRIVER, node_test, nodejs, set_up_other_brow
 use crate::build::{package, quick_site, release_site, site_dir};
 use crate::format;
 use crate::go::{self, GO};
-use crate::process::{cargo, combine_results, in_parallel, root, run, step, target_dir};
+use crate::process::{cargo, combine_results, command, in_parallel, output, root, run, step, target_dir};
 use crate::release::{build_packages, test_install};
 use crate::toolchain::Toolchain;
 use crate::tools::wasm_bindgen;
@@ -27,6 +27,9 @@ const QUICK_TARGETS: [&str; 4] = ["app", "cli", "engine", "formats"];
 const SLOW_MODULES: [&str; 7] =
     ["audit::", "hunt::", "live::", "trace::", "picture_tests::", "search::tests::", "what_if::model::tests::"];
 
+/// The path prefixes of the tests that protect released programs and stored data. Every sample includes them.
+const COMPATIBILITY_TESTS: [&str; 4] = ["tests/package/", "tests/e2e/links", "tests/e2e/release", "tests/e2e/storage"];
+
 /// The environment variable that sets how many seeds the randomised tests try. See `tests/common/seeds.rs`.
 const SEEDS_VARIABLE: &str = "RAFTWERK_SEEDS";
 
@@ -42,7 +45,7 @@ pub(crate) struct Options {
     /// e2e: use the release builds of the page and the npm package
     #[arg(long)]
     release: bool,
-    /// full: run the native tests with the quick tier's sample of seeds, for a slow machine
+    /// full: for a slow machine, use a sample of the native seeds and about two thirds of the browser test files
     #[arg(long)]
     sample: bool,
     /// Use the quick builds, which is the default
@@ -138,7 +141,7 @@ fn full_tier(options: &Options) -> Result<()> {
     // the empty name: Node.js tries those for the parent of all tests, and a match would select every test.
     let non_quick_pattern = format!("^(?!<root>$)(?![^]*{QUICK_TESTS})[^]");
     let mut node_command = browser_test_command(Some(&non_quick_pattern), !options.release)?;
-    let paths = options.paths()?;
+    let paths = if options.sample { sample_files(options.paths()?) } else { options.paths()? };
     node_command.args(&paths);
     CHROMEDRIVER.require()?;
     GO.require()?;
@@ -160,6 +163,21 @@ fn full_tier(options: &Options) -> Result<()> {
             ])
         },
     )
+}
+
+/// Omits every third test file, and names those. The commit decides which third, so a run can be repeated.
+fn sample_files(paths: Vec<String>) -> Vec<String> {
+    let commit = output(command("git").args(["rev-parse", "HEAD"])).unwrap_or_default();
+    let omitted_third = commit.bytes().map(usize::from).sum::<usize>() % 3;
+    let mut sample = Vec::new();
+    for (index, path) in paths.into_iter().enumerate() {
+        if index % 3 != omitted_third || COMPATIBILITY_TESTS.iter().any(|prefix| path.starts_with(prefix)) {
+            sample.push(path);
+        } else {
+            eprintln!("  not in this commit's sample: {path}");
+        }
+    }
+    sample
 }
 
 /// Checks the size and the Lighthouse scores of the release builds, and that optimising them changed no result.

@@ -32,7 +32,7 @@ const fn compact_centre(role: Option<RoleKind>, is_kraft: bool) -> Point {
     }
 }
 
-/// The centre of a state in the full diagram, whose two columns leave room for a name on each side of an arrow.
+/// The centre of a state in the full diagram. Its two columns are far enough apart for the names of the arrows.
 const fn full_centre(role: Option<RoleKind>, is_kraft: bool) -> Point {
     let [left, right] = [100.0, 315.0];
     match (role, is_kraft) {

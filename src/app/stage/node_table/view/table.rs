@@ -108,7 +108,7 @@ pub struct TableSpec {
     pub roles: Option<Variable>,
     pub leading: Vec<(&'static str, Variable)>,
     pub trailing: Vec<(&'static str, Variable)>,
-    /// Whether variables may move out of view, to leave room for the log.
+    /// Whether the table may scroll sideways if the log and the variables do not all fit.
     pub may_scroll: bool,
     /// The variables that the text is about. They are the last to move out of view.
     pub discussed_keys: Vec<String>,

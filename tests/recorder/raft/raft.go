@@ -5,7 +5,6 @@ package raft
 import (
 	"math/rand"
 	"sync"
-	"time"
 
 	"standin/labrpc"
 )
@@ -53,13 +52,14 @@ type Reply struct {
 
 // Raft is one instance of a node.
 type Raft struct {
-	mu       sync.Mutex
-	peers    []*labrpc.ClientEnd
-	me       int
-	bug      Bug
-	disk     Disk
-	commit   int
-	deadline time.Time
+	mu     sync.Mutex
+	peers  []*labrpc.ClientEnd
+	me     int
+	bug    Bug
+	disk   Disk
+	commit int
+	// The election timer counts ticks, so a slow machine causes no more elections.
+	ticksLeft int
 	// These are nil unless the node leads.
 	next, match []int
 }
@@ -87,7 +87,7 @@ func (rf *Raft) last() int            { return rf.disk.Base + len(rf.disk.Log) -
 func (rf *Raft) termAt(index int) int { return rf.disk.Log[index-rf.disk.Base].Term }
 
 func (rf *Raft) resetTimer() {
-	rf.deadline = time.Now().Add(time.Duration(60+rand.Intn(90)) * time.Millisecond)
+	rf.ticksLeft = 6 + rand.Intn(9)
 }
 
 // observe follows a higher term, and reports whether term is current.
@@ -184,6 +184,7 @@ func (rf *Raft) ask(calls *sync.WaitGroup, peer int, method string, args interfa
 func (rf *Raft) Tick(calls *sync.WaitGroup, isTimedOut bool) {
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
+	rf.ticksLeft--
 	if rf.next != nil {
 		rf.disk.Log = append(rf.disk.Log, Entry{rf.disk.Term, "x"})
 		for peer := range rf.peers {
@@ -191,7 +192,7 @@ func (rf *Raft) Tick(calls *sync.WaitGroup, isTimedOut bool) {
 				rf.replicate(calls, peer)
 			}
 		}
-	} else if isTimedOut || time.Now().After(rf.deadline) {
+	} else if isTimedOut || rf.ticksLeft <= 0 {
 		rf.campaign(calls)
 	}
 }

@@ -99,6 +99,10 @@ func churn(t *testing.T, size int, isRemote bool) {
 			c.restart(faults.Intn(size))
 		}
 		time.Sleep(10 * time.Millisecond)
+		// On a busy machine, calls would otherwise start faster than they finish.
+		if tick%3 == 0 {
+			c.calls.Wait()
+		}
 		_, commit = c.nodes[0].State()
 	}
 }

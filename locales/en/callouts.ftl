@@ -1,7 +1,6 @@
 ### What a node says about its decision. A result and its reason have at most 20 words together.
 
 callout-quotation = { $node }: “{ $result } { $reason }”
-callout-speaker = { $node }: { $result }
 # Every reason that names a changed rule starts with this.
 callout-changed-rule = Under the changed rule,
 callout-ignores-rule = But the changed rule lets me ignore that.

@@ -1,7 +1,6 @@
 ### What a node says about its decision. A result and its reason have at most 20 words together.
 
 callout-quotation = { $node }：“{ $result }{ $reason }”
-callout-speaker = { $node }：{ $result }
 callout-changed-rule = 按修改后的规则，
 callout-ignores-rule = 不过规则改了，我不再受这条限制。
 

@@ -169,7 +169,7 @@ export const node = (page, id) => page.getByRole("button", { name: new RegExp(`^
  * @param {import("playwright-core").Page} page
  */
 export async function skipBeats(page) {
-  await page.getByRole("button", { name: /^(Skip to the|直接看)/ }).click();
+  await page.getByRole("button", { name: /^(Skip to the|跳过，直接看)/ }).click();
   // A lesson ignores input just after its controls change.
   await pass(page, 350);
 }

@@ -100,7 +100,7 @@ export async function showFigure(page, language, { name, lesson, chapter, play, 
   await page.locator(".lesson").waitFor();
   // A lesson ignores keys just after a change.
   await pass(page, 400);
-  const skip = page.getByRole("button", { name: /^(Skip to the (question|result)|直接看(问题|结果))$/ });
+  const skip = page.getByRole("button", { name: /^(Skip to the (question|result)|跳过，直接看(问题|结果))$/ });
   if (!result && await skip.isVisible()) {
     await skip.click();
     await pass(page, 400);

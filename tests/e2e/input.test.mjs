@@ -15,6 +15,32 @@ test("a double click answers once", async (t) => {
   assert.equal(await inspector(page).count(), 0);
 });
 
+for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 664 }]) {
+  test(`neither late clicks on Continue nor a held key answer a question: ${viewport.width}`, async (t) => {
+    for (const chapter of ["invent-raft&chapter=8", "log-repair&chapter=2"]) {
+      const page = await visit(t, `?lesson=${chapter}`, { viewport });
+      const { x, y, width, height } = await button(page, "Continue").boundingBox();
+      const assertOpen = async () => assert.ok(await page.locator(".choices button").first().isEnabled(), chapter);
+      assert.equal(await page.locator(".transport").isVisible(), false);
+      for (let click = 0; click < 4; click += 1) {
+        await page.mouse.click(x + width / 2, y + height / 2);
+        await pass(page, 600);
+      }
+      await assertOpen();
+      for (const key of ["PageDown", "ArrowRight", "Enter"]) {
+        await page.keyboard.press("PageUp");
+        await button(page, "Continue").focus();
+        for (let repeat = 0; repeat < 3; repeat += 1) {
+          await pass(page, 400);
+          await page.keyboard.down(key);
+        }
+        await page.keyboard.up(key);
+        await assertOpen();
+      }
+    }
+  });
+}
+
 test("three quick presses advance one chapter", async (t) => {
   const page = await visit(t, "?lesson=leader-dies");
   await page.locator(".lesson").waitFor();

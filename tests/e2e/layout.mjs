@@ -105,7 +105,8 @@ export function nodePlaces() {
 
 /**
  * Runs in the page. Finds links that pass through a third node, entries that are too low, and narration that is cut.
- * A callout must leave every node, ballot, arrow and label visible, and have at most three lines.
+ * A callout must leave every node, ballot, arrow and label visible, except an arrow that a lesson has faded. As a strip,
+ * it has at most three lines.
  * @param {{ entryHeights?: [rows: number, height: number][], wholeText?: boolean }} options The least height of an
  *   entry for each largest number of rows, and whether the narration must be readable without scrolling.
  */
@@ -129,11 +130,11 @@ function stageFaults({ entryHeights = [], wholeText = true }) {
   const bubble = document.querySelector(".callout rect")?.getBoundingClientRect();
   const isCovered = (path) => Array.from({ length: 41 }, (_, step) => path.getPointAtLength(path.getTotalLength() * step / 40).matrixTransform(path.getScreenCTM()))
     .some(({ x, y }) => x > bubble.left + 2 && x < bubble.right - 2 && y > bubble.top + 2 && y < bubble.bottom - 2);
-  const obstacles = ".node .body, :is(.term-tag, .vote, .nameplate, .message-label) rect, .message .trail, .heads .arrowhead";
+  const obstacles = ".node .body, :is(.term-tag, .vote, .nameplate, .message-label) rect, .message:not(.faded) .trail, .heads .arrowhead";
   const covered = bubble ? [...document.querySelectorAll(`.page > .stage :is(${obstacles})`)].filter(isCovered) : [];
   faults.push(...covered.map((path) => `covered: ${path.parentElement.textContent || path.closest("[aria-label]").ariaLabel}`));
   const block = document.querySelector(".callout.block");
-  const lines = block ? Math.floor(block.clientHeight / parseFloat(getComputedStyle(block).lineHeight)) : document.querySelectorAll(".callout text").length;
+  const lines = block ? Math.floor(block.clientHeight / parseFloat(getComputedStyle(block).lineHeight)) : 0;
   if (lines > 3 && wholeText) faults.push(`callout: ${lines} lines`);
   const [, least] = entryHeights.find(([rows]) => nodes.length <= rows) ?? [];
   const heights = [...document.querySelectorAll(".page > .dock .slot > .entry")].map((entry) => entry.getBoundingClientRect().height);
@@ -155,13 +156,16 @@ function crossedWords() {
   const picture = stage.getBoundingClientRect();
   const strokes = [...stage.querySelectorAll(".message .trail, .message-mark circle")].map((shape) => ({
     link: shape.closest("[data-link]").dataset.link,
+    isFaded: shape.closest(".faded") !== null,
     points: Array.from({ length: 61 }, (_, step) => shape.getPointAtLength(shape.getTotalLength() * step / 60).matrixTransform(shape.getScreenCTM())),
   }));
   const texts = stage.querySelectorAll(":is(.node-notes, .message-label, .mark-key, .callout, .client, .named-client, .altered) text");
   return [...texts].flatMap((text) => {
     const { left, right, top, bottom, height } = text.getBoundingClientRect();
     const [upper, lower] = [top + 0.22 * height, bottom - 0.22 * height];
-    const foreign = strokes.filter(({ link }) => link !== text.closest("[data-link]")?.dataset.link);
+    // A faded arrow passes behind labels and bubbles, which are opaque.
+    const isOpaque = text.closest(".message-label, .callout") !== null;
+    const foreign = strokes.filter(({ link, isFaded }) => link !== text.closest("[data-link]")?.dataset.link && !(isFaded && isOpaque));
     const crossing = foreign.filter(({ points }) => points.some(({ x, y }) => x > left && x < right && y > upper && y < lower));
     const isOutside = height > 0 && (left < picture.left - 1 || right > picture.right + 1 || upper < picture.top || lower > picture.bottom);
     return [...crossing.map(({ link }) => `under ${link}: ${text.textContent}`), ...(isOutside ? [`outside: ${text.textContent}`] : [])];

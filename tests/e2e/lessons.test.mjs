@@ -158,10 +158,11 @@ test("the history does not answer a question about the current commits", async (
   await done();
 });
 
-test("an answer moves no choice, and the primary button follows the text", async () => {
+test("an answer moves neither the choices nor the primary button", async () => {
   const it = await open(browser, `${server.address}?lesson=log-repair`);
   const { page } = it;
   const columns = () => page.locator(".choices button").evaluateAll((all) => all.map((it) => [it.offsetLeft, it.offsetWidth, it.offsetHeight]));
+  const first = await solid(page).boundingBox();
   await button(page, "Skip to the question").click();
   await button(page, "yes").waitFor();
   assert.equal(await page.locator(".lesson .do :focus").count(), 0);
@@ -172,8 +173,8 @@ test("an answer moves no choice, and the primary button follows the text", async
   assert.deepEqual(await columns(), before);
   assert.match(await page.locator(".feedback.incorrect .headline").textContent(), /You said “yes”/);
   assert.match(await page.locator(".choices .so").textContent(), /^no/);
-  const [choices, next] = [await page.locator(".choices").boundingBox(), await solid(page).boundingBox()];
-  assert.ok(next.y - choices.y - choices.height < 20);
+  const next = await solid(page).boundingBox();
+  assert.deepEqual([next.x, next.y], [first.x, first.y]);
   await it.done();
 });
 
@@ -326,7 +327,7 @@ test("a lesson shows the panel that it refers to, and the next lesson shows its 
 
   const last = await open(browser, `${server.address}?lesson=graceful-shutdown&chapter=3`, options);
   await last.page.locator(".executor .scheduled").getByText("shutdown timeout").waitFor();
-  for (const label of ["Run to the deadline", "Start the challenge", "Just show me"]) {
+  for (const label of ["Continue", "Run to the deadline", "Start the challenge", "Just show me"]) {
     await until(last.page, label, async () => await button(last.page, label).count() > 0);
     await button(last.page, label).click();
   }

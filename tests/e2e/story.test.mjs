@@ -48,7 +48,9 @@ const FIRST_USES = {
 /** The parts of the card and the picture that are not wholly in view. */
 const outOfView = (page) => page.locator(".lesson :is(.says, .headline, .request, .do > *, .button), .receipt, .callout, .node .body, .stored-value, .story-rules mark, .node-table tr").evaluateAll((all) => all.filter((it) => {
   const own = it.getBoundingClientRect();
-  const frames = [it.closest(".explanation"), it.closest(".words, .dock, .stage"), it.closest("main")].filter(Boolean).map((frame) => frame.getBoundingClientRect());
+  // A callout that is positioned on the page is not clipped by the text's column.
+  const region = it.matches(".callout.block") && getComputedStyle(it).position === "absolute" && !it.offsetParent?.matches(".words") ? null : it.closest(".words, .dock, .stage");
+  const frames = [it.closest(".explanation"), region, it.closest("main")].filter(Boolean).map((frame) => frame.getBoundingClientRect());
   return own.height > 0 && frames.some((frame) => own.bottom > frame.bottom + 1 || own.top < frame.top - 1 || own.right > frame.right + 1 || own.left < frame.left - 1);
 }).map((it) => it.textContent));
 

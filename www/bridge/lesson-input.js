@@ -53,6 +53,9 @@ export function guardLessonInput(root) {
     const isAimed = target !== lastKeyTarget && target instanceof Element && target.matches("a, button, input, textarea, [role=button]");
     const advances = key === "PageDown" || ((key === "Enter" || key === " ") && !isAimed);
     if (advances && performance.now() - changedAt < SETTLE_MS) drop(event);
+    // A held key pages through the sentences, and stops at the question.
+    const isAsking = root.querySelector(".lesson .question h1") !== null;
+    if (event.repeat && isAsking && (advances || (key === "ArrowRight" && root.querySelector(".with-lesson")))) drop(event);
     lastKeyTarget = target;
   }, true);
 }

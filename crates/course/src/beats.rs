@@ -4,6 +4,7 @@
 //! A lesson's script names the event that it expects. If something else happens with the current random seed, the
 //! method returns an error, and that seed is skipped.
 
+use crate::movements::Movement;
 use crate::nodes::{ANY_NODE, id};
 use crate::script::{Script, claim};
 use raftwerk::decision::{Decision, Outcome, leader_rejecting_change};
@@ -103,7 +104,9 @@ pub trait Marks {
     fn marking_client(&self, client: u8) -> Beat;
     /// Marks a task in the executor panel, on the nodes that this beat marks.
     fn marking_task(&self, task: TaskMark) -> Beat;
-    /// The same beat, at which playback pauses until the reader continues.
+    /// The same beat, whose sentence describes a [message](crate::movements) or another movement.
+    fn showing(&self, movement: impl Into<Movement>) -> Beat;
+    /// The same beat, at which *Play* pauses for longer.
     fn with_playback_pause(&self) -> Beat;
 }
 
@@ -122,6 +125,10 @@ impl Marks for Beat {
 
     fn marking_task(&self, task: TaskMark) -> Beat {
         Self { task: Some(task), ..self.marking_nodes(&self.nodes) }
+    }
+
+    fn showing(&self, movement: impl Into<Movement>) -> Beat {
+        Self { movement: Some(movement.into()), ..self.clone() }
     }
 
     fn with_playback_pause(&self) -> Beat {

@@ -8,6 +8,7 @@
 
 use crate::challenges::cases::{self, CASE_COUNT};
 use crate::chapter::Chapter;
+use crate::movements::claim_message;
 use crate::plain::uncompressed_link;
 use crate::plan::{LessonPlan, PlayedLesson, Topic};
 use crate::text::{self, LessonText};
@@ -107,7 +108,7 @@ fn chapter_screen_needs(chapter: &Chapter) -> String {
     }
 }
 
-/// Checks that the text has a sentence for each beat, and makes the run wait at each sentence that defines a term.
+/// Checks that the text has a sentence for each beat, and marks each sentence that defines a term.
 fn fit_to_text(chapters: &mut [Chapter], text: &LessonText) -> Result<(), String> {
     if chapters.len() != text.chapters.len() {
         return Err(format!("the script has {} chapters, and the text {}", chapters.len(), text.chapters.len()));
@@ -143,6 +144,19 @@ fn shared_chapter(index: usize, played: &[(u64, PlayedLesson)]) -> lesson::Chapt
     }
 }
 
+/// Checks that the variant has every message that a beat names. Skipping its seed instead would renumber the variants,
+/// to which links and stored progress refer.
+fn check_messages(variant: &Variant, chapters: &[Chapter]) -> Result<(), String> {
+    for (number, chapter) in (1..).zip(chapters) {
+        for beat in chapter.beats.opening.iter().chain(&chapter.beats.answer).filter(|beat| beat.message().is_some()) {
+            let session = variant.at(&chapter.shared, beat.position).ok_or("a chapter names a run that is missing")?;
+            claim_message(beat, &session)
+                .map_err(|error| format!("chapter {number}: with seed {}, this claim fails: {error}", variant.seed))?;
+        }
+    }
+    Ok(())
+}
+
 /// Plays and assembles one lesson.
 fn lesson_entry(
     name: String,
@@ -158,6 +172,9 @@ fn lesson_entry(
         places: played_lesson.chapters.iter().map(|chapter| (chapter.position, chapter.answer_position)).collect(),
     };
     let variants: Vec<Variant> = played_variants.iter().map(variant).collect();
+    for (variant, (_, played_lesson)) in variants.iter().zip(&played_variants) {
+        check_messages(variant, &played_lesson.chapters)?;
+    }
     let (_, PlayedLesson { chapters, .. }) = &played_variants[0];
     let thumbnail_chapter = chapters.iter().find(|chapter| chapter.is_thumbnail).unwrap_or(&chapters[0]);
     let thumbnail_session = variants[0]

@@ -12,6 +12,7 @@ pub mod demos;
 pub mod files;
 pub mod generate;
 mod lessons;
+mod movements;
 mod nodes;
 mod plain;
 mod plan;

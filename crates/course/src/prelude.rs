@@ -3,6 +3,7 @@
 pub use crate::beats::Marks;
 pub use crate::chapter::Chapter;
 pub use crate::conditions::*;
+pub use crate::movements::{Field, Message, Movement, every, one};
 pub use crate::nodes::{ANY_NODE, CLIENT, id};
 pub use crate::plan::{LessonPlan, PlayedLesson, Topic};
 pub use crate::script::{Claim, RUN_START, Script, Timeouts, claim, initial_state};

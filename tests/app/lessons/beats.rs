@@ -68,7 +68,7 @@ fn every_chapter_of_a_listed_lesson_plays_in_beats_unless_it_is_a_task() {
 }
 
 #[test]
-fn a_beat_that_introduces_a_term_waits_for_the_reader() {
+fn a_beat_that_introduces_a_term_gets_more_time() {
     let mut passages: Vec<(Vec<String>, Vec<Beat>)> = Vec::new();
     let split = |text: &str| text.lines().map(str::to_owned).collect();
     for unit in units("en") {

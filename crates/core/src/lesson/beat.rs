@@ -4,6 +4,7 @@
 //! and the picture highlights what it mentions. Such a pair of a sentence and an event is a [`Beat`]. A beat may
 //! also have two short sentences, so line breaks separate the beats in a text.
 
+use super::movement::{Movement, NamedMessage};
 use serde::{Deserialize, Serialize};
 
 /// The event that one sentence of a chapter describes, and what the picture highlights while that sentence is shown.
@@ -26,9 +27,19 @@ pub struct Beat {
     /// Whether the sentence is about what a node decided in the event. A callout at that node then gives the reason.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_decision: bool,
-    /// Whether the run waits here for the reader. It always does at the last beat.
+    /// Whether the sentence is a definition or a key moment. *Play* gives it more time, and an article's figure stops
+    /// at the first such decision.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub stops: bool,
+    /// Set if the sentence describes a movement, and so appears as that starts. Any other appears after the event.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub movement: Option<Movement>,
+}
+
+impl Beat {
+    pub const fn message(&self) -> Option<&NamedMessage> {
+        if let Some(Movement::Message(message)) = &self.movement { Some(message) } else { None }
+    }
 }
 
 /// The kind of executor task that a beat highlights.

@@ -21,7 +21,11 @@ mod course;
 #[doc(hidden)]
 pub mod goal;
 #[doc(hidden)]
+pub mod journey;
+#[doc(hidden)]
 pub mod majorities;
+#[doc(hidden)]
+pub mod movement;
 #[doc(hidden)]
 pub mod path;
 #[doc(hidden)]

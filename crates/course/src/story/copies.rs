@@ -11,6 +11,7 @@ use super::design::{
     EndingWith, FIRST_BID, ProtocolDesign, SHORT_WAIT, chapter, clip_after_attack, repair_chapter, watch_chapter,
 };
 use crate::challenges::spec::{ChallengeSpec, not};
+use crate::movements::{Message, Movement, every, one};
 use crate::steps::Step::{
     self, Crash, ForceTimeout, Heal, Partition, Restart, RestartWiped, RestoreBackup, SetClockRate, TakeBackup, WaitMs,
     Write,
@@ -65,7 +66,7 @@ pub fn one_server() -> Vec<Chapter> {
         &[SHORT_WAIT, Write(1, 1)],
         &[
             same_moment().marking(&[1]),
-            at(Saved(1)).marking_bidder(Bob).with_callout().key_moment(),
+            at(Saved(1)).marking_bidder(Bob).with_callout().key_moment().showing(one(Message::Bid)),
             same_moment(),
             same_moment(),
         ],
@@ -89,15 +90,20 @@ pub fn one_server() -> Vec<Chapter> {
     let archive_clip = design.clip(
         &[FIRST_BID, &[TakeBackup(1)]].concat(),
         &[SHORT_WAIT, Write(1, 2), SHORT_WAIT, Crash(1), SHORT_WAIT, RestoreBackup(1), ForceTimeout(1)],
-        &[same_moment(), at(Saved(2)).marking_bidder(Alice), at(Crashed(1)), at(Leads(1)).marking_bidder(Alice)],
+        &[
+            same_moment(),
+            at(Saved(2)).marking_bidder(Alice).showing(one(Message::Bid)),
+            at(Crashed(1)),
+            at(Leads(1)).marking_bidder(Alice),
+        ],
     );
     let live_copy_clip = async_copy_design(2).clip(
         FIRST_BID,
         &[SHORT_WAIT, Write(1, 2), SHORT_WAIT, Crash(1)],
         &[
             same_moment().marking(&[1]),
-            at(Stored(1, 2)).marking_bidder(Alice),
-            at(Stored(2, 2)).with_callout().key_moment(),
+            at(Stored(1, 2)).marking_bidder(Alice).showing(one(Message::Entries).from(1).to(2)),
+            at(Stored(2, 2)).with_callout().key_moment().showing(one(Message::Entries).from(1).to(2)),
             at(Crashed(1)).marking(&[2]),
         ],
     );
@@ -121,7 +127,7 @@ pub fn backup() -> Vec<Chapter> {
             same_moment().marking(&[1, 2]),
             same_moment(),
             at(Partitioned).defining_term(),
-            at(Stored(1, 2)),
+            at(Stored(1, 2)).showing(one(Message::Entries).from(1).to(2)),
         ],
     );
     let attack = design.attack_chapter(
@@ -135,22 +141,30 @@ pub fn backup() -> Vec<Chapter> {
             ..design.challenge_defaults()
         },
         &[same_moment()],
-        &[at(Partitioned), at(Saved(2)).marking_bidder(Alice).with_callout(), at(HasFlaw(Unavailable))],
+        &[
+            at(Partitioned),
+            at(Saved(2)).marking_bidder(Alice).with_callout().showing(one(Message::Entries).from(1).to(2)),
+            at(HasFlaw(Unavailable)),
+        ],
     );
     let bid_and_crash_after = |partition| [partition, SHORT_WAIT, Write(1, 2), SHORT_WAIT, Crash(1)];
     let frequent_resends_clip = design.configure(|raft| raft.heartbeat_ms = 20).clip(
         FIRST_BID,
         &bid_and_crash_after(SPLIT_SERVERS),
-        &[at(Saved(2)).marking_bidder(Alice), at(Sends(1)), at(HasFlaw(Unavailable)).marking_bidder(Alice)],
+        &[
+            at(Saved(2)).marking_bidder(Alice).showing(one(Message::Bid)),
+            at(Sends(1)).showing(one(Message::Entries).from(1).to(2)),
+            at(HasFlaw(Unavailable)).marking_bidder(Alice),
+        ],
     );
     let confirmation_clip = wait_for_all_design(2).clip(
         NO_BID,
         &[&[SHORT_WAIT, Write(1, 1), SHORT_WAIT][..], &bid_and_crash_after(SPLIT_SERVERS)].concat(),
         &[
-            at(Stored(2, 1)).marking(&[2]),
-            at(Saved(1)).with_callout(),
+            at(Stored(2, 1)).marking(&[2]).showing(one(Message::Acknowledgement).from(2).to(1)),
+            at(Saved(1)).with_callout().showing(one(Message::BidResponse)),
             at(Partitioned),
-            at(Stored(1, 2)).marking_bidder(Alice).with_callout().key_moment(),
+            at(Stored(1, 2)).marking_bidder(Alice).with_callout().key_moment().showing(one(Message::Bid)),
             at(Crashed(1)).marking_bidder(Alice),
         ],
     );
@@ -159,7 +173,7 @@ pub fn backup() -> Vec<Chapter> {
         &bid_and_crash_after(ISOLATE_FIRST),
         &[
             same_moment().marking(&[2, 3]),
-            at(Saved(2)).marking_bidder(Alice),
+            at(Saved(2)).marking_bidder(Alice).showing(one(Message::BidResponse)),
             at(HasFlaw(Unavailable)).marking_bidder(Alice),
         ],
     );
@@ -193,23 +207,31 @@ pub fn waiting_for_both() -> Vec<Chapter> {
         FIRST_BID,
         &[&[WaitMs(1_000)][..], &crash_each_in_turn, &[WaitMs(TAKEOVER_MS), Write(2, 3)]].concat(),
         &[
-            at(Sends(1)).defining_term(),
-            at(Receives(2)).marking(&[2]),
-            at(Saved(2)).marking_bidder(Alice).with_callout(),
-            at(Crashed(1)),
-            at(Leads(2)).with_callout().key_moment(),
+            at(Sends(1)).defining_term().showing(one(Message::Heartbeat).from(1).to(2)),
+            at(Receives(2)).marking(&[2]).showing(one(Message::Heartbeat).from(1).to(2)),
+            at(Saved(2)).marking_bidder(Alice).with_callout().showing(one(Message::Bid)),
+            at(Crashed(1)).showing(Movement::Events),
+            at(Leads(2)).with_callout().key_moment().showing(Movement::Events),
             at(Saved(3)).marking_bidder(Bob),
         ],
     );
     let only_primary_clip = async_copy_design(2).clip(
         FIRST_BID,
         &crash_each_in_turn,
-        &[at(Saved(2)).marking_bidder(Alice).with_callout(), at(Stored(2, 2)), at(HasFlaw(Stuck)).marking(&[2])],
+        &[
+            at(Saved(2)).marking_bidder(Alice).with_callout().showing(one(Message::Bid)),
+            at(Stored(2, 2)).showing(one(Message::Entries).from(1).to(2)),
+            at(HasFlaw(Stuck)).marking(&[2]),
+        ],
     );
     let three_servers_clip = wait_for_all_design(3).clip(
         FIRST_BID,
         &[Crash(2), SHORT_WAIT, Write(1, 2)],
-        &[same_moment(), at(Stored(3, 2)), at(Receives(1)).marking_bidder(Alice).with_callout()],
+        &[
+            same_moment(),
+            at(Stored(3, 2)).showing(one(Message::Entries).from(1).to(3)),
+            at(Receives(1)).marking_bidder(Alice).with_callout(),
+        ],
     );
     let retest = ChallengeSpec {
         allowed_tools: &[Tool::Write, Tool::Crash],
@@ -244,7 +266,12 @@ pub fn going_on_alone() -> Vec<Chapter> {
             ..design.challenge_defaults()
         },
         &[same_moment()],
-        &[at(Partitioned), at(Leads(2)).with_callout(), at(Saved(2)).marking_bidder(Alice), at(HasFlaw(Disagreement))],
+        &[
+            at(Partitioned),
+            at(Leads(2)).with_callout(),
+            at(Saved(2)).marking_bidder(Alice).showing(one(Message::Bid)),
+            at(HasFlaw(Disagreement)),
+        ],
     );
     // Two runs that the backup cannot tell apart, shortly before its timeout.
     let [crash_clip, partition_clip] = [Crash(1), SPLIT_SERVERS]
@@ -269,10 +296,10 @@ pub fn going_on_alone() -> Vec<Chapter> {
         &[
             at(Partitioned).marking(&[2, 3]).defining_term(),
             same_moment(),
-            at(TimesOut(2)).marking(&[2]).defining_term(),
-            at(Leads(2)).with_callout(),
-            at(Stored(1, 2)).marking_bidder(Alice).with_callout().key_moment(),
-            at(Saved(3)).marking_bidder(Bob).with_callout(),
+            at(TimesOut(2)).marking(&[2]).defining_term().showing(every(Message::VoteRequest).from(2)),
+            at(Leads(2)).with_callout().showing(one(Message::GrantedVote).from(3).to(2)),
+            at(Stored(1, 2)).marking_bidder(Alice).with_callout().key_moment().showing(every(Message::Entries).from(1)),
+            at(Saved(3)).marking_bidder(Bob).with_callout().showing(one(Message::Entries).from(2).to(3)),
         ],
     );
     let retest = ChallengeSpec {

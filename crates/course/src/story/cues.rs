@@ -3,6 +3,7 @@
 //! The author writes a [`Cue`] for each sentence: the event that it is about, and what the page marks meanwhile.
 //! [`resolve_cues`] finds those events in the run, and so turns each cue into a [`Beat`], which has a position.
 
+use crate::movements::{Movement, claim_message};
 use crate::nodes::id;
 use raftwerk::decision::{Decision, Outcome};
 use raftwerk::lesson::beat::Beat;
@@ -77,26 +78,31 @@ impl Cue {
         self
     }
 
+    /// The sentence describes a [message](crate::movements) or another movement.
+    pub fn showing(mut self, movement: impl Into<Movement>) -> Self {
+        self.beat.movement = Some(movement.into());
+        self
+    }
+
     /// Shows a callout that explains the node's decision.
     pub const fn with_callout(mut self) -> Self {
         self.beat.is_decision = true;
         self
     }
 
-    /// The decisive moment: playback pauses for the reader, and the article shows it as its figure.
+    /// The decisive moment: *Play* gives it more time, and the article shows it as its figure.
     pub const fn key_moment(mut self) -> Self {
         (self.beat.stops, self.is_figure) = (true, true);
         self
     }
 
-    /// The article shows this moment as its figure, but playback does not pause.
+    /// The article shows this moment as its figure, but *Play* gives it the usual time.
     pub const fn use_as_figure(mut self) -> Self {
         self.is_figure = true;
         self
     }
 
-    /// The sentence defines a technical word, such as “heartbeat”, so playback pauses for the reader. The tour only
-    /// allows more time.
+    /// The sentence defines a technical word, such as “heartbeat”, so *Play* gives it more time.
     pub const fn defining_term(mut self) -> Self {
         self.beat.stops = true;
         self
@@ -174,7 +180,9 @@ pub fn figure_index(cues: &[Cue]) -> usize {
 pub fn resolve_cues(session: &mut Session, cues: &[Cue]) -> Vec<Beat> {
     let beat = |Cue { event, beat, .. }: &Cue| {
         event.run_to(session);
-        Beat { position: session.position(), ..beat.clone() }
+        let beat = Beat { position: session.position(), ..beat.clone() };
+        claim_message(&beat, session).unwrap_or_else(|error| panic!("{event:?}: this claim fails: {error}"));
+        beat
     };
     cues.iter().map(beat).collect()
 }

@@ -8,12 +8,13 @@
 //! 2)` waits until that bid is in the node's log, and `Saved(2)` until it is committed.
 
 use super::copies::ISOLATE_FIRST;
-use super::cues::Event::{Crashed, Decides, HasFlaw, Healed, Leads, Restarted, Saved, Stored, TimesOut};
+use super::cues::Event::{Crashed, Decides, HasFlaw, Leads, Restarted, Saved, Sends, Stored, TimesOut};
 use super::cues::{at, same_moment};
 use super::design::{
     EndingWith, FIRST_BID, ProtocolDesign, SHORT_WAIT, clip_after_attack, repair_chapter, watch_chapter,
 };
 use crate::challenges::spec::ChallengeSpec;
+use crate::movements::{Field, Message, Movement, every, one};
 use crate::nodes::ANY_NODE;
 use crate::steps::Step::{self, Crash, ForceTimeout, Heal, Partition, Restart, WaitMs, Write};
 use raftwerk::decision::Outcome::{GrantVote, RejectVote, StepDown};
@@ -55,7 +56,7 @@ pub fn free_voting() -> Vec<Chapter> {
         &[
             same_moment().defining_term(),
             same_moment().defining_term(),
-            at(TimesOut(1)).marking(&[1]),
+            at(TimesOut(1)).marking(&[1]).showing(every(Message::VoteRequest).from(1)),
             at(Leads(1)).with_callout(),
         ],
     );
@@ -67,16 +68,19 @@ pub fn free_voting() -> Vec<Chapter> {
         &[
             at(TimesOut(2)).marking(&[1, 2]),
             // The candidates' votes for each other arrive before node 3's, so they decide both elections.
-            at(Decides(2, GrantVote, RuleName::OneVote)),
-            at(Decides(1, GrantVote, RuleName::OneVote)),
+            at(Decides(2, GrantVote, RuleName::OneVote)).showing(one(Message::GrantedVote).from(2).to(1)),
+            at(Decides(1, GrantVote, RuleName::OneVote)).showing(one(Message::GrantedVote).from(1).to(2)),
             at(HasFlaw(TwoLeaders)),
         ],
     );
     let bidding_steps = [Write(2, 1), SHORT_WAIT, Write(1, 2)];
     // The clip stops before Alice's bid is answered. Node 3 already has Bob's bid at that index, and would confirm hers
     // without storing it.
-    let cues =
-        [at(Saved(1)).marking_bidder(Bob), at(Stored(1, 2)).marking_bidder(Alice), same_moment().marking(&[1, 2])];
+    let cues = [
+        at(Saved(1)).marking_bidder(Bob).showing(one(Message::BidResponse)),
+        at(Stored(1, 2)).marking_bidder(Alice).showing(one(Message::Bid)),
+        same_moment().marking(&[1, 2]),
+    ];
     let split_brain_clip = design.clip(TWO_CANDIDATES, &bidding_steps, &cues);
     // The three repairs: require all three votes (and still two copies), vote once per term, or vote only once ever.
     let unanimous_vote_clip = design.with_quorums(3, 2).clip(
@@ -91,16 +95,21 @@ pub fn free_voting() -> Vec<Chapter> {
         &winner_crash_steps,
         &[
             same_moment().defining_term(),
-            at(TimesOut(2)).marking(&[1, 2]),
-            at(Decides(3, RejectVote, RuleName::OneVote)).key_moment(),
-            at(Saved(1)).marking_bidder(Bob),
-            at(Leads(2)).with_callout(),
+            at(TimesOut(2)).marking(&[1, 2]).showing(every(Message::VoteRequest).with(Field::Term)),
+            at(Decides(3, RejectVote, RuleName::OneVote)).key_moment().showing(one(Message::RefusedVote).from(3).to(2)),
+            at(Saved(1)).marking_bidder(Bob).showing(one(Message::Bid)),
+            at(Leads(2)).with_callout().showing(Movement::Events),
         ],
     );
     let one_vote_forever = design.with_rule(Rule::OneVote).with_variant(Variant::KeepVoteAcrossTerms).clip(
         &[],
         &[TWO_CANDIDATES, &[Crash(1), SHORT_WAIT, ForceTimeout(2), SHORT_WAIT, ForceTimeout(2)]].concat(),
-        &[at(Leads(1)), at(Crashed(1)), at(Decides(3, RejectVote, RuleName::OneVote)), at(HasFlaw(NoWinner))],
+        &[
+            at(Leads(1)),
+            at(Crashed(1)),
+            at(Decides(3, RejectVote, RuleName::OneVote)).showing(one(Message::RefusedVote).from(3).to(2)),
+            at(HasFlaw(NoWinner)).showing(one(Message::RefusedVote).from(3).to(2)),
+        ],
     );
     let retest = ChallengeSpec {
         goal: vec![Check::Refusal("one-vote".into())],
@@ -116,16 +125,22 @@ pub fn free_voting() -> Vec<Chapter> {
         &[ForceTimeout(1), WaitMs(250), Crash(3), SHORT_WAIT, ISOLATE_FIRST, Restart(3), SHORT_WAIT, ForceTimeout(2)],
         &[
             same_moment(),
-            at(Decides(3, GrantVote, RuleName::UpToDate)),
-            at(Restarted(3)).marking(&[3]),
-            at(Decides(3, GrantVote, RuleName::UpToDate)),
+            at(Decides(3, GrantVote, RuleName::UpToDate))
+                .showing(one(Message::GrantedVote).from(3).to(1).with(Field::Term)),
+            at(Restarted(3)).marking(&[3]).showing(Movement::Events),
+            at(Decides(3, GrantVote, RuleName::UpToDate))
+                .showing(one(Message::GrantedVote).from(3).to(2).with(Field::Term)),
             at(HasFlaw(TwoLeaders)),
         ],
     );
     let old_leader_clip = design_with_terms(3).clip(
         &[ForceTimeout(1), WaitMs(400), ISOLATE_FIRST, ForceTimeout(2), WaitMs(300)],
         &[Heal],
-        &[same_moment().marking(&[1]), at(Healed), at(Decides(1, StepDown, RuleName::HigherTerm))],
+        &[
+            same_moment().marking(&[1]),
+            at(Sends(1)).showing(every(Message::Heartbeat).from(1).with(Field::Term)),
+            at(Decides(1, StepDown, RuleName::HigherTerm)).showing(one(Message::Rejection).to(1).with(Field::Term)),
+        ],
     );
     let forgotten_vote = watch_chapter("stored-vote", forgotten_vote.ending_with(TwoLeaders));
     vec![
@@ -157,8 +172,8 @@ pub fn equal_timeouts() -> Vec<Chapter> {
         &[
             at(Crashed(1)),
             at(TimesOut(3)).marking(&[2, 3]),
-            at(Decides(3, RejectVote, RuleName::OneVote)),
-            at(HasFlaw(NoWinner)).with_callout(),
+            at(Decides(3, RejectVote, RuleName::OneVote)).showing(every(Message::RefusedVote)),
+            at(HasFlaw(NoWinner)).with_callout().showing(Movement::Events),
         ],
     );
     let random_timeout_design = design.with_random_timeouts();
@@ -169,13 +184,17 @@ pub fn equal_timeouts() -> Vec<Chapter> {
             same_moment(),
             at(Crashed(1)).marking(&[2, 3]),
             at(TimesOut(2)).with_callout().key_moment(),
-            at(Decides(3, GrantVote, RuleName::UpToDate)),
+            at(Decides(3, GrantVote, RuleName::UpToDate)).showing(one(Message::VoteRequest).from(2).to(3)),
             at(Saved(2)).marking_bidder(Alice),
         ],
     );
     let split_vote_clip = |design: ProtocolDesign| {
         design
-            .clip(FIRST_BID, &[Crash(1)], &[at(Crashed(1)), at(HasFlaw(NoWinner)).with_callout()])
+            .clip(
+                FIRST_BID,
+                &[Crash(1)],
+                &[at(Crashed(1)), at(HasFlaw(NoWinner)).with_callout().showing(Movement::Events)],
+            )
             .ending_with(NoWinner)
     };
     let goal = vec![Check::Down(1), Check::Is(Condition::Leaders(1))];

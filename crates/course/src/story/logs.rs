@@ -17,6 +17,7 @@ use super::design::{
 use super::elections::design_with_terms;
 use crate::challenges::cases::concat_steps;
 use crate::challenges::spec::{ChallengeSpec, leader, not};
+use crate::movements::{Field, Message, every, one};
 use crate::steps::Step::{self, Crash, DropMessage, Duplicate, ForceTimeout, Heal, Restart, WaitMs, Write};
 use raftwerk::decision::Outcome::{
     Append, Backtrack, Commit, GrantVote, LearnCommit, RefuseCommit, RejectRequest, RejectVote,
@@ -110,9 +111,9 @@ pub fn anyone_may_win() -> Vec<Chapter> {
             same_moment().defining_term(),
             same_moment().marking_entry(&[1, 2, 3], 1).defining_term(),
             same_moment().marking_entry(&[1, 2, 3], 1),
-            at(Stored(1, 2)).marking_entry(&[1], 2),
-            at(Decides(1, Commit, RuleName::OwnTerm)).key_moment(),
-            at(Decides(2, LearnCommit, RuleName::FollowerCommit)),
+            at(Stored(1, 2)).marking_entry(&[1], 2).showing(one(Message::Bid)),
+            at(Decides(1, Commit, RuleName::OwnTerm)).key_moment().showing(one(Message::BidResponse)),
+            at(Decides(2, LearnCommit, RuleName::FollowerCommit)).showing(one(Message::Heartbeat).from(1).to(2)),
         ],
     );
     let solution = &[Crash(1), Restart(3), ForceTimeout(3)];
@@ -121,7 +122,11 @@ pub fn anyone_may_win() -> Vec<Chapter> {
         Erased,
         electing_node_3(&design, node_3_one_entry_behind(), solution),
         &[same_moment(), same_moment().marking_entry(&[3], 2)],
-        &[at(Restarted(3)), at(Decides(2, GrantVote, RuleName::UpToDate)), at(HasFlaw(Erased)).marking_entry(&[3], 2)],
+        &[
+            at(Restarted(3)),
+            at(Decides(2, GrantVote, RuleName::UpToDate)).showing(one(Message::GrantedVote).from(2).to(3)),
+            at(HasFlaw(Erased)).marking_entry(&[3], 2),
+        ],
     );
     // The three repairs: compare the logs by length, by last term and then length, or by last term alone.
     let by_length = with_log_comparison.with_variant(Variant::LongestLogWins).clip(
@@ -130,7 +135,7 @@ pub fn anyone_may_win() -> Vec<Chapter> {
         &[
             same_moment(),
             same_moment().marking(&[1]),
-            at(Decides(3, GrantVote, RuleName::UpToDate)),
+            at(Decides(3, GrantVote, RuleName::UpToDate)).showing(one(Message::GrantedVote).from(3).to(1)),
             at(HasFlaw(Erased)).marking_entry(&[1, 3], 2),
         ],
     );
@@ -139,15 +144,21 @@ pub fn anyone_may_win() -> Vec<Chapter> {
         concat_steps(&[STALE_CANDIDATE, &[ForceTimeout(2)]]),
         &[
             same_moment().defining_term(),
-            at(TimesOut(3)).marking(&[3]),
-            at(Decides(2, RejectVote, RuleName::UpToDate)).key_moment(),
+            at(TimesOut(3)).marking(&[3]).showing(every(Message::VoteRequest).from(3)),
+            at(Decides(2, RejectVote, RuleName::UpToDate))
+                .key_moment()
+                .showing(one(Message::RefusedVote).from(2).to(3)),
             at(Leads(2)).marking_entry(&[2], 2).marking_bidder(Alice),
         ],
     );
     let by_term = with_log_comparison.with_variant(Variant::LastTermOnly).clip(
         node_3_one_entry_behind(),
         STALE_CANDIDATE,
-        &[same_moment(), at(Decides(2, GrantVote, RuleName::UpToDate)), at(HasFlaw(Erased)).marking_entry(&[3], 2)],
+        &[
+            same_moment(),
+            at(Decides(2, GrantVote, RuleName::UpToDate)).showing(one(Message::GrantedVote).from(2).to(3)),
+            at(HasFlaw(Erased)).marking_entry(&[3], 2),
+        ],
     );
     let goal = vec![Check::Refusal("up-to-date".into())];
     let retest = ChallengeSpec {
@@ -156,8 +167,8 @@ pub fn anyone_may_win() -> Vec<Chapter> {
         ..electing_node_3(&with_log_comparison, node_3_one_entry_behind(), solution)
     };
     let opening_cues = [
-        at(Stored(3, 3)).marking_entry(&[2, 3], 2).marking_bidder(Bob),
-        at(Stored(2, 3)).marking_entry(&[2], 2).marking_bidder(Alice),
+        at(Stored(3, 3)).marking_entry(&[2, 3], 2).marking_bidder(Bob).showing(one(Message::Bid)),
+        at(Stored(2, 3)).marking_entry(&[2], 2).marking_bidder(Alice).showing(one(Message::Entries).from(3).to(2)),
         same_moment().marking(&[2]),
         same_moment(),
     ];
@@ -176,8 +187,8 @@ pub fn anyone_may_win() -> Vec<Chapter> {
         &[
             same_moment().marking(&[1]),
             same_moment().marking_entry(&[2, 3], 2).marking_bidder(Bob),
-            at(TimesOut(1)),
-            at(Decides(3, RejectVote, RuleName::UpToDate)),
+            at(TimesOut(1)).showing(every(Message::VoteRequest).from(1)),
+            at(Decides(3, RejectVote, RuleName::UpToDate)).showing(one(Message::RefusedVote).from(3).to(1)),
         ],
     );
     vec![watch_chapter("log", log_clip), attack, repair, watch_chapter("long-log", term_beats_length)]
@@ -203,27 +214,47 @@ pub fn blind_appends() -> Vec<Chapter> {
         Disagreement,
         challenge_for(&design),
         &[same_moment().marking_entry(&[3], 2), same_moment()],
-        &[at(Restarted(3)), at(Stored(2, 3)).marking_entry(&[2], 3), disagreement().with_callout()],
+        &[
+            at(Restarted(3)),
+            at(Stored(2, 3)).marking_entry(&[2], 3).showing(one(Message::Bid)),
+            disagreement().with_callout(),
+        ],
     );
     // The three repairs: send each entry twice, commit only on all three nodes, or check the previous entry.
     let sent_twice = design.clip(
         node_2_newly_elected(),
         &[Restart(3), SHORT_WAIT, Write(2, 3), WaitMs(1), Duplicate(2, 3)],
-        &[at(Stored(2, 3)).marking_bidder(Bob), misplaced_entry(), at(Receives(3)).marking_entry(&[2, 3], 2)],
+        &[
+            at(Stored(2, 3)).marking_bidder(Bob).showing(one(Message::Entries).from(2).to(3)),
+            misplaced_entry().showing(one(Message::Entries).from(2).to(3)),
+            at(Receives(3)).marking_entry(&[2, 3], 2),
+        ],
     );
     let unanimous_commit = design.with_quorums(2, 3).clip(
         node_2_newly_elected(),
         MISSED_ENTRY,
-        &[at(Stored(2, 3)).marking_bidder(Bob), misplaced_entry(), disagreement()],
+        &[
+            at(Stored(2, 3)).marking_bidder(Bob).showing(every(Message::Entries).from(2)),
+            misplaced_entry().showing(one(Message::Acknowledgement).from(3).to(2)),
+            disagreement(),
+        ],
     );
     let checked_append = with_consistency_check.clip(
         node_2_newly_elected(),
         MISSED_ENTRY,
         &[
-            at(Stored(2, 3)).marking_entry(&[2], 2),
-            at(Decides(3, RejectRequest, RuleName::Consistency)).key_moment(),
-            at(Decides(2, Backtrack, RuleName::NextIndex)),
-            at(Stored(3, 2)).marking_entry(&[1, 2, 3], 2).marking_bidder(Alice),
+            at(Stored(2, 3))
+                .marking_entry(&[2], 2)
+                .showing(one(Message::Entries).from(2).to(3).with(Field::PreviousEntry)),
+            at(Decides(3, RejectRequest, RuleName::Consistency))
+                .key_moment()
+                .showing(one(Message::Rejection).from(3).to(2)),
+            at(Decides(2, Backtrack, RuleName::NextIndex))
+                .showing(one(Message::Entries).from(2).to(3).with(Field::PreviousEntry)),
+            at(Stored(3, 2))
+                .marking_entry(&[1, 2, 3], 2)
+                .marking_bidder(Alice)
+                .showing(one(Message::Entries).from(2).to(3)),
             same_moment(),
         ],
     );
@@ -253,7 +284,7 @@ pub fn counting_copies() -> Vec<Chapter> {
             same_moment(),
             same_moment().marking_entry(&[1], 2).marking_bidder(Alice),
             same_moment().marking_entry(&[3], 2).marking_bidder(Bob),
-            at(Stored(2, 2)).marking_entry(&[1, 2], 2),
+            at(Stored(2, 2)).marking_entry(&[1, 2], 2).showing(one(Message::Entries).from(1).to(2)),
             at(Decides(1, Commit, RuleName::OwnTerm)),
         ],
     );
@@ -265,8 +296,8 @@ pub fn counting_copies() -> Vec<Chapter> {
         &[same_moment().marking_entry(&[1, 2, 3], 2), same_moment()],
         &[
             at(Restarted(3)),
-            at(Decides(2, RejectVote, RuleName::OneVote)),
-            at(Decides(2, GrantVote, RuleName::UpToDate)),
+            at(Decides(2, RejectVote, RuleName::OneVote)).showing(one(Message::RefusedVote).from(2).to(3)),
+            at(Decides(2, GrantVote, RuleName::UpToDate)).showing(one(Message::GrantedVote).from(2).to(3)),
             at(HasFlaw(Erased)).marking_entry(&[2, 3], 2),
         ],
     );
@@ -278,22 +309,33 @@ pub fn counting_copies() -> Vec<Chapter> {
         &[REELECTION, new_bid_steps, node_3_campaigns_twice()].concat(),
         &[
             same_moment(),
-            at(Decides(1, RefuseCommit, RuleName::OwnTerm)).marking_bidder(Alice).key_moment(),
-            at(Decides(1, Commit, RuleName::OwnTerm)),
+            at(Decides(1, RefuseCommit, RuleName::OwnTerm))
+                .marking_bidder(Alice)
+                .key_moment()
+                .showing(one(Message::Entries).from(1).to(2)),
+            at(Decides(1, Commit, RuleName::OwnTerm)).showing(one(Message::Bid)),
             at(Restarted(3)),
-            at(Decides(2, RejectVote, RuleName::OneVote)),
-            at(Decides(2, RejectVote, RuleName::UpToDate)),
+            at(Decides(2, RejectVote, RuleName::OneVote)).showing(one(Message::RefusedVote).from(2).to(3)),
+            at(Decides(2, RejectVote, RuleName::UpToDate)).showing(one(Message::RefusedVote).from(2).to(3)),
         ],
     );
     let by_length = design.with_variant(Variant::LongestLogWins).clip(
         old_entry_on_majority(),
         node_3_campaigns_twice(),
-        &[same_moment(), at(Decides(2, GrantVote, RuleName::UpToDate)), at(HasFlaw(Erased)).marking_entry(&[2, 3], 2)],
+        &[
+            same_moment(),
+            at(Decides(2, GrantVote, RuleName::UpToDate)).showing(one(Message::GrantedVote).from(2).to(3)),
+            at(HasFlaw(Erased)).marking_entry(&[2, 3], 2),
+        ],
     );
     let unanimous_commit = design.with_quorums(2, 3).clip(
         old_entry_on_majority(),
         new_bid_steps,
-        &[same_moment().marking_bidder(Alice), at(Stored(2, 5)).marking_bidder(Bob), at(Receives(1)).with_callout()],
+        &[
+            same_moment().marking_bidder(Alice),
+            at(Stored(2, 5)).marking_bidder(Bob).showing(one(Message::Bid)),
+            at(Receives(1)).with_callout(),
+        ],
     );
     let retest = ChallengeSpec {
         goal: vec![leader(3), not(CAUGHT_UP)],

@@ -16,6 +16,7 @@ use super::logs::{
     old_entry_on_majority, with_logs,
 };
 use crate::challenges::spec::ChallengeSpec;
+use crate::movements::{Message, every, one};
 use crate::steps::Step::{Crash, Heal, WaitMs, Write};
 use raftwerk::decision::Outcome::{RejectRequest, RejectVote};
 use raftwerk::lesson::challenge::{Check, Tool};
@@ -28,7 +29,7 @@ pub fn raft() -> Vec<Chapter> {
     let manually_elected_raft =
         with_logs(&[Rule::CompareLogs, Rule::CheckPrev, Rule::CountOwnTerm]).with_vocabulary(Vocabulary::Rpcs);
     let raft = manually_elected_raft.with_random_timeouts();
-    let uncommitted_bid_cue = || at(Stored(1, 2)).marking_bidder(Alice).with_callout();
+    let uncommitted_bid_cue = || at(Stored(1, 2)).marking_bidder(Alice).with_callout().showing(one(Message::Bid));
     let rematch_clips = vec![
         // Parts 1 to 4: the leader crashes; it crashes before its copy arrives; a follower crashes; the network splits.
         // A new leader is elected within 1.9 s.
@@ -45,19 +46,29 @@ pub fn raft() -> Vec<Chapter> {
             &[uncommitted_bid_cue(), at(Saved(3)).marking_bidder(Bob).with_callout(), at(Stored(1, 3)).with_callout()],
         ),
         // Part 5: two candidates. Then parts 7 to 9: a stale candidate, a missed entry, and Figure 8.
-        raft.clip(&[], TWO_CANDIDATES, &[at(TimesOut(2)), at(Decides(3, RejectVote, RuleName::OneVote))]),
+        raft.clip(
+            &[],
+            TWO_CANDIDATES,
+            &[
+                at(TimesOut(2)),
+                at(Decides(3, RejectVote, RuleName::OneVote)).showing(one(Message::RefusedVote).from(3).to(2)),
+            ],
+        ),
         manually_elected_raft.clip(
             node_3_one_entry_behind(),
             STALE_CANDIDATE,
-            &[at(TimesOut(3)), at(Decides(2, RejectVote, RuleName::UpToDate))],
+            &[
+                at(TimesOut(3)).showing(every(Message::VoteRequest).from(3)),
+                at(Decides(2, RejectVote, RuleName::UpToDate)).showing(one(Message::RefusedVote).from(2).to(3)),
+            ],
         ),
         manually_elected_raft.clip(
             node_2_newly_elected(),
             MISSED_ENTRY,
             &[
                 at(Restarted(3)),
-                at(Decides(3, RejectRequest, RuleName::Consistency)),
-                at(Stored(3, 2)).marking_entry(&[3], 2),
+                at(Decides(3, RejectRequest, RuleName::Consistency)).showing(one(Message::Rejection).from(3).to(2)),
+                at(Stored(3, 2)).marking_entry(&[3], 2).showing(one(Message::Entries).from(2).to(3)),
             ],
         ),
         manually_elected_raft.clip(
@@ -92,7 +103,10 @@ pub fn raft() -> Vec<Chapter> {
     vec![
         chapter(
             "rematch",
-            healthy_cluster_clip(&[same_moment().defining_term(), same_moment()]),
+            healthy_cluster_clip(&[
+                same_moment().defining_term(),
+                same_moment().showing(every(Message::Heartbeat).from(1)),
+            ]),
             Activity::Rematch(rematch_clips),
         ),
         chapter("free-attack", free_attack_opening, Activity::Explore(free_attack)),

@@ -13,6 +13,7 @@ use super::cues::Event::{
 use super::cues::{Cue, at, same_moment};
 use super::design::{ProtocolDesign, watch_chapter};
 use super::logs::with_logs;
+use crate::movements::{Field, Message, Movement, every, one};
 use crate::script::{Claim, Script, claim};
 use crate::steps::Step::{self, Crash, DropMessage, ForceTimeout, Heal, Partition, Restart, WaitMs, Write};
 use raftwerk::decision::Outcome::RejectVote;
@@ -29,8 +30,11 @@ const ONE_MESSAGE: Step = WaitMs(60);
 const HALFWAY: Step = WaitMs(25);
 
 fn single_server() -> Chapter {
-    let cues =
-        [same_moment().marking(&[1]), at(Saved(1)).marking_bidder(Bob), at(Crashed(1)).marking(&[1]).key_moment()];
+    let cues = [
+        same_moment().marking(&[1]),
+        at(Saved(1)).marking_bidder(Bob).showing(one(Message::Bid)),
+        at(Crashed(1)).marking(&[1]).key_moment(),
+    ];
     let steps = [ONE_MESSAGE, Write(1, 1), ONE_MESSAGE, Crash(1)];
     let design = ProtocolDesign::naive(1, Vocabulary::Server);
     watch_chapter("problem", design.clip(&[ForceTimeout(1), WaitMs(1)], &steps, &cues))
@@ -89,41 +93,44 @@ pub fn parts() -> Vec<Vec<Chapter>> {
         watch_chapter(id, clip)
     };
     let all_nodes = &[1, 2, 3];
-    let roles = [same_moment().marking(all_nodes).defining_term(), same_moment().marking(all_nodes).defining_term()];
+    let roles = [
+        same_moment().marking(all_nodes).defining_term(),
+        same_moment().marking(all_nodes).defining_term().showing(Movement::Countdown),
+    ];
     let election = [
-        at(TimesOut(1)).marking(&[1]),
+        at(TimesOut(1)).marking(&[1]).defining_term().showing(every(Message::VoteRequest).from(1)),
         same_moment().marking(&[1]).defining_term(),
-        at(Receives(3)).marking(&[2, 3]),
+        at(Receives(3)).marking(&[2, 3]).showing(every(Message::GrantedVote).to(1)),
         at(Leads(1)).marking(&[1]).defining_term().use_as_figure(),
-        at(Sends(1)).marking(&[2, 3]).defining_term(),
+        at(Sends(1)).marking(&[2, 3]).defining_term().showing(every(Message::Heartbeat).from(1)),
     ];
     let write = [
-        at(Stored(1, 1)).marking_entry(&[1], 1).defining_term(),
-        at(Dropped).marking(&[2]),
-        at(Stored(3, 1)).marking_entry(&[3], 1),
-        at(Saved(1)).marking_entry(&[1, 3], 1).marking_bidder(Bob).defining_term(),
+        at(Stored(1, 1)).marking_entry(&[1], 1).defining_term().showing(one(Message::Bid)),
+        at(Dropped).marking(&[2]).showing(every(Message::Entries).from(1)),
+        at(Stored(3, 1)).marking_entry(&[3], 1).showing(one(Message::Acknowledgement).from(3).to(1)),
+        at(Saved(1)).marking_entry(&[1, 3], 1).marking_bidder(Bob).defining_term().showing(one(Message::BidResponse)),
     ];
     let crash = [
         at(Crashed(1)).marking_entry(&[3], 1),
         at(TimesOut(2)).marking(&[2]),
-        at(Decides(3, RejectVote, RuleName::UpToDate)).key_moment(),
+        at(Decides(3, RejectVote, RuleName::UpToDate)).key_moment().showing(one(Message::RefusedVote).from(3).to(2)),
         at(Receives(2)).marking_entry(&[1, 3], 1).defining_term(),
         at(TimesOut(3)).marking(&[3]),
-        at(Leads(3)).marking(&[3]),
-        at(Stored(2, 1)).marking_entry(&[2], 1),
+        at(Leads(3)).marking(&[3]).showing(one(Message::GrantedVote).from(2).to(3)),
+        at(Stored(2, 1)).marking_entry(&[2], 1).showing(one(Message::Entries).from(3).to(2)),
         at(Restarted(1)).marking(&[1]),
     ];
     let partition = [
         at(Partitioned).marking(&[3]).defining_term(),
-        at(Stored(3, 2)).marking_bidder(Alice),
-        at(TimesOut(2)).marking(&[2]),
+        at(Stored(3, 2)).marking_bidder(Alice).showing(one(Message::Bid)),
+        at(TimesOut(2)).marking(&[2]).showing(every(Message::VoteRequest).from(2)),
         at(Leads(2)).marking(&[2, 3]),
-        at(Stored(2, 3)).marking_bidder(Bob),
-        at(Saved(3)).marking_entry(&[1, 2], 2),
+        at(Stored(2, 3)).marking_bidder(Bob).showing(one(Message::Bid)),
+        at(Saved(3)).marking_entry(&[1, 2], 2).showing(one(Message::Entries).from(2).to(1)),
     ];
     let repair = [
         at(Healed),
-        at(Receives(3)).marking(&[3]),
+        at(Receives(3)).marking(&[3]).showing(every(Message::Rejection).to(3).with(Field::Term)),
         at(Settled).marking_entry(&[2, 3], 2),
         at(Stored(3, 3)).marking_entry(&[3], 2).key_moment(),
         at(Settled).marking_bidder(Bob),

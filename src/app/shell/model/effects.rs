@@ -77,6 +77,7 @@ impl Page {
             Effect::StartFollowUp => self.control().start_follow_up(),
             Effect::Bid(bidder, node) => self.control().place_bid(bidder, node, environment),
             Effect::RestartElection => self.edit_election(restart, environment),
+            Effect::PlayBeats => self.control().play_beats(),
             Effect::SkipBeats => self.control().seek_to_chapter(),
             Effect::BackToQuestion => self.control().return_to_question(),
             Effect::ToggleProse => self.look.hides_prose ^= true,

@@ -111,6 +111,10 @@ fn handle_host_request(
             open_for_host(page, run, environment)
         }
         ("state", Value::Null) => Ok(()),
+        ("play", Value::Null) if page.context().is_reading() => {
+            page.handle(Effect::PlayBeats.into(), /* narration_word_count */ 0, environment);
+            Ok(())
+        }
         ("play" | "pause", Value::Null) => {
             if is_playing(page) != (request_name == "play") {
                 let narration_words = 0;

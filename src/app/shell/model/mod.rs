@@ -10,6 +10,7 @@ pub mod embed;
 pub mod front;
 pub mod lessons;
 pub mod message;
+pub mod narrated;
 pub mod navigation;
 pub mod opening;
 pub mod page;

@@ -5,6 +5,7 @@
 //! In [`Page`], `time` is the playback state, `look` the state of the view, `school` the lesson player, and `beside`
 //! the run that is being compared.
 
+use super::narrated::project_narrated_messages;
 use super::page::Page;
 use super::source::choice::current_source;
 use super::source::interface::{Side, Source};
@@ -36,6 +37,7 @@ impl Page {
         self.viewpoint = std::mem::take(&mut self.viewpoint).updated(self.context());
         let [main_scene, compared_scene] = [Side::Main, Side::Compared].map(|side| self.source().scene(side));
         self.scene = main_scene;
+        project_narrated_messages(self);
         let (callout, has_callouts) = (self.source().callout(), self.source().pauses_at_decisions());
         (self.callout, self.time.callout_pauses.is_enabled) = (callout, has_callouts);
         let groups_repeats = self.source().controls().groups_repeats;

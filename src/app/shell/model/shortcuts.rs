@@ -57,6 +57,12 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
         Key::Playback(TimeMsg::PlayPause) if screen.is_none() && page.runs.election().is_some() => {
             Effect::Playback(TimeMsg::Step { is_event: true }).into()
         }
+        Key::Playback(TimeMsg::Step { .. }) if page.context().hides_transport() => {
+            shortcut(page, Shortcut::Page(true))?
+        }
+        Key::Playback(TimeMsg::Back { .. }) if page.context().hides_transport() => {
+            shortcut(page, Shortcut::Page(false))?
+        }
         Key::Playback(msg) if !is_run_covered(page) => Effect::Playback(msg).into(),
         Key::UndoOrRedo(direction, is_in_editor) if matches!(screen, None | Some(Screen::StateEditor)) => {
             PageMsg::UndoOrRedo(direction, is_in_editor)

@@ -191,7 +191,7 @@ pub fn sidebar(
             <>{ drawer }</>
             <>
                 <section class="words narration" key={panel_key}>
-                    { inline_callout.map(callout::ui::callout_block) }
+                    { inline_callout.zip(page.scene.as_ref()).map(|(callout, scene)| callout::ui::callout_block(callout, scene)) }
                     if let Some(session) = sandbox_session {
                         { disabled_rules_warning(session) }
                     }

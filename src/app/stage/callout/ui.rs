@@ -6,14 +6,15 @@ use super::view::placement::{Bubble, LINE_HEIGHT};
 use crate::app::stage::cluster::ui::drawing::Annotation;
 use crate::app::stage::cluster::ui::marks::mark;
 use crate::app::stage::cluster::ui::svg::{px, rounded_rect, text_line};
+use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::arrows::MarkKind;
 use crate::app::stage::cluster::view::layout::{NodePosition, SceneLayout};
 use crate::app::stage::cluster::view::lines::line_width;
+use crate::app::stage::cluster::view::notes::NoteKind;
 use crate::app::stage::cluster::view::placement::{distance, float};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::{point, translation};
-use crate::label;
-use crate::raft::ReplicaSet;
+use crate::raft::{ReplicaSet, RoleKind};
 use yew::prelude::*;
 
 /// The radius of a halo, as a multiple of the outer radius of the node's timer arc (`measures.outer`).
@@ -76,20 +77,30 @@ fn foreground(callout: &Callout, bubble: Option<&Bubble>, scene: &Scene, layout:
         let transform = translation((x + 0.85 * radius, y - 0.6 * radius));
         html! { <g class="counted" {transform}>{ mark(MarkKind::Yes, layout.mark_radius()) }</g> }
     };
+    // Beside "your answer", a check mark would say that the answer is right.
+    let has_answer = layout.nodes.iter().flat_map(|node| &node.notes).any(|(note, _)| note.kind == NoteKind::Answer);
     html! {
         <g aria-hidden="true">
-            { for counted_positions(callout, scene, layout).map(check_mark) }
+            if !has_answer {
+                { for counted_positions(callout, scene, layout).map(check_mark) }
+            }
             { bubble.map(bubble_body) }
         </g>
     }
 }
 
-/// The callout as a block of text, for when the cluster view has no free place. A halo marks its node there.
-pub fn callout_block(callout: &Callout) -> Html {
+/// The callout as a block of text, for when the cluster view has no free place. It starts with its node's symbol, and
+/// has the colour of the halo that marks that node.
+pub fn callout_block(callout: &Callout, scene: &Scene) -> Html {
+    let speaker = scene.nodes.iter().find(|node| node.id == callout.node);
+    let is_leader = speaker.is_some_and(|node| node.role == Some(RoleKind::Leader));
+    let symbol_class = classes!("speaker", speaker.map(|node| term_class(node.term)), is_leader.then_some("leads"));
     let is_long = !callout.later_statements.is_empty() || line_width(&callout.quotation()) > SHORT_BLOCK_EM;
     html! {
         <p class={classes!("callout", "block", is_long.then_some("long"))} aria-hidden="true">
-            <b>{ label!("callout-speaker", node = callout.speaker_name.as_str(), result = callout.heading()) }</b>
+            <span class={symbol_class}>{ callout.node.index() + 1 }</span>
+            { " " }
+            <b>{ callout.heading() }</b>
             { " " }
             { callout.explanation() }
         </p>

@@ -36,12 +36,21 @@ fn choice_button(choice: &Choice, can_answer: bool, on_effect: &Callback<Effect>
     }
 }
 
+fn skip_button(name: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! {
+        <Button size={ButtonSize::Small} label={name.to_owned()} title={name.to_owned()} {onclick}>
+            { label!("lessons-skip") }
+        </Button>
+    }
+}
+
 fn action_button(content::Button { style, text, effect }: &content::Button, on_effect: &Callback<Effect>) -> Html {
     let (kind, size, class) = match style {
         ButtonStyle::Primary => (ButtonKind::Primary, ButtonSize::Medium, ""),
         ButtonStyle::Secondary => (ButtonKind::Secondary, ButtonSize::Small, ""),
         ButtonStyle::Back => (ButtonKind::Secondary, ButtonSize::Small, "back"),
         ButtonStyle::Playback => (ButtonKind::Secondary, ButtonSize::Small, "play-pause"),
+        ButtonStyle::Skip => return skip_button(text, click_handler(effect.clone(), on_effect)),
     };
     html! { <Button {kind} {size} {class} onclick={click_handler(effect.clone(), on_effect)}>{ text.clone() }</Button> }
 }
@@ -113,6 +122,10 @@ pub fn show_card(
     });
     let hides_prose = card.is_prose_hidden == Some(true);
     let class = classes!("lesson", card.is_walkthrough.then_some("walkthrough"), hides_prose.then_some("prose-hidden"));
+    // A late click on *Continue* must not reach a button that reveals the answer.
+    let has_primary =
+        card.next_lesson.is_some() || card.buttons.iter().any(|button| button.style == ButtonStyle::Primary);
+    let keeps_continue = can_answer && !has_primary && card.beat.is_some() && card.button_group_key != "task";
     let has_heading = card.answered_question.is_some() || card.question.is_some() || !card.headline.is_empty();
     html! {
         <section {class} tabindex="-1" aria-label={name}>
@@ -169,11 +182,11 @@ pub fn show_card(
                         if !card.headline.is_empty() {
                             <h1 class="headline" tabindex="-1">{ card.headline.clone() }</h1>
                         }
-                        if let Some(reason) = &card.correction {
-                            <p class="says mistake">{ reason.clone() }</p>
-                        }
                         if !card.text.is_empty() {
                             <p class="says">{ sentence_html(&card.text) }</p>
+                        }
+                        if let Some(reason) = &card.correction {
+                            <p class="says mistake">{ reason.clone() }</p>
                         }
                     </div>
                     { card.beat.as_ref().map(|beat| beat_sentences(beat, context)) }
@@ -226,6 +239,9 @@ pub fn show_card(
                     <Button kind={ButtonKind::Primary} href={address::of_step(next_step)}>
                         { next_step.link_text() }
                     </Button>
+                }
+                if keeps_continue {
+                    <Button class="continue-place" disabled=true>{ label!("page-continue") }</Button>
                 }
                 if card.offers_election {
                     <Button size={ButtonSize::Small} href={address::of(Subject::Election)}>

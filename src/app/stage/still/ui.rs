@@ -56,7 +56,7 @@ pub fn StillPicture(StillPictureProps { session, size, callout }: &StillPictureP
     html! {
         <span class="still" inert=true>
             <ClusterView
-                {scene}
+                scene={scene.clone()}
                 {layout}
                 arrows={motion.arrows()}
                 {motion}
@@ -66,7 +66,7 @@ pub fn StillPicture(StillPictureProps { session, size, callout }: &StillPictureP
                 annotation={annotation.unwrap_or_default()}
                 on_press={Callback::noop()}
             />
-            { callout.as_ref().filter(|_| bubble.is_none()).map(callout_block) }
+            { callout.as_ref().filter(|_| bubble.is_none()).map(|callout| callout_block(callout, &scene)) }
         </span>
     }
 }

@@ -135,17 +135,24 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         // Choices: "on arrival" if node 2 already has the record, and otherwise "when the wait times out".
         Chapter::choices(&[Condition::Entries { node: 2, count: 2 }])
             .on_screen("executor")
-            .opening_beats(&[record_sent.clone(), record_sent.marking_task(TaskMark::WaitingPoll)])
-            .answer_beats(&[record_appended.marking_task(TaskMark::Message)])
+            .opening_beats(&[
+                record_sent.showing(one(Message::Entries).from(1).to(2)),
+                record_sent.marking_task(TaskMark::WaitingPoll).showing(one(Message::Entries).from(1).to(2)),
+            ])
+            .answer_beats(&[record_appended
+                .marking_task(TaskMark::Message)
+                .showing(one(Message::Entries).from(1).to(2))])
             .use_as_thumbnail(),
         Chapter::text()
             .in_run(1)
             .on_screen("executor")
             .opening_beats(&[
                 event_driven_idle,
-                response_handled.marking_task(TaskMark::Message),
-                response_handled.marking_task(TaskMark::PollState),
-                commit_learned.marking_task(TaskMark::PollListeners),
+                response_handled.marking_task(TaskMark::Message).showing(one(Message::Entries).from(1).to(2)),
+                response_handled.marking_task(TaskMark::PollState).showing(one(Message::Fetch).from(2).to(1)),
+                commit_learned
+                    .marking_task(TaskMark::PollListeners)
+                    .showing(one(Message::FetchResponse).from(1).to(2).with(Field::HighWatermark)),
             ])
             .follow_up_beat(response_handled),
         // Choices: "node 2" or "node 3", whichever leads.
@@ -158,8 +165,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
                 leader_crashed.marking_nodes(&[2]),
             ])
             .answer_beats(&[
-                timeout.marking_task(TaskMark::FetchTimeout),
-                successor_elected.marking_task(TaskMark::Message),
+                timeout.marking_task(TaskMark::FetchTimeout).showing(every(Message::VoteRequest).from(2)),
+                successor_elected.marking_task(TaskMark::Message).showing(one(Message::GrantedVote).from(3).to(2)),
             ])
             .follow_up_beat(successor_elected.marking_nodes(&[3])),
         Chapter::text().in_run(1).on_screen("modes").opening_beats(&[record_fetched]),

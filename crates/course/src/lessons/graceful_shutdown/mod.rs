@@ -71,14 +71,20 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let chapters = vec![
         Chapter::yes_if(leads(ANY_NODE))
             .on_screen("executor")
-            .opening_beats(&[leader_beat, resignation_beat])
-            .answer_beats(&[vote_beat.marking_nodes(&[1]).marking_task(TaskMark::Message), stop_beat])
+            .opening_beats(&[leader_beat, resignation_beat.showing(every(Message::EndQuorumEpoch).from(1))])
+            .answer_beats(&[
+                vote_beat
+                    .marking_nodes(&[1])
+                    .marking_task(TaskMark::Message)
+                    .showing(one(Message::GrantedVote).from(1)),
+                stop_beat.showing(one(Message::BeginQuorumEpoch).to(1)),
+            ])
             .follow_up_beat(task_failure_beat),
         Chapter::yes_if(Condition::Role { node: 1, role: RoleKind::Resigned })
             .in_run(1)
             .on_screen("executor")
             .opening_beats(&[request_beat.marking_nodes(&[2, 3]), request_beat.marking_nodes(&[]), request_beat])
-            .answer_beats(std::slice::from_ref(&waiting_beat)),
+            .answer_beats(&[waiting_beat.showing(every(Message::EndQuorumEpoch).from(1))]),
         Chapter::text().in_run(1).on_screen("executor").opening_beats(&[waiting_beat.marking_nodes(&[]), waiting_beat]),
         Chapter::text().in_run(1).on_screen("executor").opening_beats(&[timeout_beat]),
     ];

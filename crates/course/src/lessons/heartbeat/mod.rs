@@ -28,8 +28,14 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Will all three nodes get the entry at index 2? Offsets count from 0, so that is offset 1.
     let chapter_1 = Chapter::yes_if(Condition::Copies { offset: 1, count: 3 })
         .on_screen("entry-2 <heartbeat")
-        .opening_beats(&[win_beat.marking_nodes_at_index(&[1], 2), win_beat.marking_nodes(&[1])])
-        .answer_beats(&[rejection_beat.with_playback_pause(), script.beat_now().marking_nodes_at_index(&[1, 2, 3], 2)]);
+        .opening_beats(&[
+            win_beat.marking_nodes_at_index(&[1], 2),
+            win_beat.marking_nodes(&[1]).showing(one(Message::Heartbeat).from(1).to(2).with(Field::PreviousEntry)),
+        ])
+        .answer_beats(&[
+            rejection_beat.with_playback_pause().showing(one(Message::Rejection).from(2).to(1)),
+            script.beat_now().marking_nodes_at_index(&[1, 2, 3], 2).showing(every(Message::Entries).from(1)),
+        ]);
 
     let mut unchecked_script = initial_script(seed).without_rule("check_prev");
     unchecked_script.force_timeout(1);
@@ -43,7 +49,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     unchecked_script.await_all_messages();
     claim(unchecked_script.log(2).len() == 2 && unchecked_script.log(3).len() == 2, "the followers have two entries")?;
     let answer_beats = [
-        unchecked_script.decision_after(write_beat.position, 2, Append, RuleName::Consistency)?.with_playback_pause(),
+        unchecked_script
+            .decision_after(write_beat.position, 2, Append, RuleName::Consistency)?
+            .with_playback_pause()
+            .showing(one(Message::Acknowledgement).from(2).to(1)),
         unchecked_script.decision_after(write_beat.position, 1, Commit, RuleName::OwnTerm)?,
     ];
     // Is the committed entry at index 3 stored on one node, or on all three?
@@ -51,7 +60,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let chapter_2 = Chapter::choices(&[1, 3].map(|count| Condition::Copies { offset: 2, count }))
         .in_run(1)
         .on_screen("log matchIndex")
-        .opening_beats(&[acknowledgement_beat.marking_nodes(&[2, 3]), write_beat.marking_nodes_at_index(&[1], 3)])
+        .opening_beats(&[
+            acknowledgement_beat.marking_nodes(&[2, 3]).showing(every(Message::Acknowledgement).to(1)),
+            write_beat.marking_nodes_at_index(&[1], 3).showing(every(Message::Entries).from(1)),
+        ])
         .answer_beats(&answer_beats);
 
     // The only node with the committed entry at index 2 crashes, and node 2 is elected without it.

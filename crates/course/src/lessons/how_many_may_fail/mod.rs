@@ -39,8 +39,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             second_crash_beat.marking_nodes(&[4]),
         ])
         .answer_beats(&[
-            write_beat.marking_nodes_at_index(&[1], 2),
-            script.decision_after(write_beat.position, 1, Commit, RuleName::OwnTerm)?,
+            write_beat.marking_nodes_at_index(&[1], 2).showing(every(Message::Entries).from(1)),
+            script
+                .decision_after(write_beat.position, 1, Commit, RuleName::OwnTerm)?
+                .showing(every(Message::Acknowledgement).to(1)),
         ]);
 
     script.idle_briefly();
@@ -54,7 +56,9 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let chapter_2 = Chapter::yes_if(committed_offset(ANY_NODE, 2))
         .on_screen("log")
         .opening_beats(&[third_crash_beat.marking_nodes(&[3]), third_crash_beat.marking_nodes(&[1, 2])])
-        .answer_beats(&[script.decision_after(write_beat.position, 1, AwaitReplicas, RuleName::MajorityMatch)?])
+        .answer_beats(&[script
+            .decision_after(write_beat.position, 1, AwaitReplicas, RuleName::MajorityMatch)?
+            .showing(one(Message::Entries).from(1).to(2))])
         .use_as_thumbnail();
 
     script.restart(3);

@@ -76,7 +76,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         // Will node 1 commit the write at index 3 (offset 2)?
         Chapter::yes_if(committed_offset(1, 2))
             .on_screen("entry-3 membership partition")
-            .opening_beats(&[learners_beat.clone(), learners_beat, write_beat.marking_nodes(&[2, 3])])
+            .opening_beats(&[
+                learners_beat.clone(),
+                learners_beat,
+                write_beat.marking_nodes(&[2, 3]).showing(every(Message::Entries).from(1)),
+            ])
             .answer_beats(&[waiting_beat]),
     ];
 
@@ -104,7 +108,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .in_run(2)
             .on_screen("entry-4 membership >quorums partition")
             .opening_beats(&[append_beat.marking_nodes(&[5, 6]), append_beat.marking_nodes(&[1, 2, 3])])
-            .answer_beats(&[waiting_beat]),
+            .answer_beats(&[waiting_beat.showing(every(Message::Entries).from(1))]),
     );
 
     script.idle_briefly();
@@ -126,13 +130,14 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::choices(&[leads(1)])
             .in_run(2)
             .on_screen("entry-4 entry-5 membership")
-            .opening_beats(&[stored_beat, joint_commit_beat.clone(), joint_commit_beat.marking_nodes_at_index(&[1], 5)])
-            .answer_beats(&[script.decision_after(
-                joint_commit_beat.position,
-                1,
-                StepDown,
-                RuleName::RemovedLeader,
-            )?]),
+            .opening_beats(&[
+                stored_beat.showing(one(Message::Entries).from(1).to(5)),
+                joint_commit_beat.clone(),
+                joint_commit_beat.marking_nodes_at_index(&[1], 5),
+            ])
+            .answer_beats(&[script
+                .decision_after(joint_commit_beat.position, 1, StepDown, RuleName::RemovedLeader)?
+                .showing(every(Message::Acknowledgement).to(1))]),
     );
 
     script.await_all_messages();
@@ -149,7 +154,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::text()
             .in_run(2)
             .on_screen("log membership")
-            .opening_beats(&[crash_beat, script.beat_now().marking_nodes(&[4])]),
+            .opening_beats(&[crash_beat, script.beat_now().marking_nodes(&[4]).showing(Movement::Events)]),
     );
     PlayedLesson::expect_safe(&[&learner_script, &cut_off_script, &script], chapters)
 }

@@ -24,13 +24,15 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.run_until("node 2's timeout", |script| script.role(2) != Some(Follower))?;
     let first_timeout_beat = script.beat_now();
     claim(script.role(2) == Some(Prospective) && script.term(2) == 1, "node 2 keeps its epoch")?;
-    let opening_beats = [initial_beat.clone(), initial_beat.marking_nodes(&[2, 3]), crash_beat.marking_nodes(&[2])];
-    let mut chapters = vec![
-        Chapter::yes_if(term_at_least(2, 2))
-            .on_screen("states")
-            .opening_beats(&opening_beats)
-            .answer_beats(&[first_timeout_beat.marking_nodes(&[2])]),
+    let opening_beats = [
+        initial_beat.clone(),
+        initial_beat.marking_nodes(&[2, 3]).showing(every(Message::Fetch).to(1)),
+        crash_beat.marking_nodes(&[2]),
     ];
+    let mut chapters =
+        vec![Chapter::yes_if(term_at_least(2, 2)).on_screen("states").opening_beats(&opening_beats).answer_beats(&[
+            first_timeout_beat.marking_nodes(&[2]).showing(every(Message::VoteRequest).from(2).with(Field::Term)),
+        ])];
 
     script.await_all_messages();
     // The beat at which node 3 rejects the pre-vote because of its contact with the leader.
@@ -40,7 +42,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::choices(&[Candidate, Prospective].map(|role| Condition::Role { node: 2, role }))
             .on_screen("log")
             .opening_beats(&[first_timeout_beat.marking_nodes(&[3])])
-            .answer_beats(&[rejection_beat]),
+            .answer_beats(&[rejection_beat.showing(one(Message::RefusedVote).from(3).to(2))]),
     );
 
     // Node 3 must ask while node 2 is still prospective. After its election timeout, node 2 would be a follower again,
@@ -64,11 +66,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::text()
             .on_screen("states")
             .opening_beats(&[
-                second_timeout_beat.marking_nodes(&[3]),
-                pre_vote_beat,
+                second_timeout_beat.marking_nodes(&[3]).showing(every(Message::VoteRequest).from(3)),
+                pre_vote_beat.showing(one(Message::GrantedVote).from(2).to(3)),
                 candidacy_beat.with_playback_pause(),
-                vote_beat.with_playback_pause(),
-                win_beat.clone(),
+                vote_beat.with_playback_pause().showing(one(Message::GrantedVote).from(2).to(3)),
+                win_beat.showing(one(Message::GrantedVote).from(2).to(3)),
             ])
             .use_as_thumbnail(),
     );
@@ -80,17 +82,19 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         // Choices: node 2 follows "on receiving it" or "after catching up".
         Chapter::choices(&[Follower, Unattached].map(|role| Condition::Role { node: 2, role }))
             .on_screen("states <BeginQuorumEpoch")
-            .opening_beats(&[win_beat.marking_nodes(&[2]), win_beat.marking_nodes(&[3])])
-            .answer_beats(&[announcement_beat.marking_nodes(&[2])]),
+            .opening_beats(&[
+                win_beat.marking_nodes(&[2]),
+                win_beat.marking_nodes(&[3]).showing(every(Message::BeginQuorumEpoch).from(3)),
+            ])
+            .answer_beats(&[announcement_beat.marking_nodes(&[2]).showing(one(Message::Fetch).from(2).to(3))]),
     );
 
     script.run_until("the first commit", |script| script.commit_index(3) == 2)?;
     claim(script.log(2) == [1, 2], "node 2 has fetched the leader's first record")?;
     let commit_beat = script.decision_after(announcement_beat.position, 3, Commit, RuleName::OwnEpoch)?;
-    chapters.push(
-        Chapter::text()
-            .on_screen("log")
-            .opening_beats(&[announcement_beat.marking_nodes_at_index(&[3], 2), commit_beat]),
-    );
+    chapters.push(Chapter::text().on_screen("log").opening_beats(&[
+        announcement_beat.marking_nodes_at_index(&[3], 2),
+        commit_beat.showing(one(Message::Fetch).from(2).to(3).with(Field::FetchOffset)),
+    ]));
     PlayedLesson::expect_safe(&[&script], chapters)
 }

@@ -63,18 +63,29 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut one_trip_script = script_after_election(seed, [LEADER_LOG, FOLLOWER_LOG, LEADER_LOG])?;
     let win_beat = one_trip_script.beat_now();
     let [divergence_beat, truncation_beat] = round_trip(&mut one_trip_script, 1)?;
-    let opening_beats =
-        [win_beat.marking_nodes(&[1, 2]), win_beat.marking_nodes(&[]), win_beat.marking_nodes_at_index(&[2], 3)];
+    let opening_beats = [
+        win_beat.marking_nodes(&[1, 2]),
+        win_beat.marking_nodes(&[]),
+        win_beat
+            .marking_nodes_at_index(&[2], 3)
+            .showing(one(Message::Fetch).from(2).to(1).with(Field::FetchOffset).with(Field::LastFetchedEpoch)),
+    ];
     let mut chapters = vec![
         // Will node 2 keep one record, or two?
         // Choices: "one" or "two" entries.
         Chapter::choices(&[Condition::Entries { node: 2, count: 1 }, Condition::Entries { node: 2, count: 2 }])
             .on_screen("entry-1 entry-2")
             .opening_beats(&opening_beats)
-            .answer_beats(&[divergence_beat.with_playback_pause(), truncation_beat.clone()]),
-        Chapter::text()
-            .on_screen("entry-1")
-            .opening_beats(&[truncation_beat.marking_nodes_at_index(&[1, 2], 1), catch_up(&mut one_trip_script)?]),
+            .answer_beats(&[
+                divergence_beat.with_playback_pause().showing(one(Message::Rejection).from(1).to(2)),
+                truncation_beat.showing(one(Message::Rejection).from(1).to(2)),
+            ]),
+        Chapter::text().on_screen("entry-1").opening_beats(&[
+            truncation_beat
+                .marking_nodes_at_index(&[1, 2], 1)
+                .showing(one(Message::Fetch).from(2).to(1).with(Field::FetchOffset).with(Field::LastFetchedEpoch)),
+            catch_up(&mut one_trip_script)?.showing(one(Message::Entries).from(1).to(2)),
+        ]),
     ];
 
     // Each log is given as the epochs of its records.
@@ -86,9 +97,15 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .in_run(1)
             .on_screen("entry-1 entry-3")
             .opening_beats(&[win_beat.marking_nodes(&[1, 2])])
-            .answer_beats(&[divergence_beat.with_playback_pause(), truncation_beat]),
+            .answer_beats(&[
+                divergence_beat.with_playback_pause().showing(one(Message::Rejection).from(1).to(2)),
+                truncation_beat.showing(one(Message::Rejection).from(1).to(2)),
+            ]),
     );
     let [divergence_beat, truncation_beat] = round_trip(&mut two_trip_script, 1)?;
-    chapters.push(Chapter::text().in_run(1).on_screen("entry-1").opening_beats(&[divergence_beat, truncation_beat]));
+    chapters.push(Chapter::text().in_run(1).on_screen("entry-1").opening_beats(&[
+        divergence_beat.showing(one(Message::Rejection).from(1).to(2)),
+        truncation_beat.showing(one(Message::Rejection).from(1).to(2)),
+    ]));
     PlayedLesson::expect_safe(&[&one_trip_script, &two_trip_script], chapters)
 }

@@ -32,7 +32,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         isolation_script.role(1) == Some(Prospective) && isolation_script.term(1) == 2,
         "node 1 asks for pre-votes in the next epoch",
     )?;
-    let opening_beats = [initial_beat, partition_beat.marking_nodes(&[1]), broker_beat];
+    let opening_beats =
+        [initial_beat, partition_beat.marking_nodes(&[1]), broker_beat.showing(one(Message::Fetch).from(4).to(1))];
     let mut chapters = vec![
         // When will node 1 resign?
         // Choices: "once nobody fetches" or "within a few seconds".
@@ -43,8 +44,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::text()
             .on_screen("states partition")
             .opening_beats(&[
-                resignation_beat.marking_nodes(&[1]),
-                isolation_script.beat_now().marking_nodes(&[1]),
+                resignation_beat.marking_nodes(&[1]).showing(every(Message::EndQuorumEpoch).from(1)),
+                isolation_script
+                    .beat_now()
+                    .marking_nodes(&[1])
+                    .showing(every(Message::VoteRequest).from(1).with(Field::Term)),
                 isolation_script.beat_now().marking_nodes(&[4]),
             ])
             .use_as_thumbnail(),
@@ -60,8 +64,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     shutdown_script.run_until("another leader", |script| script.leaders().iter().any(|&node| node != 1))?;
     claim(shutdown_script.session.playhead_us() - start_us < FETCH_TIMEOUT_US / 2, "no fetch timeout has passed")?;
     let answer_beats = [
-        shutdown_script.decision_after(initial_beat.position, 1, StepDown, RuleName::Resign)?.with_playback_pause(),
-        pre_vote_beat,
+        shutdown_script
+            .decision_after(initial_beat.position, 1, StepDown, RuleName::Resign)?
+            .with_playback_pause()
+            .showing(every(Message::EndQuorumEpoch).from(1).with(Field::Successors)),
+        pre_vote_beat.showing(every(Message::VoteRequest)),
         shutdown_script.decision_after(initial_beat.position, ANY_NODE, Win, RuleName::MajorityVotes)?,
     ];
     chapters.push(

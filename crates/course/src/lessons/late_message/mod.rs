@@ -51,11 +51,14 @@ fn overtake(script: &mut Script) -> Result<(Chapter, FlightName), String> {
     let chapter = Chapter::choices(&[2, 1].map(node_2_has_entries))
         .on_screen("log")
         .opening_beats(&[
-            request_held.marking_nodes(&[1]),
-            request_held.marking_nodes_at_index(&[1], 2),
-            later_request_sent.marking_nodes_at_index(&[1], 3),
+            request_held.marking_nodes(&[1]).showing(one(Message::Entries).from(1).to(3)),
+            request_held.marking_nodes_at_index(&[1], 2).showing(one(Message::Entries).from(1).to(2)),
+            later_request_sent.marking_nodes_at_index(&[1], 3).showing(one(Message::Entries).from(1).to(2)),
         ])
-        .answer_beats(&[rejection.with_playback_pause(), retry]);
+        .answer_beats(&[
+            rejection.with_playback_pause().showing(one(Message::Entries).from(1).to(2).with(Field::PreviousEntry)),
+            retry.showing(one(Message::Entries).from(1).to(2)),
+        ]);
     Ok((chapter, held_request))
 }
 
@@ -77,8 +80,13 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Choices: "three", "two" or "one" entries.
     let chapter_2 = Chapter::choices(&[3, 2, 1].map(node_2_has_entries))
         .on_screen("log")
-        .opening_beats(&[before_release.marking_nodes_at_index(&[1, 2, 3], 3), after_release])
-        .answer_beats(&[after_arrival.marking_nodes_at_index(&[2], 3)]);
+        .opening_beats(&[
+            before_release.marking_nodes_at_index(&[1, 2, 3], 3),
+            after_release.showing(one(Message::Entries).from(1).to(2)),
+        ])
+        .answer_beats(&[after_arrival
+            .marking_nodes_at_index(&[2], 3)
+            .showing(one(Message::Acknowledgement).from(2).to(1))]);
 
     let mut truncating_script = pipelining_cluster(seed).without_rule("cut_at_conflict");
     let (_, held_request) = overtake(&mut truncating_script)?;
@@ -88,7 +96,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let chapter_3 = Chapter::choices(&[3, 2].map(node_2_has_entries))
         .in_run(1)
         .on_screen("log matchIndex")
-        .opening_beats(&[before_release.marking_nodes(&[2]), after_release])
-        .answer_beats(&[truncation]);
+        .opening_beats(&[
+            before_release.marking_nodes(&[2]),
+            after_release.showing(one(Message::Entries).from(1).to(2)),
+        ])
+        .answer_beats(&[truncation.showing(one(Message::Entries).from(1).to(2))]);
     PlayedLesson::expect_safe(&[&script, &truncating_script], vec![chapter_1, chapter_2, chapter_3])
 }

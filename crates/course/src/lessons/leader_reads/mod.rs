@@ -50,14 +50,18 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         "only node 2 has applied x = 2",
     )?;
     let mut chapters = vec![
-        Chapter::text()
-            .on_screen("receipts machine")
-            .opening_beats(&[initial_beat.marking_nodes(&[1]), first_read_beat.marking_nodes(&[1])]),
+        Chapter::text().on_screen("receipts machine").opening_beats(&[
+            initial_beat.marking_nodes(&[1]),
+            first_read_beat.marking_nodes(&[1]).showing(one(Message::ClientResponse).from(1)),
+        ]),
         // Choices: "x = 1", "x = 2" or "an error".
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 1, x }))
             .on_screen("receipts machine partition")
-            .opening_beats(&[commit_beat, read_sent_beat.marking_client(1)])
-            .answer_beats(&[response_beat.marking_client(1)])
+            .opening_beats(&[
+                commit_beat.showing(Movement::Events),
+                read_sent_beat.marking_client(1).showing(one(Message::ClientRequest).to(1)),
+            ])
+            .answer_beats(&[response_beat.marking_client(1).showing(one(Message::ClientResponse).from(1))])
             .use_as_thumbnail(),
         Chapter::pick_node(Condition::Value { node: ANY_NODE, x: 2 })
             .on_screen("receipts machine log")
@@ -76,7 +80,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::text()
             .in_run(1)
             .on_screen("receipts machine commitIndex without-round_for_reads")
-            .opening_beats(&[confirmation_beat.marking_nodes(&[1]), read_index_script.beat_now().marking_client(1)])
+            .opening_beats(&[
+                confirmation_beat.marking_nodes(&[1]).showing(every(Message::Heartbeat).from(1)),
+                read_index_script.beat_now().marking_client(1).showing(every(Message::Heartbeat).from(1)),
+            ])
             .exercise(challenge::blocked_read),
     );
     PlayedLesson::expect_violation(&[&stale_read_script, &read_index_script], chapters)

@@ -79,15 +79,28 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
                 election_win.marking_nodes(&[1, 2]),
                 election_win.marking_nodes(&[2]),
             ])
-            .answer_beats(&[election_win.marking_nodes_at_index(&[1], 4), missing_entry_rejection]),
+            .answer_beats(&[
+                election_win
+                    .marking_nodes_at_index(&[1], 4)
+                    .showing(one(Message::Heartbeat).from(1).to(2).with(Field::PreviousEntry)),
+                missing_entry_rejection.showing(one(Message::Rejection).from(2).to(1)),
+            ]),
         Chapter::yes_if(Condition::EntryTerm { node: 2, offset: 1, term: 6 })
             .on_screen("entry-2 entry-3 nextIndex matchIndex")
-            .opening_beats(&[first_retry, conflict_rejection, second_retry.marking_nodes_at_index(&[1, 2], 2)])
-            .answer_beats(&[second_conflict_rejection]),
+            .opening_beats(&[
+                first_retry.showing(one(Message::Entries).from(1).to(2).with(Field::PreviousEntry)),
+                conflict_rejection.showing(one(Message::Rejection).from(2).to(1)),
+                second_retry
+                    .marking_nodes_at_index(&[1, 2], 2)
+                    .showing(one(Message::Entries).from(1).to(2).with(Field::PreviousEntry)),
+            ])
+            .answer_beats(&[second_conflict_rejection.showing(one(Message::Rejection).from(2).to(1))]),
         Chapter::text().on_screen("entry-1 nextIndex matchIndex").opening_beats(&[
-            third_retry.marking_nodes_at_index(&[1, 2], 1),
-            repair.with_playback_pause(),
-            acknowledgement.clone(),
+            third_retry
+                .marking_nodes_at_index(&[1, 2], 1)
+                .showing(one(Message::Entries).from(1).to(2).with(Field::PreviousEntry)),
+            repair.with_playback_pause().showing(one(Message::Entries).from(1).to(2)),
+            acknowledgement.showing(one(Message::Acknowledgement).from(2).to(1).with(Field::MatchIndex)),
             acknowledgement.marking_nodes(&[]),
         ]),
     ];
@@ -96,8 +109,12 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let election_win = by_term_run.decision_after(RUN_START, 1, Win, RuleName::MajorityVotes)?;
     let [missing_entry_rejection, _] = await_rejection(&mut by_term_run, 4)?;
     let [conflict_rejection, term_skip] = await_rejection(&mut by_term_run, 2)?;
-    let answer_beats =
-        [missing_entry_rejection, conflict_rejection, term_skip.with_playback_pause(), await_repair(&mut by_term_run)?];
+    let answer_beats = [
+        missing_entry_rejection.showing(one(Message::Rejection).from(2).to(1).with(Field::Hint)),
+        conflict_rejection.showing(one(Message::Rejection).from(2).to(1).with(Field::Hint)),
+        term_skip.with_playback_pause().showing(one(Message::Entries).from(1).to(2).with(Field::PreviousEntry)),
+        await_repair(&mut by_term_run)?.showing(one(Message::Entries).from(1).to(2).with(Field::PreviousEntry)),
+    ];
     chapters.push(
         Chapter::yes_if(Condition::EntryTerm { node: 2, offset: 1, term: 6 })
             .in_run(1)
@@ -121,8 +138,12 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::choices(&[4, 7].map(|count| Condition::Entries { node: 2, count }))
             .in_run(2)
             .on_screen("entry-4 nextIndex matchIndex")
-            .opening_beats(&[conflict_rejection, term_skip.clone(), term_skip.marking_nodes(&[1, 2])])
-            .answer_beats(&[repair])
+            .opening_beats(&[
+                conflict_rejection,
+                term_skip.clone(),
+                term_skip.marking_nodes(&[1, 2]).showing(one(Message::Entries).from(1).to(2)),
+            ])
+            .answer_beats(&[repair.showing(one(Message::Entries).from(1).to(2))])
             .exercise(challenge::conflicting_entries),
     );
     chapters.push(

@@ -39,8 +39,15 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         // Will node 1 win? The first choice is correct if the condition holds when the answer is revealed.
         Chapter::yes_if(leads(1))
             .on_screen("entry-3 entry-5 <votes")
-            .opening_beats(&[initial_beat.clone(), initial_beat, campaign_beat.marking_nodes(&[1])])
-            .answer_beats(&[rejection_beat.with_playback_pause(), defeat_beat.clone()]),
+            .opening_beats(&[
+                initial_beat.clone(),
+                initial_beat,
+                campaign_beat.marking_nodes(&[1]).showing(every(Message::VoteRequest).from(1)),
+            ])
+            .answer_beats(&[
+                rejection_beat.with_playback_pause().showing(one(Message::RefusedVote).from(2).to(1)),
+                defeat_beat.showing(one(Message::RefusedVote).from(4).to(1)),
+            ]),
         Chapter::pick_node(Condition::CanWin { node: ANY_NODE })
             .on_screen("entry-3")
             .opening_beats(&[defeat_beat.marking_nodes(&[])])
@@ -54,7 +61,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.nodes().all(|node| script.log(node) == [1, 1, 2, 4]), "all logs are node 2's")?;
     let win_beat = script.decision_after(defeat_beat.position, 2, Win, RuleName::MajorityVotes)?;
     let repair_beat = script.decision_after(win_beat.position, 1, Truncate, RuleName::Conflict)?;
-    let opening_beats = [win_beat.clone(), win_beat.marking_nodes_at_index(&[2, 3, 4], 3), repair_beat];
+    let opening_beats = [
+        win_beat.clone(),
+        win_beat.marking_nodes_at_index(&[2, 3, 4], 3),
+        repair_beat.showing(one(Message::Entries).from(2).to(1)),
+    ];
     chapters.push(
         Chapter::text()
             .on_screen("entry-3")
@@ -69,14 +80,21 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let campaign_beat = second_run.beat_now();
     second_run.await_all_messages();
     let answer_beats = [
-        second_run.decision_after(RUN_START, 4, GrantVote, RuleName::UpToDate)?,
-        second_run.decision_after(RUN_START, 1, Win, RuleName::MajorityVotes)?,
+        second_run
+            .decision_after(RUN_START, 4, GrantVote, RuleName::UpToDate)?
+            .showing(one(Message::GrantedVote).from(4).to(1)),
+        second_run
+            .decision_after(RUN_START, 1, Win, RuleName::MajorityVotes)?
+            .showing(one(Message::GrantedVote).from(5).to(1)),
     ];
     chapters.push(
         Chapter::yes_if(leads(1))
             .in_run(1)
             .on_screen("entry-3 votes")
-            .opening_beats(&[initial_beat, campaign_beat.marking_nodes_at_index(&[4], 3)])
+            .opening_beats(&[
+                initial_beat,
+                campaign_beat.marking_nodes_at_index(&[4], 3).showing(every(Message::VoteRequest).from(1)),
+            ])
             .answer_beats(&answer_beats),
     );
     PlayedLesson::expect_safe(&[&script, &second_run], chapters)

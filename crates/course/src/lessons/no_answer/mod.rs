@@ -58,10 +58,12 @@ fn with_sessions(seed: u64) -> Result<(Script, Chapter), String> {
     let opening_beats = [
         first_addition_beat.marking_nodes(&[]),
         first_addition_beat.marking_nodes_at_index(&[1], 3),
-        retry_beat.marking_nodes_at_index(&[1], 4),
+        retry_beat.marking_nodes_at_index(&[1], 4).showing(one(Message::ClientRequest).from(CLIENT)),
     ];
-    let answer_beats =
-        [commit_beat.marking_nodes_at_index(&[1], 5).with_playback_pause(), script.beat_now().marking_client(1)];
+    let answer_beats = [
+        commit_beat.marking_nodes_at_index(&[1], 5).with_playback_pause(),
+        script.beat_now().marking_client(1).showing(one(Message::ClientResponse).from(1).to(CLIENT)),
+    ];
     // The student predicts whether x ends up as 3 or 4.
     // Choices: x is "3" or "4".
     let chapter = Chapter::choices(&[3, 4].map(|x| Condition::Value { node: 1, x }))
@@ -93,7 +95,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.value_of_x(1) == Some(1) && script.log(1).len() == 3, "the retry is applied")?;
     let answer_beats = [
         script.decision_after(retry_beat.position, 1, Commit, RuleName::OwnTerm)?.marking_nodes_at_index(&[1], 3),
-        script.beat_now().marking_client(1),
+        script.beat_now().marking_client(1).showing(one(Message::ClientResponse).from(1).to(CLIENT)),
     ];
     let (sessions_script, chapter_3) = with_sessions(seed)?;
     let chapters = vec![
@@ -106,9 +108,9 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 1, x }))
             .on_screen("receipts log machine")
             .opening_beats(&[
-                lost_response_beat.marking_client(1),
-                unanswered_beat.marking_client(2),
-                retry_beat.marking_client(1),
+                lost_response_beat.marking_client(1).showing(one(Message::ClientResponse).from(1).to(CLIENT)),
+                unanswered_beat.marking_client(2).showing(one(Message::ClientRequest).from(CLIENT + 1).to(1)),
+                retry_beat.marking_client(1).showing(one(Message::ClientRequest).from(CLIENT)),
             ])
             .answer_beats(&answer_beats),
         chapter_3,

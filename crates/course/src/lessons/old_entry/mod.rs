@@ -45,9 +45,9 @@ fn write_conflicting_entries(script: &mut Script) -> Result<Chapter, String> {
     claim(script.nodes().map(|node| script.log(node)).eq(expected_logs), "the logs are those of the figure")?;
     let opening_beats = [
         write_beat.marking_nodes(&[]),
-        first_crash_beat.marking_nodes_at_index(&[1, 2], 2),
+        first_crash_beat.marking_nodes_at_index(&[1, 2], 2).showing(every(Message::Entries).from(1)),
         election_beat,
-        second_crash_beat.marking_nodes_at_index(&[5], 2),
+        second_crash_beat.marking_nodes_at_index(&[5], 2).showing(Movement::Events),
     ];
     Ok(Chapter::text().on_screen("entry-2").opening_beats(&opening_beats))
 }
@@ -93,8 +93,10 @@ fn defeat_beats(script: &Script, after_position: u64) -> Result<Vec<Beat>, Strin
     script.decision_after(after_position, 3, RejectVote, RuleName::UpToDate)?;
     claim(script.votes(5) == [4, 5], "only node 4 grants its vote")?;
     Ok(vec![
-        rejection_beat.with_playback_pause(),
-        script.decision_after(script.session.position() - 1, 5, AwaitVotes, RuleName::MajorityVotes)?,
+        rejection_beat.with_playback_pause().showing(one(Message::RefusedVote).from(2).to(5)),
+        script
+            .decision_after(script.session.position() - 1, 5, AwaitVotes, RuleName::MajorityVotes)?
+            .showing(one(Message::RefusedVote).from(3).to(5)),
     ])
 }
 
@@ -109,7 +111,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     chapters.push(
         Chapter::yes_if(committed_offset(ANY_NODE, 1))
             .on_screen("entry-2")
-            .opening_beats(&[election_beat, replication_beat.marking_nodes_at_index(&[1, 2, 3], 2)])
+            .opening_beats(&[
+                election_beat,
+                replication_beat.marking_nodes_at_index(&[1, 2, 3], 2).showing(one(Message::Entries).from(1).to(3)),
+            ])
             .answer_beats(&[commit_refusal_beat])
             .use_as_thumbnail(),
     );
@@ -117,14 +122,20 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut protected_script = Script { session: script.session.clone() };
     let [restart_beat, candidacy_beat] = return_of_node_5(&mut script)?;
     let answer_beats = [
-        script.decision_after(candidacy_beat.position, 2, GrantVote, RuleName::UpToDate)?.with_playback_pause(),
+        script
+            .decision_after(candidacy_beat.position, 2, GrantVote, RuleName::UpToDate)?
+            .with_playback_pause()
+            .showing(one(Message::GrantedVote).from(2).to(5)),
         script.decision_after(candidacy_beat.position, 5, Win, RuleName::MajorityVotes)?,
-        overwrite_beat(&script, candidacy_beat.position)?,
+        overwrite_beat(&script, candidacy_beat.position)?.showing(every(Message::Entries).from(5)),
     ];
     chapters.push(
         Chapter::yes_if(leads(5))
             .on_screen("entry-2")
-            .opening_beats(&[restart_beat, candidacy_beat])
+            .opening_beats(&[
+                restart_beat.showing(Movement::Events),
+                candidacy_beat.showing(every(Message::VoteRequest).from(5).with(Field::Term)),
+            ])
             .answer_beats(&answer_beats),
     );
 
@@ -138,7 +149,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::yes_if(leads(5))
             .in_run(1)
             .on_screen("entry-2 entry-3")
-            .opening_beats(&[write_beat.marking_nodes_at_index(&[1], 3), commit_beat, candidacy_beat])
+            .opening_beats(&[
+                write_beat.marking_nodes_at_index(&[1], 3),
+                commit_beat,
+                candidacy_beat.showing(every(Message::VoteRequest).from(5).with(Field::Term)),
+            ])
             .answer_beats(&answer_beats),
     );
 
@@ -149,13 +164,16 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let [_, candidacy_beat] = return_of_node_5(&mut unsafe_script)?;
     let answer_beats = [
         unsafe_script.decision_after(candidacy_beat.position, 5, Win, RuleName::MajorityVotes)?,
-        overwrite_beat(&unsafe_script, candidacy_beat.position)?,
+        overwrite_beat(&unsafe_script, candidacy_beat.position)?.showing(every(Message::Entries).from(5)),
     ];
     chapters.push(
         Chapter::yes_if(Condition::EntryTerm { node: 2, offset: 1, term: 2 })
             .in_run(2)
             .on_screen("entry-2")
-            .opening_beats(&[commit_beat.with_playback_pause(), candidacy_beat])
+            .opening_beats(&[
+                commit_beat.with_playback_pause(),
+                candidacy_beat.showing(every(Message::VoteRequest).from(5).with(Field::Term)),
+            ])
             .answer_beats(&answer_beats),
     );
 

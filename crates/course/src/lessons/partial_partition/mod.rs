@@ -39,14 +39,22 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
                 broken_link_beat.marking_nodes(&[1, 3]),
                 broken_link_beat.marking_nodes_at_index(&[2, 3], 2),
             ])
-            .answer_beats(&[timeout_beat.clone(), vote_rejection_beat.clone(), step_down_beat.marking_nodes(&[3])]),
+            .answer_beats(&[
+                timeout_beat.showing(Movement::Events),
+                vote_rejection_beat.showing(one(Message::RefusedVote).from(2).to(1)),
+                step_down_beat.marking_nodes(&[3]),
+            ]),
         Chapter::choices_from_text()
             .on_screen("log")
-            .opening_beats(&[timeout_beat])
+            .opening_beats(&[timeout_beat.showing(one(Message::VoteRequest).from(1).to(3))])
             .answer_beats(&[
-                vote_rejection_beat.marking_nodes(&[2]),
-                append_rejection_beat.with_playback_pause(),
-                step_down_beat.clone(),
+                vote_rejection_beat
+                    .marking_nodes(&[2])
+                    .showing(one(Message::RefusedVote).from(2).to(1).with(Field::Term)),
+                append_rejection_beat
+                    .with_playback_pause()
+                    .showing(one(Message::Rejection).from(2).to(3).with(Field::Term)),
+                step_down_beat.showing(one(Message::Rejection).from(2).to(3).with(Field::Term)),
             ])
             .use_as_thumbnail(),
         Chapter::text().on_screen("log").opening_beats(&[step_down_beat.marking_nodes(&[])]),

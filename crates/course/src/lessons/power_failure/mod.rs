@@ -72,7 +72,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&[
                 sync_beat.marking_nodes_at_index(&[1, 2], 2),
                 second_crash_beat.marking_nodes_at_index(&[3], 2),
-                synced.beat_now().marking_nodes_at_index(ALL_NODES, 2),
+                synced.beat_now().marking_nodes_at_index(ALL_NODES, 2).showing(one(Message::Entries).to(3)),
             ])
             .use_as_thumbnail(),
         Chapter::text().on_screen("receipts log").opening_beats(&[restart_beat]),

@@ -41,10 +41,19 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let step_down_beat = script.decision_after(heal_beat.position, 1, StepDown, RuleName::HigherTerm)?;
     claim(script.votes(3) == [3], "node 3 has only its own vote")?;
     let message_beat = Beat { position: step_down_beat.position - 1, ..step_down_beat.marking_nodes(&[3]) };
+    // Depending on the seed, node 1 first hears a rejection or a vote request.
+    let rejections = one(Message::Rejection).from(3).find(&script.session);
+    let has_heard_rejection = rejections.iter().any(|journey| journey.end.is_some());
+    let kind = if has_heard_rejection { Message::Rejection } else { Message::VoteRequest };
+    let first_contact = one(kind).from(3).to(1).with(Field::Term);
     // Choices: node 1 steps down "once node 3 wins", and otherwise "on first contact".
     let chapter_1 = Chapter::choices(&[leads(3)])
-        .opening_beats(&[isolation_beat, isolation_end_beat, heal_beat])
-        .answer_beats(&[message_beat, step_down_beat]);
+        .opening_beats(&[
+            isolation_beat.showing(one(Message::Entries).from(1).to(3)),
+            isolation_end_beat.showing(Movement::Events),
+            heal_beat,
+        ])
+        .answer_beats(&[message_beat.showing(first_contact.clone()), step_down_beat.showing(first_contact)]);
 
     let (mut pre_vote_run, [_, timeout_beat, _]) = isolate_node_3(seed, true)?;
     let heal_beat = pre_vote_run.beat_now().marking_nodes(&[3]);
@@ -57,7 +66,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     )?;
     let chapter_2 = Chapter::yes_if(leads(1))
         .in_run(1)
-        .opening_beats(&[timeout_beat, heal_beat])
-        .answer_beats(&[rejoin_beat, pre_vote_run.beat_now().marking_nodes(&[1])]);
+        .opening_beats(&[timeout_beat.showing(every(Message::VoteRequest).from(3)), heal_beat])
+        .answer_beats(&[
+            rejoin_beat.showing(one(Message::Entries).from(1).to(3).with(Field::Term)),
+            pre_vote_run.beat_now().marking_nodes(&[1]),
+        ]);
     PlayedLesson::expect_safe(&[&script, &pre_vote_run], vec![chapter_1, chapter_2])
 }

@@ -73,13 +73,16 @@ fn play_slow_clock(seed: u64) -> Result<(Script, Chapter), String> {
     script.idle_briefly();
     let (request_beat, value) = read_from_node_2(&mut script)?;
     claim(script.value_of_x(3) == Some(2) && value == Some(1), "node 2 returns a stale value")?;
-    let answer_beats = [script.beat_now().marking_nodes(&[2]), await_response(&mut script)?];
+    let answer_beats = [
+        script.beat_now().marking_nodes(&[2]).showing(one(Message::ClientResponse).from(2)),
+        await_response(&mut script)?.showing(one(Message::ClientResponse).from(2)),
+    ];
     claim(script.violates(Property::LinearizableReads), "the read is not linearizable")?;
     // Choices: "x = 1", "x = 2" or "nothing".
     let chapter = Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
         .in_run(1)
         .on_screen("receipts lease machine clock")
-        .opening_beats(&[slow_clock_beat, new_write_beat, request_beat])
+        .opening_beats(&[slow_clock_beat, new_write_beat, request_beat.showing(one(Message::ClientRequest).to(2))])
         .answer_beats(&answer_beats);
     Ok((script, chapter))
 }
@@ -95,17 +98,20 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut chapters = vec![
         Chapter::choices_from_text()
             .on_screen("receipts client log")
-            .opening_beats(&[request_beat.marking_nodes(&[2]), request_beat.marking_client(1)])
-            .answer_beats(&[script.beat_now().marking_nodes(&[1])]),
+            .opening_beats(&[
+                request_beat.marking_nodes(&[2]),
+                request_beat.marking_client(1).showing(one(Message::ClientRequest).to(1)),
+            ])
+            .answer_beats(&[script.beat_now().marking_nodes(&[1]).showing(one(Message::ClientResponse).from(1))]),
     ];
 
     let retry_beat = await_response(&mut script)?;
     let [renewal_beat, isolation_beat] = isolate_leader(&mut script);
     let renewed_us = script.session.playhead_us();
     chapters.push(Chapter::text().on_screen("receipts lease log").opening_beats(&[
-        retry_beat.clone(),
+        retry_beat.showing(one(Message::ClientResponse).from(2)),
         retry_beat.marking_nodes(&[2]),
-        renewal_beat,
+        renewal_beat.showing(every(Message::Acknowledgement).to(2)),
     ]));
 
     let (_, value) = read_from_node_2(&mut script)?;
@@ -113,7 +119,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     chapters.push(
         Chapter::text()
             .on_screen("receipts lease machine")
-            .opening_beats(&[isolation_beat, await_response(&mut script)?])
+            .opening_beats(&[
+                isolation_beat,
+                await_response(&mut script)?.showing(one(Message::ClientResponse).from(2)),
+            ])
             .use_as_thumbnail(),
     );
 
@@ -125,8 +134,13 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     chapters.push(
         Chapter::choices_from_text()
             .on_screen("receipts lease log")
-            .opening_beats(&[candidacy_beat.marking_nodes(&[3]), candidacy_beat.marking_nodes(&[1, 3])])
-            .answer_beats(&[script.decision_after(candidacy_beat.position, 1, RejectVote, RuleName::LeaderContact)?]),
+            .opening_beats(&[
+                candidacy_beat.marking_nodes(&[3]).showing(every(Message::VoteRequest).from(3)),
+                candidacy_beat.marking_nodes(&[1, 3]),
+            ])
+            .answer_beats(&[script
+                .decision_after(candidacy_beat.position, 1, RejectVote, RuleName::LeaderContact)?
+                .showing(one(Message::VoteRequest).from(3).to(1))]),
     );
 
     // 19 s after its renewal, the lease has expired, but the shortest election timeout of 20 s has not.
@@ -136,11 +150,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         value.is_none() && script.leaders() == [2] && script.is_safe(),
         "the lease expires before a new leader is elected",
     )?;
-    chapters.push(
-        Chapter::text()
-            .on_screen("receipts lease")
-            .opening_beats(&[request_beat, script.beat_now().marking_nodes(&[2])]),
-    );
+    chapters.push(Chapter::text().on_screen("receipts lease").opening_beats(&[
+        request_beat.showing(one(Message::ClientRequest).to(2)),
+        script.beat_now().marking_nodes(&[2]).showing(every(Message::Heartbeat).from(2)),
+    ]));
 
     let (slow_clock_script, stale_read_chapter) = play_slow_clock(seed)?;
     chapters.push(stale_read_chapter);

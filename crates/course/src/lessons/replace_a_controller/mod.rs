@@ -38,7 +38,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Choices: "none" or "one" more voter may fail.
     let chapter_1 = Chapter::choices(&tolerance_choices)
         .on_screen("membership log")
-        .opening_beats(&[failure_beat.marking_nodes(&[3]), failure_beat.marking_nodes(&[4])])
+        .opening_beats(&[
+            failure_beat.marking_nodes(&[3]),
+            failure_beat.marking_nodes(&[4]).showing(one(Message::Fetch).from(4).to(1).with(Field::FetchOffset)),
+        ])
         .answer_beats(&[failure_beat.marking_nodes(&[1, 2])]);
 
     script.wait_ms(340);

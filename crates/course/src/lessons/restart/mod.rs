@@ -36,8 +36,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         |script: &Script| [2, 3].into_iter().find(|&node| script.role(node) == Some(RoleKind::Prospective));
     crash_script.run_until("a fetch timeout", |script| prospective_node(script).is_some())?;
     let answer_beats = [
-        crash_script.beat_now().marking_nodes(prospective_node(&crash_script).as_slice()),
-        await_successor(&mut crash_script)?,
+        crash_script.beat_now().marking_nodes(prospective_node(&crash_script).as_slice()).showing(Movement::Events),
+        await_successor(&mut crash_script)?.showing(Movement::Events),
     ];
     // Will the outage be long? The next chapter asks the same about a graceful shutdown.
     // Choices: "over a second" if the outage is long, and otherwise "under a second".
@@ -49,7 +49,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     shutdown_script.idle_briefly();
     shutdown_script.shut_down(1);
     let resignation_beat = shutdown_script.decision_after(leader_beat.position, 1, StepDown, RuleName::Resign)?;
-    let answer_beats = [resignation_beat.with_playback_pause(), await_successor(&mut shutdown_script)?];
+    let answer_beats = [
+        resignation_beat.with_playback_pause().showing(every(Message::EndQuorumEpoch).from(1)),
+        await_successor(&mut shutdown_script)?,
+    ];
     // Choices: "over a second" if the outage is long, and otherwise "under a second".
     let chapter_2 =
         Chapter::choices(&[LONG_OUTAGE]).in_run(1).opening_beats(&[leader_beat]).answer_beats(&answer_beats);
@@ -78,7 +81,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let (candidate, campaign_beat) = transfer_script.await_candidate()?;
     let win_beat = transfer_script.await_win(2)?;
     claim(candidate == 2 && transfer_script.session.playhead_us() < 2_000_000, "no election timeout has expired")?;
-    let chapter_4 = Chapter::text().in_run(3).opening_beats(&[request_beat, campaign_beat, win_beat]);
+    let chapter_4 = Chapter::text().in_run(3).opening_beats(&[
+        request_beat.showing(one(Message::TimeoutNow).from(1).to(2)),
+        campaign_beat.showing(one(Message::TimeoutNow).from(1).to(2)),
+        win_beat,
+    ]);
     PlayedLesson::expect_safe(
         &[&crash_script, &shutdown_script, &rolling_script, &transfer_script],
         vec![chapter_1, chapter_2, chapter_3, chapter_4],

@@ -37,15 +37,24 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         ]),
         Chapter::choices_from_text()
             .on_screen("log")
-            .opening_beats(&[partition_beat.marking_nodes(&[1]), restore_beat.marking_nodes(&[2])])
-            .answer_beats(&[vote_beat.with_playback_pause(), win_beat.marking_nodes_at_index(&script.leaders(), 2)]),
+            .opening_beats(&[
+                partition_beat.marking_nodes(&[1]),
+                restore_beat.marking_nodes(&[2]).showing(Movement::Events),
+            ])
+            .answer_beats(&[
+                vote_beat.with_playback_pause().showing(one(Message::GrantedVote)),
+                win_beat.marking_nodes_at_index(&script.leaders(), 2),
+            ]),
         Chapter::choices_from_text()
             .on_screen("log")
             .opening_beats(&[
                 commit_beat.marking_nodes_at_index(&[1, 2], 2),
-                restore_beat.marking_nodes_at_index(&[2], 2),
+                restore_beat.marking_nodes_at_index(&[2], 2).showing(Movement::Events),
             ])
-            .answer_beats(&[win_beat.marking_nodes(&[2]), win_beat.marking_nodes(&[2])])
+            .answer_beats(&[
+                win_beat.marking_nodes(&[2]).showing(one(Message::GrantedVote)),
+                win_beat.marking_nodes(&[2]),
+            ])
             .use_as_thumbnail(),
         Chapter::text().on_screen("log").opening_beats(&[win_beat]),
     ];

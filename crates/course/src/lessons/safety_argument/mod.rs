@@ -59,8 +59,7 @@ fn commit_indirectly(seed: u64) -> Result<(Script, [Beat; 6]), String> {
     script.drop_messages(3, &[1, 4, 5]);
     script.await_all_messages();
     script.crash(3);
-    // A frame around the uncommitted x = 8 would look like the thick outline of a committed entry.
-    let crash_beat = script.beat_now().marking_nodes(&[3]);
+    let crash_beat = script.beat_now().marking_nodes(&[3]).showing(Movement::Events);
 
     script.force_timeout(2);
     script.await_all_messages();
@@ -68,7 +67,7 @@ fn commit_indirectly(seed: u64) -> Result<(Script, [Beat; 6]), String> {
         script.nodes().all(|node| script.log(node) == [1, 2, 3]) && script.commit_index(2) == 2,
         "every node has x = 8, but it is not committed",
     )?;
-    let copied_beat = script.beat_now().marking_nodes(&[2]);
+    let copied_beat = script.beat_now().marking_nodes(&[2]).showing(every(Message::Entries).from(2));
 
     script.write(2, 9);
     script.drop_messages(2, &[1]);
@@ -106,7 +105,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .on_screen("entry-2 held without-refuse_old_term")
             .opening_beats(&[
                 append_beat.marking_nodes(&[3]),
-                vote_beat.with_playback_pause(),
+                vote_beat.with_playback_pause().showing(one(Message::GrantedVote).from(3).to(5)),
                 setup_beat.marking_nodes_at_index(&[1, 2], 2),
             ])
             .exercise(challenge::early_vote),
@@ -140,13 +139,19 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         heartbeat_script.session.sim().flights().any(|(key, _)| key.from == id(3)),
         "node 3 responds to the old request",
     )?;
-    let opening_beats = [held_beat.marking_nodes_at_index(&[3], 2), held_beat.marking_nodes(&[1, 3])];
+    let opening_beats = [
+        held_beat.marking_nodes_at_index(&[3], 2),
+        held_beat.marking_nodes(&[1, 3]).showing(one(Message::Heartbeat).from(1).to(3).with(Field::PreviousEntry)),
+    ];
     chapters.push(
         Chapter::choices(&[Condition::EntryTerm { node: 3, offset: 1, term: 2 }])
             .in_run(3)
             .on_screen("entry-2 <held without-cut_at_conflict")
             .opening_beats(&opening_beats)
-            .answer_beats(&[heartbeat_script.beat_now().marking_nodes_at_index(&[3], 2)]),
+            .answer_beats(&[heartbeat_script
+                .beat_now()
+                .marking_nodes_at_index(&[3], 2)
+                .showing(one(Message::Heartbeat).from(1).to(3).with(Field::PreviousEntry))]),
     );
 
     let longer_log_script = prepare_attack(&challenge::LONGER_LOG, seed)?;

@@ -23,8 +23,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let rejection_beat = script.decision_after(RUN_START, 3, RejectVote, RuleName::OneVote)?;
     script.decision_after(RUN_START, 1, Win, RuleName::MajorityVotes)?;
     let answer_beats = [
-        script.decision_after(RUN_START, 3, GrantVote, RuleName::UpToDate)?,
-        rejection_beat.with_playback_pause(),
+        script
+            .decision_after(RUN_START, 3, GrantVote, RuleName::UpToDate)?
+            .showing(one(Message::GrantedVote).from(3).to(1)),
+        rejection_beat.with_playback_pause().showing(one(Message::RefusedVote).from(3).to(2)),
         script.beat_now().marking_nodes(&[1]),
     ];
     let mut chapters = vec![
@@ -32,7 +34,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         // Choices: "one" or "two" leaders.
         Chapter::choices(&[1, 2].map(Condition::Leaders))
             .on_screen("votes")
-            .opening_beats(&[start_beat, rivals_beat.marking_nodes(&[1, 2])])
+            .opening_beats(&[
+                start_beat,
+                rivals_beat.marking_nodes(&[1, 2]).showing(every(Message::VoteRequest).with(Field::Term)),
+            ])
             .answer_beats(&answer_beats),
     ];
 
@@ -74,9 +79,9 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .opening_beats(&[
                 repartition_beat.marking_nodes(&[2]),
                 repartition_beat.marking_nodes_at_index(&[3], 2),
-                send_beat.marking_nodes_at_index(&[1], 3),
+                send_beat.marking_nodes_at_index(&[1], 3).showing(one(Message::Entries).from(1).to(3)),
             ])
-            .answer_beats(&[rejection_beat]),
+            .answer_beats(&[rejection_beat.showing(one(Message::Entries).from(1).to(3).with(Field::PreviousEntry))]),
     );
 
     // Leader Completeness: node 3 lacks a committed entry, so it cannot win.
@@ -93,8 +98,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         // Will node 3 become the leader?
         Chapter::yes_if(leads(3))
             .on_screen("entry-2 <votes")
-            .opening_beats(&[heal_beat.marking_nodes(&[1]), campaign_beat.marking_nodes_at_index(&[3], 2)])
-            .answer_beats(&[rejection_beat])
+            .opening_beats(&[
+                heal_beat.marking_nodes(&[1]),
+                campaign_beat.marking_nodes_at_index(&[3], 2).showing(one(Message::VoteRequest).from(3).to(2)),
+            ])
+            .answer_beats(&[rejection_beat.showing(one(Message::RefusedVote).from(2).to(3))])
             .use_as_thumbnail(),
     );
 

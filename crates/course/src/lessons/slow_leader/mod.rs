@@ -53,11 +53,20 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         ]),
         Chapter::choices_from_text()
             .on_screen("receipts log")
-            .opening_beats(&[arrival_beat.marking_client(1), arrival_beat.marking_nodes_at_index(&[1], 2)])
-            .answer_beats(&[heartbeat_beat.with_playback_pause(), commit_beat.marking_nodes_at_index(&[1], 2)]),
+            .opening_beats(&[
+                arrival_beat.marking_client(1).showing(one(Message::ClientRequest).to(1)),
+                arrival_beat.marking_nodes_at_index(&[1], 2),
+            ])
+            .answer_beats(&[
+                heartbeat_beat.with_playback_pause().showing(every(Message::Heartbeat).from(1)),
+                commit_beat.marking_nodes_at_index(&[1], 2),
+            ]),
         Chapter::pick_node(leads(ANY_NODE))
             .on_screen("receipts entry-3")
-            .opening_beats(&[sync_beat.marking_client(1), slow_follower_beat.marking_nodes_at_index(&[3], 3)])
+            .opening_beats(&[
+                sync_beat.marking_client(1).showing(one(Message::ClientRequest).to(1)),
+                slow_follower_beat.marking_nodes_at_index(&[3], 3),
+            ])
             .answer_beats(&[fast_write_beat.marking_nodes_at_index(&[1], 4)])
             .use_as_thumbnail(),
         Chapter::text().on_screen("receipts log").opening_beats(&[sync_beat]),

@@ -60,13 +60,24 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .opening_beats(&[restart_beat.clone(), restart_beat.marking_nodes(&[3])]),
         Chapter::choices_from_text()
             .on_screen("snapshot entry-17")
-            .opening_beats(&[send_beat.marking_nodes(&[3]), send_beat.marking_nodes_at_index(&[1], 17)])
-            .answer_beats(&[discard_beat, install_beat.with_playback_pause(), resend_beat.marking_nodes(&[1])])
+            .opening_beats(&[
+                send_beat.marking_nodes(&[3]).showing(one(Message::Snapshot).from(1).to(3).with(Field::SnapshotIndex)),
+                send_beat.marking_nodes_at_index(&[1], 17),
+            ])
+            .answer_beats(&[
+                discard_beat.showing(one(Message::Snapshot).from(1).to(3).with(Field::SnapshotIndex)),
+                install_beat
+                    .with_playback_pause()
+                    .showing(one(Message::Snapshot).from(1).to(3).with(Field::SnapshotIndex)),
+                resend_beat
+                    .marking_nodes(&[1])
+                    .showing(one(Message::Snapshot).from(1).to(3).with(Field::SnapshotIndex)),
+            ])
             .use_as_thumbnail(),
         Chapter::choices_from_text()
             .on_screen("snapshot log")
-            .opening_beats(&[loop_beat])
-            .answer_beats(&[script.beat_now().marking_nodes(&[3])]),
+            .opening_beats(&[loop_beat.showing(one(Message::Snapshot).from(1).to(3).with(Field::SnapshotIndex))])
+            .answer_beats(&[script.beat_now().marking_nodes(&[3]).showing(Movement::Events)]),
         Chapter::text().on_screen("snapshot log").opening_beats(&[resend_beat]),
     ];
     PlayedLesson::expect_safe(&[&script], chapters)

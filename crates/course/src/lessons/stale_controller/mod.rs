@@ -33,16 +33,23 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::text().on_screen("membership log").opening_beats(&[
             isolation_beat.clone(),
             isolation_beat.marking_nodes(&[1]),
-            isolation_beat.marking_nodes(&[4]),
+            isolation_beat.marking_nodes(&[4]).showing(one(Message::Fetch).from(4).to(1)),
         ]),
         Chapter::choices_from_text()
             .on_screen("membership log")
             .opening_beats(&[isolation_beat.marking_nodes(&[2, 3])])
-            .answer_beats(&[win_beat.clone(), fetch_beat.clone()]),
+            .answer_beats(&[
+                win_beat.showing(one(Message::BeginQuorumEpoch).to(1)),
+                fetch_beat.showing(one(Message::Fetch).from(4).to(1)),
+            ]),
         Chapter::choices_from_text()
             .on_screen("membership log")
             .opening_beats(&[fetch_beat.marking_nodes_at_index(&[win_beat.nodes[0], 4], 2)])
-            .answer_beats(&[response_beat.clone(), block_beat, script.beat_now().marking_nodes_at_index(&[4], 2)])
+            .answer_beats(&[
+                response_beat.showing(one(Message::FetchResponse).from(1).to(4)),
+                block_beat,
+                script.beat_now().marking_nodes_at_index(&[4], 2).showing(one(Message::Entries).to(4)),
+            ])
             .use_as_thumbnail(),
         Chapter::text().on_screen("membership log").opening_beats(&[response_beat.marking_nodes(&[])]),
     ];

@@ -35,7 +35,7 @@ fn elect(script: &mut Script, node: u8) -> Result<[Beat; 2], String> {
     let (candidate, timeout_beat) = script.await_candidate()?;
     let win_beat = script.await_win(node)?;
     claim(candidate == node && script.candidates().is_empty(), "the winner has no rival")?;
-    Ok([timeout_beat, win_beat])
+    Ok([timeout_beat.showing(Movement::Events), win_beat.showing(one(Message::GrantedVote).to(node))])
 }
 
 /// Node 1 gets both votes, but times out again before either arrives.
@@ -60,7 +60,11 @@ fn livelock_chapter(script: &mut Script) -> Result<Chapter, String> {
         .in_run(1)
         .on_screen("sequence")
         .opening_beats(&[start_beat.marking_nodes(&[1, 2, 3]), start_beat])
-        .answer_beats(&[timeout_beat, second_timeout, late_vote]))
+        .answer_beats(&[
+            timeout_beat.showing(every(Message::VoteRequest).from(1).with(Field::Term)),
+            second_timeout.showing(every(Message::VoteRequest).from(1).with(Field::Term)),
+            late_vote.showing(one(Message::GrantedVote).to(1).with(Field::Term)),
+        ]))
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
@@ -68,7 +72,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     set_timers(&mut local_run, &[(1, 180), (2, 240), (3, 280)]);
     let start_beat = local_run.beat_now().marking_nodes(&[1, 2, 3]);
     let [timeout_beat, win_beat] = elect(&mut local_run, 1)?;
-    let mut chapters = vec![Chapter::text().on_screen("sequence").opening_beats(&[start_beat, timeout_beat, win_beat])];
+    let mut chapters = vec![Chapter::text().on_screen("sequence").opening_beats(&[
+        start_beat,
+        timeout_beat.showing(every(Message::VoteRequest).from(1)),
+        win_beat,
+    ])];
 
     let mut worldwide_run = cluster(seed, WORLDWIDE_LATENCY_MS, 150);
     chapters.push(livelock_chapter(&mut worldwide_run)?);

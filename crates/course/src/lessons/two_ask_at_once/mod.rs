@@ -28,8 +28,14 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Choices: "none", "one" or "two" leaders.
     let chapter_1 = Chapter::choices(&[0, 1, 2].map(Condition::Leaders))
         .on_screen("votes <RequestVote")
-        .opening_beats(&[two_candidates_beat.marking_nodes(&[1, 2]), two_candidates_beat.marking_nodes(&[3, 4])])
-        .answer_beats(&[rejection_beat.with_playback_pause(), split_vote_beat.marking_nodes(&[1, 2])]);
+        .opening_beats(&[
+            two_candidates_beat.marking_nodes(&[1, 2]),
+            two_candidates_beat.marking_nodes(&[3, 4]).showing(every(Message::VoteRequest)),
+        ])
+        .answer_beats(&[
+            rejection_beat.with_playback_pause().showing(one(Message::RefusedVote).from(3).to(2)),
+            split_vote_beat.marking_nodes(&[1, 2]).showing(one(Message::GrantedVote).from(4).to(2)),
+        ]);
 
     let (candidate, timeout_beat) = script.await_candidate()?;
     let victory_beat = script.await_win(candidate)?;
@@ -37,8 +43,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     // Which node will win?
     let chapter_2 = Chapter::pick_node(leads(ANY_NODE))
         .on_screen("<timers")
-        .opening_beats(&[split_vote_beat.marking_nodes(&[1, 2, 3, 4]), split_vote_beat])
-        .answer_beats(&[timeout_beat, victory_beat.clone()]);
+        .opening_beats(&[split_vote_beat.marking_nodes(&[1, 2, 3, 4]), split_vote_beat.showing(Movement::Countdown)])
+        .answer_beats(&[
+            timeout_beat.showing(every(Message::VoteRequest).with(Field::Term)),
+            victory_beat.showing(every(Message::GrantedVote)),
+        ]);
     let chapter_3 =
         Chapter::text().opening_beats(&[victory_beat.marking_nodes(&[candidate]), victory_beat.marking_nodes(&[])]);
     PlayedLesson::expect_safe(&[&script], vec![chapter_1, chapter_2, chapter_3])

@@ -26,8 +26,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.idle_briefly();
     claim(script.leaders() == [1, 3] && (script.term(1), script.term(3)) == (1, 2), "two lead, in two terms")?;
     let answer_beats = [
-        script.decision_after(campaign_beat.position, 3, Win, RuleName::MajorityVotes)?,
-        two_leaders_beat.marking_nodes(&[1]),
+        script
+            .decision_after(campaign_beat.position, 3, Win, RuleName::MajorityVotes)?
+            .showing(every(Message::GrantedVote).to(3)),
+        two_leaders_beat.marking_nodes(&[1]).showing(one(Message::Heartbeat).from(3).to(1)),
     ];
     let mut chapters = vec![
         // Choices: "none", "one" or "two" leaders.
@@ -36,7 +38,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .opening_beats(&[
                 partition_beat.clone(),
                 partition_beat.marking_nodes(&[1, 2]),
-                campaign_beat.marking_nodes(&[3]),
+                campaign_beat.marking_nodes(&[3]).showing(every(Message::VoteRequest).from(3)),
             ])
             .answer_beats(&answer_beats),
     ];
@@ -54,8 +56,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     // No sentence uses this beat. The call only checks that node 1 waits for a majority.
     script.decision_after(writes_beat.position, 1, AwaitReplicas, RuleName::MajorityMatch)?;
     let answer_beats = [
-        script.decision_after(writes_beat.position, 3, Commit, RuleName::OwnTerm)?,
-        replication_beat.marking_nodes_at_index(&[1, 2], 1),
+        script
+            .decision_after(writes_beat.position, 3, Commit, RuleName::OwnTerm)?
+            .showing(every(Message::Entries).from(3)),
+        replication_beat.marking_nodes_at_index(&[1, 2], 1).showing(every(Message::Entries).from(1)),
     ];
     chapters.push(
         // Choices: "node 1’s" or "node 3’s" write is committed, and otherwise "neither". "both" is never correct.
@@ -64,7 +68,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .opening_beats(&[
                 two_leaders_beat.marking_nodes(&[1, 3]),
                 two_leaders_beat,
-                writes_beat.marking_nodes_at_index(&[1, 3], 1),
+                writes_beat.marking_nodes_at_index(&[1, 3], 1).showing(every(Message::Entries)),
             ])
             .answer_beats(&answer_beats)
             .use_as_thumbnail(),
@@ -81,8 +85,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     chapters.push(Chapter::text().on_screen("log").opening_beats(&[
         heal_beat.clone(),
         heal_beat,
-        step_down_beat.with_playback_pause(),
-        repair_beat.marking_nodes_at_index(&[1, 2], 1),
+        step_down_beat.with_playback_pause().showing(one(Message::Rejection).to(1).with(Field::Term)),
+        repair_beat.marking_nodes_at_index(&[1, 2], 1).showing(one(Message::Entries).from(3).to(1)),
     ]));
 
     // Chapter 4: the student must leave no side with a majority. This partition is the model answer.

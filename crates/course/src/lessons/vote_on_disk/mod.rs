@@ -36,8 +36,13 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         "one term has two leaders",
     )?;
     let answer_beats = [
-        wiped_script.decision_after(campaign_beat.position, 2, GrantVote, RuleName::UpToDate)?.with_playback_pause(),
-        wiped_script.decision_after(campaign_beat.position, 3, Win, RuleName::MajorityVotes)?,
+        wiped_script
+            .decision_after(campaign_beat.position, 2, GrantVote, RuleName::UpToDate)?
+            .with_playback_pause()
+            .showing(one(Message::GrantedVote).from(2).to(3).with(Field::Term)),
+        wiped_script
+            .decision_after(campaign_beat.position, 3, Win, RuleName::MajorityVotes)?
+            .showing(one(Message::GrantedVote).from(2).to(3)),
     ];
     // Both chapters ask whether there will be one leader or two. The first two sentences are both about the vote.
     // Choices: "one" or "two" leaders.
@@ -46,8 +51,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         .opening_beats(&[
             vote_beat.clone(),
             vote_beat.marking_nodes(&[]),
-            restart_beat,
-            campaign_beat.marking_nodes(&[3]),
+            restart_beat.showing(Movement::Events),
+            campaign_beat.marking_nodes(&[3]).showing(every(Message::VoteRequest).from(3).with(Field::Term)),
         ])
         .answer_beats(&answer_beats);
 
@@ -59,7 +64,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let chapter_2 = Chapter::choices(&[1, 2].map(Condition::Leaders))
         .in_run(1)
         .on_screen("currentTerm votedFor")
-        .opening_beats(&[restart_beat, campaign_beat.marking_nodes(&[2])])
-        .answer_beats(&[rejection_beat]);
+        .opening_beats(&[
+            restart_beat,
+            campaign_beat.marking_nodes(&[2]).showing(one(Message::VoteRequest).from(3).to(2).with(Field::Term)),
+        ])
+        .answer_beats(&[rejection_beat.showing(one(Message::RefusedVote).from(2).to(3))]);
     PlayedLesson::expect_violation(&[&wiped_script, &intact_script], vec![chapter_1, chapter_2])
 }

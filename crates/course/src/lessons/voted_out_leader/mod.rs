@@ -34,9 +34,9 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.force_timeout(2);
     let election_beat = script.await_win(2)?;
     let mut chapters = vec![Chapter::text().on_screen("entry-1 held").opening_beats(&[
-        delay_beat.marking_nodes_at_index(&[1, 2], 1),
+        delay_beat.marking_nodes_at_index(&[1, 2], 1).showing(one(Message::Entries).from(1).to(5)),
         delay_beat.marking_nodes(&[1]),
-        election_beat,
+        election_beat.showing(Movement::Events),
     ])];
 
     // Chapters 2 and 3: the request arrives. Does node 1 commit index 1 (offset 0), and does that violate safety?
@@ -53,8 +53,16 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     chapters.push(
         Chapter::yes_if(committed_offset(1, 0))
             .on_screen("entry-1")
-            .opening_beats(&[release_beat.marking_nodes(&[1, 5]), release_beat.marking_nodes(&[5])])
-            .answer_beats(&[append_beat.marking_nodes_at_index(&[5], 1), commit_beat.clone()]),
+            .opening_beats(&[
+                release_beat.marking_nodes(&[1, 5]),
+                release_beat.marking_nodes(&[5]).showing(one(Message::Entries).from(1).to(5).with(Field::Term)),
+            ])
+            .answer_beats(&[
+                append_beat
+                    .marking_nodes_at_index(&[5], 1)
+                    .showing(one(Message::Entries).from(1).to(5).with(Field::Term)),
+                commit_beat.showing(one(Message::Acknowledgement).from(5).to(1)),
+            ]),
     );
     chapters.push(
         Chapter::yes_if(SAFETY_VIOLATED)
@@ -93,13 +101,13 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::yes_if(committed_offset(1, 0))
             .in_run(1)
             .on_screen("log")
-            .opening_beats(&[election_beat, release_beat.marking_nodes(&[5])])
-            .answer_beats(&[second_script.decision_after(
-                release_beat.position,
-                5,
-                RejectRequest,
-                RuleName::LeaderTerm,
-            )?]),
+            .opening_beats(&[
+                election_beat,
+                release_beat.marking_nodes(&[5]).showing(one(Message::Entries).from(1).to(5).with(Field::Term)),
+            ])
+            .answer_beats(&[second_script
+                .decision_after(release_beat.position, 5, RejectRequest, RuleName::LeaderTerm)?
+                .showing(one(Message::Rejection).from(5).to(1).with(Field::Term))]),
     );
     PlayedLesson::expect_safe(&[&script, &second_script], chapters)
 }

@@ -33,10 +33,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     align_fetches(&mut script)?;
     let start_beat = script.beat_now();
     let opening_beats = [
-        start_beat.marking_nodes(&[1]),
-        start_beat.marking_nodes(&[2, 3, 4, 5]),
+        start_beat.marking_nodes(&[1]).showing(every(Message::Fetch).to(1)),
+        start_beat.marking_nodes(&[2, 3, 4, 5]).showing(every(Message::Fetch).to(1).with(Field::FetchOffset)),
         start_beat.marking_nodes(&[1, 2, 3]),
-        start_beat.marking_nodes(&[4, 5]),
+        start_beat.marking_nodes(&[4, 5]).showing(one(Message::Fetch).from(4).to(1)),
     ];
     let mut chapters = vec![Chapter::text().on_screen("membership").opening_beats(&opening_beats)];
 
@@ -72,7 +72,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::pick_node(committed_offset(ANY_NODE, 1))
             .on_screen("log fetchOffset")
             .opening_beats(&[controller_stores_beat])
-            .answer_beats(std::slice::from_ref(&commit_beat)),
+            .answer_beats(&[commit_beat.showing(one(Message::Fetch).from(2).to(1).with(Field::FetchOffset))]),
     );
 
     // Chapter 4: the others learn the high watermark from their Fetch responses.
@@ -81,10 +81,9 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.nodes().all(|node| script.commit_index(node) == 2), "then all know")?;
     let learn_commit_beat =
         script.decision_after(commit_beat.position, ANY_NODE, LearnCommit, RuleName::FollowerWatermark)?;
-    chapters.push(
-        Chapter::text()
-            .on_screen("log highWatermark")
-            .opening_beats(&[learn_commit_beat, script.beat_now().marking_nodes(&[1])]),
-    );
+    chapters.push(Chapter::text().on_screen("log highWatermark").opening_beats(&[
+        learn_commit_beat.showing(one(Message::FetchResponse).from(1).to(2).with(Field::HighWatermark)),
+        script.beat_now().marking_nodes(&[1]),
+    ]));
     PlayedLesson::expect_safe(&[&script], chapters)
 }

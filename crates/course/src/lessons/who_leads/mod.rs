@@ -30,7 +30,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut chapters = vec![
         Chapter::pick_node(Condition::Role { node: ANY_NODE, role: RoleKind::Candidate })
             .on_screen("timers currentTerm votedFor >votes >RequestVote")
-            .opening_beats(&[start_beat.clone(), start_beat.clone(), start_beat])
+            .opening_beats(&[start_beat.clone(), start_beat.clone(), start_beat.showing(Movement::Countdown)])
             .answer_beats(&[timeout_beat.marking_nodes(&[leader])]),
     ];
 
@@ -43,7 +43,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     chapters.push(
         Chapter::text()
             .on_screen("votes currentTerm votedFor")
-            .opening_beats(&[vote_beat.with_playback_pause(), win_beat.clone(), win_beat.marking_nodes(&[])])
+            .opening_beats(&[
+                vote_beat.with_playback_pause().showing(one(Message::GrantedVote).with(Field::Term)),
+                win_beat.clone(),
+                win_beat.marking_nodes(&[]),
+            ])
             .exercise(challenge::two_candidates)
             .use_as_thumbnail(),
     );
@@ -55,8 +59,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.idle_briefly();
     chapters.push(Chapter::text().on_screen("heartbeat response currentTerm votedFor").opening_beats(&[
         win_beat.marking_nodes(&followers),
-        heartbeat_beat.marking_nodes(&[leader]),
-        heartbeat_beat.marking_nodes(&followers),
+        heartbeat_beat.marking_nodes(&[leader]).showing(every(Message::Heartbeat)),
+        heartbeat_beat.marking_nodes(&followers).showing(one(Message::Acknowledgement)),
     ]));
     script.await_leader_messages();
     script.idle_briefly();
@@ -81,7 +85,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     chapters.push(
         Chapter::pick_node(leads(ANY_NODE))
             .on_screen("<timers currentTerm votedFor")
-            .opening_beats(&[crash_beat.marking_nodes(&[leader]), leaderless_beat.marking_nodes(&followers)])
+            .opening_beats(&[
+                crash_beat.marking_nodes(&[leader]),
+                leaderless_beat.marking_nodes(&followers).showing(Movement::Countdown),
+            ])
             .answer_beats(&answer_beats),
     );
 

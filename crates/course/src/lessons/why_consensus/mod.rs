@@ -39,15 +39,21 @@ fn play_two_leaders(seed: u64) -> Result<(Script, Chapter), String> {
         both_elected_beat.marking_nodes(&[]),
         both_elected_beat.marking_nodes(&[1, 2]),
         first_commit,
-        conflicting_write_beat.marking_nodes_at_index(&[2], 1),
+        conflicting_write_beat.marking_nodes_at_index(&[2], 1).showing(one(Message::Entries).from(2).to(3)),
     ];
     // The last chapter: what is x on node 2?
     // Choices: x is "1" or "2".
     let chapter = Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
         .in_run(1)
-        .on_screen("log machine")
+        .on_screen("log machine votes")
         .opening_beats(&opening_beats)
-        .answer_beats(&[confirmation_beat.marking_nodes_at_index(&[3], 1).with_playback_pause(), second_commit]);
+        .answer_beats(&[
+            confirmation_beat
+                .marking_nodes_at_index(&[3], 1)
+                .with_playback_pause()
+                .showing(one(Message::Acknowledgement).from(3).to(2)),
+            second_commit,
+        ]);
     Ok((script, chapter))
 }
 
@@ -84,8 +90,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let candidate_beat = script.beat_now().marking_nodes(&[1]);
     script.await_all_messages();
     let answer_beats = [
-        script.decision_after(RUN_START, ANY_NODE, GrantVote, RuleName::UpToDate)?,
-        script.decision_after(RUN_START, 1, Win, RuleName::MajorityVotes)?,
+        script
+            .decision_after(RUN_START, ANY_NODE, GrantVote, RuleName::UpToDate)?
+            .showing(one(Message::GrantedVote).to(1)),
+        script.decision_after(RUN_START, 1, Win, RuleName::MajorityVotes)?.showing(one(Message::GrantedVote).to(1)),
     ];
     chapters.push(
         // Choices: "follower", "candidate" or "leader".
@@ -95,7 +103,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
                 start_beat.clone(),
                 start_beat.marking_nodes(&[2, 3]),
                 candidate_beat.clone(),
-                candidate_beat,
+                candidate_beat.showing(every(Message::VoteRequest).from(1)),
             ])
             .answer_beats(&answer_beats),
     );
@@ -113,15 +121,17 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(is_waiting(2) && is_waiting(3), "the followers store both entries but have applied neither")?;
     let follower_append_beat = script.decision_after(leader_append_beat.position, 2, Append, RuleName::Consistency)?;
     let answer_beats = [
-        follower_append_beat.marking_nodes(&[2]),
-        script.decision_after(leader_append_beat.position, 1, Commit, RuleName::OwnTerm)?,
+        follower_append_beat.marking_nodes(&[2]).showing(one(Message::Acknowledgement).from(2).to(1)),
+        script
+            .decision_after(leader_append_beat.position, 1, Commit, RuleName::OwnTerm)?
+            .showing(one(Message::Acknowledgement).from(2).to(1)),
     ];
     chapters.push(
         Chapter::pick_node(Condition::Value { node: ANY_NODE, x: 2 })
             .on_screen("entry-1 entry-2 lastApplied")
             .opening_beats(&[
                 leader_append_beat.marking_nodes(&[1]),
-                leader_append_beat.marking_nodes(&[2, 3]),
+                leader_append_beat.marking_nodes(&[2, 3]).showing(every(Message::Entries).from(1)),
                 leader_append_beat,
             ])
             .answer_beats(&answer_beats)
@@ -141,8 +151,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         // Choices: x is "1" or "2".
         Chapter::choices(&[1, 2].map(|x| Condition::Value { node: 2, x }))
             .on_screen("machine lastApplied <heartbeat")
-            .opening_beats(&[commit_beat.marking_nodes(&[2, 3]), heartbeat_sent.marking_nodes(&[1])])
-            .answer_beats(&[apply_beat]),
+            .opening_beats(&[
+                commit_beat.marking_nodes(&[2, 3]),
+                heartbeat_sent.marking_nodes(&[1]).showing(every(Message::Heartbeat).from(1).with(Field::LeaderCommit)),
+            ])
+            .answer_beats(&[apply_beat.showing(one(Message::Heartbeat).from(1).to(2).with(Field::LeaderCommit))]),
     );
 
     // Chapter 5: node 2 campaigns in a later term. Which role does node 1 have once it hears of that?
@@ -160,9 +173,9 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
                 before_timeout.clone(),
                 before_timeout.clone(),
                 before_timeout.marking_nodes(&[1]),
-                after_timeout.marking_nodes(&[2]),
+                after_timeout.marking_nodes(&[2]).showing(every(Message::VoteRequest).from(2).with(Field::Term)),
             ])
-            .answer_beats(&[step_down_beat]),
+            .answer_beats(&[step_down_beat.showing(one(Message::VoteRequest).from(2).to(1).with(Field::Term))]),
     );
 
     let (unsafe_script, divergence_chapter) = play_two_leaders(seed)?;

@@ -40,15 +40,23 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.nodes().filter(|&node| !script.log(node).is_empty()).eq([1, 2, 3]), "three of five have it")?;
     claim(script.nodes().filter(|&node| script.commit_index(node) == 1).eq([1]), "node 1 alone knows")?;
     let answer_beats = [
-        script.decision_after(write_beat.position, 1, AwaitReplicas, RuleName::MajorityMatch)?,
-        script.decision_after(write_beat.position, 1, Commit, RuleName::OwnTerm)?.with_playback_pause(),
-        response_beat.marking_client(1),
+        script
+            .decision_after(write_beat.position, 1, AwaitReplicas, RuleName::MajorityMatch)?
+            .showing(one(Message::Acknowledgement).from(2).to(1)),
+        script
+            .decision_after(write_beat.position, 1, Commit, RuleName::OwnTerm)?
+            .with_playback_pause()
+            .showing(one(Message::Acknowledgement).from(3).to(1)),
+        response_beat.marking_client(1).showing(one(Message::ClientResponse).from(1)),
     ];
     chapters.push(
         // Choices: "one", "two", "three" or "five" copies.
         Chapter::choices(&[1, 2, 3, 5].map(|count| Condition::Copies { offset: 0, count }))
             .on_screen("entry-1 client receipts <AppendEntries")
-            .opening_beats(&[write_beat.marking_nodes_at_index(&[1], 1), write_beat.marking_nodes(&[2, 3, 4, 5])])
+            .opening_beats(&[
+                write_beat.marking_nodes_at_index(&[1], 1).showing(one(Message::ClientRequest).to(1)),
+                write_beat.marking_nodes(&[2, 3, 4, 5]).showing(every(Message::Entries).from(1)),
+            ])
             .answer_beats(&answer_beats)
             .use_as_thumbnail(),
     );
@@ -67,10 +75,9 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.nodes().all(|node| script.commit_index(node) == 1), "all know")?;
     let commit_learned =
         script.decision_after(response_beat.position, ANY_NODE, LearnCommit, RuleName::FollowerCommit)?;
-    chapters.push(
-        Chapter::text()
-            .on_screen("entry-1 receipts commitIndex machine")
-            .opening_beats(&[commit_learned, script.beat_now().marking_nodes(&[2, 3, 4, 5])]),
-    );
+    chapters.push(Chapter::text().on_screen("entry-1 receipts commitIndex machine").opening_beats(&[
+        commit_learned.showing(one(Message::Heartbeat).from(1).with(Field::LeaderCommit)),
+        script.beat_now().marking_nodes(&[2, 3, 4, 5]),
+    ]));
     PlayedLesson::expect_safe(&[&script], chapters)
 }

@@ -87,6 +87,10 @@ const NOT_MODELLED: [(&str, &str, &str); 12] = [
     ("limit-recovery", "limit-recovery-about", "limit-recovery-questions"),
 ];
 
+const STATE_EDITOR: Destination = Destination::Page(Target::Panel(Overlay::STATE_EDITOR));
+/// A query with this many numbers is taken to list the terms in several logs.
+const LOG_NUMBERS_MIN: usize = 6;
+
 /// The weight of a result that was written to answer a question, of a glossary term, of a rule, and of any other.
 const ANSWER_WEIGHT: f64 = 1.0;
 const DEFINITION_WEIGHT: f64 = 0.9;
@@ -159,6 +163,7 @@ impl Search {
             let hit = hit(Destination::Page(target), label!(name_id), "lessons-tool", &label!(description_id));
             search.add(hit, [&translations(name_id), &translations(description_id), ""], OTHER_WEIGHT);
         }
+        search.add_state_editor();
         for (name_id, description_id, questions_id) in NOT_MODELLED {
             let hit = hit(Destination::None, label!(name_id), "lessons-not-modelled", &label!(description_id));
             let titles = translations(name_id) + &translations(questions_id).replace([';', '；'], "\n");
@@ -176,6 +181,10 @@ impl Search {
     /// sentence, whichever ranks higher.
     pub fn find(&self, query: &str) -> Vec<Hit> {
         let mut hits: Vec<(Hit, bool)> = Vec::new();
+        // Only the state editor can answer a question about particular logs.
+        let number_count = query.split(|letter: char| !letter.is_ascii_digit()).filter(|part| !part.is_empty()).count();
+        let state_editor = self.hits.iter().find(|hit| hit.destination == STATE_EDITOR);
+        let first_hit = if number_count >= LOG_NUMBERS_MIN { state_editor } else { None };
         for document_match in self.index.rank(query) {
             let (hit, is_answer) =
                 (self.hit_with_quote(&document_match), self.hits[document_match.document_index].sentence.is_some());
@@ -184,7 +193,8 @@ impl Search {
                 hits.push((hit, is_answer));
             }
         }
-        hits.into_iter().map(|(hit, _)| hit).collect()
+        let other_hits = hits.into_iter().map(|(hit, _)| hit).filter(|hit| Some(hit) != first_hit);
+        first_hit.cloned().into_iter().chain(other_hits).collect()
     }
 
     /// The result for a match. A lesson without a prepared answer quotes its best sentence, and opens at that chapter.
@@ -208,6 +218,14 @@ impl Search {
         };
         self.index.add(DocumentText { title, keywords, chapters: &[text], weight, is_kafka });
         self.hits.push(hit);
+    }
+
+    /// The state editor answers whether given logs are possible, so it ranks like a prepared answer.
+    fn add_state_editor(&mut self) {
+        let hit = hit(STATE_EDITOR, label!("panel-custom-initial-state"), "lessons-tool", &label!("tool-state"));
+        let questions = translations("tool-state-questions").replace([';', '；'], "\n");
+        let titles = translations("panel-custom-initial-state") + &questions;
+        self.add(hit, [&titles, "", &translations("tool-state")], ANSWER_WEIGHT);
     }
 
     /// Indexes the listed lessons. Their questions and tasks are left out, because they answer nothing.

@@ -79,6 +79,11 @@ pub trait Source {
         None
     }
 
+    /// Whether a lesson's script chooses the messages that stand out.
+    fn is_narrated(&self) -> bool {
+        false
+    }
+
     /// Whether playback pauses at a notable decision, so that its callout can be read.
     fn pauses_at_decisions(&self) -> bool {
         false

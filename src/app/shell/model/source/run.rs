@@ -86,7 +86,7 @@ impl Source for RunSource<'_> {
     fn clients(&self) -> Vec<NamedClient> {
         let shows_responses = self.context.references().is_some_and(|references| references.has_receipts);
         let Some(session) = self.context.session.filter(|_| shows_responses) else { return Vec::new() };
-        named_clients(session.sim(), self.context.reached_beat().and_then(|beat| beat.client))
+        named_clients(session.sim(), self.context.shown_beat().and_then(|beat| beat.client))
     }
 
     fn write_receipt(&self) -> Option<WriteReceipt> {
@@ -106,6 +106,13 @@ impl Source for RunSource<'_> {
     /// Only while the user drives the run, rather than a chapter, and no second run is beside it.
     fn pauses_at_decisions(&self) -> bool {
         self.context.is_free_run() && self.context.compared_run.is_none()
+    }
+
+    /// Not with two runs side by side, which must look alike.
+    fn is_narrated(&self) -> bool {
+        let run = self.context;
+        let has_beat = run.is_reading() || run.reached_beat().is_some() && !run.lesson_player.has_task();
+        has_beat && run.compared_run.is_none() && self.preview.is_none()
     }
 
     fn carried_entries(&self) -> CarriedEntriesByMessage {

@@ -115,7 +115,7 @@ impl Source for StorySource<'_> {
         let is_selectable =
             self.context.challenge_attempt().is_some_and(|attempt| attempt.challenge.tools.contains(&Tool::Write));
         let to_client = |bidder: Bidder| NamedClient {
-            is_referenced: self.context.reached_beat().is_some_and(|beat| beat.client == Some(bidder as u8)),
+            is_referenced: self.context.shown_beat().is_some_and(|beat| beat.client == Some(bidder as u8)),
             is_selectable,
             ..named_bidder(self.session, bidder, self.story_place)
         };
@@ -142,6 +142,10 @@ impl Source for StorySource<'_> {
 
     fn pauses_at_decisions(&self) -> bool {
         self.base.pauses_at_decisions()
+    }
+
+    fn is_narrated(&self) -> bool {
+        self.base.is_narrated()
     }
 
     fn carried_entries(&self) -> CarriedEntriesByMessage {

@@ -248,7 +248,7 @@ fn a_linked_lesson_opens_without_the_others_and_page_up_fetches_them() {
 #[test]
 fn a_linked_lesson_respects_reduced_motion_from_its_first_beat() {
     for prefers_reduced_motion in [false, true] {
-        let entry = Entry::parse("?lesson=invent-raft&chapter=2&play=answer", None);
+        let entry = Entry::parse("?lesson=invent-raft&chapter=5&play=answer", None);
         let load_conditions = LoadConditions { prefers_reduced_motion, ..LoadConditions::default() };
         let app = App::new(entry, load_conditions, Some(STORY.clone()), Box::new(Storage::default()));
         assert_eq!(app.page().time.is_going(), !prefers_reduced_motion);

@@ -7,8 +7,6 @@ use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::protocol_view::model::contents::run_table;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::shortcuts::{Shortcut, shortcut};
-use crate::app::stage::chapter::model::card::card as chapter_card;
-use crate::app::stage::chapter::model::content::{BeatText, Card};
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::node_table::view::columns::{LogSpace, SlotState};
 use crate::app::stage::node_table::view::table::{CellMark, NodeTable};
@@ -16,8 +14,6 @@ use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::view_state::ViewMsg;
-use crate::lesson::story::Activity;
-use crate::lesson::unit::Unit;
 use crate::lesson::{LessonStart, Stage, StudentResponse};
 
 const NO: Effect = Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(1)));
@@ -60,9 +56,10 @@ impl Visit {
 }
 
 #[test]
-fn beats_follow_at_reading_speed_and_the_question_comes_last() {
+fn in_play_beats_follow_at_reading_speed_and_the_question_comes_last() {
     let mut visit = Visit::new("");
     visit.begin("old-entry", 3, 0);
+    visit.send(Effect::PlayBeats);
     let mut shown_ms = [0; 3];
     while let Some(index) = visit.beat() {
         assert!(visit.page.time.is_going() && visit.card().question.is_none());
@@ -70,8 +67,8 @@ fn beats_follow_at_reading_speed_and_the_question_comes_last() {
         visit.send(PageMsg::Tick(50.0));
         shown_ms[index] += 50;
     }
-    // The first beat has 19 words. The second first plays to its event, and has 13 words and a callout with 14.
-    assert!((4_700..5_200).contains(&shown_ms[0]) && (8_250..9_250).contains(&shown_ms[1]), "{shown_ms:?}");
+    // The first beat has been read. The second hurries to its event, and has 13 words and a callout with 14.
+    assert!(shown_ms[0] == 0 && (6_750..7_750).contains(&shown_ms[1]), "{shown_ms:?}");
     assert_eq!(visit.card().question.unwrap(), "Will node 5 win now?");
     assert_eq!(visit.card().beat.unwrap().earlier_sentences.len(), 2);
 }
@@ -92,7 +89,7 @@ fn the_run_stops_at_the_decision_and_frames_what_was_compared() {
 
     for (chapter, index) in [(0, 4), (1, 2)] {
         let mut visit = Visit::at_question("log-repair", chapter);
-        visit.play(NO);
+        visit.answer(NO);
         assert_eq!(visit.framed(), [(1, index), (2, index)]);
     }
 }
@@ -101,6 +98,7 @@ fn the_run_stops_at_the_decision_and_frames_what_was_compared() {
 fn a_clicker_hurries_and_goes_back() {
     let mut visit = Visit::at_question("old-entry", 3);
     visit.send(NO);
+    assert!(visit.page.time.is_going());
     visit.click(true);
     let rejection = visit.quotation();
     assert_eq!((visit.beat(), visit.page.time.is_going()), (Some(0), false));
@@ -117,10 +115,9 @@ fn a_clicker_hurries_and_goes_back() {
 }
 
 #[test]
-fn pausing_and_stepping_keep_the_sentence_with_its_event() {
+fn stepping_keeps_the_sentence_with_its_event() {
     let mut visit = Visit::new("");
     visit.begin("log-repair", 1, 0);
-    visit.play(Effect::Playback(TimeMsg::PlayPause));
     assert_eq!(visit.beat(), Some(0));
     visit.send(Effect::Playback(TimeMsg::Step { is_event: false }));
     assert_eq!((visit.beat(), visit.framed()), (Some(1), vec![(1, 3), (2, 3)]));
@@ -155,6 +152,7 @@ fn the_answer_waits_while_a_class_votes() {
     let mut visit = Visit::new("");
     let start = LessonStart { chapter: 3, variant: 0, has_class: true };
     visit.play(PageMsg::BeginLesson(Box::new(unit("old-entry").clone()), start));
+    visit.send(Effect::SkipBeats);
     visit.play(NO);
     assert!(visit.card().question.is_some() && visit.page.callout.is_none());
     visit.play(Effect::Lesson(LessonMsg::Next));
@@ -212,7 +210,7 @@ fn the_timeline_marks_a_violation_only_once_it_has_happened() {
 #[test]
 fn a_host_pauses_and_plays_beats() {
     let mut visit = Visit::new("");
-    visit.begin("log-repair", 1, 0);
+    visit.begin("log-repair", 0, 0);
     for (command, is_going) in [("play", true), ("pause", false), ("pause", false), ("play", true)] {
         visit.send(PageMsg::HostRequest(serde_json::json!([1, format!("\"{command}\"")]).to_string()));
         assert_eq!(visit.page.time.is_going(), is_going);
@@ -232,56 +230,13 @@ fn an_interrupted_answer_keeps_its_sentence_and_plays_again_on_return() {
 }
 
 #[test]
-fn an_embedded_lesson_waits_at_its_first_beat() {
-    for (url, is_going) in [("?lesson=log-repair", true), ("?embed&lesson=log-repair", false)] {
+fn only_the_tour_and_a_link_that_asks_to_play_start_by_themselves() {
+    for (url, is_going) in [
+        ("?lesson=log-repair", false),
+        ("?lesson=tour", true),
+        ("?embed&lesson=tour", false),
+        ("?embed&lesson=log-repair&play=opening", true),
+    ] {
         assert_eq!(BrowserTab::open(url).page().time.is_going(), is_going, "{url}");
     }
-}
-
-/// Plays a lesson or the story frame by frame, and checks that no sentence is on display before its beat's event.
-fn check_order_of_events_and_sentences(mut tab: BrowserTab, card: impl Fn(&BrowserTab) -> Card) -> usize {
-    let mut frames_ahead = 0;
-    while let Some(course) =
-        tab.page().school.course().filter(|course| course.graded_attempt().is_none() && !course.is_over())
-    {
-        let position = tab.page().session().unwrap().position();
-        let awaited = tab.page().school.unfinished_passage().filter(|passage| position < passage.beat().position);
-        let Some(passage) = awaited else {
-            let msg = match course.story().map(|place| &place.chapter.activity) {
-                Some(Activity::Repair { trials, .. }) if course.has_question() => LessonMsg::Guess(
-                    StudentResponse::Choice(trials.iter().position(|trial| trial.flaw.is_none()).unwrap()),
-                ),
-                _ => LessonMsg::Next,
-            };
-            tab.send(Effect::Lesson(msg));
-            continue;
-        };
-        let BeatText { text_before: before, highlighted_phrase: marked, text_after: after, .. } =
-            card(&tab).beat.unwrap();
-        let shown = [before.plain(&[]), marked.clone(), after.plain(&[])].concat();
-        let own = passage.texts().pop().unwrap().replace('*', "");
-        assert!(shown != own && marked.is_empty(), "{}: {shown}", course.name());
-        assert!(tab.page().context().references().unwrap().nodes.is_empty(), "{}: {own}", course.name());
-        frames_ahead += 1;
-        tab.send(if tab.page().time.is_going() {
-            PageMsg::Tick(250.0)
-        } else {
-            Effect::Lesson(LessonMsg::Next).into()
-        });
-    }
-    frames_ahead
-}
-
-#[test]
-fn a_sentence_and_its_marks_appear_only_when_the_run_has_reached_their_event() {
-    let story = BrowserTab::open("?lesson=invent-raft");
-    assert!(check_order_of_events_and_sentences(story, super::story::card) > 100);
-    let lessons = crate::seeds::sample(UNITS.iter().filter(|unit| !unit.beats.is_empty()));
-    let check = |unit: &Unit| {
-        let tab = BrowserTab::open(&format!("?lesson={}", unit.lesson.name));
-        check_order_of_events_and_sentences(tab, |tab| {
-            chapter_card(tab.page().context(), &tab.page().narration().unwrap()).unwrap()
-        })
-    };
-    assert!(lessons.into_iter().map(check).sum::<usize>() > 100);
 }

@@ -32,7 +32,10 @@ fn a_follow_up_shares_the_number_of_its_chapter_but_not_its_answer() {
 
     visit.answer(answer(0));
     reload(&mut visit, "write-done", 0);
-    assert_eq!(visit.card().correction.unwrap(), "The messages to them could still be lost.");
+    assert_eq!(
+        visit.card().correction.unwrap(),
+        "You said “The other two are sure to receive it later”. The messages to them could still be lost."
+    );
     assert_eq!(visit.record().missed_questions(&UNITS).iter().map(|it| it.2).collect::<Vec<_>>(), [question]);
     (0..2).for_each(|_| visit.play(Effect::Lesson(LessonMsg::Back)));
     assert!(visit.card().question.unwrap().starts_with("How many"));

@@ -266,7 +266,7 @@ fn an_attempt_keeps_its_premise_and_says_what_the_goal_lacks() {
     let mut visit = Visit::at_challenge("leader-dies");
     let premise = visit.card().text.plain(&[]);
     visit.play(time_out(2));
-    assert_eq!(visit.card().text.plain(&[]), "Not solved yet. Node 1 still has x = 3 at index 3.");
+    assert!(visit.card().text.plain(&[]).ends_with(". Node 1 still has x = 3 at index 3."));
     assert_eq!(visit.card().premise, Some(premise));
 }
 

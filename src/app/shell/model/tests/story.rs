@@ -153,8 +153,7 @@ fn each_right_repair_stops_at_a_callout_and_marks_its_rule_there() {
         let (before, choice) = (rule_count(&tab), chapter.correct_trial().unwrap());
         tab.play(Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(choice))));
         let clip = &chapter.trials()[choice];
-        // The run also waits at each definition.
-        for _ in clip.beats[..clip.deciding].iter().filter(|beat| beat.stops) {
+        for _ in 0..clip.deciding {
             next(&mut tab);
         }
         assert_eq!(tab.page().session().unwrap().position(), clip.beats[clip.deciding].position, "{}", chapter.id);

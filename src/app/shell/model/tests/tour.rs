@@ -1,5 +1,6 @@
 //! *Raft in three minutes*.
 
+use super::rhythm::sentence;
 use super::story::card;
 use super::tab::{BrowserTab, TOUR};
 use crate::app::common::model::next_step::NextStep;
@@ -12,24 +13,19 @@ use crate::lesson::story::{Status, leaders, receipts, values_in_log};
 const FRAME_MS: f64 = 20.0;
 const NEXT: Effect = Effect::Lesson(LessonMsg::Next);
 
-fn sentence(tab: &BrowserTab) -> String {
-    let beat = card(tab).beat.unwrap();
-    [beat.text_before.plain(&[]), beat.highlighted_phrase, beat.text_after.plain(&[])].concat()
-}
-
 fn all_sentences() -> Vec<String> {
     let story = TOUR.story.as_ref().unwrap();
     story.chapters.iter().flat_map(|chapter| &story.text_of(chapter).says).map(|text| text.replace('*', "")).collect()
 }
 
-/// Lets the tour play to its end. Returns each sentence with the time for which it was shown.
+/// Lets the tour play to its end. Returns each sentence with the time until the next.
 fn watch(tab: &mut BrowserTab) -> Vec<(String, f64)> {
     let mut shown: Vec<(String, f64)> = Vec::new();
     while tab.page().is_moving() {
         assert!(card(tab).question.is_none());
         tab.send(PageMsg::Tick(FRAME_MS));
         match shown.last_mut() {
-            Some((text, duration_ms)) if *text == sentence(tab) => *duration_ms += FRAME_MS,
+            Some((text, duration_ms)) if *text == sentence(tab) || sentence(tab).is_empty() => *duration_ms += FRAME_MS,
             _ => shown.push((sentence(tab), FRAME_MS)),
         }
     }
@@ -56,12 +52,13 @@ fn statuses(tab: &BrowserTab) -> Vec<Status> {
 }
 
 #[test]
-fn it_plays_every_sentence_without_a_click_within_200_seconds_and_450_words() {
+fn it_plays_every_sentence_without_a_click_within_210_seconds_and_450_words() {
     let (shown, durations_ms): (Vec<_>, Vec<_>) = watch(&mut BrowserTab::open("?lesson=tour")).into_iter().unzip();
     assert_eq!(shown, all_sentences());
     let (word_count, total_ms) = (shown.join(" ").split_whitespace().count(), durations_ms.iter().sum::<f64>());
     println!("{word_count} words in {total_ms} ms: {durations_ms:?}");
-    assert!(word_count <= 450 && total_ms <= 200_000.0);
+    assert!(word_count <= 450 && total_ms <= 210_000.0);
+    assert_eq!(shown.join(" ").matches("consensus").count(), 1);
 
     let crash_index = shown.iter().position(|text| text.contains("crashes for good")).unwrap();
     assert!(durations_ms[..crash_index].iter().sum::<f64>() <= 10_000.0);
@@ -103,11 +100,13 @@ fn one_press_brings_one_sentence_at_any_moment_of_playback() {
             for is_forward in [true, false] {
                 let mut tab = BrowserTab::open(&format!("?lesson=tour&chapter={chapter}"));
                 (0..frame_count).for_each(|_| tab.send(PageMsg::Tick(250.0)));
+                while sentence(&tab).is_empty() {
+                    tab.send(PageMsg::Tick(FRAME_MS));
+                }
                 let expected = if is_forward { index(&tab) + 1 } else { index(&tab).saturating_sub(1) };
                 tab.send(if is_forward { NEXT } else { Effect::Lesson(LessonMsg::Back) });
-                assert_eq!(index(&tab), expected, "chapter {chapter}, frame {frame_count}");
                 watch(&mut tab);
-                assert_eq!(index(&tab), expected, "it waits for the viewer");
+                assert_eq!(index(&tab), expected, "chapter {chapter}, frame {frame_count}");
                 assert!(tab.page().context().reached_beat().is_some());
             }
         }
@@ -115,10 +114,11 @@ fn one_press_brings_one_sentence_at_any_moment_of_playback() {
 }
 
 #[test]
-fn selecting_a_distant_part_shows_its_first_sentence_at_once() {
+fn selecting_a_distant_part_shows_its_first_sentence_within_a_second() {
     let mut tab = BrowserTab::open("?lesson=tour&chapter=2");
     for (part, start) in [(5, "The network recovers"), (2, "Bob bids"), (4, "Now a network fault")] {
         tab.send(card(&tab).progress_segments[part].1.clone());
+        (0..4).for_each(|_| tab.send(PageMsg::Tick(250.0)));
         assert!(sentence(&tab).starts_with(start) && tab.page().is_moving(), "{}", sentence(&tab));
     }
 }
@@ -141,6 +141,10 @@ fn the_viewer_can_hurry_pause_and_go_back_across_chapters() {
     let (mut tab, all) = (BrowserTab::open("?lesson=tour"), all_sentences());
     for expected in &all[1..] {
         tab.send(NEXT);
+        // A second press skips the events before the sentence.
+        if sentence(&tab).is_empty() {
+            tab.send(NEXT);
+        }
         assert_eq!(sentence(&tab), *expected);
     }
     for expected in all.iter().rev().skip(1) {

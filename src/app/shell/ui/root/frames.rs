@@ -7,14 +7,13 @@ use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::browser;
 use crate::app::common::view::wording::language;
 use crate::app::shell::model::message::PageMsg;
+use crate::app::shell::model::narrated::message_details;
 use crate::app::shell::model::source::interface::Side;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::settings;
 use crate::app::shell::ui::sizes::Sizes;
 use crate::app::stage::callout::view::placement::place_bubble;
 use crate::app::stage::cluster::ui::term_colours::set_visible_terms;
-use crate::app::stage::cluster::view::arrows::MessageDetails;
-use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::playback::model::player::Pace;
 use crate::app::stage::playback::model::round::Round;
 use crate::app::stage::run::model::effect::Redraw;
@@ -101,13 +100,8 @@ impl Root {
         let delivered_messages = if is_animated { source.delivered_since(self.refreshed_position) } else { Vec::new() };
         self.refreshed_position = self.app.page().session().map_or(0, |session| session.begun());
         let playhead_us = self.app.page().playhead_us().unwrap_or(0);
-        let is_fast_forwarding = self.app.page().time.pace() == Pace::Fast && self.app.page().is_moving();
-        let carried_entries =
-            if is_fast_forwarding { CarriedEntriesByMessage::new() } else { source.carried_entries() };
-        let attention = self.app.page().context().attention(self.pointed_message);
-        self.main_viewport.details =
-            MessageDetails { entries: carried_entries, attention, is_playing: self.app.page().is_moving() };
-        self.main_viewport.badges = self.app.page().context().with_answer(source.badges(Side::Main)).into();
+        self.main_viewport.details = message_details(self.app.page(), self.pointed_message);
+        self.main_viewport.badges = self.app.page().context().with_lesson_notes(source.badges(Side::Main)).into();
         self.compared_viewport.badges = source.badges(Side::Compared).into();
         let work_periods = self.main_viewport.badges.iter().map(|badges| badges.work_span_us).collect();
         self.main_viewport.motion.set_work_periods(work_periods);

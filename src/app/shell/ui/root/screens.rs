@@ -78,6 +78,7 @@ impl Root {
             page.look.question_ending.map(|_| "with-question"),
             page.context().withholds_controls().then_some("question-only"),
             page.school.passage().map(|_| "with-beats"),
+            page.context().hides_transport().then_some("narrating"),
             // Two runs side by side are "two", and also a "pair" if a lesson has set up the comparison.
             page.beside.as_ref().filter(|compared_run| compared_run.is_from_lesson()).map(|_| "pair"),
             (page.beside.is_some() && page.explanation().is_none()).then_some("two"),

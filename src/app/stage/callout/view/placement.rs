@@ -1,7 +1,7 @@
-//! Fits a [speech bubble](crate::app::stage::callout) into the place that its node's layout reserves for it.
+//! Fits a [speech bubble](crate::app::stage::callout) beside its node.
 //!
-//! A callout has one font size and at most three lines, and nothing moves for it. If it does not fit, it is shown with
-//! the text beside the picture instead.
+//! A callout has one font size, and nothing moves for it. It prefers few lines and the outer side of its node. If it
+//! fits nowhere around the node however it is wrapped, it is shown with the text beside the picture instead.
 
 use super::content::Callout;
 use crate::app::stage::cluster::view::arrows::{Arrows, Rect};
@@ -9,11 +9,12 @@ use crate::app::stage::cluster::view::layout::{NodePosition, SceneLayout};
 use crate::app::stage::cluster::view::lines::{line_width, wrap};
 use crate::app::stage::cluster::view::placement::{Point, distance, float, interpolate};
 use crate::app::stage::cluster::view::scene::Scene;
+use std::f64::consts::TAU;
 
-pub const LINES_MAX: usize = 3;
+pub const LINES_MAX: usize = 9;
 const FONT_REM: f64 = 0.9375;
-/// Below this width, bubbles rarely fit, so none are drawn.
-const PICTURE_WIDTH_MIN_REM: f64 = 26.0;
+/// A narrower picture is that of a phone, where bubbles rarely fit, so none are drawn.
+const PICTURE_WIDTH_MIN_PX: f64 = 416.0;
 /// The padding beside and above the text.
 const PADDING_REM: Point = (0.6, 0.4);
 /// In units of the font size.
@@ -22,6 +23,12 @@ pub const LINE_HEIGHT: f64 = 1.2;
 const LINE_WIDTHS: std::ops::RangeInclusive<u8> = 9..=34;
 /// The distance between a bubble and its node's timer.
 const TAIL_REM: f64 = 0.8;
+/// The longer distances that are tried where notes or arrows are in the way.
+const LONG_TAILS_REM: [f64; 3] = [2.0, 3.5, 5.0];
+/// The least distance from an arrow, in pixels.
+const ARROW_GAP: f64 = 4.0;
+/// How many directions around a node are tried.
+const DIRECTION_COUNT: usize = 24;
 
 /// A placed callout, with its text broken into lines.
 #[derive(Clone, Debug, PartialEq)]
@@ -51,24 +58,62 @@ fn wrappings(callout: &Callout) -> Vec<(Vec<String>, Vec<String>)> {
     wrappings
 }
 
+/// The places of a box all around a node, each `reach` away from its centre.
+fn places_around(
+    (x, y): Point,
+    half_size @ (half_width, half_height): Point,
+    reach: f64,
+) -> impl Iterator<Item = Rect> {
+    (0..DIRECTION_COUNT).map(move |index| {
+        let (sine, cosine) = (TAU * float(index) / float(DIRECTION_COUNT)).sin_cos();
+        // The box touches the circle with a corner, except near the four main directions.
+        let offset = |direction: f64, half: f64| direction * reach + (2.0 * direction).clamp(-1.0, 1.0) * half;
+        Rect { centre: (x + offset(sine, half_width), y - offset(cosine, half_height)), half_size }
+    })
+}
+
 /// Wraps and places a callout. `None` if it does not fit beside its node.
 pub fn place_bubble(callout: &Callout, scene: &Scene, layout: &SceneLayout, arrows: &Arrows) -> Option<Bubble> {
     let (rem, node_index) = (layout.ground().rem, scene.nodes.iter().position(|node| node.id == callout.node)?);
-    let node_layout = layout.nodes.get(node_index).filter(|_| layout.ground().width >= PICTURE_WIDTH_MIN_REM * rem)?;
+    let node_layout = layout.nodes.get(node_index).filter(|_| layout.ground().width >= PICTURE_WIDTH_MIN_PX)?;
     let (speaker, font_size, taken_areas) = (&layout.spots[node_index], FONT_REM * rem, layout.reserved_areas(scene));
-    let bubbles = wrappings(callout).into_iter().map(|(heading, reason)| {
-        let text_width = heading.iter().chain(&reason).map(|line| line_width(line)).fold(0.0, f64::max);
-        let text_height = float(heading.len() + reason.len()) * LINE_HEIGHT;
-        let half_size =
-            (text_width * font_size / 2.0 + PADDING_REM.0 * rem, text_height * font_size / 2.0 + PADDING_REM.1 * rem);
-        let rect = node_layout.callout_area(half_size, speaker.measures.outer + TAIL_REM * rem);
-        Bubble { rect, font_size, heading, reason, tail: tail(rect, speaker, 0.7 * rem) }
-    });
-    bubbles.rev().find(|&Bubble { rect, tail: [root, tip], .. }| {
-        let tail_middle = Rect::square(interpolate(root, tip, 0.5), 2.0);
+    let is_free = |&rect: &Rect| {
+        let [root, tip] = tail(rect, speaker, 0.7 * rem);
+        let tail_parts = [0.3, 0.5, 0.7].map(|fraction| Rect::square(interpolate(root, tip, fraction), 2.0));
+        let (half_width, half_height) = rect.half_size;
+        let covers = |area: &Rect| area.overlaps(&rect) || tail_parts.iter().any(|part| area.overlaps(part));
         layout.is_between_nodes(rect)
-            && !taken_areas.iter().any(|area| area.overlaps(&rect) || area.overlaps(&tail_middle))
-            && !arrows.touch(rect)
-            && !layout.partition_lines.touch(rect)
-    })
+            && 2.0 * half_width < layout.ground().width - rem
+            && rect.distance(speaker.at) >= speaker.measures.outer
+            && !taken_areas.iter().any(covers)
+            && !arrows.touch(Rect { half_size: (half_width + ARROW_GAP, half_height + ARROW_GAP), ..rect })
+    };
+    let is_ideal = |rect: &Rect| is_free(rect) && !layout.partition_lines.touch(*rect);
+    let wrappings = wrappings(callout);
+    let first_fit = |place_for: &dyn Fn(Point) -> Option<Rect>| {
+        wrappings.iter().rev().find_map(|(heading, reason)| {
+            let text_width = heading.iter().chain(reason).map(|line| line_width(line)).fold(0.0, f64::max);
+            let text_height = float(heading.len() + reason.len()) * LINE_HEIGHT;
+            let half_size = (
+                text_width * font_size / 2.0 + PADDING_REM.0 * rem,
+                text_height * font_size / 2.0 + PADDING_REM.1 * rem,
+            );
+            let rect = place_for(half_size)?;
+            let tail = tail(rect, speaker, 0.7 * rem);
+            Some(Bubble { rect, font_size, heading: heading.clone(), reason: reason.clone(), tail })
+        })
+    };
+    let reach = |tail_rem: f64| speaker.measures.outer + tail_rem * rem;
+    let around_node = |is_allowed: &dyn Fn(&Rect) -> bool| {
+        [TAIL_REM].into_iter().chain(LONG_TAILS_REM).find_map(|tail_rem| {
+            first_fit(&|half_size| {
+                let places = places_around(speaker.at, half_size, reach(tail_rem));
+                places.map(|rect| rect.moved_inside(layout.picture_size)).find(is_allowed)
+            })
+        })
+    };
+    // As a last resort, the bubble covers a part of the partition line.
+    first_fit(&|half_size| Some(node_layout.callout_area(half_size, reach(TAIL_REM))).filter(is_ideal))
+        .or_else(|| around_node(&is_ideal))
+        .or_else(|| around_node(&is_free))
 }

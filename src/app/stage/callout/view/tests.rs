@@ -32,7 +32,7 @@ fn vote(nodes: u8, candidate: ReplicaId, voter: ReplicaId) -> Session {
 }
 
 #[test]
-fn a_callout_covers_no_node_arrow_label_or_ballot_and_usually_fits_in_the_sandbox() {
+fn a_callout_covers_no_node_arrow_label_or_ballot_and_fits_in_a_sandbox_with_up_to_five_nodes() {
     let pairs = |nodes: u8| {
         (0..nodes).flat_map(move |voter| (1..nodes).map(move |step| (nodes, voter, (voter + step) % nodes)))
     };
@@ -73,8 +73,7 @@ fn a_callout_covers_no_node_arrow_label_or_ballot_and_usually_fits_in_the_sandbo
         }
     }
     assert!(faults.is_empty(), "{faults:#?}");
-    // Of the 26 pairs among three and five nodes, a few neighbours have the response in the callout's place.
-    assert!(left_out <= 5, "{left_out}");
+    assert_eq!(left_out, 0);
 }
 
 #[test]

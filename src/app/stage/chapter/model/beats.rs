@@ -1,10 +1,12 @@
 //! Adapts a chapter's [card](crate::app::stage::chapter::model::content::Card) while its text appears one sentence at a
 //! time. Each sentence belongs to a [beat](crate::lesson::beat::Beat), and is shown below the earlier ones once the run
-//! has reached the event that it describes. A chapter has two such [`Passage`]s: its opening, and the answer to its
+//! has reached what it describes. A chapter has two such [`Passage`]s: its opening, and the answer to its
 //! question.
 
 use super::content::{BeatText, Button, ButtonStyle, Card};
 use crate::app::common::view::wording::{self, language};
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::passage::Passage;
@@ -16,15 +18,15 @@ use crate::text::Sentence;
 /// The sentences that the run has reached. In the latest one, a phrase is highlighted and new glossary terms are
 /// linked.
 fn beat_text(passage: Passage<'_>, course: &Course, session: &Session) -> Option<BeatText> {
-    let Some(reached_passage) = passage.reached_at(session.position()) else { return Some(BeatText::placeholder()) };
-    // On the way to the next beat, the picture no longer matches the last sentence, so no phrase is highlighted.
-    let (is_at_beat, passage) = (reached_passage.index == passage.index, reached_passage);
     let mut earlier_sentences = passage.texts();
     let current_sentence = earlier_sentences.pop()?;
+    if !passage.shows_beat_at(session.position()) {
+        return Some(BeatText::gap_after(earlier_sentences.into_iter().map(str::to_owned).collect()));
+    }
     // The phrases to highlight are in one list, in which those of the answer follow those of the opening.
     let beat_index = passage.index + if passage.is_answer { course.beats().opening.len() } else { 0 };
     let marked_phrase =
-        course.beat_wording().marked.get(beat_index).filter(|&phrase| is_at_beat && current_sentence.contains(phrase));
+        course.beat_wording().marked.get(beat_index).filter(|&phrase| current_sentence.contains(phrase));
     let marked_phrase = marked_phrase.cloned().unwrap_or_default();
     let (before_phrase, after_phrase) = current_sentence.split_once(&marked_phrase)?;
     // `with_arts` links each glossary term that the earlier text has not used yet.
@@ -39,19 +41,28 @@ fn beat_text(passage: Passage<'_>, course: &Course, session: &Session) -> Option
     })
 }
 
+/// *Continue*, and *Play* or *Pause*.
+pub fn reading_buttons(run: RunContext<'_>) -> Vec<Button> {
+    let playback_button = if run.is_playing_beats() {
+        Button::new(ButtonStyle::Playback, label!("welcome-pause"), Effect::Playback(TimeMsg::PlayPause))
+    } else {
+        Button::new(ButtonStyle::Playback, label!("welcome-play"), Effect::PlayBeats)
+    };
+    vec![Button::new(ButtonStyle::Primary, label!("page-continue"), Effect::Lesson(LessonMsg::Next)), playback_button]
+}
+
 /// Replaces the text of `card` with the sentences of the beats so far. Until the passage has finished, the card also
 /// hides the choices and the result, and offers to continue or to skip ahead.
-pub fn with_beats(mut card: Card, passage: Passage<'_>, course: &Course, session: &Session) -> Card {
+pub fn with_beats(mut card: Card, passage: Passage<'_>, run: RunContext<'_>) -> Card {
+    let Some((course, session)) = run.lesson_player.course().zip(run.session) else { return card };
     if passage.is_finished && passage.is_answer {
         return card;
     }
     if !passage.is_finished {
         let skip_label =
             if course.is_open() { label!("lessons-skip-to-question") } else { label!("lessons-skip-to-result") };
-        let buttons = vec![
-            Button::new(ButtonStyle::Primary, label!("page-continue"), Effect::Lesson(LessonMsg::Next)),
-            Button::new(ButtonStyle::Secondary, skip_label, Effect::SkipBeats),
-        ];
+        let mut buttons = reading_buttons(run);
+        buttons.push(Button::new(ButtonStyle::Skip, skip_label, Effect::SkipBeats));
         card = Card {
             title: card.title,
             lesson_number: card.lesson_number,

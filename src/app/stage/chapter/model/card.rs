@@ -15,6 +15,7 @@ use crate::app::common::view::changes::last_notable_change;
 use crate::app::common::view::counterexample::counterexample_link;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::narration::view::summary::{Narration, headline_without_advice};
+use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
@@ -48,7 +49,18 @@ pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
         let is_resumed = course.has_task() && run.is_resumed_attempt;
         let has_changed_setting = run.challenge_attempt().is_some_and(|attempt| attempt.setting_index > 0);
         let has_tried = is_resumed || course.has_task() && (run.to_undo().is_some() || has_changed_setting);
-        let mut card = LessonChapter { session, course, narration, is_playing, has_tried, is_resumed }.card();
+        let awaits_result = has_tried && run.awaits_result();
+        let chapter = LessonChapter { session, course, narration, is_playing, has_tried, is_resumed, awaits_result };
+        let mut card = chapter.card();
+        let awaits_success = run.success_position_ahead().is_some();
+        if awaits_success {
+            card = challenge::before_success(card, course);
+        }
+        if (awaits_result || awaits_success) && !run.playback.is_going() {
+            let play_effect = Effect::Playback(TimeMsg::PlayPause);
+            card.buttons
+                .insert(0, Button::new(ButtonStyle::Secondary, label!("lessons-see-what-happens"), play_effect));
+        }
         let rule = run.references().and_then(|references| references.rule);
         card.counterexample_link = rule.map(|rule| counterexample_link(Family::PAPER, rule));
         // The comparison of executor modes replaces the cluster, so there is no node to select.
@@ -59,7 +71,7 @@ pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
             add_majority_feedback(&mut card, course, session);
         }
         return Some(match run.lesson_player.passage() {
-            Some(passage) => with_beats(card, passage, course, session),
+            Some(passage) => with_beats(card, passage, run),
             None => card,
         });
     }
@@ -133,6 +145,8 @@ struct LessonChapter<'a> {
     has_tried: bool,
     /// Whether some of those actions precede a reload, and so cannot be undone.
     is_resumed: bool,
+    /// Whether the result of those actions is still to come.
+    awaits_result: bool,
 }
 
 impl LessonChapter<'_> {
@@ -162,6 +176,7 @@ impl LessonChapter<'_> {
             } else {
                 headline.unwrap_or_default()
             },
+            premise: (self.has_tried && course.chapter().is_some()).then(|| course.words().says.clone()),
             text,
             verdict,
             rule,
@@ -180,7 +195,11 @@ impl LessonChapter<'_> {
             next_lesson,
             correction: course.correction().filter(|_| !self.is_playing).map(|text| {
                 let guessed_node = course.flag().map(|id| language().who(id)).unwrap_or_default();
-                text.replace("{node}", &wording::plain(self.session, &guessed_node))
+                let reason = text.replace("{node}", &wording::plain(self.session, &guessed_node));
+                match self.chosen_text() {
+                    Some(guess) if course.is_at_follow_up() => language().both(&language().you_said(guess), &reason),
+                    _ => reason,
+                }
             }),
             skipped_note: Some(course.skipped_chapters())
                 .filter(|&count| count > 0)
@@ -223,6 +242,23 @@ impl LessonChapter<'_> {
         let is_revealed =
             matches!(self.course.stage(), Stage::Shown(StudentResponse::ShowMe | StudentResponse::Choice(_)));
         if is_revealed && !was_correct { self.course.words().choices.get(index).map(String::as_str) } else { None }
+    }
+
+    /// The student's choice, once the answer has been revealed.
+    fn chosen_text(&self) -> Option<&str> {
+        let Stage::Shown(StudentResponse::Choice(index)) = self.course.stage() else { return None };
+        self.course.words().choices.get(index).map(String::as_str)
+    }
+
+    /// The explanation of the answer. After a wrong choice, the headline gives the answer, so an opening "No." goes.
+    fn explanation(&self) -> &str {
+        let text = &self.course.words().then;
+        match (self.chosen_text().and(self.missed_choice()), text.split_once(['.', '。'])) {
+            (Some(answer), Some((opening, rest))) if opening.to_lowercase() == answer.to_lowercase() => {
+                rest.trim_start()
+            }
+            _ => text,
+        }
     }
 
     /// Whether the explanation opens with the answer, as that of every lesson does.
@@ -273,13 +309,13 @@ impl LessonChapter<'_> {
             return card.buttons.insert(0, retry_button(ButtonStyle::Primary));
         }
         card.limits_text = self.course.graded_attempt().map(|attempt| challenge::limits_text(attempt, self.session));
-        let unmet_goal = unmet_goal.filter(|_| self.has_tried);
+        let unmet_goal = if self.has_tried && !self.awaits_result { unmet_goal } else { None };
         // Hints are numbered from 1, and 0 means that none is shown.
         if let Some(hint) = attempt.hint_number.checked_sub(1).and_then(|index| challenge_text.hints.get(index)) {
             let text = unmet_goal.map_or_else(|| hint.clone(), |unmet_goal| language().both(&unmet_goal, hint));
             (card.verdict, card.text) = (Some(Verdict::Neutral), text.into());
         } else if let Some(unmet_goal) = unmet_goal {
-            card.text = language().both(&label!("lessons-not-solved-yet"), &unmet_goal).into();
+            card.text = challenge::progress_text(self.session, &unmet_goal).into();
         }
         let hint_label_id = match attempt.hint_number {
             0 => "challenge-hint",
@@ -332,20 +368,15 @@ impl LessonChapter<'_> {
                 )
             }
             (StudentResponse::Choice(_), Some(_)) if is_correct => (graded_verdict, label!("lessons-correct")),
-            // A wrong or skipped choice. The headline gives the answer only if the explanation does not begin with it.
             (_, Some(_)) => {
                 let answer = self.missed_choice()?;
-                let guess = if let StudentResponse::Choice(index) = response {
-                    course.words().choices.get(index)
-                } else {
-                    None
-                };
-                let headline = if self.text_starts_with_answer(answer) {
-                    guess.map(|guess| language().you_said(guess)).unwrap_or_default()
-                } else {
-                    language().right_is(None, answer)
-                };
-                (if guess.is_some() { graded_verdict } else { Verdict::Neutral }, headline)
+                match self.chosen_text() {
+                    // The choices of a follow-up are sentences, so the student's is quoted with its correction.
+                    Some(_) if course.is_at_follow_up() => (graded_verdict, language().right_is(None, answer)),
+                    Some(guess) => (graded_verdict, language().right_is(Some(guess), answer)),
+                    None if self.text_starts_with_answer(answer) => (Verdict::Neutral, String::new()),
+                    None => (Verdict::Neutral, language().right_is(None, answer)),
+                }
             }
             // There is no single correct answer. Only a lesson's task on the run gets a headline, which presents what
             // is shown as one solution.
@@ -364,15 +395,16 @@ impl LessonChapter<'_> {
             return (if has_changed { narration.brief.clone() } else { Sentence::default() }, None);
         }
         let full_text = match course.stage() {
+            _ if self.awaits_result => label!("lessons-watch"),
             _ if self.has_tried => {
                 // "There is no leader" would read as success if the task is to prevent elections.
                 let situation = || {
                     if session.leader().is_none() { narration.brief.clone() } else { self.headline_without_advice() }
                 };
                 let feedback = remaining_majority(course, session).unwrap_or_else(situation);
-                language().both(&label!("lessons-not-solved-yet"), &feedback.plain(session.names()))
+                challenge::progress_text(session, &feedback.plain(session.names()))
             }
-            Stage::Shown(_) => course.words().then.clone(),
+            Stage::Shown(_) => self.explanation().to_owned(),
             _ if course.goal().is_some() || course.correction().is_some() => String::new(),
             Stage::Told | Stage::Guessed(_) => course.words().says.clone(),
         };
@@ -437,7 +469,9 @@ impl LessonChapter<'_> {
         };
         let undo_button = Button::new(ButtonStyle::Secondary, label!("page-undo"), Effect::Branches(BranchMsg::Undo));
         // Actions from before a reload cannot be undone, so offer to start again. A failed challenge already does.
-        let can_retry = self.is_resumed && course.attempt().is_none_or(|attempt| attempt.failure().is_none());
+        let can_retry = self.is_resumed
+            && !self.awaits_result
+            && course.attempt().is_none_or(|attempt| attempt.failure().is_none());
         let retry_button =
             Button::new(ButtonStyle::Secondary, label!("challenge-retry"), Effect::Challenge(ChallengeMsg::Retry));
         let back_button = button(ButtonStyle::Back, label!("navigation-previous"), LessonMsg::Back);

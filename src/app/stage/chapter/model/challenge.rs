@@ -1,9 +1,12 @@
 //! The status texts of a [challenge](crate::lesson::challenge::Challenge), in which the student must reach a goal with
 //! limited time and actions.
 
+use super::content::{Card, Verdict};
 use super::near_miss::near_miss;
 use crate::app::common::view::wording::{self, language};
+use crate::app::stage::steps::view::list::latest_milestone;
 use crate::label;
+use crate::lesson::Course;
 use crate::lesson::challenge::{Attempt, Outcome};
 use crate::lesson::unit::ChallengeWording;
 use crate::session::Session;
@@ -39,4 +42,31 @@ pub fn unmet_goal_text(attempt: &Attempt, wording: &ChallengeWording, session: &
     let unmet_text = wording.lacks.get(attempt.unmet_check(session)?)?;
     let Some(reason) = near_miss(&attempt.challenge, session) else { return Some(unmet_text.clone()) };
     Some(language().both(unmet_text, &reason))
+}
+
+/// Names the student's latest action, or the election that followed it, before saying what is `missing`.
+pub fn progress_text(session: &Session, missing: &str) -> String {
+    let last_action = session.actions().iter().rfind(|action| !action.is_planned && action.step < session.position());
+    match latest_milestone(session).zip(last_action) {
+        Some((milestone, action)) if milestone.position > action.step => {
+            language().both(&label!("lessons-so-far", step = milestone.name), missing)
+        }
+        _ => missing.to_owned(),
+    }
+}
+
+/// The card of a task that is solved, while the picture does not show that yet.
+pub fn before_success(card: Card, course: &Course) -> Card {
+    Card {
+        title: card.title,
+        lesson_number: card.lesson_number,
+        progress: card.progress,
+        is_walkthrough: card.is_walkthrough,
+        question: card.answered_question,
+        premise: Some(course.words().says.clone()).filter(|text| !text.is_empty()),
+        verdict: Some(Verdict::Neutral),
+        text: label!("lessons-watch").into(),
+        needs_text: true,
+        ..Card::default()
+    }
 }

@@ -18,7 +18,7 @@ pub struct Card {
     pub is_walkthrough: bool,
     /// Text that always stays visible, such as the instructions that the sender of a link has added to its task.
     pub note: Option<String>,
-    /// The opening text of a challenge, once a hint or a result has taken its place.
+    /// The opening text of a task, once a hint or a result has taken its place.
     pub premise: Option<String>,
     pub headline: String,
     pub text: Sentence,
@@ -74,7 +74,7 @@ pub struct Card {
 }
 
 /// The current sentence, split around the phrase that is highlighted together with a part of the picture.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct BeatText {
     /// The sentences of the earlier beats.
     pub earlier_sentences: Vec<String>,
@@ -84,15 +84,9 @@ pub struct BeatText {
 }
 
 impl BeatText {
-    /// The placeholder for the first sentence, until the run has reached its event.
-    pub fn placeholder() -> Self {
-        let text_after = crate::label!("lessons-watch").into();
-        Self {
-            earlier_sentences: Vec::new(),
-            text_before: Sentence::default(),
-            highlighted_phrase: String::new(),
-            text_after,
-        }
+    /// The gap before a sentence, while the run hurries to what it describes.
+    pub fn gap_after(earlier_sentences: Vec<String>) -> Self {
+        Self { earlier_sentences, ..Self::default() }
     }
 }
 
@@ -137,6 +131,8 @@ pub enum ButtonStyle {
     Back,
     /// Plays or pauses.
     Playback,
+    /// Skips the remaining sentences. Only a screen reader and the tooltip have its whole text.
+    Skip,
 }
 
 #[derive(Debug)]

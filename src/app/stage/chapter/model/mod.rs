@@ -1,6 +1,6 @@
 //! Builds the content of a chapter's card from the student's progress.
 
-mod beats;
+pub mod beats;
 pub mod card;
 pub mod challenge;
 pub mod content;

@@ -14,6 +14,7 @@ use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::view::arrows::{Arrow, ArrowKey, Arrows, DETAILED_NODES_MAX, MessageDetails};
 use crate::app::stage::cluster::view::key::Key;
 use crate::app::stage::cluster::view::layout::SceneLayout;
+use crate::app::stage::cluster::view::narrated::{DEPARTURE_MS, Emphasis};
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::{timer_arc, translation};
@@ -240,7 +241,7 @@ impl Motion {
         state.arrows = Rc::new(Arrows::with_details(scene, layout, details, at_us, &previous_arrows));
         state.details.clone_from(details);
         let previous_key = std::mem::replace(&mut state.key, Key::new(scene, &state.arrows));
-        if details.is_playing {
+        if details.is_playing && details.attention.narrated.is_none() {
             state.key.keep_marks_of(&previous_key);
         }
         state.nodes.resize_with(scene.nodes.len(), NodeRefs::default);
@@ -249,7 +250,13 @@ impl Motion {
         for arrow in &state.arrows.arrows {
             let (key, nudge) = (arrow.key(), arrow.nudge);
             let new_animation = || ArrowAnimation { since_ms, nudge, ..ArrowAnimation::default() };
-            state.arrow_animations.insert(key, old_animations.remove(&key).unwrap_or_else(new_animation));
+            let mut animation = old_animations.remove(&key).unwrap_or_else(new_animation);
+            // An arrow sets out again when a lesson's sentence turns to it.
+            let was_named = |old: &Rc<Arrow>| old.key() == key && old.emphasis == Emphasis::Named;
+            if arrow.emphasis == Emphasis::Named && !previous_arrows.arrows.iter().any(was_named) {
+                animation.since_ms = since_ms;
+            }
+            state.arrow_animations.insert(key, animation);
         }
         // A delivered message has left the scene, but its arrow travels on from where it was last drawn.
         if !is_same_scene {
@@ -360,9 +367,8 @@ impl AnimationState {
     fn draw_arrows(&mut self, layout: &SceneLayout, at_us: u64, now_ms: f64, has_reduced_motion: bool) -> bool {
         let head_size = layout.head_size();
         let draw = |arrow: &Arrow, refs: &FlightRefs, progress: f64| {
-            let mark_transform = translation(arrow.mark_position(progress));
-            set_attribute(&refs.mark, "transform", &mark_transform);
-            set_attribute(&refs.label, "transform", &mark_transform);
+            set_attribute(&refs.mark, "transform", &translation(arrow.mark_position(progress)));
+            set_attribute(&refs.label, "transform", &translation(arrow.label_anchor(progress)));
             // Travelling words fade before they run into a node.
             let is_blocked = arrow.label_area(progress).is_some_and(|area| !layout.is_between_nodes(area));
             toggle_attribute(&refs.label, "data-blocked", is_blocked);
@@ -376,8 +382,11 @@ impl AnimationState {
             let Some(animation) = self.arrow_animations.get_mut(&arrow.key()) else { continue };
             let since_ms = *animation.since_ms.get_or_insert(now_ms + delay_ms);
             let is_dropped = arrow.flight.lost.flatten().is_some();
-            let growth =
-                if has_reduced_motion || is_dropped { 1.0 } else { ease_out((now_ms - since_ms) / ARROW_GROW_MS) };
+            let growth = match arrow.emphasis {
+                _ if has_reduced_motion || is_dropped => 1.0,
+                Emphasis::Named => ((now_ms - since_ms) / DEPARTURE_MS).clamp(0.0, 1.0),
+                Emphasis::Normal | Emphasis::Faded => ease_out((now_ms - since_ms) / ARROW_GROW_MS),
+            };
             is_animating |= growth < 1.0;
             // With reduced motion, playback moves an arrow only when the scene changes.
             let shown_us = if has_reduced_motion && self.is_playing { self.arrows.at_us } else { at_us };

@@ -22,6 +22,7 @@ use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::layout::SceneLayout;
+use crate::app::stage::cluster::view::narrated::Emphasis;
 use crate::app::stage::cluster::view::placement::{TEXT_REM, interpolate};
 use crate::app::stage::cluster::view::scene::{Link, Scene};
 use crate::app::stage::cluster::view::shapes::{cross, point, translation};
@@ -177,7 +178,9 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
             <g class="nodes">{ for scene.nodes.iter().enumerate().map(draw_node) }</g>
             <g class="node-notes" aria-hidden="true">{ for all_notes }</g>
             <g aria-hidden="true">{ for arrows.arrows.iter().filter(|arrow| arrow.label.is_some()).map(draw_label) }</g>
-            <g class="heads">{ for separate_arrows.map(draw_head) }</g>
+            <g class="heads">
+                { for separate_arrows.filter(|arrow| arrow.emphasis != Emphasis::Faded).map(draw_head) }
+            </g>
             { motion.entry_animations() }
             { key_line(&motion.key(), layout, classes!(term_class(highest_term))) }
             { notices(scene, layout, arrows.unplaced_count + props.filtered_count) }

@@ -109,14 +109,17 @@ impl EntryAnimations {
         for arrow in arrows.iter().filter(|arrow| arrow.mark.kind == Some(MarkKind::Entries)) {
             let (arrow, entries) =
                 (arrow.clone(), entries_by_message.get(&arrow.flight.id()).cloned().unwrap_or_default());
-            let previous_index = previous_animations.iter().position(|animation| animation.arrow.key() == arrow.key());
+            // If a lesson keeps an arrow after its arrival, the entries land, and a copy of them stays on the arrow.
+            let is_same = |old: &Arrow| old.key() == arrow.key() && old.flight.is_kept() == arrow.flight.is_kept();
+            let previous_index = previous_animations.iter().position(|animation| is_same(&animation.arrow));
             let animation = match previous_index.map(|index| previous_animations.remove(index)) {
                 Some(mut animation) if matches!(animation.phase, Phase::InFlight { .. }) => {
                     (animation.arrow, animation.entries) = (arrow, entries);
                     animation
                 }
                 _ => {
-                    let phase = Phase::InFlight { sender_cell_centre: None, is_new: is_forward };
+                    let is_new = is_forward && !arrow.flight.is_kept();
+                    let phase = Phase::InFlight { sender_cell_centre: None, is_new };
                     let serial = self.next_serial;
                     self.next_serial += 1;
                     EntryAnimation { serial, arrow, entries, element: NodeRef::default(), progress: 0.0, phase }
@@ -125,7 +128,7 @@ impl EntryAnimations {
             self.animations.push(animation);
         }
         // The remaining animations have lost their arrows. Their entries land, or vanish if the user has gone back.
-        for mut animation in previous_animations.into_iter().filter(|_| is_forward) {
+        for mut animation in previous_animations.into_iter().filter(|old| is_forward && !old.arrow.flight.is_kept()) {
             if matches!(animation.phase, Phase::InFlight { .. }) {
                 let delay_ms = if delivered_messages.contains(&animation.arrow.flight.id()) { STEP_MS } else { 0.0 };
                 animation.phase = Phase::Landing { delay_ms, since_ms: None, cell: None };
@@ -193,8 +196,8 @@ impl EntryAnimations {
 
     pub fn view(&self) -> Html {
         let animation = |animation: &EntryAnimation| {
-            let mark = &animation.arrow.mark;
-            let class = classes!("cargo", animation.arrow.flight.entries.first().copied().map(term_class));
+            let Arrow { mark, flight, .. } = &*animation.arrow;
+            let class = classes!("cargo", term_class(flight.entries.first().copied().unwrap_or(flight.term)));
             html! {
                 <g key={animation.serial} {class} ref={animation.element.clone()}>
                     { rounded_rect(mark.half_size, 3.0) }

@@ -1,6 +1,6 @@
 //! Draws the [key](crate::app::stage::cluster::view::key) as one centred line below the ring.
 
-use super::marks::mark;
+use super::marks::draw_symbol;
 use super::svg::text_line;
 use crate::app::stage::cluster::view::key::{Key, Symbol};
 use crate::app::stage::cluster::view::layout::SceneLayout;
@@ -29,11 +29,7 @@ pub fn key_line(key: &Key, layout: &SceneLayout, colour_class: Classes) -> Optio
         left += item_width(meaning);
         html! {
             <g transform={translation(position)}>
-                if let Symbol::Mark(kind) = *symbol {
-                    { mark(kind, 0.6 * font_size) }
-                } else {
-                    <path class="partition-sample" d="M-8 0H8" />
-                }
+                { draw_symbol(*symbol, 0.6 * font_size) }
                 <g transform={translation(((SYMBOL_WIDTH - 0.6) * font_size, 0.0))}>
                     { text_line(meaning, 0.0, font_size) }
                 </g>

@@ -2,13 +2,15 @@
 //! [animation](super::animation) gives them their shapes and positions in each frame.
 
 use super::animation::FlightRefs;
-use super::marks::mark;
+use super::marks::draw_symbol;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::{ClusterInput, rounded_rect, text_line};
 use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::arrows::labels::LINE_HEIGHT;
 use crate::app::stage::cluster::view::arrows::{Arrow, Label, Mark, MarkKind};
+use crate::app::stage::cluster::view::key::Symbol;
 use crate::app::stage::cluster::view::messages::MessageStyle;
+use crate::app::stage::cluster::view::narrated::Emphasis;
 use crate::app::stage::cluster::view::placement::float;
 use crate::app::stage::cluster::view::shapes::{point, translation};
 use std::rc::Rc;
@@ -42,7 +44,11 @@ impl MessageProps {
             base_class,
             style_class,
             term_class(flight.term),
-            flight.is_quiet.then_some("routine"),
+            match self.arrow.emphasis {
+                Emphasis::Normal => flight.is_quiet.then_some("routine"),
+                Emphasis::Faded => Some("faded"),
+                Emphasis::Named => Some("narrated"),
+            },
             self.is_selected.then_some("chosen"),
             self.is_pointed.then_some("pointed"),
             // The user has delayed, reordered, duplicated or held this message.
@@ -88,15 +94,16 @@ pub fn MessageArrow(props: &MessageProps) -> Html {
             <path class="message-target" d={route.path(1.0)} />
             <path class="route" d={route.path(1.0)} />
             <path class="trail" ref={refs.trail.clone()} />
-            if props.is_arriving {
+            if props.is_arriving || props.arrow.emphasis == Emphasis::Faded {
                 <MessageHead ..props.clone() />
             }
         </g>
     }
 }
 
-/// The arrowhead and the mark. They lie above the nodes, because in a large cluster arrows pass behind those. Entries
-/// have their [own animation](super::entry_animation), which continues into the table.
+/// The arrowhead and the mark. They lie above the nodes, because in a large cluster arrows pass behind those. Those of
+/// a faded arrow lie with its line, below the labels. Entries have their [own animation](super::entry_animation),
+/// which continues into the table.
 #[component]
 pub fn MessageHead(props: &MessageProps) -> Html {
     let Mark { kind, half_size: (_, radius), .. } = props.arrow.mark;
@@ -105,8 +112,10 @@ pub fn MessageHead(props: &MessageProps) -> Html {
             if kind != Some(MarkKind::Lost) {
                 <path class={props.classes("arrowhead")} ref={props.refs.head.clone()} />
             }
-            if let Some(kind) = kind.filter(|&kind| kind != MarkKind::Entries) {
-                <g class={props.classes("message-mark")} ref={props.refs.mark.clone()}>{ mark(kind, radius) }</g>
+            if let Some(symbol) = Symbol::of(&props.arrow).filter(|&symbol| symbol != Symbol::Mark(MarkKind::Entries)) {
+                <g class={props.classes("message-mark")} ref={props.refs.mark.clone()}>
+                    { draw_symbol(symbol, radius) }
+                </g>
             }
         </g>
     }

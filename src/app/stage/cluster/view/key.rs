@@ -1,69 +1,111 @@
 //! The *key* below the ring, which explains the marks and the partition line that are on screen.
 
-use super::arrows::{Arrows, MarkKind};
+use super::arrows::{Arrow, Arrows, MarkKind};
+use super::messages::Flight;
 use super::scene::Scene;
 use crate::label;
-use std::collections::BTreeSet;
+use crate::sim::client_number;
+use std::collections::BTreeMap;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Symbol {
     Partition,
+    /// The mark of a request that asks for nothing, such as a resignation.
+    Announcement,
     Mark(MarkKind),
 }
 
-/// What all requests and responses on screen are about.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-enum Topic {
-    Votes,
-    PreVotes,
-    #[default]
-    Other,
+impl Symbol {
+    pub fn of(arrow: &Arrow) -> Option<Self> {
+        Some(match arrow.mark.kind? {
+            MarkKind::Request if arrow.flight.is_announcement() => Self::Announcement,
+            kind => Self::Mark(kind),
+        })
+    }
+
+    /// What it means on any message.
+    fn general_meaning(self) -> String {
+        match self {
+            Self::Partition => label!("legend-partition"),
+            Self::Announcement => label!("mark-announcement"),
+            Self::Mark(MarkKind::Request) => label!("legend-request"),
+            Self::Mark(MarkKind::Yes) => label!("mark-response"),
+            Self::Mark(MarkKind::No) => label!("arrow-rejected"),
+            Self::Mark(MarkKind::Heartbeat) => label!("arrow-heartbeat"),
+            Self::Mark(MarkKind::Entries) => label!("mark-data"),
+            Self::Mark(MarkKind::Lost) => label!("arrow-lost"),
+        }
+    }
+
+    /// What it means on this message.
+    fn meaning_on(self, flight: &Flight) -> Meaning {
+        let rpc = flight.rpc_name();
+        let vote = if rpc == "PreVote" { label!("callout-pre-vote") } else { label!("callout-vote") };
+        let vote_text = |id: &str| label!(id, vote = vote.as_str());
+        let has_client = client_number(flight.from).or_else(|| client_number(flight.to)).is_some();
+        let long = match self {
+            Self::Mark(MarkKind::Request) if flight.is_about_vote() => vote_text("mark-vote-request"),
+            Self::Mark(MarkKind::Yes) if flight.is_about_vote() => vote_text("mark-vote-granted"),
+            Self::Mark(MarkKind::No) if flight.is_about_vote() => vote_text("mark-vote-refused"),
+            _ if has_client || rpc.is_empty() => self.general_meaning(),
+            Self::Mark(MarkKind::Request) | Self::Announcement => rpc.to_owned(),
+            Self::Mark(MarkKind::Yes) => label!("mark-response-to", rpc = rpc),
+            Self::Mark(MarkKind::No) => label!("mark-rejected", rpc = rpc),
+            _ => self.general_meaning(),
+        };
+        let short = match self {
+            Self::Mark(MarkKind::Yes) if flight.is_about_vote() => vote,
+            _ => self.general_meaning(),
+        };
+        Meaning { long, short }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Meaning {
+    long: String,
+    short: String,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Key {
-    symbols: BTreeSet<Symbol>,
-    topic: Topic,
+    /// `None` if the symbol stands on messages of several kinds, or on none.
+    meanings: BTreeMap<Symbol, Option<Meaning>>,
+    has_votes: bool,
 }
 
 impl Key {
     pub fn new(scene: &Scene, arrows: &Arrows) -> Self {
-        let marks = arrows.arrows.iter().filter_map(|arrow| Some((arrow.mark.kind?, &arrow.flight)));
-        let exchanges =
-            marks.clone().filter(|(kind, _)| matches!(kind, MarkKind::Request | MarkKind::Yes | MarkKind::No));
-        let topics = exchanges.map(|(_, flight)| match flight.is_about_vote() {
-            true if flight.says.starts_with("PreVote") => Topic::PreVotes,
-            true => Topic::Votes,
-            false => Topic::Other,
-        });
-        let topic = topics.reduce(|one, other| if one == other { one } else { Topic::Other }).unwrap_or_default();
-        let partition = (!scene.groups.is_empty()).then_some(Symbol::Partition);
-        Self { symbols: marks.map(|(kind, _)| Symbol::Mark(kind)).chain(partition).collect(), topic }
+        let mut key = Self::default();
+        for (symbol, flight) in arrows.arrows.iter().filter_map(|arrow| Some((Symbol::of(arrow)?, &arrow.flight))) {
+            let meaning = symbol.meaning_on(flight);
+            let common_meaning = key.meanings.entry(symbol).or_insert_with(|| Some(meaning.clone()));
+            common_meaning.take_if(|earlier| *earlier != meaning);
+            key.has_votes |= flight.is_about_vote();
+        }
+        if !scene.groups.is_empty() {
+            key.meanings.insert(Symbol::Partition, None);
+        }
+        key
     }
 
-    /// Keeps the marks of the previous key too. During playback, they would otherwise vanish before they can be read.
+    /// Keeps the marks of the previous key too, until an election starts or ends. During playback, they would otherwise
+    /// vanish before they can be read.
     pub fn keep_marks_of(&mut self, previous: &Self) {
-        if self.topic == previous.topic {
-            self.symbols.extend(previous.symbols.iter().filter(|&&symbol| symbol != Symbol::Partition));
+        if self.has_votes == previous.has_votes {
+            for (&symbol, meaning) in previous.meanings.iter().filter(|&(&symbol, _)| symbol != Symbol::Partition) {
+                self.meanings.entry(symbol).or_insert_with(|| meaning.clone());
+            }
         }
     }
 
-    /// Each symbol with its meaning. With `is_short`, the meanings do not name the topic.
+    /// Each symbol with its meaning. With `is_short`, the meanings do not name the RPCs.
     pub fn items(&self, is_short: bool) -> Vec<(Symbol, String)> {
-        let vote = if self.topic == Topic::PreVotes { label!("callout-pre-vote") } else { label!("callout-vote") };
-        let names_vote = !is_short && self.topic != Topic::Other;
-        let meaning = |symbol| match symbol {
-            Symbol::Partition => label!("legend-partition"),
-            Symbol::Mark(MarkKind::Request) if names_vote => label!("mark-vote-request", vote = vote.as_str()),
-            Symbol::Mark(MarkKind::Yes) if names_vote => label!("mark-vote-granted", vote = vote.as_str()),
-            Symbol::Mark(MarkKind::No) if names_vote => label!("mark-vote-refused", vote = vote.as_str()),
-            Symbol::Mark(MarkKind::Request) => label!("legend-request"),
-            Symbol::Mark(MarkKind::Yes) => label!("mark-yes"),
-            Symbol::Mark(MarkKind::No) => label!("mark-no"),
-            Symbol::Mark(MarkKind::Heartbeat) => label!("arrow-heartbeat"),
-            Symbol::Mark(MarkKind::Entries) => label!("mark-data"),
-            Symbol::Mark(MarkKind::Lost) => label!("arrow-lost"),
+        let item = |(&symbol, meaning): (&Symbol, &Option<Meaning>)| match meaning {
+            Some(Meaning { short, .. }) if is_short => (symbol, short.clone()),
+            Some(Meaning { long, .. }) => (symbol, long.clone()),
+            None => (symbol, symbol.general_meaning()),
         };
-        self.symbols.iter().map(|&symbol| (symbol, meaning(symbol))).collect()
+        self.meanings.iter().map(item).collect()
     }
 }

@@ -71,6 +71,22 @@ impl Flight {
             && !["TimeoutNow", "TransferLeader"].iter().any(|name| self.says.starts_with(name))
     }
 
+    /// The name of its RPC, which is the first word of its text.
+    pub(crate) fn rpc_name(&self) -> &str {
+        self.says.split([' ', '\n']).next().unwrap_or_default()
+    }
+
+    pub(crate) fn carries_snapshot(&self) -> bool {
+        let name = if self.manner == MessageStyle::REQUEST { "InstallSnapshot" } else { "FetchSnapshot" };
+        self.rpc_name() == name && !self.is_no
+    }
+
+    /// Whether it is a request that tells its receiver something, rather than asking for something.
+    pub(crate) fn is_announcement(&self) -> bool {
+        self.manner == MessageStyle::REQUEST
+            && ["BeginQuorumEpoch", "EndQuorumEpoch", "TimeoutNow"].contains(&self.rpc_name())
+    }
+
     /// The progress of the message at a time, from 0 to 1.
     #[must_use]
     #[expect(clippy::cast_precision_loss, reason = "a picture needs no more than 52 bits")]

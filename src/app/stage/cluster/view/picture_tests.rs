@@ -8,7 +8,7 @@ use super::key::{Key, Symbol};
 use super::layout::SceneLayout;
 use super::placement::{Rect, StageArea};
 use super::scene::{Scene, scene};
-use crate::raft::{Family, ReplicaId, ReplicaSet};
+use crate::raft::{Family, ReplicaId};
 use crate::scenario::Run;
 use crate::seeds::sample;
 use crate::session::Session;
@@ -120,9 +120,9 @@ fn one_message_has_words_and_the_key_explains_every_mark() {
                 arrows.arrows.iter().any(|arrow| arrow.mark.kind.is_some() && arrow.flight.flight_us.0 == arrows.at_us);
             *labelled += usize::from(is_just_sent) * labels;
             let key = Key::new(&scene, &arrows).items(false);
-            let mut marks = arrows.arrows.iter().filter_map(|arrow| arrow.mark.kind);
+            let mut marks = arrows.arrows.iter().filter_map(|arrow| Symbol::of(arrow));
             pictures += usize::from(*area == SANDBOX && is_just_sent);
-            assert!(marks.all(|kind| key.iter().any(|&(symbol, _)| symbol == Symbol::Mark(kind))), "{context}");
+            assert!(marks.all(|mark| key.iter().any(|&(symbol, _)| symbol == mark)), "{context}");
         }
     });
     assert!(labelled[0] * 10 > pictures * 9, "{labelled:?} of {pictures}");
@@ -143,31 +143,6 @@ fn a_broadcast_is_named_once_and_any_chosen_message_gets_words() {
         assert_eq!(words(&session, &SANDBOX, as_latest), expected);
         let as_chosen = Attention { chosen_messages: Vec::from_iter(flight.name), ..Attention::default() };
         assert_eq!(words(&session, &area, as_chosen), expected);
-    }
-}
-
-#[test]
-fn a_lesson_keeps_the_words_of_the_messages_that_it_mentions() {
-    let mut session = contested(Family::PAPER, 5, [1, 3]);
-    while scene(&session).flights.iter().all(|flight| flight.flight_us.0 == 0) {
-        session.step();
-    }
-    // The response is the current message, so a second label is that of a request.
-    let names_request = |sentence: &str| {
-        let attention = Attention { sentence: Some(sentence.to_owned()), ..Attention::default() };
-        words(&session, &SANDBOX, attention).len() == 2
-    };
-    assert!(names_request("Both send RequestVote.") && names_request("Both ask for votes."));
-    assert!(!names_request("The logs are empty."));
-}
-
-#[test]
-fn a_shared_label_goes_to_the_sender_that_a_lesson_is_about() {
-    let session = contested(Family::PAPER, 5, [1, 3]);
-    for sender in [1, 3].map(ReplicaId) {
-        let (sentence, referenced_nodes) = (Some("It asks for votes.".to_owned()), ReplicaSet::only(sender));
-        let attention = Attention { sentence, referenced_nodes, ..Attention::default() };
-        assert_eq!(words(&session, &SANDBOX, attention), [format!("{sender}: RequestVote")]);
     }
 }
 

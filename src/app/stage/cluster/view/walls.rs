@@ -25,8 +25,8 @@ impl Wall {
 
     /// The wall of a scene that a message passes through.
     pub fn crossed_by(flight: &Flight, scene: &Scene) -> Option<Self> {
-        // A scene has the side of only the first client.
-        let has_side = |id| client_number(id).is_none_or(|number| number == 0);
+        // A scene has the side of only the first client, and not that of a bidder in the story.
+        let has_side = |id| client_number(id).is_none_or(|number| number == 0 && scene.client.is_some());
         let side_of = |id| {
             scene.groups.iter().position(|group| {
                 id == client_id(0) && group.has_client || group.nodes.iter().any(|&index| scene.nodes[index].id == id)

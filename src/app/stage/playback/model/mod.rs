@@ -2,6 +2,7 @@
 
 pub mod bulk;
 pub mod callouts;
+pub mod glide;
 pub mod next_task;
 mod obstacle;
 pub mod player;

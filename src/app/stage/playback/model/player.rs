@@ -5,6 +5,7 @@
 //! notable [`Change`]. The player has no clock: [`PlaybackState::tick`] receives the elapsed real time.
 
 use super::callouts::{CalloutPauses, callout_reading_ms};
+use super::glide::Glide;
 use super::next_task::TaskMoves;
 use super::round::Round;
 use super::skip::{Skip, SkipFailure, Target};
@@ -139,6 +140,8 @@ pub struct PlaybackState {
     pub(crate) redraw_us: Option<u64>,
     /// The round that is playing instead of the clock.
     pub(crate) round: Option<Round>,
+    /// The part of a lesson's run that is playing at a fixed speed.
+    pub(crate) glide: Option<Glide>,
     /// The position after the last wave of a round, until the user acts again.
     pub(crate) wave_end: Option<u64>,
     pub(crate) task_moves: TaskMoves,
@@ -159,10 +162,10 @@ impl PlaybackState {
         matches!(self.stop_condition, Some(StopCondition::UserPause))
     }
 
-    /// Whether playback, a skip, a round or a timed pause is in progress, so that ticks are needed.
+    /// Whether playback, a skip, a round, a glide or a timed pause is in progress, so that ticks are needed.
     #[must_use]
     pub const fn is_going(&self) -> bool {
-        self.stop_condition.is_some() || self.round.is_some()
+        self.stop_condition.is_some() || self.round.is_some() || self.glide.is_some()
     }
 
     /// The selected playback speed.
@@ -181,20 +184,22 @@ impl PlaybackState {
         self.is_single
     }
 
-    /// Stops playback, a skip or a round.
+    /// Stops playback, a skip, a round or a glide.
     pub const fn stop(&mut self) {
         self.is_fast_forwarding = false;
         self.stop_condition = None;
         self.round = None;
+        self.glide = None;
         self.callout_pauses.pause_position = None;
         self.speed_us_per_ms = 0.0;
         self.pause_left_ms = 0.0;
     }
 
     /// Pauses briefly after a user action, so that the user can look at the cluster before playback continues. A
-    /// round does not continue.
+    /// round or a glide does not continue.
     pub const fn look_first(&mut self) {
         self.round = None;
+        self.glide = None;
         self.pause_left_ms = ACTION_PAUSE_MS;
         self.speed_us_per_ms = 0.0;
         self.is_single = false;

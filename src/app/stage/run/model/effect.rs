@@ -56,6 +56,8 @@ pub enum Effect {
     RestartElection,
     /// Skips the chapter's remaining [sentences](crate::lesson::beat::Beat), and shows its question or result.
     SkipBeats,
+    /// Lets a lesson's sentences follow each other without *Continue*.
+    PlayBeats,
     /// Returns to the moment of the question in a link, and opens it again.
     BackToQuestion,
     /// Hides or shows the prose of a chapter in presentation mode.

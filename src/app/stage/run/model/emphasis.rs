@@ -3,11 +3,13 @@
 //! what the table hides so as not to give away the answer to an open question.
 
 use super::context::RunContext;
+use super::rhythm::Pacing;
 use crate::app::common::view::flights::find_flight;
 use crate::app::common::view::table_parts::Withheld;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::view::arrows::labels::Attention;
 use crate::app::stage::cluster::view::badges::Badges;
+use crate::app::stage::cluster::view::lesson_notes::add_lesson_notes;
 use crate::lesson::beat::Beat;
 use crate::lesson::{Course, Stage};
 use crate::raft::ReplicaId;
@@ -29,6 +31,29 @@ impl<'a> RunContext<'a> {
         // A passage is the series of sentences before or after a chapter's question, with one beat for each.
         let (beat, session) = (self.lesson_player.passage()?.beat(), self.session?);
         (beat.position == session.position()).then_some(beat)
+    }
+
+    /// The beat whose sentence is on display, while the picture shows its movement or its result.
+    pub(crate) fn shown_beat(&self) -> Option<&'a Beat> {
+        let Some(passage) = self.lesson_player.unfinished_passage() else { return self.reached_beat() };
+        let position = self.session?.position();
+        (passage.shows_beat_at(position) && position <= passage.beat().position).then(|| passage.beat())
+    }
+
+    /// Whether *Continue* leads through a lesson's sentences, rather than on from a question or a result.
+    pub(crate) fn is_reading(&self) -> bool {
+        self.lesson_player.unfinished_passage().is_some()
+            || self.lesson_player.course().is_some_and(Course::auto_advances)
+    }
+
+    /// Whether the sentences are following each other without *Continue*.
+    pub(crate) fn is_playing_beats(&self) -> bool {
+        self.lesson_player.pacing != Pacing::Waiting && self.playback.is_going()
+    }
+
+    /// Whether the sentences' buttons replace the footer. The protocol view is for exploring, so it keeps both.
+    pub(crate) fn hides_transport(&self) -> bool {
+        self.is_reading() && !self.view_state.is_close
     }
 
     /// Whether the node that made a decision in the last event gets a speech bubble.
@@ -72,19 +97,17 @@ impl<'a> RunContext<'a> {
             TraceEventKind::Sent { to, number, .. } => Some((event.replica, to, number)),
             _ => None,
         });
-        let sentence = self.lesson_player.course().map(|course| {
-            let passage = self.lesson_player.passage().and_then(|passage| passage.reached_at(session.position()));
-            let statement = passage.and_then(|passage| passage.texts().pop()).unwrap_or(&course.words().says);
-            let is_asking = self.has_open_question() && self.lesson_player.unfinished_passage().is_none();
-            if is_asking { format!("{statement} {}", course.words().asks) } else { statement.to_owned() }
-        });
-        let node_numbers = self.reached_beat().into_iter().flat_map(|beat| &beat.nodes);
-        let referenced_nodes = node_numbers.map(|node_number| ReplicaId(node_number - 1)).collect();
-        Attention { chosen_messages, latest_messages: latest_messages.collect(), sentence, referenced_nodes }
+        let labels_clients = self.lesson_player.course().is_some();
+        Attention { chosen_messages, latest_messages: latest_messages.collect(), labels_clients, narrated: None }
     }
 
-    /// Marks the node that the student chose as the answer.
-    pub(crate) fn with_answer(&self, mut badges: Vec<Badges>) -> Vec<Badges> {
+    /// Adds the notes that go with a lesson's sentence, and marks the node that the student chose as the answer.
+    pub(crate) fn with_lesson_notes(&self, mut badges: Vec<Badges>) -> Vec<Badges> {
+        if let Some(session) = self.session
+            && self.lesson_player.narrated.is_some()
+        {
+            add_lesson_notes(&mut badges, session);
+        }
         if let Some(answer) = self.lesson_player.course().and_then(|course| badges.get_mut(course.flag()?.index())) {
             answer.is_answer = true;
         }

@@ -4,8 +4,11 @@
 //! If the user acts on the run outside a task, the lesson is paused, and the user continues freely in the sandbox.
 //! Resuming restores the lesson's own run.
 
+use super::rhythm::Pacing;
 use crate::app::common::model::environment::{PageEnvironment, Slot};
+use crate::app::stage::cluster::view::narrated::NarratedMessages;
 use crate::label;
+use crate::lesson::beat::Beat;
 use crate::lesson::unit::Unit;
 use crate::lesson::{Course, Lesson, LessonStart, LessonWording, Origin, StudentResponse};
 use crate::session::Session;
@@ -49,10 +52,19 @@ pub struct LessonPlayer {
     /// The index of the [beat](crate::lesson::beat::Beat) whose sentence is being told. `None` once the chapter's beats
     /// have finished.
     pub(super) beat_index: Option<usize>,
-    /// Whether the lesson is playing as a figure in an article, and the reader has not intervened.
-    pub(super) is_playing_figure: bool,
-    /// Whether the viewer of the tour has asked for the current beat. It then appears at once and waits for them.
-    pub(crate) is_paging: bool,
+    pub(super) pacing: Pacing,
+    /// Whether the current beat's movement has begun, so that its sentence is on display.
+    pub(super) has_movement_begun: bool,
+    /// The messages that the current sentence names; `None` unless a script is narrating the run.
+    pub(crate) narrated: Option<(NarrationKey, NarratedMessages)>,
+}
+
+/// What the messages of a sentence depend on. Finding them replays the run, so that is done only when this changes.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NarrationKey {
+    pub run_generation: u64,
+    pub beat: Option<Beat>,
+    pub language: &'static str,
 }
 
 impl LessonPlayer {

@@ -20,6 +20,8 @@ pub mod protocol_view;
 pub mod question;
 pub mod redirected_writes;
 pub mod references;
+mod result;
+pub mod rhythm;
 pub mod scenario_chapters;
 pub mod side_effects;
 pub mod subject_actions;

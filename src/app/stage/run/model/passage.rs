@@ -41,15 +41,6 @@ impl<'a> Passage<'a> {
         self.is_finished || self.is_sentence_early || position >= self.beat().position
     }
 
-    /// The passage at the latest beat whose sentence may be shown at `position`. While the run is still playing towards
-    /// the current beat, that is the previous one, or `None` if there is none.
-    pub fn reached_at(self, position: u64) -> Option<Self> {
-        if self.shows_beat_at(position) {
-            return Some(self);
-        }
-        Some(Self { index: self.index.checked_sub(1)?, ..self })
-    }
-
     /// The text of each beat up to the current one. A lesson ends with a summary that starts with "Rule:", which has no
     /// beat and is left out.
     pub fn texts(self) -> Vec<&'a str> {
@@ -123,7 +114,7 @@ impl LessonPlayer {
             is_answer,
             ends_by_itself: !is_answer || course.beat_wording().ends_with_result,
             is_finished: self.beat_index.is_none(),
-            is_sentence_early: self.is_paging,
+            is_sentence_early: self.has_movement_begun,
         })
     }
 
@@ -139,7 +130,7 @@ impl LessonPlayer {
             return;
         };
         self.beat_index = passage.beats.iter().position(|beat| beat.position >= position);
-        self.is_paging = false;
+        self.has_movement_begun = false;
         self.arrive(session);
     }
 }

@@ -125,7 +125,7 @@ impl RunContext<'_> {
                 _ if story_place.clip.vocabulary >= Vocabulary::Roles && !story_place.story.is_tour() => "votes",
                 _ => "",
             };
-            let node_numbers = self.reached_beat().map_or(&[][..], |beat| &beat.nodes);
+            let node_numbers = self.shown_beat().map_or(&[][..], |beat| &beat.nodes);
             return Some(References { nodes: node_set(node_numbers), ..References::parse(keywords) });
         }
         let (lesson, index) = course.chapter()?;
@@ -139,13 +139,11 @@ impl RunContext<'_> {
             .pane
             .or_else(|| keywords_by_chapter.iter().find_map(|keywords| References::parse(keywords).pane));
         let position = self.session.map_or(0, Session::position);
-        // A chapter may be told one sentence (beat) at a time. Each beat then has its own highlights, which appear once
-        // the run has reached its event.
+        // A chapter may be told one sentence (beat) at a time. Each beat then has its own highlights, which appear
+        // with its sentence.
         let (node_numbers, task) = match self.lesson_player.passage() {
             None => (course.looks_at(), None),
-            Some(passage) if passage.reached_at(position).is_some_and(|reached| reached.index == passage.index) => {
-                (&passage.beat().nodes[..], passage.beat().task)
-            }
+            Some(passage) if passage.shows_beat_at(position) => (&passage.beat().nodes[..], passage.beat().task),
             Some(_) => (&[][..], None),
         };
         let is_challenge = index + 1 == keywords_by_chapter.len();

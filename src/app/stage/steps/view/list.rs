@@ -70,6 +70,11 @@ fn is_notable(session: &Session, position: u64, trace: StepTrace<'_>) -> bool {
         || retry_target(trace.events).is_some()
 }
 
+/// The latest action or election win.
+pub(crate) fn latest_milestone(session: &Session) -> Option<ListedStep> {
+    early_steps(session, session.position(), 1).next()
+}
+
 /// The last `max_count` actions and wins up to `end_position`, newest first. Unlike other steps, these are known
 /// without their traces, so they stay in the list however many heartbeats follow.
 fn early_steps(session: &Session, end_position: u64, max_count: usize) -> impl Iterator<Item = ListedStep> {

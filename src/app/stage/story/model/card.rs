@@ -8,6 +8,7 @@
 
 use super::rules::invented_rules;
 use crate::app::common::model::next_step::NextStep;
+use crate::app::stage::chapter::model::beats::reading_buttons;
 use crate::app::stage::chapter::model::content::{BeatText, Button, ButtonStyle, Card, Choice, Verdict};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::context::RunContext;
@@ -122,22 +123,6 @@ impl StoryChapter<'_> {
         button(ButtonStyle::Playback, label_id, Effect::Playback(TimeMsg::PlayPause))
     }
 
-    /// Whether this is the tour, a short story that plays by itself, and can be paused. With reduced motion, the tour
-    /// waits at every beat, so there is nothing to pause.
-    fn is_pausable_tour(&self) -> bool {
-        self.story_place.story.is_tour() && !self.run.view_state.has_reduced_motion
-    }
-
-    /// The text until the run reaches the first beat. The tour keeps the last sentence of the previous chapter.
-    fn text_before_first_beat(&self) -> BeatText {
-        let StoryPlace { story, chapter_index, .. } = self.story_place;
-        let previous_chapter = story.chapters[..chapter_index].last().filter(|_| story.is_tour());
-        match previous_chapter.and_then(|chapter| story.text_of(chapter).says.last()) {
-            Some(sentence) => beat_text(&without_highlight(sentence), /* earlier */ None),
-            None => BeatText::placeholder(),
-        }
-    }
-
     /// The card while the opening or the answer is being told.
     fn beat_card(&self, passage: Passage<'_>) -> Card {
         let sentences = if passage.is_answer { self.answer_sentences() } else { &self.story_place.text.says };
@@ -145,23 +130,13 @@ impl StoryChapter<'_> {
         // in the tour, which shows one thing at a time.
         let has_new_rule = invented_rules(self.run, self.story_place).iter().any(|rule| rule.is_new);
         let shows_previous = !has_new_rule && !self.story_place.story.is_tour();
-        let text_at = |reached_passage: Passage<'_>| {
-            let previous_sentence =
-                reached_passage.index.checked_sub(1).filter(|_| shows_previous).and_then(|index| sentences.get(index));
-            let sentence = sentences.get(reached_passage.index)?;
-            // On the way to the next beat, the picture no longer matches the sentence, so no phrase is highlighted.
-            let sentence =
-                if reached_passage.index == passage.index { sentence.clone() } else { without_highlight(sentence) };
-            Some(beat_text(&sentence, previous_sentence))
+        let previous_sentence = if shows_previous { sentences.iter().take(passage.index).next_back() } else { None };
+        let is_shown = self.run.session.is_some_and(|session| passage.shows_beat_at(session.position()));
+        let beat = match sentences.get(passage.index) {
+            Some(sentence) if is_shown => beat_text(sentence, previous_sentence),
+            _ => BeatText::gap_after(Vec::from_iter(previous_sentence.map(|sentence| without_highlight(sentence)))),
         };
-        let has_play_pause = self.run.playback.is_going() || self.is_pausable_tour();
-        let reached_passage = self.run.session.and_then(|session| passage.reached_at(session.position()));
-        Card {
-            headline: self.heading(),
-            beat: reached_passage.map_or_else(|| Some(self.text_before_first_beat()), text_at),
-            buttons: [continue_button()].into_iter().chain(has_play_pause.then(|| self.play_pause_button())).collect(),
-            ..Card::default()
-        }
+        Card { headline: self.heading(), beat: Some(beat), buttons: reading_buttons(self.run), ..Card::default() }
     }
 
     /// The end of the opening, with its question if it has one.
@@ -181,7 +156,6 @@ impl StoryChapter<'_> {
             }
             _ => (!course.is_open() && next_lesson.is_none()).then(continue_button),
         };
-        let play_button = (self.is_pausable_tour() && course.auto_advances()).then(|| self.play_pause_button());
         let choice = |(response, text): (StudentResponse, &String)| Choice {
             text: text.clone(),
             is_selected: course.stage() == Stage::Guessed(response),
@@ -197,7 +171,7 @@ impl StoryChapter<'_> {
             choices: (0..).map(StudentResponse::Choice).zip(&course.words().choices).map(choice).collect(),
             offers_election: story.is_tour() && next_lesson.is_some(),
             next_lesson,
-            buttons: forward_button.into_iter().chain(play_button).collect(),
+            buttons: if self.run.is_reading() { reading_buttons(self.run) } else { Vec::from_iter(forward_button) },
             ..Card::default()
         }
     }

@@ -130,7 +130,8 @@ fn flight(bid: Bid, node: ReplicaId, style: MessageStyle, sent_us: u64, vocabula
         label: label!("story-message", name = text.trim(), from = sender_name, to = receiver_name),
         says: text,
         is_touched: false,
-        entries: Vec::new(),
+        // A bid is drawn as data.
+        entries: Vec::from_iter((style == MessageStyle::REQUEST).then_some(NO_TERM)),
         term: NO_TERM,
         flight_us: (sent_us, sent_us + BID_LATENCY_US),
         is_no: false,

@@ -20,6 +20,7 @@ fn name(hit: &Hit, units: &[Unit]) -> String {
         Destination::Page(Target::Variant(name)) => name.into(),
         Destination::Page(Target::Rule(_, rule)) => rule.id.into(),
         Destination::Page(Target::Term(_)) => hit.title.replace(' ', "_"),
+        STATE_EDITOR => "tool-state".into(),
         Destination::Page(target) => TOOLS.iter().find(|it| it.2 == target).unwrap().1.into(),
         Destination::None => NOT_MODELLED.iter().find(|it| label!(it.0) == hit.title).unwrap().0.into(),
         Destination::Practice(_) => "practice".into(),
@@ -67,6 +68,9 @@ fn the_first_result_gives_every_step_of_an_answer() {
     for (query, steps) in [
         ("What if AppendEntries overtakes a snapshot in transit?", "consistency check fails; installed; retry"),
         ("What does a follower do on timing out?", "increments its term; votes for itself; resets; RequestVote"),
+        ("Can the logs 1 1 1, 1 1 2 2 2, 1 1 3 arise?", "Custom initial state"),
+        ("Can prevLogIndex be below the follower's lastApplied?", "can be lower; delayed"),
+        ("Is it unsafe if a candidate omits its own vote?", "stays safe; progress"),
         ("如果 AppendEntries 比快照先到达怎么办？", "一致性检查失败; 安装; 重试"),
         ("跟随者超时的时候会做什么？", "任期加一; 投票给自己; 重置; RequestVote"),
     ] {

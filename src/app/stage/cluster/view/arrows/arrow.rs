@@ -3,6 +3,7 @@
 use super::route::{Lane, Route};
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::messages::Flight;
+use crate::app::stage::cluster::view::narrated::Emphasis;
 use crate::app::stage::cluster::view::placement::{Point, Rect, distance};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::raft::ReplicaId;
@@ -10,6 +11,8 @@ use std::rc::Rc;
 
 /// The least part of its route that an arrow covers, so that it is visible before any time passes.
 const INITIAL_PROGRESS: f64 = 0.48;
+/// The same for a message that a lesson names, whose mark should be near the middle.
+const NAMED_INITIAL_PROGRESS: f64 = 0.64;
 /// The eye follows an arrow beyond its tip, so this much more of its route is kept clear.
 pub(super) const LOOKAHEAD: f64 = 0.25;
 /// How far from the tip a click still counts as a hit on the arrowhead, in pixels.
@@ -26,6 +29,7 @@ pub struct Arrow {
     pub max_progress: f64,
     pub mark: Mark,
     pub label: Option<Label>,
+    pub(crate) emphasis: Emphasis,
     /// Which of the parallel routes between its two nodes it takes.
     pub(super) lane: Lane,
     /// The part of the route that it covers when its message is sent.
@@ -42,7 +46,13 @@ pub(super) fn key(flight: &Flight) -> ArrowKey {
 
 impl Arrow {
     /// An arrow without a mark. `None` if one end is a client that is not drawn.
-    pub(super) fn new(flight: Rc<Flight>, lane: Lane, scene: &Scene, layout: &SceneLayout) -> Option<Self> {
+    pub(super) fn new(
+        flight: Rc<Flight>,
+        emphasis: Emphasis,
+        lane: Lane,
+        scene: &Scene,
+        layout: &SceneLayout,
+    ) -> Option<Self> {
         let route_between = |from, to| Route::new(scene, layout, from, to, lane.index);
         let route = if lane.is_left {
             route_between(flight.to, flight.from)?.reversed()
@@ -51,7 +61,8 @@ impl Arrow {
         };
         // Even a short arrow starts long enough for its head and its mark.
         let length_min = layout.head_size() + layout.mark_radius() * if flight.entries.is_empty() { 3.0 } else { 4.2 };
-        let initial_progress = (length_min / route.length().max(1.0)).clamp(INITIAL_PROGRESS, 0.9);
+        let progress_min = if emphasis == Emphasis::Named { NAMED_INITIAL_PROGRESS } else { INITIAL_PROGRESS };
+        let initial_progress = (length_min / route.length().max(1.0)).clamp(progress_min, 0.9);
         let max_progress = match flight.lost {
             None => 1.0,
             // The user dropped it at this point.
@@ -66,6 +77,7 @@ impl Arrow {
             max_progress,
             mark,
             label: None,
+            emphasis,
             lane,
             initial_progress,
             nudge: 0.0,
@@ -92,7 +104,12 @@ impl Arrow {
     }
 
     pub(crate) fn label_area(&self, progress: f64) -> Option<Rect> {
-        Some(self.label.as_ref()?.rect.moved_by(self.mark_area(progress).centre))
+        Some(self.label.as_ref()?.rect.moved_by(self.label_anchor(progress)))
+    }
+
+    /// The point to which the label is attached. A lesson's label stands still, so that it can be read.
+    pub(crate) fn label_anchor(&self, progress: f64) -> Point {
+        self.mark_position(if self.emphasis == Emphasis::Named { self.initial_progress } else { progress })
     }
 
     pub(super) fn head_area(&self, progress: f64, head_size: f64) -> Rect {

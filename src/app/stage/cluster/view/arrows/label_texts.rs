@@ -10,6 +10,8 @@ use crate::sim::client_number;
 
 /// The widths at which the long and the short label of a message in a wall are wrapped, in units of the font size.
 const WALL_LABEL_WIDTHS: [f64; 2] = [6.5, 5.5];
+/// The same for the label that a lesson asks for.
+const LESSON_LABEL_WIDTHS: [f64; 3] = [16.0, 8.0, 5.5];
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct LabelText {
@@ -26,6 +28,7 @@ pub struct LabelText {
 impl LabelText {
     pub fn new(flight: &Flight, scene: &Scene) -> Self {
         if flight.held.is_none()
+            && !flight.is_kept()
             && let Some(wall) = Wall::crossed_by(flight, scene)
         {
             return Self { wall: Some(wall), ..Self::default() };
@@ -49,6 +52,17 @@ impl LabelText {
         Self { name: name.to_owned(), detail, status: status.unwrap_or_default(), wall: None }
     }
 
+    /// The words of a message that a lesson names. They say whether it is a response, and leave its term to the script.
+    pub fn for_lesson(flight: &Flight, scene: &Scene) -> Self {
+        let text = Self::new(flight, scene);
+        match flight.manner {
+            MessageStyle::HEARTBEAT => Self { name: label!("arrow-heartbeat"), detail: String::new(), ..text },
+            MessageStyle::REQUEST => Self { detail: String::new(), ..text },
+            _ if text.name.is_empty() => text,
+            _ => Self { name: label!("mark-response-to", rpc = text.name.as_str()), ..text },
+        }
+    }
+
     /// The lines of the whole label, and of a short one.
     pub fn long_and_short(&self) -> [Vec<String>; 2] {
         if let Some(wall) = self.wall {
@@ -61,14 +75,22 @@ impl LabelText {
         [long, vec![short.clone()]]
     }
 
-    /// Whether a lesson's sentence mentions the message. A client's messages always count, because only their words
-    /// say what was asked and answered.
-    pub fn is_mentioned(&self, flight: &Flight, sentence: &str) -> bool {
-        let topic = if flight.is_about_vote() { label!("arrow-vote-keyword") } else { String::new() };
-        let sentence = sentence.to_lowercase();
-        client_number(flight.from).or_else(|| client_number(flight.to)).is_some()
-            || [&self.name, &self.detail, &self.status, &topic]
-                .iter()
-                .any(|word| !word.is_empty() && sentence.contains(&word.to_lowercase()))
+    /// The ways to write a lesson's label, from wide to narrow. The narrowest omit the name of the RPC.
+    pub fn with_fields(&self, field_texts: &[String]) -> Vec<Vec<String>> {
+        let [mut lines, _] = self.long_and_short();
+        lines.extend_from_slice(field_texts);
+        let wrapped = |lines: &[String], width| lines.iter().flat_map(|line| wrap(line, width)).collect();
+        let essential_lines = if field_texts.is_empty() {
+            &lines[usize::from(!self.name.is_empty() && !self.detail.is_empty())..]
+        } else {
+            field_texts
+        };
+        let [wide, narrow, narrowest] = LESSON_LABEL_WIDTHS;
+        vec![
+            wrapped(&lines, wide),
+            wrapped(&lines, narrow),
+            wrapped(essential_lines, narrow),
+            wrapped(essential_lines, narrowest),
+        ]
     }
 }

@@ -1,7 +1,7 @@
 //! Decides which messages are labelled, and attaches each label to one side of its message's [mark](super::marks).
 //!
 //! Equal labels appear once, so a broadcast has only one. A label that would hide something is left out, unless the
-//! user has selected its message or is pointing at it.
+//! user has selected its message or is pointing at it. While a lesson narrates the run, its script chooses the label.
 
 use super::arrow::{Arrow, LOOKAHEAD, Label};
 use super::label_texts::LabelText;
@@ -9,10 +9,10 @@ use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::cluster::view::messages::Flight;
+use crate::app::stage::cluster::view::narrated::{Emphasis, NarratedMessages};
 use crate::app::stage::cluster::view::placement::{Point, Rect, TEXT_REM, distance, float, interpolate};
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::raft::ReplicaSet;
-use crate::sim::FlightName;
+use crate::sim::{FlightName, client_number};
 
 /// In units of the font size.
 pub const LINE_HEIGHT: f64 = 1.1;
@@ -30,10 +30,24 @@ pub struct Attention {
     pub chosen_messages: Vec<FlightName>,
     /// Newest first. Their times alone do not order them, because a delivery by hand takes none.
     pub latest_messages: Vec<MessageId>,
-    /// The current sentence of a lesson.
-    pub sentence: Option<String>,
-    /// The nodes that the sentence is about. A label that several senders share goes to one of these.
-    pub referenced_nodes: ReplicaSet,
+    /// Whether all messages of clients are labelled, because only their words say what was asked and answered.
+    pub labels_clients: bool,
+    /// Set while a lesson narrates the run.
+    pub narrated: Option<NarratedMessages>,
+}
+
+impl Attention {
+    fn is_chosen(&self, flight: &Flight) -> bool {
+        flight.name.is_some_and(|name| self.chosen_messages.contains(&name))
+    }
+
+    pub(super) fn emphasis(&self, flight: &Flight) -> Emphasis {
+        match self.narrated.as_ref().map(|narrated| narrated.emphasis(flight)) {
+            // A script holds a message only if the chapter is about it.
+            Some(Emphasis::Faded) if self.is_chosen(flight) || flight.held.is_some() => Emphasis::Normal,
+            emphasis => emphasis.unwrap_or_default(),
+        }
+    }
 }
 
 /// The label on one side of a mark. The two overlap a little, so that they read as one shape.
@@ -65,13 +79,12 @@ struct Labeller<'a> {
     arrows: &'a mut [Arrow],
     layout: &'a SceneLayout,
     taken_areas: Vec<Rect>,
-    referenced_nodes: ReplicaSet,
     at_us: u64,
 }
 
 impl Labeller<'_> {
     fn hidden_by(&self, label: &Label, own: &Arrow) -> Hidden {
-        let mark_centre = own.mark_position(own.progress(self.at_us));
+        let mark_centre = own.label_anchor(own.progress(self.at_us));
         let area = label.rect.moved_by(mark_centre);
         let stem_end = area.nearest_point(mark_centre, 0.0);
         let stem = Rect::square(interpolate(mark_centre, stem_end, 0.6), 0.35 * distance(mark_centre, stem_end));
@@ -88,12 +101,17 @@ impl Labeller<'_> {
         let with_margin = Rect { half_size: (area.half_size.0 + margin, area.half_size.1 + margin), ..area };
         let hidden_part = |arrow: &Arrow| {
             let (progress, is_own) = (arrow.progress(self.at_us), arrow.key() == own.key());
+            if arrow.emphasis == Emphasis::Faded && !is_own {
+                return Hidden::Nothing;
+            }
             // Words that nearly touch another arrow could be taken for its own.
             let area = if is_own { area } else { with_margin };
             let head = arrow.head_area(progress, self.layout.head_size());
-            let hides_mark = !is_own && arrow.mark.kind.is_some() && arrow.mark_area(progress).overlaps(&area);
+            let is_attached = is_own && arrow.mark_position(progress) == mark_centre;
+            let hides_mark = !is_attached && arrow.mark.kind.is_some() && arrow.mark_area(progress).overlaps(&area);
             let ends = [arrow.route.from, arrow.route.point_at(progress)];
-            let kept_clear = (progress + LOOKAHEAD).min(arrow.max_progress);
+            let lookahead = if arrow.emphasis == Emphasis::Named { 1.0 } else { LOOKAHEAD };
+            let kept_clear = (progress + lookahead).min(arrow.max_progress);
             match arrow.route.crosses(area, kept_clear) || !is_own && arrow.route.crosses(stem, kept_clear) {
                 _ if hides_mark || area.distance(head.centre) < head.half_size.0 => Hidden::Content,
                 // An arrow needs both its ends, to show its sender and its receiver.
@@ -106,20 +124,23 @@ impl Labeller<'_> {
         self.arrows.iter().map(hidden_part).chain(hidden_cut).max().unwrap_or(Hidden::Nothing)
     }
 
-    /// Gives the words to one of the arrows with these indices, if they hide no more than `tolerated` there.
-    fn attach(&mut self, text: &LabelText, indices: &[usize], tolerated: Hidden) {
+    /// Gives the words to one of the arrows with these indices, if they hide no more than `tolerated` there. `forms`
+    /// has the lines of each way to write them, the best first.
+    fn attach(&mut self, forms: &[Vec<String>], indices: &[usize], tolerated: Hidden) {
         let rem = self.layout.ground().rem;
         let font_size = (0.3 * self.layout.radius).clamp(TEXT_REM * rem, rem);
         let mut choices = Vec::new();
-        for (lines, is_short) in text.long_and_short().iter().zip([false, true]) {
+        for (form_index, lines) in forms.iter().enumerate() {
             for (&index, side) in indices.iter().flat_map(|index| SIDES.map(|side| (index, side))) {
                 let arrow = &self.arrows[index];
-                let is_unrelated = !self.referenced_nodes.contains(arrow.flight.from);
+                // A label that stands still must not lie in the way of its mark.
+                let harmless = if arrow.emphasis == Emphasis::Named { Hidden::Nothing } else { Hidden::OwnLine };
                 choices.extend(REACHES_REM.iter().enumerate().filter_map(|(reach, reach_rem)| {
                     let mut label = label_at(side, lines, arrow.mark.half_size, font_size);
                     label.rect = label.rect.moved_by((side.0 * reach_rem * rem, side.1 * reach_rem * rem));
                     let hidden = Some(self.hidden_by(&label, arrow)).filter(|&hidden| hidden <= tolerated)?;
-                    Some(((hidden.max(Hidden::OwnLine), is_unrelated, is_short, hidden, reach), index, label))
+                    let is_far = arrow.emphasis == Emphasis::Named && reach + 1 == REACHES_REM.len();
+                    Some(((hidden.max(harmless), is_far, form_index, hidden, reach), index, label))
                 }));
             }
         }
@@ -129,11 +150,38 @@ impl Labeller<'_> {
             self.taken_areas.extend(arrow.label_area(arrow.progress(self.at_us)));
         }
     }
+
+    /// Labels the message that a lesson's sentence names, or one of several that say the same.
+    fn attach_narrated(&mut self, narrated: &NarratedMessages, scene: &Scene) {
+        let Some((journey, _)) = narrated.messages.first() else { return };
+        let Some(first) = self.arrows.iter().find(|arrow| arrow.flight.id() == journey.id()) else { return };
+        let text = LabelText::for_lesson(&first.flight, scene);
+        // The values of the fields are those of the first message, and one to a crashed node would distract.
+        let is_alike = |arrow: &Arrow| {
+            arrow.key() == first.key()
+                || arrow.emphasis == Emphasis::Named
+                    && narrated.field_texts.is_empty()
+                    && scene.nodes.iter().any(|node| node.id == arrow.flight.to && node.role.is_some())
+                    && LabelText::for_lesson(&arrow.flight, scene) == text
+        };
+        let indices: Vec<_> = (0..self.arrows.len()).filter(|&index| is_alike(&self.arrows[index])).collect();
+        self.attach(&text.with_fields(&narrated.field_texts), &indices, Hidden::Itself);
+    }
 }
 
 pub(super) fn add_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLayout, attention: &Attention, at_us: u64) {
-    let is_chosen = |flight: &Flight| flight.name.is_some_and(|name| attention.chosen_messages.contains(&name));
-    let eligible = arrows.iter().enumerate().filter(|(_, arrow)| arrow.mark.kind.is_some() || is_chosen(&arrow.flight));
+    let mut labeller = Labeller { arrows, layout, taken_areas: layout.reserved_areas(scene), at_us };
+    if let Some(narrated) = &attention.narrated {
+        labeller.attach_narrated(narrated, scene);
+    }
+    let is_chosen = |flight: &Flight| attention.is_chosen(flight);
+    let is_eligible = |arrow: &Arrow| match arrow.emphasis {
+        _ if is_chosen(&arrow.flight) => arrow.label.is_none(),
+        Emphasis::Normal => arrow.mark.kind.is_some() && attention.narrated.is_none(),
+        Emphasis::Faded => LabelText::new(&arrow.flight, scene).wall.is_some(),
+        Emphasis::Named => false,
+    };
+    let eligible = labeller.arrows.iter().enumerate().filter(|(_, arrow)| is_eligible(arrow));
     let mut messages: Vec<_> =
         eligible.map(|(index, Arrow { flight, .. })| (index, flight.clone(), LabelText::new(flight, scene))).collect();
     // The current message is the newest one. Routine traffic counts only if nothing else is in flight.
@@ -145,16 +193,14 @@ pub(super) fn add_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLayo
     });
     let Some(&(current_index, ..)) = messages.first() else { return };
     messages.sort_by_key(|(_, flight, text)| (!is_chosen(flight), text.wall.is_none()));
-    let referenced_nodes = attention.referenced_nodes;
-    let mut labeller = Labeller { arrows, layout, taken_areas: layout.reserved_areas(scene), referenced_nodes, at_us };
     let mut shown_texts = Vec::new();
     for (index, flight, text) in &messages {
         // Only its words show that a message is held, or why it passes through a wall.
         let is_needed = flight.held.is_some()
             || text.wall.is_some()
-            || attention.sentence.as_ref().is_some_and(|sentence| text.is_mentioned(flight, sentence));
+            || attention.labels_clients && client_number(flight.from).or_else(|| client_number(flight.to)).is_some();
         if is_chosen(flight) {
-            labeller.attach(text, &[*index], Hidden::Itself);
+            labeller.attach(&text.long_and_short(), &[*index], Hidden::Itself);
         } else if (is_needed || *index == current_index) && !shown_texts.contains(&text) {
             let copies = messages.iter().filter(|(_, other, other_text)| {
                 other_text == text
@@ -162,7 +208,7 @@ pub(super) fn add_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLayo
             });
             let indices: Vec<_> = copies.map(|&(index, ..)| index).collect();
             let tolerated = if flight.held.is_some() { Hidden::OtherLine } else { Hidden::OwnLine };
-            labeller.attach(text, &indices, tolerated);
+            labeller.attach(&text.long_and_short(), &indices, tolerated);
         } else {
             continue;
         }

@@ -1,4 +1,4 @@
-//! The *mark* that travels behind each arrowhead, and says what the message is: a request, a yes, a no, or entries.
+//! The *mark* that travels behind each arrowhead, and says what the message is: a request, a yes, a no, or data.
 //!
 //! Where arrows cross, they are drawn a little longer or shorter, so that their heads and marks stay apart.
 
@@ -6,9 +6,11 @@ use super::arrow::{Arrow, LOOKAHEAD, Mark, MarkKind};
 use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::lines::line_width;
-use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
+use crate::app::stage::cluster::view::messages::MessageStyle;
+use crate::app::stage::cluster::view::narrated::Emphasis;
 use crate::app::stage::cluster::view::placement::{Point, Rect, TEXT_REM, distance_to_segment};
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::label;
 
 /// The size of the marks of routine traffic, relative to the others.
 const ROUTINE_SCALE: f64 = 0.75;
@@ -19,12 +21,13 @@ const NUDGES: [f64; 13] = [0.0, 0.6, -0.6, 1.2, -1.2, 1.8, -1.8, 2.5, -2.5, 3.3,
 /// Shapes have round corners, so their rectangles may share this many square pixels.
 const TOLERATED_OVERLAP: f64 = 12.0;
 
-fn mark_kind(flight: &Flight, is_electing: bool) -> Option<MarkKind> {
+fn mark_kind(Arrow { flight, emphasis, .. }: &Arrow, is_electing: bool) -> Option<MarkKind> {
     Some(match flight.manner {
         _ if flight.lost.is_some() => MarkKind::Lost,
-        _ if !flight.entries.is_empty() => MarkKind::Entries,
+        _ if *emphasis == Emphasis::Faded => return None,
+        _ if !flight.entries.is_empty() || flight.carries_snapshot() => MarkKind::Entries,
         // KRaft's nodes keep fetching during an election, and those messages must not look like votes.
-        _ if is_electing && flight.is_quiet => return None,
+        _ if is_electing && flight.is_quiet && *emphasis == Emphasis::Normal => return None,
         MessageStyle::HEARTBEAT => MarkKind::Heartbeat,
         MessageStyle::REQUEST => MarkKind::Request,
         // A client may be told that the outcome is unknown, and an imported log may not record it.
@@ -36,8 +39,8 @@ fn mark_kind(flight: &Flight, is_electing: bool) -> Option<MarkKind> {
 
 /// The mark directly behind the arrowhead.
 fn mark(arrow: &Arrow, kind: Option<MarkKind>, text: &str, layout: &SceneLayout) -> Mark {
-    let radius =
-        layout.mark_radius() * if arrow.flight.is_quiet && arrow.flight.lost.is_none() { ROUTINE_SCALE } else { 1.0 };
+    let is_routine = arrow.flight.is_quiet && arrow.flight.lost.is_none() && arrow.emphasis != Emphasis::Named;
+    let radius = layout.mark_radius() * if is_routine { ROUTINE_SCALE } else { 1.0 };
     let (font_size, (x, y)) = (TEXT_REM * layout.ground().rem, arrow.route.direction(0.5));
     let (half_size, half_length) = if text.is_empty() {
         ((radius, radius), radius)
@@ -66,7 +69,7 @@ struct Footprint {
     line: [Point; 2],
     head: Rect,
     mark: Rect,
-    /// The faint arrows without a mark matter less.
+    /// The faint arrows without a mark matter less, and those that a lesson has faded not at all.
     weight: f64,
 }
 
@@ -76,7 +79,11 @@ impl Footprint {
             line: [arrow.route.from, arrow.route.point_at((progress + LOOKAHEAD).min(arrow.max_progress))],
             head: Rect::square(arrow.head_area(progress, layout.head_size()).centre, 0.6 * layout.head_size()),
             mark: arrow.mark_area(progress),
-            weight: if arrow.mark.kind.is_some() { 1.0 } else { 0.1 },
+            weight: match arrow.mark.kind {
+                _ if arrow.emphasis == Emphasis::Faded => 0.0,
+                Some(_) => 1.0,
+                None => 0.1,
+            },
         }
     }
 
@@ -101,9 +108,13 @@ pub(super) fn add_marks(
     let (text_areas, is_electing) = (layout.reserved_areas(scene), scene.is_electing());
     let hidden_text = |area| text_areas.iter().map(|text| overlap(area, text)).sum::<f64>();
     for arrow in arrows.iter_mut() {
-        let kind = mark_kind(&arrow.flight, is_electing);
-        let carried = entries.get(&arrow.flight.id()).filter(|_| kind == Some(MarkKind::Entries));
-        arrow.mark = mark(arrow, kind, carried.map_or("", |carried| &carried.text), layout);
+        let kind = mark_kind(arrow, is_electing);
+        let text = match (kind, entries.get(&arrow.flight.id())) {
+            (Some(MarkKind::Entries), Some(carried)) => carried.text.clone(),
+            (Some(MarkKind::Entries), None) if arrow.flight.carries_snapshot() => label!("arrow-snapshot"),
+            _ => String::new(),
+        };
+        arrow.mark = mark(arrow, kind, &text, layout);
     }
     let mut footprints: Vec<_> =
         arrows.iter().map(|arrow| Footprint::new(arrow, arrow.progress(at_us), layout)).collect();
@@ -111,7 +122,7 @@ pub(super) fn add_marks(
     // In the second round, the first arrows respond to the changes of the later ones.
     for (round, index) in [1, 2].into_iter().flat_map(|round| (0..arrow_count).map(move |index| (round, index))) {
         let (arrow, others) = (&mut arrows[index], footprints[..index].iter().chain(&footprints[index + 1..]));
-        if !arrow.is_settled && arrow.flight.lost.is_none() {
+        if !arrow.is_settled && !arrow.flight.is_kept() && arrow.flight.lost.is_none() {
             let (progress, radius) =
                 (arrow.progress(at_us) - arrow.nudge, layout.mark_radius() / arrow.route.length().max(1.0));
             let lengths = (arrow.mark.setback + 1.5 * radius).max(1.0 / 3.0).min(progress)..=progress.max(1.0);
@@ -126,7 +137,8 @@ pub(super) fn add_marks(
         }
         // Drop the entries' text if it still overlaps something.
         let area = arrow.mark_area(arrow.progress(at_us));
-        let hidden_area = hidden_text(area) + others.map(|other| overlap(area, &other.mark)).sum::<f64>();
+        let hidden_area = hidden_text(area)
+            + others.filter(|other| other.weight > 0.0).map(|other| overlap(area, &other.mark)).sum::<f64>();
         if round == 2
             && (hidden_area > TOLERATED_OVERLAP || layout.spots.iter().any(|node| area.distance(node.at) < node.radius))
         {

@@ -18,6 +18,7 @@ pub use route::Route;
 use super::carried_entries::CarriedEntriesByMessage;
 use super::layout::SceneLayout;
 use super::messages::Flight;
+use super::narrated::Emphasis;
 use super::scene::Scene;
 use crate::raft::ReplicaId;
 use arrow::key;
@@ -50,9 +51,9 @@ impl Arrows {
         Self::with_details(scene, layout, &MessageDetails::default(), at_us, previous)
     }
 
-    /// Whether the route, the mark or the words of any arrow touch an area.
+    /// Whether the route, the mark or the words of any arrow touch an area. Faded arrows may be covered.
     pub(crate) fn touch(&self, area: Rect) -> bool {
-        self.arrows.iter().any(|arrow| {
+        self.arrows.iter().filter(|arrow| arrow.emphasis != Emphasis::Faded).any(|arrow| {
             let progress = arrow.progress(self.at_us);
             arrow.route.crosses(area, arrow.max_progress)
                 || arrow
@@ -85,8 +86,10 @@ impl Arrows {
         let message_count: usize = flights_by_link.values().map(Vec::len).sum();
         let mut drawn_flights = Vec::new();
         for (link, mut flights) in flights_by_link {
-            // If the lanes run out, lost messages are omitted first, and then routine ones such as heartbeats.
-            flights.sort_by_key(|flight| (flight.lost.is_some(), flight.is_quiet));
+            // If the lanes run out, faded and lost messages are omitted first, and then routine ones such as heartbeats.
+            flights.sort_by_key(|flight| {
+                (details.attention.emphasis(flight) == Emphasis::Faded, flight.lost.is_some(), flight.is_quiet)
+            });
             let ranked_flights = (0..LANES).zip(flights);
             drawn_flights
                 .extend(ranked_flights.map(|(rank, flight)| (rank, link, flight, previous_by_key.get(&key(flight)))));
@@ -102,7 +105,7 @@ impl Arrows {
                 let lane = lanes.find(|lane| {
                     taken_lanes.insert((if lane.is_left { (to, from) } else { (from, to) }, lane.index))
                 })?;
-                let mut arrow = Arrow::new(flight.clone(), lane, scene, layout)?;
+                let mut arrow = Arrow::new(flight.clone(), details.attention.emphasis(flight), lane, scene, layout)?;
                 if let Some(previous_arrow) = previous_arrow.filter(|_| details.is_playing) {
                     (arrow.nudge, arrow.is_settled) = (previous_arrow.nudge, true);
                 }

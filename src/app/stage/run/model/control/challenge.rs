@@ -117,17 +117,25 @@ impl RunControl<'_> {
         }
     }
 
+    /// Stops playback, unless the picture has yet to show the student's success.
+    pub(super) fn play_to_success(&mut self) {
+        self.playback.stop();
+        if let Some((position, session)) = self.context().success_position_ahead().zip(self.runs.session_mut()) {
+            self.playback.update(TimeMsg::PlayTo(position), session);
+        }
+    }
+
     /// Checks whether the student has just solved or failed the task, and stops playback if so. If a node's decision
     /// defeated the attempt, it goes to that event.
     pub fn check_attempt(&mut self) {
         let is_solved = self.runs.session().is_some_and(|session| self.lesson_player.watch(session));
         if is_solved {
-            self.playback.stop();
+            self.play_to_success();
         }
         let is_paused = !self.playback.is_going();
         let course_and_session = self.lesson_player.course_mut().zip(self.runs.session());
         if course_and_session.is_some_and(|(course, session)| course.evaluate_challenge(session, is_paused)) {
-            self.playback.stop();
+            self.play_to_success();
             if let Some(position) = self.context().challenge_attempt().and_then(Attempt::obstacle_position) {
                 self.seek(position);
             }

@@ -12,6 +12,7 @@ use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::lesson_player::{LessonMsg, LessonPlayer};
+use crate::app::stage::run::model::rhythm::Pacing;
 use crate::explain::entry_on;
 use crate::lesson::unit::Unit;
 use crate::lesson::{Course, LessonStart, Stage, StudentResponse};
@@ -25,13 +26,19 @@ impl RunControl<'_> {
         *self.notice = course.is_none().then_some(Notice::NoLesson);
         if let Some(course) = course {
             self.lesson_player.start(course);
+            self.reset_pacing();
             self.seek_to_chapter();
             self.start_passage();
         }
     }
 
     pub(crate) fn update_lesson(&mut self, msg: LessonMsg) {
-        (*self.notice, self.lesson_player.is_playing_figure) = (None, false);
+        *self.notice = None;
+        // *Play* lasts through questions, and ends when the reader turns to a sentence by hand.
+        let is_paging = matches!(msg, LessonMsg::Back) || matches!(msg, LessonMsg::Next) && self.context().is_reading();
+        if is_paging || self.lesson_player.pacing == Pacing::PlayingToFigure {
+            self.lesson_player.pacing = Pacing::Waiting;
+        }
         self.view_state.close();
         match msg {
             LessonMsg::Begin(lesson_and_wording, start) => self.begin_unit((*lesson_and_wording).into(), start),
@@ -46,8 +53,7 @@ impl RunControl<'_> {
                     self.play_to_chapter();
                 }
             }
-            LessonMsg::Next if self.is_during_tour() => self.show_next_tour_sentence(),
-            LessonMsg::Next if self.lesson_player.unfinished_passage().is_some() => self.go_to_next_beat(),
+            LessonMsg::Next if self.context().is_reading() => self.go_to_next_beat(),
             // A goal that a shared link has set is a single task, with no chapter after it.
             LessonMsg::Next if self.lesson_player.course().is_some_and(Course::is_standalone_goal) => {
                 self.leave_for_sandbox();
@@ -78,13 +84,7 @@ impl RunControl<'_> {
                     self.playback.play();
                 }
             }
-            LessonMsg::Back => {
-                // Between two sentences, the first step back only returns to the one on display.
-                if self.is_during_tour() && self.is_between_sentences() {
-                    self.go_back();
-                }
-                self.go_back();
-            }
+            LessonMsg::Back => self.go_back(),
             LessonMsg::Answer(answer) => {
                 self.lesson_player.answer = answer;
                 self.play_to_ending();
@@ -182,16 +182,16 @@ impl RunControl<'_> {
             && session_and_course.is_some_and(|(session, course)| session.position() < course.target_position(session))
     }
 
-    /// Plays to the current chapter if playback was stopped on the way there, and otherwise to the next one. The tour
-    /// resumes playing by itself.
+    /// Handles *Play* in a lesson. It plays the sentences, or on to the moment at which the run was heading when it was
+    /// paused. If the run is there, it goes to the next chapter.
     pub(crate) fn play_lesson(&mut self) {
-        if self.is_before_chapter() && self.lesson_player.unfinished_passage().is_none() {
+        if self.context().is_reading() {
+            self.play_beats();
+        } else if self.context().success_position_ahead().is_some() {
+            self.play_to_success();
+        } else if self.is_before_chapter() {
             *self.notice = None;
             self.play_to_chapter();
-        } else if self.is_during_tour() {
-            *self.notice = None;
-            self.view_state.close();
-            self.resume_tour();
         } else {
             self.update_lesson(LessonMsg::Next);
         }
@@ -227,7 +227,7 @@ impl RunControl<'_> {
 
     /// Loads the current chapter's run if necessary. Plays to its moment if `is_animated`, and otherwise jumps there.
     pub(crate) fn show_chapter(&mut self, is_animated: bool) {
-        (self.lesson_player.beat_index, self.lesson_player.is_paging) = (None, false);
+        self.lesson_player.beat_index = None;
         self.enter_included_lesson();
         let Some(course) = &mut self.lesson_player.course else { return };
         // A chapter about overlapping majorities builds its run from the nodes that the student has selected.

@@ -14,7 +14,6 @@ mod round;
 mod story;
 mod tasks;
 mod toolbar;
-mod tour;
 mod viewpoint;
 mod walkthrough;
 

@@ -10,6 +10,7 @@ use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::effect::Redraw;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::rhythm::Pacing;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::lesson::StudentResponse;
 use std::cmp::Ordering;
@@ -43,6 +44,9 @@ impl RunControl<'_> {
         }
         if let Some(session) = self.runs.session_mut() {
             let previous_position = session.position();
+            if msg == TimeMsg::PlayPause {
+                self.lesson_player.pacing = Pacing::Waiting;
+            }
             *self.notice = self.playback.update(msg, session);
             if session.position() != previous_position {
                 self.lesson_player.sync_beat_with_position(session);
@@ -84,6 +88,9 @@ impl RunControl<'_> {
         }
         if self.compared_run.as_ref().is_some_and(ComparedRun::is_behind) {
             return Redraw::All;
+        }
+        if let Some(glide) = self.playback.glide {
+            return self.tick_glide(glide, elapsed_ms, environment);
         }
         if let Some(round) = self.playback.round {
             return self.tick_round(round, elapsed_ms, environment);

@@ -5,6 +5,7 @@ use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::rhythm::Pacing;
 use crate::lesson::story::{Activity, BID_LATENCY_US, Bidder, arriving_bid, leaders, next_bid};
 use crate::raft::ReplicaId;
 use crate::sim::Command;
@@ -48,6 +49,13 @@ impl RunControl<'_> {
         {
             session.seek(bid.step + 1);
         }
+    }
+
+    /// Sets the pacing with which a lesson starts. Only the tour plays by itself.
+    pub(super) fn reset_pacing(&mut self) {
+        let is_tour = self.context().story().is_some_and(|story_place| story_place.story.is_tour());
+        let plays = is_tour && !self.view_state.has_reduced_motion;
+        self.lesson_player.pacing = if plays { Pacing::Playing } else { Pacing::Waiting };
     }
 
     /// The index of the decisive [beat](crate::lesson::beat::Beat) of the chapter's opening or answer, at which a

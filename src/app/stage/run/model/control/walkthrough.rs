@@ -76,6 +76,7 @@ impl RunControl<'_> {
         if previous_index != Some(course.part()) && step.is_lesson() {
             let view_name = step.view.clone();
             self.lesson_player.run_link.clear();
+            self.reset_pacing();
             self.protocol_view.reset();
             self.show_view(if view_name.is_empty() { "simple" } else { &view_name });
         }

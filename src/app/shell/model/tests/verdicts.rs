@@ -1,0 +1,99 @@
+//! When a task is judged, and how a wrong answer is corrected.
+
+use super::Visit;
+use super::lessons::{UNITS, node};
+use crate::app::shell::model::message::PageMsg;
+use crate::app::stage::chapter::model::content::Verdict;
+use crate::app::stage::playback::model::player::TimeMsg;
+use crate::app::stage::run::model::effect::Effect;
+use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::lesson::StudentResponse;
+use crate::raft::Replica;
+use crate::sim::Command;
+
+const WATCH: &str = "Let’s see what happens…";
+const PLAY_OR_PAUSE: Effect = Effect::Playback(TimeMsg::PlayPause);
+
+/// Pauses the solution of the open challenge after each action, and at several moments between them.
+fn check_solution(mut visit: Visit, name: &str) {
+    let mut solution = visit.page.context().challenge_attempt().unwrap().solution().unwrap();
+    let (start, end) = (solution.position(), solution.length());
+    let actions = solution.actions().iter().filter(|action| !action.is_planned && action.step >= start);
+    let action_ends: Vec<_> = actions.map(|action| action.step + 1).collect();
+    let stride = (end - start) / 12 + 1;
+    let positions = action_ends.first().copied().unwrap_or(start + 1)..end;
+    for position in positions.filter(|position| action_ends.contains(position) || (end - 1 - position) % stride == 0) {
+        solution.seek(position);
+        visit.page.control().continue_attempt(solution.detached());
+        visit.page.project();
+        let card = visit.card();
+        let text = card.text.plain(&[]);
+        assert!(
+            card.verdict == Some(Verdict::Neutral) && card.question.is_some() && card.premise.is_some(),
+            "{name}: {text}"
+        );
+        let missing_parts = &visit.page.school.course().unwrap().notes().challenge.lacks;
+        let has_more_actions = action_ends.last().is_some_and(|&last| position < last);
+        assert!(
+            text == WATCH || has_more_actions && missing_parts.iter().any(|part| text.contains(part)),
+            "{name}: {text}"
+        );
+    }
+    solution.seek(end);
+    visit.page.control().continue_attempt(solution);
+    visit.page.project();
+    assert!(visit.is_solved(), "{name}");
+}
+
+#[test]
+fn no_solution_meets_a_failure_message_on_its_way() {
+    for unit in UNITS.iter().filter(|unit| unit.challenge.is_some()) {
+        let name = &unit.lesson.name;
+        check_solution(Visit::at_challenge(name), name);
+        for chapter in (0..unit.exercises.len()).filter(|&chapter| unit.exercises[chapter].is_some()) {
+            let mut visit = Visit::new("");
+            visit.open_question(name, chapter, 0);
+            visit.send(Effect::StartFollowUp);
+            check_solution(visit, &format!("{name} {chapter}"));
+        }
+    }
+}
+
+#[test]
+fn a_right_and_a_wrong_move_are_both_watched_before_they_are_judged() {
+    let crash = |number| Effect::perform([Command::Crash { replica: node(number), keep_unflushed: false }]);
+    for (second, verdict) in [(3, Verdict::Correct), (4, Verdict::Incorrect)] {
+        let mut visit = Visit::at_challenge("kraft-resignation");
+        visit.play(crash(2));
+        assert_eq!(visit.card().text.plain(&[]), "So far: Node 2 crashed. Node 1 has not resigned.");
+        visit.send(crash(second));
+        assert_eq!(visit.card().text.plain(&[]), WATCH);
+        visit.play(PageMsg::Tick(0.0));
+        assert_eq!(visit.card().verdict, Some(verdict));
+    }
+}
+
+#[test]
+fn a_membership_change_is_praised_only_once_it_is_committed() {
+    let mut visit = Visit::new("");
+    visit.begin("replace-a-controller", 2, 0);
+    let script = visit.page.school.course().unwrap().open().unwrap();
+    let removal = script.actions().iter().find(|action| action.step >= script.position()).unwrap().command;
+    visit.send(Effect::Perform(vec![removal]));
+    assert_eq!((visit.is_solved(), visit.card().text.plain(&[]).as_str()), (true, WATCH));
+    visit.send(PLAY_OR_PAUSE);
+    assert_eq!(visit.card().text.plain(&[]), WATCH);
+    visit.play(visit.card().buttons[0].effect.clone());
+    assert_eq!(visit.card().headline, "You did it.");
+    let sim = visit.page.session().unwrap().sim();
+    assert_eq!(sim.replica(node(1)).unwrap().log().end_offset(), sim.committed_log().end_offset());
+}
+
+#[test]
+fn a_correction_gives_the_answer_before_the_reasons() {
+    let mut visit = Visit::new("");
+    visit.open_question("log-repair", 1, 0);
+    visit.answer(Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(0))));
+    assert_eq!(visit.card().headline, "You said “yes”. The answer is “no”.");
+    assert!(visit.card().text.plain(&[]).starts_with("The entries at index 2 conflict too."));
+}

@@ -1,0 +1,60 @@
+//! Notes for what a lesson says about a node, but its shape cannot show: a timeout, a restart or a slow disk.
+
+use super::badges::Badges;
+use crate::label;
+use crate::raft::{ReplicaId, RoleKind};
+use crate::session::Session;
+use crate::sim::{Action, Command, TraceEvent, TraceEventKind};
+
+/// For how many events a restart is noted.
+const RESTART_EVENTS: u64 = 4;
+const SECOND_US: u32 = 1_000_000;
+
+/// Whether a timer, rather than a message, has made the node seek votes at this very instant.
+fn has_just_timed_out(session: &Session, id: ReplicaId) -> bool {
+    let starts_campaign = |event: &TraceEvent| match event.what {
+        TraceEventKind::Note(note) if event.replica == id => note.role_change().is_some_and(|change| {
+            matches!(change.to, RoleKind::Candidate | RoleKind::Prospective)
+                && change.from != Some(RoleKind::Prospective)
+        }),
+        _ => false,
+    };
+    let is_delivery = |event: &TraceEvent| matches!(event.what, TraceEventKind::Delivered { .. });
+    let past_steps = session.recent().rev().skip_while(|&(step, _)| step > session.position());
+    past_steps
+        .take_while(|(_, trace)| trace.iter().all(|event| event.at_us == session.sim().now_us()))
+        .any(|(_, trace)| trace.iter().any(starts_campaign) && !trace.iter().any(is_delivery))
+}
+
+fn restart_note(session: &Session, id: ReplicaId) -> Option<String> {
+    let recent_steps = session.position().saturating_sub(RESTART_EVENTS)..session.position();
+    let mut recent_actions = session.actions().iter().rev().filter(|action| recent_steps.contains(&action.step));
+    recent_actions.find_map(|action| match action.command {
+        Action::Command(Command::Restart { replica, is_wiped }) if replica == id => {
+            Some(if is_wiped { label!("node-disk-lost") } else { label!("node-restarted") })
+        }
+        Action::RestartFromBackup { replica } if replica == id => Some(label!("node-from-backup")),
+        _ => None,
+    })
+}
+
+fn slow_disk_note(session: &Session, id: ReplicaId) -> Option<String> {
+    let sync_us = session.sim().disk_settings(id).durations.sync_us;
+    let seconds = f64::from(sync_us) / f64::from(SECOND_US);
+    (sync_us >= SECOND_US).then(|| label!("node-slow-disk", seconds = seconds.to_string()))
+}
+
+pub fn add_lesson_notes(badges: &mut [Badges], session: &Session) {
+    let sim = session.sim();
+    // The story's single server has no elections, and its restarts stand for new machines.
+    if sim.replicas() == 1 {
+        return;
+    }
+    for (id, badges) in sim.ids().zip(badges).filter(|&(id, _)| sim.replica(id).is_some()) {
+        if has_just_timed_out(session, id) {
+            badges.note = Some(label!("node-timed-out"));
+        } else if badges.note.is_none() && badges.work_text.is_none() {
+            badges.note = restart_note(session, id).or_else(|| slow_disk_note(session, id));
+        }
+    }
+}

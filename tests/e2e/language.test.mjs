@@ -30,7 +30,7 @@ test("a change of language keeps the chapter and the answer", async (t) => {
   await skipBeats(page);
   await button(page, "one").click();
   await skipBeats(page);
-  await until(page, "the answer", () => page.getByText("Two. Node 3 is the leader").isVisible());
+  await until(page, "the answer", () => page.getByText("The answer is “two”.").isVisible());
   await switchToChinese(page);
   await page.getByText("两个。节点 3 是").waitFor();
   assert.match(await page.locator(".choices .yours").textContent(), /^1 个/);

@@ -93,8 +93,8 @@ test("the speed control names the speed, and the timeline shows a second branch"
   assert.equal(await page.locator(".futures li").count(), 2);
 });
 
-test("playback and the timeline are in view in lessons, embeds and presentations, on every screen", async (t) => {
-  for (const url of ["?lesson=who-leads", `?embed${LINKS.write}`, `?projector${LINKS.write}`]) {
+test("playback and the timeline are in view in tasks, embeds and presentations, on every screen", async (t) => {
+  for (const url of ["?lesson=who-leads&chapter=5", `?embed${LINKS.write}`, `?projector${LINKS.write}`]) {
     const page = await visit(t, url, still);
     await page.locator(".node").first().waitFor();
     for (const [width, height] of [[1366, 650], [390, 760], [320, 640], [740, 360]]) {

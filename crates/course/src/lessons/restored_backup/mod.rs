@@ -9,6 +9,7 @@ mod challenge;
 
 use crate::challenges::clusters::production_raft;
 use crate::prelude::*;
+use raftwerk::sim::Command;
 
 pub const PLAN: LessonPlan = LessonPlan::new(Topic::Outages, play, challenge::spec).minutes(5);
 
@@ -16,6 +17,13 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut script =
         Script::after_setup(production_raft(|raft| raft.rules.pre_vote = true), seed, challenge::OLD_BACKUP_SETUP)?;
     let commit_beat = script.beat_now();
+    // The introduction shows the healthy cluster, so that the isolated node 3 is not taken for the restored one.
+    let partition = script
+        .session
+        .actions()
+        .iter()
+        .find(|action| matches!(action.command.as_command(), Some(Command::Partition { .. })));
+    let healthy_beat = Beat { position: partition.ok_or("the setup isolates node 3")?.step, ..Beat::default() };
     script.idle_briefly();
     claim(
         script.commit_index(1) == 2 && script.log(2).len() == 2 && script.log(3).len() == 1,
@@ -31,8 +39,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let win_beat = script.beat_now();
     let chapters = vec![
         Chapter::text().on_screen("entry-2 partition").opening_beats(&[
-            commit_beat.clone(),
-            commit_beat.clone(),
+            healthy_beat.clone(),
+            healthy_beat,
             commit_beat.marking_nodes_at_index(&[1, 2], 2),
         ]),
         Chapter::choices_from_text()
@@ -51,10 +59,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
                 commit_beat.marking_nodes_at_index(&[1, 2], 2),
                 restore_beat.marking_nodes_at_index(&[2], 2).showing(Movement::Events),
             ])
-            .answer_beats(&[
-                win_beat.marking_nodes(&[2]).showing(one(Message::GrantedVote)),
-                win_beat.marking_nodes(&[2]),
-            ])
+            .answer_beats(&[win_beat.marking_nodes(&[2]), win_beat.marking_nodes(&[2])])
             .use_as_thumbnail(),
         Chapter::text().on_screen("log").opening_beats(&[win_beat]),
     ];

@@ -250,10 +250,11 @@ impl LessonChapter<'_> {
         self.course.words().choices.get(index).map(String::as_str)
     }
 
-    /// The explanation of the answer. After a wrong choice, the headline gives the answer, so an opening "No." goes.
+    /// The explanation of the answer. After a wrong choice, the headline gives the answer, so a first sentence
+    /// that only repeats it is left out.
     fn explanation(&self) -> &str {
         let text = &self.course.words().then;
-        match (self.chosen_text().and(self.missed_choice()), text.split_once(['.', '。'])) {
+        match (self.chosen_text().and(self.missed_choice()), text.split_once(". ").or_else(|| text.split_once('。'))) {
             (Some(answer), Some((opening, rest))) if opening.to_lowercase() == answer.to_lowercase() => {
                 rest.trim_start()
             }

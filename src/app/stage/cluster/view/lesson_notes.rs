@@ -6,7 +6,7 @@ use crate::raft::{ReplicaId, RoleKind};
 use crate::session::Session;
 use crate::sim::{Action, Command, TraceEvent, TraceEventKind};
 
-/// For how many events a restart is noted.
+/// For how many events an ordinary restart is noted. One that has lost data stays noted.
 const RESTART_EVENTS: u64 = 4;
 const SECOND_US: u32 = 1_000_000;
 
@@ -27,11 +27,13 @@ fn has_just_timed_out(session: &Session, id: ReplicaId) -> bool {
 }
 
 fn restart_note(session: &Session, id: ReplicaId) -> Option<String> {
-    let recent_steps = session.position().saturating_sub(RESTART_EVENTS)..session.position();
-    let mut recent_actions = session.actions().iter().rev().filter(|action| recent_steps.contains(&action.step));
-    recent_actions.find_map(|action| match action.command {
-        Action::Command(Command::Restart { replica, is_wiped }) if replica == id => {
-            Some(if is_wiped { label!("node-disk-lost") } else { label!("node-restarted") })
+    let mut past_actions = session.actions().iter().rev().skip_while(|action| action.step >= session.position());
+    past_actions.find_map(|action| match action.command {
+        Action::Command(Command::Restart { replica, is_wiped: true }) if replica == id => {
+            Some(label!("node-disk-lost"))
+        }
+        Action::Command(Command::Restart { replica, .. }) if replica == id => {
+            (action.step + RESTART_EVENTS >= session.position()).then(|| label!("node-restarted"))
         }
         Action::RestartFromBackup { replica } if replica == id => Some(label!("node-from-backup")),
         _ => None,

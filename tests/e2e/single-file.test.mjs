@@ -256,6 +256,7 @@ for (const [name, launch] of Object.entries(driver.engines)) {
     await page.go(`${file}?lang=en&lesson=who-leads&chapter=4`);
     await shown("main:not(.first) .lesson");
     await page.run("() => { const frame = requestAnimationFrame.bind(window); window.requestAnimationFrame = (draw) => frame((now) => draw(5 * now)); }");
+    await press("button", "Continue");
     await seen("Which node will be the next leader?");
     await press('.node[data-node="2"]');
     await press("button", "Skip to the result");

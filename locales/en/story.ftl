@@ -76,6 +76,7 @@ story-earlier-rules = { $count ->
    *[other] { $count } earlier rules
     }
 story-suspended = (suspended)
+story-rule-suspended = rule { $number } is suspended
 story-figure = How Figure 2 of the Raft paper states these rules
 story-prevents = Prevents: { $failure }
 
@@ -125,7 +126,7 @@ story-which-leader = which leader is right?
 ## Callouts. A result and its reason have at most 20 words together.
 
 story-says-saved = { $price } is saved.
-story-says-commit = I’m committing everything up to { $price }.
+story-says-commit = I’m committing { $price } and every earlier entry.
 story-says-not-saved = { $price } isn’t saved yet.
 story-says-no-commit = I can’t commit { $price } yet.
 story-says-unaware = I don’t know yet that { $price } is saved.

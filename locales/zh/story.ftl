@@ -73,6 +73,7 @@ story-protocol = 你目前的协议
 story-new-rule = 规则 { $number }：{ $rule }
 story-earlier-rules = 之前的 { $count } 条规则
 story-suspended = （暂时失效）
+story-rule-suspended = 规则 { $number } 暂停
 story-figure = Raft 论文的图 2 如何表述这些规则
 story-prevents = 防止：{ $failure }
 

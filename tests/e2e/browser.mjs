@@ -268,6 +268,8 @@ export async function menu(page, name) {
 export async function whatIf(page, name) {
   await go(page, "What if?");
   await button(page, name).click();
+  // The default experiment runs when its tab first opens.
+  if (name === "Experiment") await button(page, "Run the experiment").waitFor({ timeout: 60_000 });
 }
 
 /** Selects a card of *Change a rule*, which may be folded away. */

@@ -60,6 +60,7 @@ test("a setting is changed without retyping the state", async (t) => {
   await paste(page, "Leader: 4 6 6 6\nF: 4 5 5\nG: 4 6 6 6");
   assert.equal(await repair(), 3);
   await click(page, "Edit state");
+  await click(page, "More options");
   await click(page, "Load initial state");
   await page.locator(".state-editor").getByText("Settings", { exact: true }).click();
   await page.getByLabel("Backtracking").selectOption({ index: 1 });
@@ -70,6 +71,7 @@ test("typed timeouts and link delays split the vote", async (t) => {
   const page = await visit(t);
   await menu(page, "Custom initial state");
   await page.getByLabel("Node 1: state").selectOption("crashed");
+  await click(page, "More options");
   await page.getByLabel("Node 2: timeout").fill("150");
   await page.getByLabel("Node 3: timeout").fill("170");
   await page.getByText("Link delays").click();

@@ -76,9 +76,11 @@ test("keys and buttons undo deletions in a walkthrough, also after a reload", as
   await page.locator(".steps li > button").click();
   await press(page, "Control+z");
   assert.deepEqual(await notes(page), ["one", "two"]);
+  await page.getByText("Title, file and drafts").click();
   await button(page, "Delete draft").focus();
   await press(page, "Enter", "Enter");
   await reload(page);
+  await page.getByText("Title, file and drafts").click();
   await page.getByRole("button", { name: "Restore “one” (2 steps)" }).waitFor();
   await page.locator(".walkthrough-editor").getByRole("button", { name: "Undo" }).click();
   assert.deepEqual(await notes(page), ["one", "two"]);
@@ -93,6 +95,7 @@ test("a pasted column fills its column, and typed cells outlast an edit of the p
   const page = await visit(t);
   await menu(page, "Custom initial state");
   await page.getByLabel("Paste logs").fill("S1: 1 1 2\nS2: 1 1\nS3: 1");
+  await button(page, "More options").click();
   await paste(page, field(page, "S1: currentTerm"), "3\r\n3\r\n2\r\n");
   assert.deepEqual([await column(page, "currentTerm"), await column(page, "log")], [["3", "3", "2"], ["1 1 2", "1 1", "1"]]);
   await press(page, "Control+z");

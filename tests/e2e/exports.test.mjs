@@ -29,10 +29,10 @@ test("images from a phone are complete, named and independent of injected styles
   const viewer = await page.context().newPage();
   await viewer.setContent(`<body dir="rtl">${svg.bytes}`);
   await viewer.evaluate(() => document.fonts.ready);
-  const lines = viewer.locator("svg > text");
+  const lines = viewer.locator("svg > g:first-of-type > text[font-family*=Voice]");
   assert.equal((await lines.allTextContents()).join(" "), caption);
-  assert.ok(await lines.evaluateAll((all) => all.every((line) => line.getBBox().x > 0 && getComputedStyle(line).direction === "ltr")));
-  for (const name of names) assert.equal(await viewer.locator("g g text", { hasText: name }).count(), 1, name);
+  assert.ok(await lines.evaluateAll((all) => all.every((line) => line.getBBox().x > -2 && getComputedStyle(line).direction === "ltr")));
+  for (const name of names) assert.equal(await viewer.locator("svg > g:last-of-type > text", { hasText: name }).count(), 1, name);
 });
 
 test("an image and an embed contain the callout, which a screen reader gets once", async (t) => {

@@ -33,7 +33,9 @@ function textFaults({ minSize, inView }) {
       const isClipping = parent instanceof SVGElement ? parent instanceof SVGSVGElement && overflowX !== "visible" : overflowX !== "visible";
       if (isClipping && !isInside(box, parent.getBoundingClientRect())) return [overflowX, overflowY].includes("auto") ? "scrolled" : "cut";
     }
-    return isInside(box, screen) ? "whole" : "cut";
+    if (isInside(box, screen)) return "whole";
+    // A screen without a run scrolls up and down as a document.
+    return element.closest(".screen") && isInside(box, { ...screen, top: -Infinity, bottom: Infinity }) ? "scrolled" : "cut";
   }
 
   /** The corners of the letters of a text node, a quadrilateral for each line. */
@@ -141,8 +143,8 @@ function stageFaults({ entryHeights = [], wholeText = true }) {
   if (heights.some((height) => height < least)) faults.push(`low: an entry has ${Math.min(...heights)} px instead of ${least}`);
   const text = document.querySelector(".page > .narration");
   for (const box of wholeText && text ? [text, ...text.querySelectorAll("*")] : []) {
-    // The list of steps grows with the run, and scrolls.
-    if (box.matches(".past-steps > ol")) continue;
+    // The lists of steps and of applied rules have any length, and scroll.
+    if (box.matches(".past-steps > ol, .inspector:not(.selected)")) continue;
     const isClipped = getComputedStyle(box).overflowY !== "visible" && !box.closest(".spoken") && box.clientHeight > 1 && box.scrollHeight > box.clientHeight + 2;
     if (isClipped) faults.push(`narration: ${box.scrollHeight - box.clientHeight} px are cut off`);
   }

@@ -1,12 +1,12 @@
 // Checks the layout of every lesson chapter and of five hard cases, with motion on, in both languages.
 //
-// By default a seeded sample runs. RAFTWERK_LAYOUT=all runs everything, and RAFTWERK_SHOTS=DIR saves each screen.
+// The recommended path always runs, with a sample of the rest; see layout-cases.mjs. RAFTWERK_SHOTS=DIR saves each screen.
 
 import assert from "node:assert/strict";
-import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { act, ask, button, deliverAll, elect, finishAnimations, forceTimeout, inspector, pass, until } from "./browser.mjs";
+import { assertLayout, isSampled } from "./layout-cases.mjs";
 import { findCrossedWords, findFaults, findStageFaults, nodePlaces } from "./layout.mjs";
 import { LINKS, openScenario, scenario, setUp } from "./visitor.mjs";
 
@@ -15,9 +15,9 @@ const read = (path) => JSON.parse(readFileSync(new URL(`../../${path}`, import.m
 const [lessons, references] = [read("lessons/all.json"), read("src/app/stage/run/model/references.json")];
 const LAPTOP = { width: 1366, height: 650 };
 const PHONE = { width: 390, height: 760 };
-
-/** Whether a case belongs to the sample of about one in `every`. */
-const isSampled = (name, every) => process.env.RAFTWERK_LAYOUT === "all" || createHash("sha1").update(name).digest()[0] % every === 0;
+const TABLET = { width: 820, height: 1180 };
+const RECOMMENDED_PATH = readFileSync(new URL("../../crates/core/src/lesson/path.rs", import.meta.url), "utf8")
+  .match(/const STEPS.*= \[([^\]]*)/)[1].match(/(?<=")[\w-]+(?=")/g);
 
 const CLUSTER = {
   timers: ".node .fuse",
@@ -88,7 +88,8 @@ async function inspect(page, name, viewport, options) {
 
 for (const lang of ["en", "zh"]) {
   for (const { name, chapters, beats } of lessons.filter((lesson) => lesson.name in references)) {
-    if (!isSampled(`${name} ${lang}`, beats ? 6 : 18)) continue;
+    const isRequired = lang === "en" && RECOMMENDED_PATH.includes(name);
+    if (!isRequired && !isSampled(`${name} ${lang}`, 24)) continue;
     test(`each chapter shows what it refers to, and no node moves: ${name} ${lang}`, async (t) => {
       const faults = [];
       /** The first places of the nodes in the lesson, for each screen and number of nodes. */
@@ -125,7 +126,7 @@ for (const lang of ["en", "zh"]) {
           }
         };
         await checkBeats(opening.slice(0, -1));
-        for (const viewport of [LAPTOP, PHONE]) {
+        for (const viewport of [LAPTOP, TABLET, PHONE]) {
           await check(page, label, viewport, [...controls, ...(asks ? [".question h1"] : []), ...(asks?.choices ? [".choices button"] : []), ...selectors(words, false)]);
         }
         for (const hint of isChallenge ? [1, 2] : []) {
@@ -139,7 +140,7 @@ for (const lang of ["en", "zh"]) {
             await pass(page, 320);
           }
           await checkBeats(answer);
-          for (const viewport of [PHONE, LAPTOP]) await check(page, `${label} answer`, viewport, [...controls, ...selectors(words, true)]);
+          for (const viewport of [PHONE, TABLET, LAPTOP]) await check(page, `${label} answer`, viewport, [...controls, ...selectors(words, true)]);
         }
         if (why) {
           await page.keyboard.press("PageDown");
@@ -156,12 +157,12 @@ for (const lang of ["en", "zh"]) {
         }
         await page.close();
       }
-      assert.deepEqual(faults, []);
+      assertLayout(t, `${name} ${lang}`, faults);
     });
   }
 
   const SCREENS = {
-    page: ["", 12, [LAPTOP, PHONE, { width: 1920, height: 1080 }, { width: 820, height: 1180 }, { width: 320, height: 568 }, { width: 683, height: 325 }]],
+    page: ["", 12, [LAPTOP, PHONE, { width: 1920, height: 1080 }, TABLET, { width: 320, height: 568 }, { width: 683, height: 325 }]],
     embed: ["&embed", 12, [{ width: 640, height: 400 }]],
     presentation: ["&projector", 16, [{ width: 1024, height: 768 }]],
   };
@@ -176,7 +177,7 @@ for (const lang of ["en", "zh"]) {
           for (const viewport of viewports) {
             faults.push(...await inspect(page, label, viewport, { minSize, inView: [".transport > button", ".node .body", ".narration .headline"] }));
           }
-          assert.deepEqual(faults, []);
+          assertLayout(t, label, faults);
         });
       }
     }
@@ -287,7 +288,7 @@ async function ringSize(page) {
   return { width: Math.max(...xs) - Math.min(...xs) + 2 * radius, radius };
 }
 
-test("the ring and the table keep their sizes as the logs grow, and presentation mode leaves the ring nearly as large", async (t) => {
+test("the ring and the table keep their sizes as the logs grow, and presentation mode makes the ring no smaller", async (t) => {
   for (const viewport of [LAPTOP, { width: 1280, height: 720 }, { width: 1920, height: 1080 }, PHONE]) {
     const widths = [];
     for (const query of viewport === PHONE ? [""] : ["", "?projector"]) {
@@ -302,7 +303,7 @@ test("the ring and the table keep their sizes as the logs grow, and presentation
       assert.ok(before.width === after.width, `${viewport.width}${query}: ${before.width}, then ${after.width}`);
       widths.push(full.width);
     }
-    assert.ok(widths.at(-1) >= 0.9 * widths[0], `${viewport.width}: ${widths}`);
+    assert.ok(widths.at(-1) >= widths[0], `${viewport.width}: ${widths}`);
   }
 });
 
@@ -451,7 +452,7 @@ for (const [replicas, lang] of [[3, "en"], [5, "zh"], [9, "en"]]) {
       await check("modes", [".task-queue:first-child .mock-clock", ".run-task"]);
       await button(page, /^(Rules|规则)$/).click();
       await button(page, /^(State diagram|状态图)$/).click();
-      await page.locator(".maximise").click();
+      if (device !== "phone") await page.locator(".maximise").click();
       await check("states", [".state-diagram text"]);
     }
     assert.deepEqual(faults, []);

@@ -59,3 +59,8 @@ export async function openShare(page) {
   await button(page, "Share").click();
   for (const row of await page.locator(".takes summary").all()) await row.click();
 }
+
+/** Nodes 1 and 2 hold x = 1, the others have committed x = 2, and the partition has just healed. */
+export const RIVAL_WRITES = "#1.AAEDAQQA3AsBuBcC6AcPAAAFBwIFBAcSARIE_dhr2POCAQDbzUEEFwECAQIMAQABAQwEAAIBGAAAAASd6oZZCC0AsJqwAgHUu5v9Cgi2Jzgw";
+/** A similar run, with the question "Which write survives?". */
+export const RIVAL_WRITES_QUESTION = "#1.AAEDAQQA3AsBuBcC6AcPAAAFBwMFBA0PARIE28ty-oB8ANvNQQQXAQIBAgwBAAEBDAQAAgEYAAAABDUbP10HATAVV2hpY2ggd3JpdGUgc3Vydml2ZXM_AAgwALCasAIBmpzr6gslgJ9kg";

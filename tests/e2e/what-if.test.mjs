@@ -111,6 +111,7 @@ test("the current moment has labelled checkboxes, and a sweep lists the nodes by
   const page = await visit(t);
   await openScenario(page, { title: "Named", names: ["P1", "P2", "P3", "P4", "P5"] });
   await whatIf(page, "Experiment");
+  await button(page, "More options").click();
   await select(page, "Preset", "The current moment");
   assert.deepEqual(await page.locator(".experiment-option").evaluateAll((all) => all.map((it) => it.scrollWidth <= it.clientWidth && it.clientHeight < 48)), [true, true]);
   await select(page, "Value to sweep", "One node’s timeout (ms)");

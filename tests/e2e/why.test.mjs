@@ -107,6 +107,7 @@ test("a sweep of one node's timeout states where that node stops winning", async
   const page = await visit(t, "", real);
   await whatIf(page, "Experiment");
   await page.getByRole("combobox", { name: "Preset" }).selectOption({ label: "Cold start" });
+  await button(page, "More options").click();
   await page.getByRole("combobox", { name: "Value to sweep" }).selectOption({ label: "One node’s timeout (ms)" });
   await page.getByLabel("From–to").fill("1000-3000");
   await page.getByLabel(/^Trials/).fill("50");

@@ -109,6 +109,7 @@ async function branch() {
 async function editTable() {
   await menu(page, "Custom initial state");
   await page.getByLabel("Paste logs").fill("Leader: 1 1 3\nS2: 1 1 2\nS3: 1");
+  await button(page, "More options").click();
   await field("S2: currentTerm").fill("3");
   await page.getByLabel("S3: timeout").fill("150");
   await page.locator(".state-editor summary", { hasText: "Settings" }).click();

@@ -1,13 +1,12 @@
-// Turns the cluster view and the node table into a self-contained SVG with a caption.
+// Turns the slide that src/app/shell/ui/slide.rs renders into a self-contained SVG.
 //
 // Styles are computed on a clone in a shadow tree that has only the page's own stylesheets, without their media queries.
-// The result therefore does not depend on the theme, on extensions, or on whether the view is visible.
+// The result therefore does not depend on the theme, on extensions, or on the size of the screen.
 
 import { assetUrl, singleFile } from "./assets.js";
 import { traceBoxes } from "./boxes.js";
 import { create } from "./svg.js";
 
-/** @typedef {{ text: string, width: number, height: number, background: string }} Drawing */
 /** @typedef {{ fonts: string, sheet: CSSStyleSheet }} Styles */
 
 const PROPERTIES = [
@@ -15,7 +14,10 @@ const PROPERTIES = [
   "paint-order", "opacity", "font-family", "font-size", "font-style", "font-weight", "text-anchor", "dominant-baseline", "visibility",
 ];
 const FONT_FILES = { Voice: "besley-700.woff2", Label: "hanken.woff2" };
-const CAPTION = { height: 96, margin: 16, fontSize: 28, lineHeight: 1.2 };
+export const SLIDE_SIZE = { width: 1920, height: 1080 };
+
+/** The element into which the page renders the slide. */
+export const slideHost = () => /** @type {Element} */ (/** @type {HTMLTemplateElement} */ (document.getElementById("slide")).content.firstElementChild);
 
 /** @param {[family: string, file: string]} font */
 async function inlineFont([family, file]) {
@@ -61,122 +63,67 @@ export function flatten(node) {
 }
 
 /**
- * Breaks text into lines at spaces and before Chinese characters. A number stays with the word before it.
- * @param {string} text
- * @param {(line: string) => boolean} fits
- */
-function wrap(text, fits) {
-  const lines = [];
-  let line = "";
-  for (const word of text.split(/(?= \D|\p{Script=Han})/u)) {
-    if (line && !fits(line + word)) {
-      lines.push(line);
-      line = word.trimStart();
-    } else {
-      line += word;
-    }
-  }
-  return [...lines, line];
-}
-
-/**
- * Finds the largest font size at which the whole caption fits.
- * @param {string} text
- * @param {string} family
- * @param {number} width
- */
-function fitCaption(text, family, width) {
-  const context = /** @type {CanvasRenderingContext2D} */ (document.createElement("canvas").getContext("2d"));
-  /** @param {string} line */
-  const fits = (line) => context.measureText(line).width <= width - 2 * CAPTION.margin;
-  for (let size = CAPTION.fontSize; ; size -= 1) {
-    context.font = `700 ${size}px ${family}`;
-    const lines = wrap(text, fits);
-    const height = lines.length * size * CAPTION.lineHeight;
-    if (size === 1 || (lines.every(fits) && height <= CAPTION.height - CAPTION.margin)) return { lines, size, height };
-  }
-}
-
-/**
- * The node table with its legend, whole and without the frame that scrolls it.
- * @returns {HTMLElement | undefined}
- */
-function cloneTable() {
-  const table = document.querySelector(".page .node-table:not(.comparison-stage *)");
-  if (!table) return undefined;
-  const parts = [table, table.closest(".panel")?.querySelector("ul.legend")];
-  const holder = document.createElement("div");
-  holder.append(...parts.flatMap((part) => part ? [part.cloneNode(true)] : []));
-  return holder;
-}
-
-/**
- * Clones the view with its ancestors into a shadow tree, in the light theme. The caller removes `host`.
- * @param {Element} stage
+ * Clones the slide into a shadow tree, in the light theme. The caller removes `host`.
  * @param {CSSStyleSheet} sheet
  */
-function isolate(stage, sheet) {
-  const clone = stage.cloneNode(true);
-  let tree = clone;
-  for (let parent = stage.parentElement; parent && parent !== document.body; parent = parent.parentElement) {
-    const wrapper = Object.assign(document.createElement("div"), { className: parent.className });
-    wrapper.append(tree);
-    tree = wrapper;
-  }
+function isolate(sheet) {
   const root = Object.assign(document.createElement("html"), { className: "still" });
   root.style.cssText = "all: initial; color-scheme: only light; forced-color-adjust: none; font-size: 1rem";
   const body = root.appendChild(document.createElement("body"));
-  body.append(tree);
-  // The table has to be laid out, so the tree is clipped instead of hidden.
+  body.append(slideHost().cloneNode(true));
+  // The slide has to be laid out, so the tree is clipped instead of hidden.
   const host = Object.assign(document.createElement("div"), { inert: true });
   host.style.cssText = "position: fixed; width: 0; height: 0; overflow: hidden";
   const shadow = host.attachShadow({ mode: "closed" });
   shadow.adoptedStyleSheets = [sheet];
   shadow.append(root);
   document.body.append(host);
-  return { host, body, clone };
+  return { host, body };
+}
+
+/**
+ * Reduces the font of a long text until it fits its column.
+ * @param {HTMLElement} column
+ */
+function fitText(column) {
+  for (let percent = 95; percent > 20 && column.scrollHeight > column.clientHeight; percent -= 5) column.style.fontSize = `${percent}%`;
+}
+
+/**
+ * Traces the text, the cluster or the table. A table that exceeds the slide's margins is scaled down.
+ * @param {Element} part
+ * @param {Element} slide
+ */
+function tracePart(part, slide) {
+  if (part instanceof HTMLElement && part.matches(".slide-text")) fitText(part);
+  const box = part.getBoundingClientRect();
+  const frame = slide.getBoundingClientRect();
+  const margin = parseFloat(getComputedStyle(slide).paddingRight);
+  const scale = Math.min(1, (frame.right - margin - box.x) / box.width, (frame.bottom - margin - box.y) / box.height);
+  const shapes = part instanceof HTMLElement ? traceBoxes(part).shapes : [...part.childNodes].flatMap(flatten);
+  return create("g", { transform: `translate(${box.x - frame.x} ${box.y - frame.y}) scale(${scale})` }, ...shapes);
 }
 
 /**
  * @param {Styles} styles
  * @param {string} title
- * @param {string} caption
- * @returns {Drawing | undefined} Nothing while the page has no cluster view.
+ * @returns {Blob | undefined} Nothing while the page has no slide.
  */
-export function draw({ fonts, sheet }, title, caption) {
-  const stage = document.querySelector(".page .stage");
-  if (!(stage instanceof SVGElement)) return undefined;
-  // The size that the nodes were laid out for; see src/app/stage/cluster/ui/viewport.rs.
-  const stageWidth = parseFloat(stage.style.getPropertyValue("--layout-width"));
-  const stageHeight = parseFloat(stage.style.getPropertyValue("--layout-height"));
-  if (!(stageWidth > 0)) return undefined;
-  const { host, body, clone } = isolate(stage, sheet);
+export function draw({ fonts, sheet }, title) {
+  const { host, body } = isolate(sheet);
   try {
-    const holder = cloneTable();
-    if (holder) {
-      holder.style.cssText = `width: min-content; min-width: ${stageWidth - 2 * CAPTION.margin}px`;
-      body.append(holder);
-    }
-    const table = holder && traceBoxes(holder);
-    const width = Math.max(stageWidth, Math.ceil(table?.width ?? 0) + 2 * CAPTION.margin);
-    const captionTop = stageHeight + Math.ceil(table?.height ?? 0);
-    const height = captionTop + CAPTION.height;
-    const style = getComputedStyle(body);
-    const family = style.getPropertyValue("--voice");
-    const fitted = fitCaption(caption, family, width);
-    const top = captionTop + (CAPTION.height - fitted.height) / 2;
-    const font = { "text-anchor": "middle", "font-family": family, "font-weight": 700, "font-size": fitted.size, fill: style.color };
+    const slide = body.querySelector(".slide");
+    if (!slide) return undefined;
+    const { width, height } = slide.getBoundingClientRect();
     const svg = create(
       "svg",
-      { viewBox: `0 0 ${width} ${height}`, width, height, direction: "ltr" },
-      create("title", {}, title || caption),
+      { viewBox: `0 0 ${width} ${height}`, ...SLIDE_SIZE, direction: "ltr" },
+      create("title", {}, title || slide.querySelector("h1")?.textContent || ""),
       create("style", {}, fonts),
-      create("rect", { width, height, fill: style.backgroundColor }),
-      create("g", { transform: `translate(${(width - stageWidth) / 2} 0)` }, ...[...clone.childNodes].flatMap(flatten)),
-      create("g", { transform: `translate(${CAPTION.margin} ${stageHeight})` }, ...table?.shapes ?? []),
-      ...fitted.lines.map((line, index) => create("text", { x: width / 2, y: top + (index + 0.75) * fitted.size * CAPTION.lineHeight, ...font }, line)),
+      create("rect", { width, height, fill: getComputedStyle(body).backgroundColor }),
+      ...[...slide.children].map((part) => tracePart(part, slide)),
     );
-    return { text: new XMLSerializer().serializeToString(svg), width, height, background: style.backgroundColor };
+    return new Blob([new XMLSerializer().serializeToString(svg)], { type: "image/svg+xml" });
   } finally {
     host.remove();
   }

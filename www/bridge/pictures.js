@@ -1,61 +1,41 @@
-// Exports the cluster view as SVG, PNG or video.
+// Exports the slide as SVG, PNG or video, and previews it.
 
 import { download } from "./download.js";
-import { draw, loadStyles } from "./drawing.js";
+import { SLIDE_SIZE, draw, loadStyles, slideHost } from "./drawing.js";
 import { onData, onText, send } from "./events.js";
 
-/** @import { Drawing } from "./drawing.js" */
 /** @import { DataFromPage } from "./protocol.js" */
 
-const MIN_LONG_SIDE = 1920;
-/** A video has the shape of a slide, whatever the shape of its first frame. */
-const VIDEO_SIZE = { width: 1920, height: 1080 };
 const LAST_FRAME_MS = 1500;
 /** MP4 with H.264 comes first, because more slide programs play it. */
 const VIDEO_TYPES = ["video/mp4;codecs=avc1", "video/webm;codecs=vp8", "video/webm", "video/mp4"];
 
-/** @param {Drawing} drawing */
-const toBlob = ({ text }) => new Blob([text], { type: "image/svg+xml" });
-
-/**
- * A canvas that is large enough for a projector.
- * @param {Drawing} drawing
- */
-function createCanvas({ width, height }) {
-  const scale = Math.max(2, MIN_LONG_SIDE / Math.max(width, height));
-  return Object.assign(document.createElement("canvas"), { width: Math.round(width * scale), height: Math.round(height * scale) });
-}
+const createCanvas = () => Object.assign(document.createElement("canvas"), SLIDE_SIZE);
 
 /**
  * @param {HTMLCanvasElement} canvas
- * @param {Drawing} drawing
+ * @param {Blob} drawing
  */
 async function paint(canvas, drawing) {
   const image = new Image();
-  image.src = URL.createObjectURL(toBlob(drawing));
+  image.src = URL.createObjectURL(drawing);
   try {
     await image.decode();
-    const context = canvas.getContext("2d");
-    if (!context) return;
-    const scale = Math.min(canvas.width / drawing.width, canvas.height / drawing.height);
-    context.fillStyle = drawing.background;
-    context.fillRect(0, 0, canvas.width, canvas.height);
-    const [width, height] = [scale * drawing.width, scale * drawing.height];
-    context.drawImage(image, (canvas.width - width) / 2, (canvas.height - height) / 2, width, height);
+    canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
   } finally {
     URL.revokeObjectURL(image.src);
   }
 }
 
 /** @param {DataFromPage["picture"]} request */
-async function savePicture({ name, format, title, caption }) {
-  const drawing = draw(await loadStyles(), title, caption);
-  if (!drawing) throw new Error("no cluster view");
+async function savePicture({ name, format, title }) {
+  const drawing = draw(await loadStyles(), title);
+  if (!drawing) throw new Error("no slide");
   if (format === "svg") {
-    download(`${name}.svg`, toBlob(drawing));
+    download(`${name}.svg`, drawing);
     return;
   }
-  const canvas = createCanvas(drawing);
+  const canvas = createCanvas();
   await paint(canvas, drawing);
   /** @type {Blob | null} */
   const png = await new Promise((resolve) => { canvas.toBlob(resolve, "image/png"); });
@@ -64,7 +44,7 @@ async function savePicture({ name, format, title, caption }) {
 }
 
 /**
- * Records the cluster view while the page plays, then holds the last frame.
+ * Records the slide while the page plays, then holds the last frame.
  * @param {DataFromPage["film"]} request
  * @param {() => boolean} isPlaying
  */
@@ -75,10 +55,9 @@ async function saveVideo({ name, title }, isPlaying) {
     return;
   }
   const styles = await loadStyles();
-  const drawFrame = () => draw(styles, title, document.querySelector(".headline")?.textContent ?? "");
-  let frame = drawFrame();
-  if (!frame) throw new Error("no cluster view");
-  const canvas = Object.assign(document.createElement("canvas"), VIDEO_SIZE);
+  let frame = draw(styles, title);
+  if (!frame) throw new Error("no slide");
+  const canvas = createCanvas();
   await paint(canvas, frame);
   /** @type {Blob[]} */
   const chunks = [];
@@ -92,7 +71,7 @@ async function saveVideo({ name, title }, isPlaying) {
     while (performance.now() < end) {
       await new Promise(requestAnimationFrame);
       const start = performance.now();
-      frame = drawFrame() ?? frame;
+      frame = draw(styles, title) ?? frame;
       await paint(canvas, frame);
       // Playback slows down when its frames are late, so it gets at least as much time as the recording.
       await new Promise((resolve) => { setTimeout(resolve, performance.now() - start); });
@@ -106,7 +85,28 @@ async function saveVideo({ name, title }, isPlaying) {
   send("filmed", "");
 }
 
+/** Repaints the preview when its section opens or the slide changes. Changes during a repaint cause one more. */
+function connectPreview() {
+  let queue = Promise.resolve();
+  let isQueued = false;
+  const repaint = async () => {
+    isQueued = false;
+    const canvas = document.querySelector("[open] > .slide-preview");
+    if (!(canvas instanceof HTMLCanvasElement)) return;
+    const drawing = draw(await loadStyles(), "");
+    if (drawing) await paint(canvas, drawing);
+  };
+  const request = () => {
+    // If the slide cannot be drawn, the export reports why.
+    if (!isQueued) queue = queue.then(repaint).catch(() => undefined);
+    isQueued = true;
+  };
+  document.addEventListener("toggle", request, { capture: true });
+  new MutationObserver(request).observe(slideHost(), { subtree: true, childList: true, characterData: true });
+}
+
 export function connectPictures() {
+  connectPreview();
   let isPlaying = false;
   onData("picture", (request) => {
     savePicture(request).catch((error) => send("failed", { reason: "picture", detail: error.message }));

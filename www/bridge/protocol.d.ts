@@ -61,7 +61,7 @@ export interface DataFromPage {
   /** See `LogRequest` in `src/app/common/model/log_import.rs`. */
   "logs": { action: "read"; text: string } | { action: "reread"; patterns: string } | { action: "retain" | "cancel" };
   "save": { name: string; type: string; text: string };
-  "picture": { name: string; format: "svg" | "png"; title: string; caption: string };
+  "picture": { name: string; format: "svg" | "png"; title: string };
   "film": { name: string; title: string };
   /** The result of `Page::serve`. */
   "answer": [serial: number, response: object];

@@ -27,6 +27,8 @@ const QUICK_TARGETS: [&str; 4] = ["app", "cli", "engine", "formats"];
 const SLOW_MODULES: [&str; 7] =
     ["audit::", "hunt::", "live::", "trace::", "picture_tests::", "search::tests::", "what_if::model::tests::"];
 
+/// These files sample their own cases, unless `RAFTWERK_LAYOUT` is `all`.
+const LAYOUT_TESTS: [&str; 2] = ["tests/e2e/layout.test.mjs", "tests/e2e/layout-screens.test.mjs"];
 /// The path prefixes of the tests that protect released programs and stored data. Every sample includes them.
 const COMPATIBILITY_TESTS: [&str; 4] = ["tests/package/", "tests/e2e/links", "tests/e2e/release", "tests/e2e/storage"];
 
@@ -171,7 +173,8 @@ fn sample_files(paths: Vec<String>) -> Vec<String> {
     let omitted_third = commit.bytes().map(usize::from).sum::<usize>() % 3;
     let mut sample = Vec::new();
     for (index, path) in paths.into_iter().enumerate() {
-        if index % 3 != omitted_third || COMPATIBILITY_TESTS.iter().any(|prefix| path.starts_with(prefix)) {
+        let samples_itself = LAYOUT_TESTS.contains(&path.as_str());
+        if index % 3 != omitted_third || samples_itself || COMPATIBILITY_TESTS.iter().any(|prefix| path.starts_with(prefix)) {
             sample.push(path);
         } else {
             eprintln!("  not in this commit's sample: {path}");
@@ -180,11 +183,14 @@ fn sample_files(paths: Vec<String>) -> Vec<String> {
     sample
 }
 
-/// Checks the size and the Lighthouse scores of the release builds, and that optimising them changed no result.
+/// Checks the size, the layout and the Lighthouse scores of the release builds, and that optimising changed no result.
 pub(crate) fn release_checks(name_pattern: Option<&str>) -> Result<()> {
     let mut node_command = browser_test_command(name_pattern, /* quick */ false)?;
     node_command.args(test_files(&["tests/release", "tests/package"])?.values()).arg("tests/e2e/pictures.test.mjs");
-    step("release checks", || run(&mut node_command))
+    step("release checks", || run(&mut node_command))?;
+    let mut layout_command = browser_test_command(name_pattern, /* quick */ false)?;
+    layout_command.args(LAYOUT_TESTS).env("RAFTWERK_LAYOUT", "all");
+    step("every layout case", || run(&mut layout_command))
 }
 
 /// A Cargo command for the product's crates. Every caller selects the same packages, so that they share one build.

@@ -9,7 +9,7 @@ use crate::nodes::{ANY_NODE, id};
 use crate::script::{Script, claim};
 use raftwerk::decision::{Decision, Outcome, leader_rejecting_change};
 use raftwerk::explain::{Change, change};
-use raftwerk::lesson::beat::{Beat, TaskMark};
+use raftwerk::lesson::beat::{Beat, Fact, NodeNote, TaskMark};
 use raftwerk::raft::checks::RuleName;
 
 impl Script {
@@ -106,6 +106,8 @@ pub trait Marks {
     fn marking_task(&self, task: TaskMark) -> Beat;
     /// The same beat, whose sentence describes a [message](crate::movements) or another movement.
     fn showing(&self, movement: impl Into<Movement>) -> Beat;
+    /// The same beat, with a note beside each of these nodes.
+    fn noting(&self, nodes: &[u8], fact: Fact) -> Beat;
     /// The same beat, at which *Play* pauses for longer.
     fn with_playback_pause(&self) -> Beat;
 }
@@ -129,6 +131,12 @@ impl Marks for Beat {
 
     fn showing(&self, movement: impl Into<Movement>) -> Beat {
         Self { movement: Some(movement.into()), ..self.clone() }
+    }
+
+    fn noting(&self, nodes: &[u8], fact: Fact) -> Beat {
+        let mut beat = self.clone();
+        beat.notes.extend(nodes.iter().map(|&node| NodeNote { node, fact }));
+        beat
     }
 
     fn with_playback_pause(&self) -> Beat {

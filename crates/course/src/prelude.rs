@@ -8,7 +8,7 @@ pub use crate::nodes::{ANY_NODE, CLIENT, id};
 pub use crate::plan::{LessonPlan, PlayedLesson, Topic};
 pub use crate::script::{Claim, RUN_START, Script, Timeouts, claim, initial_state};
 pub use raftwerk::decision::Outcome::*;
-pub use raftwerk::lesson::beat::{Beat, TaskMark};
+pub use raftwerk::lesson::beat::{Beat, Fact, TaskMark};
 pub use raftwerk::raft::checks::RuleName;
 pub use raftwerk::raft::{MemberChange, RoleKind};
 pub use raftwerk::session::Condition;

@@ -34,6 +34,40 @@ pub struct Beat {
     /// Set if the sentence describes a movement, and so appears as that starts. Any other appears after the event.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub movement: Option<Movement>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub notes: Vec<NodeNote>,
+}
+
+/// A note beside a node, for something that the sentence mentions but the picture does not otherwise show.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct NodeNote {
+    /// Counted from 1.
+    pub node: u8,
+    pub fact: Fact,
+}
+
+/// The subject of a note. Its value comes from the run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Fact {
+    RoundTrip,
+    TimeoutRange,
+    /// The time until the node's timer expires.
+    TimeLeft,
+    /// What remains of its lease, by its own clock.
+    Lease,
+    /// The time since the event at this position.
+    TimeSince(u64),
+    /// The time since it last received a message from a voter.
+    Silence,
+    SyncInterval,
+    Term,
+    Vote,
+    /// The leader that it knows of.
+    Leader,
+    /// In the story: the last bid that it knows to be committed.
+    HighestBid,
 }
 
 impl Beat {

@@ -267,7 +267,7 @@ pub fn going_on_alone() -> Vec<Chapter> {
         },
         &[same_moment()],
         &[
-            at(Partitioned),
+            at(Sends(1)).showing(one(Message::Heartbeat).from(1).to(2)),
             at(Leads(2)).with_callout(),
             at(Saved(2)).marking_bidder(Alice).showing(one(Message::Bid)),
             at(HasFlaw(Disagreement)),

@@ -3,10 +3,11 @@
 //! The author writes a [`Cue`] for each sentence: the event that it is about, and what the page marks meanwhile.
 //! [`resolve_cues`] finds those events in the run, and so turns each cue into a [`Beat`], which has a position.
 
+use crate::beats::Marks;
 use crate::movements::{Movement, claim_message};
 use crate::nodes::id;
 use raftwerk::decision::{Decision, Outcome};
-use raftwerk::lesson::beat::Beat;
+use raftwerk::lesson::beat::{Beat, Fact};
 use raftwerk::lesson::story::{Bidder, Flaw, is_saved, values_in_log};
 use raftwerk::raft::checks::RuleName;
 use raftwerk::raft::{RoleKind, Traffic};
@@ -82,6 +83,10 @@ impl Cue {
     pub fn showing(mut self, movement: impl Into<Movement>) -> Self {
         self.beat.movement = Some(movement.into());
         self
+    }
+
+    pub fn noting(self, nodes: &[u8], fact: Fact) -> Self {
+        Self { beat: self.beat.noting(nodes, fact), ..self }
     }
 
     /// Shows a callout that explains the node's decision.

@@ -18,6 +18,7 @@ use crate::movements::{Field, Message, Movement, every, one};
 use crate::nodes::ANY_NODE;
 use crate::steps::Step::{self, Crash, ForceTimeout, Heal, Partition, Restart, WaitMs, Write};
 use raftwerk::decision::Outcome::{GrantVote, RejectVote, StepDown};
+use raftwerk::lesson::beat::Fact;
 use raftwerk::lesson::challenge::{Check, Tool};
 use raftwerk::lesson::story::Bidder::{Alice, Bob};
 use raftwerk::lesson::story::Flaw::{NoWinner, TwoLeaders};
@@ -57,7 +58,7 @@ pub fn free_voting() -> Vec<Chapter> {
             same_moment().defining_term(),
             same_moment().defining_term(),
             at(TimesOut(1)).marking(&[1]).showing(every(Message::VoteRequest).from(1)),
-            at(Leads(1)).with_callout(),
+            at(Leads(1)).with_callout().showing(one(Message::GrantedVote).to(1)),
         ],
     );
     let attack = design.attack_chapter(
@@ -94,7 +95,7 @@ pub fn free_voting() -> Vec<Chapter> {
         &[],
         &winner_crash_steps,
         &[
-            same_moment().defining_term(),
+            same_moment().defining_term().noting(&[1, 2, 3], Fact::Term),
             at(TimesOut(2)).marking(&[1, 2]).showing(every(Message::VoteRequest).with(Field::Term)),
             at(Decides(3, RejectVote, RuleName::OneVote)).key_moment().showing(one(Message::RefusedVote).from(3).to(2)),
             at(Saved(1)).marking_bidder(Bob).showing(one(Message::Bid)),
@@ -105,7 +106,7 @@ pub fn free_voting() -> Vec<Chapter> {
         &[],
         &[TWO_CANDIDATES, &[Crash(1), SHORT_WAIT, ForceTimeout(2), SHORT_WAIT, ForceTimeout(2)]].concat(),
         &[
-            at(Leads(1)),
+            at(Leads(1)).showing(every(Message::RefusedVote).to(2)),
             at(Crashed(1)),
             at(Decides(3, RejectVote, RuleName::OneVote)).showing(one(Message::RefusedVote).from(3).to(2)),
             at(HasFlaw(NoWinner)).showing(one(Message::RefusedVote).from(3).to(2)),

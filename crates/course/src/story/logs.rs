@@ -22,6 +22,7 @@ use crate::steps::Step::{self, Crash, DropMessage, Duplicate, ForceTimeout, Heal
 use raftwerk::decision::Outcome::{
     Append, Backtrack, Commit, GrantVote, LearnCommit, RefuseCommit, RejectRequest, RejectVote,
 };
+use raftwerk::lesson::beat::Fact;
 use raftwerk::lesson::challenge::{Check, Tool};
 use raftwerk::lesson::story::Bidder::{Alice, Bob};
 use raftwerk::lesson::story::Flaw::{Disagreement, Erased, Stuck};
@@ -113,7 +114,9 @@ pub fn anyone_may_win() -> Vec<Chapter> {
             same_moment().marking_entry(&[1, 2, 3], 1),
             at(Stored(1, 2)).marking_entry(&[1], 2).showing(one(Message::Bid)),
             at(Decides(1, Commit, RuleName::OwnTerm)).key_moment().showing(one(Message::BidResponse)),
-            at(Decides(2, LearnCommit, RuleName::FollowerCommit)).showing(one(Message::Heartbeat).from(1).to(2)),
+            at(Decides(2, LearnCommit, RuleName::FollowerCommit))
+                .noting(&[1, 2], Fact::HighestBid)
+                .showing(one(Message::Heartbeat).from(1).to(2)),
         ],
     );
     let solution = &[Crash(1), Restart(3), ForceTimeout(3)];
@@ -169,7 +172,7 @@ pub fn anyone_may_win() -> Vec<Chapter> {
     let opening_cues = [
         at(Stored(3, 3)).marking_entry(&[2, 3], 2).marking_bidder(Bob).showing(one(Message::Bid)),
         at(Stored(2, 3)).marking_entry(&[2], 2).marking_bidder(Alice).showing(one(Message::Entries).from(3).to(2)),
-        same_moment().marking(&[2]),
+        same_moment().marking(&[2]).noting(&[2], Fact::Vote),
         same_moment(),
     ];
     // The leader crashes before node 2 learns of the commit. Otherwise node 2 would stop rather than lose the entry.
@@ -252,7 +255,8 @@ pub fn blind_appends() -> Vec<Chapter> {
             at(Decides(2, Backtrack, RuleName::NextIndex))
                 .showing(one(Message::Entries).from(2).to(3).with(Field::PreviousEntry)),
             at(Stored(3, 2))
-                .marking_entry(&[1, 2, 3], 2)
+                .with_callout()
+                .marking_entry(&[3], 2)
                 .marking_bidder(Alice)
                 .showing(one(Message::Entries).from(2).to(3)),
             same_moment(),
@@ -293,7 +297,7 @@ pub fn counting_copies() -> Vec<Chapter> {
         "counting",
         Erased,
         electing_node_3(&design, old_entry_on_majority(), solution),
-        &[same_moment().marking_entry(&[1, 2, 3], 2), same_moment()],
+        &[same_moment().marking_entry(&[1, 2, 3], 2), same_moment().noting(&[1, 2], Fact::Vote)],
         &[
             at(Restarted(3)),
             at(Decides(2, RejectVote, RuleName::OneVote)).showing(one(Message::RefusedVote).from(2).to(3)),

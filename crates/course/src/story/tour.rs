@@ -133,7 +133,7 @@ pub fn parts() -> Vec<Vec<Chapter>> {
         at(Receives(3)).marking(&[3]).showing(every(Message::Rejection).to(3).with(Field::Term)),
         at(Settled).marking_entry(&[2, 3], 2),
         at(Stored(3, 3)).marking_entry(&[3], 2).key_moment(),
-        at(Settled).marking_bidder(Bob),
+        at(Settled).marking_entry(all_nodes, 2).marking_bidder(Bob),
     ];
     vec![
         vec![single_server()],

@@ -11,6 +11,7 @@ pub mod form;
 pub mod languages;
 pub mod local_link;
 pub mod manual;
+pub mod more_options;
 pub mod number_field;
 pub mod number_form;
 pub mod select;

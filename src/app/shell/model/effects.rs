@@ -79,6 +79,14 @@ impl Page {
             Effect::RestartElection => self.edit_election(restart, environment),
             Effect::PlayBeats => self.control().play_beats(),
             Effect::SkipBeats => self.control().seek_to_chapter(),
+            Effect::AskLive => {
+                let Some(sharing) = self.sharing().filter(|sharing| sharing.can_ask_live) else { return };
+                // The link opens one run, in the sandbox.
+                self.move_election_to_sandbox(environment);
+                self.beside = None;
+                self.control().ask_live(sharing.route);
+            }
+            Effect::CloseLiveQuestion => self.control().close_live_question(),
             Effect::BackToQuestion => self.control().return_to_question(),
             Effect::ToggleProse => self.look.hides_prose ^= true,
             Effect::EndWalkthrough => self.control().end_walkthrough(),

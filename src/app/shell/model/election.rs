@@ -61,9 +61,14 @@ impl Page {
         let has_panel = !matches!(self.look.run_panel(), Overlay::None | Overlay::Share);
         let (is_protocol_view, is_playing) = (self.look.is_close, self.time.is_going());
         if has_panel || is_protocol_view || is_playing || !is_by_hand(&session.run()) {
-            environment.set_fragment(&session.run().to_link());
-            *self.navigation.sandbox = SetAside::default();
-            self.runs.return_to_sandbox(Some(session.clone()), environment);
+            self.move_election_to_sandbox(environment);
         }
+    }
+
+    pub(super) fn move_election_to_sandbox(&mut self, environment: &mut dyn PageEnvironment) {
+        let Some(session) = self.runs.election() else { return };
+        environment.set_fragment(&session.run().to_link());
+        *self.navigation.sandbox = SetAside::default();
+        self.runs.return_to_sandbox(Some(session.clone()), environment);
     }
 }

@@ -17,6 +17,7 @@ pub mod page;
 pub mod places;
 pub mod projection;
 pub mod shortcuts;
+pub mod slide;
 pub mod source;
 mod table_plan;
 #[cfg(test)]

@@ -88,6 +88,7 @@ pub fn key_message(page: &Page, key: Key) -> Option<PageMsg> {
 pub fn shortcut(page: &Page, shortcut: Shortcut) -> Option<PageMsg> {
     Some(match shortcut {
         Shortcut::Page(_) | Shortcut::Digit(_) if is_run_covered(page) => return None,
+        Shortcut::Page(true) if page.context().live_route().is_some() => Effect::Lesson(LessonMsg::Answer(None)).into(),
         Shortcut::Page(is_next) if page.context().scenario_chapter_index().is_some() => {
             Effect::Playback(page.context().adjacent_chapter_msg(is_next)?).into()
         }
@@ -113,13 +114,16 @@ pub fn shortcut(page: &Page, shortcut: Shortcut) -> Option<PageMsg> {
         Shortcut::Page(false) => Effect::Playback(TimeMsg::Back { is_event: false }).into(),
         Shortcut::Digit(index) => Effect::Lesson(numbered_answer(page, index)?).into(),
         // Escape leaves the first of these that applies: a running import, a log's replay, its report, the selection,
-        // presentation mode (if no panel is open), and the open panel.
+        // a live question or presentation mode (if no panel is open), and the open panel.
         Shortcut::Escape if page.import_percent.is_some() => PageMsg::CheckLogs(TraceMsg::Cancel),
         Shortcut::Escape if page.traced.as_ref().is_some_and(|logs| !logs.shows_report) => {
             PageMsg::CheckLogs(TraceMsg::Report)
         }
         Shortcut::Escape if page.traced.is_some() => PageMsg::CheckLogs(TraceMsg::Close),
         Shortcut::Escape if page.look.has_selection() => Effect::View(ViewMsg::Choose(None)).into(),
+        Shortcut::Escape if page.look.overlay() == Overlay::None && page.context().live_route().is_some() => {
+            Effect::CloseLiveQuestion.into()
+        }
         Shortcut::Escape if page.look.overlay() == Overlay::None && page.choices.is_projector => {
             PageMsg::Choices(ChoicesMsg::Projector(false))
         }

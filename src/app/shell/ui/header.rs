@@ -136,6 +136,11 @@ impl Header {
                     </Button>
                 </nav>
                 <Button class="share" expanded={is_share_open} onclick={on_share}>{ label!("page-share") }</Button>
+                if self.preferences.is_projector {
+                    <Button class="exit" onclick={onclick(HeaderMsg::Prefer(Preference::Presentation(false)))}>
+                        { label!("presentation-exit") }
+                    </Button>
+                }
                 if self.popup.is_some() {
                     <div class="backdrop" onclick={onclick(HeaderMsg::Open(None))} />
                 }

@@ -20,6 +20,7 @@ pub mod root;
 pub mod settings;
 pub mod sidebar;
 pub mod sizes;
+mod slide;
 pub mod startup;
 pub mod update_offer;
 pub mod worker;

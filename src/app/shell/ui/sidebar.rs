@@ -10,6 +10,7 @@ use crate::app::common::ui::form::PanelForm;
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::share::ui::form::SharedWalkthrough;
+use crate::app::panels::share::ui::qr::QrFigure;
 use crate::app::panels::walkthrough::model::chapters::step_count;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::panels::walkthrough::ui::editor::author_bar;
@@ -65,8 +66,10 @@ fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbac
     }
     if let Some(card) = source.chapter_card(narration) {
         let assignment = card.lesson_id.as_ref().and_then(|lesson| claim_for_lesson(lesson, &Browser));
-        let card = if page.choices.is_projector { card.for_presentation(page.look.hides_prose) } else { card };
-        return Some(show_card(&card, definition, assignment.map(|(_, url)| url), &context));
+        let qr_code = run.live_route().map(|route| html! { <QrFigure link={address::shared(route)} /> });
+        let can_hide_prose = page.choices.is_projector && (run.question().is_none() || page.school.course().is_some());
+        let card = if can_hide_prose { card.for_presentation(page.look.hides_prose) } else { card };
+        return Some(show_card(&card, definition, assignment.map(|(_, url)| url), qr_code, &context));
     }
     // Normally the header's tab leads back to a paused lesson. Embeds and presentations need a button for that, unless
     // a notice about the lesson is showing.
@@ -84,7 +87,7 @@ fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbac
     ))
 }
 
-/// Whether this visit is or began in presentation mode, which a lecturer leaves to edit or share a walkthrough.
+/// Whether this visit is or began in presentation mode, which a lecturer leaves to edit a walkthrough.
 fn is_for_class(page: &Page) -> bool {
     page.choices.is_projector || address::current().other_parameters.get("projector").is_some()
 }

@@ -44,8 +44,7 @@ impl Sizes {
         (self.screen_size.0 / self.rem, self.screen_size.1 / self.rem)
     }
 
-    /// The widths of the table and the diagram, in rem. A table that is not on screen gets the page's width, because it
-    /// may still be exported as a picture.
+    /// The widths of the table and the diagram, in rem. A table that is not on screen gets the page's width.
     pub fn widths(self) -> Widths {
         let table_width = if self.table_width > 0.0 { self.table_width } else { self.screen_size.0 };
         Widths {

@@ -97,12 +97,30 @@ fn beat_sentences(
     }
 }
 
+/// The numbers are text, because an exported slide cannot trace list markers.
+pub fn recap_list(lines: &[String]) -> Html {
+    let item = |(index, line): (usize, &String)| {
+        html! {
+            <li>
+                <span>{ format!("{}. ", index + 1) }</span>
+                { line.replace(" = ", "\u{a0}=\u{a0}") }
+            </li>
+        }
+    };
+    html! {
+        if !lines.is_empty() {
+            <ol class="recap" aria-label={label!("recap")}>{ for lines.iter().enumerate().map(item) }</ol>
+        }
+    }
+}
+
 /// Draws the card. `assignment_url` leads back to the homework that contains the lesson's challenge, if any. The class
 /// "says" styles a paragraph of narration, and "do" the row of buttons.
 pub fn show_card(
     card: &Card,
     glossary_definition: Option<String>,
     assignment_url: Option<String>,
+    qr_code: Option<Html>,
     context: &PanelContext<'_>,
 ) -> Html {
     let (title, can_answer) = (&card.title, card.question.is_some());
@@ -125,7 +143,7 @@ pub fn show_card(
     // A late click on *Continue* must not reach a button that reveals the answer.
     let has_primary =
         card.next_lesson.is_some() || card.buttons.iter().any(|button| button.style == ButtonStyle::Primary);
-    let keeps_continue = can_answer && !has_primary && card.beat.is_some() && card.button_group_key != "task";
+    let keeps_continue = can_answer && !has_primary && card.beat.is_some() && !card.is_task;
     let has_heading = card.answered_question.is_some() || card.question.is_some() || !card.headline.is_empty();
     html! {
         <section {class} tabindex="-1" aria-label={name}>
@@ -219,6 +237,7 @@ pub fn show_card(
                     }
                 }
             </div>
+            { recap_list(&card.recap) }
             if !card.setting_choices.is_empty() {
                 { segmented_control(label!("challenge-setting"), card.setting_choices.clone(), context.on_effect) }
             }
@@ -230,6 +249,7 @@ pub fn show_card(
                     { for card.choices.iter().map(|choice| choice_button(choice, can_answer, context.on_effect)) }
                 </p>
             }
+            { qr_code }
             <p
                 class="do"
             >

@@ -53,7 +53,13 @@ fn rules(run: RunContext<'_>, story_place: StoryPlace<'_>) -> Html {
             </div>
             if !earlier_rules.is_empty() {
                 <details key={story_place.chapter_index}>
-                    <summary>{ label!("story-earlier-rules", count = earlier_rules.len()) }</summary>
+                    <summary>
+                        { label!("story-earlier-rules", count = earlier_rules.len()) }
+                        if let Some(index) = earlier_rules.iter().position(|rule| rule.is_suspended) {
+                            { " · " }
+                            { label!("story-rule-suspended", number = index + 1) }
+                        }
+                    </summary>
                     <ol class="card">{ for earlier_rules.iter().map(rule_item) }</ol>
                 </details>
             }

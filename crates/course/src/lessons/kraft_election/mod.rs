@@ -26,7 +26,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     claim(script.role(2) == Some(Prospective) && script.term(2) == 1, "node 2 keeps its epoch")?;
     let opening_beats = [
         initial_beat.clone(),
-        initial_beat.marking_nodes(&[2, 3]).showing(every(Message::Fetch).to(1)),
+        initial_beat.marking_nodes(&[2, 3]).noting(&[2, 3], Fact::TimeLeft).showing(every(Message::Fetch).to(1)),
         crash_beat.marking_nodes(&[2]),
     ];
     let mut chapters =
@@ -83,8 +83,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::choices(&[Follower, Unattached].map(|role| Condition::Role { node: 2, role }))
             .on_screen("states <BeginQuorumEpoch")
             .opening_beats(&[
-                win_beat.marking_nodes(&[2]),
-                win_beat.marking_nodes(&[3]).showing(every(Message::BeginQuorumEpoch).from(3)),
+                win_beat.marking_nodes(&[2]).noting(&[2], Fact::Leader),
+                win_beat.marking_nodes(&[3]).showing(one(Message::BeginQuorumEpoch).from(3).to(2)),
             ])
             .answer_beats(&[announcement_beat.marking_nodes(&[2]).showing(one(Message::Fetch).from(2).to(3))]),
     );

@@ -40,7 +40,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::choices(&[Leader, Resigned].map(|role| Condition::Role { node: 1, role }))
             .on_screen("states partition")
             .opening_beats(&opening_beats)
-            .answer_beats(std::slice::from_ref(&resignation_beat)),
+            .answer_beats(&[resignation_beat.noting(&[1], Fact::Silence)]),
         Chapter::text()
             .on_screen("states partition")
             .opening_beats(&[
@@ -63,13 +63,14 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let pre_vote_beat = shutdown_script.beat_now().marking_nodes(successor(&shutdown_script).as_slice());
     shutdown_script.run_until("another leader", |script| script.leaders().iter().any(|&node| node != 1))?;
     claim(shutdown_script.session.playhead_us() - start_us < FETCH_TIMEOUT_US / 2, "no fetch timeout has passed")?;
+    let win_beat = shutdown_script.decision_after(initial_beat.position, ANY_NODE, Win, RuleName::MajorityVotes)?;
     let answer_beats = [
         shutdown_script
             .decision_after(initial_beat.position, 1, StepDown, RuleName::Resign)?
             .with_playback_pause()
             .showing(every(Message::EndQuorumEpoch).from(1).with(Field::Successors)),
         pre_vote_beat.showing(every(Message::VoteRequest)),
-        shutdown_script.decision_after(initial_beat.position, ANY_NODE, Win, RuleName::MajorityVotes)?,
+        win_beat.noting(&win_beat.nodes, Fact::TimeSince(initial_beat.position + 1)),
     ];
     chapters.push(
         // Will the cluster be without a leader for two seconds?

@@ -92,7 +92,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .in_run(1)
             .on_screen("entry-3 votes")
             .opening_beats(&[
-                initial_beat,
+                initial_beat.marking_nodes_at_index(&[4], 3),
                 campaign_beat.marking_nodes_at_index(&[4], 3).showing(every(Message::VoteRequest).from(1)),
             ])
             .answer_beats(&answer_beats),

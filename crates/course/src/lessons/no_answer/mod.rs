@@ -57,7 +57,7 @@ fn with_sessions(seed: u64) -> Result<(Script, Chapter), String> {
     let commit_beat = script.decision_after(retry_beat.position, 1, Commit, RuleName::OwnTerm)?;
     let opening_beats = [
         first_addition_beat.marking_nodes(&[]),
-        first_addition_beat.marking_nodes_at_index(&[1], 3),
+        first_addition_beat.marking_nodes_at_index(&[1], 3).showing(one(Message::ClientResponse).to(CLIENT)),
         retry_beat.marking_nodes_at_index(&[1], 4).showing(one(Message::ClientRequest).from(CLIENT)),
     ];
     let answer_beats = [

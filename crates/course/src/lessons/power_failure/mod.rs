@@ -54,9 +54,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     synced.await_all_messages();
     claim(synced.log(3).starts_with(&[1, 1]), "node 3 has the entry again")?;
     let chapters = vec![
-        Chapter::text()
-            .on_screen("receipts log")
-            .opening_beats(&[idle_beat.clone(), idle_beat.marking_nodes(ALL_NODES)]),
+        Chapter::text().on_screen("receipts log").opening_beats(&[
+            idle_beat.clone(),
+            idle_beat.marking_nodes(ALL_NODES).noting(ALL_NODES, Fact::SyncInterval),
+        ]),
         Chapter::choices_from_text()
             .on_screen("receipts log machine")
             .opening_beats(&[applied_beat.marking_nodes_at_index(ALL_NODES, 2), applied_beat.clone()])

@@ -27,7 +27,7 @@ fn isolate_node_3(seed: u64, has_pre_vote: bool) -> Result<(Script, [Beat; 3]), 
     let timeout_beat = script.beat_now().marking_nodes(&[3]);
     script.wait_ms((end_us - script.session.playhead_us()) / 1_000);
     claim(script.leaders() == [1] && script.term(1) == 1, "node 1 still leads term 1")?;
-    let isolation_end_beat = script.beat_now().marking_nodes(&[3]);
+    let isolation_end_beat = script.beat_now().marking_nodes(&[3]).noting(&[3], Fact::Silence);
     script.idle_briefly();
     script.heal();
     Ok((script, [isolation_beat, timeout_beat, isolation_end_beat]))
@@ -56,7 +56,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         .answer_beats(&[message_beat.showing(first_contact.clone()), step_down_beat.showing(first_contact)]);
 
     let (mut pre_vote_run, [_, timeout_beat, _]) = isolate_node_3(seed, true)?;
-    let heal_beat = pre_vote_run.beat_now().marking_nodes(&[3]);
+    let heal_beat = pre_vote_run.beat_now().marking_nodes(&[3]).noting(&[3], Fact::Silence);
     pre_vote_run.run_until("node 3's return", |script| script.role(3) == Some(RoleKind::Follower))?;
     let rejoin_beat = pre_vote_run.beat_now().marking_nodes(&[3]);
     pre_vote_run.await_all_messages();

@@ -35,9 +35,9 @@ fn response_in_flight(script: &Script) -> Option<ReplyStatus> {
 /// Renews node 2's lease, then isolates node 2 together with the client. Returns both moments.
 fn isolate_leader(script: &mut Script) -> [Beat; 2] {
     script.await_heartbeat_round();
-    let renewal_beat = script.beat_now().marking_nodes(&[2]);
+    let renewal_beat = script.beat_now().marking_nodes(&[2]).noting(&[2], Fact::Lease);
     script.partition(&[&[2], &[1, 3]]);
-    [renewal_beat, script.beat_now().marking_nodes(&[2])]
+    [renewal_beat, script.beat_now().marking_nodes(&[2]).noting(&[2], Fact::Lease)]
 }
 
 /// Sends a read to node 2. Returns that moment, and the value with which node 2 responds at once, if it does.
@@ -74,7 +74,7 @@ fn play_slow_clock(seed: u64) -> Result<(Script, Chapter), String> {
     let (request_beat, value) = read_from_node_2(&mut script)?;
     claim(script.value_of_x(3) == Some(2) && value == Some(1), "node 2 returns a stale value")?;
     let answer_beats = [
-        script.beat_now().marking_nodes(&[2]).showing(one(Message::ClientResponse).from(2)),
+        script.beat_now().marking_nodes(&[2]).showing(one(Message::ClientResponse).from(2)).noting(&[2], Fact::Lease),
         await_response(&mut script)?.showing(one(Message::ClientResponse).from(2)),
     ];
     claim(script.violates(Property::LinearizableReads), "the read is not linearizable")?;
@@ -110,7 +110,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let renewed_us = script.session.playhead_us();
     chapters.push(Chapter::text().on_screen("receipts lease log").opening_beats(&[
         retry_beat.showing(one(Message::ClientResponse).from(2)),
-        retry_beat.marking_nodes(&[2]),
+        retry_beat.marking_nodes(&[2]).noting(&[2], Fact::Lease),
         renewal_beat.showing(every(Message::Acknowledgement).to(2)),
     ]));
 
@@ -135,7 +135,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::choices_from_text()
             .on_screen("receipts lease log")
             .opening_beats(&[
-                candidacy_beat.marking_nodes(&[3]).showing(every(Message::VoteRequest).from(3)),
+                candidacy_beat
+                    .marking_nodes(&[3])
+                    .noting(&[2], Fact::Lease)
+                    .showing(every(Message::VoteRequest).from(3)),
                 candidacy_beat.marking_nodes(&[1, 3]),
             ])
             .answer_beats(&[script
@@ -151,8 +154,8 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         "the lease expires before a new leader is elected",
     )?;
     chapters.push(Chapter::text().on_screen("receipts lease").opening_beats(&[
-        request_beat.showing(one(Message::ClientRequest).to(2)),
-        script.beat_now().marking_nodes(&[2]).showing(every(Message::Heartbeat).from(2)),
+        request_beat.showing(one(Message::ClientRequest).to(2)).noting(&[2], Fact::Silence),
+        script.beat_now().marking_nodes(&[2]).showing(every(Message::Heartbeat).from(2)).noting(&[2], Fact::Lease),
     ]));
 
     let (slow_clock_script, stale_read_chapter) = play_slow_clock(seed)?;

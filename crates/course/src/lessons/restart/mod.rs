@@ -20,10 +20,11 @@ fn three_controllers(seed: u64) -> Result<Script, String> {
     Ok(script)
 }
 
-fn await_successor(script: &mut Script) -> Result<Beat, String> {
+fn await_successor(script: &mut Script, outage_start: &Beat) -> Result<Beat, String> {
     let start_position = script.session.position();
     script.run_until("a successor", |script| script.leaders().iter().any(|&node| node != 1))?;
-    script.decision_after(start_position, ANY_NODE, Win, RuleName::MajorityVotes)
+    let win_beat = script.decision_after(start_position, ANY_NODE, Win, RuleName::MajorityVotes)?;
+    Ok(win_beat.noting(&win_beat.nodes, Fact::TimeSince(outage_start.position)))
 }
 
 fn play(seed: u64) -> Result<PlayedLesson, String> {
@@ -36,8 +37,12 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         |script: &Script| [2, 3].into_iter().find(|&node| script.role(node) == Some(RoleKind::Prospective));
     crash_script.run_until("a fetch timeout", |script| prospective_node(script).is_some())?;
     let answer_beats = [
-        crash_script.beat_now().marking_nodes(prospective_node(&crash_script).as_slice()).showing(Movement::Events),
-        await_successor(&mut crash_script)?.showing(Movement::Events),
+        crash_script
+            .beat_now()
+            .marking_nodes(prospective_node(&crash_script).as_slice())
+            .noting(prospective_node(&crash_script).as_slice(), Fact::Silence)
+            .showing(Movement::Events),
+        await_successor(&mut crash_script, &crash_beat)?.showing(Movement::Events),
     ];
     // Will the outage be long? The next chapter asks the same about a graceful shutdown.
     // Choices: "over a second" if the outage is long, and otherwise "under a second".
@@ -51,7 +56,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let resignation_beat = shutdown_script.decision_after(leader_beat.position, 1, StepDown, RuleName::Resign)?;
     let answer_beats = [
         resignation_beat.with_playback_pause().showing(every(Message::EndQuorumEpoch).from(1)),
-        await_successor(&mut shutdown_script)?,
+        await_successor(&mut shutdown_script, &resignation_beat)?,
     ];
     // Choices: "over a second" if the outage is long, and otherwise "under a second".
     let chapter_2 =

@@ -151,7 +151,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .answer_beats(&[heartbeat_script
                 .beat_now()
                 .marking_nodes_at_index(&[3], 2)
-                .showing(one(Message::Heartbeat).from(1).to(3).with(Field::PreviousEntry))]),
+                .showing(one(Message::Acknowledgement).from(3).to(1))]),
     );
 
     let longer_log_script = prepare_attack(&challenge::LONGER_LOG, seed)?;

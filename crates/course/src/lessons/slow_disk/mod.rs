@@ -34,7 +34,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::text().on_screen("log").opening_beats(&[before_write.clone(), before_write.marking_nodes(&[1, 2, 3])]),
         Chapter::choices_from_text()
             .on_screen("log")
-            .opening_beats(&[during_sync.marking_nodes_at_index(&[1], 2).showing(one(Message::ClientRequest).to(1))])
+            .opening_beats(&[during_sync
+                .marking_nodes_at_index(&[1], 2)
+                .noting(&[2, 3], Fact::TimeoutRange)
+                .showing(one(Message::ClientRequest).to(1))])
             // The callout of the second event would be about the vote that node 1 also refuses.
             .answer_beats(&[
                 timeout_beat.with_playback_pause().showing(Movement::Events),

@@ -41,6 +41,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     script.idle_briefly();
     script.perform_steps(&[SetSyncTime(1, 0, Background)])?;
     script.client_write(1, 3);
+    let write_time = Fact::TimeSince(script.session.position());
     script.wait_ms(490);
     claim(script.commit_index(1) == 4 && script.term(1) == 1, "the third write is fast, and there was no election")?;
     claim(matches!(script.next_and_match_index(1, 3), Some((_, 2))), "node 3 is still syncing the second write")?;
@@ -59,7 +60,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             ])
             .answer_beats(&[
                 heartbeat_beat.with_playback_pause().showing(every(Message::Heartbeat).from(1)),
-                commit_beat.marking_nodes_at_index(&[1], 2),
+                commit_beat.marking_nodes_at_index(&[1], 2).noting(&[1], Fact::TimeSince(arrival_beat.position)),
             ]),
         Chapter::pick_node(leads(ANY_NODE))
             .on_screen("receipts entry-3")
@@ -67,7 +68,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
                 sync_beat.marking_client(1).showing(one(Message::ClientRequest).to(1)),
                 slow_follower_beat.marking_nodes_at_index(&[3], 3),
             ])
-            .answer_beats(&[fast_write_beat.marking_nodes_at_index(&[1], 4)])
+            .answer_beats(&[fast_write_beat.marking_nodes_at_index(&[1], 4).noting(&[1], write_time)])
             .use_as_thumbnail(),
         Chapter::text().on_screen("receipts log").opening_beats(&[sync_beat]),
     ];

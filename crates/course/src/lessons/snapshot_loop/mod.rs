@@ -62,7 +62,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .on_screen("snapshot entry-17")
             .opening_beats(&[
                 send_beat.marking_nodes(&[3]).showing(one(Message::Snapshot).from(1).to(3).with(Field::SnapshotIndex)),
-                send_beat.marking_nodes_at_index(&[1], 17),
+                send_beat.marking_nodes_at_index(&[1, 3], 17),
             ])
             .answer_beats(&[
                 discard_beat.showing(one(Message::Snapshot).from(1).to(3).with(Field::SnapshotIndex)),

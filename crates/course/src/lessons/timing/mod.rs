@@ -32,10 +32,14 @@ fn set_timers(script: &mut Script, timers_ms: &[(u8, u32)]) {
 
 /// Runs through the next election, which `node` must win unopposed. Returns its timeout and its win.
 fn elect(script: &mut Script, node: u8) -> Result<[Beat; 2], String> {
+    let waiting_time = Fact::TimeSince(script.session.position());
     let (candidate, timeout_beat) = script.await_candidate()?;
-    let win_beat = script.await_win(node)?;
+    let win_beat = script.await_win(node)?.noting(&[node], Fact::TimeSince(timeout_beat.position));
     claim(candidate == node && script.candidates().is_empty(), "the winner has no rival")?;
-    Ok([timeout_beat.showing(Movement::Events), win_beat.showing(one(Message::GrantedVote).to(node))])
+    Ok([
+        timeout_beat.showing(Movement::Events).noting(&[node], waiting_time),
+        win_beat.showing(one(Message::GrantedVote).to(node)),
+    ])
 }
 
 /// Node 1 gets both votes, but times out again before either arrives.
@@ -59,7 +63,10 @@ fn livelock_chapter(script: &mut Script) -> Result<Chapter, String> {
     Ok(Chapter::yes_if(leads(ANY_NODE))
         .in_run(1)
         .on_screen("sequence")
-        .opening_beats(&[start_beat.marking_nodes(&[1, 2, 3]), start_beat])
+        .opening_beats(&[
+            start_beat.marking_nodes(&[1, 2, 3]).noting(&[1], Fact::RoundTrip),
+            start_beat.noting(&[1, 2, 3], Fact::TimeoutRange),
+        ])
         .answer_beats(&[
             timeout_beat.showing(every(Message::VoteRequest).from(1).with(Field::Term)),
             second_timeout.showing(every(Message::VoteRequest).from(1).with(Field::Term)),
@@ -70,11 +77,11 @@ fn livelock_chapter(script: &mut Script) -> Result<Chapter, String> {
 fn play(seed: u64) -> Result<PlayedLesson, String> {
     let mut local_run = cluster(seed, LOCAL_LATENCY_MS, 150);
     set_timers(&mut local_run, &[(1, 180), (2, 240), (3, 280)]);
-    let start_beat = local_run.beat_now().marking_nodes(&[1, 2, 3]);
+    let start_beat = local_run.beat_now().marking_nodes(&[1, 2, 3]).noting(&[1], Fact::RoundTrip);
     let [timeout_beat, win_beat] = elect(&mut local_run, 1)?;
     let mut chapters = vec![Chapter::text().on_screen("sequence").opening_beats(&[
         start_beat,
-        timeout_beat.showing(every(Message::VoteRequest).from(1)),
+        timeout_beat.showing(every(Message::VoteRequest).from(1)).noting(&[2, 3], Fact::TimeoutRange),
         win_beat,
     ])];
 
@@ -83,7 +90,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
 
     let mut long_timeout_run = cluster(seed, WORLDWIDE_LATENCY_MS, 5_000);
     set_timers(&mut long_timeout_run, &[(1, 6_000), (2, 8_000), (3, 9_000)]);
-    let start_beat = long_timeout_run.beat_now();
+    let start_beat = long_timeout_run.beat_now().noting(&[1, 2, 3], Fact::TimeoutRange);
     chapters.push(
         Chapter::yes_if(leads(ANY_NODE))
             .in_run(2)

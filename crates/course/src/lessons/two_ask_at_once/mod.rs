@@ -46,7 +46,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         .opening_beats(&[split_vote_beat.marking_nodes(&[1, 2, 3, 4]), split_vote_beat.showing(Movement::Countdown)])
         .answer_beats(&[
             timeout_beat.showing(every(Message::VoteRequest).with(Field::Term)),
-            victory_beat.showing(every(Message::GrantedVote)),
+            victory_beat.showing(one(Message::GrantedVote)),
         ]);
     let chapter_3 =
         Chapter::text().opening_beats(&[victory_beat.marking_nodes(&[candidate]), victory_beat.marking_nodes(&[])]);

@@ -49,7 +49,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let chapter_1 = Chapter::choices(&[1, 2].map(Condition::Leaders))
         .on_screen("votedFor")
         .opening_beats(&[
-            vote_beat.clone(),
+            vote_beat.marking_nodes(&[2]).noting(&[2], Fact::Vote),
             vote_beat.marking_nodes(&[]),
             restart_beat.showing(Movement::Events),
             campaign_beat.marking_nodes(&[3]).showing(every(Message::VoteRequest).from(3).with(Field::Term)),
@@ -66,7 +66,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         .on_screen("currentTerm votedFor")
         .opening_beats(&[
             restart_beat,
-            campaign_beat.marking_nodes(&[2]).showing(one(Message::VoteRequest).from(3).to(2).with(Field::Term)),
+            campaign_beat
+                .marking_nodes(&[2])
+                .noting(&[2], Fact::Vote)
+                .showing(one(Message::VoteRequest).from(3).to(2).with(Field::Term)),
         ])
         .answer_beats(&[rejection_beat.showing(one(Message::RefusedVote).from(2).to(3))]);
     PlayedLesson::expect_violation(&[&wiped_script, &intact_script], vec![chapter_1, chapter_2])

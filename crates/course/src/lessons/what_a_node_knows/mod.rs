@@ -126,7 +126,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .in_run(2)
             .on_screen("as-3 pair log")
             .opening_beats(&[stored_beat.clone(), stored_beat.marking_nodes_at_index(&[3], 1)])
-            .answer_beats(&[stored_beat.marking_nodes_at_index(&[1, 5], 1)])
+            .answer_beats(&[stored_beat.marking_nodes_at_index(&[5], 1)])
             .exercise(challenge::unannounced_commit),
         Chapter::choices_from_text()
             .in_run(4)

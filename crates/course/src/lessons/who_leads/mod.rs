@@ -46,7 +46,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .opening_beats(&[
                 vote_beat.with_playback_pause().showing(one(Message::GrantedVote).with(Field::Term)),
                 win_beat.clone(),
-                win_beat.marking_nodes(&[]),
+                win_beat.marking_nodes(&[]).showing(every(Message::GrantedVote)),
             ])
             .exercise(challenge::two_candidates)
             .use_as_thumbnail(),
@@ -56,12 +56,18 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let followers: Vec<u8> = script.nodes().filter(|&node| node != leader).collect();
     script.await_heartbeat_response();
     let heartbeat_beat = script.beat_now();
+    let responders: Vec<u8> = script.nodes().filter(|&node| !script.in_flight(node, leader).is_empty()).collect();
     script.idle_briefly();
-    chapters.push(Chapter::text().on_screen("heartbeat response currentTerm votedFor").opening_beats(&[
-        win_beat.marking_nodes(&followers),
-        heartbeat_beat.marking_nodes(&[leader]).showing(every(Message::Heartbeat)),
-        heartbeat_beat.marking_nodes(&followers).showing(one(Message::Acknowledgement)),
-    ]));
+    chapters.push(
+        Chapter::text().on_screen("heartbeat response currentTerm votedFor").opening_beats(&[
+            win_beat.marking_nodes(&followers),
+            heartbeat_beat.marking_nodes(&[leader]).showing(every(Message::Heartbeat)),
+            heartbeat_beat
+                .marking_nodes(&responders)
+                .noting(&responders, Fact::TimeLeft)
+                .showing(one(Message::Acknowledgement)),
+        ]),
+    );
     script.await_leader_messages();
     script.idle_briefly();
     claim(script.leaders() == [leader], "it still leads")?;

@@ -101,7 +101,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .on_screen("votes machine")
             .opening_beats(&[
                 start_beat.clone(),
-                start_beat.marking_nodes(&[2, 3]),
+                start_beat.marking_nodes(&[1, 2, 3]),
                 candidate_beat.clone(),
                 candidate_beat.showing(every(Message::VoteRequest).from(1)),
             ])

@@ -61,8 +61,11 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .use_as_thumbnail(),
     );
     // Chapter 3: which node knows at that moment that the write is committed?
-    let opening_beats =
-        [response_beat.marking_nodes_at_index(&[1, 2, 3], 1), response_beat.clone(), response_beat.clone()];
+    let opening_beats = [
+        response_beat.marking_nodes_at_index(&[1, 2, 3], 1),
+        response_beat.marking_nodes_at_index(&[1, 2, 3], 1),
+        response_beat.clone(),
+    ];
     chapters.push(
         Chapter::pick_node(committed_offset(ANY_NODE, 0))
             .on_screen("entry-1 receipts commitIndex machine")

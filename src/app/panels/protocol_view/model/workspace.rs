@@ -3,12 +3,13 @@
 
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::protocol_view::Pane;
-use crate::app::stage::run::model::view_state::Overlay;
+use crate::app::stage::run::model::view_state::{Overlay, Tab};
 
 /// The smallest screen that shows the table and another panel together.
 const WIDTH_MIN_REM: f64 = 56.0;
 const HEIGHT_MIN_REM: f64 = 30.0;
 const PORTRAIT_WIDTH_MIN_REM: f64 = 64.0;
+const PHONE_WIDTH_MAX_REM: f64 = 33.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrangement {
@@ -44,19 +45,26 @@ pub fn arrange_run(run: RunContext<'_>, screen_size_rem: (f64, f64)) -> Arrangem
         return Arrangement::Simple(run.references().map_or(Some(Pane::State), |references| references.pane));
     }
     let pane = run.protocol_view.pane;
-    // *Share* covers the tab, and can export the screen as an image, which should have the table.
-    let is_sharing = run.view_state.overlay() == Overlay::Share;
     if fits_workspace(screen_size_rem) && run.compared_run.is_none() && pane != Pane::State {
-        Arrangement::Workspace(if is_sharing && !Arrangement::Workspace(pane).shows(Pane::State) {
-            Pane::Next
-        } else {
-            pane
-        })
+        Arrangement::Workspace(pane)
     } else {
-        Arrangement::Tabs(if is_sharing { Pane::State } else { pane })
+        Arrangement::Tabs(pane)
     }
 }
 
 pub fn fits_workspace((width, height): (f64, f64)) -> bool {
     width >= WIDTH_MIN_REM && height >= HEIGHT_MIN_REM && (width > height || width >= PORTRAIT_WIDTH_MIN_REM)
+}
+
+/// Whether a tab takes the place of the ring, because an upright phone has too little height for both. The ring
+/// returns when the user has to see or pick a node.
+pub fn replaces_ring(run: RunContext<'_>, pane: Pane, (width, height): (f64, f64)) -> bool {
+    let is_long = match pane {
+        Pane::State | Pane::Executor => false,
+        Pane::Next => run.view_state.tab == Tab::Events,
+        _ => true,
+    };
+    let needs_ring = run.toolbar.tool().is_some() || run.view_state.has_selection() || run.compared_run.is_some();
+    let is_phone = width < height && width < PHONE_WIDTH_MAX_REM;
+    is_long && is_phone && run.is_sandbox() && run.asked_question().is_none() && !needs_ring
 }

@@ -94,8 +94,12 @@ fn arrow_paths(from: Point, source_half_size: Point, to: Point) -> [String; 2] {
 fn state_box(State { name, node_names: nodes, .. }: &State, centre: Point) -> Html {
     let (half_width, half_height) = BOX_HALF_SIZE;
     let class = classes!("state", (!nodes.is_empty()).then_some("occupied"));
-    // More than four names fit into the box only without spaces.
-    let separator = if nodes.len() > 4 { "" } else { " " };
+    // More than four names fit into the box only without a separator.
+    let separator = match nodes.len() {
+        ..=3 => ", ",
+        4 => ",",
+        _ => "",
+    };
     html! {
         <g {class} transform={translation(centre)} role="img" aria-label={format!("{name}: {}", nodes.join(", "))}>
             <rect

@@ -5,8 +5,8 @@ use super::content::{End, Message, Sequence};
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::arrows::{Rect, Route};
+use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::cluster::view::placement::Point;
-use crate::app::stage::cluster::view::shapes::text_width;
 use crate::raft::ReplicaId;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -99,7 +99,7 @@ impl<'a> Diagram<'a> {
         // 1.5 rem of the height is reserved for the axis labels and the top margin.
         let row_height = ((height - 1.5 * rem) / row_count).clamp(1.1 * rem, 8.0 * rem);
         // The nodes' names stand left of the lifelines. They get 1 to 8 font sizes, and a gap of 0.8.
-        let name_width = sequence.lifelines.iter().map(|lifeline| text_width(&lifeline.name)).fold(1.0, f64::max);
+        let name_width = sequence.lifelines.iter().map(|lifeline| line_width(&lifeline.name)).fold(1.0, f64::max);
         let left = (name_width.min(8.0) + 0.8) * font_size;
         let first_x = left + left_margin;
         let mut diagram = Self {
@@ -250,7 +250,7 @@ impl<'a> Diagram<'a> {
 
     /// Places a text at the first of the given positions that is free.
     pub(crate) fn place_text(&mut self, text: String, candidate_centres: &[Point]) -> Option<Text> {
-        let half_size = (text_width(&text) * self.font_size / 2.0, 0.5 * self.font_size);
+        let half_size = (line_width(&text) * self.font_size / 2.0, 0.5 * self.font_size);
         let rect_within_diagram = |&(x, y): &Point| Rect {
             centre: (x.min(self.size.0 - half_size.0).max(self.left + half_size.0), y),
             half_size,

@@ -16,7 +16,7 @@ pub(crate) const LESSON_EMBED_SIZE: (u32, u32) = (900, 560);
 
 /// The question for the recipient of a link, as a chapter at `position`. The choices are sorted, so that their order
 /// does not reveal the correct one.
-fn question_chapter(position: u64, question_draft: &QuestionDraft) -> Option<Chapter> {
+pub(crate) fn question_chapter(position: u64, question_draft: &QuestionDraft) -> Option<Chapter> {
     let correct_answer = question_draft.right.trim();
     let answers = [correct_answer]
         .into_iter()

@@ -84,6 +84,8 @@ pub struct Sharing {
     pub endings: Vec<EndingOption>,
     /// The index of the selected ending.
     pub ending_index: usize,
+    /// Whether the link has a question that can take over the screen. A lesson keeps the screen for itself.
+    pub can_ask_live: bool,
 }
 
 impl Sharing {
@@ -164,6 +166,7 @@ impl Shareable<'_> {
         let run = with_question(shared_run, &view_state.asks, is_answering);
         sharing.route = Route { fragment: run.to_link(), view: self.view_parameters.clone(), ..Route::default() };
         let [question] = run.chapters.as_slice() else { return };
+        sharing.can_ask_live = self.run.lesson_player.course().is_none();
         let outcomes = Outcomes::of(session, question.position);
         let default_ending = outcomes.default_ending;
         // A question that the user passes on unchanged keeps the ending that its sender chose.
@@ -193,6 +196,7 @@ impl Shareable<'_> {
             route: Route::default(),
             endings: Vec::new(),
             ending_index: 0,
+            can_ask_live: false,
         };
         let walkthrough = || self.walkthrough.and_then(|walkthrough| walkthrough.link().ok()).unwrap_or_default();
         match (sharing.target(), self.run.lesson_player.latest()) {

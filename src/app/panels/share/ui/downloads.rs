@@ -5,7 +5,6 @@ use crate::app::common::ui::bridge::{Bridge, download};
 use crate::app::panels::share;
 use crate::app::panels::share::model::export::{check_diagram, parse_step_range};
 use crate::app::panels::share::model::links;
-use crate::app::stage::narration::view::summary::narration;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::saved_runs::model::current::Runs;
 use crate::app::stage::saved_runs::model::store;
@@ -66,12 +65,8 @@ pub fn start_export(
     match format {
         Format::Svg | Format::Png => {
             let image_format = if matches!(format, Format::Svg) { "svg" } else { "png" };
-            // The caption describes the last event, as it would after a single step.
-            let caption = narration(session, true).headline.plain(session.names());
-            Bridge::SaveImage.send(
-                &serde_json::json!({ "name": file_stem, "format": image_format, "title": title, "caption": caption })
-                    .to_string(),
-            );
+            Bridge::SaveImage
+                .send(&serde_json::json!({ "name": file_stem, "format": image_format, "title": title }).to_string());
         }
         Format::Video => {
             let (_, first_step, last_step) = parse_step_range(session, from_text, to_text)?;

@@ -79,7 +79,7 @@ fn target_picker(sharing: &Sharing, on_select: &Callback<usize>) -> Html {
     };
     html! {
         if sharing.targets.len() > 1 {
-            <fieldset class="field">
+            <fieldset class="field target">
                 <legend>{ label!("share-open-at") }</legend>
                 <div class="switch">{ for sharing.targets.iter().enumerate().map(target_button) }</div>
             </fieldset>
@@ -87,17 +87,18 @@ fn target_picker(sharing: &Sharing, on_select: &Callback<usize>) -> Html {
     }
 }
 
-/// For a link with a question: selects where playback of the answer stops.
+/// For a link with a question: selects where playback of the answer stops. It is folded, because its options give the
+/// answer away to a class that is watching.
 fn ending_picker(sharing: &Sharing, on_select: &Callback<u64>) -> Html {
     let options: Rc<[String]> = sharing.endings.iter().map(|ending| ending.text.clone()).collect();
     let (endings, selected) = (sharing.endings.clone(), sharing.ending_index);
     let on_change = on_select.reform(move |index: usize| endings[index].position);
     html! {
         if !options.is_empty() {
-            <label class="field ending">
-                <span>{ label!("share-ending") }</span>
-                <Select {options} {selected} {on_change} />
-            </label>
+            <details class="field ending">
+                <summary>{ label!("share-ending") }</summary>
+                <Select label={label!("share-ending")} {options} {selected} {on_change} />
+            </details>
         }
     }
 }
@@ -113,7 +114,7 @@ pub fn Share(props: &ShareProps) -> Html {
     if let Some(walkthrough) = walkthrough.as_ref().filter(|_| target.is_walkthrough()) {
         let presentation_field = form.field("presents", walkthrough.is_presentation);
         return html! {
-            <section aria-label={label!("page-share")}>
+            <section class="share-panel" aria-label={label!("page-share")}>
                 { close_panel_button(on_effect) }
                 <h1 class="headline" tabindex="-1">{ label!("author-share") }</h1>
                 { picker }
@@ -121,13 +122,14 @@ pub fn Share(props: &ShareProps) -> Html {
             </section>
         };
     }
+    let on_ask = sharing.can_ask_live.then(|| on_effect.reform(|()| Effect::AskLive));
     let (heading, link_label) = match target {
         Target::Chapter | Target::Lesson => (label!("share-this-lesson"), label!("share-link")),
         Target::Goal => (label!("share-this-task"), label!("share-link")),
         _ => (label!("page-share-this-moment"), label!("page-link-to-this-moment")),
     };
     html! {
-        <section aria-label={label!("page-share")}>
+        <section class="share-panel" aria-label={label!("page-share")}>
             { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ heading }</h1>
             { picker }
@@ -146,7 +148,7 @@ pub fn Share(props: &ShareProps) -> Html {
                 </p>
             }
             { ending_picker(sharing, &on_ending) }
-            { link_controls(&address::shared(&sharing.route), &link_label, &copied_text) }
+            { link_controls(&address::shared(&sharing.route), &link_label, &copied_text, on_ask) }
             if let Some(walkthrough) = walkthrough {
                 <p class="do">
                     <Button onclick={on_open_editor.reform(|_| ())}>
@@ -193,7 +195,7 @@ fn share_walkthrough(
                 { label!("author-presents") }
             </label>
             { match &error {
-                None => link_controls(&link_to(route, is_presentation), &label!("walkthrough-link"), copied_text),
+                None => link_controls(&link_to(route, is_presentation), &label!("walkthrough-link"), copied_text, None),
                 Some(error) => html! { <p class="wrong" role="alert">{ language().bad_link(error).1 }</p> },
             } }
             <p class="buttons">
@@ -230,12 +232,12 @@ fn ShareTable(ShareTableProps { table_summary, link, on_effect }: &ShareTablePro
     let copied_text = use_state_eq(String::new);
     let url = |fragment| address::shared(&Route { fragment, ..Route::default() });
     html! {
-        <section aria-label={label!("page-share")}>
+        <section class="share-panel" aria-label={label!("page-share")}>
             { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ label!("editor-share") }</h1>
             <p class="note drafts">{ table_summary.clone() }</p>
             { match link {
-                Ok(fragment) => link_controls(&url(fragment.clone()), &label!("editor-link"), &copied_text),
+                Ok(fragment) => link_controls(&url(fragment.clone()), &label!("editor-link"), &copied_text, None),
                 Err(reason) => html! { <p class="wrong" role="alert">{ reason.clone() }</p> },
             } }
             <p class="buttons">
@@ -335,6 +337,7 @@ fn ExportSections(ExportSectionsProps { share_props: share, copied_text }: &Expo
         <div class="takes">
             { collapsible_section(label!("share-image-or-video"), label!("share-for-slides"), html! {
                 <>
+                    <canvas class="slide-preview" width="960" height="540" role="img" aria-label={label!("slide-preview")} />
                     <p class="buttons">
                         { export_button(label!("share-image-svg"), Format::Svg) }
                         { export_button(label!("share-image-png"), Format::Png) }

@@ -13,7 +13,12 @@ const LINK_WARNING_LENGTH: usize = 2_000;
 /// Firefox rejects a longer URL (`network.standard-url.max-length`), so the page offers none.
 const LINK_LENGTH_MAX: usize = 1_048_576;
 
-pub(super) fn link_controls(link: &str, label: &str, copied_text: &UseStateHandle<String>) -> Html {
+pub(super) fn link_controls(
+    link: &str,
+    label: &str,
+    copied_text: &UseStateHandle<String>,
+    on_ask: Option<Callback<()>>,
+) -> Html {
     html! {
         if link.len() > LINK_LENGTH_MAX {
             <p class="note">{ language().link_is_long(link.len()) }</p>
@@ -30,10 +35,10 @@ pub(super) fn link_controls(link: &str, label: &str, copied_text: &UseStateHandl
                     text={link.to_owned()}
                     last_copied_text={copied_text.clone()}
                 />
-                <Qr link={link.to_owned()} />
+                <Qr link={link.to_owned()} {on_ask} />
                 <SingleFile link={link.to_owned()} />
             </div>
-            <p class="field">
+            <p class="field link-field">
                 <label for="link">{ label.to_owned() }</label>
                 <input id="link" readonly=true value={link.to_owned()} />
             </p>
@@ -53,7 +58,7 @@ pub fn PageLink(PageLinkProps { link, has_logs }: &PageLinkProps) -> Html {
     let copied_text = use_state_eq(String::new);
     html! {
         <>
-            { link_controls(link, &label!("share-page-link"), &copied_text) }
+            { link_controls(link, &label!("share-page-link"), &copied_text, None) }
             if *has_logs {
                 <p class="note">{ label!("share-without-logs") }</p>
             }

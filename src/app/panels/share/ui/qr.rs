@@ -15,6 +15,14 @@ const QUIET_ZONE: i32 = 4;
 #[derive(PartialEq, Properties)]
 pub struct QrProps {
     pub link: String,
+    /// If set, the button asks the link's question live, instead of opening a dialog.
+    #[prop_or_default]
+    pub on_ask: Option<Callback<()>>,
+}
+
+#[derive(PartialEq, Eq, Properties)]
+pub struct QrFigureProps {
+    pub link: String,
 }
 
 fn qr_svg(code: &QrCode) -> Html {
@@ -33,15 +41,32 @@ fn qr_svg(code: &QrCode) -> Html {
             viewBox={format!("0 0 {size} {size}")}
             shape-rendering="crispEdges"
         >
-            <rect width="100%" height="100%" fill="#fff" />
+            <rect width={size.to_string()} height={size.to_string()} fill="#fff" />
             <path d={path_data} fill="#000" />
         </svg>
     }
 }
 
+/// The code, with a warning if other devices cannot open its link.
+#[component]
+pub fn QrFigure(QrFigureProps { link }: &QrFigureProps) -> Html {
+    html! {
+        <figure class="qr-figure">
+            if has_local_link(link) {
+                <figcaption class="local-link">
+                    { label!("qr-local") }
+                    { " " }
+                    <code>{ "raftwerk serve --host 0.0.0.0" }</code>
+                </figcaption>
+            }
+            { for QrCode::encode_text(link, QrCodeEcc::Low).ok().as_ref().map(qr_svg) }
+        </figure>
+    }
+}
+
 /// A button that shows the code at the size of the window, so that a class can scan it.
 #[component]
-pub fn Qr(QrProps { link }: &QrProps) -> Html {
+pub fn Qr(QrProps { link, on_ask }: &QrProps) -> Html {
     let (is_open, dialog) = (use_state_eq(|| false), use_node_ref());
     // The dialog element exists only while it is open, and has to be made modal once it is rendered.
     use_effect_with((dialog.clone(), *is_open), |(dialog, _)| {
@@ -54,6 +79,9 @@ pub fn Qr(QrProps { link }: &QrProps) -> Html {
     if link.len() > CAPACITY_BYTES {
         return html! { <p class="note">{ label!("qr-too-long", length = link.len(), limit = CAPACITY_BYTES) }</p> };
     }
+    if let Some(on_ask) = on_ask {
+        return html! { <Button onclick={on_ask.reform(|_| ())}>{ label!("qr-show") }</Button> };
+    }
     let (open_setter, close_setter) = (is_open.setter(), is_open.setter());
     html! {
         <>
@@ -65,17 +93,8 @@ pub fn Qr(QrProps { link }: &QrProps) -> Html {
                     aria-label={label!("qr-code")}
                     onclose={move |_| close_setter.set(false)}
                 >
-                    if has_local_link(link) {
-                        <p class="local-link">
-                            { label!("qr-local") }
-                            { " " }
-                            <code>{ "raftwerk serve --host 0.0.0.0" }</code>
-                        </p>
-                    }
-                    { for QrCode::encode_text(link, QrCodeEcc::Low).ok().as_ref().map(qr_svg) }
-                    <form
-                        method="dialog"
-                    >
+                    <QrFigure link={link.clone()} />
+                    <form method="dialog">
                         <Button kind={ButtonKind::Primary} submit=true>{ label!("qr-close") }</Button>
                     </form>
                 </dialog>

@@ -3,11 +3,13 @@
 //! row.
 
 mod paste;
+mod preview;
 mod tokens;
 
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::clipboard::{CopyButton, pasted_text};
+use crate::app::common::ui::more_options::more_options_button;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::language;
@@ -29,6 +31,7 @@ use crate::scenario::plain_names;
 use crate::setup::history::ATTEMPTS_MAX;
 use crate::setup::{Cell, Column, Role, Row, Table};
 use paste::PasteField;
+use preview::Preview;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -182,8 +185,10 @@ impl Grid<'_> {
         }
     }
 
-    fn node_table(&self) -> Html {
-        let (columns, name_heading, log_heading) = (self.columns(), label!("editor-node"), label!("editor-log"));
+    fn node_table(&self, has_all_columns: bool) -> Html {
+        let columns = if has_all_columns { self.columns() } else { Vec::new() };
+        let name_heading = label!("editor-node");
+        let log_heading = label!("editor-log");
         let row = |row_index: usize| {
             let findings =
                 self.finding_messages(|cell| matches!(cell, Cell::Text(row, _) | Cell::Role(row) if row == row_index));
@@ -297,6 +302,20 @@ fn TableForm(props: &TableFormProps) -> Html {
     let typed_names: Vec<String> = editor.table.rows.iter().map(|row| row.get(Column::Name).to_owned()).collect();
     let grid = Grid { editor, on_edit, send, family: editor.settings.family, node_names: plain_names(&typed_names) };
     let outcome = &editor.outcome;
+    let shows_all = use_state_eq(|| false);
+    let set_shows_all = Callback::from(shows_all.setter());
+    // A field with an error comes into view, and stays while the user corrects it.
+    let is_essential = |cell| matches!(cell, Cell::Text(_, Column::Name | Column::Log) | Cell::Role(_) | Cell::All);
+    let has_hidden_error =
+        editor.settings.error.is_some() || outcome.findings.iter().any(|finding| !is_essential(finding.cell));
+    use_effect_with(has_hidden_error, {
+        let shows_all = shows_all.setter();
+        move |&has_hidden_error| {
+            if has_hidden_error {
+                shows_all.set(true);
+            }
+        }
+    });
     let onsubmit = on_edit.reform(|event: SubmitEvent| {
         event.prevent_default();
         EditorMsg::Start
@@ -321,10 +340,14 @@ fn TableForm(props: &TableFormProps) -> Html {
         label!("editor-status", count = outcome.findings.len() + usize::from(editor.settings.error.is_some()))
     };
     html! {
-        <form class="state-editor" aria-label={label!("panel-custom-initial-state")} {onsubmit}>
+        <form
+            class={classes!("state-editor", shows_all.then_some("all-options"))}
+            aria-label={label!("panel-custom-initial-state")}
+            {onsubmit}
+        >
             { close_panel_button(on_effect) }
             { heading(true, on_effect) }
-            <p class="note">{ label!("panel-initial-state-help") }</p>
+            <p class="note">{ label!(if *shows_all { "panel-initial-state-help" } else { "editor-help" }) }</p>
             { draft_status.clone() }
             <PasteField
                 editor={editor.clone()}
@@ -333,7 +356,10 @@ fn TableForm(props: &TableFormProps) -> Html {
                 on_text={on_edit.reform(EditorMsg::Paste)}
                 on_msg={on_document.clone()}
             />
-            { grid.node_table() }
+            <div class="typed-state">
+                { grid.node_table(*shows_all) }
+                <Preview editor={editor.clone()} />
+            </div>
             <div>{ for grid.finding_messages(|cell| cell == Cell::All) }</div>
             if grid.family != Family::PAPER {
                 <p class="note">{ label!("editor-kraft") }</p>
@@ -355,26 +381,31 @@ fn TableForm(props: &TableFormProps) -> Html {
                 >
                     { label!("editor-remove") }
                 </Button>
-                <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::LoadMoment)}>
-                    { label!("editor-load-moment") }
-                </Button>
-                <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::LoadStart)}>
-                    { label!("editor-load-start") }
-                </Button>
-                <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::Clear)}>
-                    { label!("editor-clear") }
-                </Button>
                 { history_buttons.clone() }
+                { more_options_button(*shows_all, ButtonSize::Small, &set_shows_all) }
             </p>
-            { grid.delay_matrix() }
-            <details class="editor-settings">
-                <summary>{ label!("editor-settings") }</summary>
-                { settings_fields(&editor.settings, false, &on_edit.reform(EditorMsg::Settings)) }
-            </details>
-            <details>
-                <summary>{ label!("draft-list") }</summary>
-                { drafts.clone() }
-            </details>
+            <div hidden={!*shows_all}>
+                <p class="buttons small">
+                    <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::LoadMoment)}>
+                        { label!("editor-load-moment") }
+                    </Button>
+                    <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::LoadStart)}>
+                        { label!("editor-load-start") }
+                    </Button>
+                    <Button size={ButtonSize::Small} onclick={on_edit.reform(|_| EditorMsg::Clear)}>
+                        { label!("editor-clear") }
+                    </Button>
+                </p>
+                { grid.delay_matrix() }
+                <details class="editor-settings">
+                    <summary>{ label!("editor-settings") }</summary>
+                    { settings_fields(&editor.settings, false, &on_edit.reform(EditorMsg::Settings)) }
+                </details>
+                <details>
+                    <summary>{ label!("draft-list") }</summary>
+                    { drafts.clone() }
+                </details>
+            </div>
             <p class="do">
                 if paste_status.needs_confirmation {
                     <label class="button paste-confirm">

@@ -75,28 +75,31 @@ pub fn panel(
                     { label!("author-link") }
                 </Button>
             </p>
-            <p class="buttons">
-                <Button
-                    disabled={draft.steps.is_empty()}
-                    onclick={move |_| downloads::download_walkthrough(&draft_to_download)}
-                >
-                    { label!("author-download") }
-                </Button>
-                { undo_redo_buttons(&author.stored_draft, ButtonSize::Medium, on_document) }
-            </p>
-            <label class="field">
-                { label!("share-title") }
-                <input
-                    type="text"
-                    autocomplete="off"
-                    value={draft.title.clone()}
-                    oninput={send.reform(|event| AuthorMsg::Title(input_value(&event)))}
-                />
-            </label>
+            <p class="buttons small">{ undo_redo_buttons(&author.stored_draft, ButtonSize::Small, on_document) }</p>
             { error_message(draft.title_error()) }
-            <p class="note">{ label!("author-limits", steps = STEPS_MAX, characters = NOTE_MAX) }</p>
-            <h2>{ label!("draft-list") }</h2>
-            { draft_list(&author.stored_draft, |draft| draft_name(draft, lessons), close_button, on_document) }
+            <details class="more-fields">
+                <summary>{ label!("author-more") }</summary>
+                <p class="buttons">
+                    <Button
+                        disabled={draft.steps.is_empty()}
+                        onclick={move |_| downloads::download_walkthrough(&draft_to_download)}
+                    >
+                        { label!("author-download") }
+                    </Button>
+                </p>
+                <label class="field">
+                    { label!("share-title") }
+                    <input
+                        type="text"
+                        autocomplete="off"
+                        value={draft.title.clone()}
+                        oninput={send.reform(|event| AuthorMsg::Title(input_value(&event)))}
+                    />
+                </label>
+                <p class="note">{ label!("author-limits", steps = STEPS_MAX, characters = NOTE_MAX) }</p>
+                <h2>{ label!("draft-list") }</h2>
+                { draft_list(&author.stored_draft, |draft| draft_name(draft, lessons), close_button, on_document) }
+            </details>
         </section>
     }
 }

@@ -24,13 +24,16 @@ fn field_control(attempt: &Attempt, field: Field, input: &Input, send: &Callback
         Control::OneOf(_) if field == Field::Rule => {
             Some((1..).zip(Kind::Bug.rules().into_iter().map(rule_name)).collect())
         }
+        Control::SomeOf(nodes) => Some(nodes.iter().map(|&(number, _)| number_option(number)).collect()),
         Control::OneOf(options) => Some(options.clone()),
         _ => number_options(problem, field, &attempt.draft).map(|range| range.map(number_option).collect()),
     };
     let option = |(option_value, text): (u64, String)| {
-        let onclick =
-            (value != [option_value]).then(|| click_handler(AnswerMsg::Edit(Edit::Choose(field, option_value)), send));
-        html! { <Button kind={ButtonKind::Choice} pressed={value == [option_value]} {onclick}>{ text }</Button> }
+        let pressed = value.contains(&option_value);
+        // Where several options can be chosen, a second press takes one back.
+        let onclick = (!pressed || matches!(input.control, Control::SomeOf(_)))
+            .then(|| click_handler(AnswerMsg::Edit(Edit::Choose(field, option_value)), send));
+        html! { <Button kind={ButtonKind::Choice} {pressed} {onclick}>{ text }</Button> }
     };
     let is_missing = attempt.shows_errors && value.is_empty();
     let class = classes!(
@@ -46,7 +49,7 @@ fn field_control(attempt: &Attempt, field: Field, input: &Input, send: &Callback
             if let Some(options) = options {
                 <div class="choices" role="group" aria-label={field_label}>{ for options.into_iter().map(option) }</div>
             } else {
-                // This field is answered by clicking nodes or log entries.
+                // This field is answered by clicking log entries.
                 <output aria-label={field_label}>{ input.describe(&value) }</output>
             }
             if is_missing {

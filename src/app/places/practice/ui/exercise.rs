@@ -178,7 +178,6 @@ pub(super) fn exercise_layout(
     // Assign colours to the terms on screen.
     set_visible_terms(board.logs.table.terms().chain(board.picture.scene.nodes.iter().map(|node_name| node_name.term)));
     let replay_caption = attempt.replay.as_ref().map(|_| board.caption.clone());
-    let is_about_logs = matches!(attempt.decision().kind, Kind::Append | Kind::Commit);
     let has_reduced_motion = prefers_reduced_motion();
     let description = on_select.is_none().then(|| describe(&board.picture));
     // Once the student has answered, they can switch between the receiver's view and the whole cluster.
@@ -187,12 +186,8 @@ pub(super) fn exercise_layout(
         .as_ref()
         .filter(|_| !is_unanswered)
         .map(|event_view| language().who(event_view.name.place()).plain(&[]));
-    let class = classes!(
-        "exercise",
-        attempt.replay.is_some().then_some("replaying"),
-        has_reduced_motion.then_some("still"),
-        is_about_logs.then_some("about-logs")
-    );
+    let class =
+        classes!("exercise", attempt.replay.is_some().then_some("replaying"), has_reduced_motion.then_some("still"),);
     html! {
         <main key={format!("{} {} {}", problem.kind.name(), problem.seed, selected_language().code)} {class}>
             { statement }

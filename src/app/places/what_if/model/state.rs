@@ -32,6 +32,8 @@ pub enum WhatIfMsg {
     },
     StartUnchanged,
     Edit(ExperimentForm),
+    /// Shows or hides the fields of the sweep and the settings.
+    ShowAllFields(bool),
     /// Runs the experiment in the form.
     Run,
     Cancel,
@@ -84,6 +86,7 @@ pub struct WhatIf {
     /// Whether the search has ended by itself, rather than being cancelled.
     pub is_search_complete: bool,
     pub form: ExperimentForm,
+    pub shows_all_fields: bool,
     pub activity: WorkerActivity,
     pub results: Option<Rc<(Experiment, Report)>>,
     pub measure: Measure,
@@ -122,6 +125,14 @@ impl WhatIf {
         let mut parameters = self.rule_change.to_parameters();
         parameters.set("verdict", has_verdict.then_some(""));
         parameters
+    }
+
+    /// Whether the default experiment can run without displacing anything of the user's.
+    pub fn is_experiment_untouched(&self) -> bool {
+        self.form == ExperimentForm::default()
+            && self.last_experiment.is_none()
+            && self.results.is_none()
+            && self.activity == WorkerActivity::Idle
     }
 
     /// The experiment whose progress or results are on screen.

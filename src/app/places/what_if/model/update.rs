@@ -89,6 +89,7 @@ impl WhatIf {
         let (rule_change, mut cluster) = (self.rule_change, run.at_start(run.seed));
         match msg {
             WhatIfMsg::Show(tab) => self.tab = tab,
+            WhatIfMsg::ShowAllFields(shows_all) => self.shows_all_fields = shows_all,
             WhatIfMsg::Choose(rule_change) => self.choose_change(rule_change, environment),
             WhatIfMsg::Guess(impact) => self.guess = Some(impact),
             WhatIfMsg::FindCounterexample => {
@@ -155,6 +156,8 @@ impl WhatIf {
         let opens_screen = matches!(msg, WhatIfMsg::Show(_) | WhatIfMsg::Choose(_) | WhatIfMsg::OpenDesign(_));
         let result = self.handle(msg, &session.run(), environment);
         self.error = result.as_ref().err().map(error);
+        // The error may be about a hidden field.
+        self.shows_all_fields |= self.error.is_some() && self.tab == Tab::Experiment;
         self.save(environment);
         if opens_screen { Some(Effect::Show(Overlay::Screen(Screen::WhatIf))) } else { result.ok()? }
     }

@@ -3,7 +3,8 @@
 //! sends a changed copy of the whole form.
 
 use super::results::experiment_outcome;
-use crate::app::common::ui::button::{Button, ButtonKind};
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
+use crate::app::common::ui::more_options::more_options_button;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::{language, node, rule_change_name};
@@ -186,6 +187,7 @@ pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfM
     let add_row = edit_callback(form, on_form, |form, _: MouseEvent| {
         form.rows.push(form.rows.last().cloned().unwrap_or_default());
     });
+    let shows_all = what_if.shows_all_fields;
     let is_busy = what_if.activity != WorkerActivity::Idle;
     let onsubmit = send.reform(move |event: SubmitEvent| {
         event.prevent_default();
@@ -211,15 +213,22 @@ pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfM
                     </label>
                 </div>
                 <p class="note">{ wording::preset_description(form.preset) }</p>
-                { sweep_and_preset_fields(form, context.session, on_form) }
-                { for form.used_rows().iter().enumerate().map(setting_fieldset) }
-                <p class="do">
+                if shows_all {
+                    { sweep_and_preset_fields(form, context.session, on_form) }
+                    { for form.used_rows().iter().enumerate().map(setting_fieldset) }
+                }
+                <p
+                    class="do"
+                >
                     <Button kind={ButtonKind::Primary} submit=true>
                         { if is_busy { label!("search-stop") } else { label!("experiment-run") } }
                     </Button>
-                    <Button disabled={form.rows.len() >= SETTINGS_MAX || form.swept.is_some()} onclick={add_row}>
-                        { label!("experiment-add") }
-                    </Button>
+                    { more_options_button(shows_all, ButtonSize::Medium, &send.reform(WhatIfMsg::ShowAllFields)) }
+                    if shows_all {
+                        <Button disabled={form.rows.len() >= SETTINGS_MAX || form.swept.is_some()} onclick={add_row}>
+                            { label!("experiment-add") }
+                        </Button>
+                    }
                 </p>
             </form>
             { experiment_outcome(what_if, Tab::Experiment, send) }

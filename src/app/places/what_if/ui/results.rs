@@ -34,6 +34,11 @@ impl PartialEq for ResultsProps {
     }
 }
 
+/// Whether an element starts below the upper two thirds of the window, as the results do after a long form.
+fn is_low_on_screen(element: &web_sys::Element) -> bool {
+    element.get_bounding_client_rect().top() > f64::from(gloo_utils::document_element().client_height()) * 2.0 / 3.0
+}
+
 /// The first cell of a setting's row: its line style in the chart and its name. If the experiment sweeps a parameter
 /// over a range, it is that parameter's value.
 fn row_heading(report: &Report, setting_index: usize, setting: &Setting) -> Html {
@@ -182,7 +187,10 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
     use_effect_with(experiment.tab, {
         let section = section.clone();
         move |&tab| {
-            if let Some(section) = section.cast::<web_sys::Element>().filter(|_| tab == Tab::Experiment) {
+            if let Some(section) = section.cast::<web_sys::Element>()
+                && tab == Tab::Experiment
+                && is_low_on_screen(&section)
+            {
                 section.scroll_into_view();
             }
         }

@@ -33,7 +33,7 @@ pub fn source_in<'a>(page: &'a Page, context: RunContext<'a>) -> Box<dyn Source 
         run_generation,
     };
     let Some(session) = context.session else { return Box::new(run_source) };
-    if page.runs.election().is_some() {
+    if page.runs.election().is_some() && context.question().is_none() {
         return Box::new(ElectionSource { run_source, session });
     }
     let inner_source: Box<dyn Source> = match &page.viewpoint.main {

@@ -24,6 +24,9 @@ use crate::app::stage::viewpoint::view::timeline::{own_leadership, own_steps};
 use crate::session::Session;
 use std::rc::Rc;
 
+/// A lesson compares two runs during a silence, which older arrows would seem to contradict.
+const ARROW_AGE_MAX_US: u64 = 1_000_000;
+
 pub struct NodeSource<'a> {
     /// The source for the whole cluster. It provides the layout and the chapter's card, and shows the compared run if
     /// that does not have this node.
@@ -45,7 +48,15 @@ impl NodeSource<'_> {
 
 impl Source for NodeSource<'_> {
     fn scene(&self, side: Side) -> Option<Scene> {
-        self.view_of(side).map(|view| view.picture.scene.clone()).or_else(|| self.run_source.scene(side))
+        let Some(view) = self.view_of(side) else { return self.run_source.scene(side) };
+        let context = self.run_source.context;
+        let mut scene = view.picture.scene.clone();
+        let trace = view.observations.last_trace(side.session(context)?);
+        let is_old = trace.iter().all(|event| event.at_us + ARROW_AGE_MAX_US < self.session.playhead_us());
+        if is_old && context.compared_run.is_some() && !context.is_free_run() {
+            scene.flights.clear();
+        }
+        Some(scene)
     }
 
     fn badges(&self, side: Side) -> Vec<Badges> {

@@ -16,7 +16,7 @@ use crate::app::stage::cluster::view::carried_entries::{CarriedEntriesByMessage,
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::receipts::named_clients;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
-use crate::app::stage::cluster::view::walls::{clear_old_crosses, finish_lost_arrows};
+use crate::app::stage::cluster::view::walls::{clear_old_crosses, finish_lost_arrows, keep_recent_drops};
 use crate::app::stage::cluster::view::writes::{WriteReceipt, last_receipt, show_last_write};
 use crate::app::stage::narration::model::narrate;
 use crate::app::stage::narration::view::summary::Narration;
@@ -68,10 +68,14 @@ impl RunSource<'_> {
 
 impl Source for RunSource<'_> {
     fn scene(&self, side: Side) -> Option<Scene> {
-        match side {
-            Side::Main => self.main_scene(),
-            Side::Compared => self.context.compared_run.map(ComparedRun::cluster_scene),
+        let mut scene = match side {
+            Side::Main => self.main_scene()?,
+            Side::Compared => self.context.compared_run?.cluster_scene(),
+        };
+        if self.context.compared_run.is_some_and(ComparedRun::is_from_lesson) {
+            keep_recent_drops(&mut scene, side.session(self.context)?);
         }
+        Some(scene)
     }
 
     fn badges(&self, side: Side) -> Vec<Badges> {
@@ -90,7 +94,12 @@ impl Source for RunSource<'_> {
     }
 
     fn write_receipt(&self) -> Option<WriteReceipt> {
-        if self.context.is_sandbox() { last_receipt(self.context.session?) } else { None }
+        // "x = 2 saved" could be the answer to an open question.
+        if self.context.is_sandbox() && self.context.question().is_none() {
+            last_receipt(self.context.session?)
+        } else {
+            None
+        }
     }
 
     /// The coloured bands through the nodes of each majority, in a chapter about majorities.
@@ -170,9 +179,13 @@ impl Source for RunSource<'_> {
     fn steps(&self) -> Option<Vec<ListedStep>> {
         let context = self.context;
         let session = context.session.filter(|_| context.is_sandbox() && !context.view_state.is_close)?;
+        // An open question has its own, shorter list.
+        if context.question().is_some() {
+            return None;
+        }
         // A wave ends with whichever message was due last, which is rarely worth a row.
         let has_last_event = !context.playback.is_going() && context.playback.wave_end != Some(session.position());
-        let filter = StepFilter { has_last_event, has_future: !context.has_open_question() };
+        let filter = StepFilter { has_last_event, has_future: !context.withholds_controls() };
         Some(self.shown_steps.list(session, self.run_generation, filter))
     }
 

@@ -25,7 +25,7 @@ use crate::app::stage::run::model::offer::Menu;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::story::model::card::story_card;
 use crate::app::stage::story::model::menu::menu;
-use crate::app::stage::story::view::badges::{add_remaining_times, story_badges};
+use crate::app::stage::story::view::badges::{add_highest_bids, add_remaining_times, story_badges};
 use crate::app::stage::story::view::bidders::{bid_flights, mark_endless_wait, named_bidder, next_change_us};
 use crate::app::stage::story::view::callout::story_callout;
 use crate::app::stage::story::view::scene::{DRAWN_TIMEOUT_MAX_US, SceneSimplifier, with_prices};
@@ -107,6 +107,9 @@ impl Source for StorySource<'_> {
         let mut badges = story_badges(session, self.vocabulary(), side == Side::Main && self.context.refers_to_votes());
         if let Some(scene) = self.shows_time_left().then(|| self.base.scene(side)).flatten() {
             add_remaining_times(&mut badges, &scene, session);
+        }
+        if let Some(beat) = self.context.reached_beat() {
+            add_highest_bids(&mut badges, beat, session);
         }
         badges
     }

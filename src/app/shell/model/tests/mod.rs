@@ -15,6 +15,7 @@ mod kraft_reasons;
 mod lecture_editor;
 mod lectures;
 pub mod lessons;
+mod live_questions;
 mod named_messages;
 mod own_addresses;
 mod path;

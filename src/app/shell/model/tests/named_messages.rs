@@ -184,13 +184,20 @@ fn the_key_names_the_message_and_a_question_mark_always_asks() {
 }
 
 #[test]
-fn a_note_shows_a_timeout_a_restart_or_a_slow_disk() {
+fn a_note_shows_what_the_shape_of_a_node_cannot() {
     for (query, expected) in [
         ("safety-properties&beat=2", ["timed out", "timed out", ""]),
         ("vote-on-disk&beat=3", ["", "disk lost", ""]),
         ("vote-on-disk&chapter=2&beat=2", ["", "restarted", "timed out"]),
         ("restored-backup&chapter=2&beat=2", ["", "from backup", ""]),
         ("slow-leader&beat=3", ["sync: 2 s", "", ""]),
+        ("timing&chapter=2&beat=1", ["round trip: 400–500\u{a0}ms", "", ""]),
+        ("timing&chapter=3&beat=1", ["timeout: 5–10\u{a0}s"; 3]),
+        ("redirects-and-leases&chapter=5&beat=1", ["", "no contact for 19\u{a0}s", ""]),
+        ("redirects-and-leases&chapter=5&beat=2", ["", "lease expired", ""]),
+        ("power-failure&beat=2", ["syncs every 120\u{a0}s"; 3]),
+        ("kraft-election&chapter=4&beat=1", ["", "leader unknown", ""]),
+        ("invent-raft&chapter=19&beat=6", ["highest bid: $50", "highest bid: $50", ""]),
         // TimeoutNow and a granted pre-vote start an election without a timeout.
         ("restart&chapter=4&beat=2", [""; 3]),
         ("kraft-election&chapter=3&beat=3", [""; 3]),

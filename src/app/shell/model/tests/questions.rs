@@ -21,10 +21,10 @@ use std::collections::BTreeSet;
 /// From version 1.5: nodes 1 and 3 have timed out, and the link asks who wins.
 const TWO_CANDIDATES: &str = "#1.AAEDAQQA3AsBuBcC6AcPAAAFBwMFAgABAgAAAgMBAAABAwMAAAEAAAACNT4HAQUgV2hpY2ggbm9kZSB3aW5zIHRlcm0gMSwgYW5kIHdoeT8ACAUAs4oFAbn-u9IKHnLoKA";
 /// Raft: nodes 1 and 2 hold x = 1, the others hold x = 2, and the partition has healed.
-const RIVAL_WRITES: &str = "#1.AAEDAQQA3AsBuBcC6AcPAAAFBwMFBA0PARIE28ty-oB8ANvNQQQXAQIBAgwBAAEBDAQAAgEYAAAABDUbP10HATAVV2hpY2ggd3JpdGUgc3Vydml2ZXM_AAgwALCasAIBmpzr6gslgJ9kg";
+pub(super) const RIVAL_WRITES: &str = "#1.AAEDAQQA3AsBuBcC6AcPAAAFBwMFBA0PARIE28ty-oB8ANvNQQQXAQIBAgwBAAEBDAQAAgEYAAAABDUbP10HATAVV2hpY2ggd3JpdGUgc3Vydml2ZXM_AAgwALCasAIBmpzr6gslgJ9kg";
 /// The same in KRaft, where node 1 loses a pre-vote before it deletes x = 1.
 const RIVAL_RECORDS: &str = "#1.AAEEAAIA3AsKAgAFBwMFBagBAQFJIQWFn5cBAADy16oCh6ZEBRcBAgECAwQBAAMMAQABAQwFAAIBGAAAAAXrxXZ3OQcBlQITRG9lcyB4ID0gMSBzdXJ2aXZlPwAIlQIA_pyGBAHglrbqBA47z6og";
-const SEE_WHAT_HAPPENS: Effect = Effect::Lesson(LessonMsg::Answer(None));
+pub(super) const SEE_WHAT_HAPPENS: Effect = Effect::Lesson(LessonMsg::Answer(None));
 
 fn position(tab: &BrowserTab) -> u64 {
     tab.page().session().unwrap().position()
@@ -38,7 +38,7 @@ fn explanation(tab: &BrowserTab) -> String {
     narrate(tab.page().context()).unwrap().brief.plain(&[])
 }
 
-fn ask(tab: &mut BrowserTab) {
+pub(super) fn ask(tab: &mut BrowserTab) {
     tab.send(Effect::Show(Overlay::Share));
     tab.send(Effect::View(ViewMsg::Ask(QuestionDraft { text: "What happens?".into(), ..QuestionDraft::default() })));
 }

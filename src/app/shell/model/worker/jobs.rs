@@ -16,8 +16,13 @@ use crate::app::stage::run::model::view_state::Overlay;
 use crate::label;
 
 pub fn update_what_if(page: &mut Page, msg: WhatIfMsg, environment: &mut dyn PageEnvironment) {
+    let opens_experiment = matches!(msg, WhatIfMsg::Show(Tab::Experiment));
     let effect = page.runs.session().and_then(|session| page.what_if.update(msg, session, environment));
     page.apply_all(effect, environment);
+    // The tab opens with a result, which shows what its fields are for.
+    if opens_experiment && page.what_if.is_experiment_untouched() && !page.hunting.is_going() {
+        update_what_if(page, WhatIfMsg::Run, environment);
+    }
 }
 
 /// Handles a message of *Find a violation*. Starting to search (`Go`) or to shrink (`Small`) interrupts the job of

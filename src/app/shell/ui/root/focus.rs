@@ -92,6 +92,7 @@ impl Root {
     /// The selector of the element that should get the focus after a message, if that message has a specific one.
     fn focus_after(&self, msg: &AppMsg) -> Option<&'static str> {
         match msg {
+            AppMsg::Page(PageMsg::Effect(Effect::AskLive | Effect::CloseLiveQuestion)) => Some(".narration h1"),
             AppMsg::Lessons(ListMsg::Show(_)) => Some(SEARCH_TARGET),
             // On a narrow screen, the chosen rule change is shown below all the cards, so go there. The focus stays if
             // the user has only adjusted a parameter of the same change.

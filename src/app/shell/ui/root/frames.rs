@@ -8,10 +8,12 @@ use crate::app::common::ui::browser;
 use crate::app::common::view::wording::language;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::narrated::message_details;
+use crate::app::shell::model::slide::Slide;
 use crate::app::shell::model::source::interface::Side;
 use crate::app::shell::ui::message::RootMsg;
 use crate::app::shell::ui::settings;
 use crate::app::shell::ui::sizes::Sizes;
+use crate::app::shell::ui::slide::SlideView;
 use crate::app::stage::callout::view::placement::place_bubble;
 use crate::app::stage::cluster::ui::term_colours::set_visible_terms;
 use crate::app::stage::playback::model::player::Pace;
@@ -115,6 +117,7 @@ impl Root {
             self.compared_viewport.details.is_playing = self.main_viewport.details.is_playing;
             self.compared_viewport.lay_out(scene, playhead_us, &[]);
         }
+        self.slide = Slide::of(self.app.page()).map(|slide| SlideView::new(slide, self.slide.take(), playhead_us));
         set_visible_terms(self.terms_on_screen());
     }
 
@@ -192,6 +195,9 @@ impl Root {
         {
             let playhead_us = compared_run.session().playhead_us();
             needs_frame |= self.compared_viewport.motion.draw(scene, layout, playhead_us, now_ms, has_reduced_motion);
+        }
+        if let Some((slide, playhead_us)) = self.slide.as_ref().zip(self.app.page().playhead_us()) {
+            slide.draw(playhead_us);
         }
         if !needs_frame {
             self.last_frame_ms = None;

@@ -14,6 +14,7 @@ use super::history;
 use super::listeners::listen;
 use super::message::RootMsg;
 use super::sizes::Sizes;
+use super::slide::SlideView;
 use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::sentence::SentenceMsg;
 use crate::app::panels::protocol_view::model::contents::Contents;
@@ -77,6 +78,7 @@ pub struct Root {
     main_viewport: Viewport,
     /// The cluster view of the run that is being compared.
     compared_viewport: Viewport,
+    slide: Option<SlideView>,
     narration: Rc<Narration>,
     timeline: Timeline,
     steps: Option<Rc<[ListedStep]>>,
@@ -138,6 +140,7 @@ impl Component for Root {
             callbacks,
             main_viewport: Viewport::default(),
             compared_viewport: Viewport::default(),
+            slide: None,
             narration: Rc::default(),
             timeline: Timeline::default(),
             steps: None,
@@ -229,7 +232,13 @@ impl Component for Root {
             browser::set_focus_pending(true);
         }
         let show_progress = |percent| report::progress_bar(percent, &self.callbacks.page.reform(PageMsg::CheckLogs));
-        html! { <>{ self.app.page().import_percent.map(show_progress).unwrap_or_default() }{ self.content() }</> }
+        html! {
+            <>
+                { self.app.page().import_percent.map(show_progress).unwrap_or_default() }
+                { self.content() }
+                { self.slide() }
+            </>
+        }
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _first: bool) {

@@ -9,7 +9,7 @@ use crate::app::common::ui::browser;
 use crate::app::common::ui::local_link::local_link_warning;
 use crate::app::common::view::wording::language;
 use crate::app::panels::branches::ui::comparison;
-use crate::app::panels::protocol_view::model::workspace::{Arrangement, fits_workspace};
+use crate::app::panels::protocol_view::model::workspace::{Arrangement, fits_workspace, replaces_ring};
 use crate::app::panels::protocol_view::ui::panels::Panels;
 use crate::app::panels::share::model::links;
 use crate::app::places::lessons::ui::handout::lesson_sheet;
@@ -174,6 +174,9 @@ impl Root {
             Arrangement::Simple(Some(Pane::Executor)) => "docked wide-dock with-queue",
             Arrangement::Simple(Some(Pane::Modes)) => "docked wide-dock dock-only",
             Arrangement::Simple(Some(_)) => "docked wide-dock",
+            Arrangement::Tabs(pane) if replaces_ring(run, pane, self.sizes.screen_rem()) => {
+                "protocol docked tabbed dock-only always-maximised"
+            }
             Arrangement::Tabs(_) if run.is_panel_maximised() => "protocol docked tabbed dock-only",
             Arrangement::Tabs(Pane::Executor) => "protocol docked tabbed with-queue",
             Arrangement::Tabs(_) => "protocol docked tabbed",

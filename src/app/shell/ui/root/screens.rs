@@ -77,6 +77,8 @@ impl Root {
             is_lesson_without_task.then_some("with-lesson"),
             page.look.question_ending.map(|_| "with-question"),
             page.context().withholds_controls().then_some("question-only"),
+            page.context().question().map(|_| "open-question"),
+            page.context().live_route().map(|_| "live"),
             page.school.passage().map(|_| "with-beats"),
             page.context().hides_transport().then_some("narrating"),
             // Two runs side by side are "two", and also a "pair" if a lesson has set up the comparison.
@@ -123,6 +125,18 @@ impl Root {
                 }
             </main>
         }
+    }
+
+    pub(super) fn slide(&self) -> Html {
+        let page = self.app.page();
+        let class = || {
+            classes!(
+                story_classes(page.context()),
+                page.school.passage().map(|_| "with-beats"),
+                page.look.is_close.then_some("protocol"),
+            )
+        };
+        self.slide.as_ref().and_then(|slide| slide.view(class())).unwrap_or_default()
     }
 
     /// A region that stays as it is while only the cluster view is refreshed.

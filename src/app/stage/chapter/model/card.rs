@@ -22,6 +22,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::goal::goal_text;
 use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg, missing_lesson_text};
 use crate::app::stage::run::model::protocol_view::Pane;
+use crate::app::stage::steps::view::recap::recap;
 use crate::label;
 use crate::lesson::challenge::{Attempt, Outcome};
 use crate::lesson::walkthrough::Step;
@@ -75,12 +76,15 @@ pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
             None => card,
         });
     }
-    run.question().map(link_question_card).or_else(|| scenario_chapter_card(run, session, narration))
+    match run.question() {
+        Some(question) => Some(link_question_card(run, session, question)),
+        None => scenario_chapter_card(run, session, narration),
+    }
 }
 
 /// The line above the narration: the run's title, or the feedback on the question in its link.
 pub fn title(run: RunContext<'_>, session: &Session) -> String {
-    let [question] = session.base().chapters.as_slice() else { return plain(&session.base().title, LINE_CHARS_MAX) };
+    let Some(question) = run.asked_question() else { return plain(&session.base().title, LINE_CHARS_MAX) };
     let choice_text = |index: usize| question.choices.get(index).map(|text| plain(text, LINE_CHARS_MAX));
     let chosen_text = run.lesson_player.answer().and_then(choice_text);
     let is_answer_revealed = chosen_text.is_some() || session.begun() > question.position;
@@ -92,7 +96,7 @@ pub fn title(run: RunContext<'_>, session: &Session) -> String {
 }
 
 /// The card for the unanswered question in a shared link.
-fn link_question_card(question: &Chapter) -> Card {
+fn link_question_card(run: RunContext<'_>, session: &Session, question: &Chapter) -> Card {
     let choice = |(index, text): (usize, &String)| Choice {
         text: plain(text, LINE_CHARS_MAX),
         is_selected: false,
@@ -104,12 +108,16 @@ fn link_question_card(question: &Chapter) -> Card {
     } else {
         button(ButtonStyle::Secondary, label!("lessons-just-show-me"), LessonMsg::Answer(None))
     };
+    let mut buttons = vec![skip_button];
+    if run.live_route().is_some() {
+        buttons.push(Button::new(ButtonStyle::Secondary, label!("qr-close"), Effect::CloseLiveQuestion));
+    }
     Card {
         title: label!("lessons-shared"),
-        text: label!("lessons-shared").into(),
+        recap: recap(session),
         question: Some(plain(&question.text, TEXT_CHARS_MAX)),
         choices: question.choices.iter().enumerate().map(choice).collect(),
-        buttons: vec![skip_button],
+        buttons,
         ..Card::default()
     }
 }

@@ -42,6 +42,10 @@ pub struct Card {
     pub footnote: Option<String>,
     /// The question, while it can be answered.
     pub question: Option<String>,
+    /// What has happened before a shared question.
+    pub recap: Vec<String>,
+    /// Whether the question is answered by acting on the run.
+    pub is_task: bool,
     /// Tells the student what to select in the picture, if a selection answers the question.
     pub instruction: Option<String>,
     pub choices: Vec<Choice>,

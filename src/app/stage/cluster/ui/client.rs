@@ -11,9 +11,10 @@ use crate::app::stage::cluster::ui::svg::{ClusterInput, px, text_line};
 use crate::app::stage::cluster::view::arrows::Arrows;
 use crate::app::stage::cluster::view::clients::{NamedClient, Receipt, ReceiptState};
 use crate::app::stage::cluster::view::layout::SceneLayout;
+use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::cluster::view::placement::float;
 use crate::app::stage::cluster::view::scene::{self, Scene};
-use crate::app::stage::cluster::view::shapes::{text_width, translation};
+use crate::app::stage::cluster::view::shapes::translation;
 use crate::app::stage::cluster::view::writes::WriteReceipt;
 use crate::label;
 use crate::raft::ReplicaId;
@@ -91,7 +92,7 @@ pub fn client_figures(
         !layout.client_caption_area().is_some_and(|area| arrows.touch(area) || layout.partition_lines.touch(area));
     let draw_client = |(client, number): (&NamedClient, u8)| {
         let outward_sign = if number == 0 { -1.0 } else { 1.0 };
-        let name_x = (0.8 * radius + (text_width(&client.name) / 2.0 + 0.5) * font_size) * outward_sign;
+        let name_x = (0.8 * radius + (line_width(&client.name) / 2.0 + 0.5) * font_size) * outward_sign;
         let name_position = if is_in_corner { (name_x, 0.3 * radius) } else { (0.0, 0.7 * radius + 0.6 * font_size) };
         let receipts_y = if is_in_corner { -1.1 * radius } else { 0.7 * radius + 2.7 * font_size };
         let onclick = on_press.reform(move |event: MouseEvent| {

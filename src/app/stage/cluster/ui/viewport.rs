@@ -23,7 +23,7 @@ pub struct Viewport {
     pub clients: Rc<[NamedClient]>,
     pub write_receipt: Option<WriteReceipt>,
     pub details: MessageDetails,
-    area: Option<StageArea>,
+    pub area: Option<StageArea>,
 }
 
 impl Viewport {
@@ -65,11 +65,7 @@ impl Viewport {
         // Pass the node size to the styles. The content security policy forbids inline styles, but allows setting a
         // property.
         if let Some(layout) = &self.layout {
-            let style = svg.style();
-            let _ = style.set_property("--r", &format!("{}px", layout.radius));
-            // Exports need the size even while the stage is hidden.
-            let _ = style.set_property("--layout-width", &layout.ground().width.to_string());
-            let _ = style.set_property("--layout-height", &layout.ground().height.to_string());
+            let _ = svg.style().set_property("--r", &format!("{}px", layout.radius));
         }
         // A hidden view has no size, and keeps its last measurement.
         let is_visible = area.width > 0.0 && area.height > 0.0;

@@ -1,6 +1,6 @@
 //! The clients that some lessons draw by name, each with labels that show what the cluster has told it.
 
-use super::shapes::text_width;
+use super::lines::line_width;
 use crate::raft::ReplicaId;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,7 +23,7 @@ pub struct Receipt {
 impl Receipt {
     /// The width of its frame, in units of the font size.
     pub fn width(&self) -> f64 {
-        self.lines.iter().map(|line| text_width(line)).fold(0.0, f64::max) + 1.0
+        self.lines.iter().map(|line| line_width(line)).fold(0.0, f64::max) + 1.0
     }
 }
 

@@ -1,13 +1,19 @@
-//! Notes for what a lesson says about a node, but its shape cannot show: a timeout, a restart or a slow disk.
+//! Notes for what a lesson says about a node, but its shape cannot show: a timeout, a restart, a slow disk,
+//! that it is a broker, or a fact that the sentence asks for.
 
 use super::badges::Badges;
+use super::fact_texts::fact_text;
+use crate::app::common::view::disk_work::work_name;
 use crate::label;
+use crate::lesson::beat::{Fact, NodeNote};
 use crate::raft::{ReplicaId, RoleKind};
 use crate::session::Session;
-use crate::sim::{Action, Command, TraceEvent, TraceEventKind};
+use crate::sim::{Action, Command, TraceEvent, TraceEventKind, WorkKind};
 
 /// For how many events an ordinary restart is noted. One that has lost data stays noted.
 const RESTART_EVENTS: u64 = 4;
+/// Timeouts within this time count as simultaneous.
+const INSTANT_US: u64 = 10_000;
 const SECOND_US: u32 = 1_000_000;
 
 /// Whether a timer, rather than a message, has made the node seek votes at this very instant.
@@ -22,7 +28,7 @@ fn has_just_timed_out(session: &Session, id: ReplicaId) -> bool {
     let is_delivery = |event: &TraceEvent| matches!(event.what, TraceEventKind::Delivered { .. });
     let past_steps = session.recent().rev().skip_while(|&(step, _)| step > session.position());
     past_steps
-        .take_while(|(_, trace)| trace.iter().all(|event| event.at_us == session.sim().now_us()))
+        .take_while(|(_, trace)| trace.iter().all(|event| event.at_us + INSTANT_US >= session.sim().now_us()))
         .any(|(_, trace)| trace.iter().any(starts_campaign) && !trace.iter().any(is_delivery))
 }
 
@@ -46,17 +52,34 @@ fn slow_disk_note(session: &Session, id: ReplicaId) -> Option<String> {
     (sync_us >= SECOND_US).then(|| label!("node-slow-disk", seconds = seconds.to_string()))
 }
 
-pub fn add_lesson_notes(badges: &mut [Badges], session: &Session) {
+/// In a KRaft cluster with fixed voters, every other node is a broker.
+fn is_broker(session: &Session, id: ReplicaId) -> bool {
+    !session.base().protocol.changes_voters() && !session.sim().is_voter(id)
+}
+
+pub fn add_lesson_notes(badges: &mut [Badges], session: &Session, notes: &[NodeNote]) {
     let sim = session.sim();
     // The story's single server has no elections, and its restarts stand for new machines.
     if sim.replicas() == 1 {
         return;
     }
     for (id, badges) in sim.ids().zip(badges).filter(|&(id, _)| sim.replica(id).is_some()) {
-        if has_just_timed_out(session, id) {
-            badges.note = Some(label!("node-timed-out"));
-        } else if badges.note.is_none() && badges.work_text.is_none() {
-            badges.note = restart_note(session, id).or_else(|| slow_disk_note(session, id));
+        let mut lines = if has_just_timed_out(session, id) {
+            vec![label!("node-timed-out")]
+        } else {
+            restart_note(session, id).into_iter().chain(badges.note.take()).collect()
+        };
+        match slow_disk_note(session, id) {
+            Some(note) if badges.work_text == Some(work_name(WorkKind::Sync)) => badges.work_text = Some(note),
+            Some(note) if badges.work_text.is_none() && lines.is_empty() => lines.push(note),
+            _ => {}
         }
+        lines.extend(is_broker(session, id).then(|| label!("node-broker")));
+        for note in notes.iter().filter(|note| note.node == id.0 + 1) {
+            if note.fact != Fact::Vote || badges.voted_for.is_none() {
+                lines.extend(fact_text(note.fact, session, id));
+            }
+        }
+        badges.note = (!lines.is_empty()).then(|| lines.join("\n"));
     }
 }

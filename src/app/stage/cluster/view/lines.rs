@@ -8,7 +8,7 @@ pub fn line_width(text: &str) -> f64 {
     let letter_width = |letter: char| match letter {
         ' ' | 'i' | 'j' | 'l' | 'I' | ',' | '.' | ':' | '’' => 0.25,
         'f' | 'r' | 't' | '-' | '(' | ')' => 0.36,
-        'm' | 'w' | 'M' | 'W' | '✓' | '✗' => 0.85,
+        'm' | 'w' | 'M' | 'W' | '→' | '✓' | '✗' => 0.85,
         _ if letter.width() == Some(2) => 1.0,
         _ if letter.is_uppercase() => 0.7,
         _ => 0.56,

@@ -7,7 +7,7 @@ use crate::app::common::view::rpc::{MessageId, MessageNamer, Rpc, accessible_nam
 use crate::label;
 use crate::raft::{AnyKind, MessageSummary, ReplicaId, Traffic, Verdict};
 use crate::session::Session;
-use crate::sim::{Command, FlightName, TraceEventKind};
+use crate::sim::{Action, Command, FlightName, Placed, TraceEventKind};
 use std::rc::Rc;
 
 /// The style in which a message is drawn.
@@ -172,24 +172,28 @@ fn dropped_flights(session: &Session) -> impl Iterator<Item = Flight> {
             )
         })
         .take_while(|(action, _)| matches!(action.command.as_command(), Some(Command::Drop { .. })));
-    latest_drops.take(RECENT_ACTIONS_MAX).filter_map(move |(action, _)| {
-        let Command::Drop { from, to, number, is_copy: false } = action.command.as_command()? else { return None };
-        // The simulator no longer has the message, so it is rebuilt from the event that sent it.
-        let times_and_summary = session.sent().find_map(|event| match event.what {
-            TraceEventKind::Sent { to: receiver, number: sent_number, at_us, summary, .. }
-                if (event.replica, receiver, sent_number) == (from, to, number) =>
-            {
-                Some((event.at_us, at_us, summary))
-            }
-            _ => None,
-        });
-        let (sent_us, arrives_us, summary) = times_and_summary.filter(|&(_, arrives_us, _)| arrives_us > now_us)?;
-        let thousandths = action.at_us.saturating_sub(sent_us) * 1_000 / arrives_us.saturating_sub(sent_us).max(1);
-        let ends_at_wall = session.sim().is_blocked(from, to);
-        let lost_progress = Some((!ends_at_wall).then(|| u16::try_from(thousandths).unwrap_or(1_000)));
-        let rpc = MessageNamer::since(session, sent_us).name_summary((from, to, number), &summary);
-        Some(Flight { lost: lost_progress, ..basic_flight(&rpc, (from, to), number, &summary, (sent_us, arrives_us)) })
-    })
+    let flights = latest_drops.take(RECENT_ACTIONS_MAX).filter_map(|(action, _)| dropped_flight(session, action));
+    flights.filter(move |&Flight { flight_us: (_, arrives_us), .. }| arrives_us > now_us)
+}
+
+/// The message that an action has dropped, if it is a drop.
+pub(super) fn dropped_flight(session: &Session, action: &Placed<Action>) -> Option<Flight> {
+    let Command::Drop { from, to, number, is_copy: false } = action.command.as_command()? else { return None };
+    // The simulator no longer has the message, so it is rebuilt from the event that sent it.
+    let times_and_summary = session.sent().find_map(|event| match event.what {
+        TraceEventKind::Sent { to: receiver, number: sent_number, at_us, summary, .. }
+            if (event.replica, receiver, sent_number) == (from, to, number) =>
+        {
+            Some((event.at_us, at_us, summary))
+        }
+        _ => None,
+    });
+    let (sent_us, arrives_us, summary) = times_and_summary?;
+    let thousandths = action.at_us.saturating_sub(sent_us) * 1_000 / arrives_us.saturating_sub(sent_us).max(1);
+    let ends_at_wall = session.sim().is_blocked(from, to);
+    let lost_progress = Some((!ends_at_wall).then(|| u16::try_from(thousandths).unwrap_or(1_000)));
+    let rpc = MessageNamer::since(session, sent_us).name_summary((from, to, number), &summary);
+    Some(Flight { lost: lost_progress, ..basic_flight(&rpc, (from, to), number, &summary, (sent_us, arrives_us)) })
 }
 
 /// All messages in the cluster view, in order of arrival.

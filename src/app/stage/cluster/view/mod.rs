@@ -8,6 +8,7 @@ pub mod captions;
 pub mod carried_entries;
 pub mod client_placement;
 pub mod clients;
+mod fact_texts;
 pub mod field_texts;
 pub mod key;
 pub mod layout;

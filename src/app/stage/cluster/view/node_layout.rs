@@ -2,11 +2,11 @@
 //! The drawing and whatever must keep clear of a node both read them from a [`NodeLayout`].
 
 use super::badges::Badges;
+use super::lines::line_width;
 use super::note_place::NotePlace;
 use super::notes::{Note, NoteWriter, Row, row_size};
 use super::placement::{Point, Rect, TEXT_REM, WORDS_RADIUS_MIN_REM};
 use super::scene::{NO_TERM, Node, Scene};
-use super::shapes::text_width;
 use crate::app::common::view::wording::term_letter;
 
 /// The width of a ballot with five voters, in units of its font size.
@@ -80,7 +80,7 @@ pub struct Tag {
 
 impl Tag {
     pub fn new(text: String, font_size: f64, centre: Point) -> Self {
-        let half_size = ((text_width(&text) + 1.0) * font_size / 2.0, 0.7 * font_size);
+        let half_size = ((line_width(&text) + 1.0) * font_size / 2.0, 0.7 * font_size);
         Self { text, font_size, rect: Rect { centre, half_size } }
     }
 
@@ -114,7 +114,7 @@ pub struct NodeLayout {
 impl NodeLayout {
     pub fn new(scene: &Scene, node: &Node, badges: &Badges, centre: Point, place: NotePlace, sizes: NodeSizes) -> Self {
         let (font_size, is_small) = (sizes.note_font_size(), !sizes.has_words());
-        let role_width = Some(text_width(node.word) * TEXT_REM * sizes.rem)
+        let role_width = Some(line_width(node.word) * TEXT_REM * sizes.rem)
             .filter(|&width| !is_small && width <= 2.3 * sizes.radius);
         let writer = NoteWriter {
             scene,

@@ -84,7 +84,7 @@ impl NoteWriter<'_> {
     fn lines(&self, kind: NoteKind, text: &str) -> Vec<Row> {
         let padding = if kind.has_frame() { FRAME_PADDING } else { 0.0 };
         let width = self.width - padding;
-        let is_break = |letter| line_width(text) > width && ":：,，".contains(letter);
+        let is_break = |letter| letter == '\n' || line_width(text) > width && ":：,，".contains(letter);
         text.split_inclusive(is_break)
             .flat_map(|part| wrap(part, width))
             .map(|text| vec![Note { kind, size: (line_width(&text) + padding, LINE_HEIGHT), text }])

@@ -196,7 +196,7 @@ fn log_of(sim: &Sim, id: ReplicaId) -> Option<&Log> {
 
 /// The timer that is drawn around a node. For a leader, it is the CheckQuorum timer. For any other voter, it is the
 /// timer that starts an election.
-fn node_timer(sim: &Sim, id: ReplicaId) -> Option<TimerRing> {
+pub(super) fn node_timer(sim: &Sim, id: ReplicaId) -> Option<TimerRing> {
     let replica = sim.replica(id)?;
     let settings = &sim.settings().protocol;
 

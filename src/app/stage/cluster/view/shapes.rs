@@ -155,13 +155,6 @@ pub fn text_columns(text: &str) -> f64 {
     f64::from(u32::try_from(text.width()).unwrap_or(u32::MAX))
 }
 
-/// An estimate of the width of a label, in units of its font size. An average letter takes 0.51, and a capital or a
-/// symbol a third more.
-pub(crate) fn text_width(text: &str) -> f64 {
-    let wide_letters = text.chars().filter(|letter| letter.is_uppercase() || "→✓✗".contains(*letter));
-    0.51 * text_columns(text) + wide_letters.map(|_| 0.17).sum::<f64>()
-}
-
 /// An arrowhead whose tip points in a direction, given as a unit vector.
 pub(crate) fn arrowhead(tip: Point, (x, y): Point, size: f64) -> String {
     let corner = |spread: f64| (tip.0 - size * (x + spread * y), tip.1 - size * (y - spread * x));

@@ -1,12 +1,14 @@
 //! Keeps the messages in a scene consistent with its *walls*: the partition and the blocked links.
 
-use super::messages::Flight;
+use super::messages::{Flight, dropped_flight};
 use super::scene::Scene;
 use crate::label;
 use crate::raft::ReplicaId;
 use crate::session::Session;
 use crate::sim::{Command, EventName, SendOutcome, Sim, TraceEvent, TraceEventKind, client_id, client_number};
 use std::rc::Rc;
+
+const RECENT_DROP_US: u64 = 500_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wall {
@@ -52,13 +54,15 @@ impl Wall {
     }
 }
 
-/// Removes the crosses of the messages that were lost before the network was last healed. In the sandbox, the clock
+/// Removes the crosses of the messages that were lost before a wall last fell or moved. In the sandbox, the clock
 /// may stand still while crosses pile up, so any action other than a delivery clears them.
 pub fn clear_old_crosses(scene: &mut Scene, session: &Session, is_sandbox: bool) {
     let Some(oldest_us) = session.lost().iter().map(|lost| lost.sent.at_us).min() else { return };
     let clears_crosses = |event: &TraceEvent| match event.what {
         TraceEventKind::Command(Command::RunNow { event: EventName::Delivery { .. } }) => false,
-        TraceEventKind::Command(Command::Heal | Command::SetCut { is_cut: false, .. }) => true,
+        TraceEventKind::Command(Command::Heal | Command::Partition { .. } | Command::SetCut { is_cut: false, .. }) => {
+            true
+        }
         TraceEventKind::Command(_) => is_sandbox,
         _ => false,
     };
@@ -78,5 +82,15 @@ pub fn finish_lost_arrows(scene: &mut Scene, session: &Session) {
             let (sent_us, _) = flight.flight_us;
             Rc::make_mut(flight).flight_us = (sent_us, session.playhead_us());
         }
+    }
+}
+
+/// Keeps all recently dropped messages in the picture. A lesson's two runs may differ in nothing else.
+pub fn keep_recent_drops(scene: &mut Scene, session: &Session) {
+    let past_actions = session.actions().iter().filter(|action| action.step < session.position());
+    let recent_actions = past_actions.filter(|action| action.at_us + RECENT_DROP_US > session.playhead_us());
+    for flight in recent_actions.filter_map(|action| dropped_flight(session, action)) {
+        scene.flights.retain(|other| other.id() != flight.id());
+        scene.flights.push(Rc::new(flight));
     }
 }

@@ -4,7 +4,7 @@
 //! The most informative offsets, called *anchors*, get a column first: where logs diverge, end, or change state or
 //! term. Their neighbours fill the remaining space. Each range that is left over becomes a single column, a *fold*.
 
-use crate::app::stage::cluster::view::shapes::text_width;
+use crate::app::stage::cluster::view::lines::line_width;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The table's font size, the padding of a cell with text, and the narrowest column, in rem.
@@ -99,7 +99,7 @@ pub const fn float(number: u64) -> f64 {
 
 /// The estimated width of a cell with this text, with 2% to spare.
 pub fn text_rem(text: &str) -> f64 {
-    text_width(text) * FONT_REM * 1.02 + PADDING_REM
+    line_width(text) * FONT_REM * 1.02 + PADDING_REM
 }
 
 /// Adds the offsets in `low + 1..=high` at which `value_at` changes, latest first, until there are `limit`.

@@ -1,12 +1,9 @@
 //! A *glide* plays a run to a later moment in a fixed real time, at an even speed. Lessons use glides to pace what
 //! happens between their sentences.
 
-use super::speed::to_f64;
+use super::speed::{TICK_MAX_MS, to_f64};
 use crate::lesson::journey::Moment;
 use crate::session::Session;
-
-/// The most real time that one frame accounts for, so that a suspended page resumes where it stopped.
-const FRAME_MAX_MS: f64 = 250.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Glide {
@@ -46,7 +43,7 @@ impl Glide {
 
     /// Moves the run on by one frame.
     pub fn advance(&mut self, frame_ms: f64, session: &mut Session) {
-        self.elapsed_ms += frame_ms.min(FRAME_MAX_MS);
+        self.elapsed_ms += frame_ms.min(TICK_MAX_MS);
         if self.is_over() {
             self.destination.visit(session);
         } else if self.elapsed_ms > 0.0 {

@@ -9,7 +9,7 @@ use super::glide::Glide;
 use super::next_task::TaskMoves;
 use super::round::Round;
 use super::skip::{Skip, SkipFailure, Target};
-use super::speed::{adaptive_speed, change_pause_ms, reading_ms_for_words, to_f64};
+use super::speed::{TICK_MAX_MS, adaptive_speed, change_pause_ms, reading_ms_for_words, to_f64};
 use super::stepping::{step_back, step_back_over_repeats, step_forward, step_over_repeats};
 use crate::app::common::view::changes::change_at;
 use crate::app::common::view::observation::{is_event_of, previous_event_position};
@@ -34,8 +34,6 @@ const FAST_FORWARD_ABOVE_EVENTS: u64 = 90;
 const FAST_FORWARD_AFTER_MS: f64 = 12_000.0;
 /// The most steps in one tick, so that the page stays responsive.
 const STEPS_PER_TICK: u32 = 400;
-/// The most real time that one tick accounts for, in milliseconds. A page that was suspended resumes where it stopped.
-const TICK_MAX_MS: f64 = 250.0;
 
 /// In the view of one node: how long its longest timeout takes to play, and the pause at each of its events, in
 /// milliseconds.

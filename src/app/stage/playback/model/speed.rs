@@ -10,6 +10,9 @@ use crate::sim::MarkKind;
 use std::rc::Rc;
 use unicode_width::UnicodeWidthChar;
 
+/// The most real time that one tick accounts for, in milliseconds. A page that was suspended resumes where it stopped.
+pub(super) const TICK_MAX_MS: f64 = 250.0;
+
 /// The real time that the fastest vote or entry takes on screen before the first leader is elected, in milliseconds.
 const FIRST_ELECTION_FLIGHT_MS: f64 = 900.0;
 /// The same after that election.

@@ -58,6 +58,9 @@ pub enum Effect {
     SkipBeats,
     /// Lets a lesson's sentences follow each other without *Continue*.
     PlayBeats,
+    /// Shows the question in *Share* as its recipients will see it, with its QR code.
+    AskLive,
+    CloseLiveQuestion,
     /// Returns to the moment of the question in a link, and opens it again.
     BackToQuestion,
     /// Hides or shows the prose of a chapter in presentation mode.

@@ -106,7 +106,7 @@ impl<'a> RunContext<'a> {
         if let Some(session) = self.session
             && self.lesson_player.narrated.is_some()
         {
-            add_lesson_notes(&mut badges, session);
+            add_lesson_notes(&mut badges, session, self.reached_beat().map_or(&[], |beat| &beat.notes));
         }
         if let Some(answer) = self.lesson_player.course().and_then(|course| badges.get_mut(course.flag()?.index())) {
             answer.is_answer = true;

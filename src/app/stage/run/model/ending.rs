@@ -27,7 +27,7 @@ pub struct Ending {
 }
 
 /// Changes when another run opens, or when an action changes the later events of this one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RunIdentity {
     /// The number of runs that the page has shown so far.
     pub generation: u64,

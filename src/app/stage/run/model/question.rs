@@ -2,23 +2,80 @@
 //! plays to its [ending](crate::app::stage::run::model::ending::Ending), the position at which the outcome is visible.
 
 use super::context::RunContext;
-use crate::scenario::Chapter;
+use super::ending::RunIdentity;
+use crate::app::common::model::route::Route;
+use crate::scenario::{Chapter, Run};
 use crate::session::Session;
 
-/// The question of a run, which is stored as its only chapter. A run with several chapters has captions instead.
-pub fn question_of(session: &Session) -> Option<&Chapter> {
-    if let [question] = session.base().chapters.as_slice() { Some(question) } else { None }
+/// A moment of a run. Unlike a position, it may lie between two events, or after some of the executor tasks of one.
+#[derive(Clone, Copy, Debug)]
+pub struct ExactMoment {
+    pub position: u64,
+    tasks: u32,
+    playhead_us: u64,
+}
+
+impl ExactMoment {
+    pub fn of(session: &Session) -> Self {
+        Self { position: session.position(), tasks: session.sim().tasks_into(), playhead_us: session.playhead_us() }
+    }
+
+    /// The moment at which a link to this run opens.
+    pub const fn linked(run: &Run) -> Self {
+        Self { position: run.position, tasks: run.tasks, playhead_us: run.playhead_us }
+    }
+
+    pub fn visit(self, session: &mut Session) {
+        session.seek_task(self.position, self.tasks);
+        session.set_playhead(self.playhead_us);
+    }
+}
+
+/// A question that the lecturer's own screen shows as its recipients see it. It is kept outside the run, so that asking
+/// it changes nothing that is saved.
+#[derive(Clone, Debug)]
+pub struct LiveQuestion {
+    pub chapter: Chapter,
+    pub moment: ExactMoment,
+    /// Where the run was before, since a question can also be about its start.
+    pub previous_moment: ExactMoment,
+    /// The link in the QR code.
+    pub route: Route,
+    pub run: RunIdentity,
 }
 
 impl<'a> RunContext<'a> {
-    /// The question that came with a link, while it is unanswered.
+    /// The run's question, answered or not. A run stores it as its only chapter; several chapters are captions.
+    pub(crate) fn asked_question(&self) -> Option<&'a Chapter> {
+        match (&self.view_state.live_question, self.session?.base().chapters.as_slice()) {
+            (Some(live), _) => Some(&live.chapter),
+            (None, [question]) => Some(question),
+            (None, _) => None,
+        }
+    }
+
+    /// The moment at which the question's link opens.
+    pub(crate) fn linked_moment(&self) -> Option<ExactMoment> {
+        Some(match &self.view_state.live_question {
+            Some(live) => live.moment,
+            None => ExactMoment::linked(self.session?.base()),
+        })
+    }
+
+    /// The link that the class can scan, while a live question is unanswered.
+    pub(crate) fn live_route(&self) -> Option<&'a Route> {
+        self.question().and(self.view_state.live_question.as_ref()).map(|live| &live.route)
+    }
+
+    /// The question that came with a link or is being asked live, while it is unanswered.
     #[must_use]
     pub fn question(&self) -> Option<&'a Chapter> {
-        let (session, question) = (self.session?, question_of(self.session?)?);
+        let session = self.session?;
+        let question = self.asked_question()?;
         // An event consists of executor tasks, and the sender may have paused after only some of them. `tasks_into`
         // counts those that have run, and `begun` is the position including such an unfinished event.
         let is_at_linked_moment =
-            (session.position(), session.sim().tasks_into()) == (question.position, session.base().tasks);
+            session.position() == question.position && session.sim().tasks_into() == self.linked_moment()?.tasks;
         let is_at_question = session.begun() == question.position || is_at_linked_moment;
         (is_at_question && self.lesson_player.answer().is_none() && !self.playback.is_going()).then_some(question)
     }
@@ -26,7 +83,7 @@ impl<'a> RunContext<'a> {
     /// The position of the ending, if the run has reached the question but not yet the ending.
     pub(crate) fn question_ending_ahead(&self) -> Option<u64> {
         let (session, ending) = self.session.zip(self.view_state.question_ending)?;
-        (question_of(session)?.position..ending.position).contains(&session.position()).then_some(ending.position)
+        (self.asked_question()?.position..ending.position).contains(&session.position()).then_some(ending.position)
     }
 
     /// Whether the run is paused at the answer to its question.
@@ -43,7 +100,7 @@ impl<'a> RunContext<'a> {
         let asks = |chapter: &Chapter| !chapter.choices.is_empty() || chapter.text.contains(['?', '？']);
         let is_on_the_way = self.playback.is_going() && self.question_ending_ahead().is_some();
         self.view_state.question_ending.is_some_and(|ending| !ending.is_exploring)
-            && self.session.and_then(question_of).is_some_and(asks)
+            && (self.view_state.live_question.is_some() || self.asked_question().is_some_and(asks))
             && (self.question().is_some() || is_on_the_way || self.is_at_question_ending())
     }
 

@@ -11,7 +11,7 @@ impl RunContext<'_> {
         let session = self.session?;
         let chapters = &session.base().chapters;
         let begun_count = chapters.iter().take_while(|chapter| chapter.position <= session.position()).count();
-        (chapters.len() > 1).then(|| begun_count.saturating_sub(1))
+        (chapters.len() > 1 && self.view_state.live_question.is_none()).then(|| begun_count.saturating_sub(1))
     }
 
     /// The message that leads to the next or the previous chapter.

@@ -8,6 +8,7 @@
 #![expect(clippy::disallowed_types, clippy::disallowed_fields, reason = "`ViewState::panel` is a released field")]
 
 use super::ending::Ending;
+use super::question::LiveQuestion;
 use crate::app::common::model::route::Screen;
 use crate::app::common::view::flights::message_of;
 use crate::app::common::view::message_filter::{EventFilter, TrafficKinds};
@@ -194,6 +195,7 @@ pub struct ViewState {
     pub(crate) requested_ending: Option<String>,
     /// A shared link can ask a question about its run. This is where playback stops after the user has answered.
     pub(crate) question_ending: Option<Ending>,
+    pub(crate) live_question: Option<LiveQuestion>,
     /// The node that *Disks* is about; `None` for all nodes.
     pub(crate) disk_node: Option<ReplicaId>,
     /// Whether opening a panel has suspended playback.

@@ -3,5 +3,6 @@
 pub mod facts;
 pub mod list;
 pub mod names;
+pub mod recap;
 pub mod shown;
 mod writes;

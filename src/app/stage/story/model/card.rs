@@ -179,8 +179,12 @@ impl StoryChapter<'_> {
     /// The card while the student acts on the cluster, or after that attempt has failed.
     fn task_card(&self, attempt: &Attempt) -> Card {
         let (StoryPlace { text, clip, is_retest, .. }, is_open_ended) = (self.story_place, self.course.is_open_ended());
-        let card =
-            Card { question: Some(self.course.words().asks.clone()), button_group_key: "task", ..Card::default() };
+        let card = Card {
+            question: Some(self.course.words().asks.clone()),
+            is_task: true,
+            button_group_key: "task",
+            ..Card::default()
+        };
         let forward_button = if is_open_ended {
             Button { style: ButtonStyle::Secondary, ..continue_button() }
         } else {

@@ -7,7 +7,8 @@ use crate::app::stage::cluster::view::badges::{Badges, vote_in_open_election};
 use crate::app::stage::cluster::view::ballot::Ballot;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::label;
-use crate::lesson::story::{Vocabulary, bids, values_in_log};
+use crate::lesson::beat::{Beat, Fact};
+use crate::lesson::story::{Vocabulary, bids, committed_values, values_in_log};
 use crate::raft::{Replica, ReplicaId};
 use crate::session::Session;
 use crate::sim::{Action, Command};
@@ -44,10 +45,11 @@ pub fn story_badges(session: &Session, vocabulary: Vocabulary, keeps_tally: bool
     let shows_prices = vocabulary < Vocabulary::Terms && !bids(session).is_empty();
     let badges_of = |id| {
         let ballot = Ballot::of(session, id, keeps_tally).filter(|_| vocabulary >= Vocabulary::Votes);
+        let note = volatile_vote(session, id);
         Badges {
-            voted_for: vote_in_open_election(sim, id).filter(|_| vocabulary >= Vocabulary::Terms),
+            voted_for: vote_in_open_election(sim, id).filter(|_| vocabulary >= Vocabulary::Terms && note.is_none()),
             value: shows_prices.then(|| values_in_log(sim, id).last().map_or_else(|| label!("story-empty"), price)),
-            note: volatile_vote(session, id),
+            note,
             reserve: spare_or_archive(session, id),
             ..Badges::of_ballot(session, ballot)
         }
@@ -63,5 +65,15 @@ pub fn add_remaining_times(badges: &mut [Badges], scene: &Scene, session: &Sessi
         let tenths = (timer.due_us.saturating_sub(session.playhead_us()) + 50_000) / 100_000;
         let seconds = format!("{}.{}", tenths / 10, tenths % 10);
         badges.note = Some(label!("story-time-left", seconds = seconds));
+    }
+}
+
+/// Writes the highest committed bid beside the nodes for which the beat asks for it.
+pub fn add_highest_bids(badges: &mut [Badges], beat: &Beat, session: &Session) {
+    for note in beat.notes.iter().filter(|note| note.fact == Fact::HighestBid) {
+        let id = ReplicaId(note.node - 1);
+        if let Some((badges, value)) = badges.get_mut(id.index()).zip(committed_values(session.sim(), id).last()) {
+            badges.note = Some(label!("node-highest-bid", price = price(value)));
+        }
     }
 }

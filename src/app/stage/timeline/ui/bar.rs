@@ -3,7 +3,8 @@
 
 use crate::app::stage::cluster::ui::svg::px;
 use crate::app::stage::cluster::ui::term_colours::term_class;
-use crate::app::stage::cluster::view::shapes::{shape, text_columns, translation};
+use crate::app::stage::cluster::view::lines::line_width;
+use crate::app::stage::cluster::view::shapes::{shape, translation};
 use crate::app::stage::playback::model::speed::to_f64;
 use crate::app::stage::timeline::view::leader_timeline::{Axis, LeaderPeriod, LeaderTimeline};
 use crate::label;
@@ -75,10 +76,10 @@ impl TimelineBarProps {
         html! { <rect {class} x={px(x)} y={px(self.scaled(top))} width={px(width)} height={px(self.scaled(height))} /> }
     }
 
-    /// The first of the texts, which are ordered longest first, that fits into a period. The estimate is 6 px for each
-    /// character, plus 14 px of padding.
+    /// The first of the texts, which are ordered longest first, that fits into a period. Its font has 12 px, and it
+    /// needs 14 px of padding.
     fn fitting_text<'a>(&self, texts: &'a [String], (from_us, to_us): (u64, u64)) -> Option<&'a String> {
-        texts.iter().find(|text| self.scaled(text_columns(text) * 6.0 + 14.0) < self.x(to_us) - self.x(from_us))
+        texts.iter().find(|text| self.scaled(line_width(text) * 12.0 + 14.0) < self.x(to_us) - self.x(from_us))
     }
 
     /// Draws the periods of leadership with an extra CSS class. Each has the full bar until the next leader is elected,

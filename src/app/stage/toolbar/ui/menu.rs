@@ -5,8 +5,9 @@
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::px;
 use crate::app::stage::cluster::view::layout::SceneLayout;
+use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::cluster::view::placement::{Point, float};
-use crate::app::stage::cluster::view::shapes::{text_width, translation};
+use crate::app::stage::cluster::view::shapes::translation;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::offer::{Menu, Offer};
 use crate::label;
@@ -46,7 +47,7 @@ pub fn action_menu(
 ) -> Html {
     let rem = layout.ground().rem;
     let text_width_rem =
-        offers.iter().map(|offer| text_width(&offer.text)).reduce(f64::max).unwrap_or_else(|| text_width(note));
+        offers.iter().map(|offer| line_width(&offer.text)).reduce(f64::max).unwrap_or_else(|| line_width(note));
     // The text gets 2.5 rem of padding, and the menu is at least 6 rem wide.
     let (width, row_height) = ((text_width_rem + 2.5).max(6.0) * rem, ROW_REM * rem);
     let height = float(offers.len().max(1)) * row_height;

@@ -116,6 +116,8 @@ fn arrows(session: &Session, trace: &[TraceEvent], arrow_number: u32) -> Vec<Rc<
         Some(Rc::new(Flight {
             label: accessible_name(session, &rpc, from, to),
             is_quiet: false,
+            // A summary has only the number of entries, so they take the colour of their message.
+            entries: (0..summary.entries).map(|_| summary.epoch).collect(),
             ..basic_flight(&rpc, (from, to), arrow_number, &summary, flight_us)
         }))
     };

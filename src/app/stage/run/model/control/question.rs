@@ -3,11 +3,45 @@
 //! position at which the outcome is visible.
 
 use super::RunControl;
+use crate::app::common::model::route::{Route, UNTIL};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::ending::{Ending, Outcomes, RunIdentity};
-use crate::app::stage::run::model::question::question_of;
+use crate::app::stage::run::model::question::{ExactMoment, LiveQuestion};
+use crate::scenario::Run;
 
 impl RunControl<'_> {
+    fn run_identity(&self) -> Option<RunIdentity> {
+        let session = self.runs.session()?;
+        let (generation, _) = self.runs.generation();
+        Some(RunIdentity { generation, branch: session.branch(), action_count: session.actions().len() })
+    }
+
+    /// Shows the question in a link to the current run, as its recipients will see it.
+    pub(crate) fn ask_live(&mut self, route: Route) {
+        let Ok(Some(linked_run)) = Run::from_link(&route.fragment) else { return };
+        let [chapter] = linked_run.chapters.as_slice() else { return };
+        let Some((session, run)) = self.runs.session().zip(self.run_identity()) else { return };
+        self.view_state.question_ending = None;
+        self.view_state.requested_ending = route.view.get(UNTIL);
+        self.view_state.live_question = Some(LiveQuestion {
+            chapter: chapter.clone(),
+            moment: ExactMoment::linked(&linked_run),
+            previous_moment: ExactMoment::of(session),
+            route,
+            run,
+        });
+        self.toolbar.cancel();
+        self.return_to_question();
+    }
+
+    /// Returns to the moment and the screen from which the question was asked.
+    pub(crate) fn close_live_question(&mut self) {
+        if let Some((live, session)) = self.view_state.live_question.take().zip(self.runs.session_mut()) {
+            live.previous_moment.visit(session);
+            self.view_state.question_ending = None;
+        }
+    }
+
     /// Keeps the stored ending up to date. It comes from the link's `until` parameter, or else from simulating ahead,
     /// and is discarded when the run changes.
     pub(crate) fn update_question_ending(&mut self) {
@@ -16,15 +50,14 @@ impl RunControl<'_> {
             return;
         }
         let requested_position = self.view_state.requested_ending.take().and_then(|text| text.parse::<u64>().ok());
+        let run_identity = self.run_identity().unwrap_or_default();
+        self.view_state.live_question.take_if(|live| live.run != run_identity);
         let is_question_open = self.context().question().is_some();
+        let question_position = self.context().asked_question().map(|question| question.position);
         let session = self.runs.session().filter(|_| self.lesson_player.course().is_none());
-        let Some((session, question_position)) =
-            session.and_then(|session| Some((session, question_of(session)?.position)))
-        else {
+        let Some((session, question_position)) = session.zip(question_position) else {
             return self.view_state.question_ending = None;
         };
-        let (generation, _) = self.runs.generation();
-        let run_identity = RunIdentity { generation, branch: session.branch(), action_count: session.actions().len() };
         self.view_state.question_ending.take_if(|ending| ending.run != run_identity);
         let linked_position = requested_position.filter(|&position| position > question_position);
         // Simulates ahead from the question. A `fate` is the commit or the loss of a write that was undecided there.
@@ -32,8 +65,9 @@ impl RunControl<'_> {
             || (question_position <= session.length()).then(|| Outcomes::of(session, question_position));
         if let Some(position) = linked_position {
             let fate = simulate_outcomes().and_then(|outcomes| outcomes.fate_at(position));
+            let is_from_link = self.view_state.live_question.is_none();
             self.view_state.question_ending =
-                Some(Ending { position, is_from_link: true, fate, run: run_identity, is_exploring: false });
+                Some(Ending { position, is_from_link, fate, run: run_identity, is_exploring: false });
         } else if self.view_state.question_ending.is_none()
             && (is_question_open || self.runs.is_guest())
             && let Some(outcomes) = simulate_outcomes()
@@ -70,15 +104,11 @@ impl RunControl<'_> {
 
     /// Goes back to the exact moment of the question, and clears the user's answer.
     pub(crate) fn return_to_question(&mut self) {
-        let Some(session) = self.runs.session_mut() else { return };
-        let Some(position) = question_of(session).map(|question| question.position) else { return };
+        let Some(position) = self.context().asked_question().map(|question| question.position) else { return };
+        let Some((moment, session)) = self.context().linked_moment().zip(self.runs.session_mut()) else { return };
         self.playback.update(TimeMsg::GoToStep(position), session);
-        // The link records its moment more exactly than a position does: it may be between two events, or after some of
-        // the executor tasks of one.
-        if session.base().position == position {
-            let (tasks, playhead_us) = (session.base().tasks, session.base().playhead_us);
-            session.seek_task(position, tasks);
-            session.set_playhead(playhead_us);
+        if moment.position == position {
+            moment.visit(session);
         }
         (self.lesson_player.answer, *self.notice) = (None, None);
         if let Some(ending) = &mut self.view_state.question_ending {

@@ -1,0 +1,186 @@
+//! The content of an exported image, or of one frame of a video: the text, the cluster and the node table on a 16:9
+//! slide. It is laid out for that slide, so it does not depend on the user's screen. All sizes are in rem.
+
+use super::narrated::message_details;
+use super::page::Page;
+use super::source::choice::source_in;
+use super::source::interface::{Side, Source};
+use crate::app::common::model::route::Route;
+use crate::app::panels::protocol_view::model::contents::Widths;
+use crate::app::panels::protocol_view::model::workspace::Arrangement;
+use crate::app::panels::share::model::links::question_chapter;
+use crate::app::stage::callout::view::content::Callout;
+use crate::app::stage::cluster::view::arrows::{DETAILED_NODES_MAX, MessageDetails};
+use crate::app::stage::cluster::view::badges::Badges;
+use crate::app::stage::cluster::view::bands::Band;
+use crate::app::stage::cluster::view::clients::NamedClient;
+use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::cluster::view::writes::WriteReceipt;
+use crate::app::stage::narration::model::is_line_replaced_by_callout;
+use crate::app::stage::node_table::view::columns::LogSpace;
+use crate::app::stage::node_table::view::table::NodeTable;
+use crate::app::stage::node_table::view::width::TableWidth;
+use crate::app::stage::playback::model::player::PlaybackState;
+use crate::app::stage::run::model::context::RunContext;
+use crate::app::stage::run::model::ending::RunIdentity;
+use crate::app::stage::run::model::lesson_player::LessonPlayer;
+use crate::app::stage::run::model::protocol_view::Pane;
+use crate::app::stage::run::model::question::{ExactMoment, LiveQuestion};
+use crate::app::stage::run::model::view_state::Overlay;
+use crate::raft::ReplicaSet;
+use crate::scenario::Chapter;
+use crate::session::Session;
+use std::rc::Rc;
+
+/// The slide without its margins, and the part of that beside the text. See `www/styles/slide.css`.
+const INNER_WIDTH: f64 = 57.0;
+const INNER_HEIGHT: f64 = 30.75;
+const PICTURE_WIDTH: f64 = 43.0;
+/// The height that a table needs besides its rows.
+const TABLE_FRAME: f64 = 4.5;
+/// A table with more rows has no room for entries of two lines.
+const LARGE_ROWS_MAX: u8 = 7;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct SlideLayout {
+    pub stage_width: f64,
+    pub stage_height: f64,
+    pub row_height: f64,
+    pub is_table_below: bool,
+}
+
+impl SlideLayout {
+    /// The layout, and the space of the table if there is one.
+    fn plan(page: &Page, session: &Session) -> (Self, Option<LogSpace>) {
+        let rows = session.sim().replicas();
+        let row_height = |table_height: f64| ((table_height - TABLE_FRAME) / f64::from(rows)).clamp(1.0, 3.0);
+        let layout = Self {
+            stage_width: PICTURE_WIDTH,
+            stage_height: INNER_HEIGHT,
+            row_height: row_height(INNER_HEIGHT - 3.0),
+            is_table_below: false,
+        };
+        if page.source().arrangement((INNER_WIDTH, INNER_HEIGHT)) == Arrangement::Simple(None) {
+            return (layout, None);
+        }
+        // The variables of the protocol view need the whole width.
+        if page.look.is_close && usize::from(rows) <= DETAILED_NODES_MAX {
+            let row_height = row_height(11.5);
+            let stage_height = INNER_HEIGHT - TABLE_FRAME - row_height * f64::from(rows);
+            let space = LogSpace { width_rem: INNER_WIDTH, is_large: false };
+            return (Self { stage_height, row_height, is_table_below: true, ..layout }, Some(space));
+        }
+        let is_narrow = page.table_plan.width.max(TableWidth::for_sandbox(session)) == TableWidth::Narrow;
+        let space = LogSpace { width_rem: if is_narrow { 18.75 } else { 22.5 }, is_large: rows <= LARGE_ROWS_MAX };
+        (Self { stage_width: PICTURE_WIDTH - space.width_rem, ..layout }, Some(space))
+    }
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct SlideText {
+    pub headline: String,
+    pub body: String,
+    pub recap: Vec<String>,
+    pub choices: Vec<String>,
+}
+
+impl SlideText {
+    fn of(source: &dyn Source, run: RunContext<'_>, names: &[String]) -> Self {
+        let narration = source.narration().unwrap_or_default();
+        let Some(card) = source.chapter_card(&narration) else {
+            let line = if narration.brief.is_empty() { &narration.full } else { &narration.brief };
+            let body = if is_line_replaced_by_callout(run) { String::new() } else { line.plain(names) };
+            return Self { headline: narration.headline.plain(names), body, ..Self::default() };
+        };
+        let body = match card.beat {
+            Some(beat) => {
+                [beat.text_before.plain(names), beat.highlighted_phrase, beat.text_after.plain(names)].concat()
+            }
+            None => card.text.plain(names),
+        };
+        match card.question {
+            Some(headline) => {
+                let choices = card.choices.into_iter().map(|choice| choice.text).collect();
+                Self { headline, body, recap: card.recap, choices }
+            }
+            None => Self { headline: card.answered_question.unwrap_or(card.title), body, ..Self::default() },
+        }
+    }
+}
+
+pub struct Slide {
+    pub layout: SlideLayout,
+    pub text: SlideText,
+    pub scene: Rc<Scene>,
+    pub badges: Rc<[Badges]>,
+    pub bands: Vec<Band>,
+    pub clients: Rc<[NamedClient]>,
+    pub write_receipt: Option<WriteReceipt>,
+    pub details: MessageDetails,
+    pub callout: Option<Callout>,
+    pub marked_nodes: ReplicaSet,
+    pub table: Option<Rc<NodeTable>>,
+}
+
+/// The question that the user has typed, or else one that the run has yet to answer. It is moved to the present, so
+/// that every frame of a video asks it.
+fn present_question(page: &Page, session: &Session) -> Option<LiveQuestion> {
+    if page.school.course().is_some() {
+        return None;
+    }
+    let position = session.position();
+    let unanswered = page.context().asked_question().filter(|question| question.position >= position);
+    let chapter = question_chapter(position, &page.look.asks).or_else(|| unanswered.cloned())?;
+    let moment = ExactMoment::of(session);
+    Some(LiveQuestion {
+        chapter: Chapter { position, ..chapter },
+        moment,
+        previous_moment: moment,
+        route: Route::default(),
+        run: RunIdentity::default(),
+    })
+}
+
+impl Slide {
+    /// `None` unless *Share* is open or a video is being recorded.
+    pub fn of(page: &Page) -> Option<Self> {
+        if page.look.overlay() != Overlay::Share && !page.recording.is_active {
+            return None;
+        }
+        let Some(question) = present_question(page, page.session()?) else {
+            return Self::in_context(page, page.context());
+        };
+        let mut view_state = page.look.clone();
+        view_state.live_question = Some(question);
+        let unanswered = RunContext {
+            view_state: &view_state,
+            playback: &PlaybackState::default(),
+            lesson_player: &LessonPlayer::default(),
+            callout: None,
+            ..page.context()
+        };
+        Self::in_context(page, unanswered)
+    }
+
+    fn in_context(page: &Page, run: RunContext<'_>) -> Option<Self> {
+        let session = run.session?;
+        let source = source_in(page, run);
+        let (layout, table_space) = SlideLayout::plan(page, session);
+        let table_in = |table_space| {
+            source.panel_contents(&|pane| pane == Pane::State, Widths { table_space, diagram_rem: 0.0 }).table
+        };
+        Some(Self {
+            layout,
+            text: SlideText::of(&*source, run, session.names()),
+            scene: Rc::new(page.scene.clone()?),
+            badges: run.with_lesson_notes(source.badges(Side::Main)).into(),
+            bands: source.bands(),
+            clients: source.clients().into(),
+            write_receipt: source.write_receipt(),
+            details: message_details(page, None),
+            callout: run.callout.cloned(),
+            marked_nodes: run.references().unwrap_or_default().nodes,
+            table: table_space.and_then(table_in),
+        })
+    }
+}

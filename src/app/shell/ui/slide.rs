@@ -1,0 +1,109 @@
+//! Renders the [`Slide`] into the content of `<template id="slide">`, which is no part of the visible page.
+//! `www/bridge/drawing.js` turns it into an image.
+
+use crate::app::common::ui::browser;
+use crate::app::shell::model::slide::Slide;
+use crate::app::stage::callout::ui::{callout_annotation, callout_block};
+use crate::app::stage::callout::view::placement::place_bubble;
+use crate::app::stage::chapter::ui::recap_list;
+use crate::app::stage::cluster::ui::drawing::ClusterView;
+use crate::app::stage::cluster::ui::viewport::Viewport;
+use crate::app::stage::cluster::view::placement::StageArea;
+use crate::app::stage::node_table::ui::legend::legend;
+use crate::app::stage::node_table::ui::table::Table;
+use crate::raft::ReplicaSet;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, HtmlTemplateElement};
+use yew::prelude::*;
+
+fn host() -> Option<HtmlElement> {
+    let template: HtmlTemplateElement = gloo_utils::document().get_element_by_id("slide")?.dyn_into().ok()?;
+    template.content().first_element_child()?.dyn_into().ok()
+}
+
+pub struct SlideView {
+    slide: Slide,
+    viewport: Viewport,
+}
+
+impl SlideView {
+    /// Continues from the previous view, so that the arrows of a video keep their routes.
+    pub fn new(slide: Slide, previous: Option<Self>, at_us: u64) -> Self {
+        let rem = browser::rem_px();
+        let mut viewport = previous.map(|view| view.viewport).unwrap_or_default();
+        viewport.area = Some(StageArea {
+            width: slide.layout.stage_width * rem,
+            height: slide.layout.stage_height * rem,
+            rem,
+            has_nav: false,
+            has_client: true,
+        });
+        viewport.badges = slide.badges.clone();
+        viewport.clients = slide.clients.clone();
+        viewport.write_receipt.clone_from(&slide.write_receipt);
+        viewport.details = slide.details.clone();
+        viewport.lay_out(&slide.scene, at_us, &[]);
+        Self { slide, viewport }
+    }
+
+    /// Positions the arrows and the timers, and passes the sizes to the styles.
+    pub fn draw(&self, at_us: u64) {
+        let Some((layout, host)) = self.viewport.layout.as_ref().zip(host()) else { return };
+        self.viewport.motion.draw(&self.slide.scene, layout, at_us, 0.0, /* has_reduced_motion */ true);
+        let area = layout.ground();
+        for (name, pixels) in [
+            ("--r", layout.radius),
+            ("--stage-width", area.width),
+            ("--stage-height", area.height),
+            ("--row", self.slide.layout.row_height * area.rem),
+        ] {
+            let _ = host.style().set_property(name, &format!("{pixels}px"));
+        }
+    }
+
+    /// `class` selects the styles that the picture has on the page.
+    pub fn view(&self, class: Classes) -> Option<Html> {
+        let Self { slide, viewport } = self;
+        let Slide { text, scene, callout, .. } = slide;
+        let layout = viewport.layout.as_ref()?;
+        let arrows = viewport.motion.arrows();
+        let bubble = callout.as_ref().and_then(|callout| place_bubble(callout, scene, layout, &arrows));
+        let annotation = callout.as_ref().map(|callout| callout_annotation(callout, bubble.as_ref(), scene, layout));
+        let content = html! {
+            <div class={classes!("slide", slide.layout.is_table_below.then_some("table-below"), class)}>
+                <div class="slide-text">
+                    <h1>{ text.headline.replace(" = ", "\u{a0}=\u{a0}") }</h1>
+                    <p>{ text.body.replace(" = ", "\u{a0}=\u{a0}") }</p>
+                    { recap_list(&text.recap) }
+                    { for text.choices.iter().map(|choice| html! { <p class="slide-choice">{ choice.clone() }</p> }) }
+                    if let (Some(callout), None) = (callout, &bubble) {
+                        { callout_block(callout, scene) }
+                    }
+                </div>
+                <ClusterView
+                    scene={scene.clone()}
+                    layout={layout.clone()}
+                    {arrows}
+                    motion={viewport.motion.clone()}
+                    selected={None}
+                    pointed={ReplicaSet::default()}
+                    size={Some((layout.ground().width, layout.ground().height))}
+                    badges={slide.badges.clone()}
+                    clients={slide.clients.clone()}
+                    write_receipt={slide.write_receipt.clone()}
+                    groups={slide.bands.clone()}
+                    referenced={slide.marked_nodes}
+                    annotation={annotation.unwrap_or_default()}
+                    on_press={Callback::noop()}
+                />
+                if let Some(table) = &slide.table {
+                    <div class="panel">
+                        <Table table={table.clone()} />
+                        { legend(table) }
+                    </div>
+                }
+            </div>
+        };
+        Some(create_portal(content, host()?.into()))
+    }
+}

@@ -1,0 +1,130 @@
+// Checks the layout of every screen and panel on three devices, and of exported slides. See layout-cases.mjs for the sample.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { button, load, pass, until } from "./browser.mjs";
+import { assertLayout, isSampled } from "./layout-cases.mjs";
+import { findFaults } from "./layout.mjs";
+import { QUESTION, SCREENS, openScreen, typeQuestion } from "./screens.mjs";
+import { LINKS, RIVAL_WRITES, download, setUp } from "./visitor.mjs";
+
+const visit = setUp();
+const DEVICES = {
+  laptop: { viewport: { width: 1366, height: 650 } },
+  tablet: { viewport: { width: 820, height: 1180 }, hasTouch: true },
+  phone: { viewport: { width: 390, height: 664 }, hasTouch: true },
+};
+
+async function saveShot(page, name) {
+  if (process.env.RAFTWERK_SHOTS) await page.screenshot({ path: `${process.env.RAFTWERK_SHOTS}/${name.replace(/\W+/g, "_")}.png` });
+}
+
+for (const [name, screen] of Object.entries(SCREENS)) {
+  for (const [device, options] of Object.entries(DEVICES)) {
+    const label = `${name}, ${device}`;
+    if (!isSampled(label, 6)) continue;
+    test(`a screen shows what it is about: ${label}`, async (t) => {
+      const page = await visit(t, screen.url, options);
+      await openScreen(page, screen);
+      const evidence = screen.keepsLogs && device === "tablet" ? [".node .body", ".node-table tbody th"] : [];
+      const faults = await findFaults(page, { minSize: 12, inView: [...screen.inView, ...evidence] });
+      await saveShot(page, label);
+      assertLayout(t, label, faults);
+    });
+  }
+}
+
+test("Share fits a laptop without scrolling, for a question and a lesson in both languages", async (t) => {
+  for (const url of [RIVAL_WRITES, `?lang=zh${RIVAL_WRITES}`, "?lesson=log-repair", "?lang=zh&lesson=who-leads"]) {
+    const page = await visit(t, url, DEVICES.laptop);
+    await page.locator(".node").first().waitFor();
+    await (url.includes("#") ? typeQuestion(page) : page.locator(".header .share").click());
+    assert.equal(await page.locator(".drawer").evaluate((drawer) => drawer.scrollHeight - drawer.clientHeight), 0, url);
+  }
+});
+
+/** Runs in an exported SVG. Finds text in the slide's margins, and text that leaves the cell of the table behind it. */
+function slideFaults() {
+  const MARGIN = 40;
+  const cells = [...document.querySelectorAll("svg > g:nth-of-type(3) rect")].map((cell) => cell.getBoundingClientRect());
+  return [...document.querySelectorAll("text")].flatMap((text) => {
+    const { left, right, top, bottom, width, height } = text.getBoundingClientRect();
+    const isBehind = (cell) => cell.left < left + width / 2 && left + width / 2 < cell.right && cell.top < top + height / 2 && top + height / 2 < cell.bottom;
+    const cell = cells.findLast(isBehind);
+    if (cell && (left < cell.left - 1 || right > cell.right + 1)) return [`outside its cell: ${text.textContent}`];
+    const gap = Math.min(left, innerWidth - right, top + height / 4, innerHeight - bottom + height / 4);
+    return width > 0 && gap < MARGIN ? [`in the margin: ${text.textContent}`] : [];
+  });
+}
+
+/** Exports the slide from the open Share panel, and opens it in a page of its own. */
+async function openSlide(page) {
+  await page.locator("details:has(.slide-preview) > summary").click();
+  const { bytes } = await download(page, /SVG/);
+  const viewer = await page.context().newPage();
+  await viewer.setViewportSize({ width: 1920, height: 1080 });
+  await viewer.setContent(`<body style="margin: 0"><main>${bytes}</main>`);
+  await viewer.evaluate(() => document.fonts.ready);
+  return viewer;
+}
+
+for (const [name, link] of Object.entries({ ...LINKS, rivals: RIVAL_WRITES, lesson: "&lesson=log-repair&beat=last" })) {
+  for (const query of ["lang=en", "lang=zh", "lang=en&view=protocol", "lang=zh&view=protocol"]) {
+    const label = `slide ${name} ${query}`;
+    if (!isSampled(label, 6)) continue;
+    test(`an exported slide is legible and has margins: ${label}`, async (t) => {
+      const page = await visit(t, `?${query}${link}`, DEVICES.phone);
+      await page.locator(".node").first().waitFor();
+      await page.locator(".header .share").click();
+      const slide = await openSlide(page);
+      await saveShot(slide, label);
+      assertLayout(t, label, [...await findFaults(slide, { minSize: 18, inView: ["svg"] }), ...await slide.evaluate(slideFaults)]);
+    });
+  }
+}
+
+test("a slide and its preview show the question instead of the answer", async (t) => {
+  const page = await visit(t, RIVAL_WRITES, DEVICES.laptop);
+  await typeQuestion(page);
+  const slide = await openSlide(page);
+  const text = (await slide.locator("text").allTextContents()).join(" ");
+  assert.ok(text.includes(QUESTION), text);
+  assert.doesNotMatch(text, /lost|conflict|saved/);
+  assert.deepEqual(await slide.evaluate(slideFaults), []);
+  await slide.locator("text", { hasText: "x=1" }).first().evaluate((entry) => entry.setAttribute("textLength", 200));
+  assert.deepEqual(await slide.evaluate(slideFaults), ["outside its cell: x=1"]);
+
+  const { width, height } = load("pngjs").PNG.sync.read((await download(page, "Image (PNG)")).bytes);
+  assert.deepEqual([width, height], [1920, 1080]);
+  const preview = () => page.locator(".slide-preview").evaluate((canvas) => canvas.toDataURL());
+  const withQuestion = await preview();
+  await page.locator("#question").fill("");
+  await until(page, "the preview changes", async () => await preview() !== withQuestion);
+});
+
+test("a class scans a question from the projector, and neither screen answers it before See what happens", async (t) => {
+  const projector = await visit(t, `?projector${RIVAL_WRITES}`, { hasTouch: true });
+  const assertNoAnswer = async (page) => assert.doesNotMatch(await page.locator("main").ariaSnapshot(), /lost|conflict/);
+  await button(projector, "Share").tap();
+  await projector.locator("#question").fill(QUESTION);
+  await assertNoAnswer(projector);
+  await button(projector, "Show QR code").tap();
+  await projector.getByText("other devices cannot open it").waitFor();
+  await pass(projector, 500);
+  const { data, width, height } = load("pngjs").PNG.sync.read(await projector.screenshot());
+  const phone = await visit(t, load("jsqr")(new Uint8ClampedArray(data), width, height).data, DEVICES.phone);
+  assert.equal(await button(phone, "Exit").count(), 0);
+
+  for (const page of [projector, phone]) {
+    await pass(page, 500);
+    assert.equal(await page.locator("h1").textContent(), QUESTION);
+    assert.match(await page.locator(".recap").textContent(), /Nodes 1 and 2 were cut off.*healed/);
+    assert.deepEqual(await findFaults(page, { minSize: 12, inView: [".recap li", ".node .body", ".entry", ".lesson .primary"] }), []);
+    await assertNoAnswer(page);
+    await button(page, "See what happens").tap();
+    await until(page, "the answer", () => button(page, "Back to the question").isVisible());
+    assert.match(await page.locator("h1").textContent(), /x\s=\s1 was lost/);
+  }
+  await button(projector, "Exit").tap();
+  await button(projector, "Settings").waitFor();
+});

@@ -108,7 +108,7 @@ export function nodePlaces() {
 /**
  * Runs in the page. Finds links that pass through a third node, entries that are too low, and narration that is cut.
  * A callout must leave every node, ballot, arrow and label visible, except an arrow that a lesson has faded. As a strip,
- * it has at most three lines.
+ * it has at most three lines, or four if the page makes room for a long one.
  * @param {{ entryHeights?: [rows: number, height: number][], wholeText?: boolean }} options The least height of an
  *   entry for each largest number of rows, and whether the narration must be readable without scrolling.
  */
@@ -137,7 +137,7 @@ function stageFaults({ entryHeights = [], wholeText = true }) {
   faults.push(...covered.map((path) => `covered: ${path.parentElement.textContent || path.closest("[aria-label]").ariaLabel}`));
   const block = document.querySelector(".callout.block");
   const lines = block ? Math.floor(block.clientHeight / parseFloat(getComputedStyle(block).lineHeight)) : 0;
-  if (lines > 3 && wholeText) faults.push(`callout: ${lines} lines`);
+  if (lines > (block?.matches(".long") ? 4 : 3) && wholeText) faults.push(`callout: ${lines} lines`);
   const [, least] = entryHeights.find(([rows]) => nodes.length <= rows) ?? [];
   const heights = [...document.querySelectorAll(".page > .dock .slot > .entry")].map((entry) => entry.getBoundingClientRect().height);
   if (heights.some((height) => height < least)) faults.push(`low: an entry has ${Math.min(...heights)} px instead of ${least}`);

@@ -86,6 +86,14 @@ async function inspect(page, name, viewport, options) {
   return faults.map((fault) => `${label}: ${fault}`);
 }
 
+/** Whether a phone can scroll to show the whole text with everything that it refers to. Only the ring may leave the screen. */
+async function fitsAfterScrolling(page, inView) {
+  await page.evaluate(() => document.querySelector(".dock")?.scrollIntoView({ block: "nearest" }));
+  const faults = await findFaults(page, { minSize: 12, inView: [".lesson", ...inView.filter((selector) => selector !== ".node .body")] });
+  await page.evaluate(() => document.getElementById("page").scrollTo(0, 0));
+  return faults.length === 0;
+}
+
 for (const lang of ["en", "zh"]) {
   for (const { name, chapters, beats } of lessons.filter((lesson) => lesson.name in references)) {
     const isRequired = lang === "en" && RECOMMENDED_PATH.includes(name);
@@ -95,7 +103,9 @@ for (const lang of ["en", "zh"]) {
       /** The first places of the nodes in the lesson, for each screen and number of nodes. */
       const firstPlaces = new Map();
       const check = async (page, label, viewport, inView) => {
-        faults.push(...await inspect(page, label, viewport, { inView }));
+        const found = await inspect(page, label, viewport, { inView });
+        const isBelowScreen = viewport === PHONE && found.length > 0 && found.every((fault) => fault.includes("out of view"));
+        if (!isBelowScreen || !await fitsAfterScrolling(page, inView)) faults.push(...found);
         // The comparison of executor modes covers the nodes.
         if (await page.locator(".dock-only").count() > 0) return;
         const places = await page.evaluate(nodePlaces);

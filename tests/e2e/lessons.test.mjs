@@ -295,9 +295,11 @@ test("a class votes first, and the answers are printed on a page of their own", 
   await page.getByText("Copied").waitFor();
   assert.match(await page.evaluate(() => navigator.clipboard.readText()), /^Can there be two leaders\? Variant 1\. chapter 1: two\. http.*#1\./);
   await page.evaluate(() => window.dispatchEvent(new Event("beforeprint")));
+  await page.emulateMedia({ media: "print" });
   const sheet = page.locator(".sheet");
   await sheet.getByText("Answers for variant 1").waitFor();
   assert.equal(await sheet.getByRole("listitem").count(), 10);
+  assert.ok(await sheet.locator("li .node").first().isVisible());
   await it.done();
 });
 

@@ -314,7 +314,10 @@ test("D29 on paper there are the picture, its words, all logs, the time and the 
   await page.emulateMedia({ media: "print" });
   assert.equal(await page.locator("main button:visible").count(), await page.locator("main .words button.art:visible, main .words .more:visible").count());
   assert.ok(await page.locator(".stage").isVisible() && await page.locator(".headline").isVisible());
+  const ring = () => page.locator(".nodes .node").evaluateAll((nodes) => nodes.map((it) => it.getAttribute("transform")));
+  const onScreen = await ring();
   await page.evaluate(() => dispatchEvent(new Event("beforeprint")));
+  assert.deepEqual(await ring(), onScreen);
   const sheet = page.locator(".sheet");
   assert.equal(await sheet.locator("tbody th").count(), 5);
   assert.match(await sheet.textContent(), /\d s.*http:\/\/127\.0\.0\.1.*#1\./s);

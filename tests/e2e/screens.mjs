@@ -60,7 +60,7 @@ export const SCREENS = {
       await typeQuestion(page);
       await button(page, "Show QR code").click();
     },
-    inView: [".question h1", ".recap li", ".qr-figure svg", ".node .body"],
+    inView: [".question h1", ".recap li", ".qr-figure svg"],
     keepsLogs: true,
   },
   "received question": { url: RIVAL_WRITES_QUESTION, inView: [".question h1", ".recap li", ".lesson .primary", ".node-table tbody th"] },

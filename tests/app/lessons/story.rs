@@ -208,7 +208,7 @@ const DEFINITIONS: &[&str] = &[
     "taking over needs two votes",
     "A server that times out becomes a candidate",
     "The servers are nodes",
-    "the primary is the leader, and the backups are followers",
+    "the backups are followers, and the primary they elect is the leader",
     "steps down and becomes a follower",
     "The entry is now committed",
     "has the later term is more up-to-date",

@@ -36,17 +36,32 @@ use std::rc::Rc;
 const INNER_WIDTH: f64 = 57.0;
 const INNER_HEIGHT: f64 = 30.75;
 const PICTURE_WIDTH: f64 = 43.0;
+const TEXT_ROW_HEIGHT: f64 = 4.5;
+const NARROW_TABLE_WIDTH: f64 = 18.75;
+const WIDE_TABLE_WIDTH: f64 = 22.5;
+const SIDE_TABLE_HEIGHT: f64 = 27.75;
+const LOWER_TABLE_HEIGHT: f64 = 11.5;
 /// The height that a table needs besides its rows.
 const TABLE_FRAME: f64 = 4.5;
 /// A table with more rows has no room for entries of two lines.
 const LARGE_ROWS_MAX: u8 = 7;
 
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SlideShape {
+    /// The text, the cluster and the table stand side by side, as in a presentation.
+    Columns,
+    /// For long logs, and for the variables of the protocol view.
+    TableBelow,
+    /// For a ring of many nodes.
+    TextAbove,
+}
+
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct SlideLayout {
+    pub shape: SlideShape,
     pub stage_width: f64,
     pub stage_height: f64,
     pub row_height: f64,
-    pub is_table_below: bool,
 }
 
 impl SlideLayout {
@@ -54,25 +69,33 @@ impl SlideLayout {
     fn plan(page: &Page, session: &Session) -> (Self, Option<LogSpace>) {
         let rows = session.sim().replicas();
         let row_height = |table_height: f64| ((table_height - TABLE_FRAME) / f64::from(rows)).clamp(1.0, 3.0);
-        let layout = Self {
+        let mut layout = Self {
+            shape: SlideShape::Columns,
             stage_width: PICTURE_WIDTH,
             stage_height: INNER_HEIGHT,
-            row_height: row_height(INNER_HEIGHT - 3.0),
-            is_table_below: false,
+            row_height: row_height(SIDE_TABLE_HEIGHT),
         };
         if page.source().arrangement((INNER_WIDTH, INNER_HEIGHT)) == Arrangement::Simple(None) {
             return (layout, None);
         }
-        // The variables of the protocol view need the whole width.
-        if page.look.is_close && usize::from(rows) <= DETAILED_NODES_MAX {
-            let row_height = row_height(11.5);
-            let stage_height = INNER_HEIGHT - TABLE_FRAME - row_height * f64::from(rows);
-            let space = LogSpace { width_rem: INNER_WIDTH, is_large: false };
-            return (Self { stage_height, row_height, is_table_below: true, ..layout }, Some(space));
+        let is_narrow = page.table_plan.width == TableWidth::Narrow;
+        let width_rem = if is_narrow { NARROW_TABLE_WIDTH } else { WIDE_TABLE_WIDTH };
+        let mut space = LogSpace { width_rem, is_large: rows <= LARGE_ROWS_MAX };
+        // A video keeps one shape, even if its logs grow.
+        let needed_width = if page.recording.is_active { page.table_plan.width } else { TableWidth::for_sandbox(session) };
+        if usize::from(rows) > DETAILED_NODES_MAX {
+            layout.shape = SlideShape::TextAbove;
+            layout.stage_width = INNER_WIDTH - width_rem;
+            layout.stage_height -= TEXT_ROW_HEIGHT;
+        } else if page.look.is_close || needed_width == TableWidth::Full {
+            layout.shape = SlideShape::TableBelow;
+            layout.row_height = row_height(LOWER_TABLE_HEIGHT);
+            layout.stage_height -= TABLE_FRAME + layout.row_height * f64::from(rows);
+            space = LogSpace { width_rem: INNER_WIDTH, is_large: false };
+        } else {
+            layout.stage_width -= width_rem;
         }
-        let is_narrow = page.table_plan.width.max(TableWidth::for_sandbox(session)) == TableWidth::Narrow;
-        let space = LogSpace { width_rem: if is_narrow { 18.75 } else { 22.5 }, is_large: rows <= LARGE_ROWS_MAX };
-        (Self { stage_width: PICTURE_WIDTH - space.width_rem, ..layout }, Some(space))
+        (layout, Some(space))
     }
 }
 

@@ -2,7 +2,7 @@
 //! `www/bridge/drawing.js` turns it into an image.
 
 use crate::app::common::ui::browser;
-use crate::app::shell::model::slide::Slide;
+use crate::app::shell::model::slide::{Slide, SlideShape};
 use crate::app::stage::callout::ui::{callout_annotation, callout_block};
 use crate::app::stage::callout::view::placement::place_bubble;
 use crate::app::stage::chapter::ui::recap_list;
@@ -69,8 +69,13 @@ impl SlideView {
         let arrows = viewport.motion.arrows();
         let bubble = callout.as_ref().and_then(|callout| place_bubble(callout, scene, layout, &arrows));
         let annotation = callout.as_ref().map(|callout| callout_annotation(callout, bubble.as_ref(), scene, layout));
+        let shape_class = match slide.layout.shape {
+            SlideShape::Columns => "",
+            SlideShape::TableBelow => "table-below",
+            SlideShape::TextAbove => "text-above",
+        };
         let content = html! {
-            <div class={classes!("slide", slide.layout.is_table_below.then_some("table-below"), class)}>
+            <div class={classes!("slide", shape_class, class)}>
                 <div class="slide-text">
                     <h1>{ text.headline.replace(" = ", "\u{a0}=\u{a0}") }</h1>
                     <p>{ text.body.replace(" = ", "\u{a0}=\u{a0}") }</p>

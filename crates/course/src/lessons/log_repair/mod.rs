@@ -75,7 +75,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .on_screen("entry-4 nextIndex matchIndex")
             .opening_beats(&[
                 election_win.marking_nodes_at_index(&[1, 3], 4),
-                election_win.marking_nodes(&[]),
+                election_win.marking_nodes_at_index(&[1, 2, 3], 1),
                 election_win.marking_nodes(&[1, 2]),
                 election_win.marking_nodes(&[2]),
             ])

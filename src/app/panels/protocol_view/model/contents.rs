@@ -82,6 +82,11 @@ fn rules(session: &Session, last_event: Option<&Transition>, withheld: Withheld)
     Rules { family: protocol.family(), caption, applied, disabled: protocol.switched_off() }
 }
 
+fn run_state_diagram(run: RunContext<'_>, session: &Session) -> StateDiagram {
+    let diagram = state_diagram(session);
+    if run.marks_last_event() { diagram } else { StateDiagram { taken_edges: Vec::new(), caption: String::new(), ..diagram } }
+}
+
 fn executor_picture(
     run: RunContext<'_>,
     session: &Session,
@@ -98,7 +103,8 @@ fn executor_picture(
         Subject::Executor
     };
     let node = run.protocol_view.task_node.unwrap_or(ReplicaId(0));
-    let task = if references.nodes.contains(node) { references.task } else { None };
+    // Until the beat's event, the mark would fall on an earlier task of the same kind.
+    let task = if references.nodes.contains(node) && run.reached_beat().is_some() { references.task } else { None };
     let focus = Focus { subject, node, task, elapsed_us: run.playback.task_moves.elapsed_us(session) };
     Picture { warning: warning.clone(), ..Picture::new(session, snapshots, focus) }
 }
@@ -155,13 +161,13 @@ impl Contents {
                 Rc::new(run_table(
                     run,
                     session,
-                    sim_before.filter(|_| !is_playing),
+                    sim_before.filter(|_| !is_playing && run.marks_last_event()),
                     widths.table_space,
                     shows_votes(run, widths.table_space),
                 ))
             }),
             rules: has_rules.then(|| Rc::new(rules(session, last_event.as_ref(), run.withheld()))),
-            state_diagram: is_visible(Pane::States).then(|| Rc::new(state_diagram(session))),
+            state_diagram: is_visible(Pane::States).then(|| Rc::new(run_state_diagram(run, session))),
             activity: Rc::new(sequence.as_ref().map(|sequence| Activity::of(session, sequence)).unwrap_or_default()),
             sequence,
             executor_picture: executors

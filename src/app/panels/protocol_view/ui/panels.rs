@@ -188,8 +188,10 @@ impl Panels<'_> {
         let references = self.run.references().unwrap_or_default();
         let deciding_cell = self.contents.inspection.as_ref().and_then(|inspection| inspection.deciding_variable());
         let speech_bubble_cells = self.run.callout.into_iter().flat_map(|callout| callout.reason.variables.clone());
+        // Beside framed entries, highlighted node numbers would look like their indexes.
+        let has_frames = self.run.reached_beat().is_some_and(|beat| beat.offset.is_some()) && self.run.compared_run.is_none();
         let highlights = Highlights {
-            nodes: references.nodes,
+            nodes: if has_frames { ReplicaSet::default() } else { references.nodes },
             variables: references.variables,
             offsets: self.run.referenced_offsets(),
             cells: deciding_cell.into_iter().chain(speech_bubble_cells).collect(),

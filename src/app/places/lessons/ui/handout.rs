@@ -1,19 +1,60 @@
 //! A lesson for printing: its questions, then the answers on a separate page.
 
 use crate::app::common::view::wording::{self, language};
+use crate::app::common::view::table_parts::Withheld;
+use crate::app::stage::cluster::view::placement::Point;
+use crate::app::stage::node_table::ui::table::Table;
+use crate::app::stage::node_table::view::run::{TableOptions, node_table};
+use crate::app::stage::run::model::protocol_view::Pane;
+use crate::app::stage::run::model::references::lesson_references;
+use crate::app::stage::still::ui::StillPicture;
+use crate::lesson::journey::Moment;
+use std::rc::Rc;
 use crate::lesson::{ChapterWording, Course, StudentResponse};
 use crate::session::Session;
 use yew::prelude::*;
 
+const PICTURE_SIZE: Point = (340.0, 260.0);
+const TABLE_WIDTH_REM: f64 = 24.0;
+
+/// The cluster and the logs that a chapter asks about. `None` if it asks what one node can know.
+fn question_figure(course: &Course, chapter_index: usize) -> Option<Html> {
+    let references = lesson_references(course.name()).nth(chapter_index).filter(|references| references.viewer.is_none())?;
+    let mut course = course.clone();
+    course.go_to(chapter_index);
+    let mut session = course.open()?;
+    Moment { position: course.position(), at_us: 0 }.visit(&mut session);
+    let options = TableOptions {
+        width_rem: TABLE_WIDTH_REM,
+        required_variables: &references.variables,
+        framed_entries: Some(&[]),
+        withheld: if course.asks_about_current_commits() { Withheld::Commits } else { Withheld::Conflicts },
+        ..TableOptions::default()
+    };
+    let table = (references.pane == Some(Pane::State)).then(|| Rc::new(node_table(&session, &options)));
+    Some(html! {
+        <figure>
+            <StillPicture session={Rc::new(session)} size={PICTURE_SIZE} />
+            if let Some(table) = table {
+                <Table {table} />
+            }
+        </figure>
+    })
+}
+
 /// Prints each chapter's introduction (`says`) with its question (`asks`), and later its explanation (`then`).
 pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
     let question_item = |(chapter_index, wording, _): (usize, &ChapterWording, Option<StudentResponse>)| {
+        let is_main_question = course.questions().any(|(_, other, _)| other.asks == wording.asks);
         html! {
             <li value={(chapter_index + 1).to_string()}>
                 // A line break between beats prints as a space, which Chinese does not use.
                 { wording.says.replace("。\n", "。") }
                 { " " }
                 <b>{ wording.asks.clone() }</b>
+                if is_main_question {
+{ question_figure(course, chapter_index) }
+}
                 <p class="answer-space">
                     { for wording.choices.iter().map(|choice| html! { <span>{ format!("☐ {choice}") }</span> }) }
                 </p>

@@ -42,7 +42,7 @@ fn the_lecturer_and_the_class_see_the_same_question_and_the_same_ending() {
 #[test]
 fn closing_a_live_question_leaves_the_run_as_it_was() {
     let mut tab = BrowserTab::open(RIVAL_WRITES);
-    tab.send(Effect::perform([Command::Crash { replica: ReplicaId(2) }]));
+    tab.send(Effect::perform([Command::Crash { replica: ReplicaId(2), keep_unflushed: false }]));
     let run = session(&tab).run();
     ask(&mut tab);
     tab.send(PageMsg::SetField(TARGET_FIELD.into(), "1".into()));
@@ -80,7 +80,7 @@ fn the_recap_lists_the_latest_actions_and_wins_and_nothing_of_the_future() {
             let replica = session.sim().ids().find(|&id| leads(&session, id)).unwrap();
             let term = session.sim().status(replica).unwrap().epoch;
             history.push((session.position(), format!("Node {replica} won {word} {term}")));
-            session.act(Command::Crash { replica }).unwrap();
+            session.act(Command::Crash { replica, keep_unflushed: false }).unwrap();
             history.push((session.position(), format!("Node {replica} crashed")));
         }
         for (index, &(position, _)) in history.iter().enumerate() {

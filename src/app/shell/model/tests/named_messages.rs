@@ -188,7 +188,7 @@ fn a_note_shows_what_the_shape_of_a_node_cannot() {
     for (query, expected) in [
         ("safety-properties&beat=2", ["timed out", "timed out", ""]),
         ("vote-on-disk&beat=3", ["", "disk lost", ""]),
-        ("vote-on-disk&chapter=2&beat=2", ["", "restarted", "timed out"]),
+        ("vote-on-disk&chapter=2&beat=2", ["", "restarted\nvoted for 1", "timed out"]),
         ("restored-backup&chapter=2&beat=2", ["", "from backup", ""]),
         ("slow-leader&beat=3", ["sync: 2 s", "", ""]),
         ("timing&chapter=2&beat=1", ["round trip: 400–500\u{a0}ms", "", ""]),
@@ -209,5 +209,12 @@ fn a_note_shows_what_the_shape_of_a_node_cannot() {
             expected,
             "{query}"
         );
+    }
+}
+
+#[test]
+fn only_a_sentence_about_an_event_marks_what_it_changed() {
+    for (query, expected) in [("log-repair&beat=2", false), ("vote-on-disk&beat=3", true), ("log-repair&beat=2&view=protocol", true)] {
+        assert_eq!(BrowserTab::open(&format!("?lesson={query}")).page().context().marks_last_event(), expected, "{query}");
     }
 }

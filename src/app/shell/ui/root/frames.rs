@@ -138,6 +138,10 @@ impl Root {
 
     /// Measures the elements whose drawings depend on their size. Returns true if a size has changed.
     pub(super) fn measure(&mut self) -> bool {
+        // On paper, the picture keeps its layout and is scaled.
+        if self.is_printing {
+            return false;
+        }
         let has_changed = std::mem::replace(&mut self.sizes, Sizes::measure()) != self.sizes;
         let has_main_resized = self.main_viewport.measure();
         // `beside` is the second run of a comparison.

@@ -87,6 +87,7 @@ impl Root {
                     layout={layout.clone()}
                     motion={self.main_viewport.motion.clone()}
                     selected={self.app.page().protocol_view.selected()}
+                    size={self.is_printing.then(|| (layout.ground().width, layout.ground().height))}
                     filtered_count={source.hidden_message_count()}
                     pointed={self.pointed_nodes.union(self.app.page().toolbar.picked_nodes())}
                     annotation={menu.or(callout).unwrap_or_default()}
@@ -213,8 +214,9 @@ impl Root {
         if let Some(course) = self.app.page().school.latest().filter(|course| course.is_lesson()) {
             return lesson_sheet(course, session);
         }
+        let withheld = self.app.page().context().withheld();
         let table =
-            Rc::new(node_table(session, &TableOptions { width_rem: PRINT_WIDTH_REM, ..TableOptions::default() }));
+            Rc::new(node_table(session, &TableOptions { width_rem: PRINT_WIDTH_REM, withheld, ..TableOptions::default() }));
         let [link, _] = links::links(session, &browser::shared_address(), &QuestionDraft::default());
         html! {
             <section class="sheet">

@@ -10,7 +10,7 @@ pub fn line_width(text: &str) -> f64 {
         'f' | 'r' | 't' | '-' | '(' | ')' => 0.36,
         'm' | 'w' | 'M' | 'W' | '→' | '✓' | '✗' => 0.85,
         _ if letter.width() == Some(2) => 1.0,
-        _ if letter.is_uppercase() => 0.7,
+        _ if letter.is_uppercase() || letter == '#' => 0.7,
         _ => 0.56,
     };
     text.chars().map(letter_width).sum()

@@ -40,6 +40,16 @@ impl<'a> RunContext<'a> {
         (passage.shows_beat_at(position) && position <= passage.beat().position).then(|| passage.beat())
     }
 
+    /// Whether the panels mark what the last event changed. A lesson's sentence may have moved on to something else.
+    pub(crate) fn marks_last_event(&self) -> bool {
+        let Some((passage, beat)) = self.lesson_player.passage().zip(self.reached_beat()) else { return true };
+        let is_new_event = match passage.beats[..passage.index].last() {
+            Some(previous) => previous.position != beat.position,
+            None => passage.is_answer || beat.movement.is_some(),
+        };
+        is_new_event || beat.is_decision || self.view_state.is_close
+    }
+
     /// Whether *Continue* leads through a lesson's sentences, rather than on from a question or a result.
     pub(crate) fn is_reading(&self) -> bool {
         self.lesson_player.unfinished_passage().is_some()

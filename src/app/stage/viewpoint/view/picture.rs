@@ -113,11 +113,18 @@ fn arrows(session: &Session, trace: &[TraceEvent], arrow_number: u32) -> Vec<Rc<
             _ => return None,
         };
         let rpc = namer.name_summary((from, to, arrow_number), &summary);
+        // The summary of an acknowledgement counts the entries that it confirms.
+        let carries_entries = match summary.kind.rpc() {
+Some("AppendEntries") => summary.verdict == Verdict::REQUEST,
+Some("Fetch") => summary.verdict != Verdict::REQUEST,
+_ => false,
+};
+        let entry_count = if carries_entries { summary.entries } else { 0 };
         Some(Rc::new(Flight {
             label: accessible_name(session, &rpc, from, to),
             is_quiet: false,
             // A summary has only the number of entries, so they take the colour of their message.
-            entries: (0..summary.entries).map(|_| summary.epoch).collect(),
+            entries: (0..entry_count).map(|_| summary.epoch).collect(),
             ..basic_flight(&rpc, (from, to), arrow_number, &summary, flight_us)
         }))
     };

@@ -42,7 +42,9 @@ test("an image and an embed contain the callout, which a screen reader gets once
   assert.equal((await page.locator("main").ariaSnapshot()).match(/gets my vote/g).length, 1);
   assert.equal(await page.locator(".narration > .says").textContent(), "");
   await openShare(page);
-  assert.ok((await download(page, "Image (SVG)")).bytes.includes(result));
+  // The slide may break the sentence at other words.
+  const text = (await download(page, "Image (SVG)")).bytes.toString().replace(/(<[^>]*>)+/g, " ");
+  assert.ok(text.includes(result), result);
   const embed = await visit(t, `?embed#${link.replace("#", "")}`, { viewport: { width: 640, height: 400 } });
   await embed.locator(".callout").waitFor();
 });

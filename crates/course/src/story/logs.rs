@@ -230,7 +230,7 @@ pub fn blind_appends() -> Vec<Chapter> {
         &[
             at(Stored(2, 3)).marking_bidder(Bob).showing(one(Message::Entries).from(2).to(3)),
             misplaced_entry().showing(one(Message::Entries).from(2).to(3)),
-            at(Receives(3)).marking_entry(&[2, 3], 2),
+            at(Receives(3)).marking_entry(&[3], 3),
         ],
     );
     let unanimous_commit = design.with_quorums(2, 3).clip(
@@ -283,7 +283,9 @@ pub fn counting_copies() -> Vec<Chapter> {
     let design = with_logs(&[Rule::CompareLogs, Rule::CheckPrev]);
     let old_commit_clip = design.clip(
         conflicting_entries(),
-        REELECTION, &[same_moment().marking_entry(&[1, 3], 2),
+        REELECTION,
+        &[
+            same_moment().marking_entry(&[1, 3], 2),
             same_moment().marking_entry(&[1], 2).marking_bidder(Alice),
             same_moment().marking_entry(&[3], 2).marking_bidder(Bob),
             at(Stored(2, 2)).marking_entry(&[1, 2], 2).showing(one(Message::Entries).from(1).to(2)),
@@ -323,7 +325,9 @@ pub fn counting_copies() -> Vec<Chapter> {
     );
     let by_length = design.with_variant(Variant::LongestLogWins).clip(
         old_entry_on_majority(),
-        node_3_campaigns_twice(), &[same_moment().marking_entry(&[2, 3], 2),
+        node_3_campaigns_twice(),
+        &[
+            same_moment().marking_entry(&[2, 3], 2),
             at(Decides(2, GrantVote, RuleName::UpToDate)).showing(one(Message::GrantedVote).from(2).to(3)),
             at(HasFlaw(Erased)).marking_entry(&[2, 3], 2),
         ],

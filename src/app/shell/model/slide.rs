@@ -82,7 +82,8 @@ impl SlideLayout {
         let width_rem = if is_narrow { NARROW_TABLE_WIDTH } else { WIDE_TABLE_WIDTH };
         let mut space = LogSpace { width_rem, is_large: rows <= LARGE_ROWS_MAX };
         // A video keeps one shape, even if its logs grow.
-        let needed_width = if page.recording.is_active { page.table_plan.width } else { TableWidth::for_sandbox(session) };
+        let needed_width =
+            if page.recording.is_active { page.table_plan.width } else { TableWidth::for_sandbox(session) };
         if usize::from(rows) > DETAILED_NODES_MAX {
             layout.shape = SlideShape::TextAbove;
             layout.stage_width = INNER_WIDTH - width_rem;

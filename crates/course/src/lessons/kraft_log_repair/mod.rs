@@ -77,7 +77,9 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .on_screen("entry-1 entry-2")
             .opening_beats(&opening_beats)
             .answer_beats(&[
-                divergence_beat.with_playback_pause().showing(one(Message::Rejection).from(1).to(2)),
+                Beat { offset: Some(0), ..divergence_beat }
+                    .with_playback_pause()
+                    .showing(one(Message::Rejection).from(1).to(2)),
                 truncation_beat.showing(one(Message::Rejection).from(1).to(2)),
             ]),
         Chapter::text().on_screen("entry-1").opening_beats(&[
@@ -104,7 +106,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     );
     let [divergence_beat, truncation_beat] = round_trip(&mut two_trip_script, 1)?;
     chapters.push(Chapter::text().in_run(1).on_screen("entry-1").opening_beats(&[
-        divergence_beat.showing(one(Message::Rejection).from(1).to(2)),
+        Beat { offset: Some(1), ..divergence_beat }.showing(one(Message::Rejection).from(1).to(2)),
         truncation_beat.showing(one(Message::Rejection).from(1).to(2)),
     ]));
     PlayedLesson::expect_safe(&[&one_trip_script, &two_trip_script], chapters)

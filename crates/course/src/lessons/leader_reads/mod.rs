@@ -66,7 +66,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::pick_node(Condition::Value { node: ANY_NODE, x: 2 })
             .on_screen("receipts machine log")
             .opening_beats(&[response_beat.marking_nodes_at_index(&[3], 2)])
-            .answer_beats(&[response_beat.marking_nodes(&[2])]),
+            .answer_beats(&[response_beat.marking_nodes_at_index(&[2], 2)]),
     ];
 
     let mut read_index_script = Script::new(3, seed, Timeouts::Forced);

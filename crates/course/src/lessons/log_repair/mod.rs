@@ -101,7 +101,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
                 .showing(one(Message::Entries).from(1).to(2).with(Field::PreviousEntry)),
             repair.with_playback_pause().showing(one(Message::Entries).from(1).to(2)),
             acknowledgement.showing(one(Message::Acknowledgement).from(2).to(1).with(Field::MatchIndex)),
-            acknowledgement.marking_nodes(&[]),
+            acknowledgement.marking_nodes_at_index(&[1, 2, 3], 4),
         ]),
     ];
 
@@ -141,7 +141,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .opening_beats(&[
                 conflict_rejection,
                 term_skip.clone(),
-                term_skip.marking_nodes(&[1, 2]).showing(one(Message::Entries).from(1).to(2)),
+                term_skip.marking_nodes_at_index(&[2], 3).showing(one(Message::Entries).from(1).to(2)),
             ])
             .answer_beats(&[repair.showing(one(Message::Entries).from(1).to(2))])
             .exercise(challenge::conflicting_entries),

@@ -127,7 +127,9 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .with_playback_pause()
             .showing(one(Message::GrantedVote).from(2).to(5)),
         script.decision_after(candidacy_beat.position, 5, Win, RuleName::MajorityVotes)?,
-        overwrite_beat(&script, candidacy_beat.position)?.showing(every(Message::Entries).from(5)),
+        overwrite_beat(&script, candidacy_beat.position)?
+            .marking_nodes_at_index(&[2, 3], 2)
+            .showing(every(Message::Entries).from(5)),
     ];
     chapters.push(
         Chapter::yes_if(leads(5))
@@ -164,7 +166,9 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let [_, candidacy_beat] = return_of_node_5(&mut unsafe_script)?;
     let answer_beats = [
         unsafe_script.decision_after(candidacy_beat.position, 5, Win, RuleName::MajorityVotes)?,
-        overwrite_beat(&unsafe_script, candidacy_beat.position)?.showing(every(Message::Entries).from(5)),
+        overwrite_beat(&unsafe_script, candidacy_beat.position)?
+            .marking_nodes_at_index(&[2, 3], 2)
+            .showing(every(Message::Entries).from(5)),
     ];
     chapters.push(
         Chapter::yes_if(Condition::EntryTerm { node: 2, offset: 1, term: 2 })

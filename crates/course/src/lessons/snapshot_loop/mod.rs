@@ -49,7 +49,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let resend_beat = script.beat_now();
     script.run_until("a second installed snapshot", |script| snapshot_index(script, 3) > 16)?;
     claim(snapshot_index(&script, 3) < snapshot_index(&script, 1), "node 3 needs a third snapshot")?;
-    let loop_beat = script.beat_now().marking_nodes(&[3]);
+    let loop_beat = script.beat_now().marking_nodes_at_index(&[1, 3], snapshot_index(&script, 3) + 1);
     script.idle_briefly();
     script.write_every_ms(0);
     script.run_until("node 3's recovery", |script| script.last_applied(3) == script.commit_index(1))?;

@@ -107,14 +107,18 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::text().on_screen("snapshot entry-6").opening_beats(&[
             after_write.marking_nodes_at_index(&[1], 6).showing(every(Message::Entries).from(1)),
             after_write.marking_nodes(&[1]).showing(one(Message::Entries).from(1).to(3).with(Field::PreviousEntry)),
-            append_decision.showing(one(Message::Entries).from(1).to(3).with(Field::PreviousEntry)),
+            append_decision
+                .marking_nodes_at_index(&[3], 6)
+                .showing(one(Message::Entries).from(1).to(3).with(Field::PreviousEntry)),
         ]),
         // Choices: "the entries" if this one is in the log of node 3, and otherwise "a snapshot".
         Chapter::choices(&[Condition::EntryTerm { node: 3, offset: 1, term: 1 }])
             .in_run(1)
             .on_screen("snapshot log")
             .opening_beats(&[follower_compacted.marking_nodes(&[2]), after_restart.marking_nodes(&[3])])
-            .answer_beats(&[catch_up_decision.showing(one(Message::Entries).from(1).to(3))]),
+            .answer_beats(&[catch_up_decision
+                .marking_nodes_at_index(&[1], 2)
+                .showing(one(Message::Entries).from(1).to(3))]),
     ];
     PlayedLesson::expect_safe(&[&script, &second_run], chapters)
 }

@@ -38,6 +38,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
     let answer_beats = [
         wiped_script
             .decision_after(campaign_beat.position, 2, GrantVote, RuleName::UpToDate)?
+            .marking_nodes(&[2])
             .with_playback_pause()
             .showing(one(Message::GrantedVote).from(2).to(3).with(Field::Term)),
         wiped_script

@@ -84,7 +84,11 @@ fn rules(session: &Session, last_event: Option<&Transition>, withheld: Withheld)
 
 fn run_state_diagram(run: RunContext<'_>, session: &Session) -> StateDiagram {
     let diagram = state_diagram(session);
-    if run.marks_last_event() { diagram } else { StateDiagram { taken_edges: Vec::new(), caption: String::new(), ..diagram } }
+    if run.marks_last_event() {
+        diagram
+    } else {
+        StateDiagram { taken_edges: Vec::new(), caption: String::new(), ..diagram }
+    }
 }
 
 fn executor_picture(

@@ -189,7 +189,8 @@ impl Panels<'_> {
         let deciding_cell = self.contents.inspection.as_ref().and_then(|inspection| inspection.deciding_variable());
         let speech_bubble_cells = self.run.callout.into_iter().flat_map(|callout| callout.reason.variables.clone());
         // Beside framed entries, highlighted node numbers would look like their indexes.
-        let has_frames = self.run.reached_beat().is_some_and(|beat| beat.offset.is_some()) && self.run.compared_run.is_none();
+        let has_frames =
+            self.run.reached_beat().is_some_and(|beat| beat.offset.is_some()) && self.run.compared_run.is_none();
         let highlights = Highlights {
             nodes: if has_frames { ReplicaSet::default() } else { references.nodes },
             variables: references.variables,

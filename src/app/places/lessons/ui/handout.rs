@@ -1,7 +1,7 @@
 //! A lesson for printing: its questions, then the answers on a separate page.
 
-use crate::app::common::view::wording::{self, language};
 use crate::app::common::view::table_parts::Withheld;
+use crate::app::common::view::wording::{self, language};
 use crate::app::stage::cluster::view::placement::Point;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
@@ -9,9 +9,9 @@ use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::references::lesson_references;
 use crate::app::stage::still::ui::StillPicture;
 use crate::lesson::journey::Moment;
-use std::rc::Rc;
 use crate::lesson::{ChapterWording, Course, StudentResponse};
 use crate::session::Session;
+use std::rc::Rc;
 use yew::prelude::*;
 
 const PICTURE_SIZE: Point = (340.0, 260.0);
@@ -19,7 +19,8 @@ const TABLE_WIDTH_REM: f64 = 24.0;
 
 /// The cluster and the logs that a chapter asks about. `None` if it asks what one node can know.
 fn question_figure(course: &Course, chapter_index: usize) -> Option<Html> {
-    let references = lesson_references(course.name()).nth(chapter_index).filter(|references| references.viewer.is_none())?;
+    let references =
+        lesson_references(course.name()).nth(chapter_index).filter(|references| references.viewer.is_none())?;
     let mut course = course.clone();
     course.go_to(chapter_index);
     let mut session = course.open()?;
@@ -53,9 +54,11 @@ pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
                 { " " }
                 <b>{ wording.asks.clone() }</b>
                 if is_main_question {
-{ question_figure(course, chapter_index) }
-}
-                <p class="answer-space">
+                    { question_figure(course, chapter_index) }
+                }
+                <p
+                    class="answer-space"
+                >
                     { for wording.choices.iter().map(|choice| html! { <span>{ format!("☐ {choice}") }</span> }) }
                 </p>
             </li>

@@ -214,7 +214,13 @@ fn a_note_shows_what_the_shape_of_a_node_cannot() {
 
 #[test]
 fn only_a_sentence_about_an_event_marks_what_it_changed() {
-    for (query, expected) in [("log-repair&beat=2", false), ("vote-on-disk&beat=3", true), ("log-repair&beat=2&view=protocol", true)] {
-        assert_eq!(BrowserTab::open(&format!("?lesson={query}")).page().context().marks_last_event(), expected, "{query}");
+    for (query, expected) in
+        [("log-repair&beat=2", false), ("vote-on-disk&beat=3", true), ("log-repair&beat=2&view=protocol", true)]
+    {
+        assert_eq!(
+            BrowserTab::open(&format!("?lesson={query}")).page().context().marks_last_event(),
+            expected,
+            "{query}"
+        );
     }
 }

@@ -215,8 +215,10 @@ impl Root {
             return lesson_sheet(course, session);
         }
         let withheld = self.app.page().context().withheld();
-        let table =
-            Rc::new(node_table(session, &TableOptions { width_rem: PRINT_WIDTH_REM, withheld, ..TableOptions::default() }));
+        let table = Rc::new(node_table(
+            session,
+            &TableOptions { width_rem: PRINT_WIDTH_REM, withheld, ..TableOptions::default() },
+        ));
         let [link, _] = links::links(session, &browser::shared_address(), &QuestionDraft::default());
         html! {
             <section class="sheet">

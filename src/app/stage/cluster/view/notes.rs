@@ -144,7 +144,8 @@ impl NoteWriter<'_> {
         let name = badges.name.as_ref().filter(|name| !name.is_empty() && **name != node.label);
         // In a small ring, "you" beside the top node would run into its neighbour's note.
         let is_crowded_out = is_small && node.id.index() == 0 && badges.caption == Some(Caption::You);
-        let caption = badges.caption.filter(|caption| !(is_crowded_out || has_role_inside && caption.is_implied_by(node)));
+        let caption =
+            badges.caption.filter(|caption| !(is_crowded_out || has_role_inside && caption.is_implied_by(node)));
         let (caption_kind, short_caption) = match caption {
             Some(Caption::NewVoter) => (NoteKind::NewVoter, Some("ballot-new")),
             Some(Caption::OldVoter) => (NoteKind::OldVoter, Some("ballot-old")),

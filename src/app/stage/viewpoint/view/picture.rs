@@ -115,10 +115,10 @@ fn arrows(session: &Session, trace: &[TraceEvent], arrow_number: u32) -> Vec<Rc<
         let rpc = namer.name_summary((from, to, arrow_number), &summary);
         // The summary of an acknowledgement counts the entries that it confirms.
         let carries_entries = match summary.kind.rpc() {
-Some("AppendEntries") => summary.verdict == Verdict::REQUEST,
-Some("Fetch") => summary.verdict != Verdict::REQUEST,
-_ => false,
-};
+            Some("AppendEntries") => summary.verdict == Verdict::REQUEST,
+            Some("Fetch") => summary.verdict != Verdict::REQUEST,
+            _ => false,
+        };
         let entry_count = if carries_entries { summary.entries } else { 0 };
         Some(Rc::new(Flight {
             label: accessible_name(session, &rpc, from, to),

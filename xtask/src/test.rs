@@ -174,7 +174,10 @@ fn sample_files(paths: Vec<String>) -> Vec<String> {
     let mut sample = Vec::new();
     for (index, path) in paths.into_iter().enumerate() {
         let samples_itself = LAYOUT_TESTS.contains(&path.as_str());
-        if index % 3 != omitted_third || samples_itself || COMPATIBILITY_TESTS.iter().any(|prefix| path.starts_with(prefix)) {
+        if index % 3 != omitted_third
+            || samples_itself
+            || COMPATIBILITY_TESTS.iter().any(|prefix| path.starts_with(prefix))
+        {
             sample.push(path);
         } else {
             eprintln!("  not in this commit's sample: {path}");

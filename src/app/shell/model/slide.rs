@@ -127,6 +127,7 @@ impl SlideText {
                 let choices = card.choices.into_iter().map(|choice| choice.text).collect();
                 Self { headline, body, recap: card.recap, choices }
             }
+            None if !card.headline.is_empty() => Self { headline: card.headline, body, ..Self::default() },
             None => Self { headline: card.answered_question.unwrap_or(card.title), body, ..Self::default() },
         }
     }

@@ -337,7 +337,13 @@ fn ExportSections(ExportSectionsProps { share_props: share, copied_text }: &Expo
         <div class="takes">
             { collapsible_section(label!("share-image-or-video"), label!("share-for-slides"), html! {
                 <>
-                    <canvas class="slide-preview" width="960" height="540" role="img" aria-label={label!("slide-preview")} />
+                    <canvas
+                        class="slide-preview"
+                        width="960"
+                        height="540"
+                        role="img"
+                        aria-label={label!("slide-preview")}
+                    />
                     <p class="buttons">
                         { export_button(label!("share-image-svg"), Format::Svg) }
                         { export_button(label!("share-image-png"), Format::Png) }

@@ -41,7 +41,9 @@ export async function submit(page, kind, parts, select = (control) => control.cl
     if (values === undefined) {
       if (texts.length > 0) await select(options.first());
     } else if (kind === "election") {
-      for (const id of values) await select(page.locator(`.node[data-node="${id}"]`));
+      // A phone has only the buttons.
+      const hasRing = await page.locator(".exercise > .picture").isVisible();
+      for (const id of values) await select(hasRing ? page.locator(`.node[data-node="${id}"]`) : options.nth(texts.indexOf(String(id))));
     } else if (kind === "bug") {
       await select(options.nth(value - 1));
     } else if (/^\d/.test(texts[0])) {

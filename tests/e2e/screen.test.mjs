@@ -34,6 +34,7 @@ const states = {
   "the protocol view": (page) => tab(page, "Events"),
   "safety": (page) => menu(page, /^Safety/),
   "a cut, with two runs": async (page) => {
+    await tab(page, "Events");
     await act(page, 2, /^Isolate/);
     await menu(page, /^Compare with KRaft/);
     await page.keyboard.press("Escape");

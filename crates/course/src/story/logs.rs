@@ -171,8 +171,8 @@ pub fn anyone_may_win() -> Vec<Chapter> {
     };
     let opening_cues = [
         at(Stored(3, 3)).marking_entry(&[2, 3], 2).marking_bidder(Bob).showing(one(Message::Bid)),
+        same_moment().marking_entry(&[2], 2).noting(&[2], Fact::Vote),
         at(Stored(2, 3)).marking_entry(&[2], 2).marking_bidder(Alice).showing(one(Message::Entries).from(3).to(2)),
-        same_moment().marking(&[2]).noting(&[2], Fact::Vote),
         same_moment(),
     ];
     // The leader crashes before node 2 learns of the commit. Otherwise node 2 would stop rather than lose the entry.
@@ -254,11 +254,7 @@ pub fn blind_appends() -> Vec<Chapter> {
                 .showing(one(Message::Rejection).from(3).to(2)),
             at(Decides(2, Backtrack, RuleName::NextIndex))
                 .showing(one(Message::Entries).from(2).to(3).with(Field::PreviousEntry)),
-            at(Stored(3, 2))
-                .with_callout()
-                .marking_entry(&[3], 2)
-                .marking_bidder(Alice)
-                .showing(one(Message::Entries).from(2).to(3)),
+            at(Stored(3, 2)).marking_entry(&[3], 2).marking_bidder(Alice).showing(one(Message::Entries).from(2).to(3)),
             same_moment(),
         ],
     );

@@ -77,7 +77,7 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
         Chapter::yes_if(leaderless_for_ms(2_000))
             .in_run(1)
             .on_screen("states")
-            .opening_beats(&[initial_beat.clone(), initial_beat.marking_nodes(&[1])])
+            .opening_beats(&[initial_beat.noting(&[2, 3], Fact::TimeLeft), initial_beat.marking_nodes(&[1])])
             .answer_beats(&answer_beats),
     );
     PlayedLesson::expect_safe(&[&isolation_script, &shutdown_script], chapters)

@@ -485,7 +485,7 @@ test("exports: events as text, JSON lines and Mermaid; the stage as SVG and PNG"
   const svg = await take("Image (SVG)");
   assert.equal(svg.name, "raftwerk.svg");
   for (let id = 1; id <= 5; id += 1) assert.ok(svg.text.includes(`>${id}<`), `node ${id}`);
-  assert.ok(svg.text.includes(`>${said}<`), "the headline stands below the drawing");
+  assert.ok(svg.text.split("</style>")[1].replace(/(<[^>]*>|\s)+/g, " ").includes(said.replace(/\s/g, " ")), "the slide has the headline");
   assert.doesNotMatch(svg.text, /Write x/, "there are no buttons on it");
   assert.doesNotMatch(svg.text, /https?:\/\/(?!www\.w3\.org)/);
   const png = readFileSync((await take("Image (PNG)")).path);

@@ -107,6 +107,7 @@ for (const [origin, url] of [["a new experiment", ""], ["an edited link", releas
     const page = await visit(t, url, REAL);
     await (url ? shows(page, RESULTS) : whatIf(page, "Experiment"));
     const [trials, latency] = [page.getByLabel(/^Trials/), page.getByRole("textbox", { name: "Latency (ms)" })];
+    await button(page, "More options").click();
     await trials.fill("12");
     await latency.fill("20-30 ms");
     await button(page, "Run the experiment").click();
@@ -115,6 +116,7 @@ for (const [origin, url] of [["a new experiment", ""], ["an edited link", releas
     await latency.fill("40-");
     await page.reload();
     assert.equal(await page.locator(RESULTS).textContent(), table);
+    await button(page, "More options").click();
     assert.deepEqual([await trials.inputValue(), await latency.inputValue()], ["12", "40-"]);
   });
 }

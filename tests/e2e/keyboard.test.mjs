@@ -82,7 +82,7 @@ test("the keyboard alone follows the tour, steps through an election, shares it 
   await select(button(page, "Sandbox"), ".narration > h1", /^These 5 nodes.*$/);
 
   page = await visit(t, "?lesson=log-repair", options);
-  await expectFocus(page, ".lesson h1", /^Here, each entry.*$/);
+  await expectFocus(page, ".lesson h1", /^Each entry is.*$/);
   await select(button(page, "Skip to the question"), ".lesson", /^.*\nWill the first request.*$/);
   await select(button(page, "yes"), ".lesson", /^To test its guess.*$/);
   await select(button(page, "Skip to the result"), ".lesson", /^You said “yes”/);

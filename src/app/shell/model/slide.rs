@@ -43,7 +43,7 @@ const SIDE_TABLE_HEIGHT: f64 = 27.75;
 const LOWER_TABLE_HEIGHT: f64 = 11.5;
 /// The height that a table needs besides its rows.
 const TABLE_FRAME: f64 = 4.5;
-/// A table with more rows has no room for entries of two lines.
+/// The most rows that fit on a slide if each entry shows its command and its term on separate lines.
 const LARGE_ROWS_MAX: u8 = 7;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -585,7 +585,7 @@ fn every_stylesheet_is_linked_and_named_after_a_feature() {
     let mut names: Vec<_> = fs::read_dir("www/styles").unwrap().map(|it| it.unwrap().file_name()).collect();
     names.retain(|name| name != ".DS_Store");
     for name in names.iter().map(|name| name.to_str().unwrap()) {
-        let is_shared = ["controls.css", "layout.css"].contains(&name);
+        let is_shared = ["controls.css", "layout.css", "tablet.css"].contains(&name);
         let has_feature = is_part_of_page(name.trim_end_matches(".css"));
         assert!(is_shared || has_feature, "{name} has no feature");
         assert!(html.contains(&format!("www/styles/{name}")), "{name} is not linked");

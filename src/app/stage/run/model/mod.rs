@@ -12,6 +12,7 @@ pub mod emphasis;
 pub mod ending;
 pub mod goal;
 pub mod lesson_player;
+pub mod live_question;
 pub mod membership;
 pub mod offer;
 pub mod passage;

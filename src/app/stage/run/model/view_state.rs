@@ -8,7 +8,7 @@
 #![expect(clippy::disallowed_types, clippy::disallowed_fields, reason = "`ViewState::panel` is a released field")]
 
 use super::ending::Ending;
-use super::question::LiveQuestion;
+use super::live_question::LiveQuestion;
 use crate::app::common::model::route::Screen;
 use crate::app::common::view::flights::message_of;
 use crate::app::common::view::message_filter::{EventFilter, TrafficKinds};

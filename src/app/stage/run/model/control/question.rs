@@ -6,7 +6,7 @@ use super::RunControl;
 use crate::app::common::model::route::{Route, UNTIL};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::ending::{Ending, Outcomes, RunIdentity};
-use crate::app::stage::run::model::question::{ExactMoment, LiveQuestion};
+use crate::app::stage::run::model::live_question::{ExactMoment, LiveQuestion};
 use crate::scenario::Run;
 
 impl RunControl<'_> {

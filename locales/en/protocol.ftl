@@ -128,7 +128,8 @@ table-position = Position in the log
 table-follow = Follow events
 state = State
 state-role = state
-state-of-leader = { $variable } at { $leader }
+# The heading wraps at its last ordinary space, so "at" is followed by a no-break space.
+state-of-leader = { $variable } at { $leader }
 state-logs-empty = All logs are empty.
 state-lease = lease expiry
 

@@ -39,6 +39,9 @@ const PICTURE_WIDTH: f64 = 43.0;
 const TEXT_ROW_HEIGHT: f64 = 4.5;
 const NARROW_TABLE_WIDTH: f64 = 18.75;
 const WIDE_TABLE_WIDTH: f64 = 22.5;
+/// A table below the ring has the whole width. Its columns are chosen for less, which leaves space around the entries.
+const LOWER_CONTENT_WIDTH: f64 = 42.0;
+const LOWER_PROTOCOL_CONTENT_WIDTH: f64 = 49.0;
 const SIDE_TABLE_HEIGHT: f64 = 27.75;
 const LOWER_TABLE_HEIGHT: f64 = 11.5;
 /// The height that a table needs besides its rows.
@@ -92,7 +95,8 @@ impl SlideLayout {
             layout.shape = SlideShape::TableBelow;
             layout.row_height = row_height(LOWER_TABLE_HEIGHT);
             layout.stage_height -= TABLE_FRAME + layout.row_height * f64::from(rows);
-            space = LogSpace { width_rem: INNER_WIDTH, is_large: false };
+            let width_rem = if page.look.is_close { LOWER_PROTOCOL_CONTENT_WIDTH } else { LOWER_CONTENT_WIDTH };
+            space = LogSpace { width_rem, is_large: false };
         } else {
             layout.stage_width -= width_rem;
         }

@@ -110,7 +110,7 @@ fn expanded_history(run: RunContext<'_>, session: &Session, on_effect: &Callback
     };
     let future_list = html! {
         if !future.is_empty() {
-            <div class="scrolls">{ rows(label!("next-events"), future, on_effect) }</div>
+            <div class="future-events scrolls">{ rows(label!("next-events"), future, on_effect) }</div>
         }
     };
     (past_list, is_filtered.then_some(future_list))

@@ -145,11 +145,13 @@ impl Contents {
         let listed_events = is_visible(Pane::Next).then(|| Rc::new(next_events(session, next_event_limit)));
         let shows_forecast = |pane| run.protocol_view.pane == pane && is_visible(pane) && !has_open_question;
         // The inspector can list the last event's rules. It shares a column with a chapter's text, so beside such a
-        // text it does so only if the *Rules* tab is selected.
+        // text it does so only if the *Rules* tab is selected. Beside a list of tasks, a second list would compete.
         let has_chapter_text =
             run.lesson_player.course().is_some() || run.scenario_chapter_index().is_some() || run.question().is_some();
-        let lists_rules =
-            is_protocol_view && !is_playing && (!has_chapter_text || run.protocol_view.pane == Pane::Rules);
+        let lists_rules = is_protocol_view
+            && !is_playing
+            && !has_executors
+            && (!has_chapter_text || run.protocol_view.pane == Pane::Rules);
         let executors =
             has_executors.then(|| Rc::new(mode_comparison.executors(session, sim_before, is_visible(Pane::Modes))));
         Self {

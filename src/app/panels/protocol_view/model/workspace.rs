@@ -1,6 +1,7 @@
 //! Decides which panels appear beside the cluster view, given the size of the screen and the user's choice of view.
 //! [`Pane::State`] is the node table. Only the visible panels are computed.
 
+use crate::app::stage::cluster::view::arrows::DETAILED_NODES_MAX;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::{Overlay, Tab};
@@ -10,6 +11,8 @@ const WIDTH_MIN_REM: f64 = 56.0;
 const HEIGHT_MIN_REM: f64 = 30.0;
 const PORTRAIT_WIDTH_MIN_REM: f64 = 64.0;
 const PHONE_WIDTH_MAX_REM: f64 = 33.0;
+/// In a lower window, the history and the sequence diagram would have only a few rows above the table.
+const LOW_WINDOW_REM: f64 = 44.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrangement {
@@ -19,6 +22,8 @@ pub enum Arrangement {
     Tabs(Pane),
     /// The cluster view, the table, and the panel of the selected tab.
     Workspace(Pane),
+    /// A workspace in which the selected tab also takes the place of the table.
+    TallTab(Pane),
 }
 
 impl Arrangement {
@@ -27,8 +32,7 @@ impl Arrangement {
             Self::Simple(only_pane) => only_pane == Some(pane),
             // Who can win and which entries are safe depend on the logs, so the table stays beside those panes.
             Self::Tabs(tab) => tab == pane || pane == Pane::State && matches!(tab, Pane::Election | Pane::Entries),
-            // These panes need the table's height too.
-            Self::Workspace(tab @ (Pane::Executor | Pane::Modes | Pane::States)) => tab == pane,
+            Self::TallTab(tab) => tab == pane,
             Self::Workspace(tab) => tab == pane || pane == Pane::State,
         }
     }
@@ -45,10 +49,26 @@ pub fn arrange_run(run: RunContext<'_>, screen_size_rem: (f64, f64)) -> Arrangem
         return Arrangement::Simple(run.references().map_or(Some(Pane::State), |references| references.pane));
     }
     let pane = run.protocol_view.pane;
-    if fits_workspace(screen_size_rem) && run.compared_run.is_none() && pane != Pane::State {
-        Arrangement::Workspace(pane)
-    } else {
+    if !fits_workspace(screen_size_rem) || run.compared_run.is_some() || pane == Pane::State {
         Arrangement::Tabs(pane)
+    } else if replaces_table(run, pane, screen_size_rem) {
+        Arrangement::TallTab(pane)
+    } else {
+        Arrangement::Workspace(pane)
+    }
+}
+
+/// Whether a tab of the workspace needs the table's height too.
+fn replaces_table(run: RunContext<'_>, pane: Pane, (_, height): (f64, f64)) -> bool {
+    // A lesson's text refers to the table, and a large cluster has its tabs in another column.
+    let keeps_table = height >= LOW_WINDOW_REM
+        || run.lesson_player.course().is_some()
+        || run.session.is_some_and(|session| usize::from(session.sim().replicas()) > DETAILED_NODES_MAX);
+    match pane {
+        Pane::Executor | Pane::Modes | Pane::States => true,
+        Pane::Sequence => !keeps_table,
+        Pane::Next => run.view_state.tab == Tab::Events && !keeps_table,
+        _ => false,
     }
 }
 

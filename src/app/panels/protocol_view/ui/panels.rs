@@ -92,7 +92,7 @@ impl Panels<'_> {
             Arrangement::Simple(None) => Html::default(),
             Arrangement::Simple(Some(pane)) => self.dock(pane, Html::default()),
             Arrangement::Tabs(pane) => self.dock(pane, self.bar(pane)),
-            Arrangement::Workspace(pane) => self.workspace(pane),
+            Arrangement::Workspace(pane) | Arrangement::TallTab(pane) => self.workspace(pane),
         }
     }
 

@@ -19,7 +19,26 @@ const WORKSHEET_PROBLEMS: u64 = 6;
 /// lacks a value, or the next question.
 pub const FEEDBACK_SELECTOR: &str = ".feedback h2, .invalid button; .exercise h1";
 
-pub fn kind_switch(current_kind: Option<Kind>) -> Html {
+#[derive(PartialEq, Eq, Properties)]
+pub struct KindSwitchProps {
+    pub current_kind: Option<Kind>,
+}
+
+/// Scrolls the row of links sideways to the current one, since a phone shows only some of them.
+fn centre_current_link(row: &NodeRef) {
+    let Some(row) = row.cast::<web_sys::Element>() else { return };
+    let Ok(Some(link)) = row.query_selector("[aria-current]") else { return };
+    let centre = |element: &web_sys::Element| {
+        let bounds = element.get_bounding_client_rect();
+        bounds.left().midpoint(bounds.right())
+    };
+    row.scroll_by_with_x_and_y(centre(&link) - centre(&row), 0.0);
+}
+
+#[component]
+pub fn KindSwitch(&KindSwitchProps { current_kind }: &KindSwitchProps) -> Html {
+    let row = use_node_ref();
+    use_effect_with((row.clone(), current_kind), |(row, _)| centre_current_link(row));
     let kind = |kind| {
         html! {
             <Button
@@ -33,7 +52,7 @@ pub fn kind_switch(current_kind: Option<Kind>) -> Html {
     };
     html! {
         if !browser::is_embedded() {
-            <nav class="switch" aria-label={label!("practice-kinds")}>{ for Kind::OFFERED.map(kind) }</nav>
+            <nav ref={row} class="switch" aria-label={label!("practice-kinds")}>{ for Kind::OFFERED.map(kind) }</nav>
         }
     }
 }

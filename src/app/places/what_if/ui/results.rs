@@ -119,6 +119,17 @@ fn percentile_table(report: &Report, measure: Measure, send: &Callback<WhatIfMsg
     table(wording::measure(measure), headings, report.settings().enumerate().map(row).collect())
 }
 
+/// A number, with the interval or the limit in its parentheses on a second line.
+fn outcome_cell(text: &str) -> Html {
+    let (number, remark) = text.split_at(text.find(['(', '（']).unwrap_or(text.len()));
+    html! {
+        <td>
+            { number }
+            <small>{ remark }</small>
+        </td>
+    }
+}
+
 /// The table of how often each setting's trials reached the time limit, violated safety, split the vote or elected each
 /// node.
 fn outcome_table(report: &Report, names: &[String]) -> Html {
@@ -139,12 +150,7 @@ fn outcome_table(report: &Report, names: &[String]) -> Html {
         let cells = [limit_text].into_iter().chain(has_violations.then(|| wording::share(summary.violated)));
         let election_shares = [summary.split_vote, summary.one_candidate].into_iter().filter(|_| has_elections);
         let cells = cells.chain(election_shares.map(wording::share)).chain(winners.iter().map(win_share_text));
-        html! {
-            <tr>
-                { row_heading(report, setting_index, setting) }
-                { for cells.map(|cell| html! { <td>{ cell }</td> }) }
-            </tr>
-        }
+        html! { <tr>{ row_heading(report, setting_index, setting) }{ for cells.map(|text| outcome_cell(&text)) }</tr> }
     };
     let headings =
         [label!("experiment-reached-limit")].into_iter().chain(has_violations.then(|| label!("experiment-violated")));

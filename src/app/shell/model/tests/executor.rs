@@ -8,7 +8,7 @@ use crate::app::shell::model::places::{NavigationMsg, Place};
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
-use crate::app::stage::run::model::protocol_view::Pane;
+use crate::app::stage::run::model::protocol_view::{Pane, ProtocolMsg};
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::raft::{Family, ReplicaId};
 use crate::scenario::Run;
@@ -98,4 +98,26 @@ fn a_lesson_shows_its_own_panel_after_the_protocol_view_was_chosen() {
     assert_eq!(arrangement(&tab), Arrangement::Simple(Some(Pane::Executor)));
     tab.follow("?lesson=graceful-shutdown&view=protocol");
     assert_eq!(arrangement(&tab), Arrangement::Workspace(Pane::Next));
+}
+
+#[test]
+fn the_list_of_tasks_replaces_the_speech_bubble() {
+    let mut tab = BrowserTab::open(&format!("?view=protocol#{}", Run::newcomer().to_link()));
+    let has_bubble = |tab: &BrowserTab| tab.page().source().callout().is_some();
+    let event = tab.page().session().unwrap().sim().campaign(ReplicaId(0)).unwrap();
+    tab.send(Effect::perform([Command::RunNow { event }]));
+    tab.send(Effect::Playback(TimeMsg::GoToStep(tab.page().session().unwrap().position() + 1)));
+    assert!(has_bubble(&tab));
+    tab.send(Effect::Protocol(ProtocolMsg::Show(Pane::Executor)));
+    assert!(!has_bubble(&tab));
+}
+
+#[test]
+fn tasks_always_replace_the_table_and_the_sequence_diagram_does_so_in_a_low_window() {
+    let mut tab = executor_tab(Family::PAPER);
+    let has_table = |tab: &BrowserTab, height| tab.page().source().arrangement((85.0, height)).shows(Pane::State);
+    assert!(!has_table(&tab, 60.0));
+    tab.send(Effect::Protocol(ProtocolMsg::Show(Pane::Sequence)));
+    assert!(has_table(&tab, 60.0));
+    assert!(!has_table(&tab, 40.0));
 }

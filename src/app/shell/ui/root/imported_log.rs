@@ -40,7 +40,7 @@ impl Root {
         html! {
             <main
                 key={language().code()}
-                class={classes!("page", "log-replay", self.layout_classes())}
+                class={classes!("page", "log-replay", "own-grid", self.layout_classes())}
                 data-rows={self.row_count().to_string()}
             >
                 { self.header() }

@@ -1,7 +1,8 @@
 //! Renders *Practice*, one of the top-level sections (*places*) of the app: problems, worksheets and assignments.
 
+use crate::app::common::view::wording::language;
 use crate::app::places::assignments::ui::screen::assignment_page;
-use crate::app::places::practice::ui::screen::{kind_switch, problem_or_worksheet};
+use crate::app::places::practice::ui::screen::{KindSwitch, problem_or_worksheet};
 use crate::app::shell::model::app::{AppMsg, LessonDownload, PlaceStates, PracticePage};
 use crate::label;
 use yew::prelude::*;
@@ -10,7 +11,7 @@ pub fn content(page: &PracticePage, place_states: &PlaceStates, send: &Callback<
     match page {
         PracticePage::Problems(request) => html! {
             <>
-                { kind_switch(Some(request.kind)) }
+                <KindSwitch key={language().code()} current_kind={request.kind} />
                 { problem_or_worksheet(&place_states.practice, *request, &send.reform(AppMsg::Practice)) }
             </>
         },
@@ -24,7 +25,7 @@ pub fn content(page: &PracticePage, place_states: &PlaceStates, send: &Callback<
         ),
         PracticePage::Invalid(_, error) => html! {
             <>
-                { kind_switch(None) }
+                <KindSwitch key={language().code()} current_kind={None} />
                 <main>
                     <h1 tabindex="-1">{ label!("practice-bad-link") }</h1>
                     <p role="alert">{ error.clone() }</p>

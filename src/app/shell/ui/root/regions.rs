@@ -181,7 +181,7 @@ impl Root {
             Arrangement::Tabs(_) if run.is_panel_maximised() => "protocol docked tabbed dock-only",
             Arrangement::Tabs(Pane::Executor) => "protocol docked tabbed with-queue",
             Arrangement::Tabs(_) => "protocol docked tabbed",
-            Arrangement::Workspace(_) => "protocol docked workspace",
+            Arrangement::Workspace(_) | Arrangement::TallTab(_) => "protocol docked workspace",
         };
         let (page, is_embedded) = (self.app.page(), browser::is_embedded());
         // An upright page may grow with its text, unless something on it is sized to fill the screen.

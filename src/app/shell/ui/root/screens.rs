@@ -63,8 +63,11 @@ impl Root {
         let inspection = self.contents.inspection.as_deref();
         let is_lesson_without_task = page.school.course().is_some() && !page.school.has_task();
         let outline = outline(page.context()).filter(|_| !is_protocol_view);
+        let has_two_runs = page.beside.is_some() && page.explanation().is_none();
+        let has_own_grid = has_two_runs || outline.is_some() || page.context().story().is_some();
         let class = classes!(
             "page",
+            has_own_grid.then_some("own-grid"),
             outline.as_ref().map(|_| "with-outline"),
             inspection.is_some_and(|inspection| inspection.is_selected).then_some("inspecting"),
             self.layout_classes(),
@@ -83,7 +86,7 @@ impl Root {
             page.context().hides_transport().then_some("narrating"),
             // Two runs side by side are "two", and also a "pair" if a lesson has set up the comparison.
             page.beside.as_ref().filter(|compared_run| compared_run.is_from_lesson()).map(|_| "pair"),
-            (page.beside.is_some() && page.explanation().is_none()).then_some("two"),
+            has_two_runs.then_some("two"),
             page.explanation().map(|_| "explaining"),
         );
         let table_width = match page.table_plan.width {

@@ -3,6 +3,7 @@
 //! what the table hides so as not to give away the answer to an open question.
 
 use super::context::RunContext;
+use super::protocol_view::Pane;
 use super::rhythm::Pacing;
 use crate::app::common::view::flights::find_flight;
 use crate::app::common::view::table_parts::Withheld;
@@ -79,6 +80,10 @@ impl<'a> RunContext<'a> {
         }
         if let Some(beat) = self.reached_beat() {
             return beat.is_decision;
+        }
+        // The list of tasks already says what the node did.
+        if self.view_state.is_close && self.protocol_view.pane == Pane::Executor {
+            return false;
         }
         // During playback, events pass too quickly to read, so a bubble appears only while the player lingers on it.
         if self.playback.is_going() {

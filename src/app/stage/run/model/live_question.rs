@@ -9,7 +9,7 @@ use crate::session::Session;
 #[derive(Clone, Copy, Debug)]
 pub struct ExactMoment {
     pub position: u64,
-    tasks: u32,
+    pub tasks: u32,
     playhead_us: u64,
 }
 

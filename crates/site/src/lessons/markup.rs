@@ -60,7 +60,8 @@ impl ChapterRef<'_> {
         let Figure { width, height, description, play } = self.content.figures.get(&figure_name)?;
         let image = format!(
             r#"<img src="figures/{figure_name}.svg" width="{width}" height="{height}" loading="lazy" alt="{}">"#,
-            escape(description)
+            // A node can have several notes, each on its own line.
+            escape(&description.replace('\n', ", "))
         );
         // `play` names a part of the chapter, such as `answer`, that the caption's link starts playing.
         let figure = self.figure(&image, &play.as_ref().map(|play| format!("&play={play}")).unwrap_or_default());

@@ -11,6 +11,10 @@ pub use raftwerk_trace::trace;
 #[doc = include_str!("../docs/reference/executors.md")]
 struct ExecutorManual;
 
+#[cfg(doctest)]
+#[doc = include_str!("../docs/tutorials/tasks.md")]
+struct TasksTutorial;
+
 #[cfg(all(feature = "api", target_arch = "wasm32"))]
 pub mod api;
 #[cfg_attr(not(all(feature = "page", target_arch = "wasm32")), allow(dead_code, reason = "the components use it"))]

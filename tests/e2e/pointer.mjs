@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { setTimeout as delay } from "node:timers/promises";
-import { pass } from "./browser.mjs";
+import { button, node, pass } from "./browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 /** @typedef {import("playwright-core").Locator} Locator */
@@ -19,6 +19,9 @@ const BETWEEN_PRESSES_MS = 550;
 /** A finger that lifts while it moves starts a fling, and the browser spends the next tap on stopping that. */
 const REST_MS = 120;
 const MOVES_PER_LINE = 4;
+/** How long a message takes to arrive, and its response to appear. */
+const DELIVERY_MS = 700;
+const ROUND_FRAMES_MAX = 100;
 
 /** Runs in the page. Scrolls only what a user can scroll, and returns the element's centre and what covers it. */
 function aim(element) {
@@ -112,5 +115,31 @@ export async function pointerOf(page, { hasTouch }) {
       await input.up();
       await pause();
     },
+  };
+}
+
+/**
+ * Returns a function that selects its targets in turn, and watches each round to its end. A target is the number of a
+ * node, the name of a button, a locator, or an arrow as `[from, to]`.
+ * @param {Page} page
+ */
+export async function clickerOf(page, device = DEVICES.laptop) {
+  const pointer = await pointerOf(page, device);
+  const locate = async (target) => {
+    if (typeof target === "number") return node(page, target);
+    if (typeof target === "string") return button(page, target);
+    if (!Array.isArray(target)) return target;
+    const [from, to] = target;
+    await pass(page, DELIVERY_MS);
+    return arrowPoint(page, `from node ${from} to node ${to}`);
+  };
+  return async (...targets) => {
+    for (const target of targets) {
+      await pointer.select(await locate(target));
+      for (let frame = 0; await button(page, "Pause").isVisible(); frame += 1) {
+        assert.ok(frame < ROUND_FRAMES_MAX, "the round does not end");
+        await page.clock.fastForward(500);
+      }
+    }
   };
 }

@@ -4,42 +4,31 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { action, button, headline, inspector, node, pass, position, ready } from "./browser.mjs";
 import { findFaults } from "./layout.mjs";
-import { DEVICES, arrowPoint, centreOf, pointerOf } from "./pointer.mjs";
+import { DEVICES, arrowPoint, centreOf, clickerOf, pointerOf } from "./pointer.mjs";
+import { manualPage } from "./tutorials.mjs";
 import { logs, setUp } from "./visitor.mjs";
 
 const visit = setUp();
-const FRAMES_MAX = 100;
 const TABLET = { viewport: { width: 820, height: 1180 } };
 const PROJECTOR = { viewport: { width: 1280, height: 720 } };
 
-/** `click` takes the numbers of nodes, the names of buttons and locators, and watches each round to its end. */
+/** Opens a page that counts its clicks. */
 async function lecturer(t, url = "", device = DEVICES.laptop) {
   const script = () => addEventListener("click", () => { globalThis.clicks = (globalThis.clicks ?? 0) + 1; }, true);
   const page = await visit(t, url, { ...device, script });
-  const pointer = await pointerOf(page, device);
-  const locate = (target) => {
-    if (typeof target === "number") return node(page, target);
-    return typeof target === "string" ? button(page, target) : target;
-  };
-  const click = async (...targets) => {
-    for (const target of targets) {
-      await pointer.select(locate(target));
-      for (let frame = 0; await button(page, "Pause").isVisible(); frame += 1) {
-        assert.ok(frame < FRAMES_MAX, "the round does not end");
-        await page.clock.fastForward(500);
-      }
-    }
-  };
-  return { page, click, drag: pointer.drag };
+  const { drag } = await pointerOf(page, device);
+  return { page, click: await clickerOf(page, device), drag };
 }
 
 const election = (id) => ["Force timeout", id, "Deliver all"];
 
 test("Figure 8 takes at most 45 clicks, and each part's headline states its point", async (t) => {
-  const { page, click } = await lecturer(t);
+  const tutorial = manualPage("tutorials/lost-write.md");
+  const { page, click } = await lecturer(t, tutorial.link("another new cluster"));
   const sees = async (terms, point) => {
     assert.deepEqual(await logs(page), terms);
     assert.equal((await headline(page)).replace(/\s/g, " "), point);
+    await tutorial.shows(page, point);
   };
   await click(...election(1), "Write", "Deliver all", "Write", "Partition", 1, 2, "Split", "Deliver all");
   await sees(["1 1", "1 1", "1", "1", "1"], "x = 2 has reached 2 nodes. It cannot commit until 3 have it.");
@@ -107,7 +96,7 @@ for (const [name, url, device] of [["laptop", "", DEVICES.laptop], ["projector",
     await button(page, "Node 4 voted for node 3").or(page.locator(".callout")).first().waitFor();
     assert.equal(await inspector(page).count(), 0);
 
-    await click(await arrowPoint(page, "from node 1 to node 2"), action(page, "Deliver"));
+    await click([1, 2], action(page, "Deliver"));
     assert.deepEqual(await findFaults(page, { minSize: 12, inView: [".inspector .effect", ".callout", ".undo", ".node-table"] }), []);
   });
 }

@@ -37,20 +37,6 @@ export async function selectArrow(page, from, to) {
   await page.mouse.click(...await onArrow(page, from, to));
 }
 
-/** Selects buttons of the inspector, slowly enough not to double-click. @param {Page} page @param {string[]} names */
-export async function inspect(page, ...names) {
-  for (const name of names) {
-    await pass(page, 600);
-    await action(page, name).click();
-  }
-}
-
-/** @param {Page} page @param {number} from @param {number} to */
-export async function deliverWithResponse(page, from, to) {
-  await selectArrow(page, from, to);
-  await inspect(page, "Deliver", "Show response", "Deliver");
-}
-
 /** @param {Page} page @param {string} label The button. @param {string} name A file beside the tutorials. */
 export async function chooseLog(page, label, name) {
   const chooser = page.waitForEvent("filechooser");

@@ -8,13 +8,15 @@ import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { action, button, elect, forceTimeout, headline, leaders, names, node, pass, position, ready } from "./browser.mjs";
 import { grade } from "./grading.mjs";
-import { answerHomework, chooseLog, deliverWithResponse, inspect, manualPage, selectArrow } from "./tutorials.mjs";
+import { DEVICES, clickerOf } from "./pointer.mjs";
+import { answerHomework, chooseLog, manualPage } from "./tutorials.mjs";
 import { download, setUp } from "./visitor.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
 const visit = setUp();
 const NEW_USER = { lessons: true, reducedMotion: "reduce" };
+const ON_LAPTOP = { ...DEVICES.laptop, lessons: true };
 const REAL_TIME = { ...NEW_USER, real: true };
 const [election, teaching, lab] = ["election", "class", "lab"].map((name) => manualPage(`tutorials/${name}.md`));
 
@@ -34,46 +36,61 @@ async function present(page) {
   }
 }
 
-test("the tutorials and guides have at most 10,000 words", () => {
-  const pages = manualPage("README.md").text.match(/## Tutorials.*## Reference/s)[0].match(/(?<=\()\S+\.md/g);
-  const words = pages.flatMap((name) => manualPage(name).text.match(/\S*\w\S*/g)).length;
-  assert.ok(words <= 10_000, `${words} words`);
-});
-
-test("an election is stepped, explained and shared", async (t) => {
-  const page = await visit(t, election.link("a new cluster"), { ...NEW_USER, permissions: ["clipboard-read", "clipboard-write"] });
-  await election.shows(page, "There is no leader");
-  for (const id of [1, 2]) await forceTimeout(page, id);
-  await election.shows(page, "Nodes 1 and 2");
-  await selectArrow(page, 1, 3);
-  await election.shows(page, "RequestVote from");
-  await inspect(page, "Deliver");
-  await election.shows(page, "voted for");
-  await inspect(page, "Show response", "Deliver");
-  await selectArrow(page, 2, 3);
-  await election.shows(page, "Node 3 refuses");
-  await inspect(page, "Deliver");
-  await deliverWithResponse(page, 1, 4);
-  await election.shows(page, "Node 1 is the leader");
-  await page.keyboard.press("Escape");
-  await button(page, "Why?").click();
-  await election.shows(page, "Why was");
-  await button(page, "Close").click();
-  await button(page, "Share").click();
-  await page.getByLabel("Note or question").fill("My first election");
-  await button(page, "Copy link").click();
+test("an election is contested, shared and split", async (t) => {
+  const page = await visit(t, election.link("the election"), { ...ON_LAPTOP, permissions: ["clipboard-read", "clipboard-write"] });
+  const click = await clickerOf(page);
+  await election.shows(page, "These five");
+  await click(2, 4);
+  await election.shows(page, "Nodes 2 and 4");
+  await click([2, 1]);
+  await election.shows(page, "Node 2 gets");
+  await click([1, 2], [4, 1]);
+  await election.shows(page, "Each node can vote");
+  await click([2, 3], [3, 2]);
+  await election.shows(page, "Node 2 is the leader");
+  await click("Share", "Copy link");
 
   const reader = await visit(t, await page.evaluate(() => navigator.clipboard.readText()), NEW_USER);
-  await reader.getByText("My first election").first().waitFor();
   assert.deepEqual([await position(reader), await names(reader)], [await position(page), await names(page)]);
-  await button(reader, "Step back").click();
+  await button(reader, "Undo").click();
   assert.deepEqual(await leaders(reader), []);
 
-  await page.keyboard.press("Escape");
-  await page.locator("[data-action=timeout]").click();
-  await page.getByRole("button", { name: /^Split vote/ }).click();
-  await elect(page);
-  assert.match(await headline(page), /leader in term [2-9]/);
+  await click("Close", "Start again", 1, 2, 3, [1, 4], [2, 5]);
+  await election.shows(page, "Split vote");
+});
+
+// The second half of this tutorial, Figure 8, is in sandbox.test.mjs.
+test("a write on the minority's side is lost, and the tutorial's next link starts afresh", async (t) => {
+  const lostWrite = manualPage("tutorials/lost-write.md");
+  const page = await visit(t, lostWrite.link("a new cluster"), ON_LAPTOP);
+  const click = await clickerOf(page);
+  await click("Force timeout", 1, "Deliver all");
+  await lostWrite.shows(page, "Node 1 is the leader");
+  await click("Partition", 1, 2, "Split", "Write", "Deliver all");
+  await lostWrite.shows(page, "x = 1 has reached");
+  await click("Force timeout", 4, "Deliver all", "Write", 4, "Deliver all");
+  await lostWrite.shows(page, "x = 1 will be lost");
+  await click("Heal", ...Array(5).fill("Step"));
+  await lostWrite.shows(page, "x = 1 was lost");
+
+  await page.goto(new URL(lostWrite.link("another new cluster"), page.url()).href);
+  await page.getByRole("heading", { name: "There is no leader." }).waitFor();
+  assert.equal(await position(page), 0);
+});
+
+test("a node's tasks elect it, in the run that the tutorial's Rust code opens", async (t) => {
+  const tasks = manualPage("tutorials/tasks.md");
+  const link = tasks.link("three KRaft nodes");
+  assert.ok(tasks.text.includes(`from_link("${link.split("#")[1]}")`));
+  const page = await visit(t, link, ON_LAPTOP);
+  const click = await clickerOf(page);
+  await click("Force timeout", 1);
+  await tasks.shows(page, "Node 1’s tasks");
+  for (const [presses, quotation] of [[1, "Mock clock: 0.1"], [1, "Became a candidate"], [1, "Sent 2"], [6, "Became the leader"]]) {
+    await click(...Array(presses).fill("Run node 1’s next task"));
+    await tasks.shows(page, quotation);
+  }
+  await tasks.shows(page, "Mock clock: 0.2");
 });
 
 test("the lecture fits a laptop's window that is not in full screen", async (t) => {

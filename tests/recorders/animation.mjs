@@ -1,23 +1,25 @@
-// Records the README's animation: a failure in the story, and the rule that stops it. Run by `cargo xtask fix pictures`.
+// Records the README's animation: an election by hand. Run by `cargo xtask fix pictures`.
 
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
-import { launch, load, open, pass, serve } from "../e2e/browser.mjs";
-import { figures } from "../e2e/figures.mjs";
+import { headline, launch, load, node, open, pass, serve } from "../e2e/browser.mjs";
+import { arrowPoint, centreOf } from "../e2e/pointer.mjs";
 
 const VIEWPORT = { width: 1280, height: 620 };
-const FRAME_MS = 120;
-/** The longest time for which the animation shows one picture. */
-const REST_MS = 2_000;
-const FRAMES_MAX = 400;
-/** The names of the figures at which the two scenes end. */
-const SCENES = ["invent-raft-20-result", "invent-raft-21-2"];
+const FRAME_MS = 80;
+/** How long the pointer moves, how long the page then moves, and how long the result stays for reading. */
+const AIM_MS = 400;
+const MOTION_MS = 880;
+const REST_MS = 1_400;
+const CANDIDATES = [2, 4];
+/** The sender and the receiver of each delivered message. */
+const DELIVERIES = [[2, 1], [1, 2], [4, 1], [2, 3], [3, 2]];
 
 const { GIFEncoder, applyPalette, quantize } = load("gifenc");
 const { PNG } = load("pngjs");
 const server = await serve();
 const browser = await launch();
-const { page, done } = await open(browser, server.address, { viewport: VIEWPORT, colorScheme: "light", reducedMotion: "no-preference" });
+const { page, done } = await open(browser, `${server.address}?election`, { viewport: VIEWPORT, colorScheme: "light", reducedMotion: "no-preference" });
 
 /** @type {{ pixels: Uint8Array, delay: number }[]} */
 const frames = [];
@@ -25,23 +27,43 @@ const frames = [];
 async function capture() {
   const pixels = new Uint8Array(PNG.sync.read(await page.screenshot({ animations: "disabled" })).data);
   const last = frames.at(-1);
-  if (last && Buffer.compare(last.pixels, pixels) === 0) last.delay = Math.min(last.delay + FRAME_MS, REST_MS);
+  if (last && Buffer.compare(last.pixels, pixels) === 0) last.delay += FRAME_MS;
   else frames.push({ pixels, delay: FRAME_MS });
 }
 
-for (const { chapter, play, result } of SCENES.map((name) => figures("en").find((figure) => figure.name === name))) {
-  await page.goto(`${server.address}?lesson=invent-raft&chapter=${chapter}&play=${play}`);
-  await page.locator(".lesson .says").first().waitFor();
-  const isDecided = async () => (await page.locator(".lesson").textContent()).includes(result) && await page.locator(".play-pause").count() === 0;
-  for (let count = 0; !(await isDecided()); count += 1) {
-    assert.ok(count < FRAMES_MAX, `the run never stops at: ${result}`);
+// A screenshot omits the mouse pointer, so the page gets a drawn one.
+const drawnPointer = await page.evaluateHandle(() => {
+  const element = document.body.appendChild(document.createElement("div"));
+  element.innerHTML = '<svg width="22" height="30"><path d="M1 1v23l6-5 4 10 5-2-4-10h8z" fill="white" stroke="black" stroke-width="2"/></svg>';
+  element.style.cssText = "position: fixed; top: 100%; z-index: 99; pointer-events: none";
+  return element;
+});
+let pointerAt = [VIEWPORT.width * 0.6, VIEWPORT.height * 0.6];
+
+/** Records a click, from the pointer's approach to the result. @param {[number, number]} target */
+async function recordClick(target) {
+  for (let ms = FRAME_MS; ms <= AIM_MS; ms += FRAME_MS) {
+    const [left, top] = pointerAt.map((start, axis) => `${start + (target[axis] - start) * ms / AIM_MS}px`);
+    await drawnPointer.evaluate((element, place) => { Object.assign(element.style, place); }, { left, top });
+    await capture();
+  }
+  pointerAt = target;
+  await page.mouse.click(...target);
+  await page.mouse.move(1, 1);
+  for (let ms = 0; ms < MOTION_MS; ms += FRAME_MS) {
     await pass(page, FRAME_MS);
     await capture();
   }
-  await pass(page, 1_000);
-  await capture();
-  frames.at(-1).delay = 2 * REST_MS;
+  frames.at(-1).delay += REST_MS;
 }
+
+await pass(page, MOTION_MS);
+await capture();
+frames.at(-1).delay += REST_MS;
+for (const id of CANDIDATES) await recordClick(await centreOf(node(page, id)));
+for (const [from, to] of DELIVERIES) await recordClick(await arrowPoint(page, `from node ${from} to node ${to}`));
+assert.equal(await headline(page), "Node 2 is the leader of term 1.");
+frames.at(-1).delay += REST_MS;
 await done();
 await Promise.all([browser.close(), server.close()]);
 
@@ -59,4 +81,4 @@ for (const { pixels, delay } of frames) {
   previous = indexes;
 }
 gif.finish();
-await writeFile(new URL("../../docs/failure.gif", import.meta.url), gif.bytes());
+await writeFile(new URL("../../docs/election.gif", import.meta.url), gif.bytes());

@@ -3,9 +3,10 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { deflateSync } from "node:zlib";
-import { ask, button, chooseChange, elect, forceTimeout, go, launch, load, menu, open, pass, serve, until } from "../e2e/browser.mjs";
+import { ask, button, chooseChange, elect, go, launch, load, menu, open, pass, serve, until } from "../e2e/browser.mjs";
 import { grade } from "../e2e/grading.mjs";
-import { answerHomework, chooseLog, deliverWithResponse, manualPage, selectArrow } from "../e2e/tutorials.mjs";
+import { clickerOf } from "../e2e/pointer.mjs";
+import { answerHomework, chooseLog, manualPage } from "../e2e/tutorials.mjs";
 
 const folder = fileURLToPath(new URL("../../docs/pictures/", import.meta.url));
 
@@ -39,26 +40,17 @@ function withFewColours(screenshot) {
   ]);
 }
 
-/** Cuts off the leader with one follower, and writes on both sides. */
-async function splitBrain(page) {
-  const write = (replica, value) => ask(page, { apply: { append: { replica, key: 0, value, count: 1 } } });
-  const stepUntil = async (selector, count) => { while (await page.locator(selector).count() < count) await ask(page, "step"); };
-  const leader = await elect(page);
-  await write(leader, "1");
-  await stepUntil(".slot > .committed", 5);
-  const minority = [leader, leader % 5 + 1];
-  await ask(page, { apply: { partition: { groups: [minority] } } });
-  await write(leader, "2");
-  await stepUntil(".node.leader", 2);
-  await write(Number(await page.locator(`.node.leader:not([data-node="${leader}"])`).getAttribute("data-node")), "3");
-  await stepUntil(".slot > .committed", 8);
-}
+/** The steps of a picture that only needs these clicks. */
+const clicking = (...targets) => async (page) => (await clickerOf(page))(...targets);
 
 const teaching = manualPage("tutorials/class.md");
 
 /** The URL, the steps, and options: the size if it is not that of a laptop, and a `clip` or an `element` to crop to. */
 const PICTURES = {
-  "sandbox": ["", splitBrain],
+  "sandbox": [manualPage("tutorials/lost-write.md").link("a new cluster"), clicking(
+    "Force timeout", 1, "Deliver all", "Partition", 1, 2, "Split", "Write", "Deliver all",
+    "Force timeout", 4, "Deliver all", "Write", 4, "Deliver all",
+  )],
   "repair": ["?lesson=log-repair&chapter=2", async (page) => {
     await button(page, "Skip to the question").click();
     await button(page, "no").click();
@@ -78,11 +70,10 @@ const PICTURES = {
   "why": [manualPage("guides/why.md").link("this run"), (page) => until(page, "the cause", () => button(page, /^Replay without/).isVisible()), {
     height: 520, clip: { x: 484, y: 110, width: 856, height: 334 },
   }],
-  "election": [manualPage("tutorials/election.md").link("a new cluster"), async (page) => {
-    for (const id of [1, 2]) await forceTimeout(page, id);
-    await deliverWithResponse(page, 1, 3);
-    await selectArrow(page, 2, 3);
-  }, { clip: { x: 0, y: 56, width: 782, height: 510 } }],
+  "election": ["?election", clicking(2, 4, [2, 1], [1, 2], [4, 1]), { clip: { x: 60, y: 56, width: 1250, height: 594 } }],
+  "tasks": [manualPage("tutorials/tasks.md").link("three KRaft nodes"), clicking("Force timeout", 1), {
+    clip: { x: 346, y: 102, width: 1010, height: 488 },
+  }],
   "lecture": [teaching.link("the lecture").replace("#", "&step=13#"), (page) => button(page, "Skip to the question").click(), { height: 720 }],
   "grades": [teaching.link("the homework"), async (page) => {
     const result = await answerHomework(page);

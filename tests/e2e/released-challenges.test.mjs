@@ -1,4 +1,4 @@
-// The attempts and goal links that tests/recorders/challenges.mjs recorded. A test of the model compares its grades.
+// The attempts and goal links that tests/capture/challenges.mjs recorded. A test of the model compares its grades.
 
 import assert from "node:assert/strict";
 import { test } from "node:test";

@@ -1,5 +1,5 @@
 //! Finds Go and formats the Go sources. `cli/recorder` records the RPCs of a student's MIT 6.5840 Raft lab for Raftwerk
-//! to check, and `tests/recorder` is a stand-in for that lab, in which the recorder is tested.
+//! to check, and `tests/lab-recorder` is a stand-in for that lab, in which the recorder is tested.
 
 use crate::browsers::Program;
 use crate::process::{command, output, run, step};
@@ -7,7 +7,7 @@ use anyhow::{Context, Result, ensure};
 use std::path::Path;
 use std::process::Command;
 
-const SOURCES: [&str; 2] = ["cli/recorder", "tests/recorder"];
+const SOURCES: [&str; 2] = ["cli/recorder", "tests/lab-recorder"];
 
 pub(crate) const GO: Program = Program {
     name: "Go",

@@ -366,7 +366,7 @@ pub(crate) fn confirm_translations() -> Result<()> {
 pub(crate) fn regenerate_figures(lesson: Option<&str>) -> Result<()> {
     let site = quick_site()?;
     step("drawing the figures", || {
-        run(nodejs()?.arg("tests/recorders/figures.mjs").args(lesson).env("RAFTWERK_SITE", &site))
+        run(nodejs()?.arg("tests/capture/figures.mjs").args(lesson).env("RAFTWERK_SITE", &site))
     })
 }
 
@@ -382,7 +382,7 @@ pub(crate) fn regenerate_pictures(quick: bool) -> Result<()> {
         run(node_test(None)?.arg("tests/e2e/pictures.test.mjs").env("RAFTWERK_SITE", &site).env("RAFTWERK_WRITE", "1"))
     })?;
     step("drawing the manual's pictures", || {
-        run(nodejs()?.arg("tests/recorders/guide.mjs").env("RAFTWERK_SITE", &site))
+        run(nodejs()?.arg("tests/capture/guide.mjs").env("RAFTWERK_SITE", &site))
     })?;
-    step("recording the animation", || run(nodejs()?.arg("tests/recorders/animation.mjs").env("RAFTWERK_SITE", &site)))
+    step("recording the animation", || run(nodejs()?.arg("tests/capture/animation.mjs").env("RAFTWERK_SITE", &site)))
 }

@@ -1,5 +1,5 @@
 //! `raftwerk recorder`, and the file that it writes. The ignored tests need Go; `cargo xtask test recorder` runs them
-//! on a copy of `tests/recorder`.
+//! on a copy of `tests/lab-recorder`.
 
 use crate::{Finished, finish, raftwerk};
 use serde_json::Value;
@@ -67,7 +67,7 @@ fn the_file_goes_beside_the_network_and_has_the_printed_edits() {
 
 /// A copy of the stand-in, set up as `raftwerk recorder` says. `adapt` first changes the network's source.
 fn stand_in(name: &str, adapt: fn(String) -> String) -> PathBuf {
-    let (original, copy) = (Path::new("../tests/recorder"), empty_directory(name));
+    let (original, copy) = (Path::new("../tests/lab-recorder"), empty_directory(name));
     fs::copy(original.join("go.mod"), copy.join("go.mod")).unwrap();
     for package in ["labrpc", "raft"] {
         fs::create_dir(copy.join(package)).unwrap();

@@ -1,5 +1,5 @@
 //! Prints the solution of each challenge for every seed, and one run without actions, as `lesson/case link`.
-//! `tests/recorders/challenges.mjs` records the grades of these runs.
+//! `tests/capture/challenges.mjs` records the grades of these runs.
 
 use raftwerk::lesson::unit;
 use raftwerk_course::files;

@@ -1,4 +1,4 @@
-//! The storage and the links of versions since 1.2, from `tests/recorders/storage.mjs`. The assignment and the
+//! The storage and the links of versions since 1.2, from `tests/capture/storage.mjs`. The assignment and the
 //! experiment are opened in `tests/e2e/releases.test.mjs`.
 
 use crate::storage::tab::{Origin, Tab};

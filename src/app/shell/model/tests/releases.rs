@@ -1,4 +1,4 @@
-//! The grades, links and storage of releases since 1.4, from `challenges.mjs` and `visits.mjs` in `tests/recorders`.
+//! The grades, links and storage of releases since 1.4, from `challenges.mjs` and `visits.mjs` in `tests/capture`.
 
 use super::lessons::{UNITS, time_out, unit};
 use super::tab::{BrowserTab, Storage};

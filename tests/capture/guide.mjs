@@ -72,7 +72,7 @@ const PICTURES = {
   }],
   "election": ["?election", clicking(2, 4, [2, 1], [1, 2], [4, 1]), { clip: { x: 60, y: 56, width: 1250, height: 594 } }],
   "tasks": [manualPage("tutorials/tasks.md").link("three KRaft nodes"), clicking("Force timeout", 1), {
-    clip: { x: 346, y: 102, width: 1010, height: 488 },
+    clip: { x: 346, y: 100, width: 1010, height: 494 },
   }],
   "lecture": [teaching.link("the lecture").replace("#", "&step=13#"), (page) => button(page, "Skip to the question").click(), { height: 720 }],
   "grades": [teaching.link("the homework"), async (page) => {

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { submit } from "./answer.mjs";
-import { act, action, button, forceTimeout, onArrow, pass } from "./browser.mjs";
+import { act, button, forceTimeout, onArrow, pass } from "./browser.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { action, button, elect, forceTimeout, headline, leaders, names, node, pass, position, ready } from "./browser.mjs";
+import { action, button, forceTimeout, leaders, names, node, pass, position, ready } from "./browser.mjs";
 import { grade } from "./grading.mjs";
 import { DEVICES, clickerOf } from "./pointer.mjs";
 import { answerHomework, chooseLog, manualPage } from "./tutorials.mjs";

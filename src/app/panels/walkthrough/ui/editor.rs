@@ -3,7 +3,7 @@
 
 use super::step_form::error_message;
 use super::step_list::StepList;
-use crate::app::common::ui::button::{Button, ButtonSize};
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::documents::model::state::DocumentMsg;
@@ -62,7 +62,9 @@ pub fn panel(
             <p
                 class="buttons main-actions"
             >
-                <Button onclick={send.reform(|_| AuthorMsg::Add)}>{ label!("author-add") }</Button>
+                <Button kind={ButtonKind::Primary} onclick={send.reform(|_| AuthorMsg::Add)}>
+                    { label!("author-add") }
+                </Button>
                 <Button
                     onclick={suggested_lesson(draft, lessons).map(|name| click_handler(AuthorMsg::Include(name), send))}
                 >

@@ -4,7 +4,7 @@
 use super::choices::choice_fields;
 use super::goal::GoalField;
 use super::lesson;
-use crate::app::common::ui::button::{Button, ButtonSize};
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::common::ui::number_field::input_value;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
@@ -67,21 +67,36 @@ pub(super) fn step_form(
                     { text_area(label!("author-explanation"), &step.explanation, |step, text| step.explanation = text) }
                 </details>
             }
-            <p class="buttons small">
-                <Button size={ButtonSize::Small} onclick={step_index.checked_sub(1).map(swap_with)}>
-                    { label!("author-up") }
-                </Button>
+            <p class="buttons small step-actions">
+                if step_count > 1 {
+                    <Button
+                        kind={ButtonKind::Text}
+                        size={ButtonSize::Small}
+                        onclick={step_index.checked_sub(1).map(swap_with)}
+                    >
+                        { label!("author-up") }
+                    </Button>
+                    <Button
+                        kind={ButtonKind::Text}
+                        size={ButtonSize::Small}
+                        onclick={(step_index + 1 < step_count).then(|| swap_with(step_index + 1))}
+                    >
+                        { label!("author-down") }
+                    </Button>
+                }
                 <Button
+                    kind={ButtonKind::Text}
                     size={ButtonSize::Small}
-                    onclick={(step_index + 1 < step_count).then(|| swap_with(step_index + 1))}
+                    onclick={send.reform(move |_| AuthorMsg::Delete(step_index))}
                 >
-                    { label!("author-down") }
-                </Button>
-                <Button size={ButtonSize::Small} onclick={send.reform(move |_| AuthorMsg::Delete(step_index))}>
                     { delete_label }
                 </Button>
                 if !step.is_lesson() {
-                    <Button size={ButtonSize::Small} onclick={send.reform(move |_| AuthorMsg::Recapture(step_index))}>
+                    <Button
+                        kind={ButtonKind::Text}
+                        size={ButtonSize::Small}
+                        onclick={send.reform(move |_| AuthorMsg::Recapture(step_index))}
+                    >
                         { label!("author-recapture") }
                     </Button>
                 }

@@ -48,7 +48,7 @@ pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
     let question_item = |(chapter_index, wording, _): (usize, &ChapterWording, Option<StudentResponse>)| {
         let is_main_question = course.questions().any(|(_, other, _)| other.asks == wording.asks);
         html! {
-            <li value={(chapter_index + 1).to_string()}>
+            <li>
                 // A line break between beats prints as a space, which Chinese does not use.
                 { wording.says.replace("。\n", "。") }
                 { " " }
@@ -71,7 +71,7 @@ pub fn lesson_sheet(course: &Course, session: &Session) -> Html {
             .filter(|response| wording.choices.is_empty() && matches!(response, StudentResponse::Node(_)));
         let node_name = node_answer.map(|response| wording::plain(session, &language().guess(response, &[]).capital()));
         html! {
-            <li value={(chapter_index + 1).to_string()}>
+            <li>
                 <b>{ node_name.map(|node_name| format!("{node_name} ")) }</b>
                 { wording.then.clone() }
             </li>

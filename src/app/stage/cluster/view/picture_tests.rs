@@ -159,3 +159,17 @@ fn the_newest_quiet_message_gets_the_words_only_if_it_is_a_rejection() {
         assert_eq!(arrows.arrows.iter().find(|arrow| arrow.label.is_some()).unwrap().flight.is_quiet, is_no);
     }
 }
+
+#[test]
+fn a_fetch_response_that_shows_its_records_is_named_only_when_it_is_chosen() {
+    let mut session = contested(Family::PAPER.other(), 3, [0, 1]);
+    while entries_by_message(&session).is_empty() {
+        assert!(session.step());
+    }
+    let flights = scene(&session).flights;
+    let response = flights.iter().find(|flight| !flight.entries.is_empty()).unwrap();
+    let as_latest = Attention { latest_messages: vec![response.id()], ..Attention::default() };
+    assert_eq!(words(&session, &SANDBOX, as_latest), Vec::<String>::new());
+    let as_chosen = Attention { chosen_messages: Vec::from_iter(response.name), ..Attention::default() };
+    assert!(words(&session, &SANDBOX, as_chosen)[0].contains("Fetch"));
+}

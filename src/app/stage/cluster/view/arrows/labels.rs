@@ -8,7 +8,7 @@ use super::label_texts::LabelText;
 use crate::app::common::view::rpc::MessageId;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::lines::line_width;
-use crate::app::stage::cluster::view::messages::Flight;
+use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
 use crate::app::stage::cluster::view::narrated::{Emphasis, NarratedMessages};
 use crate::app::stage::cluster::view::placement::{Point, Rect, TEXT_REM, distance, float, interpolate};
 use crate::app::stage::cluster::view::scene::Scene;
@@ -199,9 +199,12 @@ pub(super) fn add_labels(arrows: &mut [Arrow], scene: &Scene, layout: &SceneLayo
         let is_needed = flight.held.is_some()
             || text.wall.is_some()
             || attention.labels_clients && client_number(flight.from).or_else(|| client_number(flight.to)).is_some();
+        // A Fetch response already reads "4 records". With "Fetch" beside that, it would look like the request.
+        let shows_records = flight.manner == MessageStyle::RESPONSE && !labeller.arrows[*index].mark.text.is_empty();
+        let is_wanted = is_needed || *index == current_index && !shows_records;
         if is_chosen(flight) {
             labeller.attach(&text.long_and_short(), &[*index], Hidden::Itself);
-        } else if (is_needed || *index == current_index) && !shown_texts.contains(&text) {
+        } else if is_wanted && !shown_texts.contains(&text) {
             let copies = messages.iter().filter(|(_, other, other_text)| {
                 other_text == text
                     && (is_needed || (other.from, other.flight_us.0) == (flight.from, flight.flight_us.0))

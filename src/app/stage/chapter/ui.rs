@@ -151,7 +151,7 @@ pub fn show_card(
                 <@{if card.is_walkthrough || !has_heading { "h1" } else { "p" }} class="title" tabindex="-1">
                     { card.lesson_number.map(|number| format!("{number}. ")) }
                     { title.clone() }
-                    { " · " }
+                    { (!title.is_empty()).then_some(" · ") }
                     <span class="reference">{ label!("lessons-position", number = index + 1, count = count) }</span>
                 </@>
                 if card.progress_segments.is_empty() {

@@ -19,6 +19,7 @@ pub fn story_classes(run: RunContext<'_>) -> Classes {
     let Some(story_place) = run.story() else { return Classes::new() };
     classes!(
         "story",
+        "own-grid",
         story_place.story.is_tour().then_some("tour"),
         (story_place.clip.vocabulary < Vocabulary::Terms).then_some("before-terms"),
         (story_place.chapter.activity == Activity::Summary).then_some("summary"),

@@ -106,7 +106,7 @@ fn the_list_of_tasks_replaces_the_speech_bubble() {
     let has_bubble = |tab: &BrowserTab| tab.page().source().callout().is_some();
     let event = tab.page().session().unwrap().sim().campaign(ReplicaId(0)).unwrap();
     tab.send(Effect::perform([Command::RunNow { event }]));
-    tab.send(Effect::Playback(TimeMsg::GoToStep(tab.page().session().unwrap().position() + 1)));
+    tab.send(Effect::Playback(TimeMsg::Step { is_event: true }));
     assert!(has_bubble(&tab));
     tab.send(Effect::Protocol(ProtocolMsg::Show(Pane::Executor)));
     assert!(!has_bubble(&tab));

@@ -64,7 +64,7 @@ impl Root {
         let is_lesson_without_task = page.school.course().is_some() && !page.school.has_task();
         let outline = outline(page.context()).filter(|_| !is_protocol_view);
         let has_two_runs = page.beside.is_some() && page.explanation().is_none();
-        let has_own_grid = has_two_runs || outline.is_some() || page.context().story().is_some();
+        let has_own_grid = has_two_runs || outline.is_some();
         let class = classes!(
             "page",
             has_own_grid.then_some("own-grid"),

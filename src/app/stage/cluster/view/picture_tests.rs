@@ -6,6 +6,7 @@ use super::badges::badges;
 use super::carried_entries::entries_by_message;
 use super::key::{Key, Symbol};
 use super::layout::SceneLayout;
+use super::messages::MessageStyle;
 use super::placement::{Rect, StageArea};
 use super::scene::{Scene, scene};
 use crate::raft::{Family, ReplicaId};
@@ -118,7 +119,12 @@ fn one_message_has_words_and_the_key_explains_every_mark() {
             assert!(labels <= 1 && remarks.len() <= 1, "{context}");
             let is_just_sent =
                 arrows.arrows.iter().any(|arrow| arrow.mark.kind.is_some() && arrow.flight.flight_us.0 == arrows.at_us);
-            *labelled += usize::from(is_just_sent) * labels;
+            // A Fetch response has its words in its mark.
+            let shows_records = arrows
+                .arrows
+                .iter()
+                .any(|arrow| arrow.flight.manner == MessageStyle::RESPONSE && !arrow.mark.text.is_empty());
+            *labelled += usize::from(is_just_sent && (labels == 1 || shows_records));
             let key = Key::new(&scene, &arrows).items(false);
             let mut marks = arrows.arrows.iter().filter_map(|arrow| Symbol::of(arrow));
             pictures += usize::from(*area == SANDBOX && is_just_sent);

@@ -55,7 +55,7 @@ const PICTURES = {
     await button(page, "Skip to the question").click();
     await button(page, "no").click();
     await until(page, "the rejection", () => page.locator(".callout", { hasText: "✗" }).isVisible());
-  }],
+  }, { element: ".dock" }],
   "paste": ["", async (page) => {
     await menu(page, "Custom initial state");
     await page.getByLabel("Paste logs").fill("Leader log: [1:x=3] [1:y=7] [3:z=1]\nFollower 1: [1:x=3] [1:y=7] [2:x=4]\nFollower 2: [1:x=3]");
@@ -66,11 +66,11 @@ const PICTURES = {
     await chooseChange(page, "Voters compare logs only by length");
     await button(page, "Find out").click();
     await page.locator(".node-table").waitFor({ timeout: 120_000 });
-  }, { height: 800 }],
+  }, { height: 800, clip: { x: 384, y: 66, width: 970, height: 620 } }],
   "why": [manualPage("guides/why.md").link("this run"), (page) => until(page, "the cause", () => button(page, /^Replay without/).isVisible()), {
     height: 520, clip: { x: 484, y: 110, width: 856, height: 334 },
   }],
-  "election": ["?election", clicking(2, 4, [2, 1], [1, 2], [4, 1]), { clip: { x: 60, y: 56, width: 1250, height: 594 } }],
+  "election": ["?election", clicking(2, 4, [2, 1], [1, 2], [4, 1]), { clip: { x: 500, y: 56, width: 810, height: 594 } }],
   "tasks": [manualPage("tutorials/tasks.md").link("three KRaft nodes"), clicking("Force timeout", 1), {
     clip: { x: 346, y: 100, width: 1010, height: 494 },
   }],

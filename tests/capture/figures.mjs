@@ -84,8 +84,9 @@ await Promise.all(LANGUAGES.map(async (language) => {
   const index = prefix ? JSON.parse(await readFile(list, "utf8")) : {};
   if (!prefix) await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
-  const { page, done } = await open(browser, server.address, SCREEN);
   for (const figure of all.filter(({ name }) => name.startsWith(prefix))) {
+    // One page for all figures would time out after a few hundred loads.
+    const { page, done } = await open(browser, server.address, SCREEN);
     await showFigure(page, language, figure);
     const tracings = [];
     for (const colorScheme of ["light", "dark"]) {
@@ -95,10 +96,10 @@ await Promise.all(LANGUAGES.map(async (language) => {
     const [{ width, height }] = tracings;
     index[figure.name] = { width, height, description: await describe(page), source: figure.source, play: figure.play };
     await writeFile(new URL(`${figure.name}.svgz`, folder), gzipSync(join(tracings), { level: 9 }));
+    await done();
   }
   const current = Object.fromEntries(all.map(({ name }) => [name, index[name]]));
   await Promise.all(Object.keys(index).filter((name) => !current[name]).map((name) => rm(new URL(`${name}.svgz`, folder))));
   await writeFile(list, `${JSON.stringify(current, null, 2)}\n`);
-  await done();
 }));
 await Promise.all([browser.close(), server.close()]);

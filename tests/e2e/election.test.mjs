@@ -4,12 +4,10 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { WITH_DRAWING, axeViolations } from "./axe.mjs";
 import { button, headline, moment, node, pass, ready } from "./browser.mjs";
-import { arrowPoint, centreOf, DEVICES, pointerOf } from "./pointer.mjs";
+import { arrowPoint, centreOf, DELIVERY_MS, DEVICES, pointerOf } from "./pointer.mjs";
 import { setUp } from "./visitor.mjs";
 
 const visit = setUp();
-/** How long a message takes to arrive, and its response to appear. */
-const DELIVERY_MS = 700;
 
 const steps = (page) => page.locator(".past-steps li").allTextContents();
 const currentStep = (page) => page.locator(".past-steps [aria-current]").textContent();

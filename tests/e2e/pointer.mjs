@@ -20,7 +20,7 @@ const BETWEEN_PRESSES_MS = 550;
 const REST_MS = 120;
 const MOVES_PER_LINE = 4;
 /** How long a message takes to arrive, and its response to appear. */
-const DELIVERY_MS = 700;
+export const DELIVERY_MS = 700;
 const ROUND_FRAMES_MAX = 100;
 
 /** Runs in the page. Scrolls only what a user can scroll, and returns the element's centre and what covers it. */

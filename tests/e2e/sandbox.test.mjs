@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { action, button, headline, inspector, node, pass, position, ready } from "./browser.mjs";
+import { action, button, elect, headline, inspector, node, pass, position, ready } from "./browser.mjs";
 import { findFaults } from "./layout.mjs";
 import { DEVICES, arrowPoint, centreOf, clickerOf, pointerOf } from "./pointer.mjs";
 import { manualPage } from "./tutorials.mjs";
@@ -100,3 +100,15 @@ for (const [name, url, device] of [["laptop", "", DEVICES.laptop], ["projector",
     assert.deepEqual(await findFaults(page, { minSize: 12, inView: [".inspector .effect", ".callout", ".undo", ".node-table"] }), []);
   });
 }
+
+test("a card leads from a request to its response, and a staged split vote ends in a later term", async (t) => {
+  const { page, click } = await lecturer(t);
+  const roundTrip = ["Deliver", "Show response", "Deliver"].map((name) => action(page, name));
+  await click("Force timeout", 1, [1, 3], ...roundTrip, [1, 4], ...roundTrip);
+  assert.equal(await headline(page), "Node 1 is the leader in term 1.");
+
+  await page.keyboard.press("Escape");
+  await click("Force timeout", button(page, /^Split vote/));
+  await elect(page);
+  assert.match(await headline(page), /leader in term [3-9]/);
+});

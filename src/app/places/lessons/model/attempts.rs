@@ -9,6 +9,7 @@ use crate::app::panels::documents::model::storage::set_tab_item;
 use crate::app::stage::saved_runs::model::opening::replay_stored_run;
 use crate::app::stage::saved_runs::model::store::{self, EncodedRun};
 use crate::lesson::Course;
+use crate::scenario::read_json;
 use crate::session::Session;
 
 const KEY_PREFIX: &str = "attempt.1.";
@@ -55,7 +56,7 @@ impl AttemptKey {
     }
 
     pub fn load(&self, environment: &dyn PageEnvironment) -> Option<Session> {
-        replay_stored_run(&serde_json::from_str(&self.read(environment)?).ok()?)
+        replay_stored_run(&read_json("attempt", &self.read(environment)?).ok()?)
     }
 
     /// Stores or removes the attempt. Returns false if the storage refuses.

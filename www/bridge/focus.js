@@ -69,6 +69,8 @@ export function recoverFocus(root) {
  */
 export function watchPage(root, onChange) {
   new MutationObserver((records) => {
+    // The clock changes in every frame, and affects neither the focus nor any announcement.
+    if (records.every(({ target }) => target.parentElement?.matches(".clock"))) return;
     wasRemoved ||= document.activeElement !== path[0] && records.some((it) => [...it.removedNodes].some((node) => node.contains(path[0] ?? null)));
     onChange();
   }).observe(root, { subtree: true, childList: true, characterData: true, attributeFilter: ["class", "disabled", "tabindex", "data-focus-pending"] });

@@ -7,7 +7,7 @@
 
 use super::bundles::Bundles;
 use super::entry_animation::EntryAnimations;
-use super::frames::{STEP_MS, ease_out, set_attribute, toggle_attribute};
+use super::frames::{STEP_MS, ease_out, set_attribute, set_text, toggle_attribute};
 use crate::app::common::ui::browser;
 use crate::app::common::view::disk_work::percent_elapsed;
 use crate::app::common::view::rpc::MessageId;
@@ -281,9 +281,7 @@ impl Motion {
 
     /// Shows a time: on the clock, and at `x` on the timeline.
     pub fn draw_time(&self, time_text: &str, x: f64) {
-        if let Some(clock) = self.clock.cast::<web_sys::Element>() {
-            clock.set_text_content(Some(time_text));
-        }
+        set_text(&self.clock, time_text);
         set_attribute(&self.playhead, "transform", &translation((x, 0.0)));
         set_attribute(&self.past_clip, "width", &x.max(0.0).to_string());
     }

@@ -11,6 +11,15 @@ pub fn set_attribute(element: &NodeRef, name: &str, value: &str) {
     }
 }
 
+/// Changes an element's text in place. A new text node would make the browser restyle everything that a `:has()` rule
+/// could select.
+pub fn set_text(element: &NodeRef, text: &str) {
+    if let Some(element) = element.get() {
+        let text_node = element.first_child().filter(|child| child.node_type() == web_sys::Node::TEXT_NODE);
+        text_node.unwrap_or(element).set_text_content(Some(text));
+    }
+}
+
 /// Adds or removes an attribute for the styles.
 pub fn toggle_attribute(element: &NodeRef, name: &str, is_on: bool) {
     if let Some(element) = element.cast::<web_sys::Element>() {

@@ -87,7 +87,13 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html
         .chain(mark_names)
         .collect::<Vec<_>>()
         .join(", ");
-    let class = classes!("entry", state_class, cell.slot.term.map(term_class));
+    let class = classes!(
+        "entry",
+        state_class,
+        cell.slot.term.map(term_class),
+        cell.marks.contains(&CellMark::Next).then_some("at-next-index"),
+        cell.marks.contains(&CellMark::Matched).then_some("at-match-index"),
+    );
     let content = match (cell.slot.term, cell.slot.state) {
         (Some(term), _) => match style.term_word.filter(|_| !cell.command.is_empty()) {
             Some(term_word) => html! {

@@ -1,7 +1,7 @@
 //! Finds or installs the browsers for tests and benchmarks, and passes their paths to Node.js.
 
 use crate::process::{command, is_ci, output};
-use crate::tools::{apt_install, node_modules};
+use crate::tools::{apt_install, installs_without_asking, node_modules};
 use anyhow::{Context, Result};
 use std::env;
 use std::path::PathBuf;
@@ -110,6 +110,11 @@ pub(crate) fn set_up_other_browsers() -> Result<()> {
     Ok(())
 }
 
+/// The headless shell only saves time, so the user is never asked to install it.
+fn headless_shell() -> Option<PathBuf> {
+    if installs_without_asking() { HEADLESS_SHELL.require().ok() } else { HEADLESS_SHELL.find() }
+}
+
 /// Installs a Chinese font if fontconfig finds none. Without it, layout tests would measure placeholder boxes.
 fn set_up_chinese_font() {
     if output(command("fc-list").arg(":lang=zh")).is_some_and(|fonts| fonts.is_empty())
@@ -133,7 +138,7 @@ pub(crate) fn node_test(name_pattern: Option<&str>) -> Result<Command> {
     set_up_chinese_font();
     // Prefer the faster headless shell if it is available, unless the user has chosen a browser with CHROME_PATH.
     if env::var_os(CHROME.env_variable).is_none()
-        && let Ok(shell_path) = HEADLESS_SHELL.require()
+        && let Some(shell_path) = headless_shell()
     {
         node.env(HEADLESS_SHELL.env_variable, shell_path);
     }

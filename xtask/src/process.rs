@@ -4,9 +4,15 @@ use crate::timing;
 use anyhow::{Context, Result, ensure};
 use std::env;
 use std::ffi::OsStr;
+use std::io::{IsTerminal, stderr};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-use std::time::Instant;
+use std::sync::mpsc::{self, RecvTimeoutError};
+use std::thread;
+use std::time::{Duration, Instant};
+
+/// How often a step reports that it is still running. A large crate or an installation can be silent for minutes.
+const PROGRESS_INTERVAL: Duration = Duration::from_secs(20);
 
 /// The repository root. It is read at run time, so that a checkout copied with its `target` directory works on itself.
 pub(crate) fn root() -> PathBuf {
@@ -48,11 +54,22 @@ pub(crate) fn cargo() -> Command {
     command("cargo")
 }
 
-/// Announces a step, and reports its duration.
+/// Announces a step, and reports its duration while it runs and when it ends.
 pub(crate) fn step<T>(description: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
     eprintln!("» {description}");
     let start = Instant::now();
-    let result = work();
+    let result = thread::scope(|scope| {
+        // The sender is dropped when the work ends, which stops the reports.
+        let (_sender, receiver) = mpsc::channel::<()>();
+        scope.spawn(move || {
+            // In a terminal, Cargo's progress bar may occupy the line.
+            let clear_line = if stderr().is_terminal() { "\x1b[K" } else { "" };
+            while receiver.recv_timeout(PROGRESS_INTERVAL) == Err(RecvTimeoutError::Timeout) {
+                eprintln!("{clear_line}  … {description}: {} s so far", start.elapsed().as_secs());
+            }
+        });
+        work()
+    });
     timing::record(description, start.elapsed(), result.is_ok());
     result.with_context(|| description.to_owned())
 }
@@ -83,7 +100,7 @@ pub(crate) fn in_parallel(
     first: impl FnOnce() -> Result<()>,
     second: impl FnOnce() -> Result<()> + Send,
 ) -> Result<()> {
-    std::thread::scope(|scope| {
+    thread::scope(|scope| {
         let second = scope.spawn(second);
         combine_results([first(), second.join().expect("no step panics")])
     })

@@ -3,7 +3,7 @@
 //! In order of preference: the target is installed; rustup adds it; Debian's compiler builds the standard library from
 //! source.
 
-use crate::process::{command, output, target_dir};
+use crate::process::{command, output, run, step, target_dir};
 use crate::tools::{apt_install, lock_cache_directory, npm_tool};
 use anyhow::{Context, Result, ensure};
 use raftwerk_site::{Compiler, TARGET, has_target};
@@ -29,10 +29,11 @@ impl Toolchain {
         // Two tasks must not install the target at the same time.
         let _lock = lock_cache_directory("wasm-target")?;
         let forces_debian = env::var_os("RAFTWERK_WASM").is_some_and(|value| value == "debian");
-        let add_target = || output(command("rustup").args(["target", "add", TARGET])).is_some();
+        let add_target =
+            || step("installing the wasm target", || run(command("rustup").args(["target", "add", TARGET])));
         let mut directories = tool_directories.to_vec();
         let mut debian_linker = None;
-        if forces_debian || !(has_target("rustc") || add_target()) {
+        if forces_debian || !(has_target("rustc") || add_target().is_ok()) {
             let advice = format!("the wasm target is missing; run `rustup target add {TARGET}`. The fallback failed");
             debian_linker = Some(set_up_debian().context(advice)?);
             directories.push("/usr/bin".into());

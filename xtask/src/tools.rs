@@ -25,7 +25,9 @@ pub(crate) fn lock_cache_directory(name: &str) -> Result<(PathBuf, std::fs::File
     let directory = std::path::absolute(tools_directory.join(name))?;
     fs_err::create_dir_all(&directory)?;
     let lock = std::fs::File::from(fs_err::File::create(directory.join("lock"))?);
-    lock.lock()?;
+    if lock.try_lock().is_err() {
+        step(&format!("waiting for another task to set up {name}"), || Ok(lock.lock()?))?;
+    }
     Ok((directory, lock))
 }
 
@@ -111,12 +113,20 @@ pub(crate) fn npm_tool(program: &str) -> Result<Command> {
     Ok(tool)
 }
 
+fn is_root() -> bool {
+    output(command("id").arg("-u")).is_some_and(|id| id == "0")
+}
+
+/// Whether [`apt_install`] proceeds without the user's confirmation.
+pub(crate) fn installs_without_asking() -> bool {
+    is_root() || is_ci()
+}
+
 /// Installs Debian packages. Asks before using `sudo`, except in CI.
 pub(crate) fn apt_install(packages: &[&str]) -> Result<()> {
     ensure!(which("apt-get").is_ok(), "automatic installation needs apt-get");
-    let is_root = output(command("id").arg("-u")).is_some_and(|id| id == "0");
     let package_list = packages.join(" ");
-    if !is_root && !is_ci() {
+    if !installs_without_asking() {
         let mut answer = String::new();
         if stdin().is_terminal() {
             eprint!("Run `sudo apt-get install {package_list}`? [y/N] ");
@@ -126,7 +136,7 @@ pub(crate) fn apt_install(packages: &[&str]) -> Result<()> {
         ensure!(is_confirmed, "on Debian, run `sudo apt-get install {package_list}`");
     }
     let apt_get = || {
-        let mut apt = command(if is_root { "env" } else { "sudo" });
+        let mut apt = command(if is_root() { "env" } else { "sudo" });
         apt.args(["DEBIAN_FRONTEND=noninteractive", "apt-get"]).stdout(Stdio::null());
         apt
     };

@@ -10,7 +10,7 @@ use raftwerk_site::Site;
 use std::path::{Path, PathBuf};
 
 /// The commit of release 1.7.0. Update it after each release, so that the additions are protected too.
-const BASELINE_COMMIT: &str = "174fd932a6aa4a84d65f24629c49b42cf755f009";
+const BASELINE_COMMIT: &str = "f8ca1c17182150369bfcf19cc2df87990d044a56";
 
 /// The crates in `crates/` that are API only through the library. The engine is also released under its own name.
 const MERGED_CRATES: [&str; 2] = ["core", "trace"];

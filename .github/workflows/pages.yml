@@ -1,25 +1,35 @@
 name: Deploy to GitHub Pages
 
 on:
-  push:
+  workflow_run:
+    workflows: [Test]
+    types: [completed]
     branches: [main]
+  # For the first deployment of a fork, which has had no push yet.
   workflow_dispatch:
 
 concurrency: pages
 
 jobs:
   build:
+    # A pull request can also come from a branch named main, and must never be deployed.
+    if: >-
+      github.event_name == 'workflow_dispatch' ||
+      (github.event.workflow_run.event == 'push' && github.event.workflow_run.conclusion == 'success')
     runs-on: ubuntu-latest
     permissions:
       contents: read
       pages: read
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The commit that was tested, because main may have moved since.
+          ref: ${{ github.event.workflow_run.head_sha || github.sha }}
       - id: pages
         uses: actions/configure-pages@v6
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 24
       - uses: actions/cache@v5
         with:
           path: ~/.cache/raftwerk/tools

@@ -25,7 +25,7 @@ jobs:
         run: grep --line-regexp --fixed-strings "version = \"${GITHUB_REF_NAME#v}\"" Cargo.toml
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 24
       - run: rustup toolchain install 1.95 --profile minimal --target wasm32-unknown-unknown
       - run: cargo +1.95 xtask release
       - name: Check that the command needs no glibc after 2.34

@@ -42,7 +42,7 @@ jobs:
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 24
       - uses: actions/cache@v5
         with:
           path: ${{ env.RAFTWERK_TOOLS }}
@@ -63,14 +63,17 @@ jobs:
       fail-fast: false
       matrix:
         os: [macos-latest, ubuntu-latest, windows-latest]
+    env:
+      # A newcomer has the latest Rust. The other job tests the oldest supported version.
+      RUSTUP_TOOLCHAIN: stable
     steps:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
-      - run: rustup toolchain install 1.95 --profile minimal --no-self-update
+          node-version: 24
+      - run: rustup toolchain install stable --profile minimal --no-self-update
       - name: Use Chrome, because AppArmor denies this image's Chromium its sandbox
         if: runner.os == 'Linux'
         run: echo CHROME_PATH=/usr/bin/google-chrome >> "$GITHUB_ENV"

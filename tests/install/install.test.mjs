@@ -10,10 +10,11 @@ import { createInterface } from "node:readline";
 import { after, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { gunzipSync } from "node:zlib";
-import { launch, serve } from "../e2e/browser.mjs";
+import { button, elect, go, launch, open, serve } from "../e2e/browser.mjs";
 import { execute, stop } from "../e2e/programs.mjs";
 import { differences, readRecording } from "../package/recording.mjs";
 import { assertElectsLeader } from "../e2e/smoke.mjs";
+import { download } from "../e2e/visitor.mjs";
 
 const root = fileURLToPath(new URL("../../", import.meta.url));
 const version = process.env.RAFTWERK_VERSION;
@@ -134,7 +135,36 @@ function assertPackageWorks(cwd) {
 
 test("the page archive", () => assertSiteWorks(unpack(`raftwerk-page-${version}.tar.gz`)));
 
-test("the page from `trunk build`", () => assertSiteWorks(process.env.RAFTWERK_TRUNK_SITE));
+test("the page from `trunk build`, with its manual, its articles and Download as HTML", async (t) => {
+  const server = await serve(process.env.RAFTWERK_TRUNK_SITE);
+  t.after(server.close);
+  const browser = await launch();
+  t.after(() => browser.close());
+  await assertElectsLeader(browser, server.address);
+
+  const { page, context, done } = await open(browser, server.address, { real: true });
+  await button(page, "Share").click();
+  const file = join(newDirectory(), "run.html");
+  writeFileSync(file, (await download(page, "Download as HTML")).bytes);
+
+  await go(page, "Lessons");
+  for (const [path, heading] of [["manual/teaching.html", /Teach/], ["read/en/index.html", /Learn Raft/]]) {
+    const [tab] = await Promise.all([context.waitForEvent("page"), page.locator(`a[href="${path}"]`).click()]);
+    assert.match(await tab.locator("h1").textContent(), heading);
+    await tab.close();
+  }
+  await done();
+
+  const saved = await open(browser, pathToFileURL(file).href, { offline: true });
+  await elect(saved.page);
+  await saved.done();
+
+  // An experiment runs in a worker, which needs its own copy of the translations.
+  const experimentUrl = `${pathToFileURL(file)}?lang=zh&experiment={"trials":2}`;
+  const experiment = await open(browser, experimentUrl, { real: true, offline: true });
+  await experiment.page.locator(".results .finding").waitFor();
+  await experiment.done();
+});
 
 test("the single file", () => assertPageWorks(pathToFileURL(released(`raftwerk-${version}.html`)).href));
 

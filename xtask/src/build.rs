@@ -4,8 +4,9 @@
 use crate::process::{cargo, command, empty_directory, root, run, step, target_dir};
 use crate::toolchain::{Toolchain, compiler};
 use crate::tools::{npm_tool, trunk, wasm_bindgen};
-use anyhow::Result;
+use anyhow::{Context, Result};
 use raftwerk_site::{Recipe, Site, package_docs, with_published_links};
+use std::env;
 use std::path::PathBuf;
 
 /// The version of everything that is published.
@@ -68,6 +69,20 @@ pub(crate) fn trunk_site() -> Result<PathBuf> {
         run(toolchain.command("trunk").args(["build", "--offline", "--log", "warn", "--dist"]).arg(&directory))
     })?;
     Ok(directory)
+}
+
+/// Completes the site in Trunk's staging directory, before Trunk moves it into place.
+pub(crate) fn complete_trunk_site() -> Result<()> {
+    let directory = PathBuf::from(env::var_os("TRUNK_STAGING_DIR").context("this task runs only as a Trunk hook")?);
+    step("adding the manual, the articles and the single file", || {
+        let mut site = Site::read(&directory)?;
+        // In the single file, a worker receives its translations through the list of hashed files.
+        site.hash_on_demand_files()?;
+        site.add_linked_lessons(&root())?;
+        site.add_reading_pages(&root())?;
+        site.add_generated_files(/* base_url */ None)?;
+        site.write(&empty_directory(directory)?)
+    })
 }
 
 /// Builds the npm package into `pkg/`.

@@ -68,6 +68,9 @@ enum Task {
         #[arg(long, value_name = "URL", value_parser = raftwerk_site::base_url, conflicts_with = "quick")]
         base_url: Option<String>,
     },
+    /// Add the pages that Trunk does not build; the hook in Trunk.toml runs this
+    #[command(hide = true)]
+    CompleteTrunkSite,
     /// Build the npm package in pkg/
     Package {
         /// Build with Cargo alone, without link-time optimisation
@@ -130,11 +133,12 @@ fn execute(task: Task) -> Result<ExitCode> {
             let directory = if quick { build::quick_site()? } else { build::release_site(base_url.as_deref())? };
             eprintln!("The static site is in {}. See docs/guides/hosting.md.", directory.display());
         }
+        Task::CompleteTrunkSite => build::complete_trunk_site()?,
         Task::Package { quick } => {
             build::package(quick)?;
             eprintln!("The npm package is in pkg/. Install it with `npm install ./pkg`.");
         }
-        Task::Release => release::release_dir(|| test::release_checks(/* name_pattern */ None))?,
+        Task::Release => release::release_dir(|| test::release_checks(None), || test::every_layout_case(None))?,
         Task::Bench(options) => bench::bench(&options)?,
         Task::Hunt(forwarded_args) => return forwarded_args.run("hunt"),
         Task::Trace(forwarded_args) => return forwarded_args.run("trace"),

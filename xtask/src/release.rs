@@ -1,8 +1,8 @@
 //! Builds everything that is published, and tests that it installs.
 
 use crate::browsers::node_test;
-use crate::build::{VERSION, package, quick_site, release_site, trunk_site};
-use crate::process::{cargo, command, empty_directory, output, root, run, step, target_dir};
+use crate::build::{VERSION, package, quick_site, release_site, site_dir, trunk_site};
+use crate::process::{cargo, command, empty_directory, in_parallel, output, root, run, step, target_dir};
 use anyhow::{Context, Result, ensure};
 use raftwerk_site::{SINGLE_FILE, Site};
 use std::env::consts::EXE_SUFFIX;
@@ -12,16 +12,21 @@ const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 const CRATES: [&str; 6] =
     ["raftwerk-engine", "raftwerk-core", "raftwerk-trace", "raftwerk", "raftwerk-site", "raftwerk-cli"];
 
-/// Builds `release/`, runs `release_checks` on the builds, and tests that the packages install.
-pub(crate) fn release_dir(release_checks: impl FnOnce() -> Result<()>) -> Result<()> {
+/// Builds `release/`, runs `release_checks` and `layout_tests` on the builds, and tests that the packages install.
+pub(crate) fn release_dir(
+    release_checks: impl FnOnce() -> Result<()>,
+    layout_tests: impl FnOnce() -> Result<()>,
+) -> Result<()> {
     let changelog = fs_err::read_to_string(root().join("CHANGELOG.md"))?;
     let has_section = changelog.lines().any(|line| line.starts_with(&format!("## {VERSION} ")));
     ensure!(has_section, "CHANGELOG.md has no section \"## {VERSION} (date)\"");
-    build_packages()?;
+    release_site(/* base_url */ None)?;
+    package(/* quick */ false)?;
     // The checks compare the release build with the quick one.
     quick_site()?;
+    // Lighthouse measures time, so nothing is compiled beside these checks.
     release_checks()?;
-    test_install(None)?;
+    in_parallel(layout_tests, || build_packages().and_then(|()| test_install(None)))?;
     println!(
         "Version {VERSION} is in release/:
   raftwerk-{VERSION}.html           the whole site as one file
@@ -51,10 +56,9 @@ pub(crate) fn test_install(test_filter: Option<&str>) -> Result<()> {
     })
 }
 
-/// Fills `release/`.
+/// Fills `release/`, from the release builds in `dist/` and `pkg/`.
 pub(crate) fn build_packages() -> Result<()> {
-    let dist_dir = release_site(/* base_url */ None)?;
-    package(/* quick */ false)?;
+    let dist_dir = site_dir(/* quick */ false);
     let release_dir = empty_directory(root().join("release"))?;
     let tar = |name: &str, directory: &Path, member: &str| {
         run(command("tar")

@@ -104,10 +104,13 @@ pub(crate) fn test(options: &Options) -> Result<()> {
                 release_site(/* base_url */ None)?;
                 package(/* quick */ false)?;
             }
-            release_checks(name_pattern)
+            release_checks(name_pattern)?;
+            every_layout_case(name_pattern)
         }
         Some(Part::Install) => {
             if !options.no_build {
+                release_site(/* base_url */ None)?;
+                package(/* quick */ false)?;
                 build_packages()?;
             }
             test_install(name_pattern)
@@ -186,11 +189,16 @@ fn sample_files(paths: Vec<String>) -> Vec<String> {
     sample
 }
 
-/// Checks the size, the layout and the Lighthouse scores of the release builds, and that optimising changed no result.
+/// Checks the size, the screenshots and the Lighthouse scores of the release builds, and that optimising changed no
+/// result.
 pub(crate) fn release_checks(name_pattern: Option<&str>) -> Result<()> {
     let mut node_command = browser_test_command(name_pattern, /* quick */ false)?;
     node_command.args(test_files(&["tests/release", "tests/package"])?.values()).arg("tests/e2e/pictures.test.mjs");
-    step("release checks", || run(&mut node_command))?;
+    step("release checks", || run(&mut node_command))
+}
+
+/// Runs the layout tests on the release build, without sampling.
+pub(crate) fn every_layout_case(name_pattern: Option<&str>) -> Result<()> {
     let mut layout_command = browser_test_command(name_pattern, /* quick */ false)?;
     layout_command.args(LAYOUT_TESTS).env("RAFTWERK_LAYOUT", "all");
     step("every layout case", || run(&mut layout_command))

@@ -103,7 +103,8 @@ fn lesson_file(content: &Content, name: &str, runs: &Value, text: &Value) -> Les
 }
 
 impl Site {
-    pub(crate) fn add_linked_lessons(&mut self, root: &Path) -> Result<()> {
+    /// Adds a file for each lesson and language, and writes their index into `opening.js`.
+    pub fn add_linked_lessons(&mut self, root: &Path) -> Result<()> {
         let all_runs: Vec<Value> = read_json(root, "lessons/all.json")?;
         let mut files = BTreeMap::new();
         let mut titles: BTreeMap<String, BTreeMap<String, Value>> = BTreeMap::new();

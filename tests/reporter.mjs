@@ -14,4 +14,7 @@ async function* selected(events) {
   }
 }
 
-export default (events) => Readable.from(selected(events)).compose(spec());
+// Node.js 24 rejects a function that returns a stream.
+export default async function* report(events) {
+  yield* Readable.from(selected(events)).compose(spec());
+}

@@ -30,7 +30,16 @@ const LOG_OPEN_KEY: &str = "log";
 impl Page {
     /// Handles a request to open something. Text comes from the URL (`Address`), or is pasted or dropped (`Given`). It
     /// is tried as a paste into the open state editor, as a document, as a log, and finally as a run.
-    pub(crate) fn open(&mut self, mut msg: RunsMsg, environment: &mut dyn PageEnvironment) {
+    pub(crate) fn open(&mut self, msg: RunsMsg, environment: &mut dyn PageEnvironment) {
+        let generation_before = self.runs.generation();
+        let may_replace_run = !matches!(msg, RunsMsg::Address(_) | RunsMsg::Answer(_));
+        self.open_by_content(msg, environment);
+        if may_replace_run && self.runs.generation() != generation_before {
+            self.runs.count_replacement();
+        }
+    }
+
+    fn open_by_content(&mut self, mut msg: RunsMsg, environment: &mut dyn PageEnvironment) {
         if let RunsMsg::Given(text) = &mut msg
             && self.editor.is_some()
             && self.session().is_some()

@@ -319,29 +319,20 @@ impl App {
                     || self.page.author.is_active && self.page.author.draft.steps.iter().any(Step::is_lesson)
             }
         };
-        if is_needed && self.place_states.download == LessonDownload::NotRequested {
+        if is_needed && self.place_states.download != LessonDownload::Complete {
             self.place_states.download = LessonDownload::Requested;
         }
     }
 
-    /// Takes the downloaded lessons. `None` means that the download failed, so whatever waited for it stops waiting.
+    /// Takes the downloaded lessons. `None` means that the download failed. A lesson's route then stays pending, so
+    /// that its address is kept for another attempt.
     pub(super) fn receive_lessons(&mut self, units: Option<Units>) {
         if let Some(units) = units {
             self.page.school.translate_units(&units);
             self.page.lesson_tracker.units = units.clone();
             (self.place_states.units, self.place_states.download) = (units, LessonDownload::Complete);
-            return;
-        }
-        self.place_states.download = LessonDownload::NotRequested;
-        if self.awaits_lesson() {
-            self.pending_route = None;
-        }
-        if self.page.school.awaited_step().is_some() {
-            self.continue_walkthrough();
-        } else if self.page.look.overlay() == Overlay::Walkthrough {
-            self.send_to_page(Effect::rejection(crate::label!("author-no-lessons")));
-        } else if self.place_states.practice_page.is_none() && self.pending_key.is_none() {
-            self.send_to_page(Effect::Lesson(LessonMsg::Missing));
+        } else {
+            self.place_states.download = LessonDownload::Failed;
         }
     }
 

@@ -1,4 +1,4 @@
-//! Decides how the browser's history follows the [`Route`]. Opening a screen or following a link pushes an
+//! Decides how the browser's history follows the [`Route`]. Opening a screen, a link or another run pushes an
 //! [entry](crate::app::shell::model::app::entry::Entry), closing a screen goes back, and anything else replaces the
 //! current entry.
 //!
@@ -30,6 +30,11 @@ pub enum RouteCause {
     /// The user closed a screen.
     Closing,
     Other,
+}
+
+/// Whether a route's screen closes by itself when the user opens a run from it, which counts as closing it.
+const fn closes_for_run(route: &Route) -> bool {
+    matches!(route.screen, Some(Screen::Lessons | Screen::Help | Screen::StateEditor))
 }
 
 /// The model's copy of the browser's current entry, and the changes that are yet to be made.
@@ -139,9 +144,7 @@ impl BrowserHistory {
             return self.replace(new_route);
         }
         self.write_pending();
-        // These screens close by themselves when the user opens a run from them, which counts as closing them.
-        let has_led_to_run = cause == RouteCause::Other
-            && matches!(old_route.screen, Some(Screen::Lessons | Screen::Help | Screen::StateEditor));
+        let has_led_to_run = cause == RouteCause::Other && closes_for_run(old_route);
         if self.covers_run && new_route.screen.is_none() && (has_led_to_run || cause == RouteCause::Closing) {
             self.is_going_back = true;
             return self.changes.push(HistoryChange::Back);
@@ -149,7 +152,26 @@ impl BrowserHistory {
         self.replace(old_route);
         self.covers_run = old_route.screen.is_none()
             && (&old_route.subject, &old_route.fragment) == (&new_route.subject, &new_route.fragment);
-        self.written_entry = new_route.clone().into();
+        self.push(new_route);
+    }
+
+    /// Gives a run that has replaced another its own entry, so that *Back* returns to the other one.
+    pub fn record_replaced_run(&mut self, old_route: &Route, new_route: &Route) {
+        if self.is_going_back {
+            return;
+        }
+        if std::mem::take(&mut self.covers_run) && closes_for_run(old_route) {
+            // The previous entry has the old run, so the new one takes the entry of the screen.
+            self.set_entry(new_route.clone().into());
+        } else {
+            self.write_pending();
+            self.replace(old_route);
+            self.push(new_route);
+        }
+    }
+
+    fn push(&mut self, route: &Route) {
+        self.written_entry = route.clone().into();
         self.changes.push(HistoryChange::Push(self.written_entry.clone()));
     }
 

@@ -83,10 +83,12 @@ impl App {
         parameters
     }
 
-    /// Whether the lesson of the route, or those of the walkthrough on screen, are still loading.
+    /// Whether the lesson of the route, or those of the walkthrough on screen, are still loading or have failed to.
     pub fn awaits_lesson(&self) -> bool {
         matches!(self.pending_route, Some((Route { subject: Subject::Lesson(_), .. }, _)))
-            || self.page.school.awaited_step().is_some() && self.place_states.practice_page.is_none()
+            || self.page.school.awaited_step().is_some()
+                && self.place_states.practice_page.is_none()
+                && self.page.screen().is_none()
     }
 
     /// The link that *Share* offers for a screen. `None` if a run or a document is shown, for which it opens a panel.
@@ -99,6 +101,7 @@ impl App {
                 Subject::Assignment { code, title, collects_results: false }.into()
             }
             (subject @ Subject::Practice(_), _) => subject.into(),
+            (subject @ Subject::Lesson(_), _) if self.awaits_lesson() => subject.into(),
             (_, Some(Screen::LogReport | Screen::LogReplay)) => screen_route(Screen::CheckLogs),
             // The cluster determines the protocol whose rule is changed.
             (_, Some(Screen::WhatIf)) if rule_change != Parameters::default() => Route {

@@ -55,11 +55,15 @@ pub enum AppMsg {
     LinkPasted(String),
     /// The browser has moved to this entry.
     HistoryMoved(Box<Entry>),
-    /// The focus has left the page, perhaps for the address bar.
+    /// The focus or the pointer has left the page, perhaps for the address bar.
     Blurred,
     Lessons(ListMsg),
     /// The lessons in the current language; `None` if the download failed.
     LessonsLoaded(Option<Units>),
+    /// Repeats the download of the lessons, which has failed.
+    RetryLessons,
+    /// Plays a walkthrough's own steps, although its lessons could not be downloaded.
+    SkipLessons,
     Practice(PracticeMsg),
     Assignment(AssignmentMsg),
     /// The language has changed to the one with this code.
@@ -96,6 +100,7 @@ pub enum PracticePage {
 pub enum LessonDownload {
     NotRequested,
     Requested,
+    Failed,
     Complete,
 }
 

@@ -69,7 +69,9 @@ impl App {
 
     /// Shows the entry to which the browser has moved.
     pub(super) fn return_to(&mut self, history_entry: &Entry) {
-        if self.has_run_of(history_entry) {
+        if self.has_replaced_unstored_run(history_entry) {
+            self.arrive(history_entry.address.clone(), RouteCause::History);
+        } else if self.has_run_of(history_entry) {
             self.arrive(history_entry.route_to_open_run(), RouteCause::History);
             // An entry without a history state is a link that the user has entered again. If they have moved within its
             // run since, it reopens at the moment that it names.
@@ -84,6 +86,18 @@ impl App {
         } else {
             self.arrive(fallback_route(history_entry).clone(), RouteCause::History);
         }
+    }
+
+    /// Whether another run has replaced one that only the entry's address has, such as a cluster that the user has not
+    /// touched, or a walkthrough from a file.
+    fn has_replaced_unstored_run(&self, Entry { address, route, own_run, .. }: &Entry) -> bool {
+        let is_unstored = own_run.is_none() && route.subject == Subject::Sandbox && route.fragment.is_empty();
+        if !is_unstored || route.screen.is_some() || address.fragment.is_empty() {
+            return false;
+        }
+        let Some(run) = linked_run(address) else { return self.page.school.course().is_none() };
+        let mut open_sessions = self.page.session().into_iter().chain(self.page.runs.own_session());
+        !open_sessions.any(|session| EncodedRun::of(session).continues(&run))
     }
 
     /// Whether an entry's run is still open, either on screen or set aside during a lesson. It need not be opened

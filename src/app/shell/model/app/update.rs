@@ -22,12 +22,15 @@ impl App {
     /// Handles a message. `narration_words` is the number of words in the narration on screen, which paces playback.
     pub fn update(&mut self, msg: AppMsg, narration_words: usize) -> Redraw {
         let has_history_moved = matches!(msg, AppMsg::HistoryMoved(_));
-        if has_history_moved
+        let is_leaving = has_history_moved
             || matches!(
                 msg,
                 AppMsg::Go(_) | AppMsg::FollowLink(_) | AppMsg::LinkPasted(_) | AppMsg::Page(PageMsg::Unload)
-            )
-        {
+            );
+        // The address does not follow playback, and many controls can replace the run while it plays.
+        let may_replace_playing_run =
+            self.page.is_moving() && !matches!(msg, AppMsg::Page(PageMsg::Tick(_) | PageMsg::WorkerReport(..)));
+        if is_leaving || may_replace_playing_run {
             self.prepare_to_leave();
         }
         self.is_address_urgent |= has_history_moved || matches!(msg, AppMsg::Blurred);
@@ -53,6 +56,8 @@ impl App {
         let (old_route, old_simulator_route) = (self.route(), self.environment.route.clone());
         let selection_before = self.page.protocol_view.selected();
         let (was_loading_link, overlay_before) = (self.pending_route.is_some(), self.page.look.overlay());
+        let was_awaiting_lesson = self.awaits_lesson();
+        let replacements_before = self.page.runs.replacement_count();
         let Some(mut cause) = self.dispatch(msg, &old_route, narration_words) else { return Redraw::Nothing };
         if self.place_states.download == LessonDownload::Complete {
             self.continue_walkthrough();
@@ -62,7 +67,15 @@ impl App {
             cause = if arrival_cause == RouteCause::Load { RouteCause::Load } else { RouteCause::History };
         }
         let new_route = self.route();
-        self.history.record_route_change(&old_route, &new_route, cause);
+        let has_replaced_run = self.page.runs.replacement_count() != replacements_before;
+        if has_replaced_run
+            && !matches!(cause, RouteCause::Load | RouteCause::History)
+            && self.history.has_address_bar()
+        {
+            self.history.record_replaced_run(&old_route, &new_route);
+        } else {
+            self.history.record_route_change(&old_route, &new_route, cause);
+        }
         // A new chapter or selection rewrites the current entry. Loading also sets both, but keeps the URL as given.
         if cause != RouteCause::Load
             && (old_simulator_route != self.environment.route || selection_before != self.page.protocol_view.selected())
@@ -72,7 +85,8 @@ impl App {
         if old_route != new_route || was_loading_link {
             self.remember_lesson_to_resume();
         }
-        if old_route != new_route || overlay_before != self.page.look.overlay() || self.awaits_lesson() {
+        let has_begun_to_wait = self.awaits_lesson() && !was_awaiting_lesson;
+        if old_route != new_route || overlay_before != self.page.look.overlay() || has_begun_to_wait {
             self.request_lessons();
         }
         Redraw::All
@@ -140,6 +154,8 @@ impl App {
             AppMsg::Lessons(ListMsg::Continue) => self.navigate(NavigationMsg::ResumeLesson),
             AppMsg::Lessons(ListMsg::SavedRuns(msg)) => self.send_to_page(Effect::Runs(msg)),
             AppMsg::LessonsLoaded(units) => self.receive_lessons(units),
+            AppMsg::RetryLessons => self.place_states.download = LessonDownload::Requested,
+            AppMsg::SkipLessons => self.continue_walkthrough(),
             AppMsg::Practice(msg) => {
                 if let Some(request) = self.place_states.practice.update(msg, &mut self.environment) {
                     self.open_practice(request.into());
@@ -176,6 +192,10 @@ impl App {
                 }
                 _ => {}
             }
+        } else if self.awaits_lesson() && matches!(msg, PageMsg::Effect(Effect::Runs(_)) | PageMsg::CheckLogs(_)) {
+            // A dropped file must not open behind a lesson that may never arrive.
+            self.navigate(NavigationMsg::Go(Place::Sandbox));
+            cause = RouteCause::Navigation;
         }
         (self.page.handle(msg, narration_words, &mut self.environment) == Redraw::All).then_some(cause)
     }

@@ -202,6 +202,8 @@ fn the_own_steps_of_a_lecture_play_if_the_lessons_fail_to_load() {
     let mut app = App::new(route.into(), LoadConditions::default(), None, Box::new(Storage::default()));
     assert!(app.awaits_lesson());
     app.update(AppMsg::LessonsLoaded(None), 0);
+    assert!(app.awaits_lesson());
+    app.update(AppMsg::SkipLessons, 0);
     assert!(!app.awaits_lesson() && format!("{:?}", app.page().notice).contains("“timing”"));
     assert_eq!(app.page().school.course().unwrap().words().says, "Start");
 }

@@ -32,6 +32,8 @@ pub struct BrowserTab {
     pub index: usize,
     /// Whether the user never pauses, so that the address stays behind.
     pub is_hurried: bool,
+    /// Whether downloads fail.
+    pub is_offline: bool,
     /// The real time, which advances only in pauses.
     now_ms: f64,
 }
@@ -75,6 +77,7 @@ impl BrowserTab {
             entries: vec![HistoryEntry { address: url.into(), url: url.into(), state: state.map(Into::into) }],
             index: 0,
             is_hurried: false,
+            is_offline: false,
             now_ms: 0.0,
         };
         tab.serve();
@@ -140,7 +143,8 @@ impl BrowserTab {
             self.serve();
         }
         if self.app.place_states().download == LessonDownload::Requested {
-            self.send(AppMsg::LessonsLoaded(Some(UNITS.iter().chain([&*STORY, &*TOUR]).cloned().collect())));
+            let units = (!self.is_offline).then(|| UNITS.iter().chain([&*STORY, &*TOUR]).cloned().collect());
+            self.send(AppMsg::LessonsLoaded(units));
         }
     }
 

@@ -91,6 +91,7 @@ pub struct Runs {
     is_from_address: bool,
     /// Counts the runs that have been shown.
     generation: u64,
+    replacement_count: u64,
 }
 
 impl Default for Runs {
@@ -107,6 +108,7 @@ impl Default for Runs {
             save_state: SaveState::default(),
             is_from_address: false,
             generation: 0,
+            replacement_count: 0,
         }
     }
 }
@@ -139,6 +141,15 @@ impl Runs {
     /// passing in a link or a file: if it is unchanged, that input was rejected.
     pub(crate) const fn generation(&self) -> (u64, bool) {
         (self.generation, self.pending_replay.is_some())
+    }
+
+    /// Increases whenever the user replaces the run without following a link, for example with a file or a new cluster.
+    pub(crate) const fn replacement_count(&self) -> u64 {
+        self.replacement_count
+    }
+
+    pub(crate) const fn count_replacement(&mut self) {
+        self.replacement_count += 1;
     }
 
     /// Whether the run is a guest: it came from a link or a lesson, for example, and is not saved until the user edits
@@ -487,6 +498,7 @@ impl Runs {
 
     /// Shows a run and makes it the user's own. The user can return to the previous one.
     pub fn begin(&mut self, session: Session, environment: &mut dyn PageEnvironment) {
+        self.count_replacement();
         self.replace(session, SaveState::default(), environment);
     }
 

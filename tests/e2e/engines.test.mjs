@@ -85,8 +85,9 @@ for (const [name, launch] of Object.entries(engines)) {
         await ask(page, "play");
         await wait("two leaders", async () => words.two.test(await headline(page)));
         await ask(page, "pause");
+        await wait("the partition", () => page.run("() => Boolean(document.querySelector('.stage .partition'))"));
         await press(page, "button", words.mend);
-        await wait("the healed network", () => page.run("() => !document.querySelector('.cut')"));
+        await wait("the healed network", () => page.run("() => !document.querySelector('.stage .partition')"));
         await ask(page, "play");
         await wait("one leader", () => page.run("() => document.querySelectorAll('.node.leader').length === 1"));
         await ask(page, "pause");

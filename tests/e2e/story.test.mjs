@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { WITH_DRAWING, axeViolations } from "./axe.mjs";
 import { button, pass, ready, until } from "./browser.mjs";
+import { centreOf, pointerOf } from "./pointer.mjs";
 import { setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -57,7 +58,7 @@ const outOfView = (page) => page.locator(".lesson :is(.says, .headline, .request
 /** The words outside the picture and the header. */
 const wordCount = async (page) => (await page.locator(".lesson, .story-rules").allInnerTexts()).join(" ").match(/\S*[\p{L}\d]\S*/gu).length;
 
-test("the first screen shows a commit, a crash by one click and an election, in under 100 words", async (t) => {
+test("the first screen shows a commit, a crash by one click and an election, in under 100 words [quick]", async (t) => {
   const page = await visit(t, "", { ...LAPTOP, lessons: true });
   const read = new Set();
   const watchFor = (text) => until(page, text, async () => {
@@ -68,7 +69,7 @@ test("the first screen shows a commit, a crash by one click and an election, in 
   assert.ok(await page.locator("a:visible, button:visible").count() <= 15);
   assert.ok((await page.locator(".welcome-text, .demo-caption").allInnerTexts()).join(" ").split(/\s+/).length < 70);
   await watchFor("have saved the value");
-  await page.getByRole("button", { name: "Node 1, leader" }).click();
+  await page.mouse.click(...await centreOf(page.getByRole("button", { name: "Node 1, leader" })));
   await watchFor("the value has survived");
   assert.ok([...read].join(" ").split(/\s+/).length <= 100, [...read].join(" "));
 
@@ -78,6 +79,22 @@ test("the first screen shows a commit, a crash by one click and an election, in 
   assert.equal(await page.locator(".demo").innerHTML(), paused);
   await button(page, "Open the sandbox").click();
   await page.locator(".page").getByRole("button", { name: /^Node 1, crashed/ }).waitFor();
+});
+
+test("the pointer leads from the first screen through each sentence of the tour to an election [quick]", async (t) => {
+  const page = await visit(t, "", { ...LAPTOP, lessons: true });
+  const pointer = await pointerOf(page, LAPTOP);
+  const texts = read("en-tour").chapters;
+  await pointer.select(page.getByRole("link", { name: "Raft in three minutes" }));
+  await page.locator(".lesson .says").waitFor();
+  await pass(page, 400);
+  await pointer.select(button(page, "Pause"));
+  for (const [index, sentence] of read("tour").flatMap(({ id }) => texts[id].says).entries()) {
+    if (index > 0) await pointer.select(page.locator(".lesson button.primary"));
+    await page.locator(".lesson").getByText(sentence.replaceAll("*", "")).waitFor();
+  }
+  await pointer.select(page.getByRole("link", { name: "Step through an election" }));
+  await page.locator(".election-text").waitFor();
 });
 
 for (const [language, query, options] of [["en", "", PHONE], ["zh", "", PHONE], ["en", "&embed", { viewport: { width: 800, height: 580 } }]]) {

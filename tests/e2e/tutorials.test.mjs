@@ -36,7 +36,7 @@ async function present(page) {
   }
 }
 
-test("an election is contested, shared and split", async (t) => {
+test("an election is contested, shared and split [quick]", async (t) => {
   const page = await visit(t, election.link("the election"), { ...ON_LAPTOP, permissions: ["clipboard-read", "clipboard-write"] });
   const click = await clickerOf(page);
   await election.shows(page, "These five");
@@ -60,7 +60,7 @@ test("an election is contested, shared and split", async (t) => {
 });
 
 // The second half of this tutorial, Figure 8, is in sandbox.test.mjs.
-test("a write on the minority's side is lost, and the tutorial's next link starts afresh", async (t) => {
+test("a write on the minority's side is lost, and the tutorial's next link starts afresh [quick]", async (t) => {
   const lostWrite = manualPage("tutorials/lost-write.md");
   const page = await visit(t, lostWrite.link("a new cluster"), ON_LAPTOP);
   const click = await clickerOf(page);

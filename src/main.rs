@@ -13,8 +13,8 @@ mod exports {
     // Creates the page's model. `linked_lesson` is the downloaded file of the lesson that the URL names.
     #[wasm_bindgen]
     #[expect(clippy::needless_pass_by_value, reason = "wasm-bindgen cannot borrow an optional string")]
-    pub fn begin(linked_lesson: Option<String>) {
-        entry::begin(linked_lesson.as_deref());
+    pub fn begin(language_code: &str, linked_lesson: Option<String>) {
+        entry::begin(language_code, linked_lesson.as_deref());
     }
 
     // Renders the page in place of the static picture that is shown while the wasm loads.

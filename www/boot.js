@@ -9,6 +9,7 @@ import { Opening } from "./opening.js";
 const SAYS = {
   en: {
     again: "Start again",
+    retry: "Try again",
     figure: "This is an interactive Raftwerk figure. Open it at",
     link: "Link to this run",
     newer: "A newer version of this page is available.",
@@ -22,6 +23,7 @@ const SAYS = {
   },
   zh: {
     again: "重新开始",
+    retry: "重试",
     figure: "这是 Raftwerk 交互图，可在此打开：",
     link: "这次模拟的链接",
     newer: "本页面有新版本可用。",
@@ -49,10 +51,14 @@ function language() {
   return [asked, kept, ...preferred, ...navigator.languages].map(supported).find(Boolean) ?? "en";
 }
 
-// Only the drawing for English stands in the page itself; those for other languages wait beside it.
-document.documentElement.lang = language();
-const says = () => SAYS[document.documentElement.lang];
-const first = document.querySelector(`template[lang=${document.documentElement.lang}]`);
+/** The page's language. A translator overwrites `<html lang>`, so that attribute is never read. */
+let currentLanguage = language();
+document.documentElement.lang = currentLanguage;
+document.addEventListener("raftwerk:language", (event) => { currentLanguage = event.detail; });
+const says = () => SAYS[currentLanguage];
+
+// The English first screen is in the page itself, and the others are templates.
+const first = document.querySelector(`template[lang=${currentLanguage}]`);
 if (first) document.getElementById("page").replaceChildren(first.content);
 
 // A host page that is printed loads its lazy frames, but does not wait for them to start.
@@ -60,7 +66,7 @@ if (parameters.has("embed")) {
   document.getElementById("page").prepend(Object.assign(make("p", `${says().figure} ${location.href}`), { className: "print-fallback" }));
 }
 
-const opening = new Opening(parameters, Boolean(globalThis.singleFile));
+const opening = new Opening(parameters, Boolean(globalThis.singleFile), currentLanguage);
 
 const tag = document.querySelector("script[data-wasm]");
 const here = (name) => new URL(tag.dataset[name], document.baseURI).href;
@@ -134,7 +140,8 @@ async function loadLanguage(glue, code) {
     await glue.loadLanguage(code);
   } catch (error) {
     if (isTrap(error)) throw error;
-    document.documentElement.lang = "en";
+    currentLanguage = "en";
+    document.documentElement.lang = currentLanguage;
     return;
   }
   try {
@@ -150,7 +157,8 @@ function reportMissingLanguage(lang) {
   const notice = make("p", "");
   const close = () => notice.remove();
   const button = makeButton(`${SAYS[lang].close} / ${SAYS.en.close}`, close);
-  notice.append(Object.assign(make("span", SAYS[lang].untranslated), { lang }), make("span", SAYS.en.untranslated), button);
+  const retry = makeButton(`${SAYS[lang].retry} / ${SAYS.en.retry}`, () => location.reload());
+  notice.append(Object.assign(make("span", SAYS[lang].untranslated), { lang }), make("span", SAYS.en.untranslated), retry, button);
   document.getElementById("update").append(notice);
   document.addEventListener("raftwerk:language", close);
 }
@@ -171,7 +179,7 @@ async function start() {
   const styled = CSS.supports("selector(:has(a))") || import("./bridge/has-fallback.js").then(({ emulateHas }) => emulateHas());
   // The download starts at once. Compiling waits, because on a small machine it delays the first picture by 40 to 250 ms.
   const [response] = await Promise.all([fetch(here("wasm")), painted, styled]);
-  const wanted = document.documentElement.lang;
+  const wanted = currentLanguage;
   const loadBridge = async () => {
     const bridge = await import("./bridge/index.js");
     bridge.prefetchLanguage(wanted);
@@ -184,16 +192,16 @@ async function start() {
   await glue.default({ module_or_path: program });
   globalThis.fetchAsset = bridge.fetchAsset;
   const [lesson] = await Promise.all([opening.lesson, pause(), loadLanguage(glue, wanted)]);
-  glue.begin(document.documentElement.lang === wanted ? lesson : undefined);
+  glue.begin(currentLanguage, currentLanguage === wanted ? lesson : undefined);
   await pause();
   glue.show();
   // It is drawn at the end of this task, before what comes next.
   await null;
   // The page looks like the first picture that it replaces, so nothing on it fades in.
   for (const animation of document.getAnimations()) animation.finish();
-  bridge.connect({ js: here("js"), wasm: here("wasm") });
+  bridge.connect({ js: here("js"), wasm: here("wasm") }, currentLanguage);
   isConnected = true;
-  if (document.documentElement.lang !== wanted) reportMissingLanguage(wanted);
+  if (currentLanguage !== wanted) reportMissingLanguage(wanted);
   if (globalThis.singleFile && !parameters.has("embed")) checkStorage();
   catchUp();
 }
@@ -216,7 +224,7 @@ function show(heading, text, detail) {
   if (!box.hidden) return;
   document.getElementById("page").replaceChildren();
   document.getElementById("update").remove();
-  const button = makeButton(says().again, () => {
+  const button = makeButton(isConnected ? says().again : says().retry, () => {
     preserveRun();
     location.reload();
   });
@@ -240,7 +248,7 @@ function show(heading, text, detail) {
  * @param {Element} previous The element that precedes the offer.
  */
 async function offerUpdate(previous) {
-  if (!isConnected && navigator.serviceWorker?.controller) await (await import("./bridge/updates.js")).connectUpdates();
+  if (!isConnected && navigator.serviceWorker?.controller) await (await import("./bridge/updates.js")).connectUpdates(currentLanguage);
   await updateReady;
   previous.after(make("p", says().newer), makeButton(says().update, () => {
     preserveRun();

@@ -105,11 +105,11 @@ function lessonIndex() {
 
 /** The screen that precedes the program, and the downloads that it reports. */
 export class Opening {
-  #text = TEXT[document.documentElement.lang] ?? ENGLISH;
+  #text;
   #heading = element("h1", {});
   #sentence = element("p", { className: "sentence" });
   #picture = element("div", { className: "still" }, ...Array.from({ length: 5 }, () => element("i", {})));
-  #status = element("span", {}, this.#text.loading);
+  #status = element("span", {});
   #advice = element("span", {});
   #footer = element("p", { className: "status" }, this.#status, this.#advice);
   #bar = element("progress", {});
@@ -126,8 +126,11 @@ export class Opening {
    * Replaces the first screen, unless this is a first visit without a link.
    * @param {URLSearchParams} parameters
    * @param {boolean} isSingleFile
+   * @param {string} language
    */
-  constructor(parameters, isSingleFile) {
+  constructor(parameters, isSingleFile, language) {
+    this.#text = TEXT[language] ?? ENGLISH;
+    this.#status.append(this.#text.loading);
     if (!document.documentElement.classList.contains("again")) return;
     const entrance = entranceOf(parameters);
     const [heading, sentence] = this.#text.entrances[entrance];
@@ -139,7 +142,7 @@ export class Opening {
     if (homework) this.#heading.after(element("h2", {}, homework));
     // The offline copy and the single file have the program and all lessons.
     const isLocal = isSingleFile || isControlled();
-    if (entrance === "lesson") this.#loadLesson(parameters, isLocal);
+    if (entrance === "lesson") this.#loadLesson(parameters, isLocal, language);
     if (["homework", "problem"].includes(entrance)) this.#picture.replaceChildren();
     this.#screen.classList.toggle("delayed", isLocal || isCached());
     document.title = `${homework || this.#heading.textContent} · Raftwerk`;
@@ -164,9 +167,10 @@ export class Opening {
   /**
    * @param {URLSearchParams} parameters
    * @param {boolean} hasAllLessons
+   * @param {string} lang
    */
-  #loadLesson(parameters, hasAllLessons) {
-    const [{ version, titles }, { lang }] = [lessonIndex(), document.documentElement];
+  #loadLesson(parameters, hasAllLessons, lang) {
+    const { version, titles } = lessonIndex();
     const name = parameters.get("lesson") ?? "";
     if (!Object.hasOwn(titles[lang] ?? {}, name)) return;
     this.#heading.textContent = titles[lang][name];

@@ -115,7 +115,6 @@ assignment-review-lessons = Lessons for your mistakes
 assignment-answers = Answers
 assignment-plain-csv = CSV with plain ids
 assignment-unknown-challenge = This version of Raftwerk does not have one of the assignment’s challenges, so it cannot show or grade it. Reload the page while online and accept the update.
-assignment-no-lessons = The challenges failed to load. Reload the page.
 assignment-decisions = Correct decisions (%)
 assignment-hints = Hints read
 assignment-solutions = Solutions shown

@@ -234,7 +234,6 @@ navigation-places-at = Sections: { $place }
 settings-title = Settings
 settings-shortcuts = Single-character shortcuts
 settings-language = Language
-settings-language-missing = The language could not be loaded. Check your connection and select it again.
 navigation-help = Help
 navigation-presentation = Presentation mode (Esc to exit)
 navigation-open-in-raftwerk = Open in Raftwerk

@@ -111,7 +111,6 @@ assignment-review-lessons = 与错题相关的课程
 assignment-answers = 答案
 assignment-plain-csv = 纯文本学号的 CSV
 assignment-unknown-challenge = 当前版本的 Raftwerk 缺少这份作业中的一个挑战，因此无法显示或评分。请联网后重新加载页面，并确认更新。
-assignment-no-lessons = 挑战加载失败，请刷新页面。
 assignment-decisions = 决定的正确率（%）
 assignment-hints = 已读提示
 assignment-solutions = 已看解法

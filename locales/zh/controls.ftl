@@ -231,7 +231,6 @@ navigation-places-at = 栏目：{ $place }
 settings-title = 设置
 settings-shortcuts = 单字符快捷键
 settings-language = 语言
-settings-language-missing = 无法加载该语言。请检查网络后重新选择。
 navigation-help = 帮助
 navigation-presentation = 演示模式（Esc 退出）
 navigation-open-in-raftwerk = 在 Raftwerk 中打开

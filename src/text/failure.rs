@@ -100,7 +100,7 @@ impl Failure {
             Self::ExportTooLong(end_second) => ("failure-export-too-long", end_second),
             Self::DiagramTooLong(Some(end_second)) => ("failure-diagram-too-long", end_second),
             Self::DiagramTooLong(None) => ("failure-diagram-too-dense", ""),
-            Self::LogReaderUnavailable => ("failure-log-reader-unavailable", ""),
+            Self::LogReaderUnavailable => ("download-failed-log-reader", ""),
             Self::AnswersNotSaved => ("failure-answers-not-saved", ""),
             Self::SolutionNotSaved => ("failure-solution-not-saved", ""),
             Self::SolutionTooLong => ("failure-solution-too-long", ""),

@@ -309,14 +309,16 @@ test("only mail loads the reader, and an attachment without a result is named", 
   await done();
 });
 
-test("without a network, plain results are graded and each mail is named", async () => {
-  const own = await serve();
-  const { page, context } = await open(browser, `${own.address}${STUDENT}&collect`, { real: true });
-  await page.waitForLoadState("networkidle").finally(own.close);
+test("without a network, plain results are graded and each mail is named until Try again reads it", async () => {
+  const { page, context } = await open(browser, `${server.address}${STUDENT}&collect`, { real: true });
+  await context.route("**/log-worker*", (route) => route.abort(), { times: 1 });
   const files = { "a.eml": mail("text/plain", MARKUP.result), "b.eml": `MIME-Version: 1.0\n\n${ZHANG.result}` };
   await choose(page, { ...files, "c.txt": BOND.result });
   const notices = (await rows(page, "Results to check")).map(([, note, source]) => [note.split(",")[0], source]);
   assert.deepEqual(notices, Object.keys(files).map((name) => ["This mail was not decoded", `File ${name}`]));
   assert.deepEqual((await rows(page, "By student")).map(([id]) => id), ["007", "张伟"]);
+  await button(page, "Try again").click();
+  await sees(page, "By student (3)");
+  assert.equal(await page.getByText("This mail was not decoded").count(), 0);
   await context.close();
 });

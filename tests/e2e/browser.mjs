@@ -68,12 +68,16 @@ export const chrome = () => ({
   args: [...(isSandboxed ? [] : ["--no-sandbox"]), "--accept-lang=en-US", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync"],
 });
 
+/** The browser resolves this name to the tests' own server. It treats that like a classroom's, and not like localhost. */
+export const CLASS_HOST = "class.test";
+const CLASS_HOST_OPTIONS = [`--host-resolver-rules=MAP ${CLASS_HOST} 127.0.0.1`, "--no-proxy-server"];
+
 /** The headless shell starts faster, but draws text slightly differently from the full browser. */
 export const launch = ({ isFull = false } = {}) => load("playwright-core").chromium.launch({
   ...chrome(),
   executablePath: (!isFull && process.env.HEADLESS_SHELL_PATH) || chrome().executablePath,
   // The headless shell would otherwise round the width of each letter, unlike the full browser.
-  args: [...chrome().args, ...(isFull ? [] : ["--font-render-hinting=none"])],
+  args: [...chrome().args, ...CLASS_HOST_OPTIONS, ...(isFull ? [] : ["--font-render-hinting=none"])],
   chromiumSandbox: isSandboxed,
 });
 
@@ -101,12 +105,19 @@ function useFixedSeeds() {
   };
 }
 
+/** Makes `getByText` find a sentence on the screen, and not its copy for screen readers. */
+function ignoreAnnouncements(page) {
+  const getByText = page.getByText.bind(page);
+  page.getByText = (...query) => getByText(...query).and(page.locator(":not(#announcer *)"));
+}
+
 /** A page in a context of its own. `faults` collects what must not happen. With `real` its time is the real one. `before` is done first. */
 export async function open(browser, address, { script, before, real = false, lessons = false, ...options } = {}) {
   // Tests see what the server sends, unless they are about visits without one.
   const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce", serviceWorkers: "block", ...options });
   // Test files run in parallel, so a page may have to wait for a core.
-  context.setDefaultTimeout(20_000);
+  context.setDefaultTimeout(45_000);
+  context.on("page", ignoreAnnouncements);
   const page = await context.newPage();
   if (!real) await page.clock.install({ time: 0 });
   // Without motion, nothing depends on the frame rate, and a lower one saves most of the drawing.

@@ -147,10 +147,11 @@ test("a language that cannot be downloaded is reported, and can be selected agai
   const page = await visit(t, "", { before: (it) => it.route("**/locales/zh/page-*.ftl", (route) => route.abort(), { times: 1 }), real: true });
   await button(page, "Settings").click();
   await button(page, "中文").click();
-  await page.getByRole("alert").getByText("The language could not be loaded.").waitFor();
+  await page.getByText("The language could not be downloaded.").waitFor();
   assert.equal(await page.locator("html").getAttribute("lang"), "en");
   await button(page, "中文").click();
   await button(page, "设置").waitFor();
+  assert.equal(await page.locator("#update").textContent(), "");
 });
 
 test("an update reloads only the tab that asks, and is offered to the first tab too", async (t) => {

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { ask, button, load } from "./browser.mjs";
+import { CLASS_HOST, ask, button, load, ready } from "./browser.mjs";
 import { LINKS, download, openScenario, openShare, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -69,8 +69,32 @@ test("a video from a phone has content", async (t) => {
   assert.ok((await download(page, "Video")).bytes.length > 10_000);
 });
 
+test("a link is copied over plain HTTP, and in a frame of another site", async (t) => {
+  const page = await visit(t, "icon.svg", { real: true, before: () => {} });
+  const home = new URL(".", page.url()).href;
+  const classroom = home.replace("127.0.0.1", CLASS_HOST);
+  const copyAndPaste = async (frame) => {
+    await ready(frame);
+    await button(frame, "Share").click();
+    await button(frame, "Copy link").click();
+    await button(frame, "Copied").and(frame.locator(":focus")).waitFor();
+    await page.goto("about:blank");
+    await page.setContent("<input>");
+    await page.locator("input").press("ControlOrMeta+V");
+    return new URL(await page.locator("input").inputValue()).hostname;
+  };
+  await page.goto(classroom + LINKS.election);
+  assert.equal(await copyAndPaste(page), CLASS_HOST);
+  await page.goto(`${home.replace("127.0.0.1", "localhost")}page.webmanifest`);
+  await page.setContent(`<iframe width="1200" height="680" src="${home}${LINKS.election}"></iframe>`);
+  assert.equal(await copyAndPaste(page.frameLocator("iframe")), "127.0.0.1");
+});
+
 test("without a clipboard each button selects its own text", async (t) => {
-  const script = () => Object.defineProperty(Navigator.prototype, "clipboard", { get: () => undefined });
+  const script = () => {
+    Object.defineProperty(Navigator.prototype, "clipboard", { get: () => undefined });
+    document.execCommand = () => false;
+  };
   const page = await visit(t, "?lesson=two-leaders", { script });
   await page.locator(".lesson").waitFor();
   await openShare(page);
@@ -101,11 +125,7 @@ test("a diagram that Mermaid does not render names the range that fits", async (
 test("links on a loopback address are marked as local, and others are not", async (t) => {
   const page = await visit(t, LINKS.election, { real: true, before: () => {} });
   const home = page.url().split("#")[0];
-  // The browser gets the same files under another host name, without a request to that host.
-  await page.route("http://class.test/**", async (route) => {
-    await route.fulfill({ response: await route.fetch({ url: route.request().url().replace("http://class.test/", home) }) });
-  });
-  for (const [address, notes] of [[home, 1], ["http://class.test/", 0]]) {
+  for (const [address, notes] of [[home, 1], [home.replace("127.0.0.1", CLASS_HOST), 0]]) {
     const assertMarked = async (name) => {
       const row = button(page, name).locator("..");
       await row.waitFor();

@@ -91,6 +91,7 @@ test("pinching zooms and does not partition the cluster", async (t) => {
 /** Translates all new text outside SVG to upper case, with the DOM changes that translators make. */
 function translate(method) {
   const root = document.getElementById("page");
+  document.documentElement.lang = "de";
   if (method === "merge") root.normalize();
   const texts = [...root.querySelectorAll(":not(svg, svg *, font)")].flatMap(({ childNodes }) => [...childNodes]).filter((child) => child.data?.trim());
   for (const text of texts) {

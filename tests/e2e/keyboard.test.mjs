@@ -9,19 +9,14 @@ import { setUp } from "./visitor.mjs";
 const visit = setUp();
 const read = (name) => JSON.parse(readFileSync(new URL(`../../lessons/${name}.json`, import.meta.url), "utf8"));
 
-/** Runs in the page. The live region is in a closed shadow tree, which can be observed only from its creation. */
+/** Runs in the page. */
 function recordAnnouncements() {
   globalThis.announced = [];
   const observer = new MutationObserver((records) => {
     const added = records.filter(({ target }) => target.ariaLive === "polite").flatMap((it) => [...it.addedNodes]);
     globalThis.announced.push(...added.map((it) => it.textContent));
   });
-  const { attachShadow } = Element.prototype;
-  Element.prototype.attachShadow = function attachObserved(options) {
-    const tree = attachShadow.call(this, options);
-    observer.observe(tree, { subtree: true, childList: true });
-    return tree;
-  };
+  observer.observe(document, { subtree: true, childList: true });
 }
 
 /** Checks the focus, and that the announcements since the last check match, one per line. Returns them. */
@@ -56,7 +51,7 @@ test("the keyboard alone follows the tour, steps through an election, shares it 
     return press(page, "Enter", selector, announcement);
   };
   const link = (name) => page.getByRole("link", { name });
-  await expectFocus(page, ".welcome h1");
+  await expectFocus(page, ".welcome h1", /./);
 
   const heard = await select(link("Raft in three minutes"), ".lesson h1", /^An online auction runs on one server\.$/);
   while (await link("Step through an election").count() === 0) heard.push(...await press(page, "Enter", ".lesson :is(h1, .primary)", /./));

@@ -154,7 +154,7 @@ for (const serviceWorkers of ["allow", "block"]) {
       await own.close();
     }
     await drop(page, { "offline.log": "a became leader at term 2" });
-    await page.getByText("Its first use needs a network connection.").waitFor();
+    await page.getByText("The program that reads logs could not be downloaded.").waitFor();
     await context.close();
   });
 }

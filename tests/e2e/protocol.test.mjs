@@ -170,7 +170,7 @@ test("a KRaft election is stepped task by task, in both executor modes", async (
   await page.keyboard.press("ArrowRight");
   await button(page, "Compare modes").click();
   assert.match((await texts(page, ".task.marked b")).join(), /^handle message,poll,inbound-message from node \d$/);
-  assert.equal(await page.locator(".tab-panel [role=status]").count(), 0, "both modes are in the same state");
+  assert.equal(await page.locator(".tab-panel .executor > [data-announce]").count(), 0, "both modes are in the same state");
   await done();
 });
 

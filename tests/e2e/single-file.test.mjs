@@ -348,6 +348,6 @@ test("a truncated file and a failed download are reported", async (t) => {
   await ready(page);
   await button(page, "Share").click();
   await button(page, "Download as HTML").click();
-  await page.getByRole("alert").getByText("could not be downloaded").waitFor();
+  await page.getByText("could not be downloaded").waitFor();
   await save(page);
 });

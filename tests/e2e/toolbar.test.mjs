@@ -8,7 +8,7 @@ import { LINKS, setUp } from "./visitor.mjs";
 
 const visit = setUp();
 const still = { reducedMotion: "reduce" };
-const hint = (page) => page.locator(".toolbar-hint [role=status]").textContent();
+const hint = (page) => page.locator(".toolbar-hint [data-announce]").textContent();
 const focused = (page) => page.evaluate(() => document.activeElement.getAttribute("aria-label") ?? document.activeElement.textContent);
 
 test("an action is done by keyboard, and the focus returns to its button", async (t) => {

@@ -56,7 +56,7 @@ for (const [trouble, answer] of Object.entries(troubles)) {
     const it = await open(browser, server.address, { real: true, before: (page) => page.route(wasm, answer, { times: 1 }) });
     const { page } = it;
     await page.getByRole("heading", { name: "Raftwerk did not load" }).waitFor();
-    await button(page, "Start again").click();
+    await button(page, "Try again").click();
     await ready(page);
     it.faults.length = 0;
     await it.done();

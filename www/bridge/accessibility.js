@@ -5,7 +5,7 @@ import { recoverFocus, watchPage } from "./focus.js";
 
 /** @param {Element} root The element that Yew renders into. */
 export function connectAccessibility(root) {
-  const announce = createAnnouncer(root);
+  const announce = createAnnouncer();
   const update = () => {
     if (root.hasAttribute("data-focus-pending")) return;
     recoverFocus(root);
@@ -16,5 +16,6 @@ export function connectAccessibility(root) {
   port1.onmessage = update;
   // A quick key press can overtake that message.
   addEventListener("keydown", update, true);
+  new MutationObserver(update).observe(/** @type {Element} */ (document.getElementById("update")), { subtree: true, childList: true });
   watchPage(root, () => port2.postMessage(""));
 }

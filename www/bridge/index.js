@@ -2,6 +2,7 @@
 
 import { connectAccessibility } from "./accessibility.js";
 import { singleFile } from "./assets.js";
+import { connectClipboard } from "./clipboard.js";
 import { connectDownloads } from "./download.js";
 import { connectHost } from "./embed.js";
 import { connectFiles } from "./files.js";
@@ -17,12 +18,16 @@ import { connectWorker } from "./worker.js";
 
 export { fetchAsset, prefetchLanguage } from "./assets.js";
 
-/** @param {{ js: string, wasm: string }} program The URLs of the page's program. */
-export function connect(program) {
+/**
+ * @param {{ js: string, wasm: string }} program The URLs of the page's program.
+ * @param {string} language
+ */
+export function connect(program, language) {
   const root = /** @type {Element} */ (document.getElementById("page"));
   tolerateTranslation(root);
   guardLessonInput(root);
   connectAccessibility(root);
+  connectClipboard();
   connectDownloads();
   connectForms();
   connectLogs();
@@ -34,6 +39,6 @@ export function connect(program) {
     allowTouchDrags();
   } else {
     connectFiles();
-    if (!singleFile) connectUpdates();
+    if (!singleFile) connectUpdates(language);
   }
 }

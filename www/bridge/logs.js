@@ -2,6 +2,7 @@
 
 import { onData, send } from "./events.js";
 import { askReader, startReader } from "./reader.js";
+import { offerRetry, withdrawRetry } from "./retry.js";
 
 /** Patterns are applied once typing has paused for this long. */
 const TYPING_MS = 250;
@@ -29,14 +30,16 @@ function cancel() {
  */
 function start(files, patterns, event) {
   cancel();
+  withdrawRetry("log-reader");
   /** @param {Uint8Array | null} result */
   const finish = (result) => {
     cancel();
     send(event, result ?? new Uint8Array());
   };
-  const reportUnavailable = () => {
-    finish(null);
-    send("failed", { reason: "log-reader-unavailable" });
+  const reportUnavailable = async () => {
+    cancel();
+    send("logs-progress", "");
+    if (await offerRetry("log-reader")) start(files, patterns, event);
   };
   try {
     worker = startReader();
@@ -47,7 +50,7 @@ function start(files, patterns, event) {
   worker.addEventListener("message", ({ data, target }) => {
     if (target !== worker) return;
     if (typeof data === "number") send("logs-progress", data);
-    else if (data === "unavailable") reportUnavailable();
+    else if (data === "unavailable") void reportUnavailable();
     else finish(data);
   });
   worker.addEventListener("error", reportUnavailable);

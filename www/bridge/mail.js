@@ -22,14 +22,15 @@ export function isMail(text) {
 export class MailReader {
   /** @type {Worker | undefined} */
   #worker;
-  #isUnavailable = false;
+  /** Whether the worker could not be downloaded. */
+  isUnavailable = false;
 
   /**
    * @param {File} mail
    * @returns {Promise<MailItem[] | null>} Null if the worker is unavailable or has failed.
    */
   async read(mail) {
-    if (this.#isUnavailable) return null;
+    if (this.isUnavailable) return null;
     const reply = await new Promise((resolve, reject) => {
       this.#worker ??= startReader();
       this.#worker.onmessage = ({ data }) => resolve(data);
@@ -37,7 +38,7 @@ export class MailReader {
       void askReader(this.#worker, { mail });
     }).catch(() => "unavailable");
     if (Array.isArray(reply)) return reply;
-    this.#isUnavailable = reply === "unavailable";
+    this.isUnavailable = reply === "unavailable";
     // A program that has crashed cannot read the next file.
     this.close();
     return null;

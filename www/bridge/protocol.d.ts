@@ -3,7 +3,7 @@
 
 /** An operation that failed. See `src/text/failure.rs`. */
 export interface Failure {
-  reason: "folder" | "file-unreadable" | "log-reader-unavailable" | "picture" | "video" | "video-unsupported" | "worker-blocked"
+  reason: "folder" | "file-unreadable" | "picture" | "video" | "video-unsupported" | "worker-blocked"
     | "guessed-encoding"
     | `saved-file-${"incomplete" | "damaged" | "snapshot" | "empty" | "too-large" | "not-alone"}`;
   /** The file names, the encoding, the policy directive, or the browser's error text. */
@@ -11,7 +11,7 @@ export interface Failure {
 }
 
 /** See `Content` in `src/app/places/assignments/model/collection.rs`. */
-export type Content = { text: string } | { mail: MailItem[] } | { undecoded: string } | "unreadable";
+export type Content = { text: string } | { mail: MailItem[] } | { retried: MailItem[] } | { undecoded: string } | "unreadable";
 export type MailItem = [origin: string, line: number, symbols: string];
 
 /** Events that the scripts send. */
@@ -21,10 +21,12 @@ export interface ToPage {
   /** The query and the fragment of a Raftwerk link. */
   "link": string;
   "failed": Failure;
+  /** The names of the downloads for which *Try again* is offered, separated by spaces. */
+  "failed-downloads": string;
   /** Progress of the search worker; empty if it crashed. */
   "hunted": string;
-  /** The percentage of the logs that has been read. */
-  "logs-progress": number;
+  /** The percentage of the logs that has been read; empty if the reader could not be downloaded. */
+  "logs-progress": number | "";
   /** The log worker's result for new files, or for new patterns; empty if it failed. */
   "logs-imported": Uint8Array;
   "logs-reread": Uint8Array;
@@ -40,6 +42,9 @@ export interface ToPage {
 
 /** Events with a string payload that the Rust code sends. */
 export interface TextFromPage {
+  /** Repeat the failed download with this name, or remove the offer to do so. */
+  "accept-retry": string;
+  "withdraw-retry": string;
   /** Show the file picker. */
   "choose": "";
   /** Text in which to find assignment results. */

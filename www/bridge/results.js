@@ -3,6 +3,7 @@
 import { onText, send } from "./events.js";
 import { openLink } from "./links.js";
 import { MailReader, isMail } from "./mail.js";
+import { offerRetry } from "./retry.js";
 import { isSavedFile, openSavedFile } from "./saved-file.js";
 import { readText } from "./text.js";
 
@@ -15,6 +16,27 @@ const MAX_BYTES = 30_000_000;
 
 export const isCollecting = () => document.querySelector(".collect") !== null;
 
+/**
+ * Offers to read mail again, for as long as its reader cannot be downloaded.
+ * @param {[name: string, file: File][]} mails
+ */
+async function retryMails(mails) {
+  const assignment = location.href;
+  while (await offerRetry("mail-reader") && location.href === assignment) {
+    const reader = new MailReader();
+    /** @type {[string, Content][]} */
+    const contents = [];
+    for (const [name, file] of mails) {
+      const retried = await reader.read(file);
+      if (retried) contents.push([name, { retried }]);
+    }
+    reader.close();
+    if (reader.isUnavailable) continue;
+    send("results", contents);
+    return;
+  }
+}
+
 /** @param {Source[]} sources */
 async function collect(sources) {
   const only = sources.length === 1 ? sources[0][1] : undefined;
@@ -26,6 +48,8 @@ async function collect(sources) {
   const reader = new MailReader();
   /** @type {[string, Content][]} */
   const contents = [];
+  /** @type {[string, File][]} */
+  const unreadMails = [];
   for (const [name, file] of sources) {
     const text = file && file.size <= room ? await readText(file).catch(() => null) : null;
     if (!file || text === null) {
@@ -39,12 +63,14 @@ async function collect(sources) {
       send("results", "");
       const mail = await reader.read(file);
       contents.push([name, mail ? { mail } : { undecoded: text }]);
+      if (reader.isUnavailable) unreadMails.push([name, file]);
     } else {
       contents.push([name, { text }]);
     }
   }
   reader.close();
   send("results", contents);
+  if (unreadMails.length > 0) void retryMails(unreadMails);
 }
 
 /** @param {string} text */

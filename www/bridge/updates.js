@@ -5,7 +5,8 @@ import { onText, send } from "./events.js";
 /** Browsers look for a new version only when a page loads, so an open tab also asks this often. */
 const CHECK_MS = 15 * 60 * 1_000;
 
-export async function connectUpdates() {
+/** @param {string} firstLanguage The language in which the page has started. */
+export async function connectUpdates(firstLanguage) {
   /** @type {ServiceWorkerRegistration} */
   let registration;
   try {
@@ -16,10 +17,10 @@ export async function connectUpdates() {
   }
   if (!registration) return;
   // The offline copy includes only the languages that have been used.
-  const root = document.documentElement;
-  const reportLanguage = async () => (await navigator.serviceWorker.ready).active?.postMessage({ language: root.lang });
-  new MutationObserver(reportLanguage).observe(root, { attributeFilter: ["lang"] });
-  void reportLanguage();
+  /** @param {string} language */
+  const reportLanguage = async (language) => (await navigator.serviceWorker.ready).active?.postMessage({ language });
+  onText("language", reportLanguage);
+  void reportLanguage(firstLanguage);
   // On a first visit, the lessons join it once the page has loaded any of them.
   new PerformanceObserver(async (loaded) => {
     if (loaded.getEntries().some(({ name }) => /\/lessons\/(all[-.]|linked\/)/.test(name))) (await navigator.serviceWorker.ready).active?.postMessage({ group: "lessons" });

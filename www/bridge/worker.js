@@ -3,6 +3,7 @@
 import { assets, assetUrl } from "./assets.js";
 import { onText, send } from "./events.js";
 import { forWorker, startWorker } from "./programs.js";
+import { offerRetry, withdrawRetry } from "./retry.js";
 
 /** The link to an experiment starts its task while the page is being created, before the worker is connected. */
 let earlyTask = "";
@@ -17,13 +18,29 @@ export function connectWorker(program) {
   /** @type {Worker | undefined} */
   let worker;
   let isIdle = false;
+  let isBlocked = false;
+  /** The latest task. Two requests for the same task are different objects. */
+  let request = { task: "" };
+  const reportUnavailable = async () => {
+    const failedRequest = request;
+    const isAccepted = !isBlocked && await offerRetry("worker");
+    if (request !== failedRequest || isBlocked) return;
+    if (isAccepted) start(request.task);
+    else send("hunted", "");
+  };
   /** @param {string} detail */
-  const reportBlocked = (detail) => send("failed", { reason: "worker-blocked", detail });
+  const reportBlocked = (detail) => {
+    isBlocked = true;
+    withdrawRetry("worker");
+    send("failed", { reason: "worker-blocked", detail });
+  };
   // The worker's own error event does not name the cause.
   document.addEventListener("securitypolicyviolation", ({ blockedURI, disposition, effectiveDirective }) => {
     if (blockedURI === url && disposition === "enforce") reportBlocked(effectiveDirective);
   });
   start = (task) => {
+    request = { task };
+    withdrawRetry("worker");
     if (isIdle) {
       isIdle = !task;
       if (task) worker?.postMessage({ ...files(), task });
@@ -39,9 +56,10 @@ export function connectWorker(program) {
     }
     worker.addEventListener("message", ({ data }) => {
       if (data === null) isIdle = true;
+      else if (data === false) void reportUnavailable();
       else send("hunted", data);
     });
-    worker.addEventListener("error", () => send("hunted", ""));
+    worker.addEventListener("error", reportUnavailable);
     worker.postMessage({ ...files(), task });
   };
   start(earlyTask);

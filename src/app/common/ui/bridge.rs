@@ -14,6 +14,8 @@ pub enum Bridge {
     Link,
     /// An operation, such as reading a file, has failed.
     Failed,
+    /// The names of the downloads for which *Try again* is offered.
+    FailedDownloads,
     WorkerReport,
     LogsProgress,
     LogsImported,
@@ -26,6 +28,8 @@ pub enum Bridge {
     HostRequest,
     TestPanic,
     // Sent to the scripts.
+    AcceptRetry,
+    WithdrawRetry,
     ChooseFile,
     CollectResults,
     StopVideo,
@@ -49,6 +53,9 @@ impl Bridge {
             Self::Link => "raftwerk:link",
             Self::CollectResults => "raftwerk:collect",
             Self::Failed => "raftwerk:failed",
+            Self::FailedDownloads => "raftwerk:failed-downloads",
+            Self::AcceptRetry => "raftwerk:accept-retry",
+            Self::WithdrawRetry => "raftwerk:withdraw-retry",
             Self::WorkerReport => "raftwerk:hunted",
             Self::LogsProgress => "raftwerk:logs-progress",
             Self::LogsImported => "raftwerk:logs-imported",

@@ -140,11 +140,6 @@ pub fn url_parameter(name: &str) -> Option<String> {
     Route::parse(&window().location().href().ok()?).query().get(name)
 }
 
-/// The document's language, which `boot.js` sets at startup.
-pub fn language() -> String {
-    document().document_element().and_then(|root| root.get_attribute("lang")).unwrap_or_default()
-}
-
 /// Sets the document's language, and stores it where `www/boot.js` reads it on the next visit.
 pub fn set_language(code: &str) {
     if let Some(root) = document().document_element() {

@@ -3,8 +3,16 @@
 use super::button::{Button, ButtonKind};
 use super::local_link::local_link_warning;
 use crate::label;
+use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use yew::prelude::*;
+
+#[wasm_bindgen]
+extern "C" {
+    /// See `www/bridge/clipboard.js`.
+    #[wasm_bindgen(js_name = copyText)]
+    fn copy_text(text: &str) -> js_sys::Promise;
+}
 
 /// The text of a `paste` event, in NFC like that of a field.
 pub fn pasted_text(event: &Event) -> Option<String> {
@@ -57,9 +65,7 @@ pub fn CopyButton(CopyButtonProps { label, text, last_copied_text, kind }: &Copy
     let on_copy = move |_| {
         let (text, last_copied_text, failure_count) = captured_state.clone();
         spawn_local(async move {
-            // Pages served over plain HTTP have no clipboard.
-            let clipboard = gloo_utils::window().navigator().clipboard();
-            if !clipboard.is_undefined() && JsFuture::from(clipboard.write_text(&text)).await.is_ok() {
+            if JsFuture::from(copy_text(&text)).await.is_ok() {
                 last_copied_text.set(text);
                 failure_count.set(0);
             } else {

@@ -48,3 +48,9 @@ pub fn scroll_into_view(list: &NodeRef, selector: &str) {
     let room_above = item_box.top() - 28.0 - list_box.top();
     list.scroll_by_with_x_and_y(0.0, overflow_below.min(room_above));
 }
+
+/// What a component renders if it has nothing to show. Yew locates a component without a DOM node by its next sibling,
+/// and panics if the parent's render has already removed that. An empty text is a node.
+pub fn nothing() -> Html {
+    Html::from("")
+}

@@ -2,7 +2,7 @@
 //! disk, or causes data loss by a power failure, an old backup or a damaged entry.
 
 use crate::app::common::ui::button::Button;
-use crate::app::common::ui::controls::segmented_control;
+use crate::app::common::ui::controls::{nothing, segmented_control};
 use crate::app::common::ui::form::use_form;
 use crate::app::common::ui::number_field::Number;
 use crate::app::common::ui::number_form::{Field, NumberForm};
@@ -68,7 +68,7 @@ fn DamageForm(DamageProps { entry_options, send }: &DamageProps) -> Html {
     // No entry has the initial offset, so the last entry is selected until the user chooses one.
     let (chosen_offset, on_choose) = use_form().field("damaged", u32::MAX);
     let selected_index = entry_options.iter().position(|&(_, offset)| offset == chosen_offset).unwrap_or(0);
-    let Some(&(_, offset)) = entry_options.get(selected_index) else { return Html::default() };
+    let Some(&(_, offset)) = entry_options.get(selected_index) else { return nothing() };
     let (names, offsets): (Vec<String>, Vec<u32>) = entry_options.iter().cloned().unzip();
     let on_change = on_choose.reform(move |index: usize| offsets[index]);
     html! {

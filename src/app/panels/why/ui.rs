@@ -2,7 +2,7 @@
 //! buttons that replay the run without a cause. A sequence diagram of those events replaces the cluster view.
 
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
-use crate::app::common::ui::controls::{click_handler, segmented_control};
+use crate::app::common::ui::controls::{click_handler, nothing, segmented_control};
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
 use crate::app::panels::sequence::ui::SequenceDiagram;
@@ -79,7 +79,7 @@ pub fn Causes(CausesProps { link }: &CausesProps) -> Html {
         let cause_chain = inquiry.topics().into_iter().find_map(|topic| inquiry.investigate(topic))?.finish().chain;
         Some(sentences(&inquiry, &cause_chain, None))
     });
-    (*sentence_list).clone().unwrap_or_default()
+    (*sentence_list).clone().unwrap_or_else(nothing)
 }
 
 pub fn panel(
@@ -115,11 +115,11 @@ pub fn panel(
             <h1
                 class={classes!("headline", (cause_chain.topic == Topic::Violation).then_some("alarm"))}
                 tabindex="-1"
-                aria-live="polite"
+                data-announce="true"
             >
                 { wording::plain(session, &title(inquiry, cause_chain)) }
             </h1>
-            <div aria-live="polite" aria-busy={is_testing_causes.to_string()}>
+            <div data-announce="true" aria-busy={is_testing_causes.to_string()}>
                 { sentences(inquiry, cause_chain, Some((session.position(), on_effect))) }
                 if is_testing_causes {
                     <p class="note">{ label!("why-testing") }</p>

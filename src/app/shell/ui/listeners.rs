@@ -67,7 +67,7 @@ pub fn listen(send: &Callback<RootMsg>) -> Vec<EventListener> {
             app_message(PageMsg::WorkerReport(payload(event), browser::now_ms()))
         }),
         listener(&document(), Bridge::LogsProgress.name(), |event| {
-            app_message(PageMsg::CheckLogs(TraceMsg::Progress(payload(event).parse().ok()?)))
+            app_message(PageMsg::CheckLogs(payload(event).parse().map_or(TraceMsg::Cancel, TraceMsg::Progress)))
         }),
         listener(&document(), Bridge::LogsImported.name(), |event| import_message(event, TraceMsg::Imported)),
         listener(&document(), Bridge::LogsReread.name(), |event| import_message(event, TraceMsg::Reread)),
@@ -86,6 +86,8 @@ pub fn listen(send: &Callback<RootMsg>) -> Vec<EventListener> {
         listener(&window(), "hashchange", |_| Some(RootMsg::HistoryMoved)),
         listener(&window(), "storage", |_| app_message(AppMsg::Assignment(AssignmentMsg::StorageChanged))),
         listener(&window(), "blur", |_| app_message(AppMsg::Blurred)),
+        // Chromium no longer updates its address bar once the user has clicked in it.
+        listener(&gloo_utils::document_element(), "mouseleave", |_| app_message(AppMsg::Blurred)),
         listener(&window(), "pagehide", |_| app_message(PageMsg::Unload)),
         listener(&window(), "beforeprint", |_| Some(RootMsg::Printing(true))),
         listener(&window(), "afterprint", |_| Some(RootMsg::Printing(false))),

@@ -9,6 +9,7 @@
 
 pub mod callbacks;
 pub mod embed;
+mod failed_downloads;
 pub mod footer;
 pub mod header;
 pub mod history;

@@ -1,5 +1,6 @@
 //! Lets a render leave out a region of the page, which then stays as it is.
 
+use crate::app::common::ui::controls::nothing;
 use yew::prelude::*;
 
 #[derive(Properties)]
@@ -30,8 +31,6 @@ impl Component for Retained {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        // The empty text makes sure that there is a DOM node. Yew locates an empty component by its next sibling, which
-        // the parent's render may already have removed.
-        html! { <>{ ctx.props().content.clone().unwrap_or_default() }{ "" }</> }
+        html! { <>{ ctx.props().content.clone().unwrap_or_default() }{ nothing() }</> }
     }
 }

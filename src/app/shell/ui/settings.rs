@@ -6,6 +6,7 @@ use crate::app::common::ui::browser::{self, Browser};
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::segmented_control;
 use crate::app::common::ui::languages::load_language;
+use crate::app::common::ui::retry::with_retries;
 use crate::app::common::view::wording::{selected_language, switch_language};
 use crate::label;
 use crate::text::{LanguageInfo, TONGUES};
@@ -47,15 +48,13 @@ struct LanguagesProps {
 /// A button for each of the available languages, which [`TONGUES`] lists.
 #[component]
 fn Languages(LanguagesProps { current_code, on_select }: &LanguagesProps) -> Html {
-    let has_failed = use_state_eq(|| false);
     let language_button = |&LanguageInfo { code, name, .. }: &LanguageInfo| {
-        let (on_select, has_failed, is_on) = (on_select.clone(), has_failed.setter(), code == *current_code);
+        let on_select = on_select.clone();
+        let is_on = code == *current_code;
         let onclick = (!is_on).then_some(move |_: MouseEvent| {
-            let (on_select, has_failed) = (on_select.clone(), has_failed.clone());
+            let on_select = on_select.clone();
             spawn_local(async move {
-                let load_result = load_language(code).await;
-                has_failed.set(load_result.is_err());
-                if load_result.is_ok() {
+                if with_retries("language", async || load_language(code).await.ok()).await.is_some() {
                     on_select.emit(code);
                 }
             });
@@ -77,9 +76,6 @@ fn Languages(LanguagesProps { current_code, on_select }: &LanguagesProps) -> Htm
             <div class="switch languages" role="group" aria-label={label!("settings-language")}>
                 { for TONGUES.iter().map(language_button) }
             </div>
-            if *has_failed {
-                <p class="wrong" role="alert">{ label!("settings-language-missing") }</p>
-            }
         </div>
     }
 }

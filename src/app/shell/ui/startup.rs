@@ -6,9 +6,9 @@ use crate::app::common::ui::browser;
 use crate::lesson::unit;
 
 /// Creates the model. `lesson_file` is the file of the lesson that the URL names, if it has been downloaded.
-pub fn begin(lesson_file: Option<&str>) {
+pub fn begin(language_code: &str, lesson_file: Option<&str>) {
     browser::report_panics();
-    crate::app::common::view::wording::switch_language(&browser::language());
+    crate::app::common::view::wording::switch_language(language_code);
     root::create_app(lesson_file.and_then(unit::from_lesson_file));
 }
 

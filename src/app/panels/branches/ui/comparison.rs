@@ -88,7 +88,7 @@ pub fn compared_run_view(
             <p class="comparison-heading">
                 <b>{ heading }</b>
                 if compared_run.is_behind() {
-                    <span class="note" role="status">{ label!("panel-catching-up") }</span>
+                    <span class="note" data-announce="true">{ label!("panel-catching-up") }</span>
                 }
                 if let Some(step) = first_differing_step {
                     <Button

@@ -102,7 +102,7 @@ fn expanded_history(run: RunContext<'_>, session: &Session, on_effect: &Callback
     let past_list = html! {
         <div class="past-events scrolls">
             if lines.is_empty() {
-                <div role="status">{ hint(if is_filtered { "list-no-match" } else { "list-no-past" }) }</div>
+                <div data-announce="true">{ hint(if is_filtered { "list-no-match" } else { "list-no-past" }) }</div>
             } else {
                 { rows(label!("past-events"), past, on_effect) }
             }

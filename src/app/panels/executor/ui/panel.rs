@@ -52,7 +52,7 @@ pub fn executor_panel(
                 { node_switch(picture, on_effect) }
             </div>
             if let Some(warning) = &picture.warning {
-                <p role="status">{ warning.clone() }</p>
+                <p data-announce="true">{ warning.clone() }</p>
             }
             <div
                 class="task-queues"

@@ -65,7 +65,7 @@ pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -
                 </Button>
             </p>
             if let Some(no_leader_reason) = no_leader_reason {
-                <p class="note" role="status">{ wording::plain(session, &no_leader_reason) }</p>
+                <p class="note" data-announce="true">{ wording::plain(session, &no_leader_reason) }</p>
             }
             { schedule_section(run, session, on_effect) }
         </section>

@@ -43,7 +43,7 @@ pub fn schedule_section(run: RunContext<'_>, session: &Session, on_effect: &Call
                 scale=1_000_000
                 on_set={on_time_entered}
             />
-            <p class="note" role="status">
+            <p class="note" data-announce="true">
                 if let Some(at_us) = run.schedule_at_us {
                     { label!("panel-next-action-is-scheduled", time = language().time(at_us)) }
                     { " " }

@@ -1,6 +1,7 @@
 //! A link as a QR code.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
+use crate::app::common::ui::controls::nothing;
 use crate::app::common::ui::local_link::{has_file_link, has_local_link};
 use crate::label;
 use qrcodegen::{QrCode, QrCodeEcc};
@@ -74,7 +75,7 @@ pub fn Qr(QrProps { link, on_ask }: &QrProps) -> Html {
     });
     // A phone cannot open a `file:` link to this computer.
     if has_file_link(link) {
-        return Html::default();
+        return nothing();
     }
     if link.len() > CAPACITY_BYTES {
         return html! { <p class="note">{ label!("qr-too-long", length = link.len(), limit = CAPACITY_BYTES) }</p> };

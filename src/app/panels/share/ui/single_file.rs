@@ -5,6 +5,7 @@ use crate::app::common::model::files::file_name;
 use crate::app::common::model::route::Route;
 use crate::app::common::ui::button::Button;
 use crate::app::common::ui::local_link::sharing_limitation;
+use crate::app::common::ui::retry::with_retries;
 use crate::label;
 use crate::lesson::walkthrough::Walkthrough;
 use wasm_bindgen::prelude::wasm_bindgen;
@@ -26,11 +27,18 @@ fn title(link: &str) -> String {
     title.unwrap_or_else(|| gloo_utils::document().title())
 }
 
-#[derive(Clone, Copy, PartialEq)]
-enum DownloadState {
-    Idle,
-    Running,
-    Failed,
+async fn download(link: String, running_setter: UseStateSetter<bool>) {
+    let name = format!("{}.html", file_name(&gloo_utils::document().title()));
+    let title = title(&link);
+    // A link is public if others can open it, unlike one to localhost or to a file.
+    let is_public = sharing_limitation(&link).is_none();
+    let attempt = async || {
+        running_setter.set(true);
+        let result = JsFuture::from(save_single_file(&name, &link, &title, is_public)).await;
+        running_setter.set(false);
+        result.ok()
+    };
+    with_retries("single-file", attempt).await;
 }
 
 #[derive(PartialEq, Properties)]
@@ -40,32 +48,19 @@ pub struct SingleFileProps {
 
 #[component]
 pub fn SingleFile(SingleFileProps { link }: &SingleFileProps) -> Html {
-    let download = use_state_eq(|| DownloadState::Idle);
-    let (link_to_save, state) = (link.clone(), download.clone());
+    let is_running = use_state_eq(|| false);
+    let caption = label!(if *is_running { "single-file-running" } else { "single-file-download" });
+    let link_to_save = link.clone();
     let onclick = move |_| {
-        if *state == DownloadState::Running {
-            return;
+        if !*is_running {
+            spawn_local(download(link_to_save.clone(), is_running.setter()));
         }
-        state.set(DownloadState::Running);
-        let name = format!("{}.html", file_name(&gloo_utils::document().title()));
-        // A link is public if others can open it, unlike one to localhost or to a file.
-        let is_public = sharing_limitation(&link_to_save).is_none();
-        let save_future = JsFuture::from(save_single_file(&name, &link_to_save, &title(&link_to_save), is_public));
-        let state = state.clone();
-        spawn_local(async move {
-            state.set(if save_future.await.is_ok() { DownloadState::Idle } else { DownloadState::Failed });
-        });
     };
-    let caption =
-        label!(if *download == DownloadState::Running { "single-file-running" } else { "single-file-download" });
     html! {
         <>
             <Button title={label!("single-file-about")} {onclick}>{ caption }</Button>
             if let Some(note) = sharing_limitation(link) {
                 <small class="local-link">{ note }{ " " }{ label!("single-file-suggestion") }</small>
-            }
-            if *download == DownloadState::Failed {
-                <p class="wrong" role="alert">{ label!("single-file-failed") }</p>
             }
         </>
     }

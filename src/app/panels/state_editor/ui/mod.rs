@@ -436,7 +436,7 @@ fn TableForm(props: &TableFormProps) -> Html {
                         last_copied_text={copied}
                     />
                 }
-                <span class="note" role="status">{ status_text }</span>
+                <span class="note" data-announce="true">{ status_text }</span>
                 if !editor.table.has_fixed_voters() {
                     <span class="note">{ label!("editor-status-changed-voters") }</span>
                 }

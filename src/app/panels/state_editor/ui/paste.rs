@@ -244,7 +244,7 @@ pub(super) fn PasteField(props: &PasteFieldProps) -> Html {
                 />
             </label>
             { paste_status.reading.as_ref().map(|reading| props.review(reading, &selection)).unwrap_or_default() }
-            <div role="status">{ for status }</div>
+            <div data-announce="true">{ for status }</div>
         </div>
     }
 }

@@ -36,6 +36,8 @@ pub enum Content {
     Text(String),
     /// What the worker has found in mail.
     Mail(Vec<ReceivedResult>),
+    /// The same for a mail that was first added as [`Self::Undecoded`].
+    Retried(Vec<ReceivedResult>),
     /// The source of mail, if the worker is unavailable or has failed.
     Undecoded(String),
     Unreadable,
@@ -48,7 +50,7 @@ impl Content {
         let results_in = |text| scan(text).into_iter().map(|(line, symbols)| (file_name.to_owned(), line, symbols));
         let mut results: Vec<_> = match self {
             Self::Text(text) => results_in(text).collect(),
-            Self::Mail(results) => results
+            Self::Mail(results) | Self::Retried(results) => results
                 .iter()
                 .map(|(origin, line, text)| (format!("{file_name}\n{origin}"), *line, text.clone()))
                 .collect(),
@@ -230,6 +232,12 @@ impl Collection {
             .iter()
             .filter(|(_, _, symbols)| ![NO_RESULT, UNREADABLE, UNDECODED].contains(&symbols.as_str()))
             .count();
+        for (file_name, _) in sources.iter().filter(|(_, content)| matches!(content, Content::Retried(_))) {
+            let placeholder = (plain(file_name, FILE_NAME_MAX), 0, UNDECODED.to_owned());
+            if let Some(index) = self.entries.iter().rposition(|entry| entry.received == placeholder) {
+                self.entries.remove(index);
+            }
+        }
         self.entries.extend(new_results.into_iter().map(Entry::new));
         self.save(environment);
         Ok(result_count)

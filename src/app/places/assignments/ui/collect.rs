@@ -92,7 +92,7 @@ pub fn collect(collect_page: &CollectPage, title: &str, units: &[Unit], send: &C
                         }
                     </p>
                     <p
-                        role="status"
+                        data-announce="true"
                         class={if matches!(collect_page.last_addition, Some(Err(_))) { "note wrong" } else { "note" }}
                     >
                         { match &collect_page.last_addition {

@@ -27,7 +27,7 @@ pub fn assignment_page(
         return html! {
             <main>
                 if !is_loading {
-                    <p role="alert">{ label!("assignment-no-lessons") }</p>
+                    <p>{ label!("download-failed-lessons") }</p>
                 }
             </main>
         };

@@ -1,9 +1,10 @@
 //! The download and the instructions for the recorder: a Go file that makes the MIT 6.5840 Raft lab print its RPCs, so
 //! that *Check logs* can check them. `raftwerk recorder` writes the same file.
 
-use crate::app::common::ui::bridge::{Bridge, download};
+use crate::app::common::ui::bridge::download;
 use crate::app::common::ui::browser::fetch_text;
 use crate::app::common::ui::button::Button;
+use crate::app::common::ui::retry::with_retries;
 use crate::label;
 use yew::prelude::*;
 
@@ -15,11 +16,8 @@ const EDITS: [(&str, &str); 2] =
 
 /// Fetches the file, because a download link would bypass the offline cache in some browsers.
 async fn download_recorder() {
-    match fetch_text(FILE_NAME).await {
-        Some(text) => download(FILE_NAME, "text/x-go", &text),
-        None => {
-            Bridge::Failed.send(&serde_json::json!({ "reason": "file-unreadable", "detail": FILE_NAME }).to_string());
-        }
+    if let Some(text) = with_retries("recorder", async || fetch_text(FILE_NAME).await).await {
+        download(FILE_NAME, "text/x-go", &text);
     }
 }
 

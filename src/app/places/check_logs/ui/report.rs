@@ -18,7 +18,7 @@ use yew::prelude::*;
 pub fn progress_bar(percent: u8, send: &TraceCallback) -> Html {
     html! {
         <section class="log-progress" aria-label={label!("trace-reading")}>
-            <span role="status">{ label!("trace-reading") }</span>
+            <span data-announce="true">{ label!("trace-reading") }</span>
             <progress max="100" value={percent.to_string()} aria-label={label!("trace-reading")} />
             <Button onclick={click_handler(TraceMsg::Cancel, send)}>{ label!("trace-cancel") }</Button>
         </section>
@@ -91,7 +91,7 @@ fn election_table(imported_logs: &ImportedLogs, replay: &Replay, send: &TraceCal
                     <Button onclick={click_handler(TraceMsg::FirstRow(first_row.saturating_sub(ROWS)), send)}>
                         { label!("trace-earlier") }
                     </Button>
-                    <span role="status">
+                    <span data-announce="true">
                         { label!("trace-rows", first = first_row + 1, last = end_row, count = election_count) }
                     </span>
                     <Button
@@ -168,7 +168,7 @@ fn search_section(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
             >
                 { for matching_lines }
             </ul>
-            <p class="note" role="status">{ status }</p>
+            <p class="note" data-announce="true">{ status }</p>
         </>
     }
 }
@@ -186,7 +186,7 @@ fn pattern_editor(imported_logs: &ImportedLogs, send: &TraceCallback) -> Html {
                 { label!("trace-patterns") }
                 <textarea rows="4" spellcheck="false" value={imported_logs.patterns.clone()} oninput={on_edit} />
             </label>
-            <p role="status">{ error.unwrap_or_default() }</p>
+            <p data-announce="true">{ error.unwrap_or_default() }</p>
             <p class="note">{ label!("trace-patterns-help") }</p>
         </div>
     }

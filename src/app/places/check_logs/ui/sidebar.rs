@@ -26,7 +26,7 @@ pub fn replay_sidebar(
     html! {
         <section class="words narration" aria-label={label!("trace-title")}>
             <p class="title">{ label!("trace-title") }</p>
-            <h1 class="headline" tabindex="-1" aria-live="polite">{ headline }</h1>
+            <h1 class="headline" tabindex="-1" data-announce="true">{ headline }</h1>
             <p class="says">{ event_description }</p>
             <div>{ for violations }</div>
             <p class="do">

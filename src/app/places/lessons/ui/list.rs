@@ -6,7 +6,7 @@ use super::path::{self, lesson_chapter_url};
 use super::{hits, teachers};
 use crate::app::common::model::environment::Units;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::controls::search_field;
+use crate::app::common::ui::controls::{nothing, search_field};
 use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::selected_language;
@@ -84,12 +84,11 @@ fn Thumbnail(props: &ThumbnailProps) -> Html {
     let session = use_memo(props.run_fragment.clone(), |run_fragment| {
         Session::from_run(Run::from_link(run_fragment).ok()??).ok().map(Rc::new)
     });
+    let Some(session) = &*session else { return nothing() };
     html! {
-        if let Some(session) = &*session {
-            <span class="thumbnail" aria-hidden="true">
-                <StillPicture session={session.clone()} size={THUMBNAIL_SIZE} />
-            </span>
-        }
+        <span class="thumbnail" aria-hidden="true">
+            <StillPicture session={session.clone()} size={THUMBNAIL_SIZE} />
+        </span>
     }
 }
 
@@ -187,7 +186,7 @@ pub fn Lessons(props: &LessonsProps) -> Html {
                 }
             </div>
             if is_searching {
-                <p class="note" role="status">
+                <p class="note" data-announce="true">
                     if results.is_empty() {
                         { label!("lessons-no-match") }
                     }

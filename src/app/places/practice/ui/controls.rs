@@ -50,7 +50,9 @@ fn field_control(attempt: &Attempt, field: Field, input: &Input, send: &Callback
                 <div class="choices" role="group" aria-label={field_label}>{ for options.into_iter().map(option) }</div>
             } else {
                 // This field is answered by clicking log entries.
-                <output aria-label={field_label}>{ input.describe(&value) }</output>
+                <output aria-live="off" data-announce="true" aria-label={field_label}>
+                    { input.describe(&value) }
+                </output>
             }
             if is_missing {
                 <p class="wrong" role="alert">

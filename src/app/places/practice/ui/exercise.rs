@@ -105,7 +105,7 @@ fn statement(attempt: &Attempt, board: &Board, caption: String) -> Html {
                 <section
                     class="inspector"
                     aria-label={event.title.clone()}
-                    aria-live={(problem.kind == Kind::Bug).then_some("polite")}
+                    data-announce={(problem.kind == Kind::Bug).then_some("true")}
                 >
                     if problem.kind == Kind::Bug {
                         <b>{ event.title.clone() }</b>

@@ -5,6 +5,7 @@ use super::feedback::{next_button, scores};
 use super::path_step::path_step;
 use super::worksheet::worksheet;
 use crate::app::common::ui::button::{Button, ButtonKind};
+use crate::app::common::ui::controls::nothing;
 use crate::app::common::ui::{address, browser};
 use crate::app::places::practice::model::state::{Practice, PracticeMsg};
 use crate::app::places::practice::model::{Request, kind_name};
@@ -53,6 +54,8 @@ pub fn KindSwitch(&KindSwitchProps { current_kind }: &KindSwitchProps) -> Html {
     html! {
         if !browser::is_embedded() {
             <nav ref={row} class="switch" aria-label={label!("practice-kinds")}>{ for Kind::OFFERED.map(kind) }</nav>
+        } else {
+            { nothing() }
         }
     }
 }

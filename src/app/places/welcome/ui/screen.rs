@@ -101,7 +101,7 @@ pub fn Welcome(WelcomeProps { has_reduced_motion, on_sandbox, on_election }: &We
                 />
             </div>
             <div class="demo-caption">
-                <p role="status">
+                <p data-announce="true">
                     { status_text }
                     { " " }
                     <b>{ invitation }</b>

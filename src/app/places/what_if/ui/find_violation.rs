@@ -101,7 +101,7 @@ pub fn panel(
     html! {
         <section aria-label={label!("search-find-a-violation")}>
             // The result comes first, so that it is visible without scrolling.
-            <div role="status">
+            <div data-announce="true">
                 if let Some(counterexample) = &search.catch {
                     { found_run(counterexample, !is_running, on_open) }
                 }

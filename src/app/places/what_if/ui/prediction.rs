@@ -109,7 +109,7 @@ fn verdict(what_if: &WhatIf) -> Html {
                 }
                 <p
                     class="note"
-                    aria-live="off"
+                    data-announce="false"
                 >
                     { search_progress(*events, *runs) }
                 </p>
@@ -198,7 +198,7 @@ pub fn tab(what_if: &WhatIf, context: &PanelContext<'_>, send: &Callback<WhatIfM
                 }
                 <div
                     class="finding-line"
-                    role="status"
+                    data-announce="true"
                 >
                     { verdict(what_if) }
                 </div>

@@ -219,7 +219,7 @@ fn Results(ResultsProps { results, measure, send }: &ResultsProps) -> Html {
     let save_csv = move |_| download("experiment.csv", "text/csv", &results_for_csv.1.to_csv());
     html! {
         <section class="results" ref={section} aria-label={label!("experiment-results")}>
-            <h2 aria-live="polite">
+            <h2 data-announce="true">
                 { label!("experiment-heading", preset = wording::preset(design.preset), trials = design.trials) }
             </h2>
             <p class="finding">{ finding::finding(report, measure, &node_names(experiment)) }</p>

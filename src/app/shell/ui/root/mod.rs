@@ -15,7 +15,9 @@ use super::listeners::listen;
 use super::message::RootMsg;
 use super::sizes::Sizes;
 use super::slide::SlideView;
+use crate::app::common::ui::bridge::Bridge;
 use crate::app::common::ui::browser::{self, Browser};
+use crate::app::common::ui::retry::offer_retry;
 use crate::app::common::ui::sentence::SentenceMsg;
 use crate::app::panels::protocol_view::model::contents::Contents;
 use crate::app::panels::protocol_view::model::workspace::Arrangement;
@@ -271,6 +273,15 @@ impl Root {
         if !self.is_in_frame {
             self.app.set_reduced_motion(self.prefers_reduced_motion());
         }
+        // A lesson that is waiting for the download has a screen of its own for this failure.
+        if matches!(msg, AppMsg::LessonsLoaded(None)) && !self.app.awaits_lesson() {
+            let send = self.callbacks.app.clone();
+            spawn_local(async move {
+                if offer_retry("lessons").await {
+                    send.emit(AppMsg::RetryLessons);
+                }
+            });
+        }
         let redraw = self.app.update(msg, narration_word_count);
         self.start_browser_work();
         if redraw == Redraw::All {
@@ -296,6 +307,7 @@ impl Root {
         if place_states.download == LessonDownload::Requested && !std::mem::replace(&mut self.is_loading_lessons, true)
         {
             let send = self.callbacks.app.clone();
+            Bridge::WithdrawRetry.send("lessons");
             spawn_local(async move { send.emit(AppMsg::LessonsLoaded(list::load().await)) });
         }
         self.cause_test_timer = self.app.page().is_testing_causes().then(|| {

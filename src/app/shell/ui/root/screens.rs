@@ -16,7 +16,7 @@ use crate::app::places::lessons::ui::list::Lessons;
 use crate::app::places::lessons::ui::path::path_summary;
 use crate::app::places::welcome::ui::screen::Welcome;
 use crate::app::places::{check_logs, what_if};
-use crate::app::shell::model::app::{AppMsg, PracticePage};
+use crate::app::shell::model::app::{AppMsg, LessonDownload, PracticePage};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::{NavigationMsg, Place};
 use crate::app::shell::ui::embed::{OpenInFull, frame_warning};
@@ -45,6 +45,9 @@ const fn manual_topics(screen: Screen) -> &'static [manual::Topic] {
 
 impl Root {
     pub(super) fn content(&self) -> Html {
+        if self.app.awaits_lesson() && self.app.place_states().download == LessonDownload::Failed {
+            return self.failed_lesson_screen();
+        }
         if self.app.awaits_lesson() {
             return html! {
                 <main key={language().code()} class="page">
@@ -126,6 +129,34 @@ impl Root {
                 if let Some(session) = page.session().filter(|_| self.is_printing) {
                     { self.print_sheet(session) }
                 }
+            </main>
+        }
+    }
+
+    /// Takes the place of a lesson, or of a walkthrough that includes lessons, if their download has failed.
+    fn failed_lesson_screen(&self) -> Html {
+        let is_walkthrough = !matches!(self.app.route().subject, Subject::Lesson(_));
+        let heading = crate::label!(if is_walkthrough { "download-failed-lessons" } else { "download-failed-lesson" });
+        html! {
+            <main key={language().code()} class="screen">
+                { self.header() }
+                <div class="failed-download">
+                    <h1 class="headline" tabindex="-1" data-announce="true">{ heading }</h1>
+                    <p class="says" data-announce="true">{ crate::label!("download-advice") }</p>
+                    <p class="buttons">
+                        <Button
+                            kind={ButtonKind::Primary}
+                            onclick={self.callbacks.app.reform(|_| AppMsg::RetryLessons)}
+                        >
+                            { crate::label!("download-retry") }
+                        </Button>
+                        if is_walkthrough {
+                            <Button onclick={self.callbacks.app.reform(|_| AppMsg::SkipLessons)}>
+                                { crate::label!("download-skip-lessons") }
+                            </Button>
+                        }
+                    </p>
+                </div>
             </main>
         }
     }

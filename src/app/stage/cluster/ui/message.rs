@@ -3,6 +3,7 @@
 
 use super::animation::FlightRefs;
 use super::marks::draw_symbol;
+use crate::app::common::ui::controls::nothing;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::{ClusterInput, rounded_rect, text_line};
 use crate::app::stage::cluster::ui::term_colours::term_class;
@@ -123,7 +124,7 @@ pub fn MessageHead(props: &MessageProps) -> Html {
 
 #[component]
 pub fn MessageLabel(props: &MessageProps) -> Html {
-    let Some(Label { lines, font_size, rect }) = &props.arrow.label else { return html! {} };
+    let Some(Label { lines, font_size, rect }) = &props.arrow.label else { return nothing() };
     let stem_end = rect.nearest_point((0.0, 0.0), 0.4 * font_size);
     let line_y = |index: usize| (float(index) - (float(lines.len()) - 1.0) / 2.0) * LINE_HEIGHT * font_size;
     html! {

@@ -31,7 +31,7 @@ pub fn Hint(HintProps { text, pending_tool, can_split, election_presets, send }:
     let dismiss_label = if pending_tool.is_some() { label!("page-cancel") } else { label!("panel-close") };
     html! {
         <div class="toolbar-hint">
-            <p role="status">{ text.clone().unwrap_or_default() }</p>
+            <p data-announce="true">{ text.clone().unwrap_or_default() }</p>
             if *pending_tool == Some(NodeTool::Partition) {
                 <Button kind={ButtonKind::Primary} disabled={!can_split} onclick={send.reform(|_| ToolbarMsg::Split)}>
                     { label!("toolbar-split") }

@@ -148,7 +148,7 @@ fn an_etcd_leader_that_steps_down_in_its_own_term_lacks_the_peer_that_fails_heal
         let row = outage(&check(log)).replace(&"a1".repeat(8), "a").replace(&"b2".repeat(8), "b");
         assert_eq!(row, "6.0 s since a stepped down | a lost contact with a majority; no quorum without b");
     }
-    assert_eq!(check(file("etcd").replace("logterm: 4", "logterm: 3")).elections[0].cause, "unknown");
+    assert_eq!(check(file("etcd").replace("logterm: 4", "logterm: 3")).elections[0].cause, "stepped_down");
 }
 
 #[test]
@@ -245,6 +245,67 @@ fn an_excerpt_that_begins_where_the_leader_steps_down_names_that_leader() {
         assert_eq!(report.elections.iter().map(|row| row.cause).collect::<Vec<_>>(), [cause], "{log}");
         assert!(ending(&report, 0).iter().any(|it| it.starts_with("Last seen as the leader")), "{log}");
     }
-    // It may have found its successor, which it would not log.
-    assert_eq!(outage(&check(hashicorp(&["consul: cluster leadership lost"]))), "");
+}
+
+/// Checks a log with one of these statements in each second.
+fn check_statements(statements: &[&str]) -> SectionReport {
+    let line = |(statement, second)| format!("2024-03-05T10:00:0{second}.000Z [INFO]  {statement}\n");
+    check(statements.iter().zip(1..).map(line).collect())
+}
+
+fn causes(report: &SectionReport) -> Vec<&str> {
+    report.elections.iter().map(|row| row.cause).collect()
+}
+
+const LEADERSHIP_LOST: &str = "agent.server: cluster leadership lost";
+const RENOUNCING: &str = "[QuorumController id=1] Renouncing the leadership due to a metadata log event. \
+    We were the leader at epoch 5, but in the new epoch 6, the leader is (none).";
+
+#[test]
+fn an_excerpt_with_only_a_lost_leadership_has_a_last_row_in_every_format() {
+    for (statement, cause) in [
+        (LEADERSHIP_LOST, "stepped_down"),
+        ("nomad: cluster leadership lost", "stepped_down"),
+        ("core: leadership lost, stopping active operation", "stepped_down"),
+        ("raft: new leader elected, stepping down", "stepped_down"),
+        ("raft: removed ourself, transitioning to follower", "stepped_down"),
+        ("raft: removed ourself, shutting down", "stepped_down"),
+        ("raft: failed to contact quorum of nodes, stepping down", "quorum_lost"),
+        (r#"raft: peer has newer term, stopping replication: peer="{Voter b 192.0.2.2:8300}""#, "higher_term"),
+        ("raft.node: a1 lost leader a1 at term 5", "stepped_down"),
+        ("a1 stepped down to follower since quorum is not active", "quorum_lost"),
+        ("[RaftManager id=1] Completed transition to Unattached(epoch=6) from Leader(epoch=5)", "stepped_down"),
+        ("[RaftManager id=1] Did not receive fetch request from the majority of the voters", "quorum_lost"),
+        (RENOUNCING, "stepped_down"),
+        (r#"["stepped down to follower since quorum is not active"] [raft_id=1]"#, "quorum_lost"),
+    ] {
+        let report = check_statements(&[statement]);
+        assert_eq!(causes(&report), [cause], "{statement}");
+        assert_eq!(report.elections[0].leader, None, "{statement}");
+    }
+}
+
+#[test]
+fn a_deposed_hashicorp_leader_may_have_a_successor_that_it_does_not_log() {
+    let newer_term = r#"raft: peer has newer term, stopping replication: peer="{Voter b 192.0.2.2:8300}""#;
+    let follower = r#"raft: entering follower state: follower="Node at 192.0.2.1:8300 [Follower]" leader-address="#;
+    for (statements, cause) in [([follower, LEADERSHIP_LOST], "stepped_down"), ([newer_term, follower], "higher_term")]
+    {
+        let report = check_statements(&statements);
+        assert_eq!(causes(&report), [cause]);
+        assert_eq!(report.elections[0].leaderless_min_ms, None);
+        assert!(report.unchecked.iter().any(|it| it.code == "elections"));
+    }
+}
+
+#[test]
+fn a_lost_leadership_is_the_cause_of_the_campaign_that_follows() {
+    let candidate = r#"raft: entering candidate state: node="Node at 192.0.2.1:8300 [Candidate]" term=6"#;
+    let leader = r#"raft: entering leader state: leader="Node at 192.0.2.1:8300 [Leader]""#;
+    let successor = "[QuorumController id=1] In the new epoch 6, the leader is 2.";
+    for statements in
+        [&[LEADERSHIP_LOST, candidate][..], &[LEADERSHIP_LOST, candidate, leader], &[RENOUNCING, successor]]
+    {
+        assert_eq!(causes(&check_statements(statements)), ["stepped_down"], "{statements:?}");
+    }
 }

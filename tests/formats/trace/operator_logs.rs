@@ -74,3 +74,48 @@ fn a_wrong_voter_key_is_named() {
     let [(code, text)] = hints("", log.to_owned()).try_into().unwrap();
     assert!(code == "wrong_voter_key" && text.starts_with("Kafka: node 2") && text.contains("id=3"), "{text}");
 }
+
+#[test]
+fn the_slowest_sync_of_a_deposed_etcd_leader_is_cited_with_its_duration() {
+    let lines = [
+        "00.000000 I | raft: a1 became leader at term 4",
+        "10.000000 W | wal: sync duration of 1.75s, expected less than 1s",
+        "30.000000 W | wal: sync duration of 6.5s, expected less than 1s",
+        "30.000100 W | etcdserver: failed to send out heartbeat on time (exceeded the 100ms timeout for 6.4s)",
+        "30.001100 I | raft: a1 became follower at term 5",
+        "30.001200 I | raft: raft.node: a1 changed leader from a1 to b2 at term 5",
+        "40.000000 W | wal: sync duration of 6.25s, expected less than 1s",
+    ];
+    let log = lines.map(|line| format!("2025-03-04 10:00:{line}\n")).concat();
+    let [section] = report(&text(log)).try_into().expect("one section");
+    assert_eq!(section.elections.len(), 2);
+    let [disk, heartbeat] = section.hints.try_into().expect("two hints");
+    assert_eq!((disk.code, disk.at.line), ("slow_disk", 3));
+    assert_eq!(disk.text, "etcd: a1 took 6.5 s for its slowest disk write (warnings: 3).");
+    assert_eq!((heartbeat.code, heartbeat.node.as_str()), ("late_heartbeat", "a1"));
+}
+
+#[test]
+fn etcd_warnings_in_json_are_hints_without_any_raft_line() {
+    let log = [
+        r#""slow fdatasync","took":"59.123456789s","expected-duration":"1s""#,
+        r#""slow fdatasync","took":"1m2s","expected-duration":"1s""#,
+        r#""leader failed to send out heartbeat on time; took too long, leader is overloaded likely from slow disk""#,
+    ]
+    .map(|message| format!(r#"{{"level":"warn","ts":"2025-03-04T10:00:30.000Z","msg":{message}}}"#));
+    let [section] = report(&import(&[("a.log", log.join("\n"))])).try_into().expect("one section");
+    let cited_lines: Vec<_> = section.hints.iter().map(|hint| (hint.code, hint.at.line)).collect();
+    assert_eq!(cited_lines, [("slow_disk", 2), ("late_heartbeat", 3)]);
+}
+
+#[test]
+fn a_slow_tikv_write_counts_only_if_the_disk_took_the_time() {
+    let log = [
+        "write_kv: 0s, write_raft: 2.5s, send: 0s, callback: 0s",
+        "write_kv: 1.5s, write_raft: 0.01s, send: 0s, callback: 0s",
+        "write_kv: 0s, write_raft: 0.01s, send: 0s, callback: 9s",
+    ]
+    .map(|times| format!("[2025/03/04 10:00:30.000 +00:00] [WARN] [\"[store 7] async write too slow, {times}\"]\n"));
+    let [section] = report(&text(log.concat())).try_into().expect("one section");
+    assert_eq!(section.hints[0].text, "TiKV: store 7 took 2.5 s for its slowest disk write (warnings: 2).");
+}

@@ -203,6 +203,7 @@ impl<'a> Authors<'a> {
                 EventKind::Note(Note::LogLost { .. }) => true,
                 EventKind::Note(Note::Timeout { .. } | Note::QuorumLost | Note::Tally(_) | Note::Announced)
                 | EventKind::Note(Note::NoLeader | Note::ElectionAborted { .. } | Note::Follows | Note::SteppedDown)
+                | EventKind::Note(Note::NewerTerm(_))
                 | EventKind::Send(_) => is_excerpt,
                 _ => false,
             };

@@ -110,10 +110,9 @@ fn merge_parts(
         Cluster::collect(&parts, &authors, clusters.title(index), clusters.count(), &includes)
     };
     let clusters: Vec<_> = (0..clusters.count()).map(collect).collect::<Result<_, _>>()?;
-    if format == Format::Hashicorp {
-        problem_reports
-            .name_servers(&parts[0].title, &authors, |id| clusters.iter().find_map(|cluster| cluster.nodes.name(id)));
-    }
+    problem_reports.name_servers(format, &parts[0].title, &authors, |id| {
+        clusters.iter().find_map(|cluster| cluster.nodes.name(id))
+    });
 
     let unused_line_count = parts.iter().map(|part| part.understood_count).sum::<usize>()
         - clusters.iter().map(|cluster| cluster.used_line_count).sum::<usize>();

@@ -1,6 +1,7 @@
 //! A problem that a server logs without a change of leader, such as a peer that it cannot reach.
 //! [`problem_reports`](super::problem_reports) collects them, and the report shows them as hints.
 
+use super::import::Format;
 use super::timestamp::Stamp;
 use serde::{Deserialize, Serialize};
 
@@ -13,6 +14,10 @@ pub enum Problem {
     RejectedCandidate,
     /// The node gets requests for the subject, which is another voter key. The detail is its own key.
     WrongVoterKey,
+    /// Writes to the node's disk take a second or more. There is no subject or detail.
+    SlowDisk,
+    /// The leader sends heartbeats late. There is no subject or detail.
+    LateHeartbeat,
 }
 
 /// The lines of one node about one problem.
@@ -21,20 +26,25 @@ pub struct ProblemReport {
     pub problem: Problem,
     /// The product, such as `Vault` or `Kafka`.
     pub system: String,
-    /// Kafka's node id, or else the line's prefix or file.
+    /// Kafka's node id, TiKV's store, or else the line's prefix or file.
     pub node: String,
     pub subject: String,
     pub detail: String,
     pub count: u32,
     /// The first and the last line.
     pub lines: [u32; 2],
+    /// For a slow disk: the duration of the slowest write, and its line.
+    pub slowest_us: u64,
+    pub slowest_line: u32,
+    pub(super) format: Format,
     pub(super) time: Option<Stamp>,
 }
 
 impl ProblemReport {
     /// Whether both are about the same problem. An unreachable peer is one problem even if its errors differ.
     pub(super) fn is_same_problem(&self, other: &Self) -> bool {
-        (self.problem, &self.node, &self.subject) == (other.problem, &other.node, &other.subject)
+        (self.problem, self.format, &self.node, &self.subject)
+            == (other.problem, other.format, &other.node, &other.subject)
             && (self.problem == Problem::UnreachablePeer || self.detail == other.detail)
     }
 }

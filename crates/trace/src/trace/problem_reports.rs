@@ -44,10 +44,8 @@ impl LineSource {
 const REPORTS_MAX: usize = REPLICAS_MAX as usize;
 /// In a log with several elections, a problem is reported only if it has this many lines.
 const PERSISTENT_LINES_MIN: u32 = 50;
-
-const fn log_format(report: &ProblemReport) -> Format {
-    if matches!(report.problem, Problem::WrongVoterKey) { Format::Kafka } else { Format::Hashicorp }
-}
+/// etcd warns of a write that takes this long. TiKV also warns if it spent the time on something other than the disk.
+const SLOW_WRITE_MIN_US: u64 = 1_000_000;
 
 fn product_name(line: &str) -> Option<&'static str> {
     let markers =
@@ -68,20 +66,31 @@ impl ProblemReports {
         static STATEMENT: LazyRegex = LazyRegex::new(concat!(
             "ailed to (?:contact|heartbeat to|[Aa]ppendEntries to|make [Rr]equestVote RPC)",
             "|ejecting (?:pre-)?vote request|sent a voter key",
+            "|sync duration of|slow fdatasync|async write too slow|send out heartbeat on time",
         ));
         let Some(statement) = STATEMENT.find(line) else { return false };
         let after_statement = &line[statement.end()..];
+        let mut slowest_us = 0;
         let parsed_problem = match statement.as_str() {
             text if text.starts_with("ailed") => self.parse_unreachable_peer(after_statement),
             text if text.starts_with("ejecting") => parse_rejected_candidate(after_statement),
-            _ => parse_wrong_voter_key(after_statement),
+            "sent a voter key" => parse_wrong_voter_key(after_statement),
+            "send out heartbeat on time" => Some((Problem::LateHeartbeat, "", "")),
+            _ => {
+                slowest_us = slowest_write_us(after_statement);
+                (slowest_us >= SLOW_WRITE_MIN_US).then_some((Problem::SlowDisk, "", ""))
+            }
         };
         let Some((problem, subject, detail)) = parsed_problem else { return false };
-        let system_and_node = match problem {
-            Problem::WrongVoterKey => kafka_node(line).map(|node_name| ("Kafka", node_name)),
-            _ => product_name(line).map(|system| (system, source(file, line))),
+        let author = match problem {
+            Problem::WrongVoterKey => kafka_node(line).map(|node_name| (Format::Kafka, "Kafka", node_name)),
+            Problem::SlowDisk | Problem::LateHeartbeat => Some(match tikv_store(line) {
+                Some(store) => (Format::RaftRs, "TiKV", store),
+                None => (Format::Etcd, "etcd", source(file, line)),
+            }),
+            _ => product_name(line).map(|system| (Format::Hashicorp, system, source(file, line))),
         };
-        let Some((system, node_name)) = system_and_node else { return false };
+        let Some((format, system, node_name)) = author else { return false };
         let [system, node_name, subject, detail] = [system, node_name, subject, detail].map(shortened);
         let time = timestamp::of_line(line, statement.start());
         let report = ProblemReport {
@@ -92,10 +101,13 @@ impl ProblemReports {
             detail,
             count: 1,
             lines: [line_number; 2],
+            slowest_us,
+            slowest_line: line_number,
+            format,
             time,
         };
         let line_source = LineSource { file: file.to_owned(), origin: origin(line).to_owned() };
-        self.add(report, Some(line_source).filter(|_| problem != Problem::WrongVoterKey));
+        self.add(report, Some(line_source).filter(|_| matches!(format, Format::Etcd | Format::Hashicorp)));
         true
     }
 
@@ -136,6 +148,10 @@ impl ProblemReports {
             existing_report.count += new_report.count;
             existing_report.lines =
                 [existing_report.lines[0].min(new_report.lines[0]), existing_report.lines[1].max(new_report.lines[1])];
+            if new_report.slowest_us > existing_report.slowest_us {
+                existing_report.slowest_us = new_report.slowest_us;
+                existing_report.slowest_line = new_report.slowest_line;
+            }
             if !new_report.detail.is_empty() {
                 existing_report.detail = new_report.detail;
             }
@@ -152,9 +168,10 @@ impl ProblemReports {
         }
     }
 
-    /// Gives the servers of one hashicorp/raft section their names in its election table.
+    /// Gives the servers of one section their names in its election table.
     pub(super) fn name_servers<'a>(
         &mut self,
+        format: Format,
         section_title: &str,
         authors: &Authors<'_>,
         display_name: impl Fn(&str) -> Option<&'a String>,
@@ -162,9 +179,10 @@ impl ProblemReports {
         for (report, line_source) in &mut self.reports {
             // Several products may share a host and its journal. The titles of Vault's and Nomad's sections end with
             // the product's name.
-            let is_same_product = ["Vault", "Nomad"]
-                .iter()
-                .all(|&product| section_title.ends_with(product) == (report.system == product));
+            let is_same_product = report.format == format
+                && ["Vault", "Nomad"]
+                    .iter()
+                    .all(|&product| section_title.ends_with(product) == (report.system == product));
             let Some(LineSource { file, origin }) = line_source.as_ref().filter(|_| is_same_product) else { continue };
             let [first_author, last_author] = report.lines.map(|line| authors.author_of_line(file, origin, line));
             let Some(node_name) = display_name(first_author).filter(|_| first_author == last_author) else { continue };
@@ -189,7 +207,7 @@ impl ProblemReports {
             let parsed_line = ParsedLine { node: report.node.clone(), time: report.time, ..ParsedLine::default() };
             let record =
                 Record { line: report.lines[0], origin: "", may_lack_start: false, may_lack_end: false, parsed_line };
-            let add_result = splitter.add(log_format(report), String::new(), &record);
+            let add_result = splitter.add(report.format, String::new(), &record);
             add_result.map_err(|problem| ReadError::File { name: String::new(), problem })?;
         }
         Ok(splitter.finish())
@@ -204,10 +222,14 @@ impl ProblemReports {
                 import.sections[section_index].troubles.push(report);
             }
         }
-        // A change of leader causes such lines, and the election table already explains it.
+        // A change of leader causes such lines, and the election table already explains it. It does not cause a
+        // slow disk or a late heartbeat, but may be the result of one.
         for section in import.sections.iter_mut().filter(|section| !section.troubles.is_empty()) {
             if elections(&section.trace).len() > 1 {
-                section.troubles.retain(|report| report.count >= PERSISTENT_LINES_MIN);
+                section.troubles.retain(|report| {
+                    report.count >= PERSISTENT_LINES_MIN
+                        || matches!(report.problem, Problem::SlowDisk | Problem::LateHeartbeat)
+                });
             }
         }
     }
@@ -217,7 +239,7 @@ impl ProblemReports {
 fn nearest_section_index(import: &Import, report: &ProblemReport) -> Option<usize> {
     let line_distance =
         |section: &Section| section.trace.events.iter().map(|event| event.line.abs_diff(report.lines[0])).min();
-    let sections = import.sections.iter().enumerate().filter(|(_, section)| section.trace.format == log_format(report));
+    let sections = import.sections.iter().enumerate().filter(|(_, section)| section.trace.format == report.format);
     sections.min_by_key(|(_, section)| line_distance(section)).map(|(index, _)| index)
 }
 
@@ -235,6 +257,28 @@ fn parse_wrong_voter_key(after_statement: &str) -> Option<(Problem, &str, &str)>
     static KEYS: LazyRegex = LazyRegex::new(r"ReplicaKey\((.*?)\)\]?\) in .* local key \((.*?)\);");
     let keys = KEYS.captures(after_statement)?;
     Some((Problem::WrongVoterKey, keys.get(1)?.as_str(), keys.get(2)?.as_str()))
+}
+
+/// The longest write in the text after a warning about the disk, or 0 if it states none. etcd prints ` 6.5s` or
+/// `"took":"1m6.5s"`, and TiKV `write_kv: 0s, write_raft: 6.5s`.
+fn slowest_write_us(after_statement: &str) -> u64 {
+    static DURATION: LazyRegex = LazyRegex::new(concat!(
+        r#"(?:^|took|write_kv|write_raft)[":= ]+"#,
+        r"(?:(?<hours>\d{1,6})h)?(?:(?<minutes>\d\d?)m)?(?<seconds>\d{1,9})(?:\.(?<fraction>\d+))?s",
+    ));
+    let durations_us = DURATION.captures_iter(after_statement).map(|captures| {
+        let digits = |group| captures.name(group).map_or("", |capture| capture.as_str());
+        let number = |group| digits(group).parse::<u64>().unwrap_or(0);
+        let seconds = (number("hours") * 60 + number("minutes")) * 60 + number("seconds");
+        let fraction_us = format!("{:0<6.6}", digits("fraction")).parse::<u64>().unwrap_or(0);
+        seconds * 1_000_000 + fraction_us
+    });
+    durations_us.max().unwrap_or(0)
+}
+
+fn tikv_store(line: &str) -> Option<&str> {
+    static STORE: LazyRegex = LazyRegex::new(r"\[(store \d+)\]");
+    STORE.first_group(line)
 }
 
 fn kafka_node(line: &str) -> Option<&str> {

@@ -30,7 +30,7 @@ pub(super) struct Explanation {
 }
 
 /// Explains a victory, or the end of the log if there is none. Returns `None` if the log ends and the cluster may have
-/// a leader.
+/// a leader, unless the table would then say nothing about a leader that stepped down.
 pub(super) fn explain(
     trace_index: &TraceIndex<'_>,
     evidence: &ElectionEvidence,
@@ -79,7 +79,7 @@ pub(super) fn explain(
         matches!(cause, Cause::Shutdown | Cause::QuorumLost) || !evidence.leader.is_some_and(may_have_leader)
     });
     // If the leader has not clearly left by the end of the log, enough followers must have given up on it.
-    if victory.is_none() && !has_leader_left {
+    if victory.is_none() && !has_leader_left && evidence.opening_step_down().is_none() {
         let follower_ids = evidence
             .leader
             .map_or(trace_index.nodes_with_lines, |node| trace_index.nodes_with_lines.without(ReplicaSet::only(node)));
@@ -113,6 +113,7 @@ pub(super) fn explain(
         _ if is_startup => Cause::Startup,
         (Some(Cause::Shutdown), _) if transfer_started_at.is_some() => Cause::ShutdownWithTransfer,
         (Some(Cause::Timeout | Cause::Unknown), Some(Cause::QuorumLost)) => Cause::QuorumLost,
+        (Some(Cause::Unknown), Some(Cause::SteppedDown)) => Cause::SteppedDown,
         // hashicorp/raft does not log the request with a higher term that deposes a leader.
         (Some(Cause::Unknown), Some(Cause::Unknown)) if trace_index.format == Format::Hashicorp => Cause::SteppedDown,
         // The only timeouts may be those of nodes that had restarted.

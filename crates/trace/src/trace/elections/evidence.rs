@@ -94,6 +94,13 @@ impl ElectionEvidence {
     pub(super) fn term(&self) -> Option<u32> {
         self.leader_victory?.term
     }
+
+    /// The step-down with which an excerpt begins. No earlier row of the table shows that this leader was in office.
+    pub(super) fn opening_step_down(&self) -> Option<usize> {
+        let (position, cause) = self.step_down?;
+        let is_first_leader = self.leader_victory.is_none() && !self.is_after_unlisted;
+        (is_first_leader && matches!(cause, Cause::SteppedDown | Cause::HigherTerm(_))).then_some(position)
+    }
 }
 
 /// The state of a node's peers according to its own log, across elections.
@@ -297,9 +304,15 @@ impl<'a> EvidenceCollector<'a> {
         let saw_leadership_end = evidence.step_down.is_some_and(|(_, cause)| {
             evidence.leader == Some(event.node) || follower.gave_up_at.is_some() && cause != Cause::Shutdown
         });
+        // A leader that campaigns right after stepping down has hardly had a successor, even if its timeout is missing.
+        let has_just_stepped_down = evidence.leader == Some(event.node)
+            && evidence.step_down.is_some_and(|(stepped_down_at, cause)| {
+                cause == Cause::SteppedDown && trace_index.is_same_incident(stepped_down_at, position)
+            });
         // A quiet follower starts a campaign without a timeout only if a leader tells it to.
         let is_told_to_campaign = event.now.role == Some(RoleKind::Candidate)
             && evidence.quiet_followers.contains(event.node)
+            && !has_just_stepped_down
             && follower.started_at.or(evidence.leader_started_at).is_none()
             && evidence.step_down.is_none_or(|(_, cause)| cause != Cause::QuorumLost);
         // Whether a line that shows this leader in office is about a later leadership than the signs are.
@@ -329,7 +342,7 @@ impl<'a> EvidenceCollector<'a> {
             EventKind::Note(Note::Transfer | Note::Transferred | Note::QuorumLost | Note::NewerTerm(_)) => {
                 (Some(event.node), is_later_term || is_successor(event.node))
             }
-            EventKind::Note(Note::SteppedDown) => (Some(event.node), false),
+            _ if states_step_down(event) => (Some(event.node), false),
             _ => return,
         };
         let new_leader = named_leader.filter(|_| named_leader != evidence.leader);
@@ -625,13 +638,23 @@ impl<'a> EvidenceCollector<'a> {
     }
 }
 
+/// Whether a line says that its node was the leader and no longer is, without saying why.
+fn states_step_down(event: &Event) -> bool {
+    match event.what {
+        EventKind::Note(Note::SteppedDown) => true,
+        EventKind::Note(Note::LostLeader(leader)) => leader == event.node,
+        EventKind::Note(Note::Announced) => event.now.role == Some(RoleKind::Resigned),
+        _ => false,
+    }
+}
+
 /// The reason, if a leader's line shows that it steps down.
 pub(super) fn step_down_cause(event: &Event) -> Option<Cause> {
     match event.what {
         _ if is_start(event) => Some(Cause::Restart),
         EventKind::Stop | EventKind::Note(Note::ShuttingDown) => Some(Cause::Shutdown),
         EventKind::Note(Note::QuorumLost) => Some(Cause::QuorumLost),
-        EventKind::Note(Note::SteppedDown) => Some(Cause::SteppedDown),
+        _ if states_step_down(event) => Some(Cause::SteppedDown),
         EventKind::Note(Note::HigherTerm { from, .. } | Note::NewerTerm(from)) => Some(Cause::HigherTerm(from)),
         _ => event.now.role.filter(|&role| role != RoleKind::Leader).map(|_| Cause::Unknown),
     }

@@ -46,6 +46,8 @@ fn election_row(
     victory: Option<Victory>,
 ) -> Election {
     let outage = Outage::new(trace_index, evidence, explanation, victory);
+    let may_have_successor =
+        victory.is_none() && evidence.leader.is_some_and(|leader| evidence.quiet_followers.contains(leader));
     let proven_outage = outage.shortest();
     // The part of the outage that the log proves may begin before the first sign.
     let cause_event = explanation.first_sign.into_iter().chain(proven_outage.map(|interval| interval.from)).min();
@@ -64,7 +66,7 @@ fn election_row(
         on_one_node: outage.longest_on_one_node(),
         since_step_down: outage.since_step_down(),
         may_follow_unlisted: outage.may_follow_unlisted(),
-        unknown_from: None,
+        unknown_from: if may_have_successor { evidence.opening_step_down() } else { None },
         is_cause_event_stale: cause_event.is_some_and(|sign| outage.is_stale_sign(sign)),
     };
     if !election.is_cause_event_stale || !election.may_follow_unlisted || election.cause.is_cluster_wide() {

@@ -75,7 +75,13 @@ const STATEMENTS: &[Statement] = &[
         line_match.note_line(Note::SteppedDown)
     }),
     (r"leadership lost, stopping active operation", |line_match| line_match.note_line(Note::SteppedDown)),
-    (r"removed ourself, transitioning to follower", |line_match| line_match.note_line(Note::SteppedDown)),
+    (r"removed ourself, (?:transitioning to follower|shutting down)", |line_match| {
+        line_match.note_line(Note::SteppedDown)
+    }),
+    // "lost leadership because received a requestVote" is left out, because followers log it too.
+    (r#"(?:raft: |"@message":")[Nn]ew leader elected, stepping down"#, |line_match| {
+        line_match.note_line(Note::SteppedDown)
+    }),
     (r"starting leadership transfer|stepping down from active operation", |line_match| {
         line_match.note_line(Note::Transfer)
     }),

@@ -48,6 +48,10 @@ const STATEMENTS: &[Statement] = &[
     (r"Becoming the (?<controller>active) controller at epoch #term#,", |line_match| {
         announcement(line_match, RoleKind::Leader)
     }),
+    (
+        r"We were the leader at epoch \d+, but in the (?<controller>new) epoch #term#, the leader is \(none\)",
+        |line_match| announcement(line_match, RoleKind::Resigned),
+    ),
     (r"[Ii]n the (?<controller>new) epoch #term#, the leader is (?:#leader#\.|\(none\))", |line_match| {
         announcement(
             line_match,

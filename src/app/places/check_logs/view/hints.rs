@@ -86,7 +86,7 @@ fn describe_hint(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, 
         ),
         Stall::NoElection { idle_us } => (
             "no_election",
-            hint!("trace-hint-no-election", seconds = format!("{}.{}", idle_us / 1_000_000, idle_us / 100_000 % 10)),
+            hint!("trace-hint-no-election", seconds = format_seconds(idle_us)),
             label!("trace-hint-no-election-advice"),
         ),
         Stall::StrictVoter { term, terms: term_count, candidate, offered: candidate_entry, own: voter_entry } => {
@@ -132,6 +132,11 @@ fn describe_hint(trace: &Trace, hint: &Hint, elapsed_ms: u64) -> (&'static str, 
             label!("trace-hint-rejected-conflict-advice"),
         ),
     }
+}
+
+/// The number of seconds, rounded down to one decimal.
+fn format_seconds(duration_us: u64) -> String {
+    format!("{}.{}", duration_us / 1_000_000, duration_us / 100_000 % 10)
 }
 
 impl HintRow {
@@ -193,9 +198,14 @@ impl HintRow {
                 ("rejected_candidate", "trace-trouble-candidate", "trace-trouble-candidate-advice")
             }
             Problem::WrongVoterKey => ("wrong_voter_key", "trace-trouble-voter-key", "trace-trouble-voter-key-advice"),
+            Problem::SlowDisk => ("slow_disk", "trace-trouble-slow-disk", "trace-trouble-slow-disk-advice"),
+            Problem::LateHeartbeat => {
+                ("late_heartbeat", "trace-trouble-late-heartbeat", "trace-trouble-late-heartbeat-advice")
+            }
         };
         let [system, node_name, subject, detail] = [system, node, subject, detail].map(String::as_str);
-        let mut lines: Vec<_> = report.lines.map(|line| (line, None)).into();
+        let cited_lines = if *problem == Problem::SlowDisk { [report.slowest_line; 2] } else { report.lines };
+        let mut lines: Vec<_> = cited_lines.map(|line| (line, None)).into();
         lines.dedup();
         let evidence: Vec<_> = lines.iter().map(|&(line, _)| Citation::of_line(import, line, /* event */ 0)).collect();
         Self {
@@ -208,6 +218,7 @@ impl HintRow {
                 node = node_name,
                 subject = subject,
                 detail = detail,
+                seconds = format_seconds(report.slowest_us),
                 count = *count
             ),
             advice: label!(advice_id),

@@ -5,6 +5,7 @@ use super::tab::BrowserTab;
 use crate::app::panels::share::model::targets::{ENDING_FIELD, TARGET_FIELD};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::slide::Slide;
+use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::steps::view::recap::recap;
@@ -89,4 +90,14 @@ fn the_recap_lists_the_latest_actions_and_wins_and_nothing_of_the_future() {
             assert_eq!(recap(&session), Vec::from_iter(expected), "seed {seed}");
         }
     }
+}
+
+#[test]
+fn the_recap_lists_a_forced_timeout_only_until_its_node_has_won() {
+    let mut tab = BrowserTab::sandbox();
+    tab.send(Effect::Act(ClusterAction::TimeOut(ReplicaId(3))));
+    let mut session = session(&tab).clone();
+    assert_eq!(recap(&session), ["Node 4 timed out"]);
+    while session.leader().is_none() && session.step() {}
+    assert_eq!(recap(&session), ["Node 4 won term 1"]);
 }

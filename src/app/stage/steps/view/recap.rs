@@ -3,7 +3,7 @@
 
 use super::names::name_of_action;
 use crate::app::common::view::wording::{self, language, phrases};
-use crate::raft::{ReplicaSet, RoleKind, TimerKind};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind, TimerKind};
 use crate::session::Session;
 use crate::sim::{Action, Command, EventName, Groups, MarkKind};
 use crate::text::Sentence;
@@ -21,7 +21,16 @@ fn cut_off_side(session: &Session, groups: Groups) -> Option<Sentence> {
     Some(tr!("recap-cut-off", nodes = phrases(session).nodes(nodes), count = nodes.len()))
 }
 
-fn action_line(session: &Session, action: Action) -> Option<String> {
+/// Whether a node has won an election between a step and the present.
+fn has_won_since(session: &Session, node: ReplicaId, step: u64) -> bool {
+    session.marks().iter().any(|mark| {
+        matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
+            && mark.replica == node
+            && (step + 1..=session.position()).contains(&mark.step)
+    })
+}
+
+fn action_line(session: &Session, action: Action, step: u64) -> Option<String> {
     let sentence = match action.as_command() {
         Some(Command::AddClient { .. }) => return None,
         Some(Command::Partition { groups }) => cut_off_side(session, groups),
@@ -32,6 +41,10 @@ fn action_line(session: &Session, action: Action) -> Option<String> {
         Some(Command::RunNow { event: EventName::Timer { replica, timer, .. } })
             if matches!(timer.kind, TimerKind::Election | TimerKind::Fetch) =>
         {
+            // The win has its own line, and a second one could push out the fault that led to the election.
+            if has_won_since(session, replica, step) {
+                return None;
+            }
             Some(tr!("step-times-out", node = language().who(replica)))
         }
         _ => None,
@@ -54,7 +67,7 @@ fn action_lines(session: &Session) -> impl Iterator<Item = (u64, String)> {
         let last = actions.last()?;
         let line = match last.command.as_command() {
             Some(Command::Drop { .. }) if actions.len() > 1 => label!("step-drops", count = actions.len()),
-            _ => action_line(session, last.command)?,
+            _ => action_line(session, last.command, last.step)?,
         };
         Some((last.step + 1, line))
     })

@@ -44,6 +44,8 @@ function frames(trace) {
 /** Plays a run for ten seconds, after a warm-up. */
 async function play(address) {
   const it = await open(browser, address, real);
+  const devtools = await it.context.newCDPSession(it.page);
+  await devtools.send("Emulation.setCPUThrottlingRate", { rate: Number(process.env.RAFTWERK_SLOWDOWN ?? 1) });
   await ask(it.page, "play");
   await it.page.waitForTimeout(8_000);
   await browser.startTracing(it.page, { categories: ["devtools.timeline"] });

@@ -33,6 +33,10 @@ const PANEL_MS_PER_NODE: f64 = 20.0;
 const MEASURE_INTERVAL_MS: f64 = 200.0;
 /// During playback, the list of steps changes at most this often, so that it can be read.
 const STEPS_INTERVAL_MS: f64 = 500.0;
+/// While a large cluster plays, the clock and the playhead move only this often, because new text needs a new layout.
+const CLOCK_INTERVAL_MS: f64 = 100.0;
+/// A cluster with at least this many nodes is large.
+const LARGE_CLUSTER_NODES: u8 = 10;
 
 impl Root {
     pub(super) fn redraw(&mut self) -> Redraw {
@@ -44,7 +48,7 @@ impl Root {
     /// more nodes plays, or in fast forward, it does nothing if they were refreshed recently.
     fn refresh_panels(&mut self) -> bool {
         let node_count = self.app.page().session().map_or(0, |session| session.sim().replicas());
-        let is_throttled = node_count > 9 || self.app.page().time.pace() == Pace::Fast;
+        let is_throttled = node_count >= LARGE_CLUSTER_NODES || self.app.page().time.pace() == Pace::Fast;
         let is_recent =
             || is_throttled && browser::now_ms() - self.panels_refreshed_ms < PANEL_MS_PER_NODE * f64::from(node_count);
         if !self.has_stale_panels || self.is_playing_through() && is_recent() {
@@ -84,7 +88,9 @@ impl Root {
 
     /// Recomputes the data that the components show.
     pub(super) fn refresh(&mut self) {
-        settings::apply(self.app.page().choices);
+        if !self.is_playing_through() {
+            settings::apply(self.app.page().choices);
+        }
         self.leave_guard = self.app.has_unsaved_work().then(browser::ask_before_leaving);
         if !self.is_in_frame || !self.app.page().is_moving() {
             document().set_title(&self.app.title());
@@ -190,9 +196,13 @@ impl Root {
             let shown_us = self.main_viewport.motion.smoothed_time_us(playhead_us, now_ms, is_smooth);
             needs_frame |= self.main_viewport.motion.draw(scene, layout, shown_us, now_ms, has_reduced_motion)
                 || shown_us != playhead_us;
-            let clock_text = self.timeline.clock.clone().unwrap_or_else(|| language().time(playhead_us));
-            let playhead_x = x_at_time(&self.timeline.leaders, self.sizes.timeline_width, self.sizes.rem, shown_us);
-            self.main_viewport.motion.draw_time(&clock_text, playhead_x);
+            let is_throttled = scene.nodes.len() >= LARGE_CLUSTER_NODES.into() && self.is_playing_through();
+            if !is_throttled || now_ms - self.clock_drawn_ms >= CLOCK_INTERVAL_MS {
+                self.clock_drawn_ms = now_ms;
+                let clock_text = self.timeline.clock.clone().unwrap_or_else(|| language().time(playhead_us));
+                let playhead_x = x_at_time(&self.timeline.leaders, self.sizes.timeline_width, self.sizes.rem, shown_us);
+                self.main_viewport.motion.draw_time(&clock_text, playhead_x);
+            }
         }
         if let (Some(compared_run), Some(scene), Some(layout)) =
             (&self.app.page().beside, self.app.page().compared_scene(), &self.compared_viewport.layout)

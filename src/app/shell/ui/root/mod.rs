@@ -101,6 +101,7 @@ pub struct Root {
     sizes: Sizes,
     /// When a frame last read the sizes.
     sizes_measured_ms: f64,
+    clock_drawn_ms: f64,
     /// The nodes whose names are under the pointer.
     pointed_nodes: ReplicaSet,
     /// The message whose arrow or row is under the pointer.
@@ -157,6 +158,7 @@ impl Component for Root {
             refreshed_position: 0,
             sizes: Sizes::measure(),
             sizes_measured_ms: 0.0,
+            clock_drawn_ms: 0.0,
             pointed_nodes: ReplicaSet::default(),
             pointed_message: None,
             is_printing: false,

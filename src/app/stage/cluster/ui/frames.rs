@@ -11,7 +11,7 @@ pub fn set_attribute(element: &NodeRef, name: &str, value: &str) {
     }
 }
 
-/// Changes an element's text in place. A new text node would make the browser restyle everything that a `:has()` rule
+/// Changes an element's text in place. A new text node would make the browser restyle everything that a `:has` rule
 /// could select.
 pub fn set_text(element: &NodeRef, text: &str) {
     if let Some(element) = element.get() {

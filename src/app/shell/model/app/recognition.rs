@@ -13,6 +13,7 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::app::stage::saved_runs::model::input::single_run;
 use crate::app::stage::saved_runs::model::store::{self, EncodedRun};
+use crate::lesson::walkthrough::Walkthrough;
 use crate::scenario::Run;
 use crate::text::{Failure, Notice};
 
@@ -69,6 +70,11 @@ impl App {
 
     /// Shows the entry to which the browser has moved.
     pub(super) fn return_to(&mut self, history_entry: &Entry) {
+        // A walkthrough from a file has the same route as the sandbox, so arriving there would not leave it.
+        let is_sandbox_run = history_entry.own_run.is_some() || linked_run(&history_entry.address).is_some();
+        if is_sandbox_run && self.page.walkthrough().is_some() && self.environment.route.fragment.is_empty() {
+            self.navigate(NavigationMsg::Go(Place::Sandbox));
+        }
         if self.has_replaced_unstored_run(history_entry) {
             self.arrive(history_entry.address.clone(), RouteCause::History);
         } else if self.has_run_of(history_entry) {
@@ -95,7 +101,10 @@ impl App {
         if !is_unstored || route.screen.is_some() || address.fragment.is_empty() {
             return false;
         }
-        let Some(run) = linked_run(address) else { return self.page.school.course().is_none() };
+        let Some(run) = linked_run(address) else {
+            let is_other = |walkthrough: &Walkthrough| walkthrough.link().is_ok_and(|link| link != address.fragment);
+            return self.page.school.course().is_none_or(|course| course.walkthrough().is_some_and(is_other));
+        };
         let mut open_sessions = self.page.session().into_iter().chain(self.page.runs.own_session());
         !open_sessions.any(|session| EncodedRun::of(session).continues(&run))
     }

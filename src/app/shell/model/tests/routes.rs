@@ -131,11 +131,12 @@ fn a_closed_screen_leaves_no_history_entry_and_does_not_bring_back_an_old_link()
     let (own, id) = (tab.moment(), tab.page().runs.id().unwrap().to_owned());
     tab.follow(&format!("#{}", run_link(2)));
     let start = tab.index;
-    for close in [ESCAPE, AppMsg::Lessons(ListMsg::SavedRuns(RunsMsg::OpenSaved(id)))] {
+    // The saved run takes the entry of the screen.
+    for (close, added_entries) in [(ESCAPE, 0), (AppMsg::Lessons(ListMsg::SavedRuns(RunsMsg::OpenSaved(id))), 1)] {
         tab.send(Effect::Show(Overlay::Screen(Screen::Lessons)));
         assert_eq!(tab.index, start + 1);
         tab.send(close);
-        assert_eq!(tab.index, start);
+        assert_eq!(tab.index, start + added_entries);
     }
     assert_eq!((tab.moment(), tab.url()), (own, ""));
 }

@@ -46,6 +46,7 @@ mod elections;
 mod encoding;
 mod error;
 mod evidence;
+mod format;
 mod histories;
 mod import;
 mod infer;

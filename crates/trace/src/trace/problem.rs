@@ -1,7 +1,7 @@
 //! A problem that a server logs without a change of leader, such as a peer that it cannot reach.
 //! [`problem_reports`](super::problem_reports) collects them, and the report shows them as hints.
 
-use super::import::Format;
+use super::format::Format;
 use super::timestamp::Stamp;
 use serde::{Deserialize, Serialize};
 

@@ -8,7 +8,7 @@
  * @typedef {keyof typeof ENGLISH.entrances} Entrance
  */
 
-/** The site builder replaces this text with a `LessonIndex` as JSON. Trunk does not. */
+/** The site builder replaces this text with a `LessonIndex` as JSON. */
 const LESSON_INDEX = "LESSON_INDEX";
 /** A download that receives nothing for this long gets advice, in milliseconds. */
 const STALL_MS = 15_000;

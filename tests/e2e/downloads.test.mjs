@@ -14,7 +14,7 @@ const savesFile = (page) => page.waitForEvent("download");
 
 const DOWNLOADS = [
   { subject: "The lesson", files: "lessons/**", url: "?lesson=tour", succeeds: shows(".lesson .says") },
-  { subject: "The lessons", files: "lessons/**", url: "?screen=lessons", succeeds: shows("a[href*=two-leaders]") },
+  { subject: "The lessons", files: "lessons/**", url: "?screen=lessons", succeeds: shows("a[href*='lesson=']:visible") },
   { subject: "The language", files: "locales/**", start: click("Settings", "中文"), succeeds: shows("html[lang=zh]") },
   { subject: "The HTML file", files: "raftwerk.html", start: click("Share", "Download as HTML"), succeeds: savesFile },
   {

@@ -202,7 +202,7 @@ test("a link in a language that is unavailable opens in English with a notice, a
   await server.close();
   const tab = await openTab(page, "?lang=zh&lesson=two-leaders");
   await button(tab, "Skip to the question").waitFor();
-  await languageNotice(tab).getByRole("button").click();
+  await languageNotice(tab).getByRole("button", { name: "Close" }).click();
   await languageNotice(tab).waitFor({ state: "detached" });
   assert.equal(await tab.evaluate(() => localStorage.getItem("raftwerk.language")), null);
   await button(await openTab(page), "Settings").waitFor();

@@ -91,7 +91,7 @@ test("the pointer leads from the first screen through each sentence of the tour 
   await pointer.select(button(page, "Pause"));
   for (const [index, sentence] of read("tour").flatMap(({ id }) => texts[id].says).entries()) {
     if (index > 0) await pointer.select(page.locator(".lesson button.primary"));
-    await page.locator(".lesson").getByText(sentence.replaceAll("*", "")).waitFor();
+    await until(page, sentence, () => page.locator(".lesson").getByText(sentence.replaceAll("*", "")).isVisible(), 10);
   }
   await pointer.select(page.getByRole("link", { name: "Step through an election" }));
   await page.locator(".election-text").waitFor();

@@ -23,7 +23,7 @@ pub fn UpdateOffer() -> Html {
             EventListener::new(&document(), Bridge::UpdateReady.name(), move |_| offer_setter.set(true)),
             EventListener::new(&document(), Bridge::LanguageChanged.name(), move |_| redraw.force_update()),
             EventListener::new(&document(), Bridge::FailedDownloads.name(), move |event| {
-                failure_setter.set(payload(event))
+                failure_setter.set(payload(event));
             }),
         ]
     });

@@ -39,10 +39,10 @@ const WAYS_TO_OPEN: [(&str, Opener); 10] = [
     }),
     ("a pasted link", |tab, seed| tab.send(AppMsg::LinkPasted(format!("#{}", run_link(seed))))),
     ("a pasted link with a view", |tab, seed| {
-        tab.send(AppMsg::LinkPasted(format!("?view=protocol#{}", run_link(seed))))
+        tab.send(AppMsg::LinkPasted(format!("?view=protocol#{}", run_link(seed))));
     }),
     ("a pasted link to a saved run", |tab, seed| {
-        tab.send(AppMsg::LinkPasted(save_elsewhere(tab, seed).address().into()))
+        tab.send(AppMsg::LinkPasted(save_elsewhere(tab, seed).address().into()));
     }),
     ("a followed link", |tab, seed| tab.follow(&format!("#{}", run_link(seed)))),
     ("the address bar", |tab, seed| tab.enter(&format!("#{}", run_link(seed)))),

@@ -10,8 +10,10 @@ import { ask, importFile, launch, open, serve } from "../e2e/browser.mjs";
 
 /** The most events that the page replays in one call. */
 const EVENTS = 200_000;
-const WARM_UP = 3;
-const ROUNDS = 15;
+/** Two visits to the same build can differ by 7% for as long as they last, so each build is loaded several times. */
+const VISITS = 8;
+const WARM_UP = 2;
+const ROUNDS = 3;
 const checkouts = [fileURLToPath(new URL("../../", import.meta.url)), ...process.argv.slice(2, 3)];
 // The other checkout writes the scenarios, because a newer version reads those of an older one but not the reverse.
 const { Simulation } = await importFile(checkouts.at(-1), "pkg/node.js");
@@ -63,8 +65,8 @@ async function measure({ page, run }, scenario) {
 
 const quantile = (values, share) => values.toSorted((a, b) => a - b)[Math.floor(values.length * share)].toFixed(2);
 
-async function compare(builds, scenario) {
-  const rates = builds.map(() => []);
+/** Adds the rounds of one visit to `rates`, which has a list for each build. */
+async function takeTurns(builds, { scenario, rates }) {
   const order = [...builds.keys()];
   for (let round = -WARM_UP; round < ROUNDS; round += 1) {
     for (const index of order.reverse()) {
@@ -72,24 +74,30 @@ async function compare(builds, scenario) {
       if (round >= 0) rates[index].push(rate);
     }
   }
-  const [own, other] = rates;
+}
+
+function summarise([own, other]) {
   if (!other) return quantile(own, 0.5);
   const ratios = own.map((rate, round) => rate / other[round]);
   return `${quantile(own, 0.5)} against ${quantile(other, 0.5)}; ratio ${quantile(ratios, 0.5)} (quartiles ${quantile(ratios, 0.25)}, ${quantile(ratios, 0.75)})`;
 }
 
-console.log(`Million checked events per CPU second, 5 nodes, median of ${ROUNDS} runs of ${EVENTS} events:`);
+console.log(`Million checked events per CPU second, 5 nodes, median of ${VISITS * ROUNDS} runs of ${EVENTS} events:`);
 for (const [name, load] of Object.entries(subjects)) {
-  const builds = [];
-  for (const checkout of checkouts) builds.push(await load(checkout));
-  for (const protocol of ["classic", "kraft"]) {
-    for (const writes of [0, 20]) {
-      console.log(`  ${name}, ${protocol}, ${writes} writes/s: ${await compare(builds, workload(protocol, writes))}`);
+  const cases = ["classic", "kraft"].flatMap((protocol) => [0, 20].map((writes) => ({
+    title: `${name}, ${protocol}, ${writes} writes/s`,
+    scenario: workload(protocol, writes),
+    rates: checkouts.map(() => []),
+  })));
+  for (let visit = 0; visit < VISITS; visit += 1) {
+    const builds = [];
+    for (const checkout of checkouts) builds.push(await load(checkout));
+    for (const measuredCase of cases) await takeTurns(builds, measuredCase);
+    for (const { page, server } of builds) {
+      await page.context().close();
+      await server.close();
     }
   }
-  for (const { page, server } of builds) {
-    await page.context().close();
-    await server.close();
-  }
+  for (const { title, rates } of cases) console.log(`  ${title}: ${summarise(rates)}`);
 }
 await browser.close();

@@ -83,6 +83,7 @@ async function runExperiment() {
   await act(page, 2, /^Crash/);
   await openScenario(page, { title: "Base", seed: "9", links: { latency_min_us: 5_000, latency_max_us: 9_000 } });
   await whatIf(page, "Experiment");
+  await button(page, "More options").click();
   await page.getByLabel(/^Trials/).fill("10");
   await page.getByLabel(/^Nodes/).first().fill("4");
   await page.getByLabel(/^Quorum/).first().fill("3/2");
@@ -124,6 +125,7 @@ async function writeWalkthroughs() {
   const addStep = async (note) => { await button(page, "Add step").click(); await page.keyboard.insertText(note); };
   await menu(page, "Walkthrough");
   await addStep("Deleted");
+  await page.getByText("Title, file and drafts").click();
   await button(page, "Delete draft").click();
   await addStep('Five "followers" 选举');
   await ask(page, "step");

@@ -1,5 +1,5 @@
 // Records what a released page stores and shares during the story, a lesson's answer, an election by hand, Play a node,
-// assignments and a lecture, and the markup that holds the link in its saved HTML files.
+// a lost write, assignments and a lecture, and the markup that holds the link in its saved HTML files.
 // See "Recorded results" in docs/reference/promises.md.
 
 import { readFileSync } from "node:fs";
@@ -177,6 +177,21 @@ async function beginAnswer(page) {
   await page.waitForFunction(() => sessionStorage.getItem("raftwerk.answer-beat.1"));
 }
 
+/**
+ * Writes on both sides of a partition, heals it, and asks what happens.
+ * @param {Page} page
+ */
+async function askAboutLostWrite(page) {
+  const firstTerm = ["Force timeout", 1, "Deliver all", "Partition", 1, 2, "Split", "Write", "Deliver all"];
+  const secondTerm = ["Force timeout", 4, "Deliver all", "Write", 4, "Deliver all", "Heal"];
+  for (const target of [...firstTerm, ...secondTerm, "Share"]) {
+    await (typeof target === "number" ? node(page, target) : button(page, target)).click();
+    await stopped(page);
+  }
+  await page.locator("#question").fill("Which write survives?");
+  return { link: await page.locator("#link").inputValue(), moment: await moment(page) };
+}
+
 try {
   await visit("?view=simple", shareRun);
   const visits = {
@@ -187,6 +202,7 @@ try {
     lecture: await visit(files.lecture.link.replace("#", "?step=2#"), beginGoal),
     election: await visit("?election", contestElection),
     answer: await visit("?lesson=joint-consensus&chapter=4", beginAnswer),
+    question: await visit("?view=simple", askAboutLostWrite),
     files,
   };
   record(`visits-${version}`, JSON.parse(JSON.stringify(visits).replaceAll(server.address, SITE)));

@@ -76,12 +76,17 @@ test("a closed overlay leaves no history entry and does not bring back an old li
   await openScenario(page, { title: "Mine" });
   await page.goto(new URL(`#${shared}`, page.url()).href);
   const start = await page.evaluate(() => window.navigation.currentEntry.index);
-  for (const close of [() => page.keyboard.press("Escape"), () => page.goBack(), () => page.getByRole("button", { name: /^Mine/ }).click()]) {
+  for (const close of [() => page.keyboard.press("Escape"), () => page.goBack()]) {
     await go(page, "Lessons");
     await close();
     await page.waitForFunction((index) => window.navigation.currentEntry.index === index, start);
   }
+  await go(page, "Lessons");
+  await page.getByRole("button", { name: /^Mine/ }).click();
   await button(page, "Settings").click();
   assert.equal(await page.title(), "Mine · Raftwerk");
   assert.notEqual(new URL(page.url()).hash, `#${shared}`);
+  await page.goBack();
+  await page.waitForFunction(() => !document.title.includes("Mine"));
+  assert.equal(await moment(page), shared);
 });

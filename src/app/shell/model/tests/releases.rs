@@ -1,6 +1,7 @@
 //! The grades, links and storage of releases since 1.4, from `challenges.mjs` and `visits.mjs` in `tests/capture`.
 
 use super::lessons::{UNITS, time_out, unit};
+use super::questions::SEE_WHAT_HAPPENS;
 use super::tab::{BrowserTab, Storage};
 use crate::app::common::model::route::Route;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
@@ -17,7 +18,7 @@ use crate::lesson::{Course, Stage, StudentResponse};
 use crate::raft::ReplicaId;
 use serde_json::{Value, json};
 
-const VERSIONS: [&str; 4] = ["1.4", "1.5", "1.6", "1.7"];
+const VERSIONS: [&str; 5] = ["1.4", "1.5", "1.6", "1.7", "1.8"];
 
 fn recorded(name: &str, version: &str) -> Value {
     serde_json::from_str(&std::fs::read_to_string(format!("tests/golden/{name}-{version}.json")).unwrap()).unwrap()
@@ -82,7 +83,7 @@ fn finish_attempt(tab: &mut BrowserTab, visit: &Value) {
 
 #[test]
 fn results_since_1_3_keep_their_grades_for_every_case_of_every_challenge() {
-    for set in ["1.3", "1.4", "1.5", "1.6", "1.7"]
+    for set in ["1.3", "1.4", "1.5", "1.6", "1.7", "1.8"]
         .map(|version| recorded("grades", version))
         .iter()
         .flat_map(|sets| sets.as_array().unwrap())
@@ -226,17 +227,32 @@ fn a_link_keeps_the_view_of_its_node() {
 
 #[test]
 fn an_election_by_hand_keeps_its_steps_in_its_link_and_after_a_reload() {
-    let election = &recorded("visits", "1.7")["election"];
-    for tab in [BrowserTab::open(text(&election["link"])), reloaded(election)] {
-        assert!(tab.page().runs.election().is_some());
-        assert_eq!(tab.moment(), text(&election["moment"]));
-        assert_eq!(tab.page().source().steps().unwrap().len(), 4);
+    for version in ["1.7", "1.8"] {
+        let election = &recorded("visits", version)["election"];
+        for tab in [BrowserTab::open(text(&election["link"])), reloaded(election)] {
+            assert!(tab.page().runs.election().is_some());
+            assert_eq!(tab.moment(), text(&election["moment"]));
+            assert_eq!(tab.page().source().steps().unwrap().len(), 4);
+        }
     }
 }
 
 #[test]
 fn an_answer_that_was_playing_continues() {
-    let tab = reloaded(&recorded("visits", "1.7")["answer"]);
-    let passage = tab.page().school.unfinished_passage().unwrap();
-    assert_eq!((passage.is_answer, passage.index), (true, 0));
+    for version in ["1.7", "1.8"] {
+        let tab = reloaded(&recorded("visits", version)["answer"]);
+        let passage = tab.page().school.unfinished_passage().unwrap();
+        assert_eq!((passage.is_answer, passage.index), (true, 0));
+    }
+}
+
+#[test]
+fn a_question_about_a_lost_write_keeps_its_run_and_its_answer() {
+    let question = &recorded("visits", "1.8")["question"];
+    assert_eq!(reloaded(question).moment(), text(&question["moment"]));
+    let mut student = BrowserTab::open(text(&question["link"]));
+    assert_eq!(student.page().notice, None);
+    student.play(SEE_WHAT_HAPPENS);
+    let headline = student.page().source().narration().unwrap().headline.plain(&[]);
+    assert!(headline.ends_with("1 was lost."), "{headline}");
 }

@@ -289,6 +289,7 @@ test("B17 copied is said only when it was copied; else the whole link is selecte
   for (const [why, script] of Object.entries(without)) {
     const it = await open(browser, server.address, { script });
     const { page } = it;
+    await page.evaluate(() => { document.execCommand = () => false; });
     await button(page, "Share").click();
     await button(page, "Copy link").click();
     await page.waitForFunction(() => {

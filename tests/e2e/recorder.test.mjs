@@ -42,6 +42,6 @@ test("the recorder downloads offline after its first use, and the page shows the
 test("without a server or an offline copy, the page says that the recorder is unavailable", async () => {
   const { page, context } = await visitOffline("block");
   await button(page, "Download recorder.go").click();
-  await page.getByText("Cannot read recorder.go").waitFor();
+  await page.getByText("The recorder could not be downloaded.").waitFor();
   await context.close();
 });

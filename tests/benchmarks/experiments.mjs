@@ -6,6 +6,7 @@ const server = await serve();
 const browser = await launch();
 const { page, done } = await open(browser, server.address, { real: true });
 await whatIf(page, "Experiment");
+await button(page, "More options").click();
 await page.getByRole("textbox", { name: "Election timeout (ms)" }).fill("150-300");
 await page.getByRole("textbox", { name: "Latency (ms)" }).fill("1-3");
 

@@ -11,9 +11,10 @@ import { ask, importFile, launch, open, serve } from "../e2e/browser.mjs";
 /** The most events that the page replays in one call. */
 const EVENTS = 200_000;
 /** Two visits to the same build can differ by 7% for as long as they last, so each build is loaded several times. */
-const VISITS = 8;
+const VISITS = 24;
 const WARM_UP = 2;
-const ROUNDS = 3;
+/** An even number, so that each build runs first equally often. */
+const ROUNDS = 4;
 const checkouts = [fileURLToPath(new URL("../../", import.meta.url)), ...process.argv.slice(2, 3)];
 // The other checkout writes the scenarios, because a newer version reads those of an older one but not the reverse.
 const { Simulation } = await importFile(checkouts.at(-1), "pkg/node.js");
@@ -89,9 +90,10 @@ for (const [name, load] of Object.entries(subjects)) {
     scenario: workload(protocol, writes),
     rates: checkouts.map(() => []),
   })));
+  const loadOrder = [...checkouts.keys()];
   for (let visit = 0; visit < VISITS; visit += 1) {
     const builds = [];
-    for (const checkout of checkouts) builds.push(await load(checkout));
+    for (const index of loadOrder.reverse()) builds[index] = await load(checkouts[index]);
     for (const measuredCase of cases) await takeTurns(builds, measuredCase);
     for (const { page, server } of builds) {
       await page.context().close();

@@ -18,8 +18,10 @@ async function medianMs(trials) {
     times.push(await button(page, "Run the experiment").evaluate(async (run) => {
       const start = performance.now();
       run.click();
-      do await new Promise(requestAnimationFrame);
-      while (!document.querySelector(".results") || document.querySelector("progress"));
+      do {
+        await new Promise(requestAnimationFrame);
+        if (performance.now() - start > 60_000) throw new Error("The results did not appear within a minute");
+      } while (!document.querySelector(".results") || document.querySelector("progress"));
       return performance.now() - start;
     }));
   }

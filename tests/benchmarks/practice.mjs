@@ -10,8 +10,11 @@ const SEEDS_PER_PAGE = 100;
 /** Runs in the page. Resolves with the time at which a selector's text is on screen. */
 function watch() {
   window.shown = async (selector, text = "") => {
-    do await new Promise(requestAnimationFrame);
-    while (!document.querySelector(selector)?.textContent.endsWith(text));
+    const start = performance.now();
+    do {
+      await new Promise(requestAnimationFrame);
+      if (performance.now() - start > 60_000) throw new Error(`${selector} did not appear within a minute`);
+    } while (!document.querySelector(selector)?.textContent.endsWith(text));
     await new Promise((resolve) => { setTimeout(resolve); });
     return performance.now();
   };

@@ -18,8 +18,10 @@ async function medianMs(prepare, result) {
     times.push(await (await prepare(page)).evaluate(async (target, selector) => {
       const start = performance.now();
       target.click();
-      do await new Promise(requestAnimationFrame);
-      while (!document.querySelector(selector));
+      do {
+        await new Promise(requestAnimationFrame);
+        if (performance.now() - start > 60_000) throw new Error(`${selector} did not appear within a minute`);
+      } while (!document.querySelector(selector));
       return performance.now() - start;
     }, result));
     await done();
@@ -65,7 +67,7 @@ for (const [name, prepare] of Object.entries({ "five faults": longRun, "nine nod
   const [chain, verdict] = [await medianMs(prepare, ".chain"), await medianMs(prepare, '[aria-busy="false"] > .chain')];
   console.log(`A chain in a run of 10,000 events with ${name}: ${chain} ms (target 200 ms); its verdict: ${verdict} ms (target 1,000 ms)`);
 }
-console.log(`The outcomes for five nodes: ${await medianMs(election, ".winners li")} ms (target 200 ms); with shares: ${await medianMs(election, ".share progress")} ms`);
+console.log(`The outcomes for five nodes: ${await medianMs(election, ".outcomes li")} ms (target 200 ms); with shares: ${await medianMs(election, ".share progress")} ms`);
 console.log(`A history of Figure 7: ${await medianMs(table, "main:not(:has(.state-editor)) .node")} ms (target 2,000 ms)`);
 await browser.close();
 await server.close();

@@ -19,7 +19,7 @@ const browser = await launch();
 const { page } = await open(browser, server.address, { real: true });
 
 /** Seconds until something was found, until it was small, and how many acts were left; what took too long is infinite. */
-const hunt = (task) => page.evaluate((text) => new Promise((done) => {
+const hunt = (task) => page.evaluate((text) => new Promise((done, fail) => {
   const { js, wasm } = document.querySelector("script[data-wasm]").dataset;
   const here = (path) => new URL(path, document.baseURI).href;
   const worker = new Worker(here("hunter.js"), { type: "module" });
@@ -28,6 +28,10 @@ const hunt = (task) => page.evaluate((text) => new Promise((done) => {
   const end = () => { worker.terminate(); done(result); };
   let late = setTimeout(end, 10_000);
   worker.addEventListener("message", ({ data }) => {
+    if (!data) {
+      fail(new Error("The worker stopped without a result."));
+      return;
+    }
     const [[kind, news]] = Object.entries(JSON.parse(data));
     const now = (performance.now() - start) / 1_000;
     if (kind === "shrinking" && result.found === Infinity) {
@@ -38,7 +42,7 @@ const hunt = (task) => page.evaluate((text) => new Promise((done) => {
     if (news.acts !== undefined) result.acts = news.acts;
     if (kind === "shrunk") { result.small = now - result.found; clearTimeout(late); end(); }
   });
-  worker.postMessage({ js: here(js), wasm: here(wasm), task: text });
+  worker.postMessage({ js: here(js), wasm: here(wasm), assets: new Map(), task: text });
 }), JSON.stringify(task));
 
 const median = (all) => [...all].sort((a, b) => a - b)[Math.floor(all.length / 2)];
@@ -47,7 +51,7 @@ const seconds = (time) => (time === Infinity ? "too late" : `${time.toFixed(1)} 
 for (const protocol of ["classic", "kraft"]) {
   const run = new Simulation({ format: 1, protocol: { [protocol]: {} } }).link().split("#")[1];
   for (const off of rules[protocol].filter((rule) => !forProgress.includes(rule))) {
-    const tasks = Array.from({ length: seeds }, (_, seed) => ({ run, job: { search: { condition: null, off, is_here: false, seed: seed * 1_000_000 } } }));
+    const tasks = Array.from({ length: seeds }, (_, seed) => ({ run, language: "en", job: { search: { condition: null, off, is_here: false, seed: seed * 1_000_000 } } }));
     const results = [];
     await Promise.all([0, 1].map(async () => { while (tasks.length > 0) results.push(await hunt(tasks.pop())); }));
     const of = (key) => median(results.map((result) => result[key]));

@@ -28,8 +28,13 @@ const hunt = (task) => page.evaluate((text) => new Promise((done, fail) => {
   const end = () => { worker.terminate(); done(result); };
   let late = setTimeout(end, 10_000);
   worker.addEventListener("message", ({ data }) => {
+    // The worker sends null when its task has ended, even if it found nothing.
+    if (data === null) {
+      end();
+      return;
+    }
     if (!data) {
-      fail(new Error("The worker stopped without a result."));
+      fail(new Error("The worker crashed or could not load its program."));
       return;
     }
     const [[kind, news]] = Object.entries(JSON.parse(data));

@@ -10,6 +10,7 @@ mod bench;
 mod browsers;
 mod build;
 mod check;
+mod fix;
 mod format;
 mod go;
 mod process;
@@ -124,11 +125,11 @@ fn execute(task: Task) -> Result<ExitCode> {
         Task::Serve { port, no_open, dir: Some(dir) } => serve::serve_built(&dir, port, !no_open)?,
         Task::Test(options) => test::test(&options)?,
         Task::Check { part } => check::check(part)?,
-        Task::Fix { part: None, .. } => test::regenerate()?,
-        Task::Fix { part: Some(Fix::Lessons), .. } => test::regenerate_lessons()?,
-        Task::Fix { part: Some(Fix::Figures), lesson, .. } => test::regenerate_figures(lesson.as_deref())?,
-        Task::Fix { part: Some(Fix::Pictures), quick, .. } => test::regenerate_pictures(quick)?,
-        Task::Fix { part: Some(Fix::Translations), .. } => test::confirm_translations()?,
+        Task::Fix { part: None, .. } => fix::regenerate()?,
+        Task::Fix { part: Some(Fix::Lessons), .. } => fix::regenerate_lessons()?,
+        Task::Fix { part: Some(Fix::Figures), lesson, .. } => fix::regenerate_figures(lesson.as_deref())?,
+        Task::Fix { part: Some(Fix::Pictures), quick, .. } => fix::regenerate_pictures(quick)?,
+        Task::Fix { part: Some(Fix::Translations), .. } => fix::confirm_translations()?,
         Task::Dist { quick, base_url } => {
             let directory = if quick { build::quick_site()? } else { build::release_site(base_url.as_deref())? };
             eprintln!("The static site is in {}. See docs/guides/hosting.md.", directory.display());

@@ -1,10 +1,9 @@
-//! Runs the test suites, either to check the generated files and screenshots or to rewrite them.
+//! Runs the test suites.
 
-use crate::browsers::{CHROME, CHROMEDRIVER, node_test, nodejs, set_up_other_browsers};
+use crate::browsers::{CHROME, CHROMEDRIVER, node_test, set_up_other_browsers};
 use crate::build::{package, quick_site, release_site, site_dir};
-use crate::format;
-use crate::go::{self, GO};
-use crate::process::{cargo, combine_results, command, in_parallel, output, root, run, step, target_dir};
+use crate::go::GO;
+use crate::process::{cargo, combine_results, command, in_parallel, output, root, run, step};
 use crate::release::{build_packages, test_install};
 use crate::toolchain::Toolchain;
 use crate::tools::wasm_bindgen;
@@ -205,14 +204,14 @@ pub(crate) fn every_layout_case(name_pattern: Option<&str>) -> Result<()> {
 }
 
 /// A Cargo command for the product's crates. Every caller selects the same packages, so that they share one build.
-fn cargo_for_product(subcommand: &str) -> Command {
+pub(crate) fn cargo_for_product(subcommand: &str) -> Command {
     let mut command = cargo();
     command.args([subcommand, "--quiet", "--no-default-features"]);
     command.args(["--package", "raftwerk", "--package", "raftwerk-cli", "--package", "raftwerk-course"]);
     command
 }
 
-fn cargo_test() -> Command {
+pub(crate) fn cargo_test() -> Command {
     let mut command = cargo_for_product("test");
     command.arg("--no-fail-fast");
     command
@@ -230,7 +229,7 @@ fn all_seeds() -> OsString {
 }
 
 /// The unit tests of the library crates, and the comparisons with raft-rs. They need a build of their own.
-fn cargo_test_crates() -> Command {
+pub(crate) fn cargo_test_crates() -> Command {
     let packages = ["raftwerk-core", "raftwerk-engine", "raftwerk-raft-rs", "raftwerk-trace"];
     let mut command = cargo();
     command.args(["test", "--quiet", "--no-fail-fast", "--tests", "--profile", "unoptimised"]);
@@ -336,61 +335,4 @@ fn browser_test_command(name_pattern: Option<&str>, quick: bool) -> Result<Comma
     // Tests run `xtask serve --dir` to get the server of `raftwerk serve` without building the page into the CLI.
     node_command.env("RAFTWERK_XTASK", env::current_exe()?);
     Ok(node_command)
-}
-
-/// Formats the code and rewrites the generated files. With `RAFTWERK_WRITE`, a test writes the file that it otherwise
-/// checks.
-pub(crate) fn regenerate() -> Result<()> {
-    format::fix()?;
-    go::format()?;
-    let generating_tests =
-        ["figures::", "partial_connectivity::", "links::", "scenarios::", "trace::", "transcripts::", "generated::"];
-    run(cargo_test_crates().env("RAFTWERK_WRITE", "1"))?;
-    run(cargo_test().arg("--lib").env("RAFTWERK_WRITE", "1"))?;
-    run(cargo_test().args(["--tests", "--"]).args(generating_tests).env("RAFTWERK_WRITE", "1"))?;
-    // The lesson list includes scenarios, so it comes last.
-    regenerate_lessons()
-}
-
-/// Rewrites the lessons and the rule demos from their scripts, then checks them against their text. Also refreshes
-/// the record of translations, which fails if only the English of a text has changed.
-pub(crate) fn regenerate_lessons() -> Result<()> {
-    format::rustfmt(&[])?;
-    // `cargo run` would resolve features without the dev-dependencies, and compile the library a second time.
-    run(cargo_for_product("build").args(["--bin", "generate-course", "--test", "app"]))?;
-    run(&mut Command::new(target_dir().join("debug/generate-course")))?;
-    run(cargo_test().args(["--test", "app", "lessons::"]))?;
-    run(cargo_test().args(TRANSLATION_TESTS).env("RAFTWERK_WRITE", "1"))
-}
-
-const TRANSLATION_TESTS: [&str; 3] = ["--test", "app", "text::translations::"];
-
-/// Records every translation as matching its present English text.
-pub(crate) fn confirm_translations() -> Result<()> {
-    run(cargo_test().args(TRANSLATION_TESTS).env("RAFTWERK_CONFIRM_TRANSLATIONS", "1"))
-}
-
-/// Rewrites the still figures of the reading pages.
-pub(crate) fn regenerate_figures(lesson: Option<&str>) -> Result<()> {
-    let site = quick_site()?;
-    step("drawing the figures", || {
-        run(nodejs()?.arg("tests/capture/figures.mjs").args(lesson).env("RAFTWERK_SITE", &site))
-    })
-}
-
-/// Rewrites the picture that is shown while the page loads, the reference screenshots, the manual's pictures and the
-/// README's animation.
-pub(crate) fn regenerate_pictures(quick: bool) -> Result<()> {
-    let site = if quick {
-        quick_site()?
-    } else {
-        release_site(/* base_url */ None)?
-    };
-    step("taking the pictures", || {
-        run(node_test(None)?.arg("tests/e2e/pictures.test.mjs").env("RAFTWERK_SITE", &site).env("RAFTWERK_WRITE", "1"))
-    })?;
-    step("drawing the manual's pictures", || {
-        run(nodejs()?.arg("tests/capture/guide.mjs").env("RAFTWERK_SITE", &site))
-    })?;
-    step("recording the animation", || run(nodejs()?.arg("tests/capture/animation.mjs").env("RAFTWERK_SITE", &site)))
 }

@@ -2,7 +2,10 @@
 
 use super::Visit;
 use super::lessons::{UNITS, isolate, node, restart, time_out};
+use super::tab::BrowserTab;
+use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
+use crate::app::stage::chapter::model::content::ButtonStyle;
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -129,4 +132,31 @@ fn elections_are_impossible_without_a_majority_even_if_the_old_leader_still_runs
         assert_eq!(visit.is_solved(), is_solved);
     }
     assert!(visit.page.session().unwrap().leader().is_some());
+}
+
+#[test]
+fn the_main_button_alone_leads_through_every_chapter_to_the_challenge() {
+    let wording: serde_json::Value =
+        serde_json::from_str(&std::fs::read_to_string("lessons/en.json").unwrap()).unwrap();
+    let card = |tab: &BrowserTab| tab.page().source().chapter_card(&tab.page().narration().unwrap()).unwrap();
+    for unit in UNITS.iter().filter(|unit| !unit.lesson.chapters.is_empty()) {
+        let name = &unit.lesson.name;
+        let mut tab = BrowserTab::with_reduced_motion(&format!("?lesson={name}"));
+        let title = wording[name]["title"].as_str().unwrap();
+        assert_eq!(card(&tab).title, title);
+        assert_eq!(tab.app.title(), format!("{title} · Raftwerk"));
+
+        tab.play(PageMsg::Tick(0.0));
+        let mut press_count = 0;
+        while card(&tab).limits_text.is_none() {
+            let buttons = card(&tab).buttons;
+            let give_up = buttons.iter().find(|button| button.text == "Just show me");
+            let primary = buttons.iter().find(|button| button.style == ButtonStyle::Primary);
+            tab.play(give_up.or(primary).expect(name).effect.clone());
+            press_count += 1;
+            assert!(press_count < if unit.beats.is_empty() { 20 } else { 50 }, "{name}");
+        }
+        let task = wording[name]["challenge"]["asks"].as_str().unwrap().replace(['{', '}'], "");
+        assert_eq!((card(&tab).question, card(&tab).instruction), (Some(task), None), "{name}");
+    }
 }

@@ -4,7 +4,7 @@ use super::tab::{BrowserTab, PLACES, Random, run_link};
 use crate::app::common::model::route::Screen;
 use crate::app::common::view::message_filter::EventFilter;
 use crate::app::panels::new_cluster::model::form::NewClusterMsg;
-use crate::app::panels::new_cluster::model::settings::Draft;
+use crate::app::panels::new_cluster::model::settings::{Draft, fields};
 use crate::app::panels::state_editor::model::form::EditorMsg;
 use crate::app::panels::state_editor::model::update::StateEditorMsg;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
@@ -32,6 +32,8 @@ use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::practice::Field;
 use crate::scenario::Run;
 use crate::seeds::is_quick;
+use crate::session::Session;
+use crate::text::current_language;
 
 /// How to open a form, the message that types a text into it, and the state from which it is drawn.
 type Case = (Vec<AppMsg>, fn(String) -> AppMsg, fn(&App) -> String);
@@ -223,5 +225,47 @@ fn back_returns_from_every_kind_of_result_to_the_search() {
         tab.send(result);
         tab.back();
         assert_eq!((tab.page().screen(), tab.app.place_states().search_text.as_str()), (Some(Screen::Lessons), "vote"));
+    }
+}
+
+/// Types a seed into *All settings*, and presses *Start*.
+fn start_with_seed(tab: &mut BrowserTab, seed: &str) {
+    tab.send(Effect::Show(Overlay::NewCluster));
+    let mut draft = Draft::of_run(tab.page().panels.new_cluster.chosen_run.as_ref().unwrap());
+    draft.texts[fields(draft.family).position(|field| field.path == "seed").unwrap()] = seed.to_owned();
+    tab.send(PageMsg::NewCluster(NewClusterMsg::Settings(Box::new(draft))));
+    tab.send(PageMsg::NewCluster(NewClusterMsg::Start));
+}
+
+#[test]
+fn a_seed_of_64_bits_is_shared_digit_for_digit() {
+    for seed in ["0", "9007199254740993", "18446744073709551615"] {
+        let mut tab = BrowserTab::open(&format!("#{}", run_link(1)));
+        start_with_seed(&mut tab, seed);
+        assert_eq!(tab.page().session().unwrap().position(), 0);
+        let shared_run = Run::from_link(&tab.moment()).unwrap().unwrap();
+        assert_eq!(shared_run.seed.to_string(), seed);
+
+        let [shared, expected] = [shared_run, Run::newcomer().at_start(seed.parse().unwrap())].map(|run| {
+            let mut session = Session::from_run(run).unwrap();
+            session.seek(12);
+            session.digests().run
+        });
+        assert_eq!(shared, expected, "{seed}");
+    }
+}
+
+#[test]
+fn an_invalid_seed_is_refused_with_a_reason_and_changes_nothing() {
+    for seed in ["18446744073709551616", "-1", "1e3", "0x10", "1 000", "", "007"] {
+        let mut tab = BrowserTab::sandbox();
+        let moment = tab.moment();
+        start_with_seed(&mut tab, seed);
+        let draft = tab.page().panels.new_cluster.settings_draft.as_ref().expect(seed);
+        assert!(
+            current_language().catalogue.wrong_input(draft.error.as_ref().expect(seed)).contains("integer"),
+            "{seed}"
+        );
+        assert_eq!(tab.moment(), moment, "{seed}");
     }
 }

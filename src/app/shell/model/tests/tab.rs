@@ -70,7 +70,17 @@ impl BrowserTab {
     }
 
     pub fn with_history_state(storage: Storage, url: &str, state: Option<&str>) -> Self {
-        let app = App::new(Entry::parse(url, state), LoadConditions::default(), None, Box::new(storage.clone()));
+        Self::new(storage, url, state, LoadConditions::default())
+    }
+
+    /// A first visit by a user who prefers reduced motion.
+    pub fn with_reduced_motion(url: &str) -> Self {
+        let conditions = LoadConditions { prefers_reduced_motion: true, ..LoadConditions::default() };
+        Self::new(Storage::default(), url, None, conditions)
+    }
+
+    fn new(storage: Storage, url: &str, state: Option<&str>, conditions: LoadConditions) -> Self {
+        let app = App::new(Entry::parse(url, state), conditions, None, Box::new(storage.clone()));
         let mut tab = Self {
             app,
             storage,

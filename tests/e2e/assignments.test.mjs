@@ -1,19 +1,17 @@
 // Assignments from the lecturer's form to the table. The correct answers come from the golden file, which native tests check.
 
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import assert from "node:assert/strict";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { submit, wrong } from "./answer.mjs";
 import { axeViolations } from "./axe.mjs";
-import { button, go, launch, lessonList, open, serve } from "./browser.mjs";
+import { button, go, lessonList, open } from "./browser.mjs";
 import { gradeClass } from "./grading.mjs";
+import { startSite } from "./setup.mjs";
 
-let server;
-let browser;
-before(async () => { server = await serve(); browser = await launch(); });
-after(async () => { await browser?.close(); await server?.close(); });
+const { server, browser } = await startSite();
 
 const golden = readFileSync(new URL("../golden/assignments.txt", import.meta.url), "utf8").trim().split("\n").slice(1).map((line) => {
   const [code, id, seeds, result] = line.split("\t");

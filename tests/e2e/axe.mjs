@@ -10,7 +10,7 @@ export const WITH_DRAWING = { rules: { "label-content-name-mismatch": { enabled:
  * `within` is axe's context, such as a selector. The other options go to `axe.run`.
  */
 export async function axeViolations(page, { within, ...options } = {}) {
-  await page.evaluate(load("axe-core").source);
+  if (!await page.evaluate(() => "axe" in globalThis)) await page.evaluate(load("axe-core").source);
   // Text that is fading in has too little contrast.
   await finishAnimations(page);
   const { violations } = await page.evaluate(
@@ -18,4 +18,16 @@ export async function axeViolations(page, { within, ...options } = {}) {
     { within, options },
   );
   return violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => `${id}: ${html}`));
+}
+
+/**
+ * The violations of a light page, and those that the dark theme adds. A theme changes only colours, so only axe's rules
+ * about colour run twice.
+ */
+export async function axeViolationsInBothThemes(page, options) {
+  const light = await axeViolations(page, options);
+  await page.emulateMedia({ colorScheme: "dark" });
+  const dark = await axeViolations(page, { ...options, runOnly: ["color-contrast", "link-in-text-block"] });
+  await page.emulateMedia({ colorScheme: "light" });
+  return [...light, ...dark.map((violation) => `dark, ${violation}`)];
 }

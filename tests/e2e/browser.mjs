@@ -12,6 +12,11 @@ import { createRequire } from "node:module";
 import { delimiter, extname, join, normalize } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import assert from "node:assert/strict";
+import { limitPainting } from "./painting.mjs";
+import { newTab } from "./tabs.mjs";
+
+/** How long any test waits for anything, in real time. It only ends a hang, so it is generous even for a busy machine. */
+export const DEADLINE_MS = 120_000;
 
 /** The directory of the build under test. */
 export const site = process.env.RAFTWERK_SITE ?? fileURLToPath(new URL("../../dist/", import.meta.url));
@@ -31,8 +36,8 @@ function etagOf(file, content) {
   return lastServed.get(file).etag;
 }
 
-/** Serves dist/, or another folder, under a sub-path, so that nothing relies on standing at the root. `sent` says how many bytes of files it has sent. `prelude` is code that runs before the page's first script. */
-export async function serve(root = site, { prelude, encodings = [["br", ".br"], ["gzip", ".gz"]] } = {}) {
+/** Serves dist/, or another folder, under a sub-path, so that nothing relies on standing at the root. `sent` says how many bytes of files it has sent. `prelude` is code that runs before the page's first script. With `isCacheable`, a browser context requests each file only once. */
+export async function serve(root = site, { prelude, isCacheable = false, encodings = [["br", ".br"], ["gzip", ".gz"]] } = {}) {
   let sent = 0;
   const server = createServer(async (request, response) => {
     const { pathname } = new URL(request.url, "http://x");
@@ -47,6 +52,7 @@ export async function serve(root = site, { prelude, encodings = [["br", ".br"], 
       const [encoding, suffix] = encodings.find(([name, suffix]) => request.headers["accept-encoding"]?.includes(name) && existsSync(file + suffix)) ?? [];
       const small = encoding && await readFile(file + suffix);
       const whole = small ?? await readFile(file);
+      if (isCacheable) response.setHeader("cache-control", "max-age=3600");
       // What a browser has already is not sent again, as by any host.
       const etag = etagOf(file, whole);
       if (request.headers["if-none-match"] === etag) { response.writeHead(304, { etag }).end(); return; }
@@ -111,15 +117,32 @@ function ignoreAnnouncements(page) {
   page.getByText = (...query) => getByText(...query).and(page.locator(":not(#announcer *)"));
 }
 
-/** A page in a context of its own. `faults` collects what must not happen. With `real` its time is the real one. `before` is done first. */
-export async function open(browser, address, { script, before, real = false, lessons = false, ...options } = {}) {
-  // Tests see what the server sends, unless they are about visits without one.
-  const context = await browser.newContext({ viewport: { width: 1280, height: 720 }, reducedMotion: "reduce", serviceWorkers: "block", ...options });
-  // Test files run in parallel, so a page may have to wait for a core.
-  context.setDefaultTimeout(45_000);
+/** @param {import("playwright-core").BrowserContext} context */
+function prepare(context) {
+  context.setDefaultTimeout(DEADLINE_MS);
   context.on("page", ignoreAnnouncements);
-  const page = await context.newPage();
-  if (!real) await page.clock.install({ time: 0 });
+}
+
+/**
+ * Opens a page with storage of its own. `faults` collects what must not happen, and `done` checks that and closes the page.
+ * With `real`, its clock is the real one. `before` runs before the page is requested.
+ */
+export async function open(browser, address, { script, before, real = false, lessons = false, ...options } = {}) {
+  const { page, close } = await newTab(browser, address, {
+    // Tests see what the server sends, unless they are about visits without one.
+    options: { viewport: { width: 1280, height: 720 }, reducedMotion: "reduce", serviceWorkers: "block", ...options },
+    // A test that intercepts requests or uses the offline cache is about loading.
+    isCold: Boolean(before) || options.serviceWorkers === "allow",
+    hasRealClock: real,
+    prepare,
+  });
+  // What a finger scrolls or zooms depends on the window.
+  if (!options.hasTouch) await limitPainting(page);
+  if (!real) {
+    await page.clock.install({ time: 0 });
+    // An earlier visit may have left the context's clock paused.
+    await page.clock.resume();
+  }
   // Without motion, nothing depends on the frame rate, and a lower one saves most of the drawing.
   if (!real) await page.addInitScript(useFrameRate, options.reducedMotion === "no-preference" ? 0 : 15);
   // A first visit shows the first screen. Most tests are of a returning user.
@@ -140,8 +163,8 @@ export async function open(browser, address, { script, before, real = false, les
   if (!before) await ready(page);
   if (!real) await page.clock.pauseAt(60_000);
   return {
-    page, context, faults,
-    done: async () => { assert.deepEqual(faults, []); await context.close(); },
+    page, context: page.context(), faults, close,
+    done: async () => { assert.deepEqual(faults, []); await close(); },
   };
 }
 
@@ -154,11 +177,14 @@ export const pass = (page, ms) => page.clock.runFor(ms);
 /** Skips to the end of all CSS animations and transitions. They run in real time, so `pass` does not advance them. */
 export const finishAnimations = (page) => page.evaluate(() => document.getAnimations().forEach((animation) => animation.finish()));
 
-/** Lets time pass until something is so. */
+/** The longest time between two frames that the page plays in full. */
+const FRAME_MAX_MS = 250;
+
+/** Lets time pass until something is so. The page draws only the frames that are examined; `pass` draws all of them. */
 export async function until(page, what, isSo, seconds = 60) {
-  for (let passed = 0; !(await isSo()); passed += 250) {
+  for (let passed = 0; !(await isSo()); passed += FRAME_MAX_MS) {
     assert.ok(passed < seconds * 1_000, `${what}: not within ${seconds} s`);
-    await pass(page, 250);
+    await page.clock.fastForward(FRAME_MAX_MS);
   }
 }
 
@@ -193,8 +219,12 @@ export async function deliverAll(page) {
 export const headline = (page) => page.locator(".headline").first().textContent();
 /** The accessible names of the nodes, by their numbers. */
 export async function names(page) {
-  await page.locator(".nodes .node").first().waitFor();
-  const all = await page.locator(".nodes .node").evaluateAll((nodes) => nodes.map((it) => [Number(it.dataset.node), it.getAttribute("aria-label")]));
+  // Tests poll this, and a locator would take several round trips.
+  const all = await page.evaluate(() => [...document.querySelectorAll(".nodes .node")].map((it) => [Number(it.dataset.node), it.getAttribute("aria-label")]));
+  if (all.length === 0) {
+    await page.locator(".nodes .node").first().waitFor();
+    return names(page);
+  }
   return all.sort(([a], [b]) => a - b).map(([, name]) => name);
 }
 export const leaders = async (page) => (await names(page)).filter((name) => name.includes(", leader,"));
@@ -280,7 +310,7 @@ export async function whatIf(page, name) {
   await go(page, "What if?");
   await button(page, name).click();
   // The default experiment runs when its tab first opens.
-  if (name === "Experiment") await button(page, "Run the experiment").waitFor({ timeout: 60_000 });
+  if (name === "Experiment") await button(page, "Run the experiment").waitFor();
 }
 
 /** Selects a card of *Change a rule*, which may be folded away. */

@@ -139,6 +139,7 @@ test("a walkthrough is written, reloaded, and played from a link, a file, an emb
     await shows(reader, "It timed out first.");
     assert.match(await reader.locator(".choices .so").textContent(), /^Node one/);
     assert.equal(new URL(reader.url()).searchParams.get("step"), "4");
+    await reader.close();
   }
   await shows(await visit(t, `?step=3${hash}`), notes[2]);
 });

@@ -1,14 +1,12 @@
 // Everything that can be done to a run, where the page has it.
 
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { act, action, ask, button, chooseChange, elect, go, headline, launch, leaders, menu, moment, names, node, open, pass, position, ready, runEvent, serve, setting, stepEvent, until, whatIf } from "./browser.mjs";
+import { act, action, ask, button, chooseChange, elect, go, headline, leaders, menu, moment, names, node, open, pass, position, ready, runEvent, setting, stepEvent, until, whatIf } from "./browser.mjs";
+import { startSite } from "./setup.mjs";
 
-let server;
-let browser;
-before(async () => { server = await serve(); browser = await launch(); });
-after(async () => { await browser?.close(); await server?.close(); });
+const { server, browser } = await startSite();
 
 const scenario = (name) => `${server.address}#${readFileSync(new URL(`../../scenarios/${name}.link`, import.meta.url), "utf8")}`;
 const region = (page, name) => page.getByRole("region", { name });
@@ -460,7 +458,7 @@ test("a search finds a violation, shrinks the run, opens it, and can be stopped"
   const panel = page.getByRole("region", { name: "Find a violation" });
   await panel.getByRole("combobox", { name: "Change" }).selectOption("A node sends its vote without persisting it");
   await button(panel, "Search").click();
-  await button(panel, "Show me").click({ timeout: 120_000 });
+  await button(panel, "Show me").click();
   assert.match(await headline(page), /Term \d+ has two leaders/);
   // With all rules on there is nothing to find.
   await whatIf(page, "Find a violation");

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { button, go, ready } from "./browser.mjs";
 import { LINKS, dropFile, setUp } from "./visitor.mjs";
 
-const visit = setUp();
+const visit = setUp({ isCold: true });
 const click = (...names) => async (page) => {
   for (const name of names) await button(page, name).click();
 };

@@ -4,7 +4,7 @@
 import { spawn } from "node:child_process";
 import { setTimeout as sleep } from "node:timers/promises";
 import assert from "node:assert/strict";
-import { chrome, isSandboxed, load } from "./browser.mjs";
+import { DEADLINE_MS, chrome, isSandboxed, load } from "./browser.mjs";
 import { freePort } from "./programs.mjs";
 
 const { FIREFOX_PATH, MINI_BROWSER, WEBKIT_DRIVER, XVFB_PATH } = process.env;
@@ -20,9 +20,10 @@ export const closeBrowsers = () => Promise.all(Object.values(running).map((engin
 
 /** Chromium and Firefox speak WebDriver BiDi, for which there is a library. */
 async function bidi(browser, options) {
-  running[browser] ??= await load("puppeteer-core").launch({ browser, ...options, headless: true, timeout: 90_000, protocol: "webDriverBiDi", defaultViewport: { width: 1280, height: 720 } });
+  running[browser] ??= await load("puppeteer-core").launch({ browser, ...options, headless: true, timeout: DEADLINE_MS, protocol: "webDriverBiDi", defaultViewport: { width: 1280, height: 720 } });
   const context = await running[browser].createBrowserContext();
   const page = await context.newPage();
+  page.setDefaultTimeout(DEADLINE_MS);
   const faults = [];
   page.on("pageerror", (error) => faults.push(String(error)));
   return {
@@ -47,7 +48,7 @@ async function webkit() {
   const graphics = { DISPLAY: display, LIBGL_ALWAYS_SOFTWARE: "1", WEBKIT_DISABLE_COMPOSITING_MODE: "1" };
   const driver = spawn(WEBKIT_DRIVER, [`--port=${port}`], { stdio: "ignore", env: { ...process.env, ...graphics, ...(!isSandboxed && { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: "1" }) } });
   const call = async (method, path, body) => {
-    const answer = await fetch(`http://127.0.0.1:${port}${path}`, { method, body: body && JSON.stringify(body), signal: AbortSignal.timeout(30_000) });
+    const answer = await fetch(`http://127.0.0.1:${port}${path}`, { method, body: body && JSON.stringify(body), signal: AbortSignal.timeout(DEADLINE_MS) });
     const { value } = await answer.json();
     assert.ok(!value?.error, `${path}: ${value?.message}`);
     return value;
@@ -83,12 +84,12 @@ export const engines = {
 export const has = { Chromium: true, Firefox: Boolean(FIREFOX_PATH), WebKit: Boolean(WEBKIT_DRIVER && XVFB_PATH) };
 
 /** Polls until the result is truthy. Playback needs a minimum number of frames, and a busy machine draws only a few per second. */
-export async function wait(what, ask, seconds = 120) {
-  const end = Date.now() + seconds * 1_000;
+export async function wait(what, ask) {
+  const end = Date.now() + DEADLINE_MS;
   for (;;) {
     const answer = await ask();
     if (answer) return answer;
-    assert.ok(Date.now() < end, `${what}: not within ${seconds} s`);
+    assert.ok(Date.now() < end, `${what}: not within ${DEADLINE_MS} ms`);
     await sleep(50);
   }
 }

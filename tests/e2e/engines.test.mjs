@@ -1,6 +1,6 @@
 // What people come for and the first lesson, in three browser engines and in each language; and that runs are the same everywhere.
 
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { serve, site } from "./browser.mjs";
@@ -24,9 +24,8 @@ const languages = {
 
 const golden = readFileSync(new URL("../golden/links.txt", import.meta.url), "utf8").split("\n").filter((line) => line && !line.startsWith("#")).map((line) => line.split(" ")[1]);
 
-let server;
-before(async () => { server = await serve(site, { prelude: recordErrors }); });
-after(async () => { await closeBrowsers(); await server?.close(); });
+const server = await serve(site, { prelude: recordErrors });
+after(async () => { await closeBrowsers(); await server.close(); });
 
 const headline = (page) => text(page, ".headline");
 const seen = (page, what) => wait(what, () => page.run("(what) => document.body.innerText.includes(what)", what));
@@ -55,7 +54,7 @@ for (const [name, launch] of Object.entries(engines)) {
   const skip = !has[name] && `${name} is not installed`;
 
   for (const [language, words] of Object.entries(languages)) {
-    test(`${name}, ${language}: an election, a crash, a way back, a write, a cut, a reload`, { skip, timeout: 400_000 }, async () => {
+    test(`${name}, ${language}: an election, a crash, a way back, a write, a cut, a reload`, { skip }, async () => {
       const page = await launch();
       try {
         await page.go(`${server.address}?lang=${language}`);
@@ -100,7 +99,7 @@ for (const [name, launch] of Object.entries(engines)) {
       } finally { await page.close(); }
     });
 
-    test(`${name}, ${language}: the first lesson`, { skip, timeout: 400_000 }, async () => {
+    test(`${name}, ${language}: the first lesson`, { skip }, async () => {
       const page = await launch();
       try {
         await page.go(`${server.address}?lang=${language}&lesson=who-leads`);
@@ -130,7 +129,7 @@ for (const [name, launch] of Object.entries(engines)) {
     });
   }
 
-  test(`${name}: a dropped recording shows its first violation and opens in the replay`, { skip, timeout: 400_000 }, async (context) => {
+  test(`${name}: a dropped recording shows its first violation and opens in the replay`, { skip }, async (context) => {
     const page = await launch();
     context.after(() => page.close());
     await page.go(`${server.address}?lang=en`);
@@ -148,7 +147,7 @@ for (const [name, launch] of Object.entries(engines)) {
     assert.deepEqual(await page.faults(), []);
   });
 
-  test(`${name}: an uncaught error is reported, even after navigation`, { skip, timeout: 400_000 }, async (context) => {
+  test(`${name}: an uncaught error is reported, even after navigation`, { skip }, async (context) => {
     const faulty = await serve(site, { prelude: `${recordErrors}; if (location.search === "?fail") throw new Error("planted")` });
     const page = await launch();
     context.after(async () => { await page.close(); await faulty.close(); });
@@ -157,7 +156,7 @@ for (const [name, launch] of Object.entries(engines)) {
     assert.match((await page.faults()).join(), /planted/);
   });
 
-  test(`${name}: every link that must open for ever opens as the same run`, { skip, timeout: 400_000 }, async () => {
+  test(`${name}: every link that must open for ever opens as the same run`, { skip }, async () => {
     const page = await launch();
     try {
       await page.go(`${server.address}?embed`);

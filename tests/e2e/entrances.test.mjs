@@ -1,13 +1,12 @@
 // What the recipient of a link sees: before the program arrives, and from a question to its answer.
 
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
-import { button, forceTimeout, headline, launch, leaders, moment, open, pass, ready, serve, until } from "./browser.mjs";
+import { test } from "node:test";
+import { button, forceTimeout, headline, leaders, moment, open, pass, ready, until } from "./browser.mjs";
+import { startSite } from "./setup.mjs";
 import { LINKS } from "./visitor.mjs";
 
-let [server, browser] = [];
-before(async () => { [server, browser] = [await serve(), await launch()]; });
-after(async () => { await browser.close(); await server.close(); });
+const { server, browser } = await startSite({ isCold: true });
 
 /** Opens a link in a new browser, which gets the program only when `release` is called. */
 async function openHeld(t, link, options = {}) {

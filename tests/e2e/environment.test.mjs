@@ -9,7 +9,7 @@ import { setTimeout } from "node:timers/promises";
 import { act, button, go, node, ready, serve, setting, site, whatIf } from "./browser.mjs";
 import { dropFile, setUp } from "./visitor.mjs";
 
-const visit = setUp();
+const visit = setUp({ isCold: true });
 
 /** Options for a visit in which responses to `pattern` get other headers. */
 const withHeaders = (pattern, headers) => ({

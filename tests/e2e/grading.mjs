@@ -52,7 +52,7 @@ export async function gradeClass(browser, address, students) {
  * @returns {Promise<Record<string, number>>}
  */
 export async function grades(page, students) {
-  await page.getByText(`By student (${students})`).waitFor({ timeout: 60_000 });
+  await page.getByText(`By student (${students})`).waitFor();
   const rows = page.getByRole("region", { name: "By student" }).locator("tbody tr");
   return Object.fromEntries(await rows.evaluateAll((all) => all.map(({ cells }) => [cells[0].textContent, Number(cells[1].textContent)])));
 }

@@ -37,6 +37,7 @@ for (const viewport of [{ width: 1366, height: 650 }, { width: 390, height: 664 
         await page.keyboard.up(key);
         await assertOpen();
       }
+      await page.close();
     }
   });
 }

@@ -94,6 +94,7 @@ test("released values of tab and select show their content", async (t) => {
   for (const [query, expected] of [["view=protocol&tab=rules", /To start an election/], ["select=node-2", /^Node 2.*Crash/], ["select=node-2-details", /currentTerm/], ["select=link-1-2", /Block one way/]]) {
     const page = await visit(t, `?${query}${LINKS.election}`, LAPTOP);
     assert.match(await page.locator(".inspector").textContent(), expected);
+    await page.close();
   }
 });
 

@@ -46,6 +46,7 @@ test("all settings are visible at 1280x720", async (t) => {
       return !it.contains(document.elementFromPoint(left + 8, bottom - 4));
     }).map((it) => it.textContent));
     assert.deepEqual(hidden, [], url);
+    await page.close();
   }
 });
 
@@ -63,6 +64,6 @@ test("a counterexample is in the language of the page", async (t) => {
   await button(page, /^如果/).click();
   await chooseChange(page, "投票时只比较日志长度");
   await button(page, "查看结果").click();
-  await page.locator(".chain li").first().waitFor({ state: "attached", timeout: 90_000 });
+  await page.locator(".chain li").first().waitFor({ state: "attached" });
   assert.doesNotMatch(await page.locator("main").textContent(), /\b(the|node|violated)\b/i);
 });

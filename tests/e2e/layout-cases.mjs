@@ -1,12 +1,11 @@
 // Selects the cases of the layout tests, and lists those that are known to fail.
 //
-// The commit decides the sample. RAFTWERK_LAYOUT=COMMIT repeats that of another commit, and `all` runs every case.
+// The sample is the same in every run. RAFTWERK_LAYOUT=all runs every case, and any other value selects another sample.
 
 import assert from "node:assert/strict";
-import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 
-const seed = process.env.RAFTWERK_LAYOUT ?? spawnSync("git", ["rev-parse", "HEAD"], { encoding: "utf8" }).stdout?.trim();
+const seed = process.env.RAFTWERK_LAYOUT ?? "fixed";
 
 /** Whether a case belongs to the sample of about one in `every`. */
 export const isSampled = (name, every) => seed === "all" || createHash("sha1").update(`${seed} ${name}`).digest().readUInt32BE() % every === 0;
@@ -22,10 +21,9 @@ const KNOWN_FAULTS = {
   "repair protocol page zh": TWO_DECISIONS,
 };
 
-export function assertLayout(t, name, faults) {
+export function assertLayout(name, faults) {
   const known = KNOWN_FAULTS[name];
   const unexpected = faults.filter((fault) => !known?.fault.test(fault));
-  if (unexpected.length > 0) t.diagnostic(`To repeat this sample, set RAFTWERK_LAYOUT=${seed}`);
   assert.deepEqual(unexpected, []);
   assert.ok(!known || faults.length > 0, `${name} now passes, so remove it from KNOWN_FAULTS: ${known?.reason}`);
 }

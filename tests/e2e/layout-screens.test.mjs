@@ -29,7 +29,7 @@ for (const [name, screen] of Object.entries(SCREENS)) {
       const evidence = screen.keepsLogs && device === "tablet" ? [".node .body", ".node-table tbody th"] : [];
       const faults = await findFaults(page, { minSize: 12, inView: [...screen.inView, ...evidence] });
       await saveShot(page, label);
-      assertLayout(t, label, faults);
+      assertLayout(label, faults);
     });
   }
 }
@@ -40,6 +40,7 @@ test("Share fits a laptop without scrolling, for a question and a lesson in both
     await page.locator(".node").first().waitFor();
     await (url.includes("#") ? typeQuestion(page) : page.locator(".header .share").click());
     assert.equal(await page.locator(".drawer").evaluate((drawer) => drawer.scrollHeight - drawer.clientHeight), 0, url);
+    await page.close();
   }
 });
 
@@ -78,7 +79,7 @@ for (const [name, link] of Object.entries({ ...LINKS, rivals: RIVAL_WRITES, less
       await page.locator(".header .share").click();
       const slide = await openSlide(page);
       await saveShot(slide, label);
-      assertLayout(t, label, [...await findFaults(slide, { minSize: 18, inView: ["svg"] }), ...await slide.evaluate(slideFaults)]);
+      assertLayout(label, [...await findFaults(slide, { minSize: 18, inView: ["svg"] }), ...await slide.evaluate(slideFaults)]);
     });
   }
 }

@@ -55,6 +55,7 @@ function textFaults({ minSize, inView }) {
     const [xs, ys] = [quad.map(({ x }) => x), quad.map(({ y }) => y)];
     return { left: Math.min(...xs), right: Math.max(...xs), top: Math.min(...ys), bottom: Math.max(...ys) };
   };
+  const touch = (one, other) => one.left <= other.right && other.left <= one.right && one.top <= other.bottom && other.top <= one.bottom;
   const overlap = (one, other) => [one, other].every((quad) => [0, 1].every((side) => {
     const along = (points) => points.map(({ x, y }) => x * (quad[side + 1].x - quad[side].x) + y * (quad[side + 1].y - quad[side].y));
     return Math.max(...along(one)) > Math.min(...along(other)) && Math.max(...along(other)) > Math.min(...along(one));
@@ -82,11 +83,14 @@ function textFaults({ minSize, inView }) {
       const bubble = element.closest(".callout")?.querySelector("rect");
       if (bubble && !isInside(bounds(quad), bubble.getBoundingClientRect())) faults.push(`outside its callout: ${text}`);
       // A travelling entry is opaque, and can lie over other text.
-      if (state === "whole" && !element.closest(".cargo") && !isUnderSticky(element, bounds(quad))) texts.push({ text, quad, element });
+      if (state === "whole" && !element.closest(".cargo")) texts.push({ text, quad, box: bounds(quad), element });
     }
   }
   for (const [index, one] of texts.entries()) {
-    const others = texts.slice(0, index).filter((other) => other.element !== one.element && overlap(one.quad, other.quad));
+    // The cheap tests come first, because there are thousands of pairs.
+    const others = texts.slice(0, index)
+      .filter((other) => other.element !== one.element && touch(one.box, other.box) && overlap(one.quad, other.quad))
+      .filter((other) => ![one, other].some(({ element, box }) => isUnderSticky(element, box)));
     faults.push(...others.map((other) => `overlap: ${one.text} / ${other.text}`));
   }
   for (const selector of inView) {
@@ -130,10 +134,15 @@ function stageFaults({ entryHeights = [], wholeText = true }) {
     }
   }
   const bubble = document.querySelector(".callout rect")?.getBoundingClientRect();
+  // Finding the points of a path is slow.
+  const isNear = (path) => {
+    const { left, right, top, bottom } = path.getBoundingClientRect();
+    return left <= bubble.right && bubble.left <= right && top <= bubble.bottom && bubble.top <= bottom;
+  };
   const isCovered = (path) => Array.from({ length: 41 }, (_, step) => path.getPointAtLength(path.getTotalLength() * step / 40).matrixTransform(path.getScreenCTM()))
     .some(({ x, y }) => x > bubble.left + 2 && x < bubble.right - 2 && y > bubble.top + 2 && y < bubble.bottom - 2);
   const obstacles = ".node .body, :is(.term-tag, .vote, .nameplate, .message-label) rect, .message:not(.faded) .trail, .heads .arrowhead";
-  const covered = bubble ? [...document.querySelectorAll(`.page > .stage :is(${obstacles})`)].filter(isCovered) : [];
+  const covered = bubble ? [...document.querySelectorAll(`.page > .stage :is(${obstacles})`)].filter(isNear).filter(isCovered) : [];
   faults.push(...covered.map((path) => `covered: ${path.parentElement.textContent || path.closest("[aria-label]").ariaLabel}`));
   const block = document.querySelector(".callout.block");
   const lines = block ? Math.floor(block.clientHeight / parseFloat(getComputedStyle(block).lineHeight)) : 0;
@@ -156,10 +165,14 @@ function crossedWords() {
   const stage = document.querySelector(".page > .stage");
   if (!stage?.checkVisibility({ visibilityProperty: true }) || stage.querySelectorAll(".node").length > 5) return [];
   const picture = stage.getBoundingClientRect();
+  const pointsOf = (shape) => {
+    const [length, toScreen] = [shape.getTotalLength(), shape.getScreenCTM()];
+    return Array.from({ length: 61 }, (_, step) => shape.getPointAtLength(length * step / 60).matrixTransform(toScreen));
+  };
   const strokes = [...stage.querySelectorAll(".message .trail, .message-mark circle")].map((shape) => ({
     link: shape.closest("[data-link]").dataset.link,
     isFaded: shape.closest(".faded") !== null,
-    points: Array.from({ length: 61 }, (_, step) => shape.getPointAtLength(shape.getTotalLength() * step / 60).matrixTransform(shape.getScreenCTM())),
+    points: pointsOf(shape),
   }));
   const texts = stage.querySelectorAll(":is(.node-notes, .message-label, .mark-key, .callout, .client, .named-client, .altered) text");
   return [...texts].flatMap((text) => {

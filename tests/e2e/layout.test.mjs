@@ -65,6 +65,7 @@ async function figure(t, name, lang) {
     await list.locator(".places button").first().click();
     await list.locator(".elective summary").last().click();
     figures.set(name + lang, await list.getByRole("link", { name: read(`lessons/${lang}.json`)[name].title }).evaluate((link) => link.hash));
+    await list.close();
   }
   return figures.get(name + lang);
 }
@@ -84,6 +85,12 @@ async function inspect(page, name, viewport, options) {
   const faults = [...await findFaults(page, { minSize: 12, ...options }), ...await findStageFaults(page, { entryHeights, wholeText: isDesigned })];
   if (isDesigned) faults.push(...await findCrossedWords(page));
   return faults.map((fault) => `${label}: ${fault}`);
+}
+
+/** The same screens, starting with the page's own, which saves laying the page out once more. */
+function currentFirst(page, viewports) {
+  const isCurrent = ({ width }) => width === page.viewportSize().width;
+  return [...viewports.filter(isCurrent), ...viewports.filter((viewport) => !isCurrent(viewport))];
 }
 
 /** Whether a phone can scroll to show the whole text with everything that it refers to. Only the ring may leave the screen. */
@@ -131,17 +138,17 @@ for (const lang of ["en", "zh"]) {
         const checkBeats = async (passage) => {
           for (const beat of passage) {
             const inView = [...controls, ".beats .says", ...panel, ...(beat.is_decision ? [".callout"] : []), ...("offset" in beat ? [".framed"] : [])];
-            for (const viewport of [PHONE, LAPTOP]) await check(page, `${label} beat ${beat.position}`, viewport, inView);
+            for (const viewport of currentFirst(page, [PHONE, LAPTOP])) await check(page, `${label} beat ${beat.position}`, viewport, inView);
             await page.keyboard.press("PageDown");
           }
         };
         await checkBeats(opening.slice(0, -1));
-        for (const viewport of [LAPTOP, TABLET, PHONE]) {
+        for (const viewport of currentFirst(page, [LAPTOP, TABLET, PHONE])) {
           await check(page, label, viewport, [...controls, ...(asks ? [".question h1"] : []), ...(asks?.choices ? [".choices button"] : []), ...selectors(words, false)]);
         }
         for (const hint of isChallenge ? [1, 2] : []) {
           await page.locator(".lesson .do button").first().click();
-          for (const viewport of [LAPTOP, PHONE]) await check(page, `${label} hint ${hint}`, viewport, [...controls, ".premise", ".question h1"]);
+          for (const viewport of currentFirst(page, [LAPTOP, PHONE])) await check(page, `${label} hint ${hint}`, viewport, [...controls, ".premise", ".question h1"]);
         }
         if (asks) {
           // The first press plays towards the answer, and the second skips to it.
@@ -150,24 +157,24 @@ for (const lang of ["en", "zh"]) {
             await pass(page, 320);
           }
           await checkBeats(answer);
-          for (const viewport of [PHONE, TABLET, LAPTOP]) await check(page, `${label} answer`, viewport, [...controls, ...selectors(words, true)]);
+          for (const viewport of currentFirst(page, [PHONE, TABLET, LAPTOP])) await check(page, `${label} answer`, viewport, [...controls, ...selectors(words, true)]);
         }
         if (why) {
           await page.keyboard.press("PageDown");
           await until(page, "the follow-up question", async () => await page.locator(".choices.long").count() > 0);
-          for (const viewport of [LAPTOP, PHONE]) await check(page, `${label} why`, viewport, [...controls, ".choices.long button", ...selectors(words, true)]);
+          for (const viewport of currentFirst(page, [LAPTOP, PHONE])) await check(page, `${label} why`, viewport, [...controls, ".choices.long button", ...selectors(words, true)]);
           const lengths = why.wrong.map((text) => text.length);
           await page.locator(".choices button").nth(lengths.indexOf(Math.max(...lengths))).click();
-          for (const viewport of [PHONE, LAPTOP]) await check(page, `${label} why answer`, viewport, [...controls, ".mistake"]);
+          for (const viewport of currentFirst(page, [PHONE, LAPTOP])) await check(page, `${label} why answer`, viewport, [...controls, ".mistake"]);
         }
         if (exercise) {
           // An exercise has a cluster of its own.
           await page.keyboard.press("PageDown");
-          for (const viewport of [LAPTOP, PHONE]) faults.push(...await inspect(page, `${label} exercise`, viewport, { inView: [...controls, ".question h1"] }));
+          for (const viewport of currentFirst(page, [LAPTOP, PHONE])) faults.push(...await inspect(page, `${label} exercise`, viewport, { inView: [...controls, ".question h1"] }));
         }
         await page.close();
       }
-      assertLayout(t, `${name} ${lang}`, faults);
+      assertLayout(`${name} ${lang}`, faults);
     });
   }
 
@@ -187,7 +194,7 @@ for (const lang of ["en", "zh"]) {
           for (const viewport of viewports) {
             faults.push(...await inspect(page, label, viewport, { minSize, inView: [".transport > button", ".node .body", ".narration .headline"] }));
           }
-          assertLayout(t, label, faults);
+          assertLayout(label, faults);
         });
       }
     }
@@ -312,6 +319,7 @@ test("the ring and the table keep their sizes as the logs grow, and presentation
       assert.ok(Math.abs(full.width - empty.width) <= 1 && full.radius === empty.radius, `${viewport.width}${query}: ${empty.width}, then ${full.width}`);
       assert.ok(before.width === after.width, `${viewport.width}${query}: ${before.width}, then ${after.width}`);
       widths.push(full.width);
+      await page.close();
     }
     assert.ok(widths.at(-1) >= widths[0], `${viewport.width}: ${widths}`);
   }
@@ -386,6 +394,7 @@ test("the protocol view never cuts its narration during an election, also at 200
       assert.deepEqual(faults.filter((it) => it.includes(".narration")), [], `event ${event} at ${viewport.width}`);
       await page.keyboard.press("ArrowRight");
     }
+    await page.close();
   }
 });
 
@@ -464,6 +473,7 @@ for (const [replicas, lang] of [[3, "en"], [5, "zh"], [9, "en"]]) {
       await button(page, /^(State diagram|状态图)$/).click();
       if (device !== "phone") await page.locator(".maximise").click();
       await check("states", [".state-diagram text"]);
+      await page.close();
     }
     assert.deepEqual(faults, []);
   });

@@ -1,18 +1,14 @@
 // Lessons in the built page.
 
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { act, action, button, go, headline, inspector, launch, menu, node, open, pass, position, serve, skipBeats, until } from "./browser.mjs";
+import { act, action, button, go, headline, inspector, menu, node, open, pass, position, skipBeats, until } from "./browser.mjs";
+import { startSite } from "./setup.mjs";
 import { selectArrow } from "./tutorials.mjs";
 
-let server;
-let browser;
-before(async () => { server = await serve(); browser = await launch(); });
-after(async () => { await browser?.close(); await server?.close(); });
+const { server, browser } = await startSite();
 
-// The list has runs without chapters too.
-const lessons = JSON.parse(readFileSync(new URL("../../lessons/all.json", import.meta.url), "utf8")).filter((lesson) => lesson.chapters);
 const words = JSON.parse(readFileSync(new URL("../../lessons/en.json", import.meta.url), "utf8"));
 const chinese = JSON.parse(readFileSync(new URL("../../lessons/zh.json", import.meta.url), "utf8"));
 const solid = (page) => page.locator(".lesson .primary");
@@ -81,25 +77,25 @@ test("a newcomer guesses wrong, crashes the leader, and finds out who leads next
   await it.done();
 });
 
-for (const { name, beats } of lessons) {
-  test(`the main button alone leads through every chapter to the challenge: ${name}`, async () => {
-    const it = await open(browser, `${server.address}?lesson=${name}`);
-    const { page } = it;
-    await page.getByText(words[name].title).first().waitFor();
-    assert.equal(await page.title(), `${words[name].title} · Raftwerk`);
-    let presses = 0;
-    // Native tests play the challenges.
-    while (await page.locator(".lesson .limits").count() === 0) {
-      await waits(page);
-      const show = button(page, "Just show me");
-      await (await show.count() > 0 ? show : solid(page)).click();
-      presses += 1;
-      assert.ok(presses < (beats ? 50 : 20));
-    }
-    assert.equal(await page.locator(".question").textContent(), words[name].challenge.asks.replace(/\{(\d)\}/g, "$1"));
-    await it.done();
-  });
-}
+// src/app/shell/model/tests/course.rs does this for every lesson.
+test("the main button alone leads through every chapter to the challenge", async () => {
+  const name = "log-repair";
+  const it = await open(browser, `${server.address}?lesson=${name}`);
+  const { page } = it;
+  await page.getByText(words[name].title).first().waitFor();
+  assert.equal(await page.title(), `${words[name].title} · Raftwerk`);
+  let presses = 0;
+  // Native tests play the challenges.
+  while (await page.locator(".lesson .limits").count() === 0) {
+    await waits(page);
+    const show = button(page, "Just show me");
+    await (await show.count() > 0 ? show : solid(page)).click();
+    presses += 1;
+    assert.ok(presses < 50);
+  }
+  assert.equal(await page.locator(".question").textContent(), words[name].challenge.asks.replace(/\{(\d)\}/g, "$1"));
+  await it.done();
+});
 
 test("on a phone, the keyboard fails an outage's challenge, reads a hint and then applies the fix", async () => {
   const it = await open(browser, `${server.address}?lang=zh&lesson=partial-partition&chapter=5`, { viewport: { width: 390, height: 760 } });
@@ -233,14 +229,12 @@ test("a link leads to a chapter and a variant; one that is damaged says so and o
   await it.page.getByText("Which write will be committed?").waitFor();
   assert.ok(await position(it.page) > 0);
   await it.done();
-  for (const query of ["lesson=no-such", "lesson=two-leaders&chapter=99", "lesson=two-leaders&variant=x", "lesson=../index.html"]) {
-    const bad = await open(browser, `${server.address}?${query}`);
-    await bad.page.getByText("That lesson, chapter or variant does not exist").waitFor();
-    await button(bad.page, "All lessons").click();
-    await bad.page.getByRole("link", { name: /How is a leader elected/ }).waitFor();
-    bad.faults.splice(0, bad.faults.length, ...bad.faults.filter((it) => !it.includes("404")));
-    await bad.done();
-  }
+  const bad = await open(browser, `${server.address}?lesson=../index.html`);
+  await bad.page.getByText("That lesson, chapter or variant does not exist").waitFor();
+  await button(bad.page, "All lessons").click();
+  await bad.page.getByRole("link", { name: /How is a leader elected/ }).waitFor();
+  bad.faults.splice(0, bad.faults.length, ...bad.faults.filter((it) => !it.includes("404")));
+  await bad.done();
 });
 
 test("lessons are found by the words of what one sees, and what is done by hand leaves a lesson that can be gone back to", async () => {

@@ -1,12 +1,12 @@
 // Importing logs in the browser, with real time and motion.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import { gzipSync } from "node:zlib";
-import { button, go, headline, launch, names, open, ready, serve } from "./browser.mjs";
+import { button, go, headline, names, open, ready, serve } from "./browser.mjs";
+import { startSite } from "./setup.mjs";
 
-const [browser, server] = await Promise.all([launch(), serve()]);
-after(() => Promise.all([browser.close(), server.close()]));
+const { server, browser } = await startSite();
 
 const data = (name) => readFileSync(new URL(`../trace/data/${name}`, import.meta.url));
 const visit = () => open(browser, server.address, { real: true, reducedMotion: "no-preference" });

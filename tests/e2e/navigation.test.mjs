@@ -63,7 +63,7 @@ test("switching keeps the run, the lesson, the log, the verdict and the practice
   await go(page, "What if?");
   await chooseChange(page, "Voters compare logs only by length");
   await button(page, "Find out").click();
-  await page.locator(".counterexample").waitFor({ timeout: 60_000 });
+  await page.locator(".counterexample").waitFor();
   await go(page, "Check logs");
   await button(page, "Show an example").click();
   await page.locator(".log-report").waitFor();

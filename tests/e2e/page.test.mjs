@@ -1,13 +1,11 @@
 // What people come for, as they do it.
 
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import assert from "node:assert/strict";
-import { act, action, ask, button, elect, headline, inspector, launch, leaders, menu, moment, names, node, open, pass, position, ready, serve, setting, until } from "./browser.mjs";
+import { act, action, ask, button, elect, headline, inspector, leaders, menu, moment, names, node, open, pass, position, ready, setting, until } from "./browser.mjs";
+import { startSite } from "./setup.mjs";
 
-let server;
-let browser;
-before(async () => { server = await serve(); browser = await launch(); });
-after(async () => { await browser?.close(); await server?.close(); });
+const { server, browser } = await startSite();
 
 const says = (page) => page.locator(".says").first().textContent();
 

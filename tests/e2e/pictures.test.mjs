@@ -4,30 +4,23 @@
 // A few dozen pixels may differ, as letters are smoothed a little differently from one machine to the next; a node that moved by
 // three pixels is more than that, which a test of its own holds. `cargo xtask fix pictures` takes all of them anew.
 
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL, fileURLToPath } from "node:url";
-import { act, ask, button, elect, launch, load, menu, nextEvent, node, open, pass, runEvent, serve } from "./browser.mjs";
+import { act, ask, button, elect, load, menu, nextEvent, node, open, pass, runEvent } from "./browser.mjs";
+import { startSite } from "./setup.mjs";
 
 const PIXELS_MAX = 120;
 const here = fileURLToPath(new URL("./pictures/", import.meta.url));
 const failed = fileURLToPath(new URL("../../target/pictures/", import.meta.url));
 const www = new URL("../../www/", import.meta.url);
 
-let server;
-let browser;
-let pixelmatch;
-let PNG;
-before(async () => {
-  server = await serve();
-  browser = await launch({ isFull: true });
-  ({ default: pixelmatch } = await import(pathToFileURL(join(process.env.RAFTWERK_NPM, "pixelmatch/index.js")).href));
-  ({ PNG } = load("pngjs"));
-});
-after(async () => { await browser?.close(); await server?.close(); });
+const { default: pixelmatch } = await import(pathToFileURL(join(process.env.RAFTWERK_NPM, "pixelmatch/index.js")).href);
+const { PNG } = load("pngjs");
+const { server, browser } = await startSite({ isFull: true });
 
 /** The drawing, or the whole page, as plain markup: the drawing scales to what room there is. */
 async function markup(language, viewport, kind, other = "") {

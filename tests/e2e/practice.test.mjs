@@ -1,16 +1,14 @@
 // The practice page, with motion on. The expected answers come from the golden file, which native tests also check.
 
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { submit, wrong } from "./answer.mjs";
 import { WITH_DRAWING, axeViolations } from "./axe.mjs";
-import { button, go, launch, open, serve, setting, until } from "./browser.mjs";
+import { button, go, open, setting, until } from "./browser.mjs";
+import { startSite } from "./setup.mjs";
 
-let server;
-let browser;
-before(async () => { server = await serve(); browser = await launch(); });
-after(async () => { await browser?.close(); await server?.close(); });
+const { server, browser } = await startSite();
 
 const KINDS = ["vote", "append", "election", "commit", "bug"];
 const PHONE = { viewport: { width: 320, height: 640 }, isMobile: true, hasTouch: true };

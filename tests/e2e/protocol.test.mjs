@@ -1,17 +1,15 @@
 // Teaching tasks in the protocol view. Motion is on, as it is for most users.
 
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { axeViolations } from "./axe.mjs";
-import { action, button, deliverAll, headline, launch, menu, nextEvent, open, pass, position, runEvent, serve, until } from "./browser.mjs";
+import { action, button, deliverAll, headline, menu, nextEvent, open, pass, position, runEvent, until } from "./browser.mjs";
 import { findFaults } from "./layout.mjs";
+import { startSite } from "./setup.mjs";
 import { LINKS, logs, variable } from "./visitor.mjs";
 
-let server;
-let browser;
-before(async () => { server = await serve(); browser = await launch(); });
-after(async () => { await browser?.close(); await server?.close(); });
+const { server, browser } = await startSite();
 
 const motion = { reducedMotion: "no-preference" };
 const start = (query = "?view=protocol", options = {}) => open(browser, server.address + query, { ...motion, ...options });

@@ -1,11 +1,11 @@
 // The page's offer of the lab recorder.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, test } from "node:test";
-import { button, go, launch, open, ready, serve } from "./browser.mjs";
+import { test } from "node:test";
+import { button, go, open, ready, serve } from "./browser.mjs";
+import { startSite } from "./setup.mjs";
 
-const browser = await launch();
-after(() => browser.close());
+const { browser } = await startSite({ isCold: true });
 
 const source = readFileSync(new URL("../../cli/recorder/recorder.go", import.meta.url), "utf8");
 

@@ -79,6 +79,7 @@ for (const [screen, query, viewport] of SCREENS) {
         narration.prepend(Object.assign(document.createElement("p"), { className: "callout block", textContent }));
       });
       assert.deepEqual(await boxes(page, regions), places, subject);
+      await page.close();
     }
   });
 }

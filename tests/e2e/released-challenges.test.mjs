@@ -9,7 +9,7 @@ import { setUp } from "./visitor.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
-const open = setUp();
+const open = setUp({ isCold: true });
 const { goals, learner, student, lecturer } = recorded("challenges-1.3");
 
 /**
@@ -23,7 +23,7 @@ const visit = (t, link, storage = {}) => open(t, relative(link), { real: true, r
  * @param {Page} page
  * @param {string} text
  */
-const sees = (page, text) => page.getByText(text).first().waitFor({ timeout: 60_000 });
+const sees = (page, text) => page.getByText(text).first().waitFor();
 
 /**
  * Checks that the recorded attempt is open, and takes its last action.

@@ -6,7 +6,7 @@ import { button, moment, ready } from "./browser.mjs";
 import { recorded, relative, restoring } from "./recordings.mjs";
 import { download, setUp } from "./visitor.mjs";
 
-const open = setUp();
+const open = setUp({ isCold: true });
 const visit = (t, url, options) => open(t, url, { real: true, reducedMotion: "reduce", ...options });
 
 function rows(page, name) {
@@ -39,7 +39,7 @@ for (const [version, wrongTerm] of [["1.2", 99], ["1.3", 99], ["1.4", 6], ["1.5"
 
   test(`the experiment link of ${version} gives the same trials`, async (t) => {
     const page = await visit(t, relative(links.experiment));
-    await button(page, "Download CSV").waitFor({ timeout: 60_000 });
+    await button(page, "Download CSV").waitFor();
     assert.deepEqual(String((await download(page, "Download CSV")).bytes).trim().split(/\r?\n/), links.experiment_csv);
   });
 }

@@ -1,15 +1,13 @@
 // The page as a screen: sizes, text, colours, motion and speech, in all its states.
 
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { WITH_DRAWING, axeViolations } from "./axe.mjs";
-import { act, action, ask, button, elect, go, launch, leaders, letters, menu, moment, node, open, pass, position, ready, serve, tab, until, whatIf } from "./browser.mjs";
+import { WITH_DRAWING, axeViolations, axeViolationsInBothThemes } from "./axe.mjs";
+import { act, action, ask, button, elect, go, leaders, letters, menu, moment, node, open, pass, position, ready, tab, until, whatIf } from "./browser.mjs";
+import { startSite } from "./setup.mjs";
 
-let server;
-let browser;
-before(async () => { server = await serve(); browser = await launch(); });
-after(async () => { await browser?.close(); await server?.close(); });
+const { server, browser } = await startSite();
 
 /** What the page can show; each begins where the one before left it. */
 const states = {
@@ -155,26 +153,24 @@ test("forced colours keep shapes and text apart", async () => {
   await it.done();
 });
 
-for (const colorScheme of ["light", "dark"]) {
-  test(`axe finds nothing in any state, ${colorScheme}`, async () => {
-    const look = async (page, what) => {
-      await page.clock.resume();
-      const namesOutsideDrawing = { within: { exclude: [[".stage"]] }, runOnly: ["label-content-name-mismatch"] };
-      const found = [...await axeViolations(page, WITH_DRAWING), ...await axeViolations(page, namesOutsideDrawing)];
-      all.push(...found.map((it) => `${what}: ${it}`));
-    };
-    const all = [];
-    for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 844 }]) {
-      const it = await open(browser, server.address, { colorScheme, viewport });
-      await walk(it.page, (name) => look(it.page, name));
-      await it.done();
-    }
-    const bad = await open(browser, `${server.address}#0.damaged`, { colorScheme });
-    await look(bad.page, "a bad link");
-    await bad.done();
-    assert.deepEqual(all, []);
-  });
-}
+test("axe finds nothing in any state, light and dark", async () => {
+  const look = async (page, what) => {
+    await page.clock.resume();
+    const namesOutsideDrawing = { within: { exclude: [[".stage"]] }, runOnly: ["label-content-name-mismatch"] };
+    const found = [...await axeViolationsInBothThemes(page, WITH_DRAWING), ...await axeViolations(page, namesOutsideDrawing)];
+    all.push(...found.map((it) => `${what}: ${it}`));
+  };
+  const all = [];
+  for (const viewport of [{ width: 1280, height: 720 }, { width: 390, height: 844 }]) {
+    const it = await open(browser, server.address, { viewport });
+    await walk(it.page, (name) => look(it.page, name));
+    await it.done();
+  }
+  const bad = await open(browser, `${server.address}#0.damaged`);
+  await look(bad.page, "a bad link");
+  await bad.done();
+  assert.deepEqual(all, []);
+});
 
 test("nothing runs while nothing moves", async () => {
   const it = await open(browser, server.address, { reducedMotion: "no-preference" });

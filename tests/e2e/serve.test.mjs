@@ -9,22 +9,19 @@ import { connect, createServer } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { buffer } from "node:stream/consumers";
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import { gunzipSync } from "node:zlib";
 import { launch, open, site } from "./browser.mjs";
 
 const DESCRIPTORS = 1_024;
 const wasm = readdirSync(site).find((name) => /^raftwerk-page-.*\.wasm$/.test(name)) ?? "";
-let server, port;
 
-before(async () => {
-  const command = [process.env.RAFTWERK_XTASK, "serve", "--dir", site, "--port", "0", "--no-open"];
-  const [program, ...args] = process.platform === "win32" ? command : ["sh", "-c", `ulimit -n ${DESCRIPTORS} && exec "$@"`, "sh", ...command];
-  server = spawn(program, args, { stdio: ["ignore", "pipe", "inherit"] });
-  const { value } = await createInterface(server.stdout)[Symbol.asyncIterator]().next();
-  port = Number(new URL(value.replace("ready: ", "")).port);
-  await get("");
-});
+const command = [process.env.RAFTWERK_XTASK, "serve", "--dir", site, "--port", "0", "--no-open"];
+const [program, ...args] = process.platform === "win32" ? command : ["sh", "-c", `ulimit -n ${DESCRIPTORS} && exec "$@"`, "sh", ...command];
+const server = spawn(program, args, { stdio: ["ignore", "pipe", "inherit"] });
+const { value } = await createInterface(server.stdout)[Symbol.asyncIterator]().next();
+const port = Number(new URL(value.replace("ready: ", "")).port);
+await get("");
 after(() => server.kill());
 
 /**

@@ -230,15 +230,15 @@ test("a saved homework works in the frames of course platforms, and names itself
 });
 
 for (const [name, launch] of Object.entries(driver.engines)) {
-  const options = { skip: !driver.has[name] && `${name} is not installed`, timeout: 400_000 };
+  const options = { skip: !driver.has[name] && `${name} is not installed` };
 
   test(`${name}: a saved file has the same moment, lessons, experiments, log import and the manual`, options, async (t) => {
     const { file, link } = await saveElection(t);
     const page = await launch();
     t.after(() => page.close());
-    const shown = (selector) => driver.wait(selector, () => driver.text(page, selector), 60);
+    const shown = (selector) => driver.wait(selector, () => driver.text(page, selector));
     const press = (selector, text) => driver.press(page, selector, text);
-    const seen = (words) => driver.wait(words, async () => (await driver.text(page, "#page")).includes(words), 60);
+    const seen = (words) => driver.wait(words, async () => (await driver.text(page, "#page")).includes(words));
     await page.go(file);
     await shown("main:not(.first) .node");
     assert.equal((await driver.ask(page, "state")).link, link);
@@ -292,7 +292,7 @@ test("a search finds a violation offline", async (t) => {
   await whatIf(page, "Find a violation");
   await page.getByRole("combobox", { name: "Change" }).selectOption("A node sends its vote without persisting it");
   await button(page, "Search").click();
-  await button(page, "Show me").waitFor({ timeout: 120_000 });
+  await button(page, "Show me").waitFor();
 });
 
 test("user text stays text in a copy of a copy, and the policy blocks other scripts", async (t) => {

@@ -114,6 +114,7 @@ test("nine nodes have clear links and readable entries, and 25 nodes show all th
     await pass(many, 700);
     assert.equal(await many.locator(".node-table tbody th").count(), 25);
     assert.deepEqual(await findFaults(many, { minSize: 12, inView: [".node-table tbody th", ".node .body"] }), []);
+    await many.close();
   }
 });
 

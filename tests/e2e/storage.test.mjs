@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { act, ask, button, go, moment, ready, skipBeats, until } from "./browser.mjs";
 import { download, dropFile, openScenario, scenario, setUp } from "./visitor.mjs";
 
-const visit = setUp();
+const visit = setUp({ isCold: true });
 const reload = async (page) => { await page.reload(); await ready(page); };
 
 test("each tab reloads its own run; saved runs are listed by title and can be deleted and restored", async (t) => {

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { WITH_DRAWING, axeViolations } from "./axe.mjs";
+import { WITH_DRAWING, axeViolationsInBothThemes } from "./axe.mjs";
 import { button, pass, ready, until } from "./browser.mjs";
 import { centreOf, pointerOf } from "./pointer.mjs";
 import { setUp } from "./visitor.mjs";
@@ -126,7 +126,7 @@ test("a click on the leader before the wasm has loaded crashes it", async (t) =>
 });
 
 for (const [language, screen, options, query = ""] of [["en", "laptop", LAPTOP], ["en", "phone", PHONE], ["zh", "phone", PHONE], ["en", "projector", {}, "&projector"]]) {
-  test(`the story can be finished, with everything in view and nothing named early: ${language}, ${screen}`, { timeout: 600_000 }, async (t) => {
+  test(`the story can be finished, with everything in view and nothing named early: ${language}, ${screen}`, async (t) => {
     const page = await visit(t, `?lang=${language}${query}`, { ...options, lessons: true, reducedMotion: "reduce" });
     const [text, problems] = [read(`${language}-story`), []];
     const press = async (selector) => {
@@ -138,9 +138,11 @@ for (const [language, screen, options, query = ""] of [["en", "laptop", LAPTOP],
       assert.ok((await page.locator(".lesson").textContent()).includes(plain(sentence)), `${chapters[index].id}: ${sentence}`);
       for (const hidden of await outOfView(page)) report(`hides ${hidden.slice(0, 30)}`);
       if (screen === "laptop" && await wordCount(page) > 70) report(`has ${await wordCount(page)} words`);
+      const laterWords = chapters.slice(index + 1).flatMap(({ id }) => FIRST_USES[id] ?? []);
+      if (laterWords.length === 0) return;
       // The progress bar names the later parts.
       const shown = (await page.locator("main").ariaSnapshot()).replace(/button "\d+\. .*/g, "");
-      for (const { id } of chapters.slice(index + 1)) if (FIRST_USES[id]?.test(shown)) report(`names ${shown.match(FIRST_USES[id])}`);
+      for (const words of laterWords) if (words.test(shown)) report(`names ${shown.match(words)}`);
     };
     const readBeats = async (index, sentences) => {
       for (const [beat, sentence] of sentences.entries()) {
@@ -177,7 +179,7 @@ for (const [language, screen, options, query = ""] of [["en", "laptop", LAPTOP],
   });
 }
 
-test("by keyboard, the focus goes to each task, then to the way forward, and Enter never gives up", { timeout: 400_000 }, async (t) => {
+test("by keyboard, the focus goes to each task, then to the way forward, and Enter never gives up", async (t) => {
   const page = await visit(t, "?lesson=invent-raft", { ...LAPTOP, reducedMotion: "reduce" });
   const text = read("en-story").chapters;
   const key = async (name) => {
@@ -232,9 +234,7 @@ test("axe finds nothing on the first screen or in the story, in light and dark",
   for (const url of ["", ...story]) {
     const page = await visit(t, url, { real: true, lessons: true, reducedMotion: "reduce" });
     await page.locator("h1").first().waitFor();
-    for (const colorScheme of ["light", "dark"]) {
-      await page.emulateMedia({ colorScheme });
-      assert.deepEqual(await axeViolations(page, WITH_DRAWING), [], url);
-    }
+    assert.deepEqual(await axeViolationsInBothThemes(page, WITH_DRAWING), [], url);
+    await page.close();
   }
 });

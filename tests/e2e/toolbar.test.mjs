@@ -105,6 +105,7 @@ test("playback and the timeline are in view in tasks, embeds and presentations, 
       const isInView = (box) => box.width >= 24 && box.left >= 0 && box.right <= width && box.bottom <= height + 1;
       assert.deepEqual(boxes.filter((box) => !isInView(box)), [], `${url} at ${width}x${height}`);
     }
+    await page.close();
   }
 });
 
@@ -116,5 +117,6 @@ test("axe finds nothing with a hint or an open menu, on a laptop and on a phone"
       assert.deepEqual(await axeViolations(page, { within: ".toolbar, footer" }), [], String(name));
       await page.keyboard.press("Escape");
     }
+    await page.close();
   }
 });

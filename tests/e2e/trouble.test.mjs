@@ -1,17 +1,15 @@
 // What is pressed too early, what does not come, and what is missing in a browser.
 
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { button, go, launch, open, position, ready, serve, site as built, whatIf } from "./browser.mjs";
+import { button, go, open, position, ready, serve, site as built, whatIf } from "./browser.mjs";
+import { startSite } from "./setup.mjs";
 
-let server;
-let browser;
-before(async () => { server = await serve(); browser = await launch(); });
-after(async () => { await browser.close(); await server.close(); });
+const { server, browser } = await startSite({ isCold: true });
 
 const wasm = "**/*.wasm";
 

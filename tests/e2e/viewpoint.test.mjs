@@ -1,14 +1,12 @@
 // A run in the view of one node.
 
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import assert from "node:assert/strict";
 import { WITH_DRAWING, axeViolations } from "./axe.mjs";
-import { act, button, elect, launch, moment, names, open, serve } from "./browser.mjs";
+import { act, button, elect, moment, names, open } from "./browser.mjs";
+import { startSite } from "./setup.mjs";
 
-let server;
-let browser;
-before(async () => { server = await serve(); browser = await launch(); });
-after(async () => { await browser?.close(); await server?.close(); });
+const { server, browser } = await startSite();
 
 const places = (page) => page.locator(".nodes .target, .node-table tbody tr").evaluateAll((all) => all.map((it) => {
   const { x, y } = it.getBoundingClientRect();

@@ -2,18 +2,17 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, before } from "node:test";
-import { button, launch, open, serve } from "./browser.mjs";
+import { button, open } from "./browser.mjs";
+import { startSite } from "./setup.mjs";
 
-/** Starts a server and a browser for a test file. The returned function opens a URL relative to the site, for one test. */
-export function setUp() {
-  let server, browser;
-  before(async () => { server = await serve(); browser = await launch(); });
-  after(async () => { await browser?.close(); await server?.close(); });
+/** Calls `startSite` with these options. The returned function opens a URL relative to the site, for one test. */
+export function setUp(siteOptions) {
+  const starting = startSite(siteOptions);
   return async (t, url = "", options = {}) => {
+    const { server, browser } = await starting;
     const visit = await open(browser, new URL(url, server.address).href, { reducedMotion: "no-preference", ...options });
     t.after(async () => {
-      await visit.context.close();
+      await visit.close();
       // A visit with `before` provokes errors.
       if (!options.before) assert.deepEqual(visit.faults, []);
     });
@@ -51,7 +50,7 @@ export async function openScenario(page, fields, selector) {
 }
 
 export async function download(page, label) {
-  const [file] = await Promise.all([page.waitForEvent("download", { timeout: 60_000 }), button(page, label).click()]);
+  const [file] = await Promise.all([page.waitForEvent("download"), button(page, label).click()]);
   return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
 }
 

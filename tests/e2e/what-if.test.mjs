@@ -1,14 +1,12 @@
 // What if?: predictions, changed runs and experiments.
 
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import assert from "node:assert/strict";
-import { button, chooseChange, elect, headline, launch, leaders, open, serve, whatIf } from "./browser.mjs";
+import { button, chooseChange, elect, headline, leaders, open, whatIf } from "./browser.mjs";
+import { startSite } from "./setup.mjs";
 import { download, openScenario } from "./visitor.mjs";
 
-let server;
-let browser;
-before(async () => { server = await serve(); browser = await launch(); });
-after(async () => { await browser?.close(); await server?.close(); });
+const { server, browser } = await startSite();
 
 async function visit(t, query = "", options = {}) {
   const { page, done } = await open(browser, server.address + query, options);
@@ -20,7 +18,7 @@ const select = (page, name, label) => page.getByRole("combobox", { name }).first
 
 async function verdict(page) {
   await button(page, "Find out").click();
-  return page.locator(".verdict").textContent({ timeout: 90_000 });
+  return page.locator(".verdict").textContent();
 }
 
 test("quorum sizes are safe exactly if they intersect", async (t) => {
@@ -33,11 +31,11 @@ test("quorum sizes are safe exactly if they intersect", async (t) => {
   assert.equal(await verdict(page), "Safe");
   await page.getByText("Your guess: Unsafe").waitFor();
   await page.getByText(/every commit quorum \(3 \+ 2 > 4\)/).waitFor();
-  await page.getByRole("rowheader", { name: "4 nodes; 3 to elect, 2 to commit" }).first().waitFor({ timeout: 60_000 });
+  await page.getByRole("rowheader", { name: "4 nodes; 3 to elect, 2 to commit" }).first().waitFor();
   await select(page, "Nodes to commit", "1");
   assert.equal(await verdict(page), "Unsafe");
   await page.getByText(/^Leader Completeness: /).first().waitFor();
-  await page.locator(".counterexample .entry").first().waitFor({ timeout: 60_000 });
+  await page.locator(".counterexample .entry").first().waitFor();
   assert.equal(await page.locator(".verdict.alarm").count(), 1);
   await button(page, "Step through it").click();
   assert.match(await headline(page), /That is a safety violation/);
@@ -46,7 +44,7 @@ test("quorum sizes are safe exactly if they intersect", async (t) => {
   await whatIf(page, "Experiment");
   await page.getByLabel(/^Trials/).fill("10");
   await button(page, "Run the experiment").click();
-  assert.doesNotMatch(await page.getByText(/^Unless a setting differs: Raft; 4 nodes/).textContent({ timeout: 60_000 }), /to elect/);
+  assert.doesNotMatch(await page.getByText(/^Unless a setting differs: Raft; 4 nodes/).textContent(), /to elect/);
 });
 
 test("a variant is chosen at its rule, and the changed run lists the changed rule", async (t) => {
@@ -55,7 +53,7 @@ test("a variant is chosen at its rule, and the changed run lists the changed rul
   await button(page, "What if? Every RequestVote resets the election timer").click();
   assert.equal(await verdict(page), "Slower");
   const medians = page.locator(".figure tbody td:nth-of-type(2)");
-  await medians.first().waitFor({ timeout: 60_000 });
+  await medians.first().waitFor();
   const [standard, changed] = (await medians.allTextContents()).map(Number);
   assert.ok(changed > standard, `${changed} > ${standard}`);
   await button(page, "Start a run with this change").click();
@@ -69,7 +67,7 @@ test("an experiment opens its trials, exports its results and reopens from its l
   await select(page, "Preset", "Figure 16 of the paper");
   await page.getByLabel(/^Trials/).fill("20");
   await button(page, "Run the experiment").click();
-  await page.getByRole("cell", { name: "median 287" }).waitFor({ timeout: 60_000 });
+  await page.getByRole("cell", { name: "median 287" }).waitFor();
   const table = await page.locator(".figure table").textContent();
   assert.equal(await page.locator(".chart .published").count(), 4);
   assert.equal((await download(page, "Download CSV")).bytes.toString().trim().split("\n").length, 101);
@@ -82,7 +80,7 @@ test("an experiment opens its trials, exports its results and reopens from its l
   assert.match((await leaders(page)).join(), /^Node [23], leader/);
 
   const other = await visit(t, link.slice(server.address.length));
-  assert.equal(await other.locator(".figure table").textContent({ timeout: 60_000 }), table);
+  assert.equal(await other.locator(".figure table").textContent(), table);
 });
 
 test("a running experiment can be stopped, and an oversized one is refused, also in a link", async (t) => {

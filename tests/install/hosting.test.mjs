@@ -8,9 +8,10 @@ import { chmodSync, cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writ
 import { tmpdir } from "node:os";
 import { extname, join } from "node:path";
 import { after, before, test } from "node:test";
-import { launch, site } from "../e2e/browser.mjs";
+import { site } from "../e2e/browser.mjs";
 import { wait } from "../e2e/engines.mjs";
 import { freePort, stop } from "../e2e/programs.mjs";
+import { startSite } from "../e2e/setup.mjs";
 import { assertElectsLeader } from "../e2e/smoke.mjs";
 
 const manual = readFileSync(new URL("../../docs/guides/hosting.md", import.meta.url), "utf8");
@@ -45,18 +46,14 @@ const servers = {
   },
 };
 
-let browser;
-before(async () => {
+const { browser } = await startSite({ isCold: true });
+before(() => {
   // Servers that start as root read files as another user.
   chmodSync(scratch, 0o755);
   cpSync(site, served, { recursive: true });
   for (const suffix of ["", ".gz", ".br"]) cpSync(join(served, `boot.js${suffix}`), join(served, SHORT_HASH + suffix));
-  browser = await launch();
 });
-after(async () => {
-  await browser.close();
-  rmSync(scratch, { recursive: true });
-});
+after(() => rmSync(scratch, { recursive: true }));
 
 async function assertServes(address, path, cacheControl) {
   const file = path || "index.html";

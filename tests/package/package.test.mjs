@@ -6,10 +6,11 @@ import { execFileSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
+import { after, test } from "node:test";
 import { fileURLToPath } from "node:url";
-import { headline, importFile, launch, leaders, names, open, position, seal, serve } from "../e2e/browser.mjs";
+import { DEADLINE_MS, headline, importFile, leaders, names, open, position, seal, serve } from "../e2e/browser.mjs";
 import { execute } from "../e2e/programs.mjs";
+import { startSite } from "../e2e/setup.mjs";
 import { differences } from "./recording.mjs";
 
 const inside = (path) => fileURLToPath(new URL(`../../${path}`, import.meta.url));
@@ -22,15 +23,11 @@ function examples(path) {
 }
 const all = [...examples("docs/reference/api.md"), ...examples("docs/guides/examples.md"), ...examples("package/README.md")];
 
-let folder, browser, server;
-before(async () => {
-  folder = mkdtempSync(join(tmpdir(), "raftwerk-"));
-  mkdirSync(join(folder, "node_modules"));
-  symlinkSync(pkg, join(folder, "node_modules/raftwerk"), "junction");
-  browser = await launch();
-  server = await serve();
-});
-after(async () => { rmSync(folder, { recursive: true }); await browser.close(); await server.close(); });
+const { server, browser } = await startSite();
+const folder = mkdtempSync(join(tmpdir(), "raftwerk-"));
+mkdirSync(join(folder, "node_modules"));
+symlinkSync(pkg, join(folder, "node_modules/raftwerk"), "junction");
+after(() => rmSync(folder, { recursive: true }));
 
 function inNode(code) {
   const file = join(folder, "example.mjs");
@@ -42,6 +39,7 @@ async function inBrowser(code) {
   const host = await serve(pkg);
   const context = await browser.newContext();
   const page = await context.newPage();
+  page.setDefaultTimeout(DEADLINE_MS);
   const faults = [];
   page.on("pageerror", (error) => faults.push(String(error)));
   await page.addInitScript(() => {
@@ -108,6 +106,7 @@ test("what npm packs can be installed, and used from Node, from a bundler and by
   const host = await serve(fresh);
   for (const name of ["bundled", "plain"]) {
     const page = await browser.newPage();
+    page.setDefaultTimeout(DEADLINE_MS);
     await page.goto(`${host.address}${name}.html`);
     await page.waitForFunction(() => document.body.innerText.trim() === "2");
     await page.close();

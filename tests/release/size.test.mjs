@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { statSync } from "node:fs";
-import { after, test } from "node:test";
-import { launch, open, serve, site } from "../e2e/browser.mjs";
+import { test } from "node:test";
+import { open, serve, site } from "../e2e/browser.mjs";
+import { startSite } from "../e2e/setup.mjs";
 
-const browser = await launch();
-after(() => browser.close());
+const { browser } = await startSite({ isCold: true });
 
 /** The bytes that a first visit transfers from a server with these encodings. */
 async function firstVisit(encodings) {

@@ -2,15 +2,14 @@
 
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { launch, open, quickSite, serve, site } from "../e2e/browser.mjs";
+import { open, quickSite, serve, site } from "../e2e/browser.mjs";
+import { startSite } from "../e2e/setup.mjs";
 import { assertElectsLeader } from "../e2e/smoke.mjs";
 import { dropFile } from "../e2e/visitor.mjs";
 
-let browser;
-before(async () => { browser = await launch(); });
-after(() => browser.close());
+const { browser } = await startSite({ isCold: true });
 
 for (const [name, directory] of [["release", site], ["quick", quickSite]]) {
   test(`the ${name} build elects a leader and loads a lesson`, async (context) => {

@@ -4,7 +4,8 @@
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { gzipSync } from "node:zlib";
 import { launch, open, serve } from "../e2e/browser.mjs";
-import { FOLDER, LANGUAGES, SCREEN, describe, figures, showFigure } from "../e2e/figures.mjs";
+import { FOLDER, LANGUAGES, describe, figureUrl, figures, screenOf, showFigure } from "../e2e/figures.mjs";
+import { shareProgram } from "../e2e/tabs.mjs";
 
 /** Runs in the page. Stacks the cluster view and the panel, without the space between them. */
 async function trace() {
@@ -56,28 +57,48 @@ const styleOf = (tag) => [...tag.matchAll(STYLE)]
   .map(([, name, value]) => name === "font-family" ? `${name}:${value.includes("Voice") ? "Times New Roman,serif" : "Arial,sans-serif"}` : `${name}:${value}`)
   .filter((it) => !DEFAULTS.test(it));
 
+const stylesheet = await readFile(new URL("../../www/styles/common.css", import.meta.url), "utf8");
+/** A tracing has only computed values. Each named colour therefore gets a unique value, by which it is recognised. */
+const COLOUR_NAMES = Object.fromEntries(stylesheet.match(/--[\w-]+(?=: var\(--light,)/g).map((name, index) => [`rgb(1, 2, ${index})`, name]));
+/** The fill of a line that sets none. */
+const DEFAULT_FILL = "rgb(0, 0, 0)";
+
 /**
- * Joins the tracings in both themes into one image, whose elements share their styles.
- * @param {Awaited<ReturnType<trace>>[]} tracings
+ * Runs in the page.
+ * @param {Record<string, string>} names
  */
-function join([{ markup, width, height }, dark]) {
+function markColours(names) {
+  for (const [value, name] of Object.entries(names)) document.documentElement.style.setProperty(name, value);
+}
+
+/** @param {string} value */
+function nameColour(value) {
+  if (value === DEFAULT_FILL) return value;
+  if (!COLOUR_NAMES[value]) throw new Error(`a figure uses ${value}; give that colour a name in www/styles/common.css`);
+  return `var(${COLOUR_NAMES[value]})`;
+}
+
+/**
+ * An image whose elements share their styles. The site builder replaces the names of its colours with their values.
+ * @param {Awaited<ReturnType<trace>>} tracing
+ */
+function toImage({ markup, width, height }) {
   const TAG = /<\w[^>]*>/g;
-  const [darkTags, rules] = [dark.markup.match(TAG), new Map()];
-  if (darkTags.length !== markup.match(TAG).length) throw new Error("the themes differ in more than colour");
+  const classNames = new Map();
   const body = markup.replace(TAG, (tag) => {
-    const [light, changed] = [styleOf(tag), styleOf(darkTags.shift())];
-    const key = `${light} ${changed}`;
-    if (light.length === 0) return tag.replace(STYLE, "");
-    if (!rules.has(key)) rules.set(key, { name: `s${rules.size}`, light, dark: changed.filter((it) => !light.includes(it)) });
-    return `\n${tag.replace(STYLE, "").replace(/^<\w+/, `$& class="${rules.get(key).name}"`)}`;
+    const style = styleOf(tag).join(";").replace(/rgba?\(.*?\)/g, nameColour);
+    if (!style) return tag.replace(STYLE, "");
+    if (!classNames.has(style)) classNames.set(style, `s${classNames.size}`);
+    return `\n${tag.replace(STYLE, "").replace(/^<\w+/, `$& class="${classNames.get(style)}"`)}`;
   });
-  const sheet = (theme) => [...rules.values()].map((rule) => `.${rule.name}{${rule[theme].join(";")}}\n`).join("");
-  const head = ` viewBox="0 0 ${width} ${height}">\n<style>\n${sheet("light")}@media (prefers-color-scheme:dark){\n${sheet("dark")}}\n</style>`;
+  const rules = [...classNames].map(([style, name]) => `.${name}{${style}}\n`).join("");
+  const head = ` viewBox="0 0 ${width} ${height}">\n<style>\n${rules}</style>`;
   return `${body.replace(TAG, (tag) => tag.replace(/(\.\d\d)\d+/g, "$1")).replace(">", head)}\n`;
 }
 
 const [prefix = ""] = process.argv.slice(2);
 const [server, browser] = [await serve(), await launch()];
+shareProgram(browser, server.address);
 await Promise.all(LANGUAGES.map(async (language) => {
   const [folder, list] = [new URL(`${language}/`, FOLDER), new URL(`${language}.json`, FOLDER)];
   const all = figures(language);
@@ -85,17 +106,13 @@ await Promise.all(LANGUAGES.map(async (language) => {
   if (!prefix) await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
   for (const figure of all.filter(({ name }) => name.startsWith(prefix))) {
-    // One page for all figures would time out after a few hundred loads.
-    const { page, done } = await open(browser, server.address, SCREEN);
-    await showFigure(page, language, figure);
-    const tracings = [];
-    for (const colorScheme of ["light", "dark"]) {
-      await page.emulateMedia({ colorScheme });
-      tracings.push(await page.evaluate(trace));
-    }
-    const [{ width, height }] = tracings;
+    const { page, done } = await open(browser, server.address + figureUrl(language, figure), screenOf(figure));
+    await showFigure(page, figure);
+    await page.evaluate(markColours, COLOUR_NAMES);
+    const tracing = await page.evaluate(trace);
+    const { width, height } = tracing;
     index[figure.name] = { width, height, description: await describe(page), source: figure.source, play: figure.play };
-    await writeFile(new URL(`${figure.name}.svgz`, folder), gzipSync(join(tracings), { level: 9 }));
+    await writeFile(new URL(`${figure.name}.svgz`, folder), gzipSync(toImage(tracing), { level: 9 }));
     await done();
   }
   const current = Object.fromEntries(all.map(({ name }) => [name, index[name]]));

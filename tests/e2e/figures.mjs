@@ -9,7 +9,7 @@ import { pass } from "./browser.mjs";
  * @property {string} name
  * @property {string} lesson
  * @property {number} chapter From 1.
- * @property {string} source A digest of the runs that it shows.
+ * @property {string} source A digest of the runs, the beats and the panels that it shows. No sentence is part of it.
  * @property {string} [result] The text that the page shows with it, unless it is the question of the chapter.
  * @property {string} [play] The value of the URL parameter that plays its run.
  * @property {boolean} [isWide] Whether it compares the executor modes, whose three lists need a wide screen.
@@ -18,7 +18,7 @@ import { pass } from "./browser.mjs";
 export const FOLDER = new URL("../../www/figures/", import.meta.url);
 export const LANGUAGES = ["en", "zh"];
 /** Narrow enough for the text of a figure to be legible on a phone. */
-export const SCREEN = { viewport: { width: 460, height: 1000 }, reducedMotion: "reduce" };
+const NARROW = { width: 460, height: 1000 };
 const WIDE = { width: 940, height: 950 };
 
 /** @param {string} name */
@@ -68,8 +68,10 @@ function lessonFigures({ name, variants: [runs], beats: [allBeats] = [[]] }, { c
     const { opening = [], answer = [] } = allBeats[index] ?? {};
     const [asked, answered] = runs.places[index];
     const isWide = REFERENCES[name][index].includes("modes");
+    // The beat on display depends on which passages the chapter has, but not on their words.
+    const source = [runs, opening, answer, REFERENCES[name][index], Boolean(shows), Boolean(then)];
     /** @type {(suffix: string, play: string, result?: string) => Figure} */
-    const at = (suffix, play, result) => ({ ...figure(name, index, suffix, [runs, opening, answer, result], result), play, isWide });
+    const at = (suffix, play, result) => ({ ...figure(name, index, suffix, source, result), play, isWide });
     const first = at("", "opening", then || opening.length === 0 ? undefined : decidingSentence(says, opening));
     const hasResult = answered > asked || answer.length > 0;
     return hasResult ? [first, at("-result", "answer", shows ? decidingSentence(shows, answer) : then)] : [first];
@@ -93,10 +95,17 @@ export function figures(language) {
  * @param {string} language
  * @param {Figure} target
  */
-export async function showFigure(page, language, { name, lesson, chapter, play, isWide, result = "" }) {
-  await page.setViewportSize(isWide ? WIDE : SCREEN.viewport);
-  await page.evaluate(() => localStorage.clear());
-  await page.goto(new URL(`?lesson=${lesson}&chapter=${chapter}&lang=${language}${play ? `&play=${play}` : ""}`, page.url()).href);
+export const figureUrl = (language, { lesson, chapter, play }) => `?lesson=${lesson}&chapter=${chapter}&lang=${language}${play ? `&play=${play}` : ""}`;
+
+/** @param {Figure} target */
+export const screenOf = ({ isWide }) => ({ viewport: isWide ? WIDE : NARROW, reducedMotion: "reduce" });
+
+/**
+ * Brings a page that has opened the figure's URL to the figure's beat.
+ * @param {import("playwright-core").Page} page
+ * @param {Figure} target
+ */
+export async function showFigure(page, { name, result = "" }) {
   await page.locator(".lesson").waitFor();
   // A lesson ignores keys just after a change.
   await pass(page, 400);

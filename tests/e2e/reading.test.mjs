@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { axeViolations } from "./axe.mjs";
 import { button, site } from "./browser.mjs";
-import { FOLDER, LANGUAGES, SCREEN, describe, figures, showFigure } from "./figures.mjs";
+import { FOLDER, LANGUAGES, describe, figureUrl, figures, screenOf, showFigure } from "./figures.mjs";
 import { setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -50,19 +50,20 @@ for (const language of LANGUAGES) {
     }
   });
 
-  test(`the figures were drawn from the current runs, and each is on its page: ${language}`, () => {
+  test(`the figures were drawn from the current runs, and each is on its page: ${language} [quick]`, () => {
     const drawn = Object.entries(recorded(language)).map(([name, { source }]) => [name, source]);
     assert.deepEqual(drawn, figures(language).map(({ name, source }) => [name, source]), "run `cargo xtask fix figures`");
     for (const { name, lesson } of figures(language)) assert.ok(read(`read/${language}/${lesson}.html`).includes(`figures/${name}.svg`), name);
   });
 
   test(`a sample of the figures shows what the simulator shows: ${language}`, async (t) => {
-    const page = await visit(t, "", SCREEN);
     for (const figure of figures(language).filter((_, index) => index % 40 === 20 * LANGUAGES.indexOf(language))) {
-      await showFigure(page, language, figure);
+      const page = await visit(t, figureUrl(language, figure), screenOf(figure));
+      await showFigure(page, figure);
       const drawn = letters(read(`read/${language}/figures/${figure.name}.svg`));
       assert.equal(await describe(page), recorded(language)[figure.name].description, figure.name);
       for (const label of await page.locator(".stage .node text:visible").allTextContents()) assert.ok(drawn.includes(letters(label)), `${figure.name}: ${label}`);
+      await page.close();
     }
   });
 }
@@ -82,7 +83,7 @@ test("without scripts, the first screen leads to the story, whose wrong repairs 
 test("one click on a figure of the story plays its run to the moment that the figure shows", async (t) => {
   const page = await visit(t, "read/en/invent-raft.html", STATIC);
   await page.locator("#chapter-21 > .scene figure").click();
-  await page.frameLocator("iframe").locator(".callout", { hasText: "I won’t vote for node 3." }).waitFor({ timeout: 60_000 });
+  await page.frameLocator("iframe").locator(".callout", { hasText: "I won’t vote for node 3." }).waitFor();
 });
 
 test("a selected figure runs its chapter in place, and nothing loads the simulator earlier", async (t) => {

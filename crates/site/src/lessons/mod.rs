@@ -6,19 +6,17 @@ mod lesson;
 mod linked;
 mod markup;
 mod navigation;
+mod palette;
 mod story;
 
 use crate::files::Site;
 use crate::pages::{Page, description};
-use anyhow::Result;
+use anyhow::{Context, Result};
 use content::{COURSE_SECTION, Content};
 use flate2::read::GzDecoder;
+use palette::Palette;
 use std::io::read_to_string;
 use std::path::Path;
-
-/// Safari draws an SVG image in the light theme even on a dark page, so a light figure needs its own background.
-const FIGURE_STYLE_END: &str =
-    ":root{background:#f7f4ec}@media (prefers-color-scheme:dark){:root{background:none}}</style>";
 
 impl Site {
     /// The content of each language whose story is among the files of the site.
@@ -30,13 +28,17 @@ impl Site {
 
     pub(crate) fn add_lessons(&mut self, repository_root: &Path) -> Result<()> {
         let all_translations = self.read_languages(repository_root)?;
+        let stylesheet = fs_err::read_to_string(repository_root.join(palette::STYLESHEET))?;
+        let palette = Palette::parse(&stylesheet);
         for content in &all_translations {
             self.add_language(content, &all_translations)?;
             for name in content.figures.keys() {
                 let file =
                     fs_err::File::open(repository_root.join(format!("www/figures/{}/{name}.svgz", content.language)))?;
-                let svg = read_to_string(GzDecoder::new(file))?.replace("</style>", FIGURE_STYLE_END).into_bytes();
-                self.files.insert(format!("read/{}/figures/{name}.svg", content.language), svg);
+                let svg = palette
+                    .paint(&read_to_string(GzDecoder::new(file))?)
+                    .with_context(|| format!("cannot colour the figure {name}"))?;
+                self.files.insert(format!("read/{}/figures/{name}.svg", content.language), svg.into_bytes());
             }
         }
         self.files.insert("read/reading.js".into(), include_bytes!("../../assets/reading.js").into());

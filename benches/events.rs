@@ -6,7 +6,11 @@ fn main() {
 }
 
 #[cfg(not(target_arch = "wasm32"))]
+mod size;
+
+#[cfg(not(target_arch = "wasm32"))]
 mod native {
+    use crate::size::sized;
     use criterion::{BatchSize, Criterion, Throughput};
     use raftwerk::raft::{Family, ReplicaId};
     use raftwerk::scenario::Run;
@@ -25,7 +29,7 @@ mod native {
     /// A cluster that has had a leader for a while, and the leader.
     fn warm(family: Family, replicas: u8) -> (Sim, ReplicaId) {
         let mut session = Session::from_run(Run::of(family).resized(replicas)).expect("a good record");
-        while session.sim().steps() < 20_000 {
+        while session.sim().steps() < sized(20_000, 2_000) {
             session.step();
         }
         let (leader, _) = session.leader().expect("it has a leader by now");
@@ -57,7 +61,7 @@ mod native {
             {
                 let (sim, leader) = warm(family, replicas);
                 let run = |mut sim: Sim| {
-                    run_events(&mut sim, EVENTS, leader, append_every_us);
+                    run_events(&mut sim, sized(EVENTS, 100), leader, append_every_us);
                     sim
                 };
                 let name = format!("{protocol}, {replicas} replicas {name}, {EVENTS} events");
@@ -79,7 +83,7 @@ mod native {
             let mut rates = Vec::new();
             for _ in 0..4 {
                 let start = Start::now();
-                run_events(&mut sim, 250_000, leader, append_every_us);
+                run_events(&mut sim, sized(250_000, 100), leader, append_every_us);
                 rates.push(format!("{:.2}", 0.25 / start.elapsed().as_secs_f64()));
             }
             let records = sim.log(leader).map_or(0, raftwerk::raft::Log::end_offset);
@@ -100,7 +104,7 @@ mod native {
             for _ in 0..10 {
                 for (sim, took) in [&mut checked, &mut unchecked].into_iter().zip(&mut took) {
                     let start = Start::now();
-                    run_events(sim, 50_000, leader, append_every_us);
+                    run_events(sim, sized(50_000, 100), leader, append_every_us);
                     *took += start.elapsed().as_secs_f64();
                 }
             }
@@ -114,10 +118,8 @@ mod native {
     pub fn main() {
         let mut criterion = Criterion::default().configure_from_args();
         events(&mut criterion);
-        if !std::env::args().any(|arg| arg == "--test") {
-            million();
-            checking();
-        }
+        million();
+        checking();
         criterion.final_summary();
     }
 }

@@ -6,7 +6,11 @@ fn main() {
 }
 
 #[cfg(not(target_arch = "wasm32"))]
+mod size;
+
+#[cfg(not(target_arch = "wasm32"))]
 mod native {
+    use crate::size::sized;
     use criterion::{BatchSize, BenchmarkId, Criterion};
     use raftwerk::executor::{EventExecutor, MockEventExecutor, MockTime, Work};
     use raftwerk::raft::{ClientSettings, ExecutorMode};
@@ -38,7 +42,7 @@ mod native {
 
     fn one_task(c: &mut Criterion) {
         let mut group = c.benchmark_group("one task with so many pending");
-        for pending in [10, 1_000, 100_000] {
+        for pending in [10, 1_000, sized(100_000, 2_000)] {
             let time = MockTime::at(0);
             group.bench_function(BenchmarkId::new("submit and poll", pending), |b| {
                 let mut executor = filled(pending);
@@ -93,7 +97,7 @@ mod native {
                 [(ExecutorMode::OnePoll, "one poll event"), (ExecutorMode::SeparateEvents, "separate events")]
             {
                 let sim = warm(replicas, mode);
-                let until_us = sim.now_us() + VIRTUAL_US;
+                let until_us = sim.now_us() + sized(VIRTUAL_US, 100_000);
                 group.bench_function(BenchmarkId::new(name, replicas), |b| {
                     b.iter_batched(|| sim.clone(), |mut sim| run_until(&mut sim, until_us), BatchSize::LargeInput);
                 });
@@ -110,7 +114,7 @@ mod native {
                 .map(|_| {
                     let [one_poll, separate] = [0, 1].map(|form: usize| {
                         let mut sim = sims[form].clone();
-                        let until_us = sim.now_us() + VIRTUAL_US;
+                        let until_us = sim.now_us() + sized(VIRTUAL_US, 100_000);
                         let start = Start::now();
                         run_until(&mut sim, until_us);
                         start.elapsed()
@@ -136,9 +140,7 @@ mod native {
         let mut criterion = Criterion::default().configure_from_args().warm_up_time(Duration::from_secs(1));
         one_task(&mut criterion);
         forms(&mut criterion);
-        if !std::env::args().any(|arg| arg == "--test") {
-            ratio();
-        }
+        ratio();
         criterion.final_summary();
     }
 }

@@ -6,7 +6,11 @@ fn main() {
 }
 
 #[cfg(not(target_arch = "wasm32"))]
+mod size;
+
+#[cfg(not(target_arch = "wasm32"))]
 mod native {
+    use crate::size::sized;
     use raftwerk::raft::ReplicaId;
     use raftwerk::scenario::Run;
     use raftwerk::session::Session;
@@ -36,13 +40,14 @@ mod native {
             session.act(Command::AddClient { options: ClientOptions::default() }).expect("there is room");
             session.act(Command::SetRate { client: 0, every_us }).expect("it is there");
         }
-        while session.position() < EVENTS && session.step() {}
-        let memory = (resident() - before) / 1_000_000;
+        let events = sized(EVENTS, 1_000);
+        while session.position() < events && session.step() {}
+        let memory = resident().saturating_sub(before) / 1_000_000;
         let mut random = Stream::of_link(1, ReplicaId(1), ReplicaId(2));
         let mut seeks = Vec::new();
         let mut backs = Vec::new();
-        for _ in 0..TRIES {
-            let place = u64::from(scale(random.draw(), u32::try_from(EVENTS).expect("it fits")));
+        for _ in 0..sized(TRIES, 1) {
+            let place = u64::from(scale(random.draw(), u32::try_from(events).expect("it fits")));
             let start = Start::now();
             session.seek(place);
             seeks.push(start.elapsed().as_secs_f64() * 1_000.0);
@@ -68,15 +73,12 @@ mod native {
         let mut session = Session::from_run(run).expect("a good record");
         session.act(Command::AddClient { options: ClientOptions::default() }).expect("there is room");
         session.act(Command::SetRate { client: 0, every_us: 10_000 }).expect("it is there");
-        session.seek(10 * EVENTS);
-        let memory = (resident() - before) / 1_000_000;
+        session.seek(sized(10 * EVENTS, 1_000));
+        let memory = resident().saturating_sub(before) / 1_000_000;
         println!("ten million events with 100 writes a second: {memory} MB (aim 300)");
     }
 
     pub fn main() {
-        if std::env::args().any(|arg| arg == "--test") {
-            return;
-        }
         measure("idle", 0);
         measure("with a client that sends 20 requests a second", 50_000);
         measure_long();

@@ -3,7 +3,11 @@
 //! It does the work of `raftwerk trace`, reading from a file.
 
 #[cfg(not(target_arch = "wasm32"))]
+mod size;
+
+#[cfg(not(target_arch = "wasm32"))]
 mod native {
+    use crate::size::{is_tiny, sized};
     use cpu_time::ProcessTime;
     use peak_alloc::PeakAlloc;
     use raftwerk::trace::Importer;
@@ -96,10 +100,11 @@ mod native {
         let inputs: [(&str, Line); 4] =
             [("recorded RPCs", recorded), ("etcd", sparse), ("etcd campaigns", campaigns), ("JSON lines", json)];
         for (name, line) in inputs {
-            let [small, large] = [100_000, 1_000_000].map(|lines| measure(name, line, lines).expect("an import"));
+            let [small, large] =
+                sized([100_000, 1_000_000], [200, 2_000]).map(|lines| measure(name, line, lines).expect("an import"));
             let (time, heap) = (large.0 / small.0, large.1 / small.1);
             println!("{name}: 10 times the lines take {time:.1} times the time and {heap:.1} times the heap");
-            assert!(time < 20.0 && heap < 20.0, "growth is not linear");
+            assert!(is_tiny() || (time < 20.0 && heap < 20.0), "growth is not linear");
         }
     }
 }

@@ -3,8 +3,9 @@
 
 import { launch, serve } from "../e2e/browser.mjs";
 import { gradeClass } from "../e2e/grading.mjs";
+import { sized } from "./size.mjs";
 
-const STUDENTS = Number(process.argv[2] ?? 300);
+const STUDENTS = Number(process.argv[2] ?? sized(300, 2));
 
 const server = await serve();
 const browser = await launch();

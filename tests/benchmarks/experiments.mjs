@@ -1,6 +1,7 @@
 // How long an experiment takes in the page, from selecting its button until the results are shown.
 
 import { button, launch, open, serve, whatIf } from "../e2e/browser.mjs";
+import { sized } from "./size.mjs";
 
 const server = await serve();
 const browser = await launch();
@@ -14,7 +15,7 @@ await page.getByRole("textbox", { name: "Latency (ms)" }).fill("1-3");
 async function medianMs(trials) {
   await page.getByLabel(/^Trials/).fill(String(trials));
   const times = [];
-  while (times.length < 5) {
+  while (times.length < sized(5, 1)) {
     times.push(await button(page, "Run the experiment").evaluate(async (run) => {
       const start = performance.now();
       run.click();
@@ -25,10 +26,10 @@ async function medianMs(trials) {
       return performance.now() - start;
     }));
   }
-  return times.sort((a, b) => a - b)[2];
+  return times.sort((a, b) => a - b)[times.length >> 1];
 }
 
-const [few, many] = [await medianMs(1_000), await medianMs(10_000)];
+const [few, many] = [await medianMs(sized(1_000, 2)), await medianMs(sized(10_000, 20))];
 console.log(`1,000 leader crashes on five nodes: ${few.toFixed(0)} ms (target 1,000 ms); 10,000: ${many.toFixed(0)} ms, ${(many / few).toFixed(1)} times as long`);
 await done();
 await browser.close();

@@ -3,13 +3,17 @@ import { appendFileSync, mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { button, go, launch, open, serve } from "../e2e/browser.mjs";
+import { sized } from "./size.mjs";
 
 const etcd = (number, msg) => `${JSON.stringify({ level: "info", ts: new Date(1741e9 + number * 1000), msg })}\n`;
 const campaign = (number) => etcd(number, `a1c0ffee00000001 became candidate at term ${number + 1}`);
 const sparse = (number) => etcd(number, number % 1000
   ? "apply request took too long ".repeat(6)
   : `a1c0ffee0000000${number % 3} became leader at term ${number / 1000 + 1}`);
-const inputs = [["etcd", sparse, 1_000_000], ["campaigns", campaign, 10_000], ["campaigns", campaign, 100_000]];
+const inputs = sized(
+  [["etcd", sparse, 1_000_000], ["campaigns", campaign, 10_000], ["campaigns", campaign, 100_000]],
+  [["etcd", sparse, 10_000]],
+);
 
 /** The median time from a key press to the end of the next frame. */
 async function medianStep() {

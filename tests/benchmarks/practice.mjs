@@ -2,8 +2,9 @@
 // Usage: tests/benchmarks/practice.mjs [SEEDS]
 
 import { launch, open, serve } from "../e2e/browser.mjs";
+import { sized } from "./size.mjs";
 
-const SEEDS = Number(process.argv[2] ?? 1_000);
+const SEEDS = Number(process.argv[2] ?? sized(1_000, 1));
 /** Chromium ignores a page that changes its URL more than 200 times in 10 seconds. */
 const SEEDS_PER_PAGE = 100;
 
@@ -28,16 +29,16 @@ const visit = (query) => open(browser, server.address + query, { real: true, red
 /** The median time of five page loads with an empty cache. */
 async function loadMs(query) {
   const times = [];
-  while (times.length < 5) {
+  while (times.length < sized(5, 1)) {
     const { page, done } = await visit(query);
     times.push(await page.evaluate(() => window.firstShown));
     await done();
   }
-  return times.sort((a, b) => a - b)[2];
+  return times.sort((a, b) => a - b)[times.length >> 1];
 }
 
 console.log(`Time until a problem appears, for ${SEEDS} seeds of each kind; target 200 ms:`);
-for (const kind of ["node", "vote", "append", "election", "commit", "bug"]) {
+for (const kind of sized(["node", "vote", "append", "election", "commit", "bug"], ["vote"])) {
   const times = [];
   while (times.length < SEEDS) {
     const { page, done } = await visit(`?practice=${kind}&seed=${SEEDS}`);

@@ -6,15 +6,16 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { ask, importFile, launch, open, serve } from "../e2e/browser.mjs";
+import { ask, importFile, launch, open, serve, site } from "../e2e/browser.mjs";
+import { sized } from "./size.mjs";
 
 /** The most events that the page replays in one call. */
-const EVENTS = 200_000;
+const EVENTS = sized(200_000, 500);
 /** Two visits to the same build can differ by 7% for as long as they last, so each build is loaded several times. */
-const VISITS = 24;
-const WARM_UP = 2;
+const VISITS = sized(24, 1);
+const WARM_UP = sized(2, 0);
 /** An even number, so that each build runs first equally often. */
-const ROUNDS = 4;
+const ROUNDS = sized(4, 1);
 const checkouts = [fileURLToPath(new URL("../../", import.meta.url)), ...process.argv.slice(2, 3)];
 // The other checkout writes the scenarios, because a newer version reads those of an older one but not the reverse.
 const { Simulation } = await importFile(checkouts.at(-1), "pkg/node.js");
@@ -23,7 +24,7 @@ const browser = await launch();
 /** Each subject loads a build and returns a function that runs a scenario and reports the position reached. */
 const subjects = {
   async page(checkout) {
-    const server = await serve(join(checkout, "dist"));
+    const server = await serve(checkout === checkouts[0] ? site : join(checkout, "dist"));
     const { page } = await open(browser, server.address, { real: true });
     const run = async (scenario) => (await ask(page, { scenario: { ...scenario, view: { position: String(EVENTS) } } })).position;
     return { server, page, run };

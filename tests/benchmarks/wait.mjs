@@ -3,9 +3,10 @@
 
 import { join } from "node:path";
 import { launch, open, serve } from "../e2e/browser.mjs";
+import { sized } from "./size.mjs";
 
-const VISITS = 5;
-const NETWORKS = [{ megabits: 10, latency: 20 }, { megabits: 1.6, latency: 150 }];
+const VISITS = sized(5, 1);
+const NETWORKS = sized([{ megabits: 10, latency: 20 }, { megabits: 1.6, latency: 150 }], [{ megabits: 1_000, latency: 0 }]);
 const ENTRANCES = {
   "bare page": "",
   "run": "#1.AAEDAQQA3AsBuBcC6AcPAAAFBwMFAgABAgAAAgMBAAABAwMAAAEAAAACNT4HAQUgV2hpY2ggbm9kZSB3aW5zIHRlcm0gMSwgYW5kIHdoeT8ACAUAs4oFAbn-u9IKHnLoKA",

@@ -2,6 +2,7 @@
 
 import { ask, button, launch, menu, open, serve } from "../e2e/browser.mjs";
 import { openScenario } from "../e2e/visitor.mjs";
+import { sized } from "./size.mjs";
 
 const server = await serve();
 const browser = await launch();
@@ -13,7 +14,7 @@ const browser = await launch();
  */
 async function medianMs(prepare, result) {
   const times = [];
-  while (times.length < 5) {
+  while (times.length < sized(5, 1)) {
     const { page, done } = await open(browser, server.address, { real: true });
     times.push(await (await prepare(page)).evaluate(async (target, selector) => {
       const start = performance.now();
@@ -26,7 +27,7 @@ async function medianMs(prepare, result) {
     }, result));
     await done();
   }
-  return times.sort((a, b) => a - b)[2].toFixed(0);
+  return times.sort((a, b) => a - b)[times.length >> 1].toFixed(0);
 }
 
 /** A leader is isolated and replaced early in a run of 10,000 events. */

@@ -2,6 +2,7 @@
 
 import { fileURLToPath } from "node:url";
 import { launch, serve } from "./browser.mjs";
+import { sized } from "../benchmarks/size.mjs";
 
 const server = await serve(fileURLToPath(new URL("../../pkg/", import.meta.url)));
 const browser = await launch();
@@ -15,7 +16,7 @@ const spread = (times) => {
 
 for (const protocol of ["classic", "kraft"]) {
   for (const [name, every] of [["idle", 0], ["with a client that writes 20 times a second", 50_000]]) {
-    const { quarters, seeks, backs } = await page.evaluate(async ([address, protocol, every]) => {
+    const { quarters, seeks, backs } = await page.evaluate(async ([address, protocol, every, events]) => {
       const { Simulation } = await import(`${address}browser.js`);
       const run = new Simulation({ format: 1, protocol: { [protocol]: {} } });
       if (every > 0) {
@@ -24,12 +25,12 @@ for (const protocol of ["classic", "kraft"]) {
       }
       const time = (work) => { const start = performance.now(); work(); return performance.now() - start; };
       const quarters = [1, 2, 3, 4].map((quarter) => time(() => {
-        while (run.position() < quarter * 250_000) run.run({ maxEvents: quarter * 250_000 - Number(run.position()) });
+        while (run.position() < quarter * events / 4) run.run({ maxEvents: quarter * events / 4 - Number(run.position()) });
       }));
-      const seeks = Array.from({ length: 100 }, (_, i) => time(() => run.seek((i * 611_953) % 1_000_000)));
+      const seeks = Array.from({ length: 100 }, (_, i) => time(() => run.seek((i * 611_953) % events)));
       const backs = Array.from({ length: 100 }, () => time(() => run.stepBack()));
       return { quarters, seeks, backs };
-    }, [server.address, protocol, every]);
+    }, [server.address, protocol, every, sized(1_000_000, 1_000)]);
     const all = quarters.reduce((sum, ms) => sum + ms, 0);
     console.log(`${protocol}, 5 nodes ${name}: ${(1_000 / all).toFixed(2)} million checked events a second (quarters ${quarters.map((ms) => (250 / ms).toFixed(2)).join(", ")}; aim 1.5)`);
     console.log(`  seek to a random moment: ${spread(seeks)} (aim 5); step back: ${spread(backs)} (aim 2)`);

@@ -4,8 +4,9 @@
 import { readFile } from "node:fs/promises";
 import { launch, open, serve } from "./browser.mjs";
 import { Simulation } from "../../pkg/node.js";
+import { sized } from "../benchmarks/size.mjs";
 
-const seeds = Number(process.env.RAFTWERK_SEEDS ?? 20);
+const seeds = sized(Number(process.env.RAFTWERK_SEEDS ?? 20), 1);
 const schema = JSON.parse(await readFile(new URL("../../docs/scenario.schema.json", import.meta.url), "utf8"));
 // Without these nothing wrong happens, only less.
 const forProgress = ["pre_vote_lease", "catch_up", "transfer_when_caught_up", "pre_vote", "check_quorum", "fetched_refuses_pre_vote"];
@@ -53,9 +54,9 @@ const hunt = (task) => page.evaluate((text) => new Promise((done, fail) => {
 const median = (all) => [...all].sort((a, b) => a - b)[Math.floor(all.length / 2)];
 const seconds = (time) => (time === Infinity ? "too late" : `${time.toFixed(1)} s`);
 
-for (const protocol of ["classic", "kraft"]) {
+for (const protocol of sized(["classic", "kraft"], ["classic"])) {
   const run = new Simulation({ format: 1, protocol: { [protocol]: {} } }).link().split("#")[1];
-  for (const off of rules[protocol].filter((rule) => !forProgress.includes(rule))) {
+  for (const off of rules[protocol].filter((rule) => !forProgress.includes(rule)).slice(0, sized(Infinity, 1))) {
     const tasks = Array.from({ length: seeds }, (_, seed) => ({ run, language: "en", job: { search: { condition: null, off, is_here: false, seed: seed * 1_000_000 } } }));
     const results = [];
     await Promise.all([0, 1].map(async () => { while (tasks.length > 0) results.push(await hunt(tasks.pop())); }));

@@ -5,6 +5,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { ask, button, launch, open, serve } from "./browser.mjs";
 import { Simulation } from "../../pkg/node.js";
+import { sized } from "../benchmarks/size.mjs";
 
 const server = await serve();
 const browser = await launch();
@@ -47,16 +48,16 @@ async function play(address) {
   const devtools = await it.context.newCDPSession(it.page);
   await devtools.send("Emulation.setCPUThrottlingRate", { rate: Number(process.env.RAFTWERK_SLOWDOWN ?? 1) });
   await ask(it.page, "play");
-  await it.page.waitForTimeout(8_000);
+  await it.page.waitForTimeout(sized(8_000, 0));
   await browser.startTracing(it.page, { categories: ["devtools.timeline"] });
-  await it.page.waitForTimeout(10_000);
+  await it.page.waitForTimeout(sized(10_000, 300));
   const { times, rate } = frames(JSON.parse((await browser.stopTracing()).toString()));
   await it.done();
   return `${rate.toFixed(1)} frames per second; script time per frame: ${spread(times)}`;
 }
 
 const other = process.argv[2] && await serve(join(process.argv[2], "dist"));
-for (const view of ["simple", "protocol"]) {
+for (const view of sized(["simple", "protocol"], ["protocol"])) {
   for (const [cluster, fragment] of [["5 nodes", ""], ["25 nodes, 20 writes/s", `#${busy}`]]) {
     console.log(`${view}, ${cluster}: ${await play(`${server.address}?view=${view}${fragment}`)}`);
     if (other) console.log(`  the other checkout: ${await play(`${other.address}?view=${view}${fragment}`)}`);
@@ -70,29 +71,30 @@ await other?.close();
   const devtools = await it.context.newCDPSession(it.page);
   await devtools.send("Emulation.setCPUThrottlingRate", { rate: 4 });
   for (const name of ["Skip to the question", "Just show me"]) await button(it.page, name).click({ delay: 350 });
-  const rate = await it.page.evaluate(() => new Promise((done) => {
+  const rate = await it.page.evaluate((durationMs) => new Promise((done) => {
     const start = performance.now();
     let frames = 0;
     const next = () => {
       const ms = performance.now() - start;
-      if (ms > 5_000) done(frames * 1_000 / ms);
+      if (ms > durationMs) done(frames * 1_000 / ms);
       else { frames += 1; requestAnimationFrame(next); }
     };
     next();
-  }));
+  }), sized(5_000, 100));
   console.log(`the first lesson on a phone four times slower: ${rate.toFixed(1)} frames a second (aim 30)`);
   await it.done();
 }
 
 {
   const run = new Simulation({ format: 1, protocol: { classic: {} } });
-  while (run.position() < 1_000_000) run.run({ maxEvents: 1_000_000 - Number(run.position()) });
+  const events = sized(1_000_000, 1_000);
+  while (run.position() < events) run.run({ maxEvents: events - Number(run.position()) });
   const it = await open(browser, `${server.address}${run.link("")}`, real);
   const { page } = it;
   // A slow machine is asked whether to continue the replay.
-  await page.locator(".stage .node, .opening .primary").first().waitFor({ timeout: 60_000 });
+  await page.locator(".stage .node, .opening .primary").first().waitFor();
   if (await page.locator(".opening .primary").isVisible()) await button(page, "Continue").click();
-  await page.locator(".stage .node").first().waitFor({ timeout: 60_000 });
+  await page.locator(".stage .node").first().waitFor();
   const answer = (key) => page.evaluate((key) => new Promise((done) => {
     const start = performance.now();
     document.dispatchEvent(new KeyboardEvent("keydown", { key, shiftKey: true, bubbles: true }));
@@ -100,7 +102,7 @@ await other?.close();
     requestAnimationFrame(() => setTimeout(() => done(performance.now() - start), 0));
   }), key);
   const times = [];
-  for (let turn = 0; turn < 60; turn += 1) times.push(await answer("ArrowLeft"));
+  for (let turn = 0; turn < sized(60, 1); turn += 1) times.push(await answer("ArrowLeft"));
   console.log(`a step back at event 1,000,000, from the key to the drawing: ${spread(times)} (aim 25 ms)`);
   await it.done();
 }

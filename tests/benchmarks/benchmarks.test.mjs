@@ -1,0 +1,23 @@
+// Starts each benchmark with a tiny size, on the site under test and pkg/. No time is checked.
+
+import assert from "node:assert/strict";
+import { readdirSync } from "node:fs";
+import { test } from "node:test";
+import { fileURLToPath } from "node:url";
+import { DEADLINE_MS } from "../e2e/browser.mjs";
+import { execute } from "../e2e/programs.mjs";
+
+const filesIn = (folder) => readdirSync(new URL(`../${folder}`, import.meta.url)).map((name) => `${folder}/${name}`);
+const scripts = [
+  ...filesIn("benchmarks").filter((path) => path.endsWith(".mjs") && !/(\/size|\.test)\.mjs$/.test(path)),
+  ...filesIn("e2e").filter((path) => path.includes("/bench-")),
+];
+
+for (const script of scripts) {
+  test(`a benchmark runs to its end and prints figures: ${script}`, () => {
+    const path = fileURLToPath(new URL(`../${script}`, import.meta.url));
+    const report = execute(process.execPath, [path], { env: { ...process.env, RAFTWERK_BENCH: "tiny" }, timeout: DEADLINE_MS });
+    assert.match(report, /\d/);
+    assert.doesNotMatch(report, /undefined/);
+  });
+}

@@ -1,5 +1,6 @@
 //! Static checks. All of them run, and all failures are reported.
 
+use crate::failures::repeatable;
 use crate::process::{cargo, combine_results, in_parallel, run, step, target_dir};
 use crate::toolchain::Toolchain;
 use crate::tools::npm_tool;
@@ -24,11 +25,14 @@ pub(crate) enum Part {
 
 pub(crate) fn check(part: Option<Part>) -> Result<()> {
     match part {
-        Some(Part::Js) => check_javascript(),
-        Some(Part::Go) => go::check_format(),
-        Some(Part::Rust) => check_rust(),
-        Some(Part::Api) => api::check(),
-        None => in_parallel(|| combine_results([go::check_format(), check_javascript(), check_rust()]), api::check),
+        Some(Part::Js) => repeatable("check js", check_javascript()),
+        Some(Part::Go) => repeatable("check go", go::check_format()),
+        Some(Part::Rust) => repeatable("check rust", check_rust()),
+        Some(Part::Api) => repeatable("check api", api::check()),
+        None => in_parallel(
+            || combine_results([Part::Go, Part::Js, Part::Rust].map(|part| check(Some(part)))),
+            || check(Some(Part::Api)),
+        ),
     }
 }
 

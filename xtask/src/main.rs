@@ -10,14 +10,15 @@ mod bench;
 mod browsers;
 mod build;
 mod check;
+mod failures;
 mod fix;
 mod format;
 mod go;
 mod process;
 mod release;
 mod serve;
+mod summary;
 mod test;
-mod timing;
 mod toolchain;
 mod tools;
 
@@ -139,7 +140,7 @@ fn execute(task: Task) -> Result<ExitCode> {
             build::package(quick)?;
             eprintln!("The npm package is in pkg/. Install it with `npm install ./pkg`.");
         }
-        Task::Release => release::release_dir(|| test::release_checks(None), || test::every_layout_case(None))?,
+        Task::Release => test::release()?,
         Task::Bench(options) => bench::bench(&options)?,
         Task::Hunt(forwarded_args) => return forwarded_args.run("hunt"),
         Task::Trace(forwarded_args) => return forwarded_args.run("trace"),
@@ -150,7 +151,7 @@ fn execute(task: Task) -> Result<ExitCode> {
 fn main() -> ExitCode {
     let start = Instant::now();
     let result = execute(Task::parse());
-    timing::print_summary(start.elapsed(), result.is_ok());
+    summary::print(start.elapsed(), result.is_ok());
     result.unwrap_or_else(|error| {
         eprintln!("xtask: {error:#}");
         ExitCode::FAILURE

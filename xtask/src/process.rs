@@ -1,6 +1,6 @@
 //! Runs programs in the repository and reports progress.
 
-use crate::timing;
+use crate::summary;
 use anyhow::{Context, Result, ensure};
 use std::env;
 use std::ffi::OsStr;
@@ -54,6 +54,17 @@ pub(crate) fn cargo() -> Command {
     command("cargo")
 }
 
+/// The same command at a low priority, so that a browser test beside it does not miss its deadline.
+pub(crate) fn low_priority(original: Command) -> Command {
+    if !cfg!(unix) {
+        return original;
+    }
+    let mut nice = command("nice");
+    nice.arg(original.get_program()).args(original.get_args());
+    nice.envs(original.get_envs().filter_map(|(name, value)| Some((name, value?))));
+    nice
+}
+
 /// Announces a step, and reports its duration while it runs and when it ends.
 pub(crate) fn step<T>(description: &str, work: impl FnOnce() -> Result<T>) -> Result<T> {
     eprintln!("» {description}");
@@ -70,7 +81,7 @@ pub(crate) fn step<T>(description: &str, work: impl FnOnce() -> Result<T>) -> Re
         });
         work()
     });
-    timing::record(description, start.elapsed(), result.is_ok());
+    summary::record_step(description, start.elapsed(), result.is_ok());
     result.with_context(|| description.to_owned())
 }
 

@@ -2,20 +2,22 @@
 
 use crate::browsers::node_test;
 use crate::build::{VERSION, package, quick_site, release_site, site_dir, trunk_site};
+use crate::failures::run_node_tests;
 use crate::process::{cargo, command, empty_directory, in_parallel, output, root, run, step, target_dir};
 use anyhow::{Context, Result, ensure};
 use raftwerk_site::{SINGLE_FILE, Site};
 use std::env::consts::EXE_SUFFIX;
 use std::path::{Path, PathBuf};
 
+pub(crate) const INSTALL_TESTS: &str = "tests/install/install.test.mjs";
 const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 const CRATES: [&str; 6] =
     ["raftwerk-engine", "raftwerk-core", "raftwerk-trace", "raftwerk", "raftwerk-site", "raftwerk-cli"];
 
-/// Builds `release/`, runs `release_checks` and `layout_tests` on the builds, and tests that the packages install.
+/// Builds `release/`, runs `release_checks` and `exhaustive_tests`, and tests that the packages install.
 pub(crate) fn release_dir(
     release_checks: impl FnOnce() -> Result<()>,
-    layout_tests: impl FnOnce() -> Result<()>,
+    exhaustive_tests: impl FnOnce() -> Result<()>,
 ) -> Result<()> {
     let changelog = fs_err::read_to_string(root().join("CHANGELOG.md"))?;
     let has_section = changelog.lines().any(|line| line.starts_with(&format!("## {VERSION} ")));
@@ -26,16 +28,21 @@ pub(crate) fn release_dir(
     quick_site()?;
     // Lighthouse measures time, so nothing is compiled beside these checks.
     release_checks()?;
-    in_parallel(layout_tests, || build_packages().and_then(|()| test_install(None)))?;
+    in_parallel(exhaustive_tests, || build_packages().and_then(|()| test_install(None)))?;
     println!(
         "Version {VERSION} is in release/:
   raftwerk-{VERSION}.html           the whole site as one file
   raftwerk-page-{VERSION}.tar.gz    the static site; see docs/guides/hosting.md
   raftwerk-{VERSION}-TARGET.tar.gz  the command, for this system
   raftwerk-{VERSION}.tgz            the npm package: `npm publish ./release/raftwerk-{VERSION}.tgz`
-  *.crate                       the crates: `cargo publish --workspace --allow-dirty` in release/source/
+  *.crate                       the crates
 
-If `cargo xtask check` and `cargo xtask test` pass on this commit, run `git tag v{VERSION}` and push the tag."
+To publish the crates, run these in release/source/. crates.io accepts only five new crates at once, so wait ten minutes
+between the two commands the first time. docs/maintaining/development.md says how to name the repository.
+  cargo publish --allow-dirty --workspace --exclude raftwerk-cli
+  cargo publish --allow-dirty --package raftwerk-cli
+
+If `.ci/run` passes on this commit, run `git tag v{VERSION}` and push the tag."
     );
     Ok(())
 }
@@ -50,10 +57,10 @@ fn install_target_dir() -> PathBuf {
 /// `test_filter` limits the tests to those that match it.
 pub(crate) fn test_install(test_filter: Option<&str>) -> Result<()> {
     let mut node_command = node_test(test_filter)?;
-    node_command.arg("tests/install/install.test.mjs").env("RAFTWERK_TRUNK_SITE", trunk_site()?);
-    step("install tests", || {
-        run(node_command.env("RAFTWERK_VERSION", VERSION).env("CARGO_TARGET_DIR", install_target_dir()))
-    })
+    node_command.env("RAFTWERK_TRUNK_SITE", trunk_site()?);
+    node_command.env("RAFTWERK_VERSION", VERSION).env("CARGO_TARGET_DIR", install_target_dir());
+    let paths = [INSTALL_TESTS.to_owned()];
+    step("install tests", || run_node_tests("test install", &mut node_command, &paths))
 }
 
 /// Fills `release/`, from the release builds in `dist/` and `pkg/`.

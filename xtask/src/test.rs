@@ -2,15 +2,15 @@
 
 use crate::browsers::{CHROME, CHROMEDRIVER, node_test, set_up_other_browsers};
 use crate::build::{package, quick_site, release_site, site_dir};
+use crate::failures::{repeatable, run_node_tests, run_rust_tests};
 use crate::go::GO;
-use crate::process::{cargo, combine_results, command, in_parallel, output, root, run, step};
-use crate::release::{build_packages, test_install};
+use crate::process::{cargo, combine_results, in_parallel, low_priority, root, run, step};
+use crate::release::{INSTALL_TESTS, build_packages, release_dir, test_install};
 use crate::toolchain::Toolchain;
 use crate::tools::wasm_bindgen;
 use anyhow::{Result, ensure};
 use clap::{Args, ValueEnum};
 use raftwerk_site::TARGET;
-use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::process::Command;
 use std::{env, thread};
@@ -26,28 +26,33 @@ const QUICK_TARGETS: [&str; 4] = ["app", "cli", "engine", "formats"];
 const SLOW_MODULES: [&str; 7] =
     ["audit::", "hunt::", "live::", "trace::", "picture_tests::", "search::tests::", "what_if::model::tests::"];
 
+/// The modules of native tests that use real threads and timers, and could miss their deadlines at a low priority.
+const REAL_TIME_MODULES: [&str; 2] = ["executors::", "live::"];
+
+const TEST_FILE_SUFFIX: &str = ".test.mjs";
+/// The Node.js tests of both tiers.
+const E2E_DIRECTORIES: [&str; 3] = ["tests/benchmarks", "tests/e2e", "tests/package"];
+const HOSTING_TESTS: &str = "tests/install/hosting.test.mjs";
 /// These files sample their own cases, unless `RAFTWERK_LAYOUT` is `all`.
 const LAYOUT_TESTS: [&str; 2] = ["tests/e2e/layout.test.mjs", "tests/e2e/layout-screens.test.mjs"];
-/// The path prefixes of the tests that protect released programs and stored data. Every sample includes them.
-const COMPATIBILITY_TESTS: [&str; 4] = ["tests/package/", "tests/e2e/links", "tests/e2e/release", "tests/e2e/storage"];
 
 /// The environment variable that sets how many seeds the randomised tests try. See `tests/common/seeds.rs`.
 const SEEDS_VARIABLE: &str = "RAFTWERK_SEEDS";
 
-#[derive(Args)]
+#[derive(Args, Default)]
 pub(crate) struct Options {
     /// Run this instead of the quick tier
     part: Option<Part>,
-    /// e2e: the test files to run, by name: `page` is page.test.mjs
-    files: Vec<String>,
+    /// e2e, release: the test files to run, where `page` is page.test.mjs; native, crates: the tests to run
+    names: Vec<String>,
     /// e2e, release, install, hosting: run only the tests whose name matches
     #[arg(long, value_name = "REGEX")]
     name: Option<String>,
     /// e2e: use the release builds of the page and the npm package
     #[arg(long)]
     release: bool,
-    /// full: for a slow machine, use a sample of the native seeds and about two thirds of the browser test files
-    #[arg(long)]
+    /// Has no effect, and is accepted for scripts that still pass it
+    #[arg(long, hide = true)]
     sample: bool,
     /// Use the quick builds, which is the default
     #[arg(long, hide = true, conflicts_with = "release")]
@@ -59,12 +64,14 @@ pub(crate) struct Options {
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
 enum Part {
-    /// The second tier: `native` with all seeds, the other browser tests and engines, `crates`, `recorder` and `web`
+    /// The second tier: `native` with all seeds, the rest of `e2e`, `crates`, `benches`, `recorder` and `web`
     Full,
     /// The Rust tests in src/, tests/ and cli/; RAFTWERK_SEEDS=full selects all seeds
     Native,
     /// The unit tests in crates/ and xtask/, and the comparisons with raft-rs
     Crates,
+    /// Each native benchmark, once and with a tiny size
+    Benches,
     /// The lab recorder, with Go
     Recorder,
     /// The Rust tests that run in a browser
@@ -81,30 +88,28 @@ enum Part {
 
 pub(crate) fn test(options: &Options) -> Result<()> {
     let name_pattern = options.name.as_deref();
-    ensure!(options.files.is_empty() || options.part == Some(Part::E2e), "test files apply to `test e2e` only");
+    options.check_names()?;
     ensure!(!options.sample || options.part == Some(Part::Full), "--sample applies to `test full` only");
     let uses_node = matches!(options.part, Some(Part::E2e | Part::Release | Part::Install | Part::Hosting));
     ensure!(name_pattern.is_none() || uses_node, "--name applies to the parts e2e, release, install and hosting only");
     match options.part {
         None => quick_tier(options),
         Some(Part::Full) => full_tier(options),
-        Some(Part::Native) => step("native tests", || run(&mut cargo_test())),
-        Some(Part::Crates) => test_crates(),
+        Some(Part::Native) => {
+            step("native tests", || run_rust_tests("test native", cargo_test().arg("--").args(&options.names)))
+        }
+        Some(Part::Crates) => test_crates(&options.names),
+        Some(Part::Benches) => test_native_benchmarks(),
         Some(Part::Recorder) => test_recorder(),
         Some(Part::Web) => test_web(),
-        Some(Part::E2e) => {
-            let mut node_command = e2e_command(options)?;
-            build(options, &options.paths()?)?;
-            step("end-to-end tests", || run(&mut node_command))
-        }
+        Some(Part::E2e) => test_e2e(options),
         Some(Part::Release) => {
             if !options.no_build {
                 quick_site()?;
                 release_site(/* base_url */ None)?;
                 package(/* quick */ false)?;
             }
-            release_checks(name_pattern)?;
-            every_layout_case(name_pattern)
+            combine_results([release_checks(options), every_layout_case(options)])
         }
         Some(Part::Install) => {
             if !options.no_build {
@@ -118,7 +123,9 @@ pub(crate) fn test(options: &Options) -> Result<()> {
             if !options.no_build {
                 release_site(/* base_url */ None)?;
             }
-            step("hosting tests", || run(node_test(name_pattern)?.arg("tests/install/hosting.test.mjs")))
+            step("hosting tests", || {
+                run_node_tests("test hosting", &mut node_test(name_pattern)?, &[HOSTING_TESTS.into()])
+            })
         }
     }
 }
@@ -127,15 +134,12 @@ pub(crate) fn test(options: &Options) -> Result<()> {
 fn quick_tier(options: &Options) -> Result<()> {
     // Set up the browser and the wasm toolchain before the long steps, because installing them may prompt the user.
     let mut node_command = browser_test_command(Some(QUICK_TESTS), !options.release)?;
-    // Pass only the files that contain `[quick]`, because most files start a browser even if no test is selected.
-    let mut paths = options.paths()?;
+    // Pass only the files that contain `[quick]`, because some of the others need the npm package even to load.
+    let mut paths = test_files(&E2E_DIRECTORIES)?;
     paths.retain(|path| file_contains(path, &QUICK_TESTS.replace('\\', "")));
-    node_command.args(&paths);
     Toolchain::new(&[])?;
-    in_parallel(
-        || build(options, &paths).and_then(|()| step("quick browser tests", || run(&mut node_command))),
-        quick_native_tests,
-    )
+    let browser_tests = || run_node_tests(options.e2e_task(), &mut node_command, &paths);
+    in_parallel(|| build(options, &paths).and_then(|()| step("quick browser tests", browser_tests)), quick_native_tests)
 }
 
 /// Everything that the quick tier leaves out.
@@ -145,62 +149,56 @@ fn full_tier(options: &Options) -> Result<()> {
     // the empty name: Node.js tries those for the parent of all tests, and a match would select every test.
     let non_quick_pattern = format!("^(?!<root>$)(?![^]*{QUICK_TESTS})[^]");
     let mut node_command = browser_test_command(Some(&non_quick_pattern), !options.release)?;
-    let paths = if options.sample { sample_files(options.paths()?) } else { options.paths()? };
-    node_command.args(&paths);
+    let paths = test_files(&E2E_DIRECTORIES)?;
     CHROMEDRIVER.require()?;
     GO.require()?;
     Toolchain::new(&[])?;
     // `test_web` shares the page's build directory, so the page is built first.
     let build_result = build(options, &paths);
-    in_parallel(
-        || build_result.and_then(|()| step("other browser and package tests", || run(&mut node_command))),
-        || {
-            combine_results([
-                if options.sample {
-                    step("native tests, sampled seeds", || run(&mut cargo_test()))
-                } else {
-                    step("native tests, all seeds", || run(cargo_test().env(SEEDS_VARIABLE, all_seeds())))
-                },
-                test_crates(),
-                test_recorder(),
-                test_web(),
-            ])
-        },
-    )
+    let browser_tests = || run_node_tests(options.e2e_task(), &mut node_command, &paths);
+    let long_tests_result = in_parallel(
+        || build_result.and_then(|()| step("other browser and package tests", browser_tests)),
+        || combine_results([test_all_seeds(), test_crates(&[]), test_native_benchmarks()]),
+    );
+    // These run in real time, so they wait until the browsers have finished.
+    combine_results([long_tests_result, test_in_real_time(), in_parallel(test_recorder, test_web)])
 }
 
-/// Omits every third test file, and names those. The commit decides which third, so a run can be repeated.
-fn sample_files(paths: Vec<String>) -> Vec<String> {
-    let commit = output(command("git").args(["rev-parse", "HEAD"])).unwrap_or_default();
-    let omitted_third = commit.bytes().map(usize::from).sum::<usize>() % 3;
-    let mut sample = Vec::new();
-    for (index, path) in paths.into_iter().enumerate() {
-        let samples_itself = LAYOUT_TESTS.contains(&path.as_str());
-        if index % 3 != omitted_third
-            || samples_itself
-            || COMPATIBILITY_TESTS.iter().any(|prefix| path.starts_with(prefix))
-        {
-            sample.push(path);
-        } else {
-            eprintln!("  not in this commit's sample: {path}");
-        }
-    }
-    sample
+/// Builds a release, and tests it with every layout case and all seeds.
+pub(crate) fn release() -> Result<()> {
+    let everything = Options::default();
+    release_dir(
+        || release_checks(&everything).and_then(|()| test_in_real_time()),
+        || combine_results([every_layout_case(&everything), test_all_seeds(), test_crates(&[])]),
+    )
 }
 
 /// Checks the size, the screenshots and the Lighthouse scores of the release builds, and that optimising changed no
 /// result.
-pub(crate) fn release_checks(name_pattern: Option<&str>) -> Result<()> {
-    let mut node_command = browser_test_command(name_pattern, /* quick */ false)?;
-    node_command.args(test_files(&["tests/release", "tests/package"])?.values()).arg("tests/e2e/pictures.test.mjs");
-    step("release checks", || run(&mut node_command))
+fn release_checks(options: &Options) -> Result<()> {
+    let paths = options.select(release_check_paths()?);
+    if paths.is_empty() {
+        return Ok(());
+    }
+    let mut node_command = browser_test_command(options.name.as_deref(), /* quick */ false)?;
+    step("release checks", || run_node_tests("test release", &mut node_command, &paths))
+}
+
+fn release_check_paths() -> Result<Vec<String>> {
+    let mut paths = test_files(&["tests/release", "tests/package"])?;
+    paths.push("tests/e2e/pictures.test.mjs".into());
+    Ok(paths)
 }
 
 /// Runs the layout tests on the release build, without sampling.
-pub(crate) fn every_layout_case(name_pattern: Option<&str>) -> Result<()> {
-    let mut layout_command = browser_test_command(name_pattern, /* quick */ false)?;
-    layout_command.args(LAYOUT_TESTS).env("RAFTWERK_LAYOUT", "all");
-    step("every layout case", || run(&mut layout_command))
+fn every_layout_case(options: &Options) -> Result<()> {
+    let paths = options.select(LAYOUT_TESTS.map(String::from));
+    if paths.is_empty() {
+        return Ok(());
+    }
+    let mut node_command = browser_test_command(options.name.as_deref(), /* quick */ false)?;
+    node_command.env("RAFTWERK_LAYOUT", "all");
+    step("every layout case", || run_node_tests("test e2e --release", &mut node_command, &paths))
 }
 
 /// A Cargo command for the product's crates. Every caller selects the same packages, so that they share one build.
@@ -221,7 +219,22 @@ fn quick_native_tests() -> Result<()> {
     let targets = QUICK_TARGETS.map(|name| format!("--test={name}"));
     let skipped = SLOW_MODULES.map(|module| format!("--skip={module}"));
     step("building the native tests", || run(cargo_test().arg("--lib").args(&targets).arg("--no-run")))?;
-    step("native tests", || run(cargo_test().arg("--lib").args(&targets).arg("--").args(skipped)))
+    step("native tests", || {
+        run_rust_tests("test native", cargo_test().arg("--lib").args(&targets).arg("--").args(skipped))
+    })
+}
+
+/// The native tests that can run beside anything else. [`test_in_real_time`] runs the rest.
+fn test_all_seeds() -> Result<()> {
+    let mut command = low_priority(cargo_test());
+    command.env(SEEDS_VARIABLE, all_seeds()).arg("--").args(REAL_TIME_MODULES.map(|module| format!("--skip={module}")));
+    step("native tests, every case", || run_rust_tests("test native", &mut command))
+}
+
+fn test_in_real_time() -> Result<()> {
+    let mut command = cargo_test();
+    command.env(SEEDS_VARIABLE, all_seeds()).arg("--").args(REAL_TIME_MODULES);
+    step("native tests in real time", || run_rust_tests("test native", &mut command))
 }
 
 fn all_seeds() -> OsString {
@@ -237,21 +250,32 @@ pub(crate) fn cargo_test_crates() -> Command {
     command
 }
 
-fn test_crates() -> Result<()> {
+fn test_crates(names: &[String]) -> Result<()> {
+    let mut libraries = low_priority(cargo_test_crates());
+    libraries.env(SEEDS_VARIABLE, all_seeds());
+    // Selected together, these two reuse the dependencies of the running xtask.
+    let mut tools = low_priority(cargo());
+    tools.args(["test", "--quiet", "--no-fail-fast", "-p", "xtask", "-p", "raftwerk-site"]);
     combine_results([
-        step("unit tests of the crates, and raft-rs", || run(cargo_test_crates().env(SEEDS_VARIABLE, all_seeds()))),
-        // Selected together, these two reuse the dependencies of the running xtask.
-        step("site builder and xtask tests", || {
-            run(cargo().args(["test", "--quiet", "-p", "xtask", "-p", "raftwerk-site"]))
+        step("unit tests of the crates, and raft-rs", || {
+            run_rust_tests("test crates", libraries.arg("--").args(names))
         }),
+        step("site builder and xtask tests", || run_rust_tests("test crates", tools.arg("--").args(names))),
     ])
+}
+
+/// Under `cargo test`, each benchmark runs once with a tiny size.
+fn test_native_benchmarks() -> Result<()> {
+    let mut command = low_priority(cargo_test());
+    command.args(["--package", "raftwerk-benches", "--bench", "*"]);
+    repeatable("test benches", step("native benchmarks, with tiny sizes", || run(&mut command)))
 }
 
 /// Tests the Go file that records the RPCs of a student's Raft lab.
 fn test_recorder() -> Result<()> {
     let mut command = cargo_test();
     command.args(["--test", "cli", "--", "--ignored", "recorder::"]).env(GO.env_variable, GO.require()?);
-    step("recorder tests in Go", || run(&mut command))
+    repeatable("test recorder", step("recorder tests in Go", || run(&mut command)))
 }
 
 fn test_web() -> Result<()> {
@@ -262,19 +286,25 @@ fn test_web() -> Result<()> {
     command.args(["--profile", "quick", "--features", "page"]);
     command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner");
     command.env("CHROMEDRIVER", CHROMEDRIVER.require()?).env("WASM_BINDGEN_TEST_TIMEOUT", "180");
-    step("wasm tests in Chromium", || run(&mut command))
+    repeatable("test web", step("wasm tests in Chromium", || run(&mut command)))
 }
 
-/// The paths of the test files in some directories, by name. Node.js 22 and later do not accept directories.
-fn test_files(directories: &[&str]) -> Result<BTreeMap<String, String>> {
-    let mut files = BTreeMap::new();
+/// The paths of the test files in some directories. Node.js 22 and later do not accept directories.
+fn test_files(directories: &[&str]) -> Result<Vec<String>> {
+    let mut paths = Vec::new();
     for directory in directories {
         for entry in fs_err::read_dir(root().join(directory))? {
-            let file = entry?.file_name().to_string_lossy().into_owned();
-            files.extend(file.strip_suffix(".test.mjs").map(|name| (name.to_owned(), format!("{directory}/{file}"))));
+            paths.push(format!("{directory}/{}", entry?.file_name().display()));
         }
     }
-    Ok(files)
+    paths.retain(|path| path.ends_with(TEST_FILE_SUFFIX));
+    paths.sort();
+    Ok(paths)
+}
+
+/// The name by which the user selects a test file.
+fn file_name(path: &str) -> &str {
+    path.rsplit('/').next().unwrap_or(path).trim_end_matches(TEST_FILE_SUFFIX)
 }
 
 fn file_contains(path: &str, text: &str) -> bool {
@@ -282,18 +312,36 @@ fn file_contains(path: &str, text: &str) -> bool {
 }
 
 impl Options {
-    fn includes(&self, name: &str) -> bool {
-        self.files.is_empty() || self.files.iter().any(|file| file == name)
+    fn includes(&self, file_name: &str) -> bool {
+        self.names.is_empty() || self.names.iter().any(|name| name == file_name)
     }
 
-    /// The selected test files.
-    fn paths(&self) -> Result<Vec<String>> {
-        let files = test_files(&["tests/e2e", "tests/package"])?;
-        let names = files.keys().cloned().collect::<Vec<_>>().join(", ");
-        for file in &self.files {
-            ensure!(files.contains_key(file), "there is no test file `{file}`; choose from {names}");
+    fn select(&self, paths: impl IntoIterator<Item = String>) -> Vec<String> {
+        paths.into_iter().filter(|path| self.includes(file_name(path))).collect()
+    }
+
+    /// Rejects the name of a file that the part does not have.
+    fn check_names(&self) -> Result<()> {
+        let paths = match self.part {
+            Some(Part::Native | Part::Crates) => return Ok(()),
+            Some(Part::E2e) => test_files(&E2E_DIRECTORIES)?,
+            Some(Part::Release) => [release_check_paths()?, LAYOUT_TESTS.map(String::from).into()].concat(),
+            Some(Part::Install) => vec![INSTALL_TESTS.into()],
+            Some(Part::Hosting) => vec![HOSTING_TESTS.into()],
+            None | Some(Part::Full | Part::Benches | Part::Recorder | Part::Web) => {
+                ensure!(self.names.is_empty(), "this part runs only as a whole");
+                return Ok(());
+            }
+        };
+        let files: Vec<_> = paths.iter().map(|path| file_name(path)).collect();
+        for name in &self.names {
+            ensure!(files.contains(&name.as_str()), "there is no test file `{name}`; choose from {}", files.join(", "));
         }
-        Ok(files.into_iter().filter(|(name, _)| self.includes(name)).map(|(_, path)| path).collect())
+        Ok(())
+    }
+
+    fn e2e_task(&self) -> &'static str {
+        if self.release { "test e2e --release" } else { "test e2e" }
     }
 }
 
@@ -315,22 +363,22 @@ fn build(options: &Options, paths: &[String]) -> Result<()> {
     Ok(())
 }
 
-fn e2e_command(options: &Options) -> Result<Command> {
-    let paths = options.paths()?;
+fn test_e2e(options: &Options) -> Result<()> {
+    let paths = options.select(test_files(&E2E_DIRECTORIES)?);
     // These two test files also use Firefox and WebKit.
     if options.includes("engines") || options.includes("single-file") {
         set_up_other_browsers()?;
     }
     let mut node_command = browser_test_command(options.name.as_deref(), !options.release)?;
-    node_command.args(paths);
-    Ok(node_command)
+    build(options, &paths)?;
+    step("end-to-end tests", || run_node_tests(options.e2e_task(), &mut node_command, &paths))
 }
 
 fn browser_test_command(name_pattern: Option<&str>, quick: bool) -> Result<Command> {
     let mut node_command = node_test(name_pattern)?;
-    // The tests often wait for the browser, so more files than cores run at a time.
+    // Each file has one browser. More browsers than cores would make each other miss their deadlines.
     let cores = thread::available_parallelism().map_or(1, usize::from);
-    node_command.arg(format!("--test-concurrency={}", (cores + 1).min(6)));
+    node_command.arg(format!("--test-concurrency={cores}"));
     node_command.env("RAFTWERK_SITE", site_dir(quick)).env("RAFTWERK_QUICK_SITE", site_dir(/* quick */ true));
     // Tests run `xtask serve --dir` to get the server of `raftwerk serve` without building the page into the CLI.
     node_command.env("RAFTWERK_XTASK", env::current_exe()?);

@@ -5,7 +5,7 @@ mod notation;
 mod recording;
 mod replay;
 
-use crate::seeds::{is_quick, sample};
+use crate::seeds::{has_all_cases, sample};
 use raftwerk::raft::kraft::Behaviour;
 use raftwerk::raft::{ExecutorMode, Family, checks};
 use recording::Recording;
@@ -62,7 +62,7 @@ fn every_step_agrees_with_kafka_except_where_documented() {
         let ((), checks) = checks::record(|| assert_as_documented(recording, ExecutorMode::SeparateEvents));
         outcomes.extend(checks.iter().map(|check| (check.rule.id, check.passed)));
     }
-    if is_quick() {
+    if !has_all_cases() {
         return;
     }
 

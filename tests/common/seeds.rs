@@ -58,6 +58,7 @@ fn select(setting: Option<&str>, full: u64) -> Range<u64> {
 
 #[test]
 fn the_setting_is_a_tier_a_factor_a_count_or_a_range() {
-    let selected = [None, Some("tenth"), Some("full"), Some("10x"), Some("7"), Some("3..9")].map(|setting| select(setting, 41));
+    let selected =
+        [None, Some("tenth"), Some("full"), Some("10x"), Some("7"), Some("3..9")].map(|setting| select(setting, 41));
     assert_eq!(selected, [0..5, 0..5, 0..41, 0..410, 0..7, 3..9]);
 }

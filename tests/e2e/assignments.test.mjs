@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { submit, wrong } from "./answer.mjs";
 import { axeViolations } from "./axe.mjs";
-import { button, go, lessonList, open } from "./browser.mjs";
+import { button, go, hurry, lessonList, open } from "./browser.mjs";
 import { gradeClass } from "./grading.mjs";
 import { startSite } from "./setup.mjs";
 
@@ -132,6 +132,7 @@ test("a student solves a challenge in a new tab and in the same one, and the lec
   await button(tab, "2–4 s").waitFor();
   await tab.reload();
   await tab.getByRole("link", { name: "Back to the assignment" }).waitFor();
+  await hurry(tab);
   await button(tab, "2–4 s").click();
   await tab.locator("a.primary", { hasText: "Back to the assignment" }).waitFor();
   await tab.close();
@@ -141,6 +142,7 @@ test("a student solves a challenge in a new tab and in the same one, and the lec
   await sees(student.page, "Problem 1 of 1 · not solved");
   await student.page.getByRole("link", { name: "Start the challenge" }).click();
   await button(student.page, "Hint").click();
+  await hurry(student.page);
   await button(student.page, "2–4 s").click();
   await student.page.locator("a.primary", { hasText: "Back to the assignment" }).click();
   await button(student.page, "Show my result").click();

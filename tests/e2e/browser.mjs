@@ -136,8 +136,8 @@ export async function open(browser, address, { script, before, real = false, les
     hasRealClock: real,
     prepare,
   });
-  // What a finger scrolls or zooms depends on the window.
-  if (!options.hasTouch) await limitPainting(page);
+  // A mobile browser scrolls and zooms by the size of its window.
+  if (!options.isMobile) await limitPainting(page);
   if (!real) {
     await page.clock.install({ time: 0 });
     // An earlier visit may have left the context's clock paused.
@@ -173,6 +173,12 @@ export const ready = (page) => page.locator("main:not(.first)").waitFor();
 
 /** Lets time pass for the page, in milliseconds. */
 export const pass = (page, ms) => page.clock.runFor(ms);
+
+/** Makes playback five times as fast in a page or a frame that has the real clock, until it loads again. */
+export const hurry = (page) => page.locator("body").evaluate(() => {
+  const request = window.requestAnimationFrame.bind(window);
+  window.requestAnimationFrame = (draw) => request((now) => draw(5 * now));
+});
 
 /** Skips to the end of all CSS animations and transitions. They run in real time, so `pass` does not advance them. */
 export const finishAnimations = (page) => page.evaluate(() => document.getAnimations().forEach((animation) => animation.finish()));

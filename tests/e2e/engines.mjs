@@ -7,7 +7,7 @@ import assert from "node:assert/strict";
 import { DEADLINE_MS, chrome, isSandboxed, load } from "./browser.mjs";
 import { freePort } from "./programs.mjs";
 
-const { FIREFOX_PATH, MINI_BROWSER, WEBKIT_DRIVER, XVFB_PATH } = process.env;
+const { FIREFOX_PATH, HEADLESS_SHELL_PATH, MINI_BROWSER, WEBKIT_DRIVER, XVFB_PATH } = process.env;
 
 /** A prelude for `serve`. Classic WebDriver reports no page errors, so the page records them in storage that survives navigation. */
 export const recordErrors = `for (const type of ["error", "unhandledrejection"]) addEventListener(type, (event) => {
@@ -20,7 +20,7 @@ export const closeBrowsers = () => Promise.all(Object.values(running).map((engin
 
 /** Chromium and Firefox speak WebDriver BiDi, for which there is a library. */
 async function bidi(browser, options) {
-  running[browser] ??= await load("puppeteer-core").launch({ browser, ...options, headless: true, timeout: DEADLINE_MS, protocol: "webDriverBiDi", defaultViewport: { width: 1280, height: 720 } });
+  running[browser] ??= await load("puppeteer-core").launch({ browser, headless: true, ...options, timeout: DEADLINE_MS, protocol: "webDriverBiDi", defaultViewport: { width: 1280, height: 720 } });
   const context = await running[browser].createBrowserContext();
   const page = await context.newPage();
   page.setDefaultTimeout(DEADLINE_MS);
@@ -75,7 +75,7 @@ async function webkit() {
 }
 
 export const engines = {
-  Chromium: () => bidi("chrome", chrome()),
+  Chromium: () => bidi("chrome", { ...chrome(), ...(HEADLESS_SHELL_PATH && { executablePath: HEADLESS_SHELL_PATH, headless: "shell" }) }),
   Firefox: () => bidi("firefox", { executablePath: FIREFOX_PATH, extraPrefsFirefox: { "intl.accept_languages": "en-US" } }),
   WebKit: webkit,
 };

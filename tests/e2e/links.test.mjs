@@ -23,8 +23,8 @@ const fragment = (scenario, events = 0) => {
   if (events > 0) run.run({ maxEvents: events });
   return run.link("").slice(1);
 };
-/** Three digests of the moment that a link leads to. */
-const digests = (link) => { const { state, protocol, run } = Simulation.fromLink(link).digest(); return `${state} ${protocol} ${run}`; };
+/** Three digests of a simulation's present moment. */
+const digests = (simulation) => { const { state, protocol, run } = simulation.digest(); return `${state} ${protocol} ${run}`; };
 const says = (page) => page.getByRole("alert").getByRole("heading").textContent();
 const goTo = (page, hash) => page.evaluate((it) => { location.hash = it; }, hash);
 const at = (page, events) => until(page, `event ${events}`, async () => { const { position: here } = await ask(page, "state"); return Number(here) === events; });
@@ -101,9 +101,10 @@ test("B06 D02 every link opens without a warning, to the same run; with a slash,
   assert.ok(golden.length > 70);
   for (const { name, link, digests: expected } of [...scenarios, ...golden]) {
     await goTo(page, link);
-    const own = Simulation.fromLink(link).link("").slice(1);
+    const run = Simulation.fromLink(link);
+    const own = run.link("").slice(1);
     await until(page, name, async () => await moment(page) === own);
-    if (expected) assert.equal(digests(await moment(page)), expected, name);
+    if (expected) assert.equal(digests(own === link ? run : Simulation.fromLink(own)), expected, name);
     assert.equal(await page.locator(".notice").count(), 0, name);
   }
   await it.done();

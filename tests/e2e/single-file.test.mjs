@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { act, ask, button, moment, ready, site, stepEvent, whatIf } from "./browser.mjs";
+import { act, ask, button, hurry, moment, ready, serve, site, stepEvent, whatIf } from "./browser.mjs";
 import * as driver from "./engines.mjs";
 import { SITE, START_TAG, recorded, relative } from "./recordings.mjs";
 import { LINKS, download, dropFile, openScenario, openShare, setUp } from "./visitor.mjs";
@@ -77,6 +77,7 @@ test("a saved lesson or goal opens where it was, or at its start, and names itse
     const preview = await visit(t, file, { ...OFFLINE, javaScriptEnabled: false, before: () => {} });
     assert.equal(await preview.locator("h1").textContent(), await page.title());
     assert.match(await preview.locator("body").innerText(), /open it in a browser/);
+    await Promise.all([page.close(), start.close()]);
   }
 });
 
@@ -153,11 +154,13 @@ const FRAMES = ["?embed=1", "srcdoc", "blob", "?download=1&inline=1"];
 
 /** A page that shows a saved file in a sandboxed frame. */
 async function platform(t, bytes) {
-  const before = async (page) => {
-    await page.route("**/host", (route) => route.fulfill({ contentType: "text/html", body: "<!doctype html>" }));
-    await page.route("**/saved.html*", (route) => route.fulfill({ contentType: "text/html", body: bytes }));
-  };
-  const host = await visit(t, "host", { ...STILL, before });
+  // A server delivers so large a file much faster than an intercepted request.
+  const root = mkdtempSync(join(folder, "platform-"));
+  writeFileSync(join(root, "index.html"), "<!doctype html>");
+  writeFileSync(join(root, "saved.html"), bytes);
+  const server = await serve(root);
+  t.after(server.close);
+  const host = await visit(t, server.address, { ...STILL, before: () => {} });
   const frame = host.frameLocator("iframe");
   /** Shows the file with a query, in "srcdoc" or from a "blob". */
   const show = (how, sandbox = "allow-scripts allow-same-origin") => host.evaluate(async ([how, sandbox]) => {
@@ -193,6 +196,7 @@ test("a saved run, lesson and lecture can be used in the frames of course platfo
     await button(page, "Share").click();
     const { frame, show } = await platform(t, (await download(page, "Download as HTML")).bytes);
     const title = await page.title();
+    await page.close();
     for (const how of FRAMES) {
       await show(how);
       await use(frame);
@@ -214,6 +218,7 @@ test("a saved homework works in the frames of course platforms, and names itself
     await (how.startsWith("?") ? button(frame, "Start").click() : host.keyboard.press("Enter"));
     await button(frame, /^Problem 2/).click();
     await frame.getByRole("link", { name: "Start the challenge" }).click();
+    await hurry(frame);
     await button(frame, "150–300 ms").click();
     await frame.locator("a.primary", { hasText: "Back to the assignment" }).click();
     await button(frame, "Problem 2, correct").waitFor();

@@ -186,13 +186,19 @@ export const finishAnimations = (page) => page.evaluate(() => document.getAnimat
 /** The longest time between two frames that the page plays in full. */
 const FRAME_MAX_MS = 250;
 
-/** Lets time pass until something is so. The page draws only the frames that are examined; `pass` draws all of them. */
-export async function until(page, what, isSo, seconds = 60) {
+/** @param {(page: import("playwright-core").Page, ms: number) => Promise<void>} advance */
+const waitBy = (advance) => async (page, what, isSo, seconds = 60) => {
   for (let passed = 0; !(await isSo()); passed += FRAME_MAX_MS) {
     assert.ok(passed < seconds * 1_000, `${what}: not within ${seconds} s`);
-    await page.clock.fastForward(FRAME_MAX_MS);
+    await advance(page, FRAME_MAX_MS);
   }
-}
+};
+
+/** Lets time pass until something is so. The page draws only the frames that are examined, and may skip a brief state. */
+export const until = waitBy((page, ms) => page.clock.fastForward(ms));
+
+/** The same with every frame drawn, for a test of what the user sees on the way. */
+export const watchUntil = waitBy(pass);
 
 /** Asks the page what a host page may ask (`docs/reference/embed.md`), and gives the answer. */
 export const ask = (page, request) => page.evaluate((it) => new Promise((done) => {

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { WITH_DRAWING, axeViolationsInBothThemes } from "./axe.mjs";
-import { button, pass, ready, until } from "./browser.mjs";
+import { button, pass, ready, until, watchUntil } from "./browser.mjs";
 import { centreOf, pointerOf } from "./pointer.mjs";
 import { setUp } from "./visitor.mjs";
 
@@ -61,7 +61,7 @@ const wordCount = async (page) => (await page.locator(".lesson, .story-rules").a
 test("the first screen shows a commit, a crash by one click and an election, in under 100 words [quick]", async (t) => {
   const page = await visit(t, "", { ...LAPTOP, lessons: true });
   const read = new Set();
-  const watchFor = (text) => until(page, text, async () => {
+  const watchFor = (text) => watchUntil(page, text, async () => {
     const lines = (await page.locator(".welcome-text, .demo-caption").allInnerTexts()).join("\n").split(/\n|(?<=\.) /);
     lines.forEach((line) => read.add(line));
     return lines.some((line) => line.includes(text));

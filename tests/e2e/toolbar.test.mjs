@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { axeViolations } from "./axe.mjs";
-import { act, ask, button, elect, moment, names, node, pass, position, until } from "./browser.mjs";
+import { act, ask, button, elect, moment, names, node, pass, position, watchUntil } from "./browser.mjs";
 import { LINKS, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -51,7 +51,7 @@ for (const protocol of ["Raft", "KRaft"]) {
     await elect(page);
     await button(page, "Add node").click();
     const headlines = [];
-    await until(page, "the end of the addition", async () => {
+    await watchUntil(page, "the end of the addition", async () => {
       headlines.push(await page.locator(".narration .headline").textContent());
       return !headlines.at(-1).includes("6");
     });

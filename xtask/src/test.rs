@@ -12,7 +12,7 @@ use anyhow::{Result, ensure};
 use clap::{Args, ValueEnum};
 use raftwerk_site::TARGET;
 use std::ffi::OsString;
-use std::process::Command;
+use std::process::{Command, Stdio};
 use std::{env, thread};
 
 /// Matches the names of the Node.js tests in the quick tier. The full tier runs the same files with its negation, so
@@ -252,7 +252,8 @@ pub(crate) fn cargo_test_crates() -> Command {
 
 fn test_crates(names: &[String]) -> Result<()> {
     let mut libraries = low_priority(cargo_test_crates());
-    libraries.env(SEEDS_VARIABLE, all_seeds());
+    // These tests are written for all their seeds, so they keep them in `.ci/run` too.
+    libraries.env(SEEDS_VARIABLE, if all_seeds() == "tenth" { "full".into() } else { all_seeds() });
     // Selected together, these two reuse the dependencies of the running xtask.
     let mut tools = low_priority(cargo());
     tools.args(["test", "--quiet", "--no-fail-fast", "-p", "xtask", "-p", "raftwerk-site"]);
@@ -268,6 +269,8 @@ fn test_crates(names: &[String]) -> Result<()> {
 fn test_native_benchmarks() -> Result<()> {
     let mut command = low_priority(cargo_test());
     command.args(["--package", "raftwerk-benches", "--bench", "*"]);
+    // The figures of so short a run would only mislead.
+    command.stdout(Stdio::null());
     repeatable("test benches", step("native benchmarks, with tiny sizes", || run(&mut command)))
 }
 

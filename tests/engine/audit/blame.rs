@@ -14,7 +14,9 @@ use serde_json::Value;
 /// before `CONFIRMATIONS` more agree than differ.
 const REFUTATIONS: u32 = 8;
 const CONFIRMATIONS: u32 = 3;
-/// A scripted run can have timeouts of an hour, which no replay waits out.
+/// A scripted run can have timeouts of an hour, which no replay waits out. Such runs are not counted as [`CUT_SHORT`],
+/// because their share depends on the number of random seeds.
+const SCRIPTED_TIMEOUT_US_MIN: u64 = 60_000_000;
 const CUT_SHORT: Exemption = Exemption { reason: "a replay reaches its limit of events", percent_max: 22 };
 
 /// Whether a replay omits the factor with a code, of the action that ends at a position.
@@ -258,7 +260,9 @@ impl Experiment<'_> {
             }
         }
         run_to(&mut session, end_us, 100);
-        report.skips(CUT_SHORT, session.position() >= limit);
+        if base.protocol.longest_timeout_us() < SCRIPTED_TIMEOUT_US_MIN {
+            report.skips(CUT_SHORT, session.position() >= limit);
+        }
         self.has_effect(&session)
     }
 

@@ -103,7 +103,7 @@ impl Page {
             Effect::Schedule(at_us) => self.later_us = at_us,
             Effect::Unschedule(plan) => self.control().unschedule(plan, environment),
             // A round has changed nothing until its first wave arrives.
-            Effect::Branches(BranchMsg::Undo) if self.time.round.is_some_and(Round::is_at_first_wave) => {
+            Effect::Branches(BranchMsg::Undo) if self.time.round().is_some_and(Round::is_at_first_wave) => {
                 self.time.stop();
             }
             // With no edit left, *Undo* returns to the previous run.

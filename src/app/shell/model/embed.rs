@@ -64,13 +64,6 @@ pub fn serve(page: &mut Page, request: &str, environment: &mut dyn PageEnvironme
     Some(json!([request_id, response]).to_string())
 }
 
-/// Whether the host should see the run as playing. That includes playing towards a fixed stop: a lesson's next
-/// [beat](crate::lesson::beat::Beat), or the answer to a shared question.
-fn is_playing(page: &Page) -> bool {
-    let has_fixed_stop = page.school.unfinished_passage().is_some() || page.context().question_ending_ahead().is_some();
-    page.time.is_playing() || page.time.is_going() && has_fixed_stop
-}
-
 /// The current state of the run, as the host receives it.
 fn run_state(page: &Page) -> Value {
     let Some(session) = page.session() else {
@@ -82,7 +75,7 @@ fn run_state(page: &Page) -> Value {
         "now_us": session.playhead_us().to_string(),
         "sentence": wording::plain(session, &wording::describe(session, session.last_trace(), session.is_open())),
         "link": session.run().to_link(),
-        "is_playing": is_playing(page),
+        "is_playing": page.time.is_going(),
     })
 }
 
@@ -116,7 +109,7 @@ fn handle_host_request(
             Ok(())
         }
         ("play" | "pause", Value::Null) => {
-            if is_playing(page) != (request_name == "play") {
+            if page.time.is_going() != (request_name == "play") {
                 let narration_words = 0;
                 page.handle(Effect::Playback(TimeMsg::PlayPause).into(), narration_words, environment);
             }

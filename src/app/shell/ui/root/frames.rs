@@ -191,7 +191,7 @@ impl Root {
         {
             self.main_viewport.motion.set_playing(needs_frame);
             self.compared_viewport.motion.set_playing(needs_frame);
-            self.main_viewport.motion.set_wave_progress(self.app.page().time.round.map_or(0.0, Round::progress));
+            self.main_viewport.motion.set_wave_progress(self.app.page().time.round().map_or(0.0, Round::progress));
             let is_smooth = !has_reduced_motion && !needs_frame;
             let shown_us = self.main_viewport.motion.smoothed_time_us(playhead_us, now_ms, is_smooth);
             needs_frame |= self.main_viewport.motion.draw(scene, layout, shown_us, now_ms, has_reduced_motion)

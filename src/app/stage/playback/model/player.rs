@@ -63,17 +63,32 @@ impl Pace {
     }
 }
 
-/// Where playback stops.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum StopCondition {
-    /// When the user pauses.
-    UserPause,
-    /// At the target of a skip. A skip that fails returns to where it started.
+/// What moves the run.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+enum Drive {
+    #[default]
+    Paused,
+    /// The run plays until the user pauses it.
+    Playing,
+    PlayingTo(Destination),
+    /// The run stays where it is, and playback stops at the end of the current automatic pause.
+    Waiting,
+    /// A skip that fails returns to where it started.
     Skip(Skip),
-    /// At this position.
-    Position(u64),
-    /// At the end of the current pause.
-    EndOfPause,
+    /// *Deliver all* moves the messages, while the clock stands still.
+    Round(Round),
+    /// A part of a lesson's run plays at a fixed speed.
+    Glide(Glide),
+}
+
+/// A position at which playback stops.
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Destination {
+    position: u64,
+    /// Whether it is far enough away to fast-forward.
+    is_far: bool,
+    /// The real time spent playing towards it.
+    played_ms: f64,
 }
 
 /// A playback command.
@@ -110,8 +125,7 @@ pub enum TimeMsg {
 /// The playback state.
 #[derive(Clone, Debug, Default)]
 pub struct PlaybackState {
-    /// `None` while paused.
-    stop_condition: Option<StopCondition>,
+    drive: Drive,
     pace: Pace,
     /// The rest of the current automatic pause.
     pause_left_ms: f64,
@@ -119,12 +133,8 @@ pub struct PlaybackState {
     speed_us_per_ms: f64,
     /// Whether the last command moved by one event, which the narration then describes.
     is_single: bool,
-    /// Whether the target position is far enough away to fast-forward.
-    is_fast_forwarding: bool,
     /// Whether every event on the way to a position must be seen.
     pub(crate) forbids_fast_forward: bool,
-    /// The real time spent playing towards the target position.
-    played_ms: f64,
     last_skip: Option<Skip>,
     /// Why that skip has failed.
     pub(crate) skip_failure: Option<String>,
@@ -136,10 +146,6 @@ pub struct PlaybackState {
     pub(crate) groups_repeats: bool,
     /// The next virtual time at which the scene changes without an event.
     pub(crate) redraw_us: Option<u64>,
-    /// The round that is playing instead of the clock.
-    pub(crate) round: Option<Round>,
-    /// The part of a lesson's run that is playing at a fixed speed.
-    pub(crate) glide: Option<Glide>,
     /// The position after the last wave of a round, until the user acts again.
     pub(crate) wave_end: Option<u64>,
     pub(crate) task_moves: TaskMoves,
@@ -157,13 +163,31 @@ impl PlaybackState {
     /// Whether playback continues until the user pauses it.
     #[must_use]
     pub const fn is_playing(&self) -> bool {
-        matches!(self.stop_condition, Some(StopCondition::UserPause))
+        matches!(self.drive, Drive::Playing)
     }
 
     /// Whether playback, a skip, a round, a glide or a timed pause is in progress, so that ticks are needed.
     #[must_use]
     pub const fn is_going(&self) -> bool {
-        self.stop_condition.is_some() || self.round.is_some() || self.glide.is_some()
+        !matches!(self.drive, Drive::Paused)
+    }
+
+    pub(crate) const fn round(&self) -> Option<Round> {
+        if let Drive::Round(round) = self.drive { Some(round) } else { None }
+    }
+
+    pub(crate) const fn play_round(&mut self, round: Round) {
+        self.stop();
+        self.drive = Drive::Round(round);
+    }
+
+    pub(crate) const fn glide(&self) -> Option<Glide> {
+        if let Drive::Glide(glide) = self.drive { Some(glide) } else { None }
+    }
+
+    pub(crate) const fn play_glide(&mut self, glide: Glide) {
+        self.stop();
+        self.drive = Drive::Glide(glide);
     }
 
     /// The selected playback speed.
@@ -184,10 +208,7 @@ impl PlaybackState {
 
     /// Stops playback, a skip, a round or a glide.
     pub const fn stop(&mut self) {
-        self.is_fast_forwarding = false;
-        self.stop_condition = None;
-        self.round = None;
-        self.glide = None;
+        self.drive = Drive::Paused;
         self.callout_pauses.pause_position = None;
         self.speed_us_per_ms = 0.0;
         self.pause_left_ms = 0.0;
@@ -196,8 +217,9 @@ impl PlaybackState {
     /// Pauses briefly after a user action, so that the user can look at the cluster before playback continues. A
     /// round or a glide does not continue.
     pub const fn look_first(&mut self) {
-        self.round = None;
-        self.glide = None;
+        if matches!(self.drive, Drive::Round(_) | Drive::Glide(_)) {
+            self.drive = Drive::Paused;
+        }
         self.pause_left_ms = ACTION_PAUSE_MS;
         self.speed_us_per_ms = 0.0;
         self.is_single = false;
@@ -206,7 +228,8 @@ impl PlaybackState {
     /// Stays at the current moment for a time, and then stops.
     pub(crate) const fn wait(&mut self, duration_ms: f64) {
         self.stop();
-        (self.stop_condition, self.pause_left_ms) = (Some(StopCondition::EndOfPause), duration_ms);
+        self.drive = Drive::Waiting;
+        self.pause_left_ms = duration_ms;
     }
 
     /// Pauses briefly after the user's action, or long enough to read its [callout](crate::app::stage::callout) if it
@@ -233,8 +256,7 @@ impl PlaybackState {
 
     /// Starts playback that continues until the user pauses it, replacing any other destination.
     pub const fn play(&mut self) {
-        self.is_fast_forwarding = false;
-        self.stop_condition = Some(StopCondition::UserPause);
+        self.drive = Drive::Playing;
         self.look_first();
     }
 
@@ -272,9 +294,8 @@ impl PlaybackState {
             }
             TimeMsg::PlayTo(step) => {
                 self.play();
-                self.played_ms = 0.0;
-                self.is_fast_forwarding = step.saturating_sub(session.position()) > FAST_FORWARD_ABOVE_EVENTS;
-                self.stop_condition = Some(StopCondition::Position(step));
+                let is_far = step.saturating_sub(session.position()) > FAST_FORWARD_ABOVE_EVENTS;
+                self.drive = Drive::PlayingTo(Destination { position: step, is_far, played_ms: 0.0 });
             }
             TimeMsg::Task => {
                 self.stop();
@@ -307,7 +328,8 @@ impl PlaybackState {
         self.stop();
         self.is_single = false;
         session.mark_place();
-        (self.last_skip, self.stop_condition) = (Some(skip), Some(StopCondition::Skip(skip)));
+        self.last_skip = Some(skip);
+        self.drive = Drive::Skip(skip);
     }
 
     /// Goes to the next change, or to the next event, at once. The view animates the difference afterwards.
@@ -329,21 +351,22 @@ impl PlaybackState {
     /// Advances playback by `elapsed_ms` of real time. `scene` is the scene on screen; `word_count` is the number of
     /// words in the narration.
     pub fn tick(&mut self, elapsed_ms: f64, session: &mut Session, scene: &Scene, word_count: usize) -> FrameResult {
-        if let Some(StopCondition::Skip(skip)) = self.stop_condition {
-            return FrameResult { has_stepped: true, notice: self.continue_skip(skip, session) };
-        }
-        if matches!(self.stop_condition, Some(StopCondition::Position(_)))
-            && self.callout_pauses.pause_position.is_none()
-        {
-            self.played_ms += elapsed_ms;
-            self.is_fast_forwarding |= self.played_ms > FAST_FORWARD_AFTER_MS;
+        match &mut self.drive {
+            &mut Drive::Skip(skip) => {
+                return FrameResult { has_stepped: true, notice: self.continue_skip(skip, session) };
+            }
+            Drive::PlayingTo(destination) if self.callout_pauses.pause_position.is_none() => {
+                destination.played_ms += elapsed_ms;
+                destination.is_far |= destination.played_ms > FAST_FORWARD_AFTER_MS;
+            }
+            _ => {}
         }
         let mut result = FrameResult::default();
         let mut frame_left_ms = elapsed_ms.min(TICK_MAX_MS);
         let mut step_count = 0;
-        // Spend the real time of this frame. Each round waits out a pause, or advances the clock to the next event and
+        // Spend the real time of this frame. Each pass waits out a pause, or advances the clock to the next event and
         // runs it.
-        while let Some(stop_condition) = self.stop_condition.filter(|_| frame_left_ms > 0.0) {
+        while frame_left_ms > 0.0 && matches!(self.drive, Drive::Playing | Drive::PlayingTo(_) | Drive::Waiting) {
             if self.pause_left_ms > 0.0 {
                 let paused_ms = self.pause_left_ms.min(frame_left_ms);
                 self.pause_left_ms -= paused_ms;
@@ -351,7 +374,7 @@ impl PlaybackState {
                 continue;
             }
             self.callout_pauses.pause_position = None;
-            if stop_condition == StopCondition::EndOfPause {
+            if self.drive == Drive::Waiting {
                 self.stop();
                 break;
             }
@@ -396,10 +419,10 @@ impl PlaybackState {
             result.has_stepped = true;
             step_count += 1;
             let change = change_at(session, session.begun(), session.last_step());
-            let has_arrived = matches!(stop_condition, StopCondition::Position(step) if session.position() >= step);
+            let has_arrived =
+                matches!(self.drive, Drive::PlayingTo(destination) if session.position() >= destination.position);
             // A safety violation stops playback, except towards a position, because a lesson's answer may come later.
-            let stops_at_violation = session.sim().violations().len() > violations_before
-                && !matches!(stop_condition, StopCondition::Position(_));
+            let stops_at_violation = session.sim().violations().len() > violations_before && self.is_playing();
             if has_arrived || stops_at_violation && self.viewer.is_none() {
                 // Rebuild the state before the last event, so that the paused view can show what changed.
                 session.look_back();
@@ -435,7 +458,8 @@ impl PlaybackState {
     }
 
     const fn is_fast(&self) -> bool {
-        matches!(self.pace, Pace::Fast) || self.is_fast_forwarding && !self.forbids_fast_forward
+        let is_far = matches!(self.drive, Drive::PlayingTo(Destination { is_far: true, .. }));
+        matches!(self.pace, Pace::Fast) || is_far && !self.forbids_fast_forward
     }
 
     /// Starts the automatic pause at a change.

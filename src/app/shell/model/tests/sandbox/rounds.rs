@@ -1,4 +1,5 @@
 use super::*;
+use crate::app::stage::playback::model::bulk::Bulk;
 use crate::scenario::Run;
 
 const DELIVER_ALL: Effect = Effect::Toolbar(ToolbarMsg::DeliverAll);
@@ -103,4 +104,36 @@ fn a_lagging_candidates_defeat_names_the_logs_even_if_other_voters_are_down() {
     sandbox.click("Crash, 5, Write, Deliver all, Crash, 1, Crash, 4, Restart, 5, Force timeout, 5, Deliver all");
     let headline = sandbox.visit.page.narration().unwrap().headline.plain(&[]);
     assert!(headline.contains("nodes 2 and 3 have more up-to-date logs"), "{headline}");
+}
+
+#[test]
+fn a_host_sees_and_pauses_whatever_moves_the_run() {
+    for effect in [DELIVER_ALL, Effect::Playback(TimeMsg::PlayTo(50)), Effect::Playback(TimeMsg::PlayPause)] {
+        let mut sandbox = Sandbox::new(Family::PAPER);
+        sandbox.click("Force timeout, 1");
+        sandbox.visit.send(effect.clone());
+        for (request, is_playing) in [("state", true), ("play", true), ("pause", false)] {
+            sandbox.visit.send(PageMsg::HostRequest(format!(r#"[1, "\"{request}\""]"#)));
+            let answer = sandbox.visit.browser.host_answers.pop().unwrap();
+            assert!(answer.contains(&format!(r#""is_playing":{is_playing}"#)), "{effect:?}: {answer}");
+            assert_eq!(sandbox.visit.page.is_moving(), is_playing);
+        }
+    }
+}
+
+#[test]
+fn deliver_all_does_the_same_in_a_task_as_in_the_sandbox() {
+    for seed in 0..8 {
+        let random = &mut Random::new(seed);
+        let mut sandbox = Sandbox::elected(random.pick(&Family::ALL));
+        for _ in 0..10 {
+            sandbox.click_at_random(random);
+            let mut task = sandbox.session().clone();
+            for command in Bulk::DeliverUntilIdle.commands(&task) {
+                task.act(command).unwrap();
+            }
+            sandbox.click("Deliver all");
+            assert_eq!(task.digests(), sandbox.session().digests(), "seed {seed}");
+        }
+    }
 }

@@ -101,18 +101,18 @@ impl RunControl<'_> {
         let destination = if self.lesson_player.has_movement_begun { plan.rest } else { plan.sentence };
         if Moment::of(session) < destination {
             if !skips_wait && let Some(glide) = hurry(session, destination) {
-                self.playback.glide = Some(glide);
+                self.playback.play_glide(glide);
                 return;
             }
             destination.visit(session);
         }
         if !self.lesson_player.has_movement_begun {
             self.lesson_player.has_movement_begun = true;
-            self.playback.glide = plan.movement(session);
+            if let Some(glide) = plan.movement(session) {
+                return self.playback.play_glide(glide);
+            }
         }
-        if self.playback.glide.is_none() {
-            self.rest_at_beat();
-        }
+        self.rest_at_beat();
     }
 
     /// Plays one frame of a beat.
@@ -131,7 +131,7 @@ impl RunControl<'_> {
             self.save_run(environment);
             return Redraw::All;
         }
-        self.playback.glide = Some(glide);
+        self.playback.play_glide(glide);
         let has_changed = session.position() != previous_position
             || self.playback.redraw_us.is_some_and(|at_us| at_us <= session.playhead_us())
             || self.compared_run.is_some();

@@ -18,11 +18,8 @@ use std::cmp::Ordering;
 impl RunControl<'_> {
     /// Handles *Play*, *Step*, *Back* and seeking. Moving past a lesson's open question reveals its answer.
     pub(crate) fn update_playback(&mut self, msg: TimeMsg, environment: &mut dyn PageEnvironment) {
-        // In a lesson, *Play* continues the lesson. Only a task lets time pass freely.
-        let is_lesson_driving = self.lesson_player.course().is_some_and(|course| !course.has_task())
-            || self.lesson_player.unfinished_passage().is_some();
-        if matches!(msg, TimeMsg::PlayPause) && !self.playback.is_going() && is_lesson_driving {
-            return self.play_lesson();
+        if msg == TimeMsg::PlayPause && !self.playback.is_going() {
+            return self.start_playing();
         }
         if matches!(msg, TimeMsg::Step { .. }) && self.position_relative_to_question().is_some_and(Ordering::is_ge) {
             return self.update_lesson(LessonMsg::Guess(StudentResponse::ShowMe));
@@ -32,21 +29,18 @@ impl RunControl<'_> {
         // closing the panel (`move_on`) is all that it takes to resume.
         let is_suspended = self.context().suspends_playback();
         self.toolbar.cancel();
-        // The *Why?* panel stays open while the user steps to the events that it mentions.
-        if self.view_state.overlay() != Overlay::Why || matches!(msg, TimeMsg::PlayPause) {
+        if msg == TimeMsg::PlayPause {
             self.view_state.move_on();
-        }
-        if is_suspended && self.playback.is_going() && matches!(msg, TimeMsg::PlayPause) {
-            return;
-        }
-        if matches!(msg, TimeMsg::PlayPause) && !self.playback.is_going() {
-            return self.play_to_ending();
+            if is_suspended {
+                return;
+            }
+            self.lesson_player.pacing = Pacing::Waiting;
+        } else if self.view_state.overlay() != Overlay::Why {
+            // The *Why?* panel stays open while the user steps to the events that it mentions.
+            self.view_state.move_on();
         }
         if let Some(session) = self.runs.session_mut() {
             let previous_position = session.position();
-            if msg == TimeMsg::PlayPause {
-                self.lesson_player.pacing = Pacing::Waiting;
-            }
             *self.notice = self.playback.update(msg, session);
             if session.position() != previous_position {
                 self.lesson_player.sync_beat_with_position(session);
@@ -63,6 +57,19 @@ impl RunControl<'_> {
         if !self.playback.is_going() {
             self.save_run(environment);
         }
+    }
+
+    fn start_playing(&mut self) {
+        // In a lesson, *Play* continues the lesson. Only a task lets time pass freely.
+        let is_lesson_driving = self.lesson_player.course().is_some_and(|course| !course.has_task())
+            || self.lesson_player.unfinished_passage().is_some();
+        if is_lesson_driving {
+            return self.play_lesson();
+        }
+        *self.notice = None;
+        self.toolbar.cancel();
+        self.view_state.move_on();
+        self.play_to_ending();
     }
 
     /// Whether the run is before, at or after the open question. `None` if there is none.
@@ -89,10 +96,10 @@ impl RunControl<'_> {
         if self.compared_run.as_ref().is_some_and(ComparedRun::is_behind) {
             return Redraw::All;
         }
-        if let Some(glide) = self.playback.glide {
+        if let Some(glide) = self.playback.glide() {
             return self.tick_glide(glide, elapsed_ms, environment);
         }
-        if let Some(round) = self.playback.round {
+        if let Some(round) = self.playback.round() {
             return self.tick_round(round, elapsed_ms, environment);
         }
         let (Some(session), Some(scene)) = (self.runs.session_mut(), scene) else { return Redraw::Nothing };

@@ -3,9 +3,9 @@
 
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::stage::playback::model::bulk::{Bulk, Scope};
 use crate::app::stage::playback::model::round::Round;
 use crate::app::stage::run::model::effect::Redraw;
+use crate::moves::round::wave;
 use crate::text::Notice;
 
 impl RunControl<'_> {
@@ -13,12 +13,12 @@ impl RunControl<'_> {
     pub(super) fn deliver_all(&mut self, environment: &mut dyn PageEnvironment) {
         self.toolbar.cancel();
         self.view_state.move_on();
-        if self.playback.round.is_none() {
-            self.playback.stop();
-            self.playback.round = self.runs.session().map(|session| Round::new(session.sim()));
-            return;
+        if self.playback.round().is_none()
+            && let Some(session) = self.runs.session()
+        {
+            return self.playback.play_round(Round::new(session.sim()));
         }
-        while let Some(round) = self.playback.round {
+        while let Some(round) = self.playback.round() {
             self.deliver_wave(round, environment);
         }
     }
@@ -32,7 +32,7 @@ impl RunControl<'_> {
     ) -> Redraw {
         round.advance(elapsed_ms);
         if round.progress() < 1.0 {
-            self.playback.round = Some(round);
+            self.playback.play_round(round);
             return Redraw::Motion;
         }
         self.deliver_wave(round, environment);
@@ -40,9 +40,9 @@ impl RunControl<'_> {
     }
 
     fn deliver_wave(&mut self, round: Round, environment: &mut dyn PageEnvironment) {
-        self.playback.round = None;
+        self.playback.stop();
         let Some(session) = self.runs.session_mut() else { return };
-        let deliveries = Bulk::Deliver(Scope::All).commands(session);
+        let deliveries = wave(session.sim());
         let end_position = session.position() + deliveries.len() as u64;
         if round.is_at_first_wave() {
             self.perform_actions(deliveries, environment);
@@ -58,7 +58,9 @@ impl RunControl<'_> {
             && session.position() == end_position
         {
             self.playback.wave_end = Some(end_position);
-            self.playback.round = round.after_wave(session.sim());
+            if let Some(round) = round.after_wave(session.sim()) {
+                self.playback.play_round(round);
+            }
         }
     }
 }

@@ -446,7 +446,6 @@ step-counts-rejection = { $node } got a no from { $other }
 step-wins = { $node } won the election
 recap = What has happened so far
 recap-win = { $node } won { $name } { $term }
-recap-write = { $write } was sent to { $node }
 recap-cut-off = { $nodes } { $count ->
     [one] was
    *[other] were
@@ -532,6 +531,26 @@ step-other-inputs = It also handled { $count ->
         [one] one other message or timer
        *[other] { $count } other messages or timers
     }
+step-delivered = A message from { $other } to { $node } was delivered
+step-links-blocked = { $count } links were blocked
+step-links-restored = { $count } links were restored
+round-violation = A safety property was violated
+round-defeat = { $node } did not win { $name } { $term }
+round-few-votes = { $node } got too few votes in { $name } { $term }
+round-few-pre-votes = { $node } got too few pre-votes
+round-replaced = { $new } replaced { $old } on { $nodes }
+round-reached = { $writes } reached { $nodes }
+round-majority = { $writes } reached a majority
+round-deliveries = { $count } messages were delivered
+repeat-failed = “{ $name }” cannot be repeated, because { $reason }.
+repeat-more-failed = { $count ->
+    [one] One later move
+   *[other] { $count } later moves
+    } cannot be repeated either.
+repeat-no-leader = there is no leader
+repeat-already-leader = { $node } is already the leader
+repeat-no-message = no message from { $from } to { $to } is in flight
+repeat-full = the run has reached its maximum length
 step-both = { $first }. { $second }
 step-reply = { $node } got { $other }’s reply
 step-response = { $rpc } response

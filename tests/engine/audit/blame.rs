@@ -1,6 +1,7 @@
 //! Checks a chain's verdict on causes with replays of its own, under random numbers that the product has not used.
 
 use super::facts::{delivers, headline, is_running};
+use super::presses::{is_drop_at_partition, press};
 use super::report::{Exemption, Report};
 use super::stalls::{SYMPTOMS, none_has_quorum};
 use raftwerk::raft::classic::Reads;
@@ -243,7 +244,7 @@ impl Experiment<'_> {
                 (last + 1..=placed.step).filter(|&it| self.time(it) == placed.at_us).count(),
             );
             last = placed.step + 1;
-            if self.skipped.contains(&last) {
+            if self.skipped.contains(&last) || is_drop_at_partition(self.session, placed) {
                 continue;
             }
             let is_late_fault = last > self.end && is_fault(base, placed.command);
@@ -251,7 +252,10 @@ impl Experiment<'_> {
             else {
                 continue;
             };
-            repeat(&mut session, action);
+            match self.states.get(usize::try_from(last).unwrap()) {
+                Some(after) => press(&mut session, action, placed.is_planned, after),
+                None => repeat(&mut session, action),
+            }
         }
         if self.blame["effect"]["code"] == "stall" {
             run_to(&mut session, self.session.playhead_us(), 100);

@@ -133,7 +133,11 @@ impl Past {
                 TraceEventKind::Sent { to: end, fate: outcome, .. } => {
                     outcome == wanted && to.iter().any(|it| it == end) && from.iter().any(|it| it == event.replica)
                 }
-                TraceEventKind::Command(Command::Drop { .. }) => wanted == SendOutcome::Lost,
+                // A new wall drops the messages that are crossing it.
+                TraceEventKind::Command(Command::Drop { from, to, .. }) => {
+                    wanted == SendOutcome::Lost
+                        || period.iter().any(|(sim, _)| sim.now_us() == event.at_us && sim.is_blocked(from, to))
+                }
                 _ => false,
             };
             period.iter().flat_map(|it| &it.1).filter(is_it).count() as u64 >= number(&args["messages"])

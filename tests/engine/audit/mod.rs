@@ -27,6 +27,7 @@ mod moments;
 mod omissions;
 mod outcomes;
 mod pauses;
+mod presses;
 mod previews;
 mod regressions;
 mod replicas;
@@ -176,6 +177,20 @@ fn every_link_of_a_chain_is_true() {
         chains::audit(&session, &mut report);
     }
     report.finish(chains::expected());
+}
+
+#[test]
+fn sentences_and_causes_are_true_in_runs_made_by_hand() {
+    let mut report = Report::default();
+    for run in seeds(100).map(staging::pressed_at_random) {
+        chains::audit(&Session::from_run(run.clone()).expect("the run opens"), &mut report);
+        audit_events(run, &mut report);
+    }
+    let mut lecture = staging::Lecture::new(Run::newcomer(), staging::Pace::Button);
+    for part in "abcd".chars() {
+        chains::audit(&lecture.figure_8(part).session, &mut report);
+    }
+    report.finish(["partition", "crash", "forced_timeout", "each_needed"].into_iter().map(str::to_owned));
 }
 
 #[test]

@@ -16,7 +16,7 @@ use raftwerk::session::Session;
 use raftwerk::sim::{Action, Command, Sim, StepTrace, TraceEventKind};
 use serde_json::{Value, json};
 
-const UNREPEATABLE: Exemption = Exemption { reason: "a replay by time does not repeat the violation", percent_max: 1 };
+const UNREPEATABLE: Exemption = Exemption { reason: "a replay does not repeat the violation", percent_max: 1 };
 const CROWDED: Exemption =
     Exemption { reason: "a chain omits a necessary interruption, but shows three later ones", percent_max: 15 };
 
@@ -41,7 +41,8 @@ fn violates_without(session: &Session, past: &Past, skipped: u64, end: u64) -> b
         replay.set_playhead(placed.at_us);
         last = placed.step + 1;
         if last != skipped && (last <= end || !super::blame::is_fault(session.base(), placed.command)) {
-            super::blame::repeat(&mut replay, placed.command);
+            let (after, _) = &past.0[usize::try_from(last).unwrap()];
+            super::presses::press(&mut replay, placed.command, placed.is_planned, after);
         }
     }
     run_to(&mut replay, end_us + 1);

@@ -3,6 +3,7 @@
 use super::facts::{has_role, id, log, newest_leader};
 use crate::properties::random::Random;
 use crate::properties::script::Script;
+use raftwerk::page::protocol::Bulk;
 use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, RoleKind, TimerKind};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -14,6 +15,8 @@ const WAVES_MAX: usize = 16;
 /// How the messages of a round arrive.
 #[derive(Clone, Copy, Debug)]
 pub enum Pace {
+    /// Exactly as *Deliver all* delivers them.
+    Button,
     /// By command, wave after wave, while the clock stands still.
     Waves,
     /// By command, in the random order of this seed.
@@ -47,6 +50,12 @@ impl Lecture {
         for _ in 0..WAVES_MAX {
             let mut wave = self.messages();
             match self.pace {
+                Pace::Button => {
+                    for delivery in Bulk::DeliverUntilIdle.commands(&self.session) {
+                        self.act(delivery);
+                    }
+                    break;
+                }
                 Pace::Waves => {}
                 Pace::Shuffled(seed) => {
                     let mut random = Random::new((seed << 16) + self.session.position());
@@ -171,6 +180,31 @@ pub fn improvised(seed: u64) -> Run {
             4 => lecture.partition(&[node]).time_out(node).write(value).deliver_all(),
             5 => lecture.heal().send_heartbeats(),
             _ => continue,
+        };
+    }
+    lecture.session.run()
+}
+
+/// The sandbox's buttons in a random order, with some time passing between them.
+pub fn pressed_at_random(seed: u64) -> Run {
+    let mut random = Random::new(seed);
+    let run = if seed % 3 == 2 { Run::of(Family::KRaft) } else { Run::newcomer() };
+    let mut lecture = Lecture::new(run.at_start(seed), Pace::Button);
+    lecture.time_out(1).deliver_all();
+    for value in 1..random.pick(&[6, 10, 16]) {
+        let node = random.pick(&[1, 2, 3, 4, 5]);
+        let later_position = lecture.session.position() + random.pick(&[3, 40]);
+        match random.below(11) {
+            0 => lecture.write(value),
+            1 => lecture.write(value).deliver_all(),
+            2 => lecture.write(value).drop_all(),
+            3 => lecture.deliver_all(),
+            4 | 5 => lecture.time_out(node).deliver_all(),
+            6 | 7 if lecture.session.sim().is_whole() => lecture.partition(&[1, node]),
+            6 | 7 => lecture.heal(),
+            8 => lecture.crash(node),
+            9 => lecture.restart(node),
+            _ => lecture.play_until(|sim| sim.steps() >= later_position),
         };
     }
     lecture.session.run()

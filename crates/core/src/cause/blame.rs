@@ -14,6 +14,7 @@ use super::journal::Change;
 use super::lifetime::factors;
 use super::replay::{Episode, Replay};
 use super::verdict::{CONTINUATIONS, Evidence, FactorSet, Trial};
+use crate::moves::{SeriesKind, series_at};
 use crate::sim::{Action, Command};
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -112,7 +113,12 @@ impl Builder<'_> {
                 .checked_sub(1)
                 .filter(|&step| !factor.kind.is_lasting() || should_omit_entirely && step >= earliest_start)
         });
-        candidate_starts.fold(onset, u64::min).max(self.earliest_replay_start())
+        let start = candidate_starts.fold(onset, u64::min).max(self.earliest_replay_start());
+        // A replay can finish a round, but must make any other move as a whole.
+        match series_at(self.session.actions(), start + 1) {
+            Some(series) if series.kind != SeriesKind::Deliveries => series.start(),
+            _ => start,
+        }
     }
 
     /// Prepares the search for the causes of an effect. `end` is the position after the effect. Returns `None` if there
@@ -179,7 +185,8 @@ impl CauseSearch {
             if let Some((trial, replay)) = &mut self.replay {
                 let mut slice_budget = self.event_budget - budget_after_slice;
                 if let Some(has_effect) = replay.advance(&self.episode, &mut slice_budget) {
-                    self.evidence.results.insert(*trial, has_effect);
+                    let is_conclusive = !replay.is_inconclusive(has_effect);
+                    self.evidence.results.insert(*trial, is_conclusive.then_some(has_effect));
                     self.replay = None;
                 }
                 self.event_budget = budget_after_slice + slice_budget;

@@ -223,6 +223,31 @@ impl<'a> Builder<'a> {
         }
     }
 
+    /// Adds the election of the leader whose message has removed an entry, if the chain has only an earlier one.
+    fn add_overwriting_leader(&mut self, entry: EntryId, message: Hop) {
+        let Some(election) = self.election(Some(message.from), message.summary.epoch, message.sent_step) else {
+            return;
+        };
+        let win_step = election.win.step;
+        let holders = holders(&self.sim_after(win_step), entry.offset, entry.entry());
+        if holders.contains(message.from) || self.links.iter().any(|link| link.step == win_step) {
+            return;
+        }
+        self.add_win(&election, (!holders.is_empty()).then_some(entry), ReplicaSet::default(), ESSENTIAL);
+        // A leader in between may have spread the entry, even to a majority. The vote of a node that held it then shows
+        // why that did not protect it.
+        if let Some(last_copy) = self.journal.last_fact(win_step, &|fact| gains_entry(fact, entry))
+            && let Some(hop) = last_copy.message.filter(|hop| hop.summary.epoch > entry.term)
+            && let Some(spreader) = self.election(Some(hop.from), hop.summary.epoch, hop.sent_step)
+        {
+            self.add_win(&spreader, None, ReplicaSet::default(), ESSENTIAL);
+            self.add_store(last_copy.node, entry, win_step, ESSENTIAL);
+            if let Some(vote) = holders.iter().find_map(|holder| election.vote_of(holder)) {
+                self.add_vote(vote.grant, ESSENTIAL);
+            }
+        }
+    }
+
     /// Adds what kept an entry from a later candidate or leader, which need not be what caused the election.
     pub fn add_failed_replication(&mut self, entry: EntryId, append_fact: &Fact, election_fact: &Fact) {
         let ends_replication = |fact: &Fact| {
@@ -270,6 +295,9 @@ impl<'a> Builder<'a> {
         let is_truncated = removal.is_none_or(|fact| fact.message.is_some());
         if is_truncated {
             self.add_leader_without_entry(entry, append_fact, step);
+        }
+        if let Some(message) = removal.and_then(|fact| fact.message) {
+            self.add_overwriting_leader(entry, message);
         }
         if let Some((committed_entry, fact)) = committed_entry.zip(self.first_commit(offset)) {
             if committed_entry == entry {

@@ -4,7 +4,8 @@
 //! disk). It consists of one or more actions, its [parts](Part). The main suspects are the factors that match a
 //! [`Clue`]. Each suspect is tested by replaying the run without it.
 
-use crate::raft::{ReplicaId, ReplicaSet, TimerKind};
+use crate::moves::is_forced_timeout;
+use crate::raft::{ReplicaId, ReplicaSet};
 use crate::scenario::Run;
 use crate::sim::{Action, Command, EventName, Groups, PPM};
 use serde::Serialize;
@@ -250,11 +251,7 @@ pub(super) fn factor_kinds(run: &Run, action: Action) -> Vec<FactorKind> {
             Command::Drop { .. } => FactorKind::DroppedMessages,
             Command::Delay { .. } => FactorKind::DelayedMessage,
             Command::Cancel { .. } => FactorKind::CancelledTask,
-            Command::RunNow { event: EventName::Timer { timer, .. } }
-                if matches!(timer.kind, TimerKind::Election | TimerKind::Fetch) =>
-            {
-                FactorKind::ForcedTimeout
-            }
+            _ if is_forced_timeout(action) => FactorKind::ForcedTimeout,
             Command::RunNow { event: EventName::Timer { .. } }
             | Command::PushBack { event: EventName::Timer { .. }, .. }
             | Command::SetTimeout { .. }

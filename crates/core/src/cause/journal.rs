@@ -130,14 +130,7 @@ pub(super) struct Journal {
     /// The positions after the actions that a node refused.
     pub refused_steps: Vec<u64>,
     /// One for each position from `start`.
-    instants: Vec<Instant>,
-}
-
-/// A time, and the number of events that have happened at exactly that time so far.
-#[derive(Clone, Copy, Debug, Default)]
-struct Instant {
-    at_us: u64,
-    event_count: u32,
+    times_us: Vec<u64>,
 }
 
 /// The state of a node that is kept from one step to the next.
@@ -166,7 +159,6 @@ struct Recorder {
     sent_steps: BTreeMap<(ReplicaId, ReplicaId, u32), u64>,
     /// The keys that clients have read, the latest last.
     read_keys: Vec<u16>,
-    instant: Instant,
     /// The step, the message and the input that new facts get.
     step: u64,
     message: Option<Hop>,
@@ -235,11 +227,7 @@ impl Recorder {
             || trace.events.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)));
         let is_first = self.nodes.is_empty();
         self.nodes.resize(sim.replicas().into(), NodeState::default());
-        if self.instant.at_us != sim.now_us() {
-            self.instant = Instant { at_us: sim.now_us(), event_count: 0 };
-        }
-        self.instant.event_count += u32::from(!is_action && step > 0);
-        self.journal.instants.push(self.instant);
+        self.journal.times_us.push(sim.now_us());
         // A restart from a backup or with a truncated log can be impossible. That counts as a refusal too.
         let stays_down = |(_, note)| matches!(note, ExtendedNote::NoBackup | ExtendedNote::EntryNotInLog { .. });
         if is_action
@@ -523,23 +511,13 @@ impl Journal {
             .map(|(_, hop)| hop.sent_step)
     }
 
-    fn instant(&self, step: u64) -> Instant {
-        let index = usize::try_from(step.saturating_sub(self.start)).unwrap_or(usize::MAX);
-        self.instants.get(index).or(self.instants.last()).copied().unwrap_or_default()
-    }
-
     pub fn time_us(&self, step: u64) -> u64 {
-        self.instant(step).at_us
-    }
-
-    /// Several steps can happen at the same simulated time. This counts the events among them, up to and including
-    /// `step`, so that a replay can put an action back between the same two events.
-    pub fn event_count_at_instant(&self, step: u64) -> u32 {
-        self.instant(step).event_count
+        let index = usize::try_from(step.saturating_sub(self.start)).unwrap_or(usize::MAX);
+        self.times_us.get(index).or(self.times_us.last()).copied().unwrap_or_default()
     }
 
     /// The last position before a time, or else the first.
     pub fn position_before_time(&self, at_us: u64) -> u64 {
-        self.start + self.instants.partition_point(|instant| instant.at_us < at_us).saturating_sub(1) as u64
+        self.start + self.times_us.partition_point(|&time_us| time_us < at_us).saturating_sub(1) as u64
     }
 }

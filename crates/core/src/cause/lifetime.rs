@@ -5,6 +5,7 @@
 //! latency again continues the existing factor.
 
 use super::factor::{Factor, FactorKind, Part, factor_kinds};
+use crate::moves::{Series, series_of};
 use crate::raft::ReplicaId;
 use crate::scenario::Run;
 use crate::session::Session;
@@ -157,7 +158,8 @@ fn trace_repetitions(
     (indexes, None)
 }
 
-/// The initial disk and network settings as actions, followed by the run's actions that were not refused.
+/// The initial disk and network settings as actions, followed by the run's actions that were not refused. Side
+/// effects, such as the drops at a partition, are no faults of their own.
 fn timed_actions(session: &Session, refused_steps: &[u64]) -> Vec<TimedAction> {
     let (run, disk) = (session.base(), session.base().extensions.disk);
     let disk_settings = session.sim().ids().flat_map(|replica| {
@@ -167,7 +169,7 @@ fn timed_actions(session: &Session, refused_steps: &[u64]) -> Vec<TimedAction> {
         ]
     });
     let settings = disk_settings.chain([Command::SetLink { link: None, conditions: run.links }.into()]);
-    let actions = session.actions().iter().map(|placed| TimedAction {
+    let actions = series_of(session.actions()).flat_map(Series::chosen_actions).map(|placed| TimedAction {
         action: placed.command,
         step: placed.step + 1,
         at_us: Some(placed.at_us),

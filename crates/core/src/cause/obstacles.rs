@@ -9,6 +9,7 @@
 use super::builder::{Builder, ESSENTIAL};
 use super::chain::{Event, Hop, Obstacle};
 use super::factor::FactorKind;
+use crate::moves::series_at;
 use crate::raft::{Family, ReplicaId, ReplicaSet, Traffic, Verdict};
 use crate::sim::{Command, SendOutcome, Sim, TraceEventKind, WorkKind};
 use std::ops::Range;
@@ -194,8 +195,9 @@ impl Period {
             self.final_pause(key.to).or(Some(finding_at_end([key.from, key.to], Obstacle::InFlight)))
         };
         // On a link that is too slow, a message that was lost would have been late anyway.
-        let is_slow =
-            |[from, to]: [ReplicaId; 2]| u64::from(self.sim_at_end.link(from, to).latency_min_us) > self.length_us;
+        let is_slow = |[from, to]: [ReplicaId; 2]| {
+            self.length_us > 0 && u64::from(self.sim_at_end.link(from, to).latency_min_us) > self.length_us
+        };
         let message_loss = || {
             most_frequent_loss().map(|finding| {
                 message_in_flight()
@@ -239,8 +241,12 @@ impl Period {
         let late_message = || {
             message_in_flight().filter(|finding| finding.obstacle == Obstacle::InFlight && is_slow(finding.endpoints))
         };
+        // While the clock stands still, an outage has no length.
+        let stopped_node =
+            || if self.length_us == 0 { self.final_stop(peer).or_else(|| self.final_stop(leader)) } else { None };
         longest_outage(2)
             .or_else(message_loss)
+            .or_else(stopped_node)
             .or_else(late_message)
             .or_else(blocked_link)
             .or_else(|| longest_outage(4))
@@ -257,6 +263,17 @@ impl Builder<'_> {
         } else {
             AwaitedMessage::Exchange
         }
+    }
+
+    /// What has stopped a message that was dropped at `step`. One that was crossing a new wall is lost to that wall.
+    fn loss_by_drop(&self, hop: Hop, step: u64) -> (Obstacle, Hop) {
+        let series = series_at(self.session.actions(), step).filter(|series| series.end() <= self.session.position());
+        let (obstacle, delivered_step) = match series.map(|series| (series.main_action().as_command(), series.end())) {
+            Some((Some(Command::Partition { .. }), end)) => (Obstacle::Partitioned, end),
+            Some((Some(Command::SetCut { .. }), end)) => (Obstacle::Blocked, end),
+            _ => (Obstacle::Lost, step),
+        };
+        (obstacle, Hop { delivered_step, ..hop })
     }
 
     /// Replays `steps`, and collects the nodes' outages and the sent and lost messages. `leader` may also be a
@@ -293,7 +310,7 @@ impl Builder<'_> {
                     TraceEventKind::Command(Command::Drop { from, to, number, .. }) => {
                         let hop =
                             sent_messages.iter().rfind(|hop| (hop.from, hop.to, hop.number) == (from, to, number));
-                        lost_messages.extend(hop.map(|&hop| (Obstacle::Lost, Hop { delivered_step: step, ..hop })));
+                        lost_messages.extend(hop.map(|&hop| self.loss_by_drop(hop, step)));
                     }
                     _ => {}
                 }

@@ -2,32 +2,23 @@
 //! [`Effect`], such as a lost write. It omits some [factors](Factor), which are possible causes such as a crash or a
 //! partition, and checks whether the effect occurs again.
 //!
-//! The user's actions are repeated at their original times, because the steps of a replay differ from those of the run.
+//! The user's [moves](crate::moves) are repeated, because the steps of a replay differ from those of the run.
 
 use super::chain::{Effect, EntryId};
-use super::factor::{Factor, FactorKind, factor_kinds};
+use super::factor::{Factor, factor_kinds};
 use super::journal::Journal;
 use super::repair;
 use crate::explain::stall::{Past, has_symptom, without_quorum};
-use crate::raft::{Log, RoleKind};
+use crate::moves::{FailedMove, Hindrance, Move, Repetition, moves_between};
+use crate::raft::{Log, Payload, RoleKind};
 use crate::session::Session;
-use crate::sim::{Action, Command, MarkKind};
+use crate::sim::{Action, Command, CommandError, MarkKind};
+use std::sync::Arc;
 
 /// A replay continues for this many of the longest timeouts after the effect, so that a mere delay changes nothing.
 const EXTRA_TIMEOUTS: u64 = 3;
 /// The maximum number of events per node in that time. A scripted run can have timeouts of an hour.
 const EXTRA_EVENTS_PER_NODE: u64 = 600;
-
-/// An action of the original run that the replays repeat.
-#[derive(Clone, Copy, Debug)]
-struct ScriptedAction {
-    action: Action,
-    /// The position after it in the original run.
-    position_after: u64,
-    at_us: u64,
-    /// The number of events that preceded it at the same instant.
-    events_at_instant: u32,
-}
 
 /// The part of a run that led to an effect. All replays for that effect share it.
 #[derive(Clone, Debug)]
@@ -35,16 +26,16 @@ pub(super) struct Episode {
     pub effect: Effect,
     /// The run up to the position at which the replays branch off.
     pub start_session: Session,
-    /// The number of events at the instant at which `start_session` ends.
-    events_at_instant: u32,
-    script: Vec<ScriptedAction>,
+    moves: Arc<[Move]>,
+    /// The position after the effect in the original run.
+    end_position: u64,
     /// When the effect occurred in the original run.
     effect_us: u64,
     pub end_us: u64,
 }
 
 impl Episode {
-    pub fn new(session: &Session, journal: &Journal, effect: Effect, start_session: u64, end_position: u64) -> Self {
+    pub fn new(session: &Session, journal: &Journal, effect: Effect, start_position: u64, end_position: u64) -> Self {
         let effect_us =
             if end_position == session.position() { session.playhead_us() } else { journal.time_us(end_position) };
         // How long the replays continue after the effect. A lost quorum shows at once.
@@ -54,25 +45,37 @@ impl Episode {
             _ => EXTRA_TIMEOUTS,
         };
         let end_us = effect_us + extra_timeouts * session.base().protocol.longest_timeout_us();
+        let first_later_action = session.actions().iter().find(|action| action.at_us > end_us);
+        let mut moves =
+            moves_between(session, start_position..first_later_action.map_or(u64::MAX, |action| action.step));
         // After the effect, faults still end, but no new ones begin.
-        let actions = session.actions().iter().filter(|action| action.step >= start_session && action.at_us <= end_us);
-        let script = actions
-            .filter(|action| action.step < end_position || factor_kinds(session.base(), action.command).is_empty())
-            .map(|action| ScriptedAction {
-                action: action.command,
-                position_after: action.step + 1,
-                at_us: action.at_us,
-                events_at_instant: journal.event_count_at_instant(action.step + 1),
-            })
-            .collect();
+        moves.retain(|made| {
+            made.start() < end_position || factor_kinds(session.base(), made.series().main_action()).is_empty()
+        });
         Self {
             effect,
-            start_session: session.ending_at(start_session),
-            events_at_instant: journal.event_count_at_instant(start_session),
-            script,
+            start_session: session.ending_at(start_position),
+            moves: moves.into(),
+            end_position,
             effect_us,
             end_us,
         }
+    }
+
+    /// The entry that the effect is about, if a move has written it.
+    fn entry_written_by(&self, made: &Move) -> Option<EntryId> {
+        let (Effect::Wait { entry } | Effect::Loss { entry }) = self.effect else { return None };
+        let Command::Append { key, value, count, .. } = made.actions[0].command.as_command()? else { return None };
+        let mut payloads = (0..count).map(|index| Payload::Set { key, value: value.wrapping_add(index.into()) });
+        payloads.any(|payload| payload == entry.payload).then_some(entry)
+    }
+
+    /// Whether a log has the entry at any index, since a write can get another one in a replay. The term must match: the
+    /// same write in another term is a retry.
+    fn has_entry(&self, log: &Log, entry: EntryId) -> bool {
+        let first_offset = self.start_session.sim().committed_log().end_offset().min(entry.offset);
+        let mut stored_entries = (first_offset..log.end_offset()).filter_map(|offset| log.get(offset));
+        stored_entries.any(|stored| (stored.epoch, stored.payload) == (entry.term, entry.payload))
     }
 
     /// Whether the effect has occurred in a replay. The session's *marks* list its notable events, such as changes of
@@ -84,26 +87,16 @@ impl Episode {
             MarkKind::Became { role, epoch } => Some((mark.replica, role, epoch)),
             _ => None,
         });
-        // Whether a log has the entry at any index, since a write can get another one in a replay. The term must match:
-        // the same write in another term is a retry.
-        let has_entry = |log: &Log, entry: EntryId| {
-            let first_offset = self.start_session.sim().committed_log().end_offset().min(entry.offset);
-            (first_offset..log.end_offset()).any(|offset| {
-                log.get(offset).is_some_and(|stored_entry| {
-                    (stored_entry.epoch, stored_entry.payload) == (entry.term, entry.payload)
-                })
-            })
-        };
         match self.effect {
             Effect::Violation => !sim.violations().is_empty(),
             Effect::NoQuorum => without_quorum(sim).is_some(),
             Effect::Stall => {
                 has_symptom(sim, Past { now_us: session.playhead_us(), marks, actions: session.actions() })
             }
-            Effect::Wait { entry } => !has_entry(sim.committed_log(), entry),
+            Effect::Wait { entry } => !self.has_entry(sim.committed_log(), entry),
             Effect::Loss { entry } => {
                 let leader_log = sim.leader().and_then(|(id, _)| sim.log(id));
-                !has_entry(sim.committed_log(), entry) && !leader_log.is_some_and(|log| has_entry(log, entry))
+                !self.has_entry(sim.committed_log(), entry) && !leader_log.is_some_and(|log| self.has_entry(log, entry))
             }
             Effect::Election { node, term } => {
                 sim.leader() != Some((node, term))
@@ -127,9 +120,11 @@ impl Episode {
 pub(super) struct Replay {
     pub session: Session,
     omitted_factors: Vec<Factor>,
-    next_action_index: usize,
-    /// The number of events at the present instant.
-    events_at_instant: u32,
+    repetition: Repetition,
+    /// Whether the entry that the effect is about has been written in its original term. `None` before that move.
+    is_entry_written: Option<bool>,
+    /// Whether a move that [may matter](Self::may_matter) could not be made.
+    lacks_relevant_move: bool,
     /// The position at which the replay stops at the latest. It is set once the time of the effect has passed.
     last_position: Option<u64>,
 }
@@ -152,72 +147,85 @@ impl Replay {
         Self {
             session,
             omitted_factors,
-            next_action_index: 0,
-            events_at_instant: episode.events_at_instant,
+            repetition: Repetition::new(Arc::clone(&episode.moves)),
+            is_entry_written: None,
+            lacks_relevant_move: false,
             last_position: None,
         }
     }
 
-    /// Runs the events before `at_us`, and the first `events_at_instant` at that time. `None` if the budget ends first.
-    fn run_to(&mut self, at_us: u64, events_at_instant: u32, event_budget: &mut u64) -> Option<()> {
+    /// Lets time pass, but not beyond the next move or the last position. `None` if the budget ends first.
+    fn wait_until(&mut self, end_us: u64, event_budget: &mut u64) -> Option<()> {
+        let start = self.session.position();
+        let events_left = self.last_position.map_or(u64::MAX, |last| last.saturating_sub(start));
+        let is_budget_smaller = *event_budget < events_left;
+        let result = self.repetition.wait_until(&mut self.session, end_us, &mut events_left.min(*event_budget));
+        *event_budget -= self.session.position() - start;
+        if is_budget_smaller { result } else { Some(()) }
+    }
+
+    /// Makes the next move without its omitted factors.
+    fn make_next_move(&mut self, episode: &Episode) {
+        let entry = self.repetition.next_move().and_then(|next| episode.entry_written_by(next));
+        let start = self.session.position();
+        let failure_count = self.repetition.failures().len();
+        self.repetition.make_next_move(&mut self.session, &|session, original| {
+            self.omitted_factors
+                .iter()
+                .filter(|factor| factor.parts.iter().any(|part| part.step == original.step + 1))
+                .try_fold(original.command, |action, factor| repair::harmless_replacement(session, factor.kind, action))
+        });
+        self.lacks_relevant_move |=
+            self.repetition.failures()[failure_count..].iter().any(|failure| self.may_matter(episode, failure));
+        if let Some(entry) = entry {
+            let write = self.session.actions().last().filter(|action| action.step >= start);
+            let receiver = write.and_then(|write| self.session.sim().status(write.command.place()));
+            *self.is_entry_written.get_or_insert(false) |= receiver.is_some_and(|status| status.epoch == entry.term);
+        }
+    }
+
+    /// Makes the moves that began before `end_position`, and runs up to and including `end_us`. `None` if the budget
+    /// ends first.
+    fn play_to(&mut self, episode: &Episode, end_position: u64, end_us: u64, event_budget: &mut u64) -> Option<()> {
         loop {
-            let (due_us, now_us) = (self.session.next_due_us(), self.session.sim().now_us());
-            // How many events have already run at the time of the next one.
-            let events_done = if due_us == now_us { self.events_at_instant } else { 0 };
-            if (due_us, events_done) >= (at_us, events_at_instant)
-                || self.last_position.is_some_and(|last_position| self.session.position() >= last_position)
-            {
-                break;
-            }
+            self.wait_until(end_us, event_budget)?;
+            let Some(next) = self.repetition.next_move().filter(|next| next.start() < end_position) else {
+                return Some(());
+            };
             *event_budget = event_budget.checked_sub(1)?;
-            if !self.session.step_unseen() {
-                break;
-            }
-            self.events_at_instant = events_done + 1;
-        }
-        if self.session.sim().now_us() < at_us {
-            self.events_at_instant = 0;
-        }
-        self.session.set_playhead(at_us);
-        Some(())
-    }
-
-    /// Repeats an action without its omitted factors. An action that has become impossible is left out.
-    fn perform(&mut self, ScriptedAction { action, position_after, .. }: ScriptedAction) {
-        let mut omitted_factors =
-            self.omitted_factors.iter().filter(|factor| factor.parts.iter().any(|part| part.step == position_after));
-        let Some(action) = omitted_factors
-            .try_fold(action, |action, factor| repair::harmless_replacement(&self.session, factor.kind, action))
-        else {
-            return;
-        };
-        // A forced timeout names a timer that may not exist in this replay. Then fire the node's current election timer
-        // instead.
-        if self.session.perform_without_undo(action).is_err()
-            && factor_kinds(self.session.base(), action) == [FactorKind::ForcedTimeout]
-            && let Some(event) = self.session.sim().campaign(action.place())
-        {
-            let _ = self.session.perform_without_undo(Command::RunNow { event });
+            self.session.set_playhead(next.at_us());
+            self.make_next_move(episode);
         }
     }
 
-    /// Runs all events and scripted actions up to and including `end_us`. `None` if the budget ends first.
-    fn play_to(&mut self, episode: &Episode, end_us: u64, event_budget: &mut u64) -> Option<()> {
-        while let Some(&scripted_action) =
-            episode.script.get(self.next_action_index).filter(|action| action.at_us <= end_us)
-        {
-            self.run_to(scripted_action.at_us, scripted_action.events_at_instant, event_budget)?;
-            *event_budget = event_budget.checked_sub(1)?;
-            self.perform(scripted_action);
-            self.next_action_index += 1;
+    /// Whether a move that has just failed might otherwise have brought the effect about.
+    fn may_matter(&self, episode: &Episode, failure: &FailedMove) -> bool {
+        match (episode.effect, failure.hindrance) {
+            // A violation needs a broken assumption, whatever else fails. A message that was not sent needs no dropping,
+            // and a leader needs no election.
+            (Effect::Violation, _)
+            | (
+                _,
+                Hindrance::AlreadyLeader(_)
+                | Hindrance::NoMessage { .. }
+                | Hindrance::Rejected(CommandError::NoSuchEvent),
+            ) => false,
+            // Until an entry is committed, even another write can displace it.
+            (Effect::Loss { entry }, _) => !episode.has_entry(self.session.sim().committed_log(), entry),
+            _ => !factor_kinds(self.session.base(), failure.action.command).is_empty(),
         }
-        self.run_to(end_us, u32::MAX, event_budget)
+    }
+
+    /// Whether the result of a finished replay may be due to a move that could not be made.
+    pub fn is_inconclusive(&self, has_effect: bool) -> bool {
+        // An entry that was never written is missing, whatever the faults did.
+        if has_effect { self.is_entry_written == Some(false) } else { self.lacks_relevant_move }
     }
 
     /// Whether the replay has the effect. `None` if the budget of events ends first; another call then continues.
     pub fn advance(&mut self, episode: &Episode, event_budget: &mut u64) -> Option<bool> {
         if self.last_position.is_none() {
-            self.play_to(episode, episode.effect_us, event_budget)?;
+            self.play_to(episode, episode.end_position, episode.effect_us, event_budget)?;
             // An entry that is uncommitted or missing now may still be committed in the extra time.
             let is_final = !matches!(episode.effect, Effect::Wait { .. } | Effect::Loss { .. });
             if is_final && episode.has_effect(&self.session) {
@@ -226,7 +234,7 @@ impl Replay {
             self.last_position =
                 Some(self.session.position() + EXTRA_EVENTS_PER_NODE * u64::from(self.session.sim().replicas()));
         }
-        self.play_to(episode, episode.end_us, event_budget)?;
+        self.play_to(episode, u64::MAX, episode.end_us, event_budget)?;
         Some(episode.has_effect(&self.session))
     }
 }

@@ -54,18 +54,19 @@ pub(super) struct Evidence {
     pub is_exact: bool,
     /// The number of continuations in which a claim must hold.
     pub continuation_count: u32,
-    /// Whether each replay had the effect.
-    pub results: BTreeMap<Trial, bool>,
+    /// Whether each replay had the effect. `None` if that may be due to a move that it could not make.
+    pub results: BTreeMap<Trial, Option<bool>>,
 }
 
 impl Evidence {
-    fn effect_occurs(&self, omitted_factors: FactorSet, continuation: u32) -> Result<bool, Trial> {
+    fn effect_occurs(&self, omitted_factors: FactorSet, continuation: u32) -> Result<Option<bool>, Trial> {
         self.results.get(&(omitted_factors, continuation)).copied().ok_or((omitted_factors, continuation))
     }
 
+    /// An inconclusive replay counts too, because it has not shown that the omitted factors make a difference.
     fn occurrences(&self, omitted_factors: FactorSet, continuation_count: u32) -> Result<u32, Trial> {
         (0..continuation_count)
-            .map(|continuation| self.effect_occurs(omitted_factors, continuation).map(u32::from))
+            .map(|continuation| Ok(u32::from(self.effect_occurs(omitted_factors, continuation)? != Some(false))))
             .sum()
     }
 
@@ -93,7 +94,7 @@ impl Evidence {
         let continuation_count =
             self.continuation_count * if self.random_factors & !omitted_factors == 0 { 1 } else { 2 };
         for continuation in 0..continuation_count {
-            if self.effect_occurs(omitted_factors, continuation)? != expects_effect {
+            if self.effect_occurs(omitted_factors, continuation)? != Some(expects_effect) {
                 return Ok(false);
             }
         }
@@ -195,16 +196,33 @@ impl Evidence {
         Ok(self.claim(kept_factors, minimal_size)?.map(|claim| (kept_factors, claim)))
     }
 
+    /// If the replay without one of the causes is inconclusive: those of the others that are known to be needed.
+    fn testable_causes(&self, causes: FactorSet) -> Result<Option<FactorSet>, Trial> {
+        if try_all(members(causes), &|cause| Ok(self.effect_occurs(cause, 0)?.is_some()))? {
+            return Ok(None);
+        }
+        let mut needed_causes = 0;
+        for cause in members(causes) {
+            if self.prevents(cause)? {
+                needed_causes |= cause;
+            }
+        }
+        Ok((needed_causes != 0).then_some(needed_causes))
+    }
+
     /// The causes, if any are established.
     pub fn verdict(&self) -> Result<Option<(FactorSet, Claim)>, Trial> {
-        // First check that the effect recurs with nothing omitted. A replay repeats actions by their time, so it can
-        // differ from the run, for example if an action interrupted an event.
-        if !self.effect_occurs(0, 0)? {
+        // First check that the effect recurs with nothing omitted. A replay can differ from the run if an action
+        // interrupted an event.
+        if self.effect_occurs(0, 0)? != Some(true) {
             return Ok(None);
         }
         if self.is_exact || self.occurrences(0, SAMPLE_SIZE)? >= RELIABLE_FREQUENCY {
             let minimal_set = self.minimal_subset(self.suspects)?;
             let causes = self.causes(minimal_set)?;
+            if let Some(needed_causes) = self.testable_causes(causes)? {
+                return Ok(Some((needed_causes, Claim::EachNeeded)));
+            }
             if let Some(verdict) = self.narrow_claim(causes, minimal_set.count_ones())? {
                 return Ok(Some(verdict));
             }

@@ -1,7 +1,6 @@
 //! Looks up messages in flight. A [`FlightName`] identifies one by its sender, its receiver, its number on that link,
 //! and whether it is a duplicate.
 
-use crate::session::Session;
 use crate::sim::{Command, EventName, Flight, FlightName, Sim, TraceEvent, TraceEventKind};
 
 /// How long after the original a duplicate arrives, in microseconds.
@@ -9,11 +8,6 @@ pub const DUPLICATE_US: u32 = 20_000;
 
 pub fn find_flight(sim: &Sim, name: FlightName) -> Option<&Flight> {
     sim.flights().find(|(key, _)| (key.from, key.to, key.number, key.is_copy) == name).map(|(_, flight)| flight)
-}
-
-/// Whether a message is still on its link, and not waiting at a paused receiver.
-pub fn is_travelling(flight: &Flight, now_us: u64) -> bool {
-    flight.door_us.is_none_or(|arrival_us| arrival_us > now_us)
 }
 
 /// The command that duplicates a message. A message has at most one duplicate, and none while it is held.
@@ -43,13 +37,4 @@ pub fn triggering_event(trace: &[TraceEvent]) -> Option<EventName> {
         TraceEventKind::Delivered { from, number, .. } => Some((from, event.replica, number, false).into()),
         _ => None,
     })
-}
-
-/// How many steps in a row, up to a position, have dropped a message.
-pub fn drops_ending_at(session: &Session, position: u64) -> u64 {
-    let actions = &session.actions()[..session.actions().partition_point(|action| action.step < position)];
-    let drops = actions.iter().rev().zip((0..position).rev()).take_while(|(action, step)| {
-        action.step == *step && matches!(action.command.as_command(), Some(Command::Drop { .. }))
-    });
-    drops.count() as u64
 }

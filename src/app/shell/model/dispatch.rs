@@ -18,7 +18,7 @@ use crate::app::panels::why::model::WhyMsg;
 use crate::app::stage::narration::model::offered_safeguard;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::{Effect, Redraw};
-use crate::app::stage::run::model::redirected_writes::with_redirected_writes;
+use crate::app::stage::run::model::repetition::repeated_run;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::text::Notice;
 
@@ -72,9 +72,12 @@ impl Page {
             }
             PageMsg::ReplayWithSafeguard => {
                 let safeguard = offered_safeguard(self.context(), self.source().controls());
-                if let Some((session, safeguard)) = session.zip(safeguard) {
-                    self.begin_run(with_redirected_writes(with_safeguard(&session.run(), safeguard)), environment);
+                if let Some((session, safeguard)) = session.zip(safeguard)
+                    && let Some((run, failure)) = repeated_run(session, with_safeguard(session.base(), safeguard))
+                {
+                    self.begin_run(run, environment);
                     self.apply(Effect::Playback(TimeMsg::PlayPause), environment);
+                    self.apply_all(failure.map(Effect::rejection), environment);
                 }
             }
             PageMsg::StateEditor(msg) => self.edit_table(msg, environment),

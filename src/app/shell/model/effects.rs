@@ -88,6 +88,7 @@ impl Page {
             }
             Effect::CloseLiveQuestion => self.control().close_live_question(),
             Effect::BackToQuestion => self.control().return_to_question(),
+            Effect::WatchFromStart => self.control().watch_from_start(),
             Effect::ToggleProse => self.look.hides_prose ^= true,
             Effect::EndWalkthrough => self.control().end_walkthrough(),
             Effect::PlayBranch { from, session, name } => self.control().play_branch(from, *session, name, environment),

@@ -49,6 +49,7 @@ impl Page {
     }
 
     pub(super) fn edit_election(&mut self, edit: fn(&mut Session), environment: &mut dyn PageEnvironment) {
+        self.time.end_watching();
         self.runs.session_mut().into_iter().for_each(edit);
         self.notice = None;
         self.save_run(environment);
@@ -59,7 +60,8 @@ impl Page {
     pub(super) fn move_election_to_sandbox_if_needed(&mut self, environment: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.election().filter(|_| self.session().is_some()) else { return };
         let has_panel = !matches!(self.look.run_panel(), Overlay::None | Overlay::Share);
-        let (is_protocol_view, is_playing) = (self.look.is_close, self.time.is_going());
+        let is_protocol_view = self.look.is_close;
+        let is_playing = self.time.is_going() && self.time.watched_moment().is_none();
         if has_panel || is_protocol_view || is_playing || !is_by_hand(&session.run()) {
             self.move_election_to_sandbox(environment);
         }

@@ -28,6 +28,7 @@ use crate::app::stage::run::model::protocol_view::ProtocolView;
 use crate::app::stage::run::model::toolbar::Toolbar;
 use crate::app::stage::run::model::view_state::ViewState;
 use crate::app::stage::saved_runs::model::current::Runs;
+use crate::app::stage::steps::view::moves::NamedMoves;
 use crate::app::stage::steps::view::shown::ShownSteps;
 use crate::app::stage::viewpoint::model::NodeViews;
 use crate::session::Session;
@@ -79,6 +80,7 @@ pub struct Page {
     pub(crate) panels: PanelState,
     pub(crate) recording: Recording,
     pub(crate) shown_steps: ShownSteps,
+    pub(crate) named_moves: NamedMoves,
     pub(crate) state_editor: StateEditor,
     pub(crate) toolbar: Toolbar,
     /// What one node knows, while the user sees the run as that node.
@@ -115,6 +117,7 @@ impl Page {
             panels: PanelState::default(),
             recording: Recording::default(),
             shown_steps: ShownSteps::default(),
+            named_moves: NamedMoves::default(),
             state_editor: StateEditor::restore(environment),
             toolbar: Toolbar::default(),
             viewpoint: NodeViews::default(),
@@ -142,6 +145,7 @@ impl Page {
             callout: self.callout.as_ref(),
             is_moving: self.is_moving(),
             is_resumed_attempt: self.runs.is_resumed_attempt(),
+            is_guest: self.runs.is_guest(),
         }
     }
 

@@ -31,7 +31,7 @@ impl Page {
         if self.session().is_some() {
             self.sync_features();
             if let Some((session, compared_run)) = self.runs.session().zip(self.beside.as_mut()) {
-                compared_run.advance_to(session.playhead_us());
+                compared_run.keep_up_with(session);
             }
         }
         self.viewpoint = std::mem::take(&mut self.viewpoint).updated(self.context());
@@ -42,9 +42,16 @@ impl Page {
         (self.callout, self.time.callout_pauses.is_enabled) = (callout, has_callouts);
         let groups_repeats = self.source().controls().groups_repeats;
         self.time.groups_repeats = groups_repeats;
+        self.time.shows_moves = self.context().has_authors_moves();
         if let Some(session) = self.runs.session() {
             let (generation, _) = self.runs.generation();
             self.table_plan.update(generation, session, self.school.course());
+            self.time.is_after_wave = self.time.shows_moves
+                && self
+                    .named_moves
+                    .of(session, generation)
+                    .iter()
+                    .any(|named| named.end == session.position() && named.delivers_several());
         }
         let redraw_us = self.source().next_change_us();
         self.time.redraw_us = redraw_us;
@@ -62,6 +69,7 @@ impl Page {
     /// features whose state depends on the run's position.
     fn sync_features(&mut self) {
         self.control().go_to_requested_beat();
+        self.control().notice_end_of_watching();
         self.control().update_question_ending();
         self.control().notice_leaving_question();
         // A walkthrough that is waiting for its lessons to download does not show the requested run yet.

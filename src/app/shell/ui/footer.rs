@@ -65,11 +65,13 @@ pub fn footer(
     let PlaybackControls { is_playing, is_primary, is_adaptive } = page.source().playback_controls();
     let is_protocol_view = page.look.is_close;
     let awaits_commit = page.source().controls().has_commit_skip && page.session().is_some_and(has_waiting_write);
+    let is_at_start = page.session().is_some_and(|session| session.begun() == 0 && session.playhead_us() == 0);
     let folded_buttons = round_buttons(page, ButtonKind::MenuItem, on_effect);
     html! {
         <footer class="playback">
             <Transport
                 {is_playing}
+                {is_at_start}
                 is_play_primary={is_primary && !is_protocol_view}
                 is_step_primary={is_primary && is_protocol_view}
                 send={on_time.clone()}

@@ -8,6 +8,7 @@ use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls;
 use crate::app::stage::cluster::model::actions::ClusterAction;
+use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
@@ -15,12 +16,18 @@ use crate::label;
 use crate::lesson::story::TOUR;
 use yew::prelude::*;
 
-pub fn panel(&PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Html {
+pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -> Html {
     let ElectionText { headline, explanation, instruction } = election_text(session);
     let deliver_effect = next_vote_message(session.sim()).map(|message| Effect::Act(ClusterAction::Deliver(message)));
     let undo_effect = can_undo(session).then_some(Effect::Branches(BranchMsg::Undo));
     let restart_effect = (!session.actions().is_empty()).then_some(Effect::RestartElection);
     let sandbox_route = Route { fragment: session.run().to_link(), ..address::current().to_subject(Subject::Sandbox) };
+    let watch_button = if run.playback.watched_moment().is_some() {
+        let text = if run.playback.is_going() { label!("page-pause") } else { label!("page-continue") };
+        Some((text, Effect::Playback(TimeMsg::PlayPause)))
+    } else {
+        run.can_watch().then(|| (label!("page-watch"), Effect::WatchFromStart))
+    };
     // A button without an effect gets no handler, which disables it.
     let onclick = |effect: Option<Effect>| effect.map(|effect| controls::click_handler(effect, on_effect));
     html! {
@@ -45,6 +52,9 @@ pub fn panel(&PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Htm
                 <Button onclick={onclick(undo_effect)}>{ label!("page-undo") }</Button>
                 <Button onclick={onclick(restart_effect)}>{ label!("election-restart") }</Button>
                 <Button href={address::url(&sandbox_route)}>{ label!("election-sandbox") }</Button>
+                if let Some((text, effect)) = watch_button {
+                    <Button onclick={onclick(Some(effect))}>{ text }</Button>
+                }
             </p>
         </>
     }

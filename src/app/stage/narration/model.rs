@@ -2,7 +2,6 @@
 //! is doing: playing, stepping, using the protocol view, adding a node, or viewing the answer to a question in a link.
 
 use crate::app::common::view::changes::change_at;
-use crate::app::common::view::flights::drops_ending_at;
 use crate::app::common::view::wording::{language, phrases};
 use crate::app::stage::cluster::view::walls::Wall;
 use crate::app::stage::narration::view::answer::Answer;
@@ -12,6 +11,7 @@ use crate::app::stage::narration::view::summary::{Narration, explains_lost_write
 use crate::app::stage::playback::model::repeats::RepeatedOutcome;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
+use crate::moves::{SeriesKind, series_at};
 use crate::session::Session;
 use crate::sim::{Command, Sim, TraceEventKind, client_number};
 use crate::text::Sentence;
@@ -110,7 +110,7 @@ pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     let (session, is_paused) = (run.session?, !run.playback.is_going());
     let is_protocol_view = run.view_state.is_close;
     // The last command of a contest or a round is a detail that the user has not chosen.
-    let ends_series = [run.toolbar.contest_position, run.playback.wave_end].contains(&Some(session.position()));
+    let ends_series = run.toolbar.contest_position == Some(session.position()) || run.playback.is_after_wave;
     let explains_action = run.is_sandbox() && !ends_series;
     // Usually the last notable change is described. After a single step or some actions, it is the last event.
     let is_detailed = is_protocol_view && is_paused && session.begun() > 0;
@@ -131,8 +131,12 @@ pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     {
         narration.brief = result;
     }
-    let drop_count = drops_ending_at(session, session.position());
-    if !is_protocol_view && describes_last_event && drop_count > 1 {
+    if !is_protocol_view
+        && describes_last_event
+        && let Some(series) = series_at(session.actions(), session.position())
+        && series.kind == SeriesKind::Drops
+        && let drop_count @ 2.. = session.position() - series.start()
+    {
         narration.brief = tr!("bulk-dropped", count = drop_count);
     }
     // While a node is being added, the headline reports its progress, unless there is a safety violation to report.

@@ -103,6 +103,9 @@ pub fn compared_run_view(
                 }
             </p>
             { cluster_view }
+            if let Some(failure) = compared_run.failure_text(session) {
+                <p class="note failed-move" data-announce="true">{ failure }</p>
+            }
             if let Some(table) = table.map(Rc::new) {
                 <div class="panel">
                     <Table table={table.clone()} is_playing={run.is_moving} />

@@ -468,10 +468,9 @@ pub(crate) fn with_protocol(base_run: &Run, family: Family) -> Run {
     run
 }
 
-/// The run from its start with PreVote or CheckQuorum enabled, and its actions scheduled for their original times.
+/// The same cluster as a new run, with PreVote or CheckQuorum enabled.
 pub(crate) fn with_safeguard(run: &Run, safeguard: Safeguard) -> Run {
-    // Converting a run, even to its own protocol, rewinds it and schedules its actions.
-    let mut run = run.under(run.protocol.family()).into_new_run();
+    let mut run = run.at_start(run.seed).into_new_run();
     match (&mut run.protocol, safeguard) {
         (ProtocolSettings::Classic(raft), Safeguard::CheckQuorum) => raft.rules.check_quorum = true,
         (ProtocolSettings::Classic(raft), Safeguard::PreVote) => raft.rules.pre_vote = true,

@@ -30,6 +30,7 @@ pub fn source_in<'a>(page: &'a Page, context: RunContext<'a>) -> Box<dyn Source 
         mode_comparison: &page.mode_comparison,
         outcome_sampling: &page.outcome_sampling,
         shown_steps: &page.shown_steps,
+        named_moves: &page.named_moves,
         run_generation,
     };
     let Some(session) = context.session else { return Box::new(run_source) };

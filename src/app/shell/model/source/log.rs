@@ -47,8 +47,9 @@ impl Source for LogSource<'_> {
         Some(Timeline {
             leaders: self.log.reigns.clone(),
             axis: Some(self.log.axis.clone()),
-            branches: Vec::new(),
+
             clock: Some(self.log.now()),
+            ..Timeline::default()
         })
     }
 

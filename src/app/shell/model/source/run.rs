@@ -27,13 +27,13 @@ use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::{Controls, PlaybackControls};
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::steps::view::list::{ListedStep, StepFilter};
+use crate::app::stage::steps::view::moves::{NamedMoves, with_moves};
 use crate::app::stage::steps::view::shown::ShownSteps;
 use crate::app::stage::timeline::view::content::Timeline;
-use crate::app::stage::timeline::view::leader_timeline::{leadership_timeline, other_branches};
 use crate::app::stage::toolbar::model::{ToolbarContent, buttons};
 use crate::session::Session;
 use crate::sim::TraceEventKind;
-use std::rc::Rc;
+use std::sync::Arc;
 
 pub struct RunSource<'a> {
     pub context: RunContext<'a>,
@@ -44,6 +44,7 @@ pub struct RunSource<'a> {
     /// The estimated share of each outcome of an election.
     pub outcome_sampling: &'a OutcomeSampling,
     pub shown_steps: &'a ShownSteps,
+    pub named_moves: &'a NamedMoves,
     /// It changes when another run opens.
     pub run_generation: u64,
 }
@@ -74,6 +75,10 @@ impl Source for RunSource<'_> {
         };
         if self.context.compared_run.is_some_and(ComparedRun::is_from_lesson) {
             keep_recent_drops(&mut scene, side.session(self.context)?);
+        } else if side == Side::Compared && self.context.is_sandbox() {
+            let session = side.session(self.context)?;
+            clear_old_crosses(&mut scene, session, /* is_sandbox */ true);
+            finish_lost_arrows(&mut scene, session);
         }
         Some(scene)
     }
@@ -95,7 +100,7 @@ impl Source for RunSource<'_> {
 
     fn write_receipt(&self) -> Option<WriteReceipt> {
         // "x = 2 saved" could be the answer to an open question.
-        if self.context.is_sandbox() && self.context.question().is_none() {
+        if self.context.is_sandbox() && self.context.shown_question().is_none() {
             last_receipt(self.context.session?)
         } else {
             None
@@ -114,7 +119,7 @@ impl Source for RunSource<'_> {
 
     /// Only while the user drives the run, rather than a chapter, and no second run is beside it.
     fn pauses_at_decisions(&self) -> bool {
-        self.context.is_free_run() && self.context.compared_run.is_none()
+        self.context.is_free_run() && self.context.compared_run.is_none() && self.context.shown_question().is_none()
     }
 
     /// Not with two runs side by side, which must look alike.
@@ -168,11 +173,14 @@ impl Source for RunSource<'_> {
     /// A lesson shows only the past, so that it does not reveal an answer.
     fn timeline(&self) -> Option<Timeline> {
         let session = self.context.session?;
-        let timeline = match self.context.lesson_player.course() {
-            Some(_) => leadership_timeline(session).until_now(session.playhead_us(), session.next_due_us()),
-            None => leadership_timeline(session),
+        let course = self.context.lesson_player.course();
+        // The actions in a lesson come from its script, and were never presses.
+        let moves = if self.context.has_authors_moves() {
+            self.named_moves.of(session, self.run_generation)
+        } else {
+            Arc::default()
         };
-        Some(Timeline { leaders: Rc::new(timeline), branches: other_branches(session), ..Timeline::default() })
+        Some(Timeline::of_run(session, moves, /* hides_future */ course.is_some()))
     }
 
     /// Only the sandbox's simple view lists the steps. The protocol view (`is_close`) has its own list of events.
@@ -180,13 +188,15 @@ impl Source for RunSource<'_> {
         let context = self.context;
         let session = context.session.filter(|_| context.is_sandbox() && !context.view_state.is_close)?;
         // An open question has its own, shorter list.
-        if context.question().is_some() {
+        if context.shown_question().is_some() {
             return None;
         }
         // A wave ends with whichever message was due last, which is rarely worth a row.
-        let has_last_event = !context.playback.is_going() && context.playback.wave_end != Some(session.position());
+        let has_last_event = !context.playback.is_going() && !context.playback.is_after_wave;
         let filter = StepFilter { has_last_event, has_future: !context.withholds_controls() };
-        Some(self.shown_steps.list(session, self.run_generation, filter))
+        let steps = self.shown_steps.list(session, self.run_generation, filter);
+        let moves = self.named_moves.of(session, self.run_generation);
+        Some(with_moves(steps, &moves, session.begun(), filter, context.playback.is_going()))
     }
 
     fn toolbar_content(&self) -> ToolbarContent {

@@ -17,7 +17,6 @@ use crate::app::shell::ui::slide::SlideView;
 use crate::app::stage::callout::view::placement::place_bubble;
 use crate::app::stage::cluster::ui::term_colours::set_visible_terms;
 use crate::app::stage::playback::model::player::Pace;
-use crate::app::stage::playback::model::round::Round;
 use crate::app::stage::run::model::effect::Redraw;
 use crate::app::stage::timeline::ui::bar::x_at_time;
 use crate::raft::ReplicaSet;
@@ -191,7 +190,8 @@ impl Root {
         {
             self.main_viewport.motion.set_playing(needs_frame);
             self.compared_viewport.motion.set_playing(needs_frame);
-            self.main_viewport.motion.set_wave_progress(self.app.page().time.round().map_or(0.0, Round::progress));
+            let wave = self.app.page().time.travelling_wave();
+            self.main_viewport.motion.set_wave_progress(wave.progress, wave.only_message);
             let is_smooth = !has_reduced_motion && !needs_frame;
             let shown_us = self.main_viewport.motion.smoothed_time_us(playhead_us, now_ms, is_smooth);
             needs_frame |= self.main_viewport.motion.draw(scene, layout, shown_us, now_ms, has_reduced_motion)
@@ -200,7 +200,8 @@ impl Root {
             if !is_throttled || now_ms - self.clock_drawn_ms >= CLOCK_INTERVAL_MS {
                 self.clock_drawn_ms = now_ms;
                 let clock_text = self.timeline.clock.clone().unwrap_or_else(|| language().time(playhead_us));
-                let playhead_x = x_at_time(&self.timeline.leaders, self.sizes.timeline_width, self.sizes.rem, shown_us);
+                let place = self.timeline.scale.place(self.refreshed_position, shown_us);
+                let playhead_x = x_at_time(&self.timeline.leaders, self.sizes.timeline_width, self.sizes.rem, place);
                 self.main_viewport.motion.draw_time(&clock_text, playhead_x);
             }
         }

@@ -22,7 +22,6 @@ use crate::app::stage::cluster::view::arrows::DETAILED_NODES_MAX;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
-use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::QuestionDraft;
 use crate::app::stage::steps::ui::StepList;
@@ -125,17 +124,20 @@ impl Root {
         }
         let session = self.app.page().session();
         let now_us = session.map(|session| session.sim().now_us()).or(self.app.page().playhead_us()).unwrap_or(0);
+        let position = session.map_or(0, |session| session.position());
         let timeline = html! {
             <TimelineBar
                 timeline={self.timeline.leaders.clone()}
                 axis={self.timeline.axis.clone()}
-                {now_us}
+                scale={self.timeline.scale.clone()}
+                {position}
+                now_us={self.timeline.scale.place(position, now_us)}
                 branch_spans_us={self.timeline.branches.clone()}
                 width={self.sizes.timeline_width}
                 rem={self.sizes.rem}
                 playhead_ref={motion.playhead()}
                 past_clip_ref={motion.past_clip()}
-                on_seek={self.callbacks.playback.reform(TimeMsg::GoTo)}
+                on_seek={self.callbacks.playback.clone()}
             />
         };
         let timeline = html! {

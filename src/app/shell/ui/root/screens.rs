@@ -83,7 +83,7 @@ impl Root {
             is_lesson_without_task.then_some("with-lesson"),
             page.look.question_ending.map(|_| "with-question"),
             page.context().withholds_controls().then_some("question-only"),
-            page.context().question().map(|_| "open-question"),
+            page.context().shown_question().map(|_| "open-question"),
             page.context().live_route().map(|_| "live"),
             page.school.passage().map(|_| "with-beats"),
             page.context().hides_transport().then_some("narrating"),

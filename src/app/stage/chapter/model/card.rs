@@ -76,7 +76,8 @@ pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
             None => card,
         });
     }
-    match run.question() {
+    match run.shown_question() {
+        Some(question) if run.question().is_none() => Some(watching_card(run, session, question)),
         Some(question) => Some(link_question_card(run, session, question)),
         None => scenario_chapter_card(run, session, narration),
     }
@@ -109,6 +110,9 @@ fn link_question_card(run: RunContext<'_>, session: &Session, question: &Chapter
         button(ButtonStyle::Secondary, label!("lessons-just-show-me"), LessonMsg::Answer(None))
     };
     let mut buttons = vec![skip_button];
+    if run.can_watch() {
+        buttons.push(Button::new(ButtonStyle::Secondary, label!("page-watch"), Effect::WatchFromStart));
+    }
     if run.live_route().is_some() {
         buttons.push(Button::new(ButtonStyle::Secondary, label!("qr-close"), Effect::CloseLiveQuestion));
     }
@@ -120,6 +124,16 @@ fn link_question_card(run: RunContext<'_>, session: &Session, question: &Chapter
         buttons,
         ..Card::default()
     }
+}
+
+/// The same card while the run plays towards the question, which cannot be answered yet.
+fn watching_card(run: RunContext<'_>, session: &Session, question: &Chapter) -> Card {
+    let play_text = if run.playback.is_going() { label!("page-pause") } else { label!("page-continue") };
+    let buttons = vec![
+        Button::new(ButtonStyle::Secondary, label!("page-back-to-the-question"), Effect::BackToQuestion),
+        Button::new(ButtonStyle::Secondary, play_text, Effect::Playback(TimeMsg::PlayPause)),
+    ];
+    Card { choices: Vec::new(), buttons, ..link_question_card(run, session, question) }
 }
 
 /// The card for the current caption of a scenario that has several chapters.

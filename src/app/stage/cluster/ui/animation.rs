@@ -100,6 +100,8 @@ struct AnimationState {
     is_playing: bool,
     /// How much of their remaining way the arrows have travelled while the clock stands still.
     wave_progress: f64,
+    /// Set if only this message travels then.
+    only_travelling: Option<FlightName>,
     /// The virtual time on screen, which follows a step with a short delay: from, to, and since when.
     time_transition: Option<(u64, u64, f64)>,
 }
@@ -175,8 +177,10 @@ impl Motion {
         self.state.borrow_mut().is_playing = is_playing;
     }
 
-    pub fn set_wave_progress(&self, progress: f64) {
-        self.state.borrow_mut().wave_progress = progress;
+    pub fn set_wave_progress(&self, progress: f64, only_message: Option<FlightName>) {
+        let mut state = self.state.borrow_mut();
+        state.wave_progress = progress;
+        state.only_travelling = only_message;
     }
 
     /// The elements of an arrow.
@@ -395,7 +399,8 @@ impl AnimationState {
             // A new arrow starts at a quarter of its length.
             animation.progress =
                 (arrow.progress(shown_us) + animation.nudge - arrow.nudge).min(1.0) * (0.25 + 0.75 * growth);
-            if !has_reduced_motion && arrow.flight.held.is_none() {
+            let is_in_wave = self.only_travelling.is_none() || self.only_travelling == arrow.flight.name;
+            if !has_reduced_motion && is_in_wave && arrow.flight.held.is_none() {
                 animation.progress += (arrow.max_progress - animation.progress) * self.wave_progress;
             }
             if animation.refs.trail.get().is_some() {

@@ -45,6 +45,8 @@ pub struct NarrationPanelProps {
     pub glossary_definition: Option<String>,
     /// Whether the run is at its start, where the primary action is to begin playback.
     pub is_at_start: bool,
+    /// The kind of the button *Watch from the start*, if it is offered.
+    pub watch_button: Option<ButtonKind>,
     /// Whether an event has happened, so that *Why?* has something to explain.
     pub has_past_events: bool,
     /// Whether the run came with a question, to which the user can return.
@@ -107,7 +109,11 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 <p class="note" data-announce="true">{ glossary_definition.clone() }</p>
             }
             <p class="do">
-                if props.is_at_start {
+                if let Some(kind) = props.watch_button {
+                    <Button {kind} onclick={on_effect.reform(|_| Effect::WatchFromStart)}>
+                        { label!("page-watch") }
+                    </Button>
+                } else if props.is_at_start {
                     <Button
                         kind={ButtonKind::Primary}
                         onclick={on_effect.reform(|_| Effect::Playback(TimeMsg::PlayPause))}
@@ -202,6 +208,7 @@ pub fn panel(
             is_playing={run.playback.is_going()}
             {glossary_definition}
             is_at_start={has_buttons && run.is_at_start()}
+            watch_button={(has_buttons && run.can_watch()).then(|| ButtonKind::primary_if(!is_protocol_view))}
             has_past_events={has_buttons && session.position() > 0}
             {undo_label}
             {has_paused_lesson}

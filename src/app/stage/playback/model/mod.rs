@@ -3,9 +3,11 @@
 pub mod bulk;
 pub mod callouts;
 pub mod glide;
+pub mod moment;
 pub mod next_task;
 mod obstacle;
 pub mod player;
+pub mod recorded;
 pub mod repeats;
 pub mod round;
 mod skip;

@@ -6,7 +6,9 @@
 
 use super::callouts::{CalloutPauses, callout_reading_ms};
 use super::glide::Glide;
+use super::moment::ExactMoment;
 use super::next_task::TaskMoves;
+use super::recorded::{RecordedMove, TravellingWave, actions_ahead};
 use super::round::Round;
 use super::skip::{Skip, SkipFailure, Target};
 use super::speed::{TICK_MAX_MS, adaptive_speed, change_pause_ms, reading_ms_for_words, to_f64};
@@ -17,6 +19,7 @@ use crate::app::stage::cluster::view::scene::Scene;
 use crate::decision::Decision;
 use crate::executor::NEVER;
 use crate::explain::Change;
+use crate::moves::series_of;
 use crate::raft::ReplicaId;
 use crate::raft::checks::ProtocolRule;
 use crate::session::{Condition, Edit, Jump, Session};
@@ -32,6 +35,8 @@ const FAST_FORWARD_US_PER_MS: f64 = 10_000.0;
 /// the following number of milliseconds.
 const FAST_FORWARD_ABOVE_EVENTS: u64 = 90;
 const FAST_FORWARD_AFTER_MS: f64 = 12_000.0;
+/// The moves on the way are shown even then, unless there are more than this many.
+const FAST_FORWARD_ABOVE_MOVES: usize = 100;
 /// The most steps in one tick, so that the page stays responsive.
 const STEPS_PER_TICK: u32 = 400;
 
@@ -87,8 +92,22 @@ struct Destination {
     position: u64,
     /// Whether it is far enough away to fast-forward.
     is_far: bool,
-    /// The real time spent playing towards it.
+    /// The real time spent playing towards it, apart from callouts and moves.
     played_ms: f64,
+    has_few_moves: bool,
+}
+
+impl Destination {
+    fn new(session: &Session, position: u64) -> Self {
+        let actions = actions_ahead(session, position);
+        let event_count = position.saturating_sub(session.position() + actions.len() as u64);
+        Self {
+            position,
+            is_far: event_count > FAST_FORWARD_ABOVE_EVENTS,
+            played_ms: 0.0,
+            has_few_moves: series_of(actions).nth(FAST_FORWARD_ABOVE_MOVES).is_none(),
+        }
+    }
 }
 
 /// A playback command.
@@ -146,8 +165,14 @@ pub struct PlaybackState {
     pub(crate) groups_repeats: bool,
     /// The next virtual time at which the scene changes without an event.
     pub(crate) redraw_us: Option<u64>,
-    /// The position after the last wave of a round, until the user acts again.
-    pub(crate) wave_end: Option<u64>,
+    /// Whether the last step has ended a round.
+    pub(crate) is_after_wave: bool,
+    /// Whether recorded moves get [their own pace](super::recorded).
+    pub(crate) shows_moves: bool,
+    /// The recorded deliveries that playback is about to make.
+    recorded_wave: Option<TravellingWave>,
+    /// Where *Watch from the start* ends. Pausing on the way does not change that.
+    watched_moment: Option<ExactMoment>,
     pub(crate) task_moves: TaskMoves,
 }
 
@@ -209,6 +234,7 @@ impl PlaybackState {
     /// Stops playback, a skip, a round or a glide.
     pub const fn stop(&mut self) {
         self.drive = Drive::Paused;
+        self.recorded_wave = None;
         self.callout_pauses.pause_position = None;
         self.speed_us_per_ms = 0.0;
         self.pause_left_ms = 0.0;
@@ -220,6 +246,7 @@ impl PlaybackState {
         if matches!(self.drive, Drive::Round(_) | Drive::Glide(_)) {
             self.drive = Drive::Paused;
         }
+        self.recorded_wave = None;
         self.pause_left_ms = ACTION_PAUSE_MS;
         self.speed_us_per_ms = 0.0;
         self.is_single = false;
@@ -236,7 +263,7 @@ impl PlaybackState {
     /// delivered a message. Decisions that were already shown get callouts again.
     pub(crate) fn pause_after_action(&mut self, session: &Session) {
         self.look_first();
-        self.wave_end = None;
+        self.end_watching();
         self.callout_pauses.shown_decisions.clear();
         if self.callout_pauses.is_enabled && self.is_going() {
             self.pause_for_callout(session);
@@ -258,6 +285,35 @@ impl PlaybackState {
     pub const fn play(&mut self) {
         self.drive = Drive::Playing;
         self.look_first();
+    }
+
+    /// Plays up to a moment that lies ahead. Only a long time without a move is fast-forwarded.
+    pub(crate) const fn watch_until(&mut self, moment: ExactMoment) {
+        self.play();
+        self.drive = Drive::PlayingTo(Destination {
+            position: moment.position,
+            is_far: false,
+            played_ms: 0.0,
+            has_few_moves: true,
+        });
+        self.watched_moment = Some(moment);
+    }
+
+    pub(crate) const fn watched_moment(&self) -> Option<ExactMoment> {
+        self.watched_moment
+    }
+
+    pub(crate) const fn end_watching(&mut self) {
+        if self.watched_moment.take().is_some() && matches!(self.drive, Drive::PlayingTo(_)) {
+            self.stop();
+        }
+    }
+
+    pub(crate) fn travelling_wave(&self) -> TravellingWave {
+        match self.round() {
+            Some(round) => TravellingWave { progress: round.progress(), only_message: None },
+            None => self.recorded_wave.unwrap_or_default(),
+        }
     }
 
     /// Handles a playback command, and returns the notice to show, if any.
@@ -294,8 +350,7 @@ impl PlaybackState {
             }
             TimeMsg::PlayTo(step) => {
                 self.play();
-                let is_far = step.saturating_sub(session.position()) > FAST_FORWARD_ABOVE_EVENTS;
-                self.drive = Drive::PlayingTo(Destination { position: step, is_far, played_ms: 0.0 });
+                self.drive = Drive::PlayingTo(Destination::new(session, step));
             }
             TimeMsg::Task => {
                 self.stop();
@@ -351,15 +406,15 @@ impl PlaybackState {
     /// Advances playback by `elapsed_ms` of real time. `scene` is the scene on screen; `word_count` is the number of
     /// words in the narration.
     pub fn tick(&mut self, elapsed_ms: f64, session: &mut Session, scene: &Scene, word_count: usize) -> FrameResult {
-        match &mut self.drive {
-            &mut Drive::Skip(skip) => {
-                return FrameResult { has_stepped: true, notice: self.continue_skip(skip, session) };
-            }
-            Drive::PlayingTo(destination) if self.callout_pauses.pause_position.is_none() => {
-                destination.played_ms += elapsed_ms;
-                destination.is_far |= destination.played_ms > FAST_FORWARD_AFTER_MS;
-            }
-            _ => {}
+        if let Drive::Skip(skip) = self.drive {
+            return FrameResult { has_stepped: true, notice: self.continue_skip(skip, session) };
+        }
+        if let Drive::PlayingTo(destination) = &mut self.drive
+            && self.callout_pauses.pause_position.is_none()
+            && self.recorded_wave.is_none()
+        {
+            destination.played_ms += elapsed_ms;
+            destination.is_far |= destination.played_ms > FAST_FORWARD_AFTER_MS;
         }
         let mut result = FrameResult::default();
         let mut frame_left_ms = elapsed_ms.min(TICK_MAX_MS);
@@ -409,37 +464,84 @@ impl PlaybackState {
                 break;
             }
             frame_left_ms -= gap_us / self.speed_us_per_ms.max(f64::MIN_POSITIVE);
-            let violations_before = session.sim().violations().len();
-            let watches_decisions = self.callout_pauses.is_enabled && !self.is_fast();
-            let (has_stepped, decision) =
-                if watches_decisions { Decision::step(session) } else { (session.step(), None) };
-            if !has_stepped {
-                continue;
+            let recorded_move = self.next_recorded_move(session);
+            if let Some(wave) = recorded_move.and_then(|recorded| recorded.wave) {
+                session.set_playhead(due_us);
+                if !self.recorded_wave.get_or_insert(wave).advance(std::mem::take(&mut frame_left_ms)) {
+                    break;
+                }
             }
-            result.has_stepped = true;
+            self.recorded_wave = None;
+            result.has_stepped |= self.play_step(session, recorded_move, word_count);
             step_count += 1;
-            let change = change_at(session, session.begun(), session.last_step());
-            let has_arrived =
-                matches!(self.drive, Drive::PlayingTo(destination) if session.position() >= destination.position);
-            // A safety violation stops playback, except towards a position, because a lesson's answer may come later.
-            let stops_at_violation = session.sim().violations().len() > violations_before && self.is_playing();
-            if has_arrived || stops_at_violation && self.viewer.is_none() {
-                // Rebuild the state before the last event, so that the paused view can show what changed.
-                session.look_back();
-                self.stop();
-            } else if let Some(node) = self.viewer {
-                self.pause_left_ms =
-                    if is_event_of(session.last_step(), node) && !self.is_fast() { VIEWER_PAUSE_MS } else { 0.0 };
-            } else if decision.is_some_and(|decision| self.callout_pauses.record_if_new(&decision, session)) {
-                self.pause_for_callout(session);
-            } else if let Some(change) = change.filter(|_| !self.is_fast()) {
-                self.pause_at_change(change, word_count);
-            }
             if step_count >= STEPS_PER_TICK {
                 break;
             }
         }
         result
+    }
+
+    fn next_recorded_move(&self, session: &Session) -> Option<RecordedMove> {
+        // One node cannot see the moves elsewhere, and a pause would betray them.
+        if !self.shows_moves || self.pace == Pace::Fast || self.viewer.is_some() {
+            return None;
+        }
+        let recorded = RecordedMove::next(session)?;
+        let Drive::PlayingTo(destination) = self.drive else { return Some(recorded) };
+        destination.has_few_moves.then(|| RecordedMove { end: recorded.end.min(destination.position), ..recorded })
+    }
+
+    /// Runs the next event or recorded move, and then stops or pauses if it calls for that. Returns false if nothing ran.
+    fn play_step(&mut self, session: &mut Session, recorded_move: Option<RecordedMove>, word_count: usize) -> bool {
+        let violations_before = session.sim().violations().len();
+        let start = session.position();
+        while recorded_move.is_some_and(|recorded| session.position() + 1 < recorded.end) && session.step() {}
+        // The last message of a wave is no more important than the others.
+        let watches_decisions = self.callout_pauses.is_enabled && !self.is_fast() && session.position() == start;
+        let (has_stepped, decision) = if watches_decisions { Decision::step(session) } else { (session.step(), None) };
+        if !has_stepped {
+            return false;
+        }
+        let has_arrived =
+            matches!(self.drive, Drive::PlayingTo(destination) if session.position() >= destination.position);
+        // A safety violation stops playback, except towards a position, because a lesson's answer may come later.
+        let stops_at_violation = session.sim().violations().len() > violations_before && self.is_playing();
+        if has_arrived || stops_at_violation && self.viewer.is_none() {
+            // Rebuild the state before the last event, so that the paused view can show what changed.
+            session.look_back();
+            self.stop();
+            if let Some(moment) = self.watched_moment.take_if(|moment| moment.position == session.position()) {
+                moment.visit(session);
+            }
+            return true;
+        }
+        if let Some(node) = self.viewer {
+            self.pause_left_ms =
+                if is_event_of(session.last_step(), node) && !self.is_fast() { VIEWER_PAUSE_MS } else { 0.0 };
+        } else if decision.is_some_and(|decision| self.callout_pauses.record_if_new(&decision, session)) {
+            self.pause_for_callout(session);
+        } else if !self.is_fast()
+            && let Some(change) = change_at(session, session.begun(), session.last_step())
+        {
+            self.pause_at_change(change, word_count);
+        }
+        if let Some(recorded) = recorded_move {
+            self.rest_after_move(recorded.rest_ms, word_count);
+        }
+        true
+    }
+
+    fn rest_after_move(&mut self, rest_ms: f64, word_count: usize) {
+        let reading_ms = if self.pace == Pace::Reading { reading_ms_for_words(word_count) } else { 0.0 };
+        self.pause_left_ms = self.pause_left_ms.max(rest_ms).max(reading_ms);
+        self.speed_us_per_ms = 0.0;
+        if let Drive::PlayingTo(destination) = &mut self.drive {
+            if self.watched_moment.is_some() {
+                destination.is_far = false;
+                destination.played_ms = 0.0;
+            }
+            destination.played_ms -= self.pause_left_ms;
+        }
     }
 
     /// Runs one frame of a skip. Returns a notice if the skip has failed.

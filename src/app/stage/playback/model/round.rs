@@ -4,8 +4,8 @@ use crate::moves::round::Waves;
 use crate::sim::Sim;
 
 /// How long a new wave rests, so that the result of the previous one can be seen, and how long it then travels.
-const REST_MS: f64 = 400.0;
-const TRAVEL_MS: f64 = 500.0;
+pub(super) const REST_MS: f64 = 400.0;
+pub(super) const TRAVEL_MS: f64 = 500.0;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Round {

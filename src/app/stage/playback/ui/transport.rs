@@ -26,6 +26,9 @@ pub struct TransportProps {
     /// For a recording of fixed length: the current frame and the last one.
     #[prop_or_default]
     pub frame_progress: Option<(usize, usize)>,
+    /// Whether there is nothing to go back to.
+    #[prop_or_default]
+    pub is_at_start: bool,
     pub send: Callback<TimeMsg>,
     /// A menu that is attached to *Step*.
     #[prop_or_default]
@@ -34,7 +37,7 @@ pub struct TransportProps {
 
 #[component]
 pub fn Transport(
-    TransportProps { is_playing, is_play_primary, is_step_primary, frame_progress, send, children }: &TransportProps,
+    TransportProps { is_playing, is_play_primary, is_step_primary, frame_progress, is_at_start, send, children }: &TransportProps,
 ) -> Html {
     // With `is_event: false`, *Back* and *Step* move by one notable change instead of one event.
     let send_on_click = |msg: TimeMsg| send.reform(move |_: MouseEvent| msg);
@@ -50,7 +53,7 @@ pub fn Transport(
         <div class="transport">
             <Button
                 label={label!("page-step-back")}
-                unavailable={is_first_frame}
+                unavailable={is_first_frame || *is_at_start}
                 onclick={send_on_click(TimeMsg::Back { is_event: false })}
             >
                 { button_icon("M12 2V14L5 8ZM3 2H5V14H3Z") }

@@ -1,11 +1,12 @@
-//! Shows a second run beside the current one, and keeps it at the same virtual time.
+//! Shows a second run beside the current one, and keeps it at the same moment.
 //!
 //! The user can compare with another branch (an alternative history of the same run), or with the other protocol (Raft
-//! or KRaft) under the same seed and faults. A lesson can also supply the second run itself.
+//! or KRaft) under the same seed and moves. A lesson can also supply the second run itself.
 
-use super::redirected_writes::with_redirected_writes;
+use super::repetition::{describe_failures, follow};
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::executor::NEVER;
+use crate::moves::Repetition;
 use crate::session::Session;
 
 /// The most steps that the second run takes in one call, so that the page stays responsive.
@@ -29,6 +30,8 @@ pub enum ComparisonTarget {
 pub struct ComparedRun {
     target: ComparisonTarget,
     session: Box<Session>,
+    /// Makes the moves of the current run under the other protocol.
+    repetition: Option<Repetition>,
     scene: Scene,
     /// Whether it has yet to catch up with the current run.
     is_behind: bool,
@@ -36,24 +39,20 @@ pub struct ComparedRun {
     is_from_lesson: bool,
 }
 
-/// Opens the target as a session of its own. `None` if the branch does not exist, or the run is invalid under the other
-/// protocol.
-fn open_target(session: &Session, target: ComparisonTarget) -> Option<Session> {
-    match target {
-        ComparisonTarget::Future(id) => session.beside(id),
-        ComparisonTarget::Protocol => {
-            let run = session.run();
-            Session::from_run(with_redirected_writes(run.under(run.protocol.family().other()).into_new_run())).ok()
-        }
-    }
-}
-
 impl ComparedRun {
     /// Opens the second run and advances it towards the playhead of `session`. Returns `None` if it cannot be opened.
     #[must_use]
     pub fn new(session: &Session, target: ComparisonTarget) -> Option<Self> {
-        let mut compared_run = Self::from_session(open_target(session, target)?, target);
-        compared_run.follow(session.playhead_us());
+        let mut compared_run = match target {
+            ComparisonTarget::Future(id) => Self::from_session(session.beside(id)?, target),
+            ComparisonTarget::Protocol => {
+                let settings = session.base().under(session.base().protocol.family().other()).into_new_run();
+                let repetition = Some(Repetition::under_other_rules(session));
+                Self { repetition, ..Self::from_session(Session::from_run(settings).ok()?, target) }
+            }
+        };
+        compared_run.keep_up_with(session);
+        compared_run.scene = compared_run.cluster_scene();
         Some(compared_run)
     }
 
@@ -67,6 +66,7 @@ impl ComparedRun {
             target,
             scene: scene(&compared_session),
             session: Box::new(compared_session),
+            repetition: None,
             is_behind: false,
             is_from_lesson: false,
         }
@@ -103,7 +103,7 @@ impl ComparedRun {
     /// Moves the second run towards a virtual time. One call simulates a limited number of steps, so call it again
     /// while [`is_behind`](Self::is_behind) is true.
     pub fn follow(&mut self, at_us: u64) {
-        self.advance_to(at_us);
+        self.advance_to(u64::MAX, at_us);
         self.scene = self.cluster_scene();
     }
 
@@ -119,8 +119,39 @@ impl ComparedRun {
         self.scene = scene;
     }
 
-    /// Like [`follow`](Self::follow), but leaves the scene to the caller.
-    pub(crate) fn advance_to(&mut self, at_us: u64) {
+    /// Moves towards the moment of `session`, and leaves the scene to the caller.
+    pub(crate) fn keep_up_with(&mut self, session: &Session) {
+        let at_us = session.playhead_us();
+        self.advance_to(session.position(), at_us);
+        // The time does not tell the moves of one instant apart, so two branches go through those step by step.
+        let next_action = |run: &Session| {
+            run.actions().iter().find(|action| action.step >= session.position() && action.at_us == at_us).copied()
+        };
+        if self.repetition.is_none()
+            && !self.is_from_lesson
+            && !self.is_behind
+            && next_action(session).is_some()
+            && let Some(action) = next_action(&self.session)
+        {
+            self.session.seek(action.step);
+            self.session.set_playhead(at_us);
+        }
+    }
+
+    /// Says which move in the past of `session` could not be made under the other protocol, and why.
+    pub(crate) fn failure_text(&self, session: &Session) -> Option<String> {
+        let failures = self.repetition.as_ref()?.failures();
+        let past_count = failures.partition_point(|failure| {
+            failure.action.step < session.position() && failure.action.at_us <= session.playhead_us()
+        });
+        describe_failures(session, &failures[..past_count])
+    }
+
+    fn advance_to(&mut self, position: u64, at_us: u64) {
+        if let Some(repetition) = &mut self.repetition {
+            self.is_behind = follow(repetition, &mut self.session, position, at_us, STEPS_PER_CALL.into()).is_none();
+            return;
+        }
         let compared_session = &mut self.session;
         // Seek within the events that have been simulated already, and then simulate any further ones.
         if at_us < compared_session.playhead_us() || compared_session.has_future() {
@@ -138,7 +169,7 @@ impl ComparedRun {
         compared_session.set_playhead(at_us);
     }
 
-    /// Rebuilds the other protocol's run so that it has the same actions as `session`. A compared branch is unaffected.
+    /// Rebuilds the other protocol's run so that it has the same moves as `session`. A compared branch is unaffected.
     pub fn renew(&mut self, session: &Session) {
         if self.target == ComparisonTarget::Protocol
             && let Some(compared_run) = Self::new(session, ComparisonTarget::Protocol)

@@ -37,6 +37,8 @@ pub struct RunContext<'a> {
     pub is_moving: bool,
     /// Whether the run is an attempt at a task that was restored from storage, without its undo history.
     pub is_resumed_attempt: bool,
+    /// Whether the run is not one of the user's own, as when it comes from a link.
+    pub is_guest: bool,
 }
 
 impl<'a> RunContext<'a> {
@@ -93,7 +95,7 @@ impl<'a> RunContext<'a> {
 
     /// Whether a question awaits its answer. The page then hides everything that would give the answer away.
     pub(crate) fn has_open_question(&self) -> bool {
-        self.question().is_some()
+        self.shown_question().is_some()
             || self.lesson_player.course().is_some_and(|course| course.has_question() || course.waits_for_class())
     }
 
@@ -101,6 +103,12 @@ impl<'a> RunContext<'a> {
     #[must_use]
     pub fn walkthrough(&self) -> Option<&'a Walkthrough> {
         self.lesson_player.course()?.walkthrough()
+    }
+
+    /// Whether the run's actions are somebody's [moves](crate::moves), rather than the script of a lesson or a task.
+    pub(crate) fn has_authors_moves(&self) -> bool {
+        self.lesson_player.course().is_none()
+            || self.walkthrough().is_some() && !self.lesson_player.has_task() && self.story().is_none()
     }
 
     /// The offsets, from 0, of the entries that the current chapter of a lesson names. The chapter numbers them as its

@@ -63,6 +63,8 @@ pub enum Effect {
     CloseLiveQuestion,
     /// Returns to the moment of the question in a link, and opens it again.
     BackToQuestion,
+    /// Plays a shared run from its start to the moment in its link.
+    WatchFromStart,
     /// Hides or shows the prose of a chapter in presentation mode.
     ToggleProse,
     /// Pauses the run, and ends a walkthrough that is being played.

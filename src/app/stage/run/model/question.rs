@@ -2,8 +2,9 @@
 //! plays to its [ending](crate::app::stage::run::model::ending::Ending), the position at which the outcome is visible.
 
 use super::context::RunContext;
-use super::live_question::ExactMoment;
 use crate::app::common::model::route::Route;
+use crate::app::stage::playback::model::moment::ExactMoment;
+use crate::app::stage::playback::model::recorded::is_setup;
 use crate::scenario::Chapter;
 
 impl<'a> RunContext<'a> {
@@ -42,6 +43,41 @@ impl<'a> RunContext<'a> {
         (is_at_question && self.lesson_player.answer().is_none() && !self.playback.is_going()).then_some(question)
     }
 
+    /// The unanswered question, also while the user watches what led to it. The narration could give its answer away.
+    pub(crate) fn shown_question(&self) -> Option<&'a Chapter> {
+        let watched_position = self.playback.watched_moment().map(|moment| moment.position);
+        match self.asked_question() {
+            Some(question)
+                if Some(question.position) == watched_position
+                    && self.is_asking()
+                    && self.lesson_player.answer().is_none() =>
+            {
+                Some(question)
+            }
+            _ => self.question(),
+        }
+    }
+
+    /// A note is stored like a question, but has no answer to wait for.
+    fn is_asking(&self) -> bool {
+        let asks = |chapter: &Chapter| !chapter.choices.is_empty() || chapter.text.contains(['?', '？']);
+        self.view_state.live_question.is_some() || self.asked_question().is_some_and(asks)
+    }
+
+    /// Whether to offer *Watch from the start*: a shared run is unchanged, and paused at its start or its shared moment.
+    pub(crate) fn can_watch(&self) -> bool {
+        let Some((session, moment)) = self.session.zip(self.linked_moment()) else { return false };
+        let setup =
+            session.actions().iter().take_while(|action| action.step < moment.position && is_setup(action.command));
+        self.is_guest
+            && self.is_sandbox()
+            && self.view_state.live_question.is_none()
+            && !self.playback.is_going()
+            && session.to_undo().is_none()
+            && (setup.count() as u64 + 1..=session.length()).contains(&moment.position)
+            && [0, moment.position].contains(&session.position())
+    }
+
     /// The position of the ending, if the run has reached the question but not yet the ending.
     pub(crate) fn question_ending_ahead(&self) -> Option<u64> {
         let (session, ending) = self.session.zip(self.view_state.question_ending)?;
@@ -58,12 +94,10 @@ impl<'a> RunContext<'a> {
     /// Whether the toolbar and the playback controls are hidden, so that the question and its answer have the screen.
     /// They appear when the user continues past the answer, or stops anywhere else.
     pub(crate) fn withholds_controls(&self) -> bool {
-        // A note is stored in the same way, but has no answer to wait for.
-        let asks = |chapter: &Chapter| !chapter.choices.is_empty() || chapter.text.contains(['?', '？']);
         let is_on_the_way = self.playback.is_going() && self.question_ending_ahead().is_some();
         self.view_state.question_ending.is_some_and(|ending| !ending.is_exploring)
-            && (self.view_state.live_question.is_some() || self.asked_question().is_some_and(asks))
-            && (self.question().is_some() || is_on_the_way || self.is_at_question_ending())
+            && self.is_asking()
+            && (self.shown_question().is_some() || is_on_the_way || self.is_at_question_ending())
     }
 
     pub(crate) fn can_return_to_question(&self) -> bool {

@@ -31,7 +31,8 @@ impl RunContext<'_> {
             || self.adjacent_chapter_msg(/* is_next */ true).is_some()
             || self.is_at_start()
             || self.is_at_question_ending()
-            || self.question().is_some()
+            || self.shown_question().is_some()
+            || self.can_watch() && !self.view_state.is_close
     }
 
     /// Whether a run without chapters is paused at its start, in the simple view.

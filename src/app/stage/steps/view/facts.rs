@@ -35,8 +35,15 @@ fn write_name(sim: &Sim, offset: u64, entry: Entry) -> Option<String> {
     Some(if is_retry(sim, offset, entry.epoch) { label!("rpc-retry", request = write) } else { write })
 }
 
-fn writes_from(sim: &Sim, log: &Log, start: u64) -> Vec<String> {
+pub(super) fn writes_from(sim: &Sim, log: &Log, start: u64) -> Vec<String> {
     (start..log.end_offset()).filter_map(|offset| write_name(sim, offset, log.get(offset)?)).collect()
+}
+
+/// The offset from which two versions of a log differ. What a snapshot has replaced is neither appended nor deleted.
+pub(super) fn common_end(old_log: &Log, log: &Log) -> u64 {
+    let start = log.start().end_offset.max(old_log.start().end_offset);
+    let mut shared_offsets = start..log.end_offset().min(old_log.end_offset());
+    shared_offsets.rfind(|&offset| log.get(offset) == old_log.get(offset)).map_or(start, |offset| offset + 1)
 }
 
 /// What is kept of the cluster before a step. A whole copy would be slow.
@@ -73,11 +80,7 @@ impl Before {
         if let Some((node, old_log)) = &self.node_log
             && let Some(log) = sim.log(*node)
         {
-            // What a snapshot has replaced is neither appended nor deleted.
-            let start = log.start().end_offset.max(old_log.start().end_offset);
-            let mut shared_offsets = start..log.end_offset().min(old_log.end_offset());
-            let last_kept = shared_offsets.rfind(|&offset| log.get(offset) == old_log.get(offset));
-            let kept_end = last_kept.map_or(start, |offset| offset + 1);
+            let kept_end = common_end(old_log, log);
             facts.deleted = writes_from(sim, old_log, kept_end);
             facts.appended = writes_from(sim, log, kept_end);
         }

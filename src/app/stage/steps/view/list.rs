@@ -6,9 +6,7 @@ use super::facts::step_facts;
 use super::names::{name_of_action, name_of_win, step_name};
 use super::writes::{Rejection, retry_target};
 use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, change_at};
-use crate::app::common::view::flights::drops_ending_at;
 use crate::app::common::view::rpc::MessageNamer;
-use crate::label;
 use crate::raft::RoleKind;
 use crate::session::Session;
 use crate::sim::{Action, Command, EventName, MarkKind, Placed, StepTrace};
@@ -17,7 +15,7 @@ use std::collections::BTreeMap;
 /// The most steps that are looked for before the present, and after it.
 pub(crate) const STEPS_MAX: usize = 50;
 /// The most steps on each side that stay in the list because it has shown them.
-const SHOWN_STEPS_MAX: usize = 200;
+pub(super) const SHOWN_STEPS_MAX: usize = 200;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ListedStep {
@@ -100,15 +98,6 @@ pub struct StepFilter {
 /// The names of steps, by position.
 pub(super) type Names = BTreeMap<u64, String>;
 
-/// Adds a step. The end of a series of drops stands for those of them that are not listed yet.
-fn add_step(names: &mut Names, session: &Session, ListedStep { position, name }: ListedStep) {
-    let previous_position = names.range(..position).next_back().map_or(0, |(&position, _)| position);
-    let drop_count = drops_ending_at(session, position).min(position - previous_position);
-    names
-        .entry(position)
-        .or_insert_with(|| if drop_count > 1 { label!("step-drops", count = drop_count) } else { name });
-}
-
 /// Adds the steps near the present to `names`, and lists them all. `lists_every_event` includes the routine ones.
 pub(super) fn extend_list(
     names: &mut Names,
@@ -126,7 +115,7 @@ pub(super) fn extend_list(
     let past_traces = session.traces().rev().filter(|&(position, _)| early_end < position && position <= present);
     let mut positions: Vec<_> = past_traces.filter_map(position_if_listed).take(STEPS_MAX).collect();
     for step in early_steps(session, early_end, STEPS_MAX - positions.len()) {
-        add_step(names, session, step);
+        names.entry(step.position).or_insert(step.name);
     }
     positions.reverse();
     let future_traces = session.traces().filter(|&(position, _)| filter.has_future && position > present);
@@ -139,7 +128,7 @@ pub(super) fn extend_list(
         let Some(trace) = session.trace_at(position) else { continue };
         let name =
             step_name(session, &namer, trace, facts.get(&position), |events| change_at(session, position, events));
-        add_step(names, session, ListedStep { position, name });
+        names.insert(position, name);
     }
     let first = names.range(..=present).nth_back(SHOWN_STEPS_MAX - 1).map_or(0, |(&position, _)| position);
     let last = names.range(present + 1..).nth(SHOWN_STEPS_MAX - 1).map_or(u64::MAX, |(&position, _)| position);

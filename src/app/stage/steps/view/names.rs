@@ -140,6 +140,14 @@ fn sentence((label_id, node, other): NameTemplate) -> Sentence {
     tr!(label_id, node = language().who(node), other = language().who(other))
 }
 
+pub(super) fn client_timer_name(timer: ClientTimer) -> String {
+    match timer {
+        ClientTimer::Timeout => label!("timer-timeout"),
+        ClientTimer::Retry => label!("timer-retry"),
+        ClientTimer::Next => label!("timer-next-request"),
+    }
+}
+
 /// The name of a delivery, a timer or a task.
 fn trigger_name(session: &Session, namer: &MessageNamer, event: &TraceEvent) -> Option<Sentence> {
     let node_name = language().who(match event.what {
@@ -169,9 +177,7 @@ fn trigger_name(session: &Session, namer: &MessageNamer, event: &TraceEvent) -> 
         }
         TraceEventKind::Fired { event } | TraceEventKind::Command(Command::RunNow { event }) => match event {
             EventName::Timer { timer, .. } => task_name(TaskKind::Timer(timer)),
-            EventName::Client { alarm: ClientTimer::Timeout, .. } => label!("timer-timeout"),
-            EventName::Client { alarm: ClientTimer::Retry, .. } => label!("timer-retry"),
-            EventName::Client { alarm: ClientTimer::Next, .. } => label!("timer-next-request"),
+            EventName::Client { alarm, .. } => client_timer_name(alarm),
             EventName::Delivery { .. } | EventName::Task { .. } => return None,
         },
         TraceEventKind::Task { kind, .. } => {

@@ -22,7 +22,7 @@ pub struct ShownSteps {
 }
 
 /// The last position at which two versions of a run agree.
-fn last_shared_position(one: &[Placed<Action>], other: &[Placed<Action>]) -> u64 {
+pub(super) fn last_shared_position(one: &[Placed<Action>], other: &[Placed<Action>]) -> u64 {
     let shared_count = one.iter().zip(other).take_while(|(one, other)| one == other).count();
     [one, other].iter().filter_map(|actions| Some(actions.get(shared_count)?.step)).min().unwrap_or(u64::MAX)
 }

@@ -8,7 +8,7 @@ use crate::sim::{Action, ClientNote, Command, TraceEvent, TraceEventKind, Writes
 use crate::text::Sentence;
 use crate::{label, tr};
 
-fn list(writes: &[String]) -> Option<String> {
+pub(super) fn list(writes: &[String]) -> Option<String> {
     Some(match writes {
         [] => return None,
         [write] => write.clone(),

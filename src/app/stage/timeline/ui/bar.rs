@@ -1,12 +1,16 @@
 //! Draws the timeline in three lanes: marks for elections and actions, the bar of leaders, and the other branches or
 //! the times of an imported log. Dragging on it seeks.
 
+use super::moves::{MoveName, move_marks, position_for_key, symbol};
 use crate::app::stage::cluster::ui::svg::px;
 use crate::app::stage::cluster::ui::term_colours::term_class;
 use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::cluster::view::shapes::{shape, translation};
+use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::playback::model::speed::to_f64;
+use crate::app::stage::steps::view::moves::NamedMove;
 use crate::app::stage::timeline::view::leader_timeline::{Axis, LeaderPeriod, LeaderTimeline};
+use crate::app::stage::timeline::view::scale::{Scale, Target};
 use crate::label;
 use crate::raft::RoleKind;
 use std::rc::Rc;
@@ -35,6 +39,9 @@ pub struct TimelineBarProps {
     pub axis: Option<Rc<Axis>>,
     /// The start and the end of each other branch.
     pub branch_spans_us: Vec<(u64, u64)>,
+    /// All times here are places on this scale.
+    pub scale: Rc<Scale>,
+    pub position: u64,
     pub now_us: u64,
     pub width: f64,
     /// The user's font size, in pixels.
@@ -43,8 +50,7 @@ pub struct TimelineBarProps {
     pub playhead_ref: NodeRef,
     /// The clipping rectangle, which each animation frame extends to the playhead.
     pub past_clip_ref: NodeRef,
-    /// Seeks to a time, in microseconds.
-    pub on_seek: Callback<u64>,
+    pub on_seek: Callback<TimeMsg>,
 }
 
 /// The horizontal position of a time.
@@ -64,6 +70,10 @@ fn time_at(timeline: &LeaderTimeline, width: f64, rem: f64, x: f64) -> u64 {
 impl TimelineBarProps {
     fn x(&self, time_us: u64) -> f64 {
         x_at_time(&self.timeline, self.width, self.rem, time_us)
+    }
+
+    fn x_after(&self, named: &NamedMove) -> f64 {
+        self.x(self.scale.place_after(named))
     }
 
     /// Converts a length to the user's font size.
@@ -134,12 +144,18 @@ impl TimelineBarProps {
         let campaigns = self.timeline.campaigns.iter().filter(|campaign| {
             let x = self.x(campaign.at_us);
             let is_on_flag = |&action_us: &u64| (self.x(action_us) + self.scaled(3.5) - x).abs() < self.scaled(9.0);
-            let is_clear = x - last_x >= self.scaled(9.0) && !self.timeline.acts_us.iter().any(is_on_flag);
+            let is_on_symbol = |named: &NamedMove| {
+                symbol(named.action).is_some() && (self.x_after(named) - x).abs() < self.scaled(9.0)
+            };
+            let is_clear = x - last_x >= self.scaled(9.0)
+                && !self.scale.moves.iter().any(is_on_symbol)
+                && !self.timeline.acts_us.iter().any(is_on_flag);
             last_x = if is_clear { x } else { last_x };
             is_clear
         });
         html! {
             <>
+                { move_marks(&self.scale.moves, &|named| self.x_after(named), self.x(self.scale.room_us()) - self.x(0), self.scaled(1.0)) }
                 { for campaigns.map(|campaign| html! {
                     <path
                         class={classes!(
@@ -198,45 +214,96 @@ impl TimelineBarProps {
 
 #[component]
 pub fn TimelineBar(props: &TimelineBarProps) -> Html {
-    let TimelineBarProps { timeline, axis, width, rem, playhead_ref, past_clip_ref, on_seek, .. } = props;
+    let TimelineBarProps { timeline, scale, axis, playhead_ref, past_clip_ref, .. } = props;
     let svg = use_node_ref();
-    let seek = {
-        let (timeline, on_seek, width, rem, svg) = (timeline.clone(), on_seek.clone(), *width, *rem, svg.clone());
+    // The position after the move whose name is shown.
+    let pointed_end = use_state_eq(|| None::<u64>);
+    let point = {
+        let (props, svg, pointed_end) = (props.clone(), svg.clone(), pointed_end.clone());
         Callback::from(move |event: PointerEvent| {
-            // Seeking continues while the primary button (bit 0) is down, even outside the timeline.
-            let Some(svg) = svg.cast::<web_sys::Element>().filter(|_| event.buttons() & 1 == 1) else { return };
-            let _ = svg.set_pointer_capture(event.pointer_id());
+            let Some(svg) = svg.cast::<web_sys::Element>() else { return };
             let x = f64::from(event.client_x()) - svg.get_bounding_client_rect().left();
-            on_seek.emit(time_at(&timeline, width, rem, x));
+            let target = props.scale.target_at(time_at(&props.timeline, props.width, props.rem, x));
+            pointed_end.set(if let Target::Move(named) = target { Some(named.end) } else { None });
+            // Seeking continues while the primary button (bit 0) is down, even outside the timeline.
+            if event.buttons() & 1 == 1 {
+                let _ = svg.set_pointer_capture(event.pointer_id());
+                props.on_seek.emit(match target {
+                    Target::Move(named) => TimeMsg::GoToStep(named.end),
+                    Target::Position(position) => TimeMsg::GoToStep(position),
+                    Target::Time(at_us) => TimeMsg::GoTo(at_us),
+                });
+            }
         })
     };
+    let onkeydown = {
+        let (props, pointed_end) = (props.clone(), pointed_end.clone());
+        move |event: KeyboardEvent| {
+            let has_modifier = event.shift_key() || event.alt_key() || event.ctrl_key() || event.meta_key();
+            if !has_modifier && let Some(position) = position_for_key(&props.scale.moves, props.position, &event.key())
+            {
+                event.prevent_default();
+                pointed_end.set(Some(position));
+                props.on_seek.emit(TimeMsg::GoToStep(position));
+            }
+        }
+    };
+    let hide_name = {
+        let pointed_end = pointed_end.clone();
+        Callback::from(move |()| pointed_end.set(None))
+    };
+    // A finger leaves as soon as it has tapped, so the name stays until the focus moves on.
+    let onpointerleave = {
+        let hide_name = hide_name.clone();
+        move |event: PointerEvent| {
+            if event.pointer_type() != "touch" {
+                hide_name.emit(());
+            }
+        }
+    };
+    let pointed_move = scale.moves.iter().find(|named| Some(named.end) == *pointed_end);
+    let is_slider = !scale.moves.is_empty();
+    let past_moves = &scale.moves[..scale.moves.partition_point(|named| named.end <= props.position)];
+    let value_text = || past_moves.last().map_or_else(|| label!("page-timeline-start"), |named| named.name.clone());
     // The playhead is a line across the bar, with a triangle of height `tip_height` below it.
     let [top, bottom, tip_height] = [BAR_TOP, BAR_BOTTOM + 2.0, 5.0].map(|length| px(props.scaled(length)));
     let playhead_path =
         format!("M0 {top}V{bottom}m-{tip_height} {tip_height}l{tip_height} -{tip_height}l{tip_height} {tip_height}z");
     html! {
-        <svg
-            class="time"
-            ref={svg}
-            role="img"
-            aria-label={label!("page-timeline")}
-            onpointerdown={seek.clone()}
-            onpointermove={seek}
-        >
-            { props.rect(classes!("axis"), (0, timeline.until_us), BAR_TOP, BAR_HEIGHT) }
-            <g>{ props.marks() }</g>
-            <path class="now" ref={playhead_ref.clone()} d={playhead_path} />
-            // The playhead and the line of a violation pass behind the bars, so that they never strike out their text.
-            <g>
-                { for timeline.reigns.iter().map(|period| props.rect(classes!("backing"), period.span_us, BAR_TOP, BAR_HEIGHT)) }
-            </g>
-            <g aria-hidden="true">{ props.leader_bars("ahead") }</g>
-            <clipPath id="past">
-                <rect ref={past_clip_ref.clone()} height="100%" />
-            </clipPath>
-            <g clip-path="url(#past)">{ props.leader_bars("") }</g>
-            <g>{ props.branch_lines() }</g>
-            <g>{ for axis.iter().map(|axis| props.axis_labels(axis)) }</g>
-        </svg>
+        <>
+            <svg
+                class="time"
+                ref={svg}
+                role={if is_slider { "slider" } else { "img" }}
+                tabindex={is_slider.then_some("0")}
+                aria-valuemax={is_slider.then(|| scale.moves.len().to_string())}
+                aria-valuenow={is_slider.then(|| past_moves.len().to_string())}
+                aria-valuetext={is_slider.then(value_text)}
+                aria-label={label!("page-timeline")}
+                onpointerdown={point.clone()}
+                onpointermove={point}
+                {onpointerleave}
+                onfocusout={hide_name.reform(|_| ())}
+                {onkeydown}
+            >
+                { props.rect(classes!("axis"), (0, timeline.until_us), BAR_TOP, BAR_HEIGHT) }
+                <g>{ props.marks() }</g>
+                <path class="now" ref={playhead_ref.clone()} d={playhead_path} />
+                // The playhead and the line of a violation pass behind the bars, so that they never strike out their text.
+                <g>
+                    { for timeline.reigns.iter().map(|period| props.rect(classes!("backing"), period.span_us, BAR_TOP, BAR_HEIGHT)) }
+                </g>
+                <g aria-hidden="true">{ props.leader_bars("ahead") }</g>
+                <clipPath id="past">
+                    <rect ref={past_clip_ref.clone()} height="100%" />
+                </clipPath>
+                <g clip-path="url(#past)">{ props.leader_bars("") }</g>
+                <g>{ props.branch_lines() }</g>
+                <g>{ for axis.iter().map(|axis| props.axis_labels(axis)) }</g>
+            </svg>
+            if let Some(named) = pointed_move {
+                <MoveName name={named.name.clone()} share={props.x_after(named) / props.width.max(1.0)} />
+            }
+        </>
     }
 }

@@ -1,3 +1,4 @@
 //! Draws the timeline.
 
 pub mod bar;
+mod moves;

@@ -1,10 +1,12 @@
 //! The data of the timeline: periods of leadership, elections and manual actions.
 
+use super::scale::Scale;
 use crate::app::common::view::wording;
 use crate::executor::NEVER;
 use crate::raft::{ReplicaId, RoleKind};
 use crate::session::Session;
 use crate::sim::{Mark, MarkKind};
+use std::borrow::Cow;
 
 /// The number of intervals between the tick marks of the timeline.
 const TICK_INTERVALS: u64 = 6;
@@ -119,34 +121,56 @@ impl LeaderTimeline {
 /// The timeline of a run, as far as it has been simulated.
 #[must_use]
 pub fn leadership_timeline(session: &Session) -> LeaderTimeline {
-    let known_us = session.known_us();
+    scaled_timeline(session, &Scale::default(), u64::MAX)
+}
+
+/// The same with places on a scale for times, and without the elections after `last_position`.
+pub(super) fn scaled_timeline(session: &Session, scale: &Scale, last_position: u64) -> LeaderTimeline {
+    let known_us = scale.place(u64::MAX, session.known_us());
     // A current leader remains the leader at least until the next event, so its bar extends to that event. The page
     // draws the part after the playhead in a paler colour.
-    let next_event_us = session.next_due_us();
-    let end_us = if next_event_us == NEVER { known_us } else { known_us.max(next_event_us) };
-    let mut timeline = LeaderTimeline { known_us, ..LeaderTimeline::of_marks(session, session.marks(), end_us) };
-    timeline.acts_us = session.actions().iter().map(|action| action.at_us).filter(|&at_us| at_us <= known_us).collect();
-    timeline.fitted(session.base().protocol.longest_timeout_us(), end_us)
+    let next_event_us = scale.place(u64::MAX, session.next_due_us());
+    let is_clock_stopped = scale.moves.last().is_some_and(|last| last.at_us == session.known_us());
+    let end_us = if is_clock_stopped {
+        // The next event may never come, but a leader of the last round needs room for its label.
+        known_us + scale.room_us()
+    } else if next_event_us == NEVER {
+        known_us
+    } else {
+        known_us.max(next_event_us)
+    };
+    let mut marks = Cow::from(&session.marks()[..session.marks().partition_point(|mark| mark.step <= last_position)]);
+    let mut acts_us = Vec::new();
+    if scale.moves.is_empty() {
+        acts_us.extend(session.actions().iter().map(|action| action.at_us).filter(|&at_us| at_us <= known_us));
+    } else {
+        for mark in marks.to_mut() {
+            mark.at_us = scale.place(mark.step, mark.at_us);
+        }
+    }
+    LeaderTimeline { known_us, acts_us, ..LeaderTimeline::of_marks(session, &marks, end_us) }
+        .fitted(session.base().protocol.longest_timeout_us(), end_us)
 }
 
 /// A branch and its ancestors, each with the time up to which the branch shares that ancestor's history.
-fn ancestry(session: &Session, branch_id: u32) -> Vec<(u32, u64)> {
+fn ancestry(session: &Session, scale: &Scale, branch_id: u32) -> Vec<(u32, u64)> {
     let parent = |&(branch_id, shared_until_us): &(u32, u64)| {
         session
             .fork_of(branch_id)
             .filter(|fork| fork.from < branch_id)
-            .map(|fork| (fork.from, fork.at_us.min(shared_until_us)))
+            .map(|fork| (fork.from, scale.place(fork.step, fork.at_us).min(shared_until_us)))
     };
     std::iter::successors(Some((branch_id, NEVER)), parent).collect()
 }
 
 /// For each other branch, the time at which it diverges from the current one, and the time up to which it has been
 /// simulated.
-pub(crate) fn other_branches(session: &Session) -> Vec<(u64, u64)> {
-    let current_ancestry = ancestry(session, session.branch());
+pub(crate) fn other_branches(session: &Session, scale: &Scale) -> Vec<(u64, u64)> {
+    let current_ancestry = ancestry(session, scale, session.branch());
     let span = |(branch_id, end_us): (u32, u64)| {
+        let end_us = scale.place(u64::MAX, end_us);
         // Two branches diverge when the first of them leaves their nearest common ancestor.
-        let diverges_us = ancestry(session, branch_id).into_iter().find_map(|(ancestor, other_fork_us)| {
+        let diverges_us = ancestry(session, scale, branch_id).into_iter().find_map(|(ancestor, other_fork_us)| {
             current_ancestry
                 .iter()
                 .find(|(current_ancestor, _)| *current_ancestor == ancestor)
@@ -201,9 +225,11 @@ mod tests {
             session.seek_time(at_us);
             session.act(Command::Pause { replica: ReplicaId(0) }).unwrap();
         }
-        let start_times_us = |session: &Session| other_branches(session).iter().map(|span| span.0).collect::<Vec<_>>();
+        let start_times_us = |session: &Session| {
+            other_branches(session, &Scale::default()).iter().map(|span| span.0).collect::<Vec<_>>()
+        };
         assert_eq!(start_times_us(&session), [4_000_000, 4_000_000]);
-        assert!((8_000_000..=end_us).contains(&other_branches(&session)[0].1));
+        assert!((8_000_000..=end_us).contains(&other_branches(&session, &Scale::default())[0].1));
         session.switch(0);
         assert_eq!(start_times_us(&session), [6_000_000, 4_000_000]);
     }

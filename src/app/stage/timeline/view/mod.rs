@@ -2,3 +2,4 @@
 
 pub mod content;
 pub mod leader_timeline;
+pub mod scale;

@@ -1,9 +1,12 @@
 //! The sandbox's buttons do what their labels and the picture suggest.
 
 mod every_action;
+mod repeating;
 mod rounds;
 mod steps;
+mod timeline;
 mod walls;
+mod watching;
 mod writes;
 
 use super::Visit;
@@ -15,8 +18,17 @@ use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::ToolbarMsg;
 use crate::raft::{Family, Payload, ReplicaId};
+use crate::scenario::Run;
 use crate::session::Session;
 use crate::sim::Sim;
+
+/// Parts (a) to (d) of the paper's Figure 8, after node 1 has been elected.
+const FIGURE_8: [&str; 4] = [
+    "Write, Deliver all, Write, Partition, 1, 2, Split, Deliver all",
+    "Crash, 1, Force timeout, 5, Deliver all, Write, Drop all",
+    "Crash, 5, Restart, 1, Heal, Partition, 4, Split, Force timeout, 1, Deliver all, Force timeout, 1, Deliver all",
+    "Crash, 1, Restart, 5, Heal, Force timeout, 5, Deliver all, Force timeout, 5, Deliver all",
+];
 
 struct Sandbox {
     visit: Visit,
@@ -34,6 +46,23 @@ impl Sandbox {
         let mut sandbox = Self::new(family);
         sandbox.click("Force timeout, 1, Deliver all");
         sandbox
+    }
+
+    fn figure_8() -> Self {
+        let mut sandbox = Self::elected(Family::PAPER);
+        sandbox.click(&FIGURE_8.join(", "));
+        sandbox
+    }
+
+    /// What the recipient of a link sees.
+    fn linked(run: &Run) -> Self {
+        let mut sandbox = Self { visit: Visit::new(&run.to_link()) };
+        sandbox.watch();
+        sandbox
+    }
+
+    fn go_to(&mut self, position: u64) {
+        self.visit.send(Effect::Playback(TimeMsg::GoToStep(position)));
     }
 
     fn session(&self) -> &Session {
@@ -57,6 +86,7 @@ impl Sandbox {
                 "Deliver all" => Effect::Toolbar(ToolbarMsg::DeliverAll),
                 "Drop all" => Effect::Toolbar(ToolbarMsg::DropAll),
                 "Split" => Effect::Toolbar(ToolbarMsg::Split),
+                "Heal" => Effect::Toolbar(ToolbarMsg::Heal),
                 "Cancel" => Effect::Toolbar(ToolbarMsg::Dismiss),
                 "Undo" => Effect::Branches(BranchMsg::Undo),
                 "Step" => Effect::Playback(TimeMsg::Step { is_event: false }),

@@ -1,6 +1,5 @@
 use super::*;
 use crate::app::stage::playback::model::bulk::Bulk;
-use crate::scenario::Run;
 
 const DELIVER_ALL: Effect = Effect::Toolbar(ToolbarMsg::DeliverAll);
 const ONE_WAVE: PageMsg = PageMsg::Tick(1_000.0);

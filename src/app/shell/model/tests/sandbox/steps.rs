@@ -1,14 +1,131 @@
 use super::*;
+use crate::raft::RoleKind;
+use crate::seeds::seeds;
+
+/// The rows that the list has at any position on the way back to the start.
+fn names_on_the_way_back(sandbox: &mut Sandbox) -> Vec<String> {
+    let mut names = Vec::new();
+    while sandbox.session().position() > 0 {
+        names.extend(sandbox.step_names());
+        sandbox.click("Back");
+    }
+    names
+}
+
+#[test]
+fn figure_8_has_one_row_for_each_move() {
+    let names = Sandbox::linked(&Sandbox::figure_8().session().run()).step_names();
+    assert_eq!(names.len(), 27, "{names:#?}");
+    let results: Vec<_> =
+        names.iter().filter(|name| !name.ends_with("timed out") && !name.starts_with("The")).collect();
+    assert_eq!(
+        results,
+        [
+            "Node 1 won term 1",
+            "Node 1 committed x = 1",
+            "Nodes 1 and 2 were cut off",
+            "x = 2 reached node 2",
+            "Node 1 crashed",
+            "Node 5 won term 2",
+            "2 messages were dropped",
+            "Node 5 crashed",
+            "Node 1 restarted",
+            "Node 4 was cut off",
+            "Node 1 got too few votes in term 2",
+            "Node 1 won term 3. x = 2 reached a majority",
+            "Node 1 crashed",
+            "Node 5 restarted",
+            "Node 5 got too few votes in term 3",
+            "Node 5 won term 4. x = 3 replaced x = 2 on nodes 2 and 3",
+        ]
+    );
+}
+
+/// The numbers in a text that are values of writes, and the others.
+fn values_and_numbers(text: &str) -> (Vec<u64>, Vec<u8>) {
+    let text = text.replace("x = ", "=").replace(',', "");
+    let words = || text.split(' ');
+    (
+        words().filter_map(|word| word.strip_prefix('=')?.parse().ok()).collect(),
+        words().filter_map(|word| word.parse().ok()).collect(),
+    )
+}
+
+#[test]
+fn the_name_of_a_round_is_true_and_omits_no_win_commit_or_loss() {
+    let has = |log: &crate::raft::Log, value| {
+        (0..log.end_offset()).any(|offset| log.get(offset).unwrap().payload == Payload::Set { key: 0, value })
+    };
+    let holds = |sim: &Sim, node: u8, value| has(crate::explain::stored_log(sim, ReplicaId(node - 1)).unwrap(), value);
+    for seed in seeds(100) {
+        let random = &mut Random::new(seed);
+        let mut sandbox = Sandbox::elected(random.pick(&Family::ALL));
+        for _ in 0..30 {
+            sandbox.click_at_random(random);
+        }
+        let session = sandbox.session();
+        let moves = sandbox.visit.page.source().timeline().unwrap().scale.moves.clone();
+        for round in moves.iter().filter(|named| named.delivers_several()) {
+            let [before, after] = [round.start, round.end].map(|position| session.after_step(position).unwrap());
+            let leads = |sim: &Sim, node: u8| {
+                sim.status(ReplicaId(node - 1)).is_some_and(|status| status.role == RoleKind::Leader)
+            };
+            let gains = |node, value| !holds(&before, node, value) && holds(&after, node, value);
+            let loses = |node, value| holds(&before, node, value) && !holds(&after, node, value);
+            let commits = |value| !has(before.committed_log(), value) && has(after.committed_log(), value);
+            let context = format!("seed {seed}: {round:?}");
+            for sentence in round.name.split(". ") {
+                let (values, numbers) = values_and_numbers(sentence);
+                let (_, nodes) = values_and_numbers(sentence.rsplit("node").next().unwrap());
+                let copies = |sim| (1..=5).filter(|&node| holds(sim, node, values[0])).count();
+                let says = |words| sentence.contains(words);
+                let is_true = if says(" won ") {
+                    let mut has_won = false;
+                    session.visit_states(round.start + 1, round.end, &mut |sim| {
+                        has_won |= leads(sim, numbers[0])
+                            && sim.status(ReplicaId(numbers[0] - 1)).unwrap().epoch == u32::from(numbers[1]);
+                    });
+                    has_won
+                } else if says("too few") || says("did not win") {
+                    let role = before.status(ReplicaId(numbers[0] - 1)).unwrap().role;
+                    matches!(role, RoleKind::Candidate | RoleKind::Prospective) && !leads(&after, numbers[0])
+                } else if says("stepped down") {
+                    leads(&before, numbers[0]) && !leads(&after, numbers[0])
+                } else if says("committed") {
+                    values.iter().all(|&value| commits(value))
+                } else if says("a majority") {
+                    copies(&before) < 3 && copies(&after) >= 3
+                } else if says("reached") {
+                    nodes.iter().all(|&node| values.iter().all(|&value| gains(node, value)))
+                } else if says("replaced") {
+                    nodes.iter().all(|&node| gains(node, values[0]) && loses(node, values[values.len() - 1]))
+                } else if says("deleted") {
+                    values.iter().all(|&value| loses(numbers[0], value))
+                } else {
+                    sentence == format!("{} messages were delivered", round.end - round.start)
+                };
+                assert!(is_true, "{context}");
+            }
+            assert!(
+                round.name.contains(" won ") || (1..=5).all(|node| leads(&before, node) || !leads(&after, node)),
+                "{context}"
+            );
+            assert_eq!(round.name.contains("committed"), (1..30).any(commits), "{context}");
+            let has_loss = (1..30).any(|value| (1..=5).any(|node| loses(node, value)));
+            assert_eq!(round.name.contains("replaced") || round.name.contains("deleted"), has_loss, "{context}");
+        }
+    }
+}
 
 #[test]
 fn the_steps_tell_who_appended_rejected_committed_and_lost_which_value() {
     let mut sandbox = Sandbox::elected(Family::PAPER);
     sandbox.click("Write, Partition, 1, 2, Split, Deliver all, Force timeout, 3, Deliver all, Write, 3, Deliver all");
     sandbox.click("Heal, Step, Deliver all");
-    let names = sandbox.step_names();
+    let names = names_on_the_way_back(&mut sandbox);
     for expected in [
         "The client sent x = 1 to node 1",
-        "3 messages were dropped",
+        "Nodes 1 and 2 were cut off",
         "Node 2 appended x = 1",
         "Node 3 committed x = 2",
         "Node 5 rejected node 1’s old term",
@@ -23,7 +140,7 @@ fn the_steps_tell_who_appended_rejected_committed_and_lost_which_value() {
 fn a_leader_that_steps_down_and_votes_is_listed_with_both() {
     let mut sandbox = Sandbox::elected(Family::PAPER);
     sandbox.click("Force timeout, 2, Deliver all");
-    assert!(sandbox.step_names().contains(&"Node 1 stepped down and voted for node 2".to_owned()));
+    assert!(names_on_the_way_back(&mut sandbox).contains(&"Node 1 stepped down and voted for node 2".to_owned()));
 }
 
 #[test]

@@ -20,6 +20,7 @@ impl RunControl<'_> {
             self.playback.stop();
         }
         let Some(session) = self.runs.session_mut() else { return };
+        let changes_moves = matches!(msg, BranchMsg::Undo | BranchMsg::Redo);
         match msg {
             BranchMsg::Undo => {
                 if !session.undo() {
@@ -48,6 +49,9 @@ impl RunControl<'_> {
                     self.view_state.close();
                 }
             }
+        }
+        if changes_moves && let Some((compared_run, session)) = self.compared_run.as_mut().zip(self.runs.session()) {
+            compared_run.renew(session);
         }
         // Pause briefly, so that the user sees the result before playback continues.
         self.playback.look_first();

@@ -62,6 +62,7 @@ impl RunControl<'_> {
             callout: None,
             is_moving: playback.is_going(),
             is_resumed_attempt: self.runs.is_resumed_attempt(),
+            is_guest: self.runs.is_guest(),
         }
     }
 

@@ -4,9 +4,10 @@
 
 use super::RunControl;
 use crate::app::common::model::route::{Route, UNTIL};
+use crate::app::stage::playback::model::moment::ExactMoment;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::ending::{Ending, Outcomes, RunIdentity};
-use crate::app::stage::run::model::live_question::{ExactMoment, LiveQuestion};
+use crate::app::stage::run::model::live_question::LiveQuestion;
 use crate::scenario::Run;
 
 impl RunControl<'_> {
@@ -94,8 +95,28 @@ impl RunControl<'_> {
         }
     }
 
-    /// Plays to the ending if it is ahead, and otherwise until the user pauses.
+    pub(crate) fn watch_from_start(&mut self) {
+        let Some((moment, session)) = self.context().linked_moment().zip(self.runs.session_mut()) else { return };
+        *self.notice = self.playback.update(TimeMsg::GoToStep(0), session);
+        self.toolbar.cancel();
+        self.view_state.close();
+        self.playback.watch_until(moment);
+    }
+
+    /// Ends *Watch from the start* if the user has reached its end in another way, or has discarded it.
+    pub(crate) fn notice_end_of_watching(&mut self) {
+        if let Some((moment, session)) = self.playback.watched_moment().zip(self.runs.session())
+            && !(session.position() + 1..=session.length()).contains(&moment.position)
+        {
+            self.playback.end_watching();
+        }
+    }
+
+    /// Plays to the moment being watched or to the ending, if one is ahead, and otherwise until the user pauses.
     pub(super) fn play_to_ending(&mut self) {
+        if let Some(moment) = self.playback.watched_moment() {
+            return self.playback.watch_until(moment);
+        }
         match self.context().question_ending_ahead().zip(self.runs.session_mut()) {
             Some((position, session)) => *self.notice = self.playback.update(TimeMsg::PlayTo(position), session),
             None => self.playback.play(),

@@ -52,15 +52,16 @@ impl RunControl<'_> {
             }
             // Rebuild the state before the last event, so that the view can show what changed.
             session.look_back();
+            if let Some(compared_run) = self.compared_run {
+                compared_run.renew(session);
+            }
             self.save_edit(environment);
         }
         if let Some(session) = self.runs.session()
             && session.position() == end_position
+            && let Some(round) = round.after_wave(session.sim())
         {
-            self.playback.wave_end = Some(end_position);
-            if let Some(round) = round.after_wave(session.sim()) {
-                self.playback.play_round(round);
-            }
+            self.playback.play_round(round);
         }
     }
 }

@@ -1,0 +1,149 @@
+//! Derives the moves of a run from its actions, and from the state of the cluster before each of them.
+
+use super::round::{Waves, wave};
+use super::series::{Series, SeriesKind, is_directly_followed};
+use super::side_effects::drops_at_wall;
+use crate::raft::{Family, ReplicaId, RoleKind};
+use crate::session::Session;
+use crate::sim::{Action, Command, Placed, Plan, Sim};
+use std::ops::Range;
+
+/// How many events before an action are replayed, to count those at its instant. Longer stretches without an action are
+/// passed over.
+const EVENTS_BEFORE_ACTION: u64 = 1_000;
+
+/// What a move means in a run that goes differently.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MoveKind {
+    /// Delivers whatever is in flight, until the [round](super::round) is over.
+    Round,
+    /// The user interrupted a round after this many waves.
+    Waves(u32),
+    DropAll,
+    /// A partition or blocked links. A script or a scheduled action may have let the crossing messages arrive.
+    Wall {
+        drops_all_crossing: bool,
+    },
+    /// A write at the leader, whichever node that is.
+    Write {
+        ends_linger: bool,
+    },
+    /// The actions mean what they say.
+    Literal,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Move {
+    pub kind: MoveKind,
+    /// What it did in the original run. Never empty.
+    pub actions: Vec<Placed<Action>>,
+    /// How many events ran at its instant, after the previous move.
+    pub(super) preceding_event_count: u32,
+}
+
+pub(super) fn is_leader(sim: &Sim, node: ReplicaId) -> bool {
+    sim.replica(node).is_some() && sim.status(node).is_some_and(|status| status.role == RoleKind::Leader)
+}
+
+/// The number of deliveries with which `actions` begin, if they are exactly the next wave.
+pub fn recorded_wave_length(sim: &Sim, actions: &[Placed<Action>]) -> Option<usize> {
+    let wave = wave(sim);
+    let recorded = actions.get(..wave.len())?.chunk_by(is_directly_followed).next()?;
+    recorded.iter().map(|action| action.command).eq(wave.into_iter().map(Action::from)).then_some(recorded.len())
+}
+
+/// The first move in a series of deliveries, and its number of actions.
+fn first_delivery_move(sim: &Sim, deliveries: &[Placed<Action>]) -> (MoveKind, usize) {
+    if deliveries[0].tasks > 0 || recorded_wave_length(sim, deliveries).is_none() {
+        return (MoveKind::Literal, 1);
+    }
+    let mut sim = sim.clone();
+    let mut waves = Waves::new(&sim);
+    let mut length = 0;
+    while let Some(wave_length) = recorded_wave_length(&sim, &deliveries[length..]) {
+        for &delivery in &deliveries[length..length + wave_length] {
+            // The run has performed it in the same state.
+            let _ = sim.perform(delivery);
+        }
+        length += wave_length;
+        let Some(next) = waves.after_wave(&sim) else { return (MoveKind::Round, length) };
+        waves = next;
+    }
+    (MoveKind::Waves(waves.delivered_count()), length)
+}
+
+/// The first move in a series, and its number of actions.
+fn first_move(sim: &Sim, family: Family, series: Series<'_>) -> (MoveKind, usize) {
+    let length = series.actions.len();
+    let is_by_hand = !series.actions[0].is_planned;
+    let kind = match (series.kind, series.main_action()) {
+        (SeriesKind::Deliveries, _) => return first_delivery_move(sim, series.actions),
+        (SeriesKind::Drops, _) if length == sim.flights().count() => MoveKind::DropAll,
+        (SeriesKind::Wall, _) => {
+            let walls: Vec<_> = series.chosen_actions().iter().map(|action| action.command).collect();
+            let crossing_count = drops_at_wall(sim, series.at_us(), &walls).len();
+            MoveKind::Wall { drops_all_crossing: is_by_hand && crossing_count + walls.len() == length }
+        }
+        (_, Action::Command(Command::Append { replica, .. })) if is_leader(sim, replica) => {
+            MoveKind::Write { ends_linger: length > 1 || is_by_hand && family == Family::PAPER }
+        }
+        _ => MoveKind::Literal,
+    };
+    (kind, length)
+}
+
+/// The moves between two positions of a run, in order.
+pub fn moves_between(session: &Session, positions: Range<u64>) -> Vec<Move> {
+    let index_of = |position| session.actions().partition_point(|action| action.step < position);
+    let actions = &session.actions()[index_of(positions.start)..index_of(positions.end.max(positions.start))];
+    let mut moves = Vec::new();
+    for mut remaining in actions.chunk_by(|action, next| next.step - action.step <= EVENTS_BEFORE_ACTION) {
+        let last_position = remaining[remaining.len() - 1].step;
+        let mut previous_end = remaining[0].step.saturating_sub(EVENTS_BEFORE_ACTION).max(positions.start);
+        let mut event_count = 0;
+        session.visit_states(previous_end, last_position, &mut |sim| {
+            let Some(next) = remaining.first() else { return };
+            event_count += u32::from(sim.steps() > previous_end && sim.now_us() == next.at_us);
+            if sim.steps() == next.step
+                && let Some(series) = Series::first_of(remaining)
+            {
+                let (kind, length) = first_move(sim, session.base().protocol.family(), series);
+                let preceding_event_count = std::mem::take(&mut event_count);
+                moves.push(Move { kind, actions: remaining[..length].to_vec(), preceding_event_count });
+                previous_end = next.step + length as u64;
+                remaining = &remaining[length..];
+            }
+        });
+    }
+    moves
+}
+
+impl Move {
+    /// An action that is still waiting for its time. It comes after `position`.
+    pub(super) fn scheduled(plan: Plan<Action>, position: u64) -> Self {
+        let is_write = matches!(plan.command, Action::Command(Command::Append { .. }));
+        Self {
+            kind: if is_write { MoveKind::Write { ends_linger: false } } else { MoveKind::Literal },
+            actions: vec![Placed { is_planned: true, ..Placed::manual(position, plan.at_us, plan.command) }],
+            preceding_event_count: 0,
+        }
+    }
+
+    pub fn series(&self) -> Series<'_> {
+        Series::first_of(&self.actions).expect("a move has an action")
+    }
+
+    /// The position before it in the original run.
+    pub fn start(&self) -> u64 {
+        self.actions[0].step
+    }
+
+    /// The position after it in the original run.
+    pub fn end(&self) -> u64 {
+        self.start() + self.actions.len() as u64
+    }
+
+    pub fn at_us(&self) -> u64 {
+        self.actions[0].at_us
+    }
+}

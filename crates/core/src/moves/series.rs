@@ -1,0 +1,131 @@
+//! Groups the actions that directly follow each other and belong together.
+
+use super::side_effects::is_linger_of;
+use crate::raft::TimerKind;
+use crate::sim::{Action, Command, EventName, Placed};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum SeriesKind {
+    Deliveries,
+    Drops,
+    /// A partition or some blocked links, after the drops of the messages that were crossing them.
+    Wall,
+    /// Any other action, with the client that was added for it, or the timer that ended its batch.
+    Other,
+}
+
+/// The actions of one move. Only a series of deliveries or of drops can hold several moves.
+#[derive(Clone, Copy, Debug)]
+pub struct Series<'a> {
+    pub kind: SeriesKind,
+    /// Never empty.
+    pub actions: &'a [Placed<Action>],
+}
+
+pub const fn is_forced_timeout(action: Action) -> bool {
+    matches!(action, Action::Command(Command::RunNow { event: EventName::Timer { timer, .. } })
+        if matches!(timer.kind, TimerKind::Election | TimerKind::Fetch))
+}
+
+pub(super) const fn is_drop(action: Action) -> bool {
+    matches!(action, Action::Command(Command::Drop { .. }))
+}
+
+/// Whether no event has run and no time has passed between two actions.
+pub(super) const fn is_directly_followed(action: &Placed<Action>, next: &Placed<Action>) -> bool {
+    next.step == action.step + 1 && next.tasks == 0 && next.at_us == action.at_us
+}
+
+fn belong_together(action: &Placed<Action>, next: &Placed<Action>) -> bool {
+    use Command::{AddClient, Append, ClientRead, ClientRequest, Drop, Partition, RunNow, SetCut, SetRate};
+    is_directly_followed(action, next)
+        && match action.command.as_command().zip(next.command.as_command()) {
+            Some(
+                (RunNow { event: EventName::Delivery { .. } }, RunNow { event: EventName::Delivery { .. } })
+                | (Drop { .. }, Drop { .. })
+                | (AddClient { .. }, ClientRequest { .. } | ClientRead { .. } | SetRate { .. } | Partition { .. }),
+            ) => true,
+            Some((SetCut { is_cut, .. }, SetCut { is_cut: is_next_cut, .. })) => is_cut == is_next_cut,
+            Some((Append { replica, .. }, RunNow { event })) => is_linger_of(replica, event),
+            _ => false,
+        }
+}
+
+/// Whether `wall` blocks the link of a dropped message.
+fn accounts_for(wall: Action, drop: Action) -> bool {
+    let Action::Command(Command::Drop { from: sender, to: receiver, .. }) = drop else { return false };
+    match wall.as_command() {
+        Some(Command::Partition { groups }) => groups.are_apart(sender, receiver),
+        Some(Command::SetCut { from, to, is_cut }) => is_cut && from == sender && to == receiver,
+        _ => false,
+    }
+}
+
+impl<'a> Series<'a> {
+    /// The series with which `actions` begin.
+    pub fn first_of(actions: &'a [Placed<Action>]) -> Option<Self> {
+        let mut groups = actions.chunk_by(belong_together);
+        let group = groups.next()?;
+        let last = group.last()?;
+        let kind = match last.command.as_command() {
+            Some(Command::RunNow { event: EventName::Delivery { .. } }) => SeriesKind::Deliveries,
+            Some(Command::Drop { .. }) => SeriesKind::Drops,
+            Some(Command::Partition { .. } | Command::SetCut { is_cut: true, .. }) => SeriesKind::Wall,
+            _ => SeriesKind::Other,
+        };
+        if kind == SeriesKind::Drops
+            && let Some(walls) = groups.next()
+            && is_directly_followed(last, &walls[0])
+            && group.iter().all(|drop| walls.iter().any(|wall| accounts_for(wall.command, drop.command)))
+        {
+            return Some(Self { kind: SeriesKind::Wall, actions: &actions[..group.len() + walls.len()] });
+        }
+        Some(Self { kind, actions: group })
+    }
+
+    /// The position before it.
+    pub const fn start(self) -> u64 {
+        self.actions[0].step
+    }
+
+    /// The position after it.
+    pub const fn end(self) -> u64 {
+        self.start() + self.actions.len() as u64
+    }
+
+    pub const fn at_us(self) -> u64 {
+        self.actions[0].at_us
+    }
+
+    /// Its actions without their [side effects](super::side_effects).
+    pub fn chosen_actions(self) -> &'a [Placed<Action>] {
+        match self.actions[0].command {
+            Action::Command(Command::Append { .. }) => &self.actions[..1],
+            _ if self.kind == SeriesKind::Wall => {
+                &self.actions[self.actions.partition_point(|action| is_drop(action.command))..]
+            }
+            _ => self.actions,
+        }
+    }
+
+    /// The action that stands for the series.
+    pub fn main_action(self) -> Action {
+        let actions = self.chosen_actions();
+        actions[actions.len() - 1].command
+    }
+}
+
+pub fn series_of(mut actions: &[Placed<Action>]) -> impl Iterator<Item = Series<'_>> {
+    std::iter::from_fn(move || {
+        let series = Series::first_of(actions)?;
+        actions = &actions[series.actions.len()..];
+        Some(series)
+    })
+}
+
+/// The series with the action that ends at a position. `None` if that step was an ordinary event.
+pub fn series_at(actions: &[Placed<Action>], position: u64) -> Option<Series<'_>> {
+    let index = actions.binary_search_by_key(&position, |action| action.step + 1).ok()?;
+    let first_at_instant = actions.partition_point(|action| action.at_us < actions[index].at_us);
+    series_of(&actions[first_at_instant..]).find(|series| series.end() >= position)
+}

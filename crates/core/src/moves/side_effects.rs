@@ -1,0 +1,41 @@
+//! The actions that the sandbox adds to a press, so that it does what the picture suggests.
+//!
+//! The simulator's own commands stay as they are, because links, scripts and graded challenges replay them. For
+//! example, its partition only loses the messages that are sent later.
+
+use crate::raft::{ReplicaId, TimerKind};
+use crate::sim::{Action, Command, EventName, Flight, Placed, Sim};
+
+/// Whether a message is still on its link, and not waiting at a paused receiver.
+fn is_travelling(flight: &Flight, now_us: u64) -> bool {
+    flight.door_us.is_none_or(|arrival_us| arrival_us > now_us)
+}
+
+/// The cluster as it would be after some actions; `None` if one of them is impossible.
+fn cluster_after(sim: &Sim, at_us: u64, actions: &[Action]) -> Option<Sim> {
+    let mut sim = sim.clone();
+    for &action in actions {
+        sim.perform(Placed::manual(sim.steps(), at_us, action)).ok()?;
+    }
+    Some(sim)
+}
+
+/// Drops the messages that are on the links that `actions` block.
+pub fn drops_at_wall(sim: &Sim, at_us: u64, actions: &[Action]) -> Vec<Action> {
+    let Some(after) = cluster_after(sim, at_us, actions) else { return Vec::new() };
+    sim.flights()
+        .filter(|(key, flight)| after.is_blocked(key.from, key.to) && is_travelling(flight, at_us))
+        .map(|(key, _)| Command::Drop { from: key.from, to: key.to, number: key.number, is_copy: key.is_copy }.into())
+        .collect()
+}
+
+pub(super) fn is_linger_of(leader: ReplicaId, event: EventName) -> bool {
+    matches!(event, EventName::Timer { replica, timer, .. } if replica == leader && timer.kind == TimerKind::Linger)
+}
+
+/// Makes a KRaft leader append a write at once, instead of waiting for more writes to fill its batch.
+pub fn end_of_linger(sim: &Sim, at_us: u64, write: Action) -> Option<Action> {
+    let mut events = cluster_after(sim, at_us, &[write])?.pending().into_iter().map(|event| event.name);
+    let event = events.find(|&event| is_linger_of(write.place(), event))?;
+    Some(Command::RunNow { event }.into())
+}

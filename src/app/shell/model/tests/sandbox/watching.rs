@@ -1,0 +1,112 @@
+//! A recorded run plays as its author saw it.
+
+use super::*;
+use crate::app::shell::model::tests::tab::BrowserTab;
+use crate::scenario::Chapter;
+use std::collections::BTreeMap;
+
+const FRAME_MS: u32 = 100;
+const PLAY_PAUSE: Effect = Effect::Playback(TimeMsg::PlayPause);
+
+/// Plays on, and returns how long each position was on screen.
+fn shown_ms(sandbox: &mut Sandbox, end: u64) -> BTreeMap<u64, u32> {
+    let mut durations = BTreeMap::new();
+    while sandbox.visit.page.is_moving() && sandbox.session().position() < end {
+        *durations.entry(sandbox.session().position()).or_default() += FRAME_MS;
+        sandbox.visit.send(PageMsg::Tick(FRAME_MS.into()));
+    }
+    durations
+}
+
+#[test]
+fn playback_shows_the_pictures_that_the_author_saw_and_rests_at_faults_and_writes() {
+    let mut author = Sandbox::new(Family::PAPER);
+    let mut seen = std::collections::BTreeSet::from([0]);
+    for label in format!("Force timeout, 1, Deliver all, {}", FIGURE_8.join(", ")).split(", ") {
+        if label == "Deliver all" {
+            author.visit.send(Effect::Toolbar(ToolbarMsg::DeliverAll));
+            seen.extend(shown_ms(&mut author, u64::MAX).into_keys());
+        } else {
+            author.click(label);
+        }
+        seen.insert(author.session().position());
+    }
+    let end = seen.pop_last().unwrap();
+    for effect in [Effect::WatchFromStart, PLAY_PAUSE, Effect::Playback(TimeMsg::PlayTo(end))] {
+        let mut recipient = Sandbox::linked(&author.session().run());
+        recipient.go_to(0);
+        recipient.visit.send(effect.clone());
+        let durations = shown_ms(&mut recipient, end);
+        assert!(durations.keys().eq(&seen), "{effect:?}: {durations:?}");
+        for named in recipient.visit.page.source().timeline().unwrap().scale.moves.iter() {
+            if named.action.is_fault() || named.name.starts_with("The client") {
+                assert!(durations[&named.end] >= 1_400, "{effect:?}: {named:?}");
+            }
+        }
+    }
+}
+
+#[test]
+fn watching_stops_at_the_shared_moment_even_after_a_pause() {
+    let mut author = Sandbox::elected(Family::PAPER.other());
+    author.click("Write, Step, Step, Crash, 1, Step, Restart, 1, Back");
+    assert!(!author.visit.page.context().can_watch());
+    let mut recipient = Sandbox::linked(&author.session().run());
+    assert!(recipient.visit.page.context().can_watch());
+    recipient.visit.send(Effect::WatchFromStart);
+    assert_eq!(recipient.session().position(), 0);
+    shown_ms(&mut recipient, 5);
+    recipient.visit.send(PLAY_PAUSE);
+    recipient.visit.send(PLAY_PAUSE);
+    recipient.watch();
+    assert_eq!(recipient.session().run(), author.session().run());
+
+    recipient.visit.send(Effect::WatchFromStart);
+    recipient.click("Crash, 2");
+    assert!(!recipient.visit.page.context().can_watch() && recipient.visit.page.time.watched_moment().is_none());
+}
+
+#[test]
+fn watching_the_past_of_a_question_shows_no_answer() {
+    let mut author = Sandbox::figure_8();
+    author.go_to(40);
+    let question = Chapter { position: 40, text: "Is x = 1 safe?".into(), choices: Vec::new(), right: None };
+    let mut run = author.session().run();
+    run.chapters.push(question);
+    let mut recipient = Sandbox::linked(&run);
+    recipient.visit.send(Effect::WatchFromStart);
+    while recipient.visit.page.is_moving() {
+        for msg in [
+            PLAY_PAUSE.into(),
+            PLAY_PAUSE.into(),
+            PageMsg::Tick(250.0),
+            PageMsg::Tick(250.0),
+            PageMsg::Tick(250.0),
+            PageMsg::Tick(250.0),
+        ] {
+            recipient.visit.send(msg);
+            let page = &recipient.visit.page;
+            assert!(page.context().withholds_controls() && page.callout.is_none());
+            assert!(page.source().steps().is_none() && page.source().write_receipt().is_none());
+            assert!(page.source().chapter_card(&page.narration().unwrap()).is_some());
+        }
+    }
+    assert!(recipient.visit.page.context().question().is_some());
+}
+
+#[test]
+fn a_shared_election_is_watched_on_its_own_screen() {
+    let mut author = BrowserTab::open("?election");
+    author.send(Effect::View(crate::app::stage::run::model::view_state::ViewMsg::Choose(Some(Selected::Node(
+        ReplicaId(1),
+    )))));
+    for _ in 0..4 {
+        author.send(Effect::Playback(TimeMsg::Step { is_event: true }));
+    }
+    assert!(!author.page().context().can_watch());
+    let mut recipient = BrowserTab::open(&author.shared());
+    assert!(recipient.page().context().can_watch());
+    recipient.play(Effect::WatchFromStart);
+    assert!(recipient.page().source().controls().is_by_hand);
+    assert_eq!(recipient.moment(), author.moment());
+}

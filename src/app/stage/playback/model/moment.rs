@@ -1,0 +1,28 @@
+//! The moment to which playback returns, such as the one in a link.
+
+use crate::scenario::Run;
+use crate::session::Session;
+
+/// A moment of a run. Unlike a position, it may lie between two events, or after some of the executor tasks of one.
+#[derive(Clone, Copy, Debug)]
+pub struct ExactMoment {
+    pub position: u64,
+    pub tasks: u32,
+    playhead_us: u64,
+}
+
+impl ExactMoment {
+    pub fn of(session: &Session) -> Self {
+        Self { position: session.position(), tasks: session.sim().tasks_into(), playhead_us: session.playhead_us() }
+    }
+
+    /// The moment at which a link to this run opens.
+    pub const fn linked(run: &Run) -> Self {
+        Self { position: run.position, tasks: run.tasks, playhead_us: run.playhead_us }
+    }
+
+    pub fn visit(self, session: &mut Session) {
+        session.seek_task(self.position, self.tasks);
+        session.set_playhead(self.playhead_us);
+    }
+}

@@ -1,0 +1,54 @@
+//! Names a [move](crate::moves) by its actions, for the list of steps, the timeline and the recap of a question.
+
+use super::names::{client_timer_name, name_of_action};
+use crate::app::common::view::wording::{self, language, phrases};
+use crate::moves::{Series, is_forced_timeout};
+use crate::raft::{ReplicaId, ReplicaSet, TaskKind};
+use crate::session::Session;
+use crate::sim::{Command, EventName, Groups};
+use crate::text::Sentence;
+use crate::{label, tr};
+
+/// Names the smaller side of a partition. `None` unless the nodes are on exactly two sides.
+fn cut_off_side(session: &Session, groups: Groups) -> Option<Sentence> {
+    let side = |number| session.sim().ids().filter(|&id| groups.of(id) == number).collect::<ReplicaSet>();
+    let sides: Vec<_> = (0..=groups.last()).map(side).filter(|nodes| !nodes.is_empty()).collect();
+    let [first, second] = sides[..] else { return None };
+    let nodes = if first.len() < second.len() { first } else { second };
+    Some(tr!("recap-cut-off", nodes = phrases(session).nodes(nodes), count = nodes.len()))
+}
+
+pub(super) fn win_name(session: &Session, leader: ReplicaId, term: u32) -> Sentence {
+    tr!("recap-win", node = language().who(leader), name = wording::words(session).epoch, term = term).capital()
+}
+
+fn early_event_name(event: EventName) -> Sentence {
+    let node = language().who(event.place());
+    match event {
+        _ if is_forced_timeout(Command::RunNow { event }.into()) => tr!("step-times-out", node = node),
+        EventName::Delivery { from, .. } => tr!("step-delivered", node = node, other = language().who(from)),
+        EventName::Timer { timer, .. } => {
+            tr!("step-timer", node = node, name = language().task(TaskKind::Timer(timer)))
+        }
+        EventName::Client { alarm, .. } => tr!("step-timer", node = node, name = client_timer_name(alarm)),
+        EventName::Task { .. } => tr!("step-task"),
+    }
+}
+
+pub fn series_name(session: &Session, series: Series<'_>) -> String {
+    let count = series.chosen_actions().len();
+    let action_name = |action| name_of_action(session, action).unwrap_or_default();
+    let sentence = match series.main_action().as_command() {
+        Some(Command::Partition { groups }) if let Some(side) = cut_off_side(session, groups) => side,
+        Some(Command::Drop { .. }) if count > 1 => tr!("step-drops", count = count),
+        Some(Command::SetCut { .. }) if let [first, second] = series.chosen_actions() => {
+            return label!("step-both", first = action_name(first.command), second = action_name(second.command));
+        }
+        Some(Command::SetCut { is_cut: true, .. }) if count > 1 => tr!("step-links-blocked", count = count),
+        Some(Command::SetCut { .. }) if count > 1 => tr!("step-links-restored", count = count),
+        Some(Command::RunNow { .. }) if count > 1 => tr!("round-deliveries", count = count),
+        Some(Command::RunNow { event }) => early_event_name(event),
+        _ => return action_name(series.main_action()),
+    };
+    wording::plain(session, &sentence.capital())
+}

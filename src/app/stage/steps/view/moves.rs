@@ -1,0 +1,139 @@
+//! The [moves](crate::moves) of the run on screen with their names, and their rows in the list of steps.
+
+use super::list::{ListedStep, Names, SHOWN_STEPS_MAX, StepFilter};
+use super::move_names::series_name;
+use super::round_names::round_name;
+use super::shown::last_shared_position;
+use crate::app::common::view::wording::language;
+use crate::moves::{MoveKind, Series, SeriesKind, moves_between, series_at, series_of};
+use crate::session::Session;
+use crate::sim::{Action, Command, Placed};
+use std::sync::{Arc, Mutex, PoisonError};
+
+/// A run with more actions was made by a program. Naming its rounds would take long, and no timeline has room for them.
+const ACTIONS_MAX: usize = 10_000;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NamedMove {
+    /// The positions before and after it.
+    pub start: u64,
+    pub end: u64,
+    pub at_us: u64,
+    pub action: Action,
+    pub name: String,
+    /// Set if it delivers messages.
+    delivery_kind: Option<MoveKind>,
+}
+
+impl NamedMove {
+    fn of(session: &Session, series: Series<'_>) -> Self {
+        Self {
+            start: series.start(),
+            end: series.end(),
+            at_us: series.at_us(),
+            action: series.main_action(),
+            name: series_name(session, series),
+            delivery_kind: None,
+        }
+    }
+
+    pub const fn delivers_several(&self) -> bool {
+        self.delivery_kind.is_some() && self.end - self.start > 1
+    }
+
+    /// Whether it has a row of its own, instead of the rows of its events.
+    fn is_one_row(&self, present: u64, is_playing: bool) -> bool {
+        let is_being_stepped_through = !is_playing && self.start < present && present < self.end;
+        match self.delivery_kind {
+            _ if is_being_stepped_through => false,
+            Some(MoveKind::Round) => self.delivers_several(),
+            Some(_) => self.delivers_several() && present != self.end,
+            None => !matches!(self.action, Action::Command(Command::AddClient { .. })),
+        }
+    }
+}
+
+fn named_moves_of(session: &Session, series: Series<'_>) -> Vec<NamedMove> {
+    if series.kind != SeriesKind::Deliveries {
+        return vec![NamedMove::of(session, series)];
+    }
+    let moves = moves_between(session, series.start()..series.end());
+    let named_moves = moves.iter().map(|delivery| {
+        let mut named = NamedMove { delivery_kind: Some(delivery.kind), ..NamedMove::of(session, delivery.series()) };
+        if delivery.kind != MoveKind::Literal
+            && let Some(result) = round_name(session, delivery)
+        {
+            named.name = result;
+        }
+        named
+    });
+    named_moves.collect()
+}
+
+/// The moves, and the version of the run that they describe.
+#[derive(Debug, Default)]
+struct Memory {
+    moves: Arc<[NamedMove]>,
+    run_generation: u64,
+    language_code: &'static str,
+    actions: Vec<Placed<Action>>,
+}
+
+/// Remembers the names, because a round has to be replayed to get one.
+#[derive(Clone, Debug, Default)]
+pub struct NamedMoves {
+    /// Unlike a `RefCell`, a `Mutex` lets the released `Page` stay unwind-safe.
+    memory: Arc<Mutex<Memory>>,
+}
+
+impl NamedMoves {
+    /// All moves, including those after the present. `run_generation` changes when another run opens.
+    pub fn of(&self, session: &Session, run_generation: u64) -> Arc<[NamedMove]> {
+        let actions = session.actions();
+        let actions = &actions[..actions.partition_point(|action| action.step < session.length())];
+        if actions.len() > ACTIONS_MAX {
+            return Arc::default();
+        }
+        let memory = &mut *self.memory.lock().unwrap_or_else(PoisonError::into_inner);
+        let language_code = language().code();
+        if memory.run_generation != run_generation || memory.language_code != language_code {
+            *memory = Memory { run_generation, language_code, ..Memory::default() };
+        }
+        if memory.actions != actions {
+            // The last shared series may have grown or shrunk.
+            let shared_end = last_shared_position(&memory.actions, actions);
+            let last_series = [&memory.actions, actions].map(|version| series_at(version, shared_end));
+            let kept_end = last_series.into_iter().flatten().map(Series::start).fold(shared_end, u64::min);
+            let kept = memory.moves.iter().take_while(|known| known.end <= kept_end).cloned();
+            let new_series = series_of(&actions[actions.partition_point(|action| action.step < kept_end)..]);
+            memory.moves = kept.chain(new_series.flat_map(|series| named_moves_of(session, series))).collect();
+            actions.clone_into(&mut memory.actions);
+        }
+        Arc::clone(&memory.moves)
+    }
+}
+
+/// Gives each move near the present one row, in place of the rows of its steps.
+pub fn with_moves(
+    steps: Vec<ListedStep>,
+    moves: &[NamedMove],
+    present: u64,
+    filter: StepFilter,
+    is_playing: bool,
+) -> Vec<ListedStep> {
+    let mut names: Names = steps.into_iter().map(|step| (step.position, step.name)).collect();
+    let (past, future) = moves.split_at(moves.partition_point(|named| named.end <= present));
+    let future = future.iter().take(if filter.has_future { SHOWN_STEPS_MAX } else { 0 });
+    for named in past.iter().rev().take(SHOWN_STEPS_MAX).chain(future) {
+        // An event that was run early keeps its name, which says what it did.
+        let is_early_event =
+            named.end - named.start == 1 && matches!(named.action, Action::Command(Command::RunNow { .. }));
+        if named.is_one_row(present, is_playing) && !(is_early_event && names.contains_key(&named.end)) {
+            for position in named.start + 1..named.end {
+                names.remove(&position);
+            }
+            names.insert(named.end, named.name.clone());
+        }
+    }
+    names.into_iter().map(|(position, name)| ListedStep { position, name }).collect()
+}

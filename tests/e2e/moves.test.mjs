@@ -1,0 +1,56 @@
+// The recipient of a run that was made by hand watches it, and finds its moves on the timeline.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { WITH_DRAWING, axeViolationsInBothThemes } from "./axe.mjs";
+import { button, pass, position, until } from "./browser.mjs";
+import { DEVICES, centreOf, pointerOf } from "./pointer.mjs";
+import { logs, setUp } from "./visitor.mjs";
+
+const visit = setUp();
+/** Parts (a) to (d) of Figure 8, in 27 moves at 0 s. */
+const FIGURE_8 = "#1.Ab2SPUscURRA77vv3pkNkc1H4YpF6pAyIRALISSkSdImdVJsZaqQEJIuKSKiNjZbaGcloo0KFoqKYmcjWAhaaKMgWqighV_3jP_B2eWw7Dtv73k7k3Iy2bqfZhu6Xz4Q8VK9KekOrqbcxdXMSSRpvERTBg4s4CmQgQJLlaIoQIEpiqIoOxRPpS3FXxRyxgMOLCNn5IyckTMyA7OJJQNu0iAp3oZsUSjZRUydRKfO6MzAaXJKjLAcaHOJ--Yx3zymikeOdDRSJMRxc8x3ooA6I5wyE1Ytvis4KfCC1YLVSi5ZAF6yULJQyTU-lYSG2EFsEWFGGOAgjq632Rw9gBcPFDVugBpPNbzqKIbHXmrcAHGe7qFUv0I6cLrcgFaDqr2kB7jTL__9-rTU_a6rc_Ck_fd__bay3TqfebH7tji-bv9zetLfGhma_zs1NLG2tDVx-eNhevXsTe_OZOdefftR_eP78aOvC5-nH7fWe852NtW6F58P96x-f_ph-OeXq9GLg6651ytPxpZXa_HYpsOBjb76DQWULNxg";
+
+const timeline = (page) => page.getByRole("slider", { name: "Timeline" });
+
+for (const [name, device] of Object.entries(DEVICES)) {
+  test(`selecting a mark names its move and goes there, on a ${name}`, async (t) => {
+    const page = await visit(t, FIGURE_8, device);
+    const { select } = await pointerOf(page, device);
+    await centreOf(timeline(page));
+    const { x, y, width, height } = await page.locator(".move-crash").nth(1).boundingBox();
+    await select([x + width / 2, y + height]);
+    assert.equal(await page.locator(".move-name").textContent(), "Node 5 crashed");
+    assert.deepEqual(await logs(page), ["1 1", "1 1", "1", "1", "1 2"]);
+    assert.equal(await page.getByRole("timer").textContent(), "0.000 s");
+    const playhead = await page.locator(".time .now").boundingBox();
+    assert.ok(Math.abs(playhead.x + playhead.width / 2 - x - width / 2) < 1);
+  });
+}
+
+test("the keyboard goes from move to move", async (t) => {
+  const page = await visit(t, FIGURE_8, DEVICES.laptop);
+  const names = [];
+  for (const key of ["ArrowLeft", "Home", "ArrowRight", "ArrowRight"]) {
+    await timeline(page).press(key);
+    names.push(await timeline(page).getAttribute("aria-valuetext"));
+  }
+  assert.deepEqual(names, ["Node 5 timed out", "Start of the run", "Node 1 timed out", "Node 1 won term 1"]);
+  await page.clock.resume();
+  assert.deepEqual(await axeViolationsInBothThemes(page, WITH_DRAWING), []);
+});
+
+test("a recorded wave travels, and watching ends at the shared moment", async (t) => {
+  const page = await visit(t, FIGURE_8, DEVICES.laptop);
+  const { select } = await pointerOf(page, DEVICES.laptop);
+  const shared = await position(page);
+  await select(button(page, "Watch from the start"));
+  await pass(page, 700);
+  const length = () => page.locator(".message .trail").first().evaluate((path) => path.getTotalLength());
+  const resting = await length();
+  await pass(page, 600);
+  assert.equal(await position(page), 1);
+  assert.ok(await length() > resting * 1.2);
+  await until(page, "the shared moment", () => button(page, "Watch from the start").isVisible(), 90);
+  assert.equal(await position(page), shared);
+});

@@ -223,7 +223,8 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Adds the election of the leader whose message has removed an entry, if the chain has only an earlier one.
+    /// A later leader may have spread an entry, even to a majority, before `message` removed it. This then adds the
+    /// election of the message's sender, whose own entry and a holder's vote show why the copies were no protection.
     fn add_overwriting_leader(&mut self, entry: EntryId, message: Hop) {
         let Some(election) = self.election(Some(message.from), message.summary.epoch, message.sent_step) else {
             return;
@@ -233,17 +234,18 @@ impl<'a> Builder<'a> {
         if holders.contains(message.from) || self.links.iter().any(|link| link.step == win_step) {
             return;
         }
-        self.add_win(&election, (!holders.is_empty()).then_some(entry), ReplicaSet::default(), ESSENTIAL);
-        // A leader in between may have spread the entry, even to a majority. The vote of a node that held it then shows
-        // why that did not protect it.
         if let Some(last_copy) = self.journal.last_fact(win_step, &|fact| gains_entry(fact, entry))
             && let Some(hop) = last_copy.message.filter(|hop| hop.summary.epoch > entry.term)
             && let Some(spreader) = self.election(Some(hop.from), hop.summary.epoch, hop.sent_step)
         {
+            self.add_win(&election, (!holders.is_empty()).then_some(entry), ReplicaSet::default(), ESSENTIAL);
             self.add_win(&spreader, None, ReplicaSet::default(), ESSENTIAL);
             self.add_store(last_copy.node, entry, win_step, ESSENTIAL);
             if let Some(vote) = holders.iter().find_map(|holder| election.vote_of(holder)) {
                 self.add_vote(vote.grant, ESSENTIAL);
+                if let Some(rival_entry) = self.entry_of(message.from, entry.offset, vote.grant.step) {
+                    self.add_append(rival_entry, ESSENTIAL);
+                }
             }
         }
     }

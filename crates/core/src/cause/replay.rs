@@ -201,14 +201,14 @@ impl Replay {
     /// Whether a move that has just failed might otherwise have brought the effect about.
     fn may_matter(&self, episode: &Episode, failure: &FailedMove) -> bool {
         match (episode.effect, failure.hindrance) {
-            // A violation needs a broken assumption, whatever else fails. A message that was not sent needs no dropping,
-            // and a leader needs no election.
+            // A violation needs a broken assumption, whatever else fails. A leader needs no election, a message that
+            // was not sent no dropping, and a node that has not stopped no restart.
             (Effect::Violation, _)
             | (
                 _,
                 Hindrance::AlreadyLeader(_)
                 | Hindrance::NoMessage { .. }
-                | Hindrance::Rejected(CommandError::NoSuchEvent),
+                | Hindrance::Rejected(CommandError::NoSuchEvent | CommandError::IsUp(_)),
             ) => false,
             // Until an entry is committed, even another write can displace it.
             (Effect::Loss { entry }, _) => !episode.has_entry(self.session.sim().committed_log(), entry),

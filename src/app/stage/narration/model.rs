@@ -114,8 +114,9 @@ pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     let explains_action = run.is_sandbox() && !ends_series;
     // Usually the last notable change is described. After a single step or some actions, it is the last event.
     let is_detailed = is_protocol_view && is_paused && session.begun() > 0;
-    let describes_last_event =
-        is_detailed || is_paused && (run.playback.is_single() || explains_action && is_action_without_change(session));
+    let describes_last_event = is_detailed
+        || is_paused && run.playback.is_single()
+        || (is_paused || run.playback.is_resting()) && explains_action && is_action_without_change(session);
     let mut narration = narration(session, describes_last_event);
     if is_detailed {
         // If the run changes a rule of the protocol, add what the standard rule would have decided.

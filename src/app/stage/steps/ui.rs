@@ -18,6 +18,8 @@ pub struct StepListProps {
     pub steps: Rc<[ListedStep]>,
     /// The position of the latest step that has happened.
     pub current: Option<u64>,
+    /// The positions of the steps that inject or repair a fault.
+    pub fault_positions: Vec<u64>,
     pub on_time: Callback<TimeMsg>,
 }
 
@@ -33,7 +35,7 @@ fn button_to_focus(event: &KeyboardEvent) -> Option<Element> {
 }
 
 #[component]
-pub fn StepList(StepListProps { steps, current, on_time }: &StepListProps) -> Html {
+pub fn StepList(StepListProps { steps, current, fault_positions, on_time }: &StepListProps) -> Html {
     // Only a small screen folds the list.
     let (list_ref, is_unfolded) = (use_node_ref(), use_state_eq(|| false));
     // Scroll to the current step, which is the only row with a `tabindex` of 0.
@@ -42,9 +44,13 @@ pub fn StepList(StepListProps { steps, current, on_time }: &StepListProps) -> Ht
     });
     let Some(oldest_step) = steps.first() else { return html! { <div class="past-steps" /> } };
     let row = |&ListedStep { position, ref name }: &ListedStep| {
+        let class = classes!(
+            (Some(position) > *current).then_some("future"),
+            fault_positions.contains(&position).then_some("fault-step")
+        );
         let tabindex = if position == current.unwrap_or(oldest_step.position) { "0" } else { "-1" };
         html! {
-            <li key={position} class={(Some(position) > *current).then_some("future")}>
+            <li key={position} {class}>
                 <Button
                     kind={ButtonKind::Row}
                     {tabindex}

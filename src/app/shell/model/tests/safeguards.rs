@@ -4,6 +4,7 @@ use super::Visit;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::narration::model::offered_safeguard;
 use crate::app::stage::narration::view::stall::Safeguard;
+use crate::app::stage::playback::model::bulk::Bulk;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::explain::headline;
@@ -66,4 +67,20 @@ fn pre_vote_protects_a_leader_from_a_node_that_receives_nothing() {
     run_for(&mut session, 60);
     assert!(session.sim().status(to).unwrap().epoch > 5);
     assert_eq!(replayed(&session, Safeguard::PreVote).leader(), Some((leader, 1)));
+}
+
+#[test]
+fn a_replay_keeps_the_leader_that_was_elected_by_hand() {
+    for leader in [ReplicaId(0), ReplicaId(1)] {
+        let mut session = Session::newcomer();
+        session.act(Command::RunNow { event: session.sim().campaign(leader).unwrap() }).unwrap();
+        for delivery in Bulk::DeliverUntilIdle.commands(&session) {
+            session.act(delivery).unwrap();
+        }
+        for from in (0..4).map(ReplicaId) {
+            session.act(Command::SetCut { from, to: ReplicaId(4), is_cut: true }).unwrap();
+        }
+        run_for(&mut session, 60);
+        assert_eq!(replayed(&session, Safeguard::PreVote).leader(), Some((leader, 1)));
+    }
 }

@@ -25,6 +25,7 @@ use crate::app::stage::node_table::view::run::{TableOptions, node_table};
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::QuestionDraft;
 use crate::app::stage::steps::ui::StepList;
+use crate::app::stage::steps::view::list::fault_positions;
 use crate::app::stage::timeline::ui::bar::TimelineBar;
 use crate::app::stage::toolbar::ui::bar::toolbar;
 use crate::app::stage::toolbar::ui::menu::action_menu;
@@ -114,7 +115,9 @@ impl Root {
     pub(super) fn step_list(&self) -> Html {
         let Some(steps) = self.steps.clone() else { return Html::default() };
         let current = steps.iter().map(|step| step.position).rfind(|&position| position <= self.refreshed_position);
-        html! { <StepList {steps} {current} on_time={self.callbacks.playback.clone()} /> }
+        let fault_positions =
+            self.app.page().session().map(|session| fault_positions(session, &steps)).unwrap_or_default();
+        html! { <StepList {steps} {current} {fault_positions} on_time={self.callbacks.playback.clone()} /> }
     }
 
     pub(super) fn footer(&self) -> Html {

@@ -107,8 +107,7 @@ impl<'a> RunContext<'a> {
 
     /// Whether the run's actions are somebody's [moves](crate::moves), rather than the script of a lesson or a task.
     pub(crate) fn has_authors_moves(&self) -> bool {
-        self.lesson_player.course().is_none()
-            || self.walkthrough().is_some() && !self.lesson_player.has_task() && self.story().is_none()
+        self.lesson_player.course().is_none_or(|course| course.walkthrough_step().is_some() && !course.has_task())
     }
 
     /// The offsets, from 0, of the entries that the current chapter of a lesson names. The chapter numbers them as its

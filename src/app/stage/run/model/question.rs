@@ -64,7 +64,7 @@ impl<'a> RunContext<'a> {
         self.view_state.live_question.is_some() || self.asked_question().is_some_and(asks)
     }
 
-    /// Whether to offer *Watch from the start*: a shared run is unchanged, and paused at its start or its shared moment.
+    /// Whether to offer *Watch from the start*: a shared run is unchanged, and paused at or before its shared moment.
     pub(crate) fn can_watch(&self) -> bool {
         let Some((session, moment)) = self.session.zip(self.linked_moment()) else { return false };
         let setup =
@@ -75,7 +75,7 @@ impl<'a> RunContext<'a> {
             && !self.playback.is_going()
             && session.to_undo().is_none()
             && (setup.count() as u64 + 1..=session.length()).contains(&moment.position)
-            && [0, moment.position].contains(&session.position())
+            && session.position() <= moment.position
     }
 
     /// The position of the ending, if the run has reached the question but not yet the ending.

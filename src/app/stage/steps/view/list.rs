@@ -61,6 +61,13 @@ fn action_ending_at(session: &Session, position: u64) -> Option<&Placed<Action>>
     session.actions().get(index)
 }
 
+/// The positions of the steps that inject or repair a fault.
+pub fn fault_positions(session: &Session, steps: &[ListedStep]) -> Vec<u64> {
+    let is_fault =
+        |&position: &u64| action_ending_at(session, position).is_some_and(|action| action.command.is_fault());
+    steps.iter().map(|step| step.position).filter(is_fault).collect()
+}
+
 fn is_notable(session: &Session, position: u64, trace: StepTrace<'_>) -> bool {
     change_at(session, position, trace.events).is_some()
         || action_ending_at(session, position).is_some_and(|action| is_listed_action(session, action))

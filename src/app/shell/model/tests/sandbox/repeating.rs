@@ -238,6 +238,7 @@ fn a_partition_and_its_drops_are_one_fault() {
 #[test]
 fn the_chain_of_figure_8_has_the_leaders_that_spread_and_overwrote_the_entry() {
     let text = chain_text(&Sandbox::figure_8());
+    assert!(text.contains("Node 5 appends x = 3 as the leader of term 2"), "{text}");
     assert!(
         text.contains("Node 1 becomes the leader of term 3") && text.contains("Node 5 becomes the leader of term 4"),
         "{text}"
@@ -248,6 +249,18 @@ fn the_chain_of_figure_8_has_the_leaders_that_spread_and_overwrote_the_entry() {
 fn no_verdict_rests_on_a_write_that_could_not_be_made() {
     // Without node 5's first timeout, x = 2 survives too, but no leader could have taken x = 3.
     assert_eq!(verdict(&Sandbox::figure_8()), (Claim::EachNeeded, vec![FactorKind::Partition]));
+}
+
+#[test]
+fn a_crash_is_needed_even_though_its_node_cannot_be_wiped_without_it() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.click("Crash, 1");
+    sandbox.use_card(Selected::Node(ReplicaId(0)), "Restart with an empty disk");
+    while sandbox.sim().leader().is_none() {
+        sandbox.click("Step");
+    }
+    let blame = inquire(sandbox.session()).investigate(cause::Topic::Leader).unwrap().finish().chain.blame.unwrap();
+    assert_eq!((blame.claim, blame.causes[0].kind), (Claim::EachNeeded, FactorKind::Crash));
 }
 
 fn compare(sandbox: &mut Sandbox, target: ComparisonTarget) {

@@ -110,3 +110,15 @@ fn a_shared_election_is_watched_on_its_own_screen() {
     assert!(recipient.page().source().controls().is_by_hand);
     assert_eq!(recipient.moment(), author.moment());
 }
+
+#[test]
+fn a_move_that_changes_no_node_is_described_while_playback_rests_at_it() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.click("Write, Drop all");
+    let end = sandbox.session().position();
+    let description = sandbox.visit.page.narration().unwrap().brief;
+    sandbox.go_to(0);
+    sandbox.visit.send(PLAY_PAUSE);
+    shown_ms(&mut sandbox, end);
+    assert_eq!(sandbox.visit.page.narration().unwrap().brief, description);
+}

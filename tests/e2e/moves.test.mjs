@@ -54,3 +54,17 @@ test("a recorded wave travels, and watching ends at the shared moment", async (t
   await until(page, "the shared moment", () => button(page, "Watch from the start").isVisible(), 90);
   assert.equal(await position(page), shared);
 });
+
+test("the waves travel in a video too", async (t) => {
+  const page = await visit(t, FIGURE_8, DEVICES.laptop);
+  await button(page, "Share").click();
+  await page.getByText("Image or video").click();
+  await button(page, "Video").click();
+  await until(page, "the first timeout", async () => await position(page) === 1);
+  const trails = new Set();
+  while (await position(page) === 1) {
+    trails.add(await page.locator("#slide").evaluate(({ content }) => content.querySelector(".message .trail").getAttribute("d")));
+    await page.clock.fastForward(100);
+  }
+  assert.ok(trails.size > 3, `${trails.size} positions of the arrow`);
+});

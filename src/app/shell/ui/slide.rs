@@ -11,6 +11,7 @@ use crate::app::stage::cluster::ui::viewport::Viewport;
 use crate::app::stage::cluster::view::placement::StageArea;
 use crate::app::stage::node_table::ui::legend::legend;
 use crate::app::stage::node_table::ui::table::Table;
+use crate::app::stage::playback::model::recorded::TravellingWave;
 use crate::raft::ReplicaSet;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlTemplateElement};
@@ -47,8 +48,9 @@ impl SlideView {
     }
 
     /// Positions the arrows and the timers, and passes the sizes to the styles.
-    pub fn draw(&self, at_us: u64) {
+    pub fn draw(&self, at_us: u64, wave: TravellingWave) {
         let Some((layout, host)) = self.viewport.layout.as_ref().zip(host()) else { return };
+        self.viewport.motion.set_wave_progress(wave.progress, wave.only_message);
         self.viewport.motion.draw(&self.slide.scene, layout, at_us, 0.0, /* has_reduced_motion */ true);
         let area = layout.ground();
         for (name, pixels) in [

@@ -185,13 +185,14 @@ impl Root {
     pub(super) fn animate(&mut self, ctx: &Context<Self>, now_ms: f64) {
         let mut needs_frame = self.app.page().is_moving();
         let has_reduced_motion = self.prefers_reduced_motion();
+        let wave = self.app.page().time.travelling_wave();
         if let (Some(playhead_us), Some(scene), Some(layout)) =
             (self.app.page().playhead_us(), &self.app.page().scene, &self.main_viewport.layout)
         {
             self.main_viewport.motion.set_playing(needs_frame);
             self.compared_viewport.motion.set_playing(needs_frame);
-            let wave = self.app.page().time.travelling_wave();
-            self.main_viewport.motion.set_wave_progress(wave.progress, wave.only_message);
+            let wave_progress = if has_reduced_motion { 0.0 } else { wave.progress };
+            self.main_viewport.motion.set_wave_progress(wave_progress, wave.only_message);
             let is_smooth = !has_reduced_motion && !needs_frame;
             let shown_us = self.main_viewport.motion.smoothed_time_us(playhead_us, now_ms, is_smooth);
             needs_frame |= self.main_viewport.motion.draw(scene, layout, shown_us, now_ms, has_reduced_motion)
@@ -212,7 +213,7 @@ impl Root {
             needs_frame |= self.compared_viewport.motion.draw(scene, layout, playhead_us, now_ms, has_reduced_motion);
         }
         if let Some((slide, playhead_us)) = self.slide.as_ref().zip(self.app.page().playhead_us()) {
-            slide.draw(playhead_us);
+            slide.draw(playhead_us, wave);
         }
         if !needs_frame {
             self.last_frame_ms = None;

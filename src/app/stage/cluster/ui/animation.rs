@@ -400,7 +400,7 @@ impl AnimationState {
             animation.progress =
                 (arrow.progress(shown_us) + animation.nudge - arrow.nudge).min(1.0) * (0.25 + 0.75 * growth);
             let is_in_wave = self.only_travelling.is_none() || self.only_travelling == arrow.flight.name;
-            if !has_reduced_motion && is_in_wave && arrow.flight.held.is_none() {
+            if is_in_wave && arrow.flight.held.is_none() {
                 animation.progress += (arrow.max_progress - animation.progress) * self.wave_progress;
             }
             if animation.refs.trail.get().is_some() {

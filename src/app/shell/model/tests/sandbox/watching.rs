@@ -2,8 +2,11 @@
 
 use super::*;
 use crate::app::shell::model::tests::tab::BrowserTab;
+use crate::app::stage::run::model::lesson_player::LessonMsg;
+use crate::app::stage::run::model::view_state::ViewMsg;
+use crate::lesson::walkthrough::{Step, Walkthrough};
 use crate::scenario::Chapter;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 const FRAME_MS: u32 = 100;
 const PLAY_PAUSE: Effect = Effect::Playback(TimeMsg::PlayPause);
@@ -21,7 +24,7 @@ fn shown_ms(sandbox: &mut Sandbox, end: u64) -> BTreeMap<u64, u32> {
 #[test]
 fn playback_shows_the_pictures_that_the_author_saw_and_rests_at_faults_and_writes() {
     let mut author = Sandbox::new(Family::PAPER);
-    let mut seen = std::collections::BTreeSet::from([0]);
+    let mut seen = BTreeSet::from([0]);
     for label in format!("Force timeout, 1, Deliver all, {}", FIGURE_8.join(", ")).split(", ") {
         if label == "Deliver all" {
             author.visit.send(Effect::Toolbar(ToolbarMsg::DeliverAll));
@@ -97,9 +100,7 @@ fn watching_the_past_of_a_question_shows_no_answer() {
 #[test]
 fn a_shared_election_is_watched_on_its_own_screen() {
     let mut author = BrowserTab::open("?election");
-    author.send(Effect::View(crate::app::stage::run::model::view_state::ViewMsg::Choose(Some(Selected::Node(
-        ReplicaId(1),
-    )))));
+    author.send(Effect::View(ViewMsg::Choose(Some(Selected::Node(ReplicaId(1))))));
     for _ in 0..4 {
         author.send(Effect::Playback(TimeMsg::Step { is_event: true }));
     }
@@ -121,4 +122,25 @@ fn a_move_that_changes_no_node_is_described_while_playback_rests_at_it() {
     sandbox.visit.send(PLAY_PAUSE);
     shown_ms(&mut sandbox, end);
     assert_eq!(sandbox.visit.page.narration().unwrap().brief, description);
+}
+
+#[test]
+fn a_walkthrough_and_an_answer_play_wave_by_wave() {
+    let mut author = Sandbox::figure_8();
+    let last_step = Step::at(author.session());
+    author.go_to(1);
+    let mut run = author.session().run();
+    run.chapters.push(Chapter { position: 1, text: "What happens?".into(), choices: Vec::new(), right: None });
+    let mut student = Sandbox::linked(&run);
+    student.visit.send(Effect::Lesson(LessonMsg::Answer(None)));
+
+    let walkthrough = Walkthrough::new(String::new(), vec![Step::at(author.session()), last_step]);
+    author.visit.send(Effect::PlayWalkthrough(Box::new(walkthrough)));
+    author.watch();
+    author.visit.send(Effect::Lesson(LessonMsg::Next));
+    assert!(author.visit.page.source().timeline().unwrap().leaders.reigns.is_empty());
+    for viewer in [&mut student, &mut author] {
+        // The timeout is followed by four waves of four messages.
+        assert_eq!(Vec::from_iter(shown_ms(viewer, 18).into_keys()), [1, 5, 9, 13, 17]);
+    }
 }

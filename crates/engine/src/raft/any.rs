@@ -16,7 +16,7 @@ use super::kraft::{self, KRaftReplica, KRaftSettings, VoterSource};
 use super::listener::Listener;
 use super::log::{Log, SnapshotContents};
 use super::probe::Probe;
-use super::projection::{Fields, PeerView, Status, Votes};
+use super::projection::{Fields, PeerView, ReadWait, Status, Votes};
 use super::replica::{DiskContents, Replica};
 use super::request::{RequestError, ShutdownOutcome, UserRequest};
 use super::timers::{Timer, TimerTable};
@@ -345,6 +345,18 @@ impl AnyReplica {
     #[must_use]
     pub fn learners(&self) -> ReplicaSet {
         self.classic().map(|replica| replica.members().latest().1.learners).unwrap_or_default()
+    }
+
+    /// The target of a leader's leadership transfer, while one is in progress.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn transfer_target(&self) -> Option<ReplicaId> {
+        self.classic()?.transfer_target()
+    }
+
+    /// What the read with this ticket is waiting for at this replica.
+    pub(crate) fn read_wait(&self, ticket: u32) -> Option<ReadWait> {
+        self.classic()?.read_wait(ticket)
     }
 
     /// The end position and the state machine contents of the latest snapshot.

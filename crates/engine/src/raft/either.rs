@@ -6,7 +6,7 @@
 
 use super::digest::Encoder;
 use super::ids::ReplicaId;
-use super::projection::{Fields, MessageSummary, NoteSummary, RoleChange, Traffic};
+use super::projection::{Fields, MessageSummary, NoteSummary, RoleCause, RoleChange, Traffic};
 use super::{classic, kraft};
 use serde::Serialize;
 
@@ -223,6 +223,48 @@ impl AnyNote {
                     | Kafka::WaitOver { .. }
             )
         )
+    }
+
+    /// The reason for the role change that the note records, if any.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn role_cause(&self) -> Option<RoleCause> {
+        use classic::note::{Cause as Raft, Note as RaftNote};
+        use kraft::note::{Cause as Kafka, Note as KafkaNote};
+        Some(match *self {
+            Self::Classic(RaftNote::Became { cause, .. }) => match cause {
+                Raft::ElectionTimeout => RoleCause::Timeout,
+                Raft::MajorityWould | Raft::MajorityGranted | Raft::OnlyServer => RoleCause::Majority,
+                Raft::MajorityRefused => RoleCause::Rejections,
+                Raft::HigherTerm => RoleCause::LaterTerm,
+                Raft::QuorumLost => RoleCause::NoQuorum,
+                Raft::Removed => RoleCause::Removed,
+                Raft::Restart | Raft::LeaderSpoke | Raft::Told | Raft::Edited => RoleCause::Other,
+            },
+            Self::KRaft(KafkaNote::Became { cause, .. }) => match cause {
+                Kafka::ElectionTimeout | Kafka::FetchTimeout => RoleCause::Timeout,
+                Kafka::MajorityGranted | Kafka::OnlyVoter => RoleCause::Majority,
+                Kafka::MajorityRefused => RoleCause::Rejections,
+                Kafka::HigherEpoch => RoleCause::LaterTerm,
+                Kafka::QuorumLost => RoleCause::NoQuorum,
+                Kafka::Removed => RoleCause::Removed,
+                Kafka::ResignAsked => RoleCause::AskedToResign,
+                Kafka::ShuttingDown => RoleCause::Shutdown,
+                Kafka::NamedSuccessor | Kafka::LeaderNamed | Kafka::Restart | Kafka::NoPreVote => RoleCause::Other,
+            },
+            _ => return None,
+        })
+    }
+
+    /// The node to which the note records that a chunk of a snapshot was sent, if any.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn snapshot_receiver(&self) -> Option<ReplicaId> {
+        match *self {
+            Self::Classic(classic::note::Note::ChunkSent { to, .. })
+            | Self::KRaft(kraft::note::Note::SnapshotServed { to, .. }) => Some(to),
+            _ => None,
+        }
     }
 
     /// The note's category and importance.

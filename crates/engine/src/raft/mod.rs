@@ -82,6 +82,8 @@ pub use projection::{
     Fields, LogEnd, MessageSummary, NoteCategory, NoteSummary, PeerView, RoleChange, RoleKind, Status,
     TRAFFIC_CATEGORIES, Traffic, Value, Verdict, Votes,
 };
+#[doc(hidden)]
+pub use projection::{ReadWait, RoleCause};
 pub use replica::{DiskContents, Replica};
 pub use request::{
     AppendError, ChangeError, ClientResponse, Fault, MemberChange, RequestError, ShutdownOutcome, StateMachineRequest,

@@ -97,6 +97,39 @@ pub struct RoleChange {
     pub epoch: u32,
 }
 
+/// Why a replica changed its role, in terms that both protocols share.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RoleCause {
+    /// The election timeout or the fetch timeout expired.
+    Timeout,
+    /// A majority granted votes or pre-votes.
+    Majority,
+    Rejections,
+    LaterTerm,
+    /// The leader failed CheckQuorum.
+    NoQuorum,
+    /// The leader committed its own removal.
+    Removed,
+    AskedToResign,
+    Shutdown,
+    Other,
+}
+
+/// What a read is waiting for, in the order in which these can occur (dissertation §6.4).
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ReadWait {
+    /// A follower has asked the leader for a read index.
+    ReadIndex,
+    /// The leader has not committed an entry from its own term yet.
+    FirstCommit,
+    /// A majority has yet to confirm the leader by responding to a heartbeat.
+    Confirmation,
+    /// The node has not applied the entries up to the read index yet.
+    Apply,
+    /// The read goes through the log, and its entry has not been applied yet.
+    OwnEntry,
+}
+
 /// The value of a displayed field.
 #[derive(Clone, Debug)]
 pub enum Value {

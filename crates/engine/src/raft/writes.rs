@@ -81,7 +81,9 @@ impl AnyDisk {
 }
 
 impl AnyNote {
-    pub(crate) const fn installs_snapshot(&self) -> bool {
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn installs_snapshot(&self) -> bool {
         matches!(
             self,
             Either::KRaft(kraft::note::Note::SnapshotLoaded { .. })

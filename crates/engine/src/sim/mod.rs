@@ -69,7 +69,7 @@ pub use clients::{
 };
 pub use cluster::{Digests, NextEvent, Sim};
 #[doc(hidden)]
-pub use cluster::{HandledInput, NodeState};
+pub use cluster::{HandledInput, NodeState, SubmittedRead};
 pub use command::{Command, CommandError, EventName, FlightName, Groups, Placed, Plan};
 #[doc(hidden)]
 pub use extended_trace::{Extended, ExtendedEvent, ExtendedNote, MessageInTask, StepTrace};

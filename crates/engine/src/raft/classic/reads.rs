@@ -23,6 +23,7 @@ use crate::raft::checks::{applied, check, check_quorum};
 use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::listener::Applied;
 use crate::raft::log::Payload;
+use crate::raft::projection::ReadWait;
 use crate::raft::request::{ClientResponse, StateMachineRequest};
 
 /// The duration of a lease: the minimum election timeout, shortened to allow for clock drift.
@@ -92,6 +93,23 @@ impl ClassicReplica {
     fn respond_to_read(&self, ticket: u32, key: u16, cx: &mut Cx<'_>) {
         let response = ClientResponse::Done { offset: self.listener.next_offset(), value: self.listener.value(key) };
         self.respond_to_client(ticket, response, cx);
+    }
+
+    /// What the read with this ticket is waiting for here. A leader also knows the reads of its followers.
+    pub(crate) fn read_wait(&self, ticket: u32) -> Option<ReadWait> {
+        let has_ticket = |read: &&Read| {
+            let (Reader::Client { ticket: read_ticket, .. } | Reader::Follower { ticket: read_ticket, .. }) =
+                read.reader;
+            read_ticket == ticket
+        };
+        if let Some(read) = self.extensions.reads.iter().find(has_ticket) {
+            return Some(if read.index_and_round.is_some() { ReadWait::Confirmation } else { ReadWait::FirstCommit });
+        }
+        Some(match self.pending_requests.iter().find(|request| request.ticket == ticket)?.until {
+            WaitCondition::Entry { .. } => ReadWait::OwnEntry,
+            WaitCondition::ReadIndex { .. } => ReadWait::ReadIndex,
+            WaitCondition::Applied { .. } => ReadWait::Apply,
+        })
     }
 
     /// The nodes that have responded to the heartbeat `round` or a later one, including the leader.

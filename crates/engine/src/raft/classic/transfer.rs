@@ -16,10 +16,14 @@ use crate::raft::request::RequestError;
 use std::cmp::Reverse;
 
 impl ClassicReplica {
+    pub(crate) fn transfer_target(&self) -> Option<ReplicaId> {
+        self.extensions.transfer.map(|transfer| transfer.to)
+    }
+
     /// The target of the leadership transfer in progress, if that transfer must block the caller's request.
     /// `blocks_request` receives the target, and returns whether the request is blocked.
     pub(super) fn blocking_transfer(&self, blocks_request: impl Fn(ReplicaId) -> bool) -> Option<ReplicaId> {
-        let target = self.extensions.transfer.map(|transfer| transfer.to).filter(|&to| blocks_request(to))?;
+        let target = self.transfer_target().filter(|&to| blocks_request(to))?;
         check!(rulebook::NO_TRANSFER, false, ["target" = target]);
         Some(target)
     }
@@ -49,8 +53,7 @@ impl ClassicReplica {
         let others = members.voters.iter().filter(|&id| id != self.id);
         // The lowest id breaks a tie.
         let most_up_to_date = || others.min_by_key(|&id| (Reverse(leader.match_index(id)), id));
-        let (target, current_target) =
-            (to.or_else(most_up_to_date), self.extensions.transfer.map(|transfer| transfer.to));
+        let (target, current_target) = (to.or_else(most_up_to_date), self.transfer_target());
         // A transfer to the leader itself aborts the one in progress.
         if target == Some(self.id) && members.voters.contains(self.id) && current_target.is_some() {
             self.abort_transfer(cx);

@@ -13,6 +13,12 @@ impl Sim {
         self.backups.iter().find(|backup| backup.replica == id)
     }
 
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn has_backups(&self) -> bool {
+        !self.backups.is_empty()
+    }
+
     /// Saves a copy of a node's disk, which replaces its previous backup.
     pub(super) fn take_backup(&mut self, replica: ReplicaId) {
         let backup = Backup { replica, taken_us: self.now_us(), disk: Arc::new(self.written_disk(replica)) };

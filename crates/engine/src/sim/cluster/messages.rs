@@ -120,7 +120,8 @@ impl Sim {
     pub(super) fn submit_with_ticket(&mut self, replica: ReplicaId, request: StateMachineRequest) -> Option<u32> {
         let ticket = self.pending_requests.next_ticket();
         self.submit(replica, UserRequest::Ask { ticket, ask: request })?;
-        if matches!(request, StateMachineRequest::Read { .. }) {
+        if let StateMachineRequest::Read { key } = request {
+            self.record_read(ticket, replica, key);
             self.checker.on_read_submitted(ticket, replica);
         }
         Some(ticket)
@@ -133,6 +134,7 @@ impl Sim {
         if let ClientResponse::Done { offset, .. } = response {
             self.checker.on_response(ticket, offset, epoch, self.steps + 1);
         }
+        self.record_read_response(ticket, response);
         let Some(attempt_id) = self.pending_requests.take_by_ticket(ticket) else { return };
         let status = match response {
             ClientResponse::Done { offset, value } => ReplyStatus::Answered { offset, value },

@@ -16,6 +16,7 @@ mod messages;
 mod node_work;
 mod nodes;
 mod periodic_sync;
+mod reads;
 mod reserve;
 mod setup;
 mod standard_rules;
@@ -26,6 +27,7 @@ mod workload;
 
 pub use digests::Digests;
 pub use input_states::HandledInput;
+pub use reads::SubmittedRead;
 pub use standard_rules::NodeState;
 
 use super::clients::{ClientState, PendingRequests};
@@ -180,6 +182,7 @@ pub struct Sim {
     workloads: Vec<workload::Workload>,
     /// At most one for each node, ordered by node id.
     backups: Vec<Backup>,
+    reads: Vec<SubmittedRead>,
     scratch: Scratch,
 }
 
@@ -265,6 +268,7 @@ impl Sim {
             periodic_syncs: Vec::new(),
             workloads: Vec::new(),
             backups: Vec::new(),
+            reads: Vec::new(),
             extensions,
             scratch: Scratch { protocol_encoder: Encoder::new(is_preview), ..Scratch::default() },
             settings: Arc::new(settings),

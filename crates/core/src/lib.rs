@@ -15,6 +15,8 @@ pub mod explain;
 pub mod hunt;
 pub mod lesson;
 #[doc(hidden)]
+pub mod milestone;
+#[doc(hidden)]
 pub mod moves;
 #[doc(hidden)]
 pub mod outcome;

@@ -29,6 +29,20 @@ pub struct Focus {
     pub offset: Option<u64>,
     /// The candidate that it names.
     pub node: Option<ReplicaId>,
+    /// With [`Topic::Event`], the step of the result that it reports. Otherwise that topic is about the last event.
+    pub step: Option<u64>,
+}
+
+impl Focus {
+    pub const fn on(topic: Topic) -> Self {
+        Self { topic, offset: None, node: None, step: None }
+    }
+}
+
+impl Default for Focus {
+    fn default() -> Self {
+        Self::on(Topic::Event)
+    }
 }
 
 /// A moment of a run, with its journal.
@@ -66,6 +80,12 @@ impl Inquiry {
     #[must_use]
     pub const fn session(&self) -> &Session {
         &self.session
+    }
+
+    /// The step that [`Topic::Event`] explains instead of the last one, because the headline reports its result.
+    #[must_use]
+    pub const fn focused_step(&self) -> Option<u64> {
+        self.focus.step
     }
 
     /// Why the cluster makes no progress, if it makes none.
@@ -203,7 +223,7 @@ impl Inquiry {
     /// The same moment, regardless of the entry or the node that its headline names.
     #[must_use]
     pub fn without_focus(&self) -> Self {
-        Self { focus: Focus { topic: Topic::Event, offset: None, node: None }, ..self.clone() }
+        Self { focus: Focus::default(), ..self.clone() }
     }
 
     /// The topics that apply, in an order for machine-readable output: current problems first, then the most recent
@@ -297,6 +317,7 @@ impl Inquiry {
             Topic::Read => builder.explain_read(fact?, None),
             Topic::Commit => builder.explain_commit(fact?, self.committed_write().map(|(_, entry)| entry)?),
             Topic::Event => {
+                let position = self.focus.step.map_or(position, |step| step.min(position));
                 // Follow two messages back, such as a response and its request.
                 builder.add_with_origins(Some(position).filter(|&step| step > 0)?, ESSENTIAL, 2);
                 let failures =

@@ -32,7 +32,8 @@ pub fn is_running(sim: &Sim, id: ReplicaId) -> bool {
 }
 
 /// Whether any message can get through in this direction.
-pub(crate) fn delivers(sim: &Sim, from: ReplicaId, to: ReplicaId) -> bool {
+#[must_use]
+pub fn delivers(sim: &Sim, from: ReplicaId, to: ReplicaId) -> bool {
     !sim.is_blocked(from, to) && sim.link(from, to).loss_ppm < PPM
 }
 

@@ -28,11 +28,11 @@ mod trial;
 pub use crate::compat::explain::*;
 pub use answer::QuestionAnswer;
 pub use ask::{Question, ask};
+pub(crate) use election::has_quorum;
 pub use election::{Prospect, prospect, reach};
-pub(crate) use election::{delivers, has_quorum};
 #[doc(hidden)]
 pub use election::{
-    deposing_voters, has_active_leader, is_running, is_timer_cancelled, suppressing_leader, unaware_voters,
+    delivers, deposing_voters, has_active_leader, is_running, is_timer_cancelled, suppressing_leader, unaware_voters,
     wiped_voters,
 };
 #[doc(hidden)]

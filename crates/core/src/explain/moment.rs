@@ -6,7 +6,7 @@
 //!
 //! An *epoch* is a term, and a *note* is a node's record of something that it did and why.
 
-use super::election::{has_quorum, is_leader_undisturbed, votes_cast};
+use super::election::{delivers, has_quorum, is_leader_undisturbed, votes_cast};
 use super::entry::{divergence_offset, voting_holders};
 use crate::raft::{
     AnyNote, Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RequestError, RoleKind, Status, Votes,
@@ -283,12 +283,23 @@ fn is_split_vote(sim: &Sim, epoch: u32, candidates: ReplicaSet) -> bool {
     let had_leader =
         sim.ids().filter_map(|id| sim.status(id)).any(|status| status.epoch == epoch && status.leader.is_some());
     let running_nodes: ReplicaSet = sim.ids().filter(|&id| sim.replica(id).is_some()).collect();
+    // Whether a voter's answer can still arrive. A request that is in flight passes a new partition or block.
+    let can_answer = |voter: ReplicaId, candidate: ReplicaId| {
+        let is_asked = || sim.flights().any(|(key, _)| key.from == candidate && key.to == voter);
+        delivers(sim, voter, candidate) && (delivers(sim, candidate, voter) || is_asked())
+    };
     let is_blocked_by_rivals = |id: ReplicaId| {
         let Votes { granted, refused, voters } = sim.votes(id).unwrap_or_default();
         let (own_voters, rival_voters) =
             (votes_cast(sim, epoch, |node| node == id), votes_cast(sim, epoch, |node| node != id));
-        let possible_voters = running_nodes.without(rival_voters).without(refused).union(own_voters).union(granted);
-        !voters.is_majority(possible_voters) && voters.is_majority(possible_voters.union(rival_voters))
+        let is_blocked_among = |free_nodes: ReplicaSet, rival_voters: ReplicaSet| {
+            let possible_voters = free_nodes.without(refused).union(own_voters).union(granted);
+            !voters.is_majority(possible_voters) && voters.is_majority(possible_voters.union(rival_voters))
+        };
+        let linked_nodes: ReplicaSet = sim.ids().filter(|&voter| can_answer(voter, id)).collect();
+        let free_nodes = running_nodes.without(rival_voters);
+        is_blocked_among(free_nodes, rival_voters)
+            || is_blocked_among(free_nodes.intersection(linked_nodes), rival_voters.intersection(linked_nodes))
     };
     candidates.len() > 1
         && !had_leader

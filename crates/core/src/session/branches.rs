@@ -29,8 +29,14 @@ impl Session {
     /// Discards the recorded steps and actions after the current position.
     pub fn forget_ahead(&mut self) {
         self.history.forget_ahead();
-        // Drop the cached traces of those steps too. `begun` is the position, counting a partly executed step.
-        self.recent_traces.truncate_after(self.begun());
+        // `begun` is the position, counting a partly executed step.
+        self.forget_steps_after(self.begun());
+    }
+
+    /// Drops what is cached about the steps after a position.
+    fn forget_steps_after(&mut self, position: u64) {
+        self.recent_traces.truncate_after(position);
+        self.milestone_cache.truncate_after(position.min(self.position()));
     }
 
     /// Discards all other branches, and the undo and redo history.
@@ -107,7 +113,7 @@ impl Session {
         self.history.perform(Placed { tasks: tasks_done, ..Placed::manual(step, self.playhead_us, command.into()) })?;
         self.before = None;
         self.playhead_us = self.sim().now_us();
-        self.recent_traces.truncate_after(step);
+        self.forget_steps_after(step);
         self.retain_last_trace();
         Ok(())
     }
@@ -152,7 +158,7 @@ impl Session {
         self.start_branch(branch, step, at_us, first_action);
         self.branch_header.name = name;
         self.history = continuation.history;
-        self.recent_traces.truncate_after(step);
+        self.forget_steps_after(step);
         self.seek(step);
         self.look_back();
         self.set_playhead(at_us);
@@ -253,7 +259,7 @@ impl Session {
             let (step, at_us) = (self.position(), self.playhead_us);
             self.start_branch(branch, step, at_us, Some(plan.command));
         }
-        self.recent_traces.truncate_after(self.begun());
+        self.forget_steps_after(self.begun());
         Ok(())
     }
 
@@ -290,6 +296,7 @@ impl Session {
     fn load_branch(&mut self, branch: &Branch) {
         self.branch_header = branch.header.clone();
         self.history = branch.history.clone();
+        self.milestone_cache.truncate_after(0);
         self.replay_open_step();
         self.playhead_us = branch.playhead_us;
         // Rebuild the traces of the recent steps, which a stored branch does not keep.

@@ -21,6 +21,8 @@
 //! | `moment` | Finding the moment of another session in this run |
 //! | `condition` | Conditions on the state and on past events |
 //! | `until` | Running until a condition holds |
+//! | `milestones`, `milestone_cache` | The results of the run, such as wins and commits |
+//! | `lost_heartbeat` | The first heartbeat that a new fault stops |
 //! | `released` | Older calls, kept for compatibility |
 //! | `recent` | The traces of the steps around the current position |
 
@@ -30,6 +32,9 @@ mod condition;
 mod demonstration;
 mod driver;
 mod dry_run;
+mod lost_heartbeat;
+mod milestone_cache;
+mod milestones;
 mod moment;
 mod opening;
 mod preview;
@@ -46,6 +51,8 @@ pub use condition::Condition;
 pub use demonstration::Demonstration;
 pub(crate) use driver::{Budget, Driver};
 pub(crate) use dry_run::{DryRun, just_elected};
+#[doc(hidden)]
+pub use lost_heartbeat::{HeartbeatObstacle, LostHeartbeat};
 pub use opening::{Difference, Opening};
 #[doc(hidden)]
 pub use saved::SavedBranch;
@@ -93,6 +100,7 @@ pub struct Session {
     /// The rest of the last trace: the events for which [`TraceEvent`] has no variant.
     last_extended_events: Vec<ExtendedEvent>,
     recent_traces: RecentTraces,
+    milestone_cache: milestone_cache::MilestoneCache,
     pub(crate) twins: twins::Twins,
     /// The cluster before the last step, for showing what the step changed. `None` while the run plays.
     before: Option<Arc<Sim>>,
@@ -193,6 +201,7 @@ impl Session {
             last_trace: Vec::new(),
             last_extended_events: Vec::new(),
             recent_traces: RecentTraces::default(),
+            milestone_cache: milestone_cache::MilestoneCache::default(),
             twins: twins::Twins::default(),
             before: None,
             branch_header: branch::BranchHeader::default(),

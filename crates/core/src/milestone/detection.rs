@@ -1,0 +1,38 @@
+//! Runs all comparisons for one event.
+
+use super::kinds::Milestone;
+use super::observation::{Event, Observation};
+use super::{clients, fates, leadership, logs, membership};
+use crate::raft::NoteCategory;
+use crate::sim::{Command, Sim, StepTrace, TraceEventKind, notes_of};
+
+/// Whether the user has set the state directly, so that no difference is a result of the protocol.
+fn is_edit(trace: StepTrace<'_>) -> bool {
+    let mut kinds = trace.events.iter().map(|event| event.what);
+    kinds.any(|kind| matches!(kind, TraceEventKind::Command(Command::Edit { .. } | Command::NumberEntries)))
+}
+
+impl Observation {
+    /// Moves on by one event, and returns that event's milestones, with causes before their effects.
+    pub fn advance(&mut self, sim: &Sim, trace: StepTrace<'_>) -> Vec<Milestone> {
+        let is_edit = is_edit(trace);
+        // Only these can change a log without changing its ends.
+        let rewrites_log =
+            is_edit || notes_of(trace.events).any(|note| note.summary().theme == NoteCategory::TRUNCATION);
+        let after = Self::new(sim, (!rewrites_log).then_some(self));
+        let event = Event { before: self, after: &after, sim, trace };
+        let mut milestones = Vec::new();
+        if !is_edit {
+            leadership::detect(&event, &mut milestones);
+            logs::detect(&event, &mut milestones);
+            fates::detect(&event, &mut milestones);
+            membership::detect(&event, &mut milestones);
+            clients::detect(&event, &mut milestones);
+        }
+        // A removed leader steps down last, because the commit is its reason.
+        milestones.sort_by_key(leadership::is_removal);
+        milestones.extend(sim.violations().iter().skip(self.violation_count).copied().map(Milestone::Violated));
+        *self = after;
+        milestones
+    }
+}

@@ -2,7 +2,7 @@
 
 pub use compat::paths::{page, view};
 #[doc(hidden)]
-pub use raftwerk_core::{cause, decision, moves, outcome, practice, setup};
+pub use raftwerk_core::{cause, decision, milestone, moves, outcome, practice, setup};
 pub use raftwerk_core::{experiment, explain, hunt, lesson, scenario, session};
 pub use raftwerk_engine::{executor, raft, sim};
 pub use raftwerk_trace::trace;
@@ -47,6 +47,7 @@ pub mod reports {
     pub use crate::app::stage::election::view::election_text;
     pub use crate::app::stage::narration::view::election::describe_defeat;
     pub use crate::app::stage::steps::view::list::{StepFilter, listed_steps};
+    pub use crate::app::stage::steps::view::moves::{NamedMoves, with_moves};
     pub use crate::app::stage::steps::view::shown::ShownSteps;
     pub use crate::app::stage::story::view::callout::story_callout;
 }

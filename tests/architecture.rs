@@ -51,8 +51,8 @@ const WEB: [&str; 11] = [
 ];
 
 /// Modules in which floating-point numbers would end up in a run.
-const EXACT: [&str; 10] =
-    ["executor", "raft", "sim", "scenario", "explain", "session", "moves", "practice", "cause", "outcome"];
+const EXACT: [&str; 11] =
+    ["executor", "raft", "sim", "scenario", "explain", "milestone", "session", "moves", "practice", "cause", "outcome"];
 
 /// The only modules that may name a protocol, including their children: its own folder, the two protocol enums, and
 /// the code that exists once per protocol, such as its part of the record, its section of the catalogue and its

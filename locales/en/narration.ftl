@@ -17,6 +17,19 @@ violated-exactly-once = A retried command was applied twice.
 
 headline-violation = { $violation } That is a safety violation.
 headline-committed = { $write } is committed.
+headline-despite-down = A majority has it, although { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } down.
+headline-despite-unreachable = A majority has it, although { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } out of reach.
+headline-copies-not-counted = { $nodes } { $count ->
+        [one] has
+       *[other] have
+    } it too, but only the voters’ copies count.
+headline-inherited = { $node }, the new leader, inherited it from { $term }.
 headline-also-commits = { $write } is committed, and that also commits { $other } from { $term }.
 headline-also-commits-several = { $write } is committed, and that also commits { $count } writes from before { $term }.
 headline-rival-write = { $write } is only on { $nodes }. { $rivals } { $count ->
@@ -79,6 +92,7 @@ election-too-few-left = { $nodes } cannot win: there are not enough votes left.
 election-list = { $list }, { $next }
 election-and = { $first }, and { $second }
 election-cut-off = it cannot reach a majority
+election-votes-blocked = too few votes can get back to it
 election-log-behind = too many voters have more up-to-date logs
 election-rival-ahead = too many votes have gone to { $rival }
 election-voted-for = { $nodes } voted for { $rival }
@@ -108,6 +122,7 @@ election-unreachable = { $nodes } { $count ->
         [one] is
        *[other] are
     } unreachable
+election-cannot-answer = { $nodes } cannot answer it
 election-paused-without-link = { $nodes } { $count ->
         [one] is
        *[other] are
@@ -170,6 +185,93 @@ headline-lacks-both = { $old } more { $old ->
 headline-joint-candidates = { $nodes } are candidates.
 headline-leads-alone = { $leader }, the only voter, is the leader in { $term }.
 headline-leads = { $leader } is the leader in { $term }.
+headline-deposed-by = { $node } learned of { $term } from { $other } and stepped down.
+headline-deposed = { $node } learned of { $term } and stepped down.
+headline-transferred = { $node } stepped down to transfer its leadership to { $other }.
+headline-without-quorum = { $node } stepped down because it had not heard from a majority.
+headline-resigned-without-quorum = { $node } resigned because too few voters were fetching from it.
+headline-removed = { $node } committed its own removal and stepped down. A majority is now { $need } of { $count } { $count ->
+        [one] voter
+       *[other] voters
+    }.
+headline-resigned-removed = { $node } committed its own removal and resigned. A majority is now { $need } of { $count } { $count ->
+        [one] voter
+       *[other] voters
+    }.
+headline-resigned = { $node } resigned on request, and asked the voters to elect a successor at once.
+headline-resigned-for-shutdown = { $node } resigned in order to shut down, and asked the voters to elect a successor at once.
+headline-stepped-down = { $node } stepped down.
+headline-predecessor-down = { $node }, the previous leader, is down.
+headline-predecessor-back = { $node }, the previous leader, is back as a follower.
+headline-cut-off-pre-vote = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } cut off and cannot win a pre-vote, so { $count ->
+        [one] it stays
+       *[other] they stay
+    } in { $term }.
+headline-cut-off-election = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } cut off and cannot win an election.
+headline-pre-vote-refused = { $nodes } did not win its pre-vote, because the others still have a leader.
+headline-forgotten = { $node } has lost { $writes } from its log.
+headline-retries = The client does not know whether { $write } was committed, so it tries again at { $node }.
+headline-retry-applied-twice = { $write } is applied twice, because both the first attempt and the retry were committed.
+headline-applied-twice = { $write } is applied twice, because two entries for the same request were committed.
+headline-duplicate-skipped = { $write } was committed twice, but the client’s session keeps it from being applied again.
+headline-read-awaits-index = The read waits, because { $node } must first ask the leader how much is committed.
+headline-read-awaits-commit = The read waits until { $node } has committed an entry from its own term.
+headline-read-awaits-confirmation = The read waits until a majority confirms that { $node } is still the leader.
+headline-read-awaits-apply = The read waits until { $node } has applied the committed entries.
+headline-read-awaits-entry = The read goes through the log, so it waits until { $node } has committed its entry.
+headline-read-confirmed = A majority has confirmed that { $leader } still leads, so { $node } may answer the read.
+headline-read-answered = { $node } answered the read with { $result }.
+headline-read-after-confirmation = { $node } answered the read with { $result }, after a majority had confirmed that it still leads.
+headline-read-at-follower = { $node } answered the read with { $result }, after asking the leader how much is committed.
+headline-read-by-lease = { $node } holds a lease, so it answered the read with { $result } at once.
+headline-read-local = { $node } answered the read with { $result }, without asking any other node.
+headline-read-refused = { $node } refused the read, because it is not the leader.
+headline-now-voter = { $nodes } { $count ->
+        [one] is now a voter
+       *[other] are now voters
+    }.
+headline-no-longer-voter = { $nodes } { $count ->
+        [one] is no longer a voter
+       *[other] are no longer voters
+    }.
+headline-now-learner = { $nodes } now { $count ->
+        [one] receives the log as a learner
+       *[other] receive the log as learners
+    }, without a vote.
+headline-learner-left = { $nodes } { $count ->
+        [one] is no longer a learner
+       *[other] are no longer learners
+    }.
+headline-configuration-used = The change is not committed yet, but is already in effect: a majority is { $need } of { $count } { $count ->
+        [one] voter
+       *[other] voters
+    }.
+headline-configuration-committed = The change is committed, and a majority is { $need } of { $count } { $count ->
+        [one] voter
+       *[other] voters
+    }.
+headline-joint = Joint consensus is in effect. A decision needs { $old_need } of the { $old_count } old voters, and { $new_need } of the { $new_count } new ones.
+headline-snapshot-taken = { $nodes } { $count ->
+        [one] has
+       *[other] have
+    } taken a snapshot of everything up to { $entry }.
+headline-log-compacted = { $nodes } { $count ->
+        [one] has replaced its log
+       *[other] have replaced their logs
+    } up to { $entry } with a snapshot.
+headline-snapshot-sent = { $leader } has discarded the { $entries_word } that { $node } needs, so it sends its snapshot.
+headline-snapshot-installed = { $nodes } has installed the leader’s snapshot of everything up to { $entry }.
+headline-caught-up-by-snapshot = { $nodes } has caught up by installing the leader’s snapshot of everything up to { $entry }.
+headline-caught-up = { $nodes } { $count ->
+        [one] has
+       *[other] have
+    } caught up with { $leader }, the leader in { $term }.
 answer-won = { $node } won { $term }.
 answer-lost = { $node } did not win { $term }.
 answer-lost-pre-vote = { $node } did not win its pre-vote.
@@ -179,6 +281,12 @@ answer-committed = It was appended in { $term } and is now in { $count } { $coun
        *[other] logs
     }.
 answer-committed-later = It was appended in { $term } and committed together with a later { $entry_word } from { $later }.
+answer-results = What happened since the question
+answer-more-results = … and { $count } more results
+answer-undecided = { $writes } { $count ->
+        [one] is
+       *[other] are
+    } still undecided
 headline-unapplied = { $write } is committed, but { $leader }, the leader, will not know that until it commits an entry from { $term }.
 
 brief-elected-alone = The node’s own vote is a majority.
@@ -222,6 +330,20 @@ brief-some-follow = { $count } of the { $all } other running nodes { $count ->
 brief-new-node = { $nodes } starts with an empty log. It is not a voter yet.
 brief-lost-to-write = It was appended in { $term } but never committed. The cluster has since committed { $other } at the same { $index_word }.
 brief-lost = It was appended in { $term } but never committed. The cluster has since committed conflicting { $entries_word }.
+brief-lost-without-copy = It was appended in { $term } but never committed, and no log has it any more.
+brief-commit-learned = The { $message } tells { $node } that { $writes } { $count ->
+        [one] is
+       *[other] are
+    } committed.
+brief-commit-known = { $nodes } now know that { $writes } { $count ->
+        [one] is
+       *[other] are
+    } committed.
+brief-stopped-by-partition = { $node }’s { $message } cannot cross the partition to { $nodes }.
+brief-stopped-by-block = { $node }’s { $message } does not reach { $nodes }, because that link is blocked.
+brief-lost-on-link = { $node }’s { $message } to { $nodes } is lost on the way.
+brief-receiver-down = { $node }’s { $message } gets no answer, because { $nodes } is down.
+brief-idle = Nothing has changed for { $duration }.
 brief-late-leader = { $node } receives a message that { $leader } sent before going down.
 brief-term = { $node } is now in { $term }.
 brief-committed = The write has reached a { GLOSSARY("majority", "majority") }, and the leader commits it.

@@ -168,6 +168,11 @@ bulk-drop-to = Drop all to
 ## Rules
 
 narration-vote = { $now } Event { $event }: { $reason }
+narration-task = { $node } runs { $task }.
+narration-task-sends = It sends { $count } { $count ->
+        [one] message
+       *[other] messages
+    }.
 rules-applied = Rules applied
 rules-other-protocol = These are the rules of { $listed }. This run uses { $running }.
 rules-by = { $node }: rules applied in event { $event }
@@ -264,6 +269,8 @@ executor-did-lead = Became the leader of { $term }.
 executor-did-campaign = Became a candidate in { $term }.
 executor-did-start-pre-vote = Started a pre-vote.
 executor-did-follow = Became a follower in { $term }.
+executor-did-learn-leader = Learned who leads { $term }.
+executor-did-enter-term = Entered { $term }.
 executor-did-detach = Became unattached in { $term }.
 executor-did-resign = Resigned.
 executor-did-count = Counted a yes ({ $have } of the { $need } needed).
@@ -444,6 +451,12 @@ step-counts = { $node } got { $other }’s vote
 step-counts-pre-vote = { $node } got { $other }’s pre-vote
 step-counts-rejection = { $node } got a no from { $other }
 step-wins = { $node } won the election
+step-wins-pre-vote = { $node } won its pre-vote and started an election
+step-election-expires = { $node } timed out without winning { $term }
+step-pre-vote-expires = { $node } timed out without winning { $count ->
+        [one] its pre-vote
+       *[other] their pre-votes
+    }
 recap = What has happened so far
 recap-win = { $node } won { $name } { $term }
 recap-cut-off = { $nodes } { $count ->
@@ -451,6 +464,12 @@ recap-cut-off = { $nodes } { $count ->
    *[other] were
     } cut off
 step-steps-down = { $node } stepped down
+step-resigns = { $node } resigned
+step-down-for-term = { $node } stepped down: it saw { $term }
+step-down-for-transfer = { $node } stepped down to let { $other } take over
+step-down-without-quorum = { $event }: it had not heard from a majority
+step-down-removed = { $event }: it is no longer a voter
+step-down-for-shutdown = { $event } in order to shut down
 step-steps-down-and-votes = { $node } stepped down and voted for { $other }
 step-steps-down-and-rejects = { $node } stepped down, but said no to { $other }
 # This becomes the $node of a step that appends, replaces or deletes writes.
@@ -458,9 +477,6 @@ step-steps-down-and = { $node } stepped down and
 step-stops = { $node } stopped
 step-starts = { $node } started
 step-restarts = { $node } restarted
-step-commits = { $node } committed new entries
-step-appends = { $node } appended to its log
-step-truncates = { $node } truncated its log
 step-direct-write = The client sent { $writes } to { $node }
 step-client-write = The client was asked to write { $write }
 step-retry = The client retried { $request } at { $node }
@@ -468,6 +484,52 @@ step-appends-writes = { $node } appended { $writes }
 step-replaces-writes = { $node } replaced { $old } with { $new }
 step-deletes-writes = { $node } deleted { $writes }
 step-commits-writes = { $node } committed { $writes }
+step-forgets-writes = { $node } lost { $writes } from its log
+step-learns-commit = { $node } learned that { $writes } { $count ->
+        [one] is
+       *[other] are
+    } committed
+step-writes-doomed = { $writes } can no longer commit
+step-writes-lost = { $writes } { $count ->
+        [one] was
+       *[other] were
+    } lost
+step-applied-twice = { $writes } was applied twice
+step-duplicate-skipped = The second entry for { $writes } was skipped as a duplicate
+step-control-entries = { $count } { $entries_word } without a write
+entry-no-op = a no-op entry
+entry-leader-change = a LeaderChange record
+entry-upgrade = a KRaftVersion record
+entry-voters = a record with the voter set
+entry-configuration = a configuration entry
+entry-session = an entry that opens a session
+entry-read = an entry for a read
+read-no-value = no value for { $key }
+step-read-awaits-index = The read waits for the leader’s read index
+step-read-awaits-commit = The read waits for { $node } to commit an entry from its own term
+step-read-awaits-confirmation = The read waits for a majority to confirm { $node }
+step-read-awaits-apply = The read waits for { $node } to apply the committed entries
+step-read-awaits-entry = The read waits for its own entry to commit
+step-read-confirmed = A majority confirmed that { $node } still leads
+step-read-answered = { $node } answered a read with { $result }
+step-read-stale = { $node } answered a read with { $result }, which is stale
+step-read-refused = { $node } refused a read: it is not the leader
+step-configuration-used = { $configuration } took effect: { $majority }
+step-configuration-committed = { $configuration } was committed: { $majority }
+configuration-joint = the joint configuration
+configuration-with = the configuration with { $nodes }
+configuration-without = the configuration without { $nodes }
+configuration-new = the new configuration
+configuration-needs = a majority is { $need } of { $count }
+configuration-needs-both = it needs two majorities
+step-snapshot-taken = { $nodes } took a snapshot
+step-snapshot-chunk = { $node } sent { $other } a chunk of its snapshot
+step-snapshot-installed = { $node } installed a snapshot
+step-caught-up = { $nodes } caught up
+step-violation = { $property } was violated
+step-heartbeat-lost = { $node }’s { $message } did not reach { $nodes }
+step-heartbeat = heartbeat
+step-idle = Nothing changed for { $duration }
 step-rejects-writes = { $node } rejected { $writes }: the logs don’t match
 step-rejects-log = { $node } told { $other } that their logs don’t match
 step-rejects-term = { $node } rejected { $other }’s old { $term_word }
@@ -534,9 +596,13 @@ step-other-inputs = It also handled { $count ->
 step-delivered = A message from { $other } to { $node } was delivered
 step-links-blocked = { $count } links were blocked
 step-links-restored = { $count } links were restored
-round-violation = A safety property was violated
-round-defeat = { $node } did not win { $name } { $term }
-round-few-votes = { $node } got too few votes in { $name } { $term }
+round-defeat = { $node } did not win { $term }
+round-pre-vote-defeat = { $node } did not win { $count ->
+        [one] its pre-vote
+       *[other] their pre-votes
+    }
+round-snapshot-sent = { $node } sent snapshot chunks to { $other }
+round-few-votes = { $node } got too few votes in { $term }
 round-few-pre-votes = { $node } got too few pre-votes
 round-replaced = { $new } replaced { $old } on { $nodes }
 round-reached = { $writes } reached { $nodes }

@@ -31,6 +31,7 @@ mod traces;
 pub use self::page::{ChangeContext, PageTexts};
 pub use crate::compat::text::*;
 pub use failure::Failure;
+pub(crate) use keys::key_name;
 pub use language::{Answers, Details, Events, Field, Labels, Language, Traces};
 #[doc(hidden)]
 pub use languages::current_language;

@@ -94,7 +94,7 @@ test("joint consensus replaces all voters, and the old leader steps down", async
   await click(page, "Start joint change");
   await button(page, "Play").click();
   await shows(page, /of 3 old voters/);
-  await until(page, "a new leader", async () => /^Node [456] is the leader/.test(await headline(page)), 120);
+  await until(page, "a new leader", async () => /Node [456] is the leader/.test(await headline(page)), 120);
   await menu(page, "Membership");
   await click(page, "Commit an entry");
   await until(page, "the commit", () => button(page, "Commit an entry").isHidden());

@@ -53,7 +53,7 @@ test("the leader crashes, and the next one is elected; undo brings it back", asy
   assert.match(await page.evaluate(() => document.activeElement.getAttribute("aria-label")), new RegExp(`^Node ${first}, crashed`), "D25: the focus is on the node");
   const second = await elect(page);
   assert.notEqual(second, first);
-  assert.match(await headline(page), new RegExp(`^Node ${second} is the leader in term \\d\\.$`));
+  assert.match(await headline(page), new RegExp(`^Node \\d, the previous leader, is down\\. Node ${second} is the leader in term \\d\\.$`));
   await button(page, "Undo the crash").click();
   assert.deepEqual(await leaders(page), [`Node ${first}, leader, term 1`]);
   await it.done();

@@ -65,7 +65,7 @@ async function doTasks(t, options) {
 
   task("add a node");
   await tool("Add node");
-  await until(page, "the new voter", async () => (await names(page)).length === 6 && !(await page.locator(".narration .headline").textContent()).includes("6"));
+  await says(/^Node 6 is now a voter\. The change is committed/);
   assert.match((await names(page))[5], /^Node 6, follower/);
 
   task("go back in time");

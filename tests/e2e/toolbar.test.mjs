@@ -53,7 +53,7 @@ for (const protocol of ["Raft", "KRaft"]) {
     const headlines = [];
     await watchUntil(page, "the end of the addition", async () => {
       headlines.push(await page.locator(".narration .headline").textContent());
-      return !headlines.at(-1).includes("6");
+      return headlines.at(-1).startsWith("Node 6 is now a voter. The change is committed");
     });
     assert.match(headlines.join("\n"), /catching up[^]*is a voter/);
     assert.match((await names(page))[5], /^Node 6, follower/);

@@ -70,7 +70,9 @@ test("a write on the minority's side is lost, and the tutorial's next link start
   await lostWrite.shows(page, "x = 1 has reached");
   await click("Force timeout", 4, "Deliver all", "Write", 4, "Deliver all");
   await lostWrite.shows(page, "x = 1 will be lost");
-  await click("Heal", ...Array(5).fill("Step"));
+  await click("Heal");
+  const loss = page.getByRole("heading", { name: "x = 1 was lost." });
+  for (let steps = 0; steps < 10 && !(await loss.isVisible()); steps++) await click("Step");
   await lostWrite.shows(page, "x = 1 was lost");
 
   await page.goto(new URL(lostWrite.link("another new cluster"), page.url()).href);

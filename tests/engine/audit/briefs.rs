@@ -145,8 +145,24 @@ impl Claim<'_> {
     }
 
     fn appends_write(&self) -> bool {
-        let payload = self.offset.and_then(|offset| self.appended(offset));
-        matches!(payload, Some(Payload::Set { value, .. }) if self.parts[1].ends_with(&format!(" = {value}")))
+        let last_offset = log(self.sim, self.node(0)).end_offset().saturating_sub(1);
+        match self.appended(self.offset.unwrap_or(last_offset)) {
+            Some(Payload::Set { value, .. }) => self.parts[1].ends_with(&format!(" = {value}")),
+            Some(Payload::Add { by, .. }) => self.parts[1].ends_with(&format!(" + {by}")),
+            _ => false,
+        }
+    }
+
+    fn appends_other_entry(&self) -> bool {
+        let last_offset = log(self.sim, self.node(0)).end_offset().saturating_sub(1);
+        self.appended(last_offset).is_some_and(|payload| match payload {
+            Payload::NoOp => self.parts[1] == "no-op entry",
+            Payload::LeaderChange { .. } => self.parts[1] == "LeaderChange record",
+            Payload::Upgraded => self.parts[1] == "KRaftVersion record",
+            Payload::Register => self.parts[1].contains("session"),
+            Payload::Read { .. } => self.parts[1].contains("read"),
+            _ => false,
+        })
     }
 
     fn has_changed_log(&self) -> bool {
@@ -224,15 +240,21 @@ const BRIEFS: &[(&str, Check)] = &[
     ("The link from {nodes} to {nodes} is blocked. New messages on this link are dropped.", |it| it.is_cut(0, 1)),
     ("The link from {nodes} to {nodes} is restored.", |it| !it.sim.is_blocked(id(it.node(0)), id(it.node(1)))),
     ("{nodes} steps down and follows {nodes} in term {n}.", |it| it.steps_down() && it.follows()),
-    ("{nodes} steps down and is now in term {n}.", |it| it.steps_down() && it.is_in_term(1)),
+    ("{nodes} steps down and is now in term {n}.", |it| {
+        it.steps_down() && it.is_in_term(1) && term(it.before, it.node(0)) < it.number(1)
+    }),
+    ("{nodes} receives a message that {nodes} sent before going down.", |it| {
+        status(it.sim, it.node(1)).is_none()
+            && it.inputs.iter().any(|input| input.source == InputSource::Message(id(it.node(1))))
+    }),
     ("All other running nodes now recognize {nodes} as their leader.", |it| {
         let (followers, others) = it.followers(0);
-        followers > 0 && followers == others
+        followers > 0 && followers == others && has_role(it.sim, it.node(0), RoleKind::Leader)
     }),
     ("{n} of the {n} other running nodes recognizes? {nodes} as the leader.", |it| {
         it.followers(2) == (it.number(0) as usize, it.number(1) as usize)
     }),
-    ("{nodes} is now in term {n}.", |it| it.is_in_term(1)),
+    ("{nodes} is now in term {n}.", |it| it.is_in_term(1) && term(it.before, it.node(0)) < it.number(1)),
     ("The write has reached a majority, and the leader commits it.", |it| {
         it.is_replicated() && matches!(it.committed(), Some((_, Payload::Set { .. })))
     }),
@@ -241,9 +263,9 @@ const BRIEFS: &[(&str, Check)] = &[
     }),
     ("The leader commits {*} because it assumes that enough voters have it.", |it| it.committed().is_some()),
     ("{nodes} votes for {nodes}.", |it| it.grants()),
+    ("{nodes} appends an? ([^=+]+) to its log.", |it| it.appends_other_entry()),
     ("{nodes} appends {*} to its log.", |it| it.appends_write()),
     ("{nodes} has the new configuration.", |it| it.has_changed_log()),
-    ("{nodes}’s log has changed.", |it| it.has_changed_log()),
     ("{nodes} deletes {*} that conflict with the log of its leader, {nodes}.", |it| {
         it.truncates() && status(it.sim, it.node(0)).and_then(|status| status.leader) == Some(id(it.node(2)))
     }),

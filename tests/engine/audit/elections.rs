@@ -54,10 +54,11 @@ fn has_rejected(sim: &Sim, voter: u8, candidate: u8) -> bool {
 const LOG_REASON: &str = "too many voters have more up-to-date logs";
 
 const CUT_OFF_REASON: &str = "it cannot reach a majority";
+const ONE_WAY_REASON: &str = "too few votes can get back to it";
 pub const OUTRANKED: &str = "a leader outranks a candidate of a later term";
 
 /// The words that identify each reason, and its meaning.
-const REASONS: [(&str, Fact); 12] = [
+const REASONS: [(&str, Fact); 13] = [
     ("voted for itself", |sim, voter, candidate, _| rival_vote(sim, voter, candidate) == Some(voter)),
     ("voted for themselves", |sim, voter, candidate, _| rival_vote(sim, voter, candidate) == Some(voter)),
     ("voted for other candidates", |sim, voter, candidate, _| rival_vote(sim, voter, candidate).is_some()),
@@ -72,7 +73,8 @@ const REASONS: [(&str, Fact); 12] = [
     }),
     ("refused to vote for it", |sim, voter, candidate, _| has_rejected(sim, voter, candidate)),
     (" down", |sim, voter, _, _| status(sim, voter).is_none()),
-    ("unreachable", |sim, voter, candidate, _| is_running(sim, voter) && !is_linked(sim, voter, candidate)),
+    ("unreachable", |sim, voter, candidate, _| is_running(sim, voter) && !delivers(sim, candidate, voter)),
+    ("cannot answer it", |sim, voter, candidate, _| is_running(sim, voter) && !is_linked(sim, voter, candidate)),
     ("paused and disconnected", |sim, voter, candidate, _| {
         sim.is_paused(id(voter)) && !is_linked(sim, voter, candidate)
     }),
@@ -96,10 +98,14 @@ fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, paused: &Nodes, repo
     static SUBJECT: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"nodes? [0-9]+(?:(?:, | and )[0-9]+)*").unwrap());
     static CLAUSE_END: LazyLock<Regex> = LazyLock::new(|| Regex::new("([a-z]|node [0-9]+), (?:and )?").unwrap());
     let is_out_of_reach = |voter| voter != candidate && !is_linked(sim, voter, candidate);
-    if reasons == CUT_OFF_REASON {
-        report.reach(CUT_OFF_REASON, || reasons.to_owned());
+    if [CUT_OFF_REASON, ONE_WAY_REASON].contains(&reasons) {
+        report.reach(reasons, || reasons.to_owned());
+        let unreached = those(sim, |voter| {
+            voter != candidate && (!delivers(sim, candidate, voter) || status(sim, voter).is_none())
+        });
         let lost = those(sim, |voter| is_out_of_reach(voter) || status(sim, voter).is_none());
-        return leaves_no_majority(sim, candidate, &lost);
+        return leaves_no_majority(sim, candidate, &lost)
+            && leaves_no_majority(sim, candidate, &unreached) == (reasons == CUT_OFF_REASON);
     }
     // No other reason may replace this one, whatever the voters do behind the partition.
     let tally = sim.votes(id(candidate)).unwrap_or_default();
@@ -494,6 +500,10 @@ fn ballots_and_verdicts_are_true_under_every_change() {
     audit_run(disks::random(746, false), &mut report);
     audit_run(pauses::paused_rival().run(), &mut report);
     report.finish(
-        KINDS.into_iter().chain([CUT_OFF_REASON, OUTRANKED]).chain(REASONS.map(|(words, _)| words)).map(str::to_owned),
+        KINDS
+            .into_iter()
+            .chain([CUT_OFF_REASON, ONE_WAY_REASON, OUTRANKED])
+            .chain(REASONS.map(|(words, _)| words))
+            .map(str::to_owned),
     );
 }

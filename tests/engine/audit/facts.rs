@@ -100,7 +100,8 @@ pub fn counts_older_entries(sim: &Sim) -> bool {
 }
 
 pub fn headline(session: &Session) -> String {
-    without_read(session, in_standard_terms(&narration(session, false).headline.plain(&[]), session.sim()))
+    let text = in_standard_terms(&narration(session, false).headline.plain(&[]), session.sim());
+    without_read(session, super::news::without_opening(&text))
 }
 
 /// Checks and removes a headline's last sentence, if it is about a read.

@@ -1,14 +1,15 @@
 //! Every count, node and quorum in a headline is true of the state.
 
 use super::facts::{
-    Nodes, Template, counts_older_entries, has_role, holders, id, in_standard_terms, leaders, log, majority,
+    Nodes, Template, counts_older_entries, delivers, has_role, holders, id, in_standard_terms, leaders, log, majority,
     named_nodes, needed, newest_leader, nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
     without_read,
 };
 use super::report::Report;
+use super::results::{Results, write_name};
 use super::retries::without_retries;
-use super::{disks, earlier_terms, elections, losses, stalls};
-use raftwerk::raft::{Entry, Payload, RoleKind};
+use super::{disks, earlier_terms, elections, losses, news, stalls};
+use raftwerk::raft::{Entry, RoleKind};
 use raftwerk::session::Session;
 use raftwerk::sim::Sim;
 use raftwerk::text::{Part, Referent};
@@ -73,7 +74,7 @@ impl Claim<'_> {
     }
 
     fn names(&self, entry: Entry) -> bool {
-        matches!(entry.payload, Payload::Set { value, .. } if self.parts[0].ends_with(&format!(" = {value}")))
+        write_name(entry).is_some_and(|name| name == self.parts[0])
     }
 
     fn write(&self) -> Option<Write> {
@@ -165,7 +166,13 @@ impl Claim<'_> {
         let candidates = those(sim, |node| has_role(sim, node, RoleKind::Candidate) && in_term(node));
         let can_win = |&candidate: &u8| {
             let voted = |node| sim.status(id(node)).and_then(|it| it.voted).filter(|_| in_term(node));
-            let free = those(sim, |node| voted(node).map_or(status(sim, node).is_some(), |it| it == id(candidate)));
+            let is_asked = |node| sim.flights().any(|(key, _)| (key.from, key.to) == (id(candidate), id(node)));
+            let can_answer = |node| {
+                status(sim, node).is_some()
+                    && delivers(sim, node, candidate)
+                    && (delivers(sim, candidate, node) || is_asked(node))
+            };
+            let free = those(sim, |node| voted(node).map_or(can_answer(node), |it| it == id(candidate)));
             let tally = sim.votes(id(candidate)).expect("it is up");
             suffices(
                 sim,
@@ -245,7 +252,9 @@ const HEADLINES: [(&str, Check); 23] = [
                 it.offset.filter(|&offset| it.sim.status(id(node)).and_then(|status| status.committed) > Some(offset));
             offset.and_then(|offset| log(it.sim, node).get(offset)).is_some_and(|entry| it.names(entry))
         };
-        !those(it.sim, commits).is_empty()
+        // The entry may be in a snapshot by now.
+        it.offset.and_then(|offset| it.sim.ever_committed(offset)).is_some_and(|entry| it.names(entry))
+            || !those(it.sim, commits).is_empty()
     }),
     (
         "{*} is committed, but {nodes}, the leader, will not know that until it commits an entry from term {n}.",
@@ -293,11 +302,13 @@ fn names_appended_write(session: &Session, headline: &str, brief: &str) -> bool 
     let is_current =
         (committed..log.end_offset()).all(|it| log.get(it).is_some_and(|it| it.epoch == term(sim, leader)));
     let is_voter = sim.is_voter(id(leader));
-    !(named_nodes(&parts[0]).contains(&leader) && is_current && is_voter)
+    // The headline counts the copies of an assignment, but not of an increment or of an entry that opens a session.
+    let is_assignment = parts[1].contains(" = ");
+    !(named_nodes(&parts[0]).contains(&leader) && is_current && is_voter && is_assignment)
         || headline.starts_with(&format!("{} ", parts[1]))
 }
 
-pub fn audit(session: &Session, report: &mut Report) {
+pub fn audit(session: &Session, results: &Results, report: &mut Report) {
     static TEMPLATES: LazyLock<[Template; HEADLINES.len()]> = LazyLock::new(|| HEADLINES.map(|it| Template::new(it.0)));
     let (sim, narration) = (session.sim(), narration(session, false));
     let (text, brief) = (
@@ -306,6 +317,10 @@ pub fn audit(session: &Session, report: &mut Report) {
     );
     let text = disks::audit_remarks(session, without_read(session, text), report);
     let [text, brief] = [text, brief].map(|sentence| without_retries(&sentence));
+    let text = news::audit_opening(session, results, &text, report);
+    if news::audit(session, results, &text, report) {
+        return;
+    }
     elections::audit_precedence(session, &text, report);
     if !brief_is_true(sim, &brief) {
         report.fault(session, "a false majority below the headline".into(), || brief.clone());

@@ -24,6 +24,7 @@ mod inspector;
 mod lectures;
 mod losses;
 mod moments;
+mod news;
 mod omissions;
 mod outcomes;
 mod pauses;
@@ -33,11 +34,13 @@ mod regressions;
 mod replicas;
 mod report;
 mod reported;
+mod results;
 mod retries;
 pub mod runs;
 mod several_inputs;
 mod staging;
 mod stalls;
+mod step_results;
 mod steps;
 mod tables;
 mod traffic;
@@ -50,6 +53,7 @@ use crate::seeds::{sample, seeds};
 use raftwerk::raft::Variant;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
+use raftwerk::view::narration::narration;
 use raftwerk::view::protocol::Transition;
 use raftwerk::view::protocol::rules::applied_rules;
 use report::{Exemption, Report};
@@ -66,7 +70,9 @@ fn audit_events(run: Run, report: &mut Report) {
     past.observe(session.sim());
     let mut replicas = replicas::Replicas::default();
     replicas.observe(session.sim());
+    let mut results = results::Results::new(&session);
     while session.position() < end && session.step_and_look() {
+        results.observe(&session);
         let inputs = inputs::last(&session);
         let before = &inputs[0].before;
         let rows = applied_rules(&session, &Transition::last(&session).expect("an event has happened").checks);
@@ -95,7 +101,7 @@ fn audit_events(run: Run, report: &mut Report) {
         }
         match session.sim().violations().first() {
             None => {
-                headlines::audit(&session, report);
+                headlines::audit(&session, &results, report);
                 briefs::audit(&session, &inputs, &replicas, report);
             }
             Some(violation) if violation.step == session.position() => past.audit(&session, before, report),
@@ -141,6 +147,27 @@ fn headlines_are_true_in_variations_of_figure_8() {
         audit_events(run, &mut report);
     }
     report.finish(earlier_terms::expected().chain([elections::OUTRANKED.to_owned()]));
+}
+
+#[test]
+fn headlines_about_reads_members_snapshots_and_retries_are_true() {
+    let mut report = Report::default();
+    for run in seeds(200).map(staging::rest_of_the_paper) {
+        let end = run.position;
+        let mut session = Session::from_run(run.rewound()).expect("the run opens");
+        let mut results = results::Results::new(&session);
+        while session.position() < end && session.step() && session.sim().violations().is_empty() {
+            results.observe(&session);
+            // The other audits cover what a headline says about an election in progress.
+            if facts::headline(&session).contains(" win") {
+                let headline = narration(&session, false).headline.plain(&[]);
+                news::audit_opening(&session, &results, &headline, &mut report);
+            } else {
+                headlines::audit(&session, &results, &mut report);
+            }
+        }
+    }
+    report.finish(news::expected());
 }
 
 #[test]

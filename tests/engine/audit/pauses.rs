@@ -118,7 +118,7 @@ fn verdicts_are_true_during_a_pause_and_say_if_they_depend_on_it() {
         }
         (0..random.pick(&[0, 4, 30])).for_each(|_| _ = session.step());
         if session.sim().violations().is_empty() {
-            headlines::audit(&session, &mut report);
+            headlines::audit(&session, &super::results::Results::replayed(&session), &mut report);
         }
         audit_resume(&session, &mut report);
         audit_last_entry(&session, &mut report);

@@ -55,6 +55,10 @@ impl Report {
         }
     }
 
+    pub fn has_faults(&self) -> bool {
+        !self.faults.is_empty()
+    }
+
     /// Fails if there is a fault, if too many cases were skipped, or if a full sweep never reached an expected
     /// statement. `--nocapture` shows an example of each statement, and the numbers of skipped cases.
     pub fn finish(self, expected: impl Iterator<Item = String>) {

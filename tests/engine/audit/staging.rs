@@ -4,10 +4,13 @@ use super::facts::{has_role, id, log, newest_leader};
 use crate::properties::random::Random;
 use crate::properties::script::Script;
 use raftwerk::page::protocol::Bulk;
-use raftwerk::raft::{Family, ProtocolSettings, ReplicaId, RoleKind, TimerKind};
+use raftwerk::raft::classic::Reads;
+use raftwerk::raft::{
+    Family, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, StateMachineRequest, TimerKind,
+};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, EventName, FlightName, Groups, Sim};
+use raftwerk::sim::{ClientOptions, Command, EventName, FlightName, Groups, Sim, Writes, client_id};
 
 /// A KRaft follower can keep fetching while the clock stands still.
 const WAVES_MAX: usize = 16;
@@ -206,6 +209,69 @@ pub fn pressed_at_random(seed: u64) -> Run {
             9 => lecture.restart(node),
             _ => lecture.play_until(|sim| sim.steps() >= later_position),
         };
+    }
+    lecture.session.run()
+}
+
+/// Scenes from sections 6 to 8 of the paper in a random order, by hand or by the clock.
+pub fn rest_of_the_paper(seed: u64) -> Run {
+    let mut random = Random::new(seed);
+    let mut run = if seed % 3 == 2 { Run::of(Family::KRaft) } else { Run::newcomer() }.at_start(seed);
+    if let ProtocolSettings::Classic(raft) = &mut run.protocol {
+        raft.reads = random.pick(&[Reads::Index, Reads::Index, Reads::Local, Reads::Log, Reads::Lease]);
+        raft.rules.check_quorum = raft.reads == Reads::Lease || random.below(3) == 0;
+    }
+    let writes = if seed % 3 == 2 { Writes::Set } else { random.pick(&[Writes::Set, Writes::Add, Writes::AddOnce]) };
+    let mut lecture = Lecture::new(run, random.pick(&[Pace::Button, Pace::Play]));
+    lecture
+        .time_out(1)
+        .deliver_all()
+        .act(Command::AddClient { options: ClientOptions { writes, ..Default::default() } });
+    for value in (1..6).map(|scene| 10 * scene) {
+        let node = random.pick(&[1, 2, 3, 4, 5]);
+        let leader = newest_leader(lecture.session.sim()).unwrap_or(node);
+        let (replica, who) = (id(leader), ReplicaSet::only(id(node)));
+        let read = |node| Command::Ask { replica: id(node), ask: StateMachineRequest::Read { key: 0 } };
+        if random.below(3) > 0 {
+            lecture.write(value).deliver_all();
+        }
+        match random.below(12) {
+            0 => lecture.act(read(leader)),
+            1 => lecture.act(read(node)),
+            2 => lecture.act(Command::ChangeMembers { replica, how: MemberChange::Remove, who }),
+            3 => lecture.act(Command::ChangeMembers {
+                replica,
+                how: MemberChange::Remove,
+                who: ReplicaSet::only(replica),
+            }),
+            4 => {
+                let how = random.pick(&[MemberChange::Add, MemberChange::Learn, MemberChange::Replace]);
+                let who = if how == MemberChange::Replace { ReplicaSet::first(3) } else { who };
+                lecture.act(Command::ChangeMembers { replica, how, who })
+            }
+            5 | 6 => {
+                lecture.crash(node).write(value + 1).deliver_all().write(value + 2).deliver_all();
+                if random.below(3) > 0 {
+                    lecture.act(Command::TakeSnapshot { replica });
+                }
+                lecture.restart(node)
+            }
+            7 | 8 => lecture
+                .act(Command::ClientRequest { client: 0, key: 0, value: value + 3 })
+                .play_until(|sim| sim.flights().any(|(key, _)| key.to == client_id(0)))
+                .drop_all(),
+            9 => lecture.act(random.pick(&[
+                Command::Resign { replica },
+                Command::Shutdown { replica, timeout_ms: 5_000 },
+                Command::Transfer { replica, to: Some(id(node)) },
+            ])),
+            10 => {
+                lecture.partition(&[leader]).write(value + 4).act(read(leader)).session.run_ms(8_000);
+                lecture.write(value + 5).deliver_all().act(read(leader)).heal()
+            }
+            _ => lecture.partition(&[node]).time_out(node).time_out(node).heal(),
+        };
+        lecture.deliver_all().session.run_ms(random.pick(&[0, 3_000, 5_000]));
     }
     lecture.session.run()
 }

@@ -1,13 +1,14 @@
-//! Each step in the list has a specific name, which agrees with the state after it.
+//! Each step in the list has a specific name, which agrees with the state after it. `step_results` checks the parts of a
+//! name that report a result.
 
 use super::facts::{id, numbers};
 use super::report::{Exemption, Report};
-use super::{disks, inputs, runs};
+use super::{disks, inputs, runs, step_results};
 use crate::seeds::seeds;
-use raftwerk::raft::{Entry, Log, Payload, ReplicaId, RoleKind, Verdict};
+use raftwerk::raft::{ReplicaId, RoleKind, Verdict};
 use raftwerk::reports::{ShownSteps, StepFilter, listed_steps};
 use raftwerk::session::Session;
-use raftwerk::sim::{HandledInput, InputSource, Sim, TraceEventKind};
+use raftwerk::sim::{HandledInput, InputSource, TraceEventKind};
 
 const PAUSED: StepFilter = StepFilter { has_last_event: true, has_future: false };
 
@@ -16,19 +17,13 @@ const UNCHECKED: Exemption =
 
 /// Whether a name describes an input. `None` if there is no check for it.
 fn describes(name: &str, input: &HandledInput) -> Option<bool> {
-    if let Some((name, _)) = name.split_once(" (the message was sent before") {
-        let has_crossed = input.after.last_step().iter().any(|event| {
-            matches!(event.what, TraceEventKind::Delivered { from, .. } if input.before.is_blocked(from, event.replica))
-        });
-        return describes(name, input).map(|is_true| is_true && has_crossed);
-    }
     if let Some((node, rest)) = name.split_once(" stepped down and ").or(name.split_once(" stepped down, but ")) {
         return Some(
             describes(&format!("{node} stepped down"), input)? && describes(&format!("{node} {rest}"), input)?,
         );
     }
-    if name.starts_with("Node") && name.contains(" = ") {
-        return describes_writes(name, input);
+    if name.contains(" rejected ") && name.ends_with(": the logs don’t match") {
+        return Some(has_mismatch(input));
     }
     let (sim, kind, nodes) = (&input.after, name.replace(char::is_numeric, "N"), numbers(name));
     let named = |index: usize| id(nodes[index].try_into().expect("a node"));
@@ -41,7 +36,6 @@ fn describes(name: &str, input: &HandledInput) -> Option<bool> {
         "Node N crashed" | "Node N stopped" => sim.replica(node()).is_none(),
         "Node N was paused" => sim.is_paused(node()),
         "Node N resumed" => !sim.is_paused(node()),
-        "Node N won the election" => matches!(is().role, RoleKind::Leader | RoleKind::Resigned),
         "Node N started an election" => is().epoch > was().epoch,
         "Node N started a pre-vote" => is().role == RoleKind::Prospective,
         "Node N timed out" => {
@@ -106,51 +100,6 @@ fn has_mismatch(input: &HandledInput) -> bool {
     format!("{:?}", input.after.last_step()).contains("Mismatch")
 }
 
-/// The values that `log` has in entries that `other` neither has nor has compacted.
-fn values_only_in(log: &Log, other: &Log) -> Vec<u64> {
-    let offsets = (other.start().end_offset..log.end_offset()).filter(|&offset| log.get(offset) != other.get(offset));
-    offsets.filter_map(|offset| value_of(log.get(offset)?)).collect()
-}
-
-const fn value_of(entry: Entry) -> Option<u64> {
-    if let Payload::Set { value, .. } = entry.payload { Some(value) } else { None }
-}
-
-/// Whether a text names these values, or gives their number and the last one.
-fn lists(text: &str, values: &[u64]) -> bool {
-    let named: Vec<u64> = text.split(" = ").skip(1).map(|rest| numbers(rest)[0] as u64).collect();
-    if text.contains("writes, up to") {
-        numbers(text)[0] == values.len() && values.ends_with(&named)
-    } else {
-        named == values
-    }
-}
-
-fn describes_writes(name: &str, input: &HandledInput) -> Option<bool> {
-    let [_, number, verb, writes] = name.splitn(4, ' ').collect::<Vec<_>>()[..] else { return None };
-    let node = id(number.parse().expect("a node"));
-    let log_in = |sim: &Sim| sim.log(node).cloned().unwrap_or_default();
-    let appended = values_only_in(&log_in(&input.after), &log_in(&input.before));
-    let deleted = values_only_in(&log_in(&input.before), &log_in(&input.after));
-    Some(match verb {
-        "appended" => lists(writes, &appended) && deleted.is_empty(),
-        "deleted" => lists(writes, &deleted) && appended.is_empty(),
-        "replaced" => {
-            writes.split_once(" with ").is_some_and(|(old, new)| lists(old, &deleted) && lists(new, &appended))
-        }
-        "committed" => {
-            // Within a task, only the node itself knows what it has committed.
-            let log = log_in(&input.after);
-            let offsets = input.before.committed_log().end_offset()..input.after.status(node)?.committed.unwrap_or(0);
-            let entries = offsets.filter_map(|offset| input.after.ever_committed(offset).or_else(|| log.get(offset)));
-            lists(writes, &Vec::from_iter(entries.filter_map(value_of)))
-                && input.after.status(node)?.committed != input.before.status(node)?.committed
-        }
-        "rejected" => has_mismatch(input) && appended.is_empty(),
-        _ => return None,
-    })
-}
-
 fn is_delivered(input: &HandledInput, sender: ReplicaId, receiver: ReplicaId) -> bool {
     input.after.last_step().iter().any(|event| {
         event.replica == receiver
@@ -172,7 +121,14 @@ fn every_event_has_a_specific_and_true_name() {
             // The names are in the order of the inputs, but need not mention all of them.
             let inputs = inputs::last(&session);
             let mut remaining = inputs.iter();
-            for name in event.name.split(". ") {
+            let (names, has_wall_remark) = step_results::clauses(&event.name);
+            let has_crossed = session.last_step().iter().any(|event| {
+                matches!(event.what, TraceEventKind::Delivered { from, .. } if inputs[0].before.is_blocked(from, event.replica))
+            });
+            if has_wall_remark && !has_crossed {
+                report.fault(&session, "no wall was crossed".into(), || event.name.clone());
+            }
+            for name in names.iter().map(String::as_str).filter(|name| !step_results::is_result(name)) {
                 let kind = name.replace(char::is_numeric, "N");
                 report.reach(kind.trim(), String::new);
                 if !report.skips(UNCHECKED, describes(name, &inputs[0]).is_none())
@@ -185,13 +141,10 @@ fn every_event_has_a_specific_and_true_name() {
     }
     let expected = [
         "A read was submitted",
-        "Node N appended x = N",
-        "Node N committed x = N",
         "Node N rejected node N’s old term",
         "Node N crashed",
         "Node N was paused",
         "Node N synced its disk",
-        "Node N won the election",
     ];
     report.finish(expected.into_iter().map(str::to_owned));
 }
@@ -224,8 +177,6 @@ fn the_audit_notices_swapped_names() {
     let opposites = [
         ("Node N voted for node M", "Node N said no to node M"),
         ("Node N got node M’s vote", "Node N got a no from node M"),
-        ("Node N appended x = M", "Node N deleted x = M"),
-        ("Node N appended x = M", "Node N committed x = M"),
         ("Node N rejected node M’s old term", "Node N told node M that their logs don’t match"),
     ];
     let mut unnoticed: Vec<_> = opposites.into_iter().flat_map(|(one, other)| [(one, other), (other, one)]).collect();

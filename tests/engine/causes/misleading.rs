@@ -19,7 +19,18 @@ fn check(seed: u64, present: &[&str], absent: &[&str]) {
     if chain["about"] == "defeat" {
         chain = causes(&session, Topic::named(chain["topics"][1].as_str().unwrap())).unwrap();
     }
-    let text = text(&chain);
+    check_chain(&chain, present, absent);
+}
+
+/// Checks the chain of a topic that the headline is not about.
+#[track_caller]
+fn check_topic(seed: u64, topic: Topic, present: &[&str], absent: &[&str]) {
+    check_chain(&causes(&incident(seed).0, Some(topic)).unwrap(), present, absent);
+}
+
+#[track_caller]
+fn check_chain(chain: &serde_json::Value, present: &[&str], absent: &[&str]) {
+    let text = text(chain);
     assert!(present.iter().all(|it| text.contains(it)) && !absent.iter().any(|it| text.contains(it)), "{text}");
 }
 
@@ -31,7 +42,7 @@ fn a_lost_write_shows_what_kept_it_from_the_next_leader() {
 
 #[test]
 fn a_write_that_the_leader_has_not_synced_waits_for_the_disk() {
-    check(8013, &["a disk sync takes 5", "Node 4 is still syncing"], &["loses", "in flight"]);
+    check_topic(8013, Topic::Uncommitted, &["a disk sync takes 5", "Node 4 is still syncing"], &["loses", "in flight"]);
     check(8011, &["has not yet synced its own"], &["stored"]);
 }
 
@@ -48,7 +59,7 @@ fn a_restarted_candidate_has_not_timed_out() {
 
 #[test]
 fn a_changed_rule_is_omitted_where_the_standard_rules_give_the_same_answer() {
-    check(8020, &["commits x = 3"], &["rules"]);
+    check_topic(8020, Topic::Commit, &["commits x = 3"], &["rules"]);
     check(9168, &["Voters ignore the candidate’s log"], &[]);
 }
 
@@ -133,7 +144,7 @@ fn a_single_lost_fetch_says_why_it_matters() {
 
 #[test]
 fn a_partition_heals_before_messages_cross_it() {
-    check(9655, &["The network is healed"], &[]);
+    check_topic(9655, Topic::Leader, &["The network is healed"], &[]);
     check(9607, &["The network is healed"], &[]);
 }
 
@@ -170,7 +181,7 @@ fn a_chain_mentions_that_a_partition_has_healed() {
 
 #[test]
 fn syncing_before_sending_is_not_presented_as_a_rule_of_raft() {
-    check(12019, &["syncs before it sends, which Raft does not require"], &[]);
+    check_topic(12019, Topic::Uncommitted, &["syncs before it sends, which Raft does not require"], &[]);
 }
 
 #[test]

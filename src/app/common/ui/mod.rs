@@ -14,6 +14,7 @@ pub mod manual;
 pub mod more_options;
 pub mod number_field;
 pub mod number_form;
+pub mod recap;
 pub mod retry;
 pub mod select;
 pub mod sentence;

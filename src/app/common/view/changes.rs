@@ -1,5 +1,5 @@
-//! Finds the most recent event that is worth narrating, such as an election or a commit, among routine ones such as
-//! heartbeats.
+//! Classifies what a node did in an event, such as voting or appending, to choose the sentence about that event. What
+//! the event has achieved is a [milestone](crate::milestone).
 
 use crate::explain::{Change, change};
 use crate::session::Session;

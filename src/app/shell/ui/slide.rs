@@ -2,10 +2,10 @@
 //! `www/bridge/drawing.js` turns it into an image.
 
 use crate::app::common::ui::browser;
+use crate::app::common::ui::recap::recap_list;
 use crate::app::shell::model::slide::{Slide, SlideShape};
 use crate::app::stage::callout::ui::{callout_annotation, callout_block};
 use crate::app::stage::callout::view::placement::place_bubble;
-use crate::app::stage::chapter::ui::recap_list;
 use crate::app::stage::cluster::ui::drawing::ClusterView;
 use crate::app::stage::cluster::ui::viewport::Viewport;
 use crate::app::stage::cluster::view::placement::StageArea;
@@ -81,7 +81,7 @@ impl SlideView {
                 <div class="slide-text">
                     <h1>{ text.headline.replace(" = ", "\u{a0}=\u{a0}") }</h1>
                     <p>{ text.body.replace(" = ", "\u{a0}=\u{a0}") }</p>
-                    { recap_list(&text.recap) }
+                    { recap_list(&text.recap, crate::label!("recap")) }
                     { for text.choices.iter().map(|choice| html! { <p class="slide-choice">{ choice.clone() }</p> }) }
                     if let (Some(callout), None) = (callout, &bubble) {
                         { callout_block(callout, scene) }

@@ -5,6 +5,7 @@ use crate::app::common::model::route::Subject;
 use crate::app::common::ui::address;
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::{click_handler, segmented_control};
+use crate::app::common::ui::recap::recap_list;
 use crate::app::common::ui::sentence::render_sentence;
 use crate::app::stage::chapter::model::content::{self, BeatText, ButtonStyle, Card, Choice, Verdict};
 use crate::app::stage::chapter::model::outline::{Line, LineState, current_text};
@@ -94,23 +95,6 @@ fn beat_sentences(
                 { sentence_html(text_after) }
             </p>
         </div>
-    }
-}
-
-/// The numbers are text, because an exported slide cannot trace list markers.
-pub fn recap_list(lines: &[String]) -> Html {
-    let item = |(index, line): (usize, &String)| {
-        html! {
-            <li>
-                <span>{ format!("{}. ", index + 1) }</span>
-                { line.replace(" = ", "\u{a0}=\u{a0}") }
-            </li>
-        }
-    };
-    html! {
-        if !lines.is_empty() {
-            <ol class="recap" aria-label={label!("recap")}>{ for lines.iter().enumerate().map(item) }</ol>
-        }
     }
 }
 
@@ -237,7 +221,7 @@ pub fn show_card(
                     }
                 }
             </div>
-            { recap_list(&card.recap) }
+            { recap_list(&card.recap, label!("recap")) }
             if !card.setting_choices.is_empty() {
                 { segmented_control(label!("challenge-setting"), card.setting_choices.clone(), context.on_effect) }
             }

@@ -2,15 +2,18 @@
 //! is doing: playing, stepping, using the protocol view, adding a node, or viewing the answer to a question in a link.
 
 use crate::app::common::view::changes::change_at;
-use crate::app::common::view::wording::{language, phrases};
+use crate::app::common::view::inputs::as_if_scheduled;
+use crate::app::common::view::stops::idle_time_us;
+use crate::app::common::view::wording::{describe, language, phrases};
 use crate::app::stage::cluster::view::walls::Wall;
-use crate::app::stage::narration::view::answer::Answer;
-use crate::app::stage::narration::view::last_event::describe_last_event;
+use crate::app::stage::narration::view::answer::{Answer, answer_lines};
+use crate::app::stage::narration::view::last_event::{describe_last_event, describe_last_task};
 use crate::app::stage::narration::view::stall::Safeguard;
 use crate::app::stage::narration::view::summary::{Narration, explains_lost_write, narration, recommended_safeguard};
 use crate::app::stage::playback::model::repeats::RepeatedOutcome;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
+use crate::app::stage::run::model::protocol_view::Pane;
 use crate::moves::{SeriesKind, series_at};
 use crate::session::Session;
 use crate::sim::{Command, Sim, TraceEventKind, client_number};
@@ -23,10 +26,31 @@ pub fn offered_safeguard(run: RunContext<'_>, controls: Controls) -> Option<Safe
     if can_offer { recommended_safeguard(run.session?) } else { None }
 }
 
-/// If the run came from a link with a question, such as whether a write commits: the answer, while the run is paused at
-/// the event that decides it.
+/// If the run came from a link with a question: the position of that question, while the run is paused at its ending.
+fn answered_position(run: RunContext<'_>) -> Option<u64> {
+    if run.is_at_question_ending() { Some(run.asked_question()?.position) } else { None }
+}
+
 fn question_answer(run: RunContext<'_>) -> Option<Answer> {
-    Answer::at(run.session.filter(|_| run.is_at_question_ending())?, run.view_state.question_ending?.fate)
+    Answer::at(run.session?, answered_position(run)?)
+}
+
+/// The results between a question and its ending, while the run is paused there.
+pub fn answered_results(run: RunContext<'_>) -> Vec<String> {
+    run.session
+        .zip(answered_position(run))
+        .map(|(session, position)| answer_lines(session, position))
+        .unwrap_or_default()
+}
+
+/// How long nothing has changed, if the user has stopped the sandbox in such a stretch, as *Step* does when it finds
+/// nothing. After a step by one event, that event is of more interest.
+pub fn idle_time(run: RunContext<'_>) -> Option<String> {
+    if !run.is_sandbox() || run.playback.is_going() || run.playback.is_single() || run.view_state.is_close {
+        return None;
+    }
+    let session = run.session?;
+    Some(phrases(session).duration(idle_time_us(session)?))
 }
 
 /// Whether the line below the headline is omitted, because a node's [speech bubble](crate::app::stage::callout) says
@@ -37,6 +61,8 @@ pub fn is_line_replaced_by_callout(run: RunContext<'_>) -> bool {
         && is_simple_view
         && !run.session.is_some_and(explains_lost_write)
         && question_answer(run).is_none()
+        && idle_time(run).is_none()
+        && run.session.is_none_or(|session| session.first_lost_heartbeat(session.begun()).is_none())
 }
 
 /// Whether the last event was an action that has changed no node yet, such as a drop or a client's request. The
@@ -93,7 +119,7 @@ pub fn repeated_outcome(run: RunContext<'_>) -> Option<Sentence> {
         RepeatedOutcome::Counted { is_pre_vote: true, .. } => "repeats-pre-votes-received",
         RepeatedOutcome::Counted { .. } => "repeats-votes-received",
         // The line below the headline counts the followers.
-        RepeatedOutcome::Follows => return None,
+        RepeatedOutcome::Follows | RepeatedOutcome::LearnsOfCommit => return None,
     };
     let (count, nodes) = (nodes.len(), phrases(session).nodes(nodes.into_iter().collect()));
     Some(tr!(message_id, nodes = nodes, count = count).capital())
@@ -103,6 +129,19 @@ pub fn repeated_outcome(run: RunContext<'_>) -> Option<Sentence> {
 pub fn wall_remark(sim: &Sim) -> Option<Sentence> {
     let wall = sim.flights().find_map(|(key, _)| Wall::between(sim, key.from, key.to))?;
     Some(tr!("wall-remark", sent = wall.why_crossed()))
+}
+
+/// The protocol view's line. Beside *Executor*, where the user runs one task at a time, it is about that task alone.
+fn detailed_line(run: RunContext<'_>, session: &Session) -> Sentence {
+    if !matches!(run.protocol_view.pane, Pane::Executor | Pane::Modes) {
+        return describe_last_event(session);
+    }
+    if (session.is_open() || run.playback.task_moves.has_led_to(session))
+        && let Some(line) = describe_last_task(session)
+    {
+        return line;
+    }
+    describe(session, as_if_scheduled(session.last_trace()), session.is_open())
 }
 
 /// The narration for the current moment; `None` if no run is open.
@@ -121,7 +160,7 @@ pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
     if is_detailed {
         // If the run changes a rule of the protocol, add what the standard rule would have decided.
         let standard_outcome = run.callout.and_then(|callout| callout.standard_outcome.clone()).unwrap_or_default();
-        narration.full = phrases(session).join([describe_last_event(session), standard_outcome.into()]);
+        narration.full = phrases(session).join([detailed_line(run, session), standard_outcome.into()]);
     }
     if !is_protocol_view && let Some(reason) = misdirected_request(session) {
         narration.brief = reason;
@@ -139,6 +178,12 @@ pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
         && let drop_count @ 2.. = session.position() - series.start()
     {
         narration.brief = tr!("bulk-dropped", count = drop_count);
+    }
+    if let Some(duration) = idle_time(run)
+        && !describes_last_event
+        && !explains_lost_write(session)
+    {
+        narration.brief = tr!("brief-idle", duration = duration);
     }
     // While a node is being added, the headline reports its progress, unless there is a safety violation to report.
     let node_addition = run.addition().filter(|_| narration.broken.is_none());

@@ -249,3 +249,13 @@ fn every_task_that_a_lesson_names_is_in_the_picture() {
     }
     assert!(count > 0);
 }
+
+#[test]
+fn a_voter_that_hears_from_the_winner_learns_who_leads() {
+    let mut session = cluster(Family::PAPER, ExecutorMode::SeparateEvents, 0);
+    assert!(session.elect(ReplicaId(0)));
+    let voter = ReplicaId(1);
+    while session.sim().status(voter).unwrap().leader.is_none() && session.step() {}
+    let rows = format!("{:?}", list(&session, voter));
+    assert!(rows.contains("Learned who leads term 1.") && !rows.contains("Became a follower in term 1"), "{rows}");
+}

@@ -5,7 +5,7 @@ use crate::app::common::view::disk_work::format_duration;
 use crate::app::common::view::rpc::{MessageId, MessageNamer};
 use crate::app::common::view::wording::{self, language};
 use crate::label;
-use crate::raft::{AnyKind, AnyNote, MessageSummary, NoteCategory, ReplicaId, RoleKind, TaskKind, Verdict};
+use crate::raft::{AnyKind, AnyNote, MessageSummary, NoteCategory, ReplicaId, RoleCause, RoleKind, TaskKind, Verdict};
 use crate::session::Session;
 use crate::sim::{TraceEventKind, notes_of};
 
@@ -30,10 +30,14 @@ pub fn message_name(namer: &MessageNamer, id: MessageId, summary: &MessageSummar
     }
 }
 
-fn describe_note(session: &Session, note: AnyNote) -> Option<String> {
+fn describe_note(session: &Session, task: &PastTask<'_>, note: AnyNote) -> Option<String> {
     let phrases = wording::phrases(session);
     if let Some(change) = note.role_change() {
+        let keeps_role = change.from == Some(change.to);
         let label_id = match change.to {
+            _ if keeps_role && note.role_cause() == Some(RoleCause::LaterTerm) => "executor-did-enter-term",
+            RoleKind::Follower if keeps_role && task.message.is_some() => "executor-did-learn-leader",
+            RoleKind::Follower | RoleKind::Unattached if keeps_role => return None,
             RoleKind::Leader => "executor-did-lead",
             RoleKind::Candidate => "executor-did-campaign",
             RoleKind::Prospective => "executor-did-start-pre-vote",
@@ -80,7 +84,7 @@ pub fn describe_task(session: &Session, namer: &MessageNamer, task: &PastTask<'_
     let mut notes: Vec<AnyNote> = notes_of(task.effects).collect();
     // A vote says more than the change of term that came with it.
     notes.sort_by_key(|note| (note.ballot().is_some(), note.summary().weight));
-    let decision = notes.into_iter().rev().find_map(|note| describe_note(session, note));
+    let decision = notes.into_iter().rev().find_map(|note| describe_note(session, task, note));
     let follows_delivery =
         task.preceding_event.is_some_and(|event| matches!(event.what, TraceEventKind::Delivered { .. }));
     match (decision, describe_sends(session, namer, task)) {

@@ -1,13 +1,13 @@
 //! Builds the link that the *Share* panel offers. The user chooses its [`Target`], such as the current moment, the
 //! start of the run or a lesson's chapter. The first choice is always what is on screen.
 
-use super::endings::{EndingOption, ending_options};
+use super::endings::{AnswerPreview, EndingOption, ending_options};
 use super::links::with_question;
 use crate::app::common::model::fields::Fields;
 use crate::app::common::model::route::{BEAT, LessonLink, NODE, Parameters, Route, Subject, UNTIL, WHY};
 use crate::app::stage::election::model::{election_fragment, is_by_hand};
 use crate::app::stage::run::model::context::RunContext;
-use crate::app::stage::run::model::ending::Outcomes;
+use crate::app::stage::run::model::ending::default_ending;
 use crate::label;
 use crate::lesson::Course;
 use crate::lesson::walkthrough::Walkthrough;
@@ -84,6 +84,8 @@ pub struct Sharing {
     pub endings: Vec<EndingOption>,
     /// The index of the selected ending.
     pub ending_index: usize,
+    /// What the recipient will read there.
+    pub answer: Option<AnswerPreview>,
     /// Whether the link has a question that can take over the screen. A lesson keeps the screen for itself.
     pub can_ask_live: bool,
 }
@@ -167,21 +169,20 @@ impl Shareable<'_> {
         sharing.route = Route { fragment: run.to_link(), view: self.view_parameters.clone(), ..Route::default() };
         let [question] = run.chapters.as_slice() else { return };
         sharing.can_ask_live = self.run.lesson_player.course().is_none();
-        let outcomes = Outcomes::of(session, question.position);
-        let default_ending = outcomes.default_ending;
+        let default_ending = default_ending(session, question.position);
         // A question that the user passes on unchanged keeps the ending that its sender chose.
         let received_ending = view_state
             .question_ending
             .filter(|_| run.chapters == session.base().chapters)
             .map(|ending| ending.position);
         let proposed_ending = received_ending.unwrap_or(default_ending);
-        let endings =
-            ending_options(session, question.position, &outcomes, [proposed_ending, default_ending, session.length()]);
+        let endings = ending_options(session, question.position, [proposed_ending, default_ending, session.length()]);
         let index_of = |position| endings.iter().position(|ending| ending.position == position);
         let chosen_index = fields.get(ENDING_FIELD).and_then(|text| index_of(text.parse().ok()?));
         sharing.ending_index = chosen_index.or_else(|| index_of(proposed_ending)).unwrap_or(0);
         let position = endings.get(sharing.ending_index).map(|ending| ending.position);
         sharing.route.view.set(UNTIL, position.filter(|&position| position != default_ending));
+        sharing.answer = position.map(|position| AnswerPreview::at(session, question.position, position));
         sharing.endings = endings;
     }
 
@@ -196,6 +197,7 @@ impl Shareable<'_> {
             route: Route::default(),
             endings: Vec::new(),
             ending_index: 0,
+            answer: None,
             can_ask_live: false,
         };
         let walkthrough = || self.walkthrough.and_then(|walkthrough| walkthrough.link().ok()).unwrap_or_default();

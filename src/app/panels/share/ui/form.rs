@@ -11,6 +11,7 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::clipboard::CopyButton;
 use crate::app::common::ui::form::use_form;
 use crate::app::common::ui::number_field::input_value;
+use crate::app::common::ui::recap::recap_list;
 use crate::app::common::ui::select::Select;
 use crate::app::common::ui::text_field::Text;
 use crate::app::common::ui::{address, browser, manual};
@@ -87,8 +88,8 @@ fn target_picker(sharing: &Sharing, on_select: &Callback<usize>) -> Html {
     }
 }
 
-/// For a link with a question: selects where playback of the answer stops. It is folded, because its options give the
-/// answer away to a class that is watching.
+/// For a link with a question: selects where playback of the answer stops, and shows that answer. It is folded, because
+/// a class may be watching.
 fn ending_picker(sharing: &Sharing, on_select: &Callback<u64>) -> Html {
     let options: Rc<[String]> = sharing.endings.iter().map(|ending| ending.text.clone()).collect();
     let (endings, selected) = (sharing.endings.clone(), sharing.ending_index);
@@ -98,6 +99,10 @@ fn ending_picker(sharing: &Sharing, on_select: &Callback<u64>) -> Html {
             <details class="field ending">
                 <summary>{ label!("share-ending") }</summary>
                 <Select label={label!("share-ending")} {options} {selected} {on_change} />
+                if let Some(answer) = &sharing.answer {
+                    <p class="answer-preview" data-announce="true">{ answer.headline.clone() }</p>
+                    { recap_list(&answer.results, label!("answer-results")) }
+                }
             </details>
         }
     }

@@ -3,6 +3,7 @@
 //! They reuse the text of the nodes' notes, in which a node records each decision with its reason, and shorten it to
 //! one sentence.
 
+use crate::app::common::view::inputs::as_if_scheduled;
 use crate::app::common::view::wording;
 use crate::cause::{Hop, LeaderProtection, main_input};
 use crate::explain::{Explanation, Trigger, explain_step};
@@ -72,6 +73,14 @@ pub(super) fn describe_rejection(session: &Session, event: &TraceEvent) -> Sente
     let explanation = explain_step(StepTrace::new(std::slice::from_ref(event), &[]), /* is_open */ false);
     let trigger = Trigger::Task { replica: event.replica, kind: None };
     to_clause(wording::phrases(session).step(&Explanation { trigger, ..explanation }))
+}
+
+/// Describes both the user's action in a step, if any, and its effects.
+pub(super) fn describe_fully(session: &Session, step: u64) -> Sentence {
+    let mut sentence = Sentence::default();
+    session
+        .visit_traces(step, step, &mut |_, trace| sentence = wording::describe(session, as_if_scheduled(trace), false));
+    to_clause(sentence)
 }
 
 /// Describes the user's action in a step, or else the node's main decision. A delivery or a timeout is described in the

@@ -1,12 +1,13 @@
 //! The text of the *Why?* panel: the question, such as "Why is node 2 the leader?", and one sentence for each [`Link`]
 //! of the answer. The answer is a [`Chain`] of causes, and a link is one event in it.
 
-use super::event::{describe, describe_note, describe_protection, to_clause};
+use super::event::{describe, describe_fully, describe_note, describe_protection, to_clause};
+use super::focus::result_question;
 use super::{factors, obstacles};
 use crate::app::common::view::values::format_value;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::narration::view::election::describe_defeat;
-use crate::app::stage::narration::view::headline::first_violation;
+use crate::app::stage::narration::view::situation::first_violation;
 use crate::app::stage::narration::view::stall;
 use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, Topic, awaits_sync};
 use crate::explain::{commits_older_by_count, entry_on};
@@ -83,6 +84,7 @@ pub fn question(inquiry: &Inquiry, topic: Topic) -> Sentence {
         (Topic::Defeat, _) => tr!("why-election-lost", node = node_name),
         (Topic::StepDown, _) => tr!("why-step-down", node = node_name),
         (Topic::Leader, _) => tr!("why-leader", node = node_name),
+        (Topic::Event, _) if let Some(question) = result_question(inquiry) => question,
         (Topic::Violation | Topic::Event, _) => tr!("why-event"),
     }
 }
@@ -131,6 +133,10 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
     let node = chain_link.node.unwrap_or(ReplicaId(0));
     let (node_name, name_entry) = (name_node(node), |entry| unambiguous_entry_name(session, entry));
     match chain_link.event {
+        // The event that a question is about is told in full, such as a snapshot with its entries or a read with its wait.
+        Event::Stored { .. } | Event::Other if inquiry.focused_step() == Some(chain_link.step) => {
+            describe_fully(session, chain_link.step)
+        }
         Event::StartedElection { term, told_by: Some(leader), .. } => {
             let message_id = if is_kraft { "cause-successor" } else { "cause-timeout-now" };
             tr!(message_id, node = node_name, leader = name_node(leader), term = phrases.term(term))

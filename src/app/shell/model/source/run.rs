@@ -18,7 +18,7 @@ use crate::app::stage::cluster::view::receipts::named_clients;
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::app::stage::cluster::view::walls::{clear_old_crosses, finish_lost_arrows, keep_recent_drops};
 use crate::app::stage::cluster::view::writes::{WriteReceipt, last_receipt, show_last_write};
-use crate::app::stage::narration::model::narrate;
+use crate::app::stage::narration::model::{idle_time, narrate};
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
 use crate::app::stage::node_table::view::table::NodeTable;
@@ -31,6 +31,7 @@ use crate::app::stage::steps::view::moves::{NamedMoves, with_moves};
 use crate::app::stage::steps::view::shown::ShownSteps;
 use crate::app::stage::timeline::view::content::Timeline;
 use crate::app::stage::toolbar::model::{ToolbarContent, buttons};
+use crate::label;
 use crate::session::Session;
 use crate::sim::TraceEventKind;
 use std::sync::Arc;
@@ -187,14 +188,15 @@ impl Source for RunSource<'_> {
     fn steps(&self) -> Option<Vec<ListedStep>> {
         let context = self.context;
         let session = context.session.filter(|_| context.is_sandbox() && !context.view_state.is_close)?;
-        // An open question has its own, shorter list.
-        if context.shown_question().is_some() {
+        // A question and its answer have their own, shorter lists.
+        if context.shown_question().is_some() || context.is_at_question_ending() && context.withholds_controls() {
             return None;
         }
         // A wave ends with whichever message was due last, which is rarely worth a row.
         let has_last_event = !context.playback.is_going() && !context.playback.is_after_wave;
         let filter = StepFilter { has_last_event, has_future: !context.withholds_controls() };
-        let steps = self.shown_steps.list(session, self.run_generation, filter);
+        let idle_name = idle_time(context).map(|duration| label!("step-idle", duration = duration));
+        let steps = self.shown_steps.list_with(session, self.run_generation, filter, idle_name);
         let moves = self.named_moves.of(session, self.run_generation);
         Some(with_moves(steps, &moves, session.begun(), filter, context.playback.is_going()))
     }

@@ -64,7 +64,11 @@ fn campaigners_after(session: &Session, step: u64) -> ReplicaSet {
 #[test]
 fn a_rejected_candidate_keeps_its_rejections_and_is_told_why() {
     let visit = Visit::new(REJECTED);
-    assert_eq!(headline(&visit), "Node 4 cannot win term 2: too many voters have more up-to-date logs.");
+    assert_eq!(
+        headline(&visit),
+        "Node 1 learned of term 2 from node 4 and stepped down. \
+         Node 4 cannot win term 2: too many voters have more up-to-date logs."
+    );
     let badges = &visit.page.source().badges(Side::Main)[3];
     assert_eq!([&badges.tally_text, &badges.rejections_text], ["votes from 4", "rejected by 1, 2, 3, 5"]);
 }
@@ -113,7 +117,7 @@ fn a_tie_divides_the_votes_evenly_and_resolves_soon() {
                     .count()
             };
             has_tied |=
-                [one, other].map(votes) == [usize::from(replicas / 2); 2] && headline(&visit).starts_with("Split vote");
+                [one, other].map(votes) == [usize::from(replicas / 2); 2] && headline(&visit).contains("Split vote");
             // Random timeouts can collide again, which takes more steps.
             let is_contested_again = campaigners_after(session(&visit), tie_step).len() > 1;
             let may_take_longer = is_contested_again && seed >= QUICK_TIE_SEEDS;

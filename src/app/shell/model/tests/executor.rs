@@ -121,3 +121,19 @@ fn tasks_always_replace_the_table_and_the_sequence_diagram_does_so_in_a_low_wind
     assert!(has_table(&tab, 60.0));
     assert!(!has_table(&tab, 40.0));
 }
+
+#[test]
+fn the_line_beside_the_executor_describes_only_the_task_that_has_just_run() {
+    let mut tab = executor_tab(Family::KAFKA);
+    let node = ReplicaId(0);
+    let event = tab.page().session().unwrap().sim().campaign(node).unwrap();
+    tab.send(Effect::perform([Command::RunNow { event }]));
+    let mut lines = Vec::new();
+    while tab.page().session().unwrap().leader().is_none() {
+        tab.send(Effect::RunNextTask(node));
+        lines.push(tab.page().narration().unwrap().full.plain(&[]));
+    }
+    assert!(lines.iter().all(|line| line.starts_with("Node 1 runs ") && !line.contains("Event ")), "{lines:#?}");
+    assert!(lines.contains(&"Node 1 runs poll-state. It sends 4 messages.".to_owned()), "{lines:#?}");
+    assert_eq!(lines.iter().filter(|line| line.contains("candidate")).count(), 1, "{lines:#?}");
+}

@@ -2,20 +2,21 @@
 
 use super::faulty_runs::{ROUNDS, faulty_run};
 use super::tab::{BrowserTab, Random};
-use crate::app::common::view::milestone::{Campaign, Milestone};
+use crate::app::panels::share::model::endings::AnswerPreview;
 use crate::app::panels::share::model::targets::ENDING_FIELD;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
-use crate::app::stage::narration::model::{is_line_replaced_by_callout, narrate};
+use crate::app::stage::narration::model::{answered_results, is_line_replaced_by_callout, narrate};
 use crate::app::stage::playback::model::player::{Pace, TimeMsg};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::model::view_state::{Overlay, QuestionDraft, ViewMsg};
+use crate::milestone::{Campaign, Milestone};
 use crate::raft::{Family, Log, Payload, ReplicaId, RoleKind};
 use crate::scenario::Run;
 use crate::seeds::{is_quick, seeds};
 use crate::session::Session;
-use crate::sim::{ClientOptions, Command, EventName, Sim};
+use crate::sim::{ClientOptions, Command, EventName, Groups, Sim};
 use std::collections::BTreeSet;
 
 /// From version 1.5: nodes 1 and 3 have timed out, and the link asks who wins.
@@ -36,6 +37,10 @@ fn headline(tab: &BrowserTab) -> String {
 
 fn explanation(tab: &BrowserTab) -> String {
     narrate(tab.page().context()).unwrap().brief.plain(&[])
+}
+
+fn shown_answer(tab: &BrowserTab) -> AnswerPreview {
+    AnswerPreview { headline: headline(tab), results: answered_results(tab.page().context()) }
 }
 
 pub(super) fn ask(tab: &mut BrowserTab) {
@@ -109,7 +114,8 @@ fn the_answer_stops_at_the_win_or_where_the_sender_chose() {
     ask(&mut sender);
     let offered = sender.page().sharing().unwrap();
     assert!(offered.endings.len() > 1);
-    assert!(offered.endings[offered.ending_index].text.ends_with("won term 1."));
+    assert!(offered.endings[offered.ending_index].text.ends_with("won the election"));
+    assert!(offered.answer.unwrap().headline.ends_with("won term 1."));
     assert!(offered.endings.iter().any(|ending| ending.position == 30));
     for ending in offered.endings {
         sender.send(PageMsg::SetField(ENDING_FIELD.into(), ending.position.to_string()));
@@ -119,7 +125,7 @@ fn the_answer_stops_at_the_win_or_where_the_sender_chose() {
         recipient.reload();
         recipient.play(SEE_WHAT_HAPPENS);
         assert_eq!(position(&recipient), ending.position);
-        assert!(ending.text.ends_with(&headline(&recipient)), "{}", ending.text);
+        assert_eq!(sender.page().sharing().unwrap().answer, Some(shown_answer(&recipient)), "{}", ending.text);
     }
 }
 
@@ -175,15 +181,19 @@ fn every_win_and_commit_is_a_milestone_and_a_defeated_node_never_leads_that_term
             session.step();
             let winner = leaders(session.sim()).into_iter().find(|leader| !before.contains(leader));
             all_leaders.extend(winner);
-            match (Milestone::last(&session), winner) {
-                (found, Some((node, term))) => assert_eq!(found, Some(Milestone::Win { node, term }), "seed {seed}"),
-                (Some(Milestone::Defeat(Campaign { node, term, is_pre_vote: false })), _) => lost.push((node, term)),
-                (found, None) => assert_eq!(
-                    found == Some(Milestone::Commit),
-                    session.sim().committed_log().end_offset() > committed,
-                    "seed {seed}: {found:?}"
-                ),
+            let (mut wins, mut has_commit) = (Vec::new(), false);
+            for milestone in session.milestones_at(session.position()) {
+                match milestone {
+                    Milestone::Won { node, term } => wins.push((node, term)),
+                    Milestone::Defeated { nodes, campaign: Campaign { term, is_pre_vote: false }, .. } => {
+                        lost.extend(nodes.iter().map(|node| (node, term)));
+                    }
+                    Milestone::Committed { .. } => has_commit = true,
+                    _ => {}
+                }
             }
+            assert_eq!(wins, Vec::from_iter(winner), "seed {seed}");
+            assert_eq!(has_commit, session.sim().committed_log().end_offset() > committed, "seed {seed}");
         }
         assert!(lost.iter().all(|defeat| !all_leaders.contains(defeat)), "seed {seed}");
         defeats += lost.len();
@@ -218,7 +228,8 @@ fn a_question_about_a_lost_write_ends_when_its_last_copy_is_deleted() {
 #[test]
 fn a_chosen_ending_at_a_defeat_does_not_explain_a_write() {
     let offered = BrowserTab::open(RIVAL_RECORDS).page().sharing().unwrap().endings;
-    let defeat = offered.iter().find(|ending| ending.text.contains("pre-vote")).unwrap().position;
+    let defeat =
+        offered.iter().find(|ending| ending.text.contains("Node 1 did not win its pre-vote")).unwrap().position;
     let mut tab = BrowserTab::open(&format!("?until={defeat}{RIVAL_RECORDS}"));
     tab.play(SEE_WHAT_HAPPENS);
     assert_eq!((position(&tab), headline(&tab).as_str()), (defeat, "Node 1 did not win its pre-vote."));
@@ -234,7 +245,7 @@ fn answered(session: &Session) -> BrowserTab {
     let mut recipient = BrowserTab::open(&sender.shared());
     recipient.send(Effect::Playback(TimeMsg::Pace(Pace::Fast)));
     recipient.play(SEE_WHAT_HAPPENS);
-    assert!(offered.endings[offered.ending_index].text.ends_with(&headline(&recipient)));
+    assert_eq!(offered.answer, Some(shown_answer(&recipient)));
     recipient
 }
 
@@ -270,7 +281,8 @@ fn an_answer_reports_the_fate_that_a_write_has_in_the_rest_of_the_run() {
         let soon_us = session.playhead_us() + 5 * session.base().protocol.longest_timeout_us();
         while session.next_due_us() <= soon_us && session.step() {}
         assert!(open.iter().all(|&value| is_open(session.sim(), value) || !is_open(end, value)), "{case}");
-        if let Some((node, _)) = headline.split_once(" won ").or_else(|| headline.split_once(" did not win ")) {
+        let verdict = headline.rsplit(". ").next().unwrap();
+        if let Some((node, _)) = verdict.split_once(" won ").or_else(|| verdict.split_once(" did not win ")) {
             let event =
                 tab.page().session().unwrap().after_step(end.steps() - 1).and_then(|before| before.next_event());
             if explanation.starts_with("It timed out") {
@@ -300,4 +312,54 @@ fn an_answer_reports_the_fate_that_a_write_has_in_the_rest_of_the_run() {
     }
     let expected = ["is committed.", "was lost.", "will be lost when the partition heals."];
     assert!(is_quick() || expected.iter().all(|&fate| fates.contains(fate)), "{fates:?}");
+}
+
+fn act(session: &mut Session, command: Command) {
+    session.act(command).unwrap();
+}
+
+/// Node 1 leads, and one node is cut off.
+fn with_node_cut_off(node: ReplicaId) -> Session {
+    let mut session = Session::newcomer();
+    assert!(session.elect(ReplicaId(0)));
+    session.seek(session.position() + 30);
+    let mut groups = Groups::default();
+    groups.put(node, 1);
+    act(&mut session, Command::Partition { groups });
+    session
+}
+
+#[test]
+fn an_answer_says_that_the_leader_was_deposed_and_lists_the_results() {
+    let mut session = with_node_cut_off(ReplicaId(3));
+    for _ in 0..2 {
+        let event = session.sim().campaign(ReplicaId(3)).unwrap();
+        act(&mut session, Command::RunNow { event });
+    }
+    act(&mut session, Command::Heal);
+    let AnswerPreview { headline, results } = shown_answer(&answered(&session));
+    assert_eq!(headline, "Node 1 learned of term 3 from node 4 and stepped down. Node 4 did not win term 3.");
+    assert_eq!(results, ["Node 1 stepped down: it saw term 3", "Node 4 timed out without winning term 3"]);
+}
+
+#[test]
+fn an_answer_lists_a_write_that_is_still_undecided() {
+    let mut session = with_node_cut_off(ReplicaId(0));
+    act(&mut session, Command::Append { replica: ReplicaId(0), key: 0, value: 1, count: 1 });
+    let AnswerPreview { results, .. } = shown_answer(&answered(&session));
+    assert!(results.iter().any(|line| line.ends_with("won term 2")), "{results:?}");
+    assert_eq!(results.last().unwrap(), "x = 1 is still undecided");
+}
+
+#[test]
+fn a_question_without_a_write_or_an_election_ends_at_its_most_important_result() {
+    let mut session = Session::newcomer();
+    assert!(session.elect(ReplicaId(0)));
+    act(&mut session, Command::Crash { replica: ReplicaId(3), keep_unflushed: false });
+    act(&mut session, Command::Append { replica: ReplicaId(0), key: 0, value: 1, count: 1 });
+    session.seek(session.position() + 200);
+    act(&mut session, Command::Restart { replica: ReplicaId(3), is_wiped: false });
+    let AnswerPreview { headline, results } = shown_answer(&answered(&session));
+    assert_eq!(headline, "Node 4 has caught up with node 1, the leader in term 1.");
+    assert_eq!(results, ["Node 4 caught up"]);
 }

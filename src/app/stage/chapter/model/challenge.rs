@@ -4,7 +4,7 @@
 use super::content::{Card, Verdict};
 use super::near_miss::near_miss;
 use crate::app::common::view::wording::{self, language};
-use crate::app::stage::steps::view::list::latest_milestone;
+use crate::app::stage::steps::view::list::latest_action_or_win;
 use crate::label;
 use crate::lesson::Course;
 use crate::lesson::challenge::{Attempt, Outcome};
@@ -47,7 +47,7 @@ pub fn unmet_goal_text(attempt: &Attempt, wording: &ChallengeWording, session: &
 /// Names the student's latest action, or the election that followed it, before saying what is `missing`.
 pub fn progress_text(session: &Session, missing: &str) -> String {
     let last_action = session.actions().iter().rfind(|action| !action.is_planned && action.step < session.position());
-    match latest_milestone(session).zip(last_action) {
+    match latest_action_or_win(session).zip(last_action) {
         Some((milestone, action)) if milestone.position > action.step => {
             language().both(&label!("lessons-so-far", step = milestone.name), missing)
         }

@@ -2,11 +2,12 @@
 //! change, and buttons such as *Why?* and *Undo*.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
+use crate::app::common::ui::recap::recap_list;
 use crate::app::common::ui::sentence::{SentenceMsg, render_sentence};
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::language;
 use crate::app::stage::narration::model::{
-    invitation, is_line_replaced_by_callout, offered_safeguard, repeated_outcome, wall_remark,
+    answered_results, invitation, is_line_replaced_by_callout, offered_safeguard, repeated_outcome, wall_remark,
 };
 use crate::app::stage::narration::view::stall::Safeguard;
 use crate::app::stage::narration::view::summary;
@@ -53,6 +54,8 @@ pub struct NarrationPanelProps {
     pub has_question: bool,
     /// Whether the run has stopped at the answer to that question.
     pub is_at_answer: bool,
+    /// What has happened between the question and that answer.
+    pub results: Vec<String>,
     /// Whether the page shows only that question and its answer, without the playback controls.
     pub withholds_controls: bool,
     /// How to deliver a message by hand, or what to do if there is none.
@@ -102,6 +105,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                 // During playback, a screen reader announces only the headline.
                 <p class="says" data-announce={(!is_playing).to_string()}>{ render(&narration.brief) }</p>
             }
+            { recap_list(&props.results, label!("answer-results")) }
             if let Some(remark) = &props.remark {
                 <p class="says repeats">{ render(remark) }</p>
             }
@@ -214,6 +218,7 @@ pub fn panel(
             {has_paused_lesson}
             has_question={has_buttons && run.can_return_to_question()}
             {is_at_answer}
+            results={if is_at_answer { answered_results(run) } else { Vec::new() }}
             withholds_controls={run.withholds_controls()}
             safeguard={offered_safeguard(run, controls)}
             on_effect={on_effect.clone()}

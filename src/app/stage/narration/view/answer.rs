@@ -1,20 +1,27 @@
 //! The text that answers the question in a shared link, once the run has played to its
-//! [ending](crate::app::stage::run::model::ending::Ending). It says that a write was committed or lost, or that an
-//! election was won or lost, and why.
+//! [ending](crate::app::stage::run::model::ending::Ending). It says how the run has ended, and lists the results since
+//! the question.
 
 use super::brief::brief;
-use super::headline::{Summary, summary};
-use super::lost_write::LostWrite;
-use super::write_names::linked_name;
-use crate::app::common::view::changes::{change_at, last_notable_change};
-use crate::app::common::view::milestone::{Campaign, Milestone};
+use super::headline::headline;
+use super::write_names::linked_entry;
+use super::{leadership, writes};
+use crate::app::common::view::changes::change_at;
+use crate::app::common::view::entry_names::list_writes;
+use crate::app::common::view::priorities::outcome_rank;
 use crate::app::common::view::wording::{self, language};
-use crate::app::common::view::write_fate::WriteFate;
+use crate::app::stage::steps::view::result_names::{Span, result_names};
 use crate::explain::{Change, holders};
+use crate::label;
+use crate::milestone::{DefeatCause, LogEntry, Milestone, Reached, summarise, undecided_writes};
 use crate::session::Session;
-use crate::sim::{InputSource, TraceEventKind};
 use crate::text::Sentence;
 use crate::tr;
+
+/// Of a longer answer, only the end is examined.
+const EVENTS_MAX: u64 = 5_000;
+/// The most results that are listed. Of more, the list has the first and the last ones.
+const RESULTS_MAX: usize = 7;
 
 pub struct Answer {
     pub headline: Sentence,
@@ -23,47 +30,72 @@ pub struct Answer {
     pub lesson: Option<&'static str>,
 }
 
+fn milestones_since(session: &Session, question_position: u64) -> Vec<Reached> {
+    session.milestones(question_position.max(session.begun().saturating_sub(EVENTS_MAX)) + 1..=session.begun())
+}
+
 impl Answer {
-    /// The answer at the current moment. If the last event has committed or lost a write, `fate` describes that write,
-    /// and it is the answer. Otherwise the answer is the result of an election, or else a write that was lost earlier.
-    /// `None` if there is no such result, or after a safety violation, which the usual narration covers.
-    pub fn at(session: &Session, fate: Option<WriteFate>) -> Option<Self> {
-        match fate {
-            _ if !session.sim().violations().is_empty() => None,
-            Some(fate) if fate.is_lost => Some(Self::loss(session, fate)),
-            Some(fate) => Some(Self::commit(session, fate)),
-            None => Self::election(session).or_else(|| Self::earlier_loss(session)),
-        }
-    }
-
-    fn election(session: &Session) -> Option<Self> {
-        let milestone = Milestone::last(session)?;
-        let headline = election_headline(session, milestone)?;
-        let explanation = match milestone {
-            Milestone::Defeat(_) if is_timeout(session) => tr!("answer-timed-out"),
-            _ => describe_deciding_event(session),
+    /// The answer at the current moment: the write or the election that the last event has decided, or else a write
+    /// that was lost earlier. `None` if the usual narration says it best, as it does after a safety violation.
+    pub fn at(session: &Session, question_position: u64) -> Option<Self> {
+        let last_milestones = session.milestones_at(session.begun());
+        let is_duplicate = |milestone: &Milestone| {
+            matches!(milestone, Milestone::AppliedTwice { .. } | Milestone::DuplicateSkipped { .. })
         };
-        Some(Self { headline, explanation, lesson: None })
+        if !session.sim().violations().is_empty() || last_milestones.iter().any(is_duplicate) {
+            return None;
+        }
+        let of_milestone = |milestone| Self::of_milestone(session, milestone, question_position);
+        last_milestones.iter().rev().find_map(of_milestone).or_else(|| {
+            let statement = headline(session);
+            Some(Self {
+                headline: statement.text,
+                explanation: statement.loss_explanation?,
+                lesson: statement.lesson_id,
+            })
+        })
     }
 
-    /// The usual narration, if it reports a write that was lost before the last event.
-    fn earlier_loss(session: &Session) -> Option<Self> {
-        let Summary { text, lesson_id: lesson, loss_explanation: loss, .. } =
-            summary(session, last_notable_change(session).map(|(_, change, _)| change));
-        Some(Self { headline: text, explanation: loss?, lesson })
+    fn of_milestone(session: &Session, milestone: &Milestone, question_position: u64) -> Option<Self> {
+        let phrases = wording::phrases(session);
+        let (verdict, explanation) = match *milestone {
+            Milestone::Doomed { ref writes } | Milestone::Lost { ref writes } => {
+                return Self::loss(session, writes.first()?);
+            }
+            Milestone::Committed { ref entries, .. } => return Self::commit(session, entries, question_position),
+            Milestone::Won { node, term } => (
+                tr!("answer-won", node = language().who(node), term = phrases.term(term)).capital(),
+                describe_deciding_event(session),
+            ),
+            Milestone::Defeated { nodes, campaign, cause, .. } => (
+                leadership::describe_defeat(session, nodes, campaign),
+                if cause == DefeatCause::Timeout { tr!("answer-timed-out") } else { describe_deciding_event(session) },
+            ),
+            _ => return None,
+        };
+        let step_down = leadership::step_down(session, &milestones_since(session, question_position));
+        Some(Self { headline: phrases.join(step_down.into_iter().chain([verdict])), explanation, lesson: None })
     }
 
-    fn loss(session: &Session, WriteFate { offset, entry, .. }: WriteFate) -> Self {
-        let lost_write = LostWrite::of(session.sim(), offset, entry);
-        let explanation = lost_write.explanation(session.sim(), wording::phrases(session));
-        Self { headline: lost_write.headline(session.sim()), explanation, lesson: Some("two-leaders") }
+    fn loss(session: &Session, write: &LogEntry) -> Option<Self> {
+        let sim = session.sim();
+        // Prefer a holder that is running.
+        let holder = holders(sim, write.offset, write.entry).iter().min_by_key(|&id| sim.replica(id).is_none());
+        let statement = writes::loss(session, write, holder);
+        Some(Self { headline: statement.text, explanation: statement.loss_explanation?, lesson: statement.lesson_id })
     }
 
-    fn commit(session: &Session, WriteFate { offset, entry, .. }: WriteFate) -> Self {
+    /// Of the writes that were committed together, the question is about one that it could see.
+    fn commit(session: &Session, entries: &[LogEntry], question_position: u64) -> Option<Self> {
         let (sim, phrases) = (session.sim(), wording::phrases(session));
-        let (term_name, latest_term) = (phrases.term(entry.epoch), sim.committed_log().last_epoch());
+        let mut writes = entries.iter().filter(|entry| entry.is_write());
+        let last_write = writes.clone().next_back()?;
+        let asked_sim = session.after_step(question_position)?;
+        let write =
+            writes.rfind(|write| !holders(&asked_sim, write.offset, write.entry).is_empty()).unwrap_or(last_write);
+        let (term_name, latest_term) = (phrases.term(write.entry.epoch), sim.committed_log().last_epoch());
         // An entry of an earlier term is committed indirectly, by an entry of a later one (§5.4.2).
-        let explanation = if latest_term > entry.epoch {
+        let explanation = if latest_term > write.entry.epoch {
             tr!(
                 "answer-committed-later",
                 term = term_name,
@@ -71,16 +103,10 @@ impl Answer {
                 entry_word = phrases.terminology.entry
             )
         } else {
-            tr!("answer-committed", term = term_name, count = holders(sim, offset, entry).len())
+            tr!("answer-committed", term = term_name, count = holders(sim, write.offset, write.entry).len())
         };
-        Self { headline: tr!("headline-committed", write = linked_name(sim, offset, entry)), explanation, lesson: None }
+        Some(Self { headline: tr!("headline-committed", write = linked_entry(write)), explanation, lesson: None })
     }
-}
-
-/// Whether a timer alone caused the last event.
-fn is_timeout(session: &Session) -> bool {
-    let has_message = session.last_trace().inputs().iter().any(|input| matches!(input.source, InputSource::Message(_)));
-    session.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Fired { .. })) && !has_message
 }
 
 /// Describes the last event, which has decided the election.
@@ -95,17 +121,26 @@ fn describe_deciding_event(session: &Session) -> Sentence {
         .unwrap_or_else(|| wording::describe(session, session.last_trace(), false))
 }
 
-fn election_headline(session: &Session, milestone: Milestone) -> Option<Sentence> {
-    let term_name = |term| wording::phrases(session).term(term);
-    let sentence = match milestone {
-        Milestone::Win { node, term } => tr!("answer-won", node = language().who(node), term = term_name(term)),
-        Milestone::Defeat(Campaign { node, is_pre_vote: true, .. }) => {
-            tr!("answer-lost-pre-vote", node = language().who(node))
-        }
-        Milestone::Defeat(Campaign { node, term, .. }) => {
-            tr!("answer-lost", node = language().who(node), term = term_name(term))
-        }
-        Milestone::Violation | Milestone::Commit | Milestone::Loss => return None,
+/// The results between a question and the current moment, and then the writes that are still undecided.
+pub fn answer_lines(session: &Session, question_position: u64) -> Vec<String> {
+    let milestones = milestones_since(session, question_position).into_iter().map(|reached| reached.milestone);
+    // The lines are not about single logs, unless a write is deleted from one.
+    let is_listed = |milestone: &Milestone| match milestone {
+        Milestone::LogChanged { .. } => outcome_rank(milestone).is_some(),
+        Milestone::CommitLearned { .. } | Milestone::TooFewVotes { .. } => false,
+        _ => true,
     };
-    Some(sentence.capital())
+    let results = summarise(milestones.filter(is_listed).collect());
+    let names = result_names(session, &results, Span::Round);
+    let mut lines: Vec<String> = names.iter().map(|name| wording::plain(session, name)).collect();
+    if lines.len() > RESULTS_MAX {
+        let omitted = RESULTS_MAX / 2..lines.len() - RESULTS_MAX / 2;
+        let line = label!("answer-more-results", count = omitted.len());
+        lines.splice(omitted, [line]);
+    }
+    let undecided = undecided_writes(session.sim());
+    lines.extend(
+        list_writes(&undecided).map(|writes| label!("answer-undecided", writes = writes, count = undecided.len())),
+    );
+    lines
 }

@@ -6,11 +6,13 @@
 
 use super::disks;
 use super::write_names::name_retries;
+use crate::app::common::view::entry_names::{control_entry_name, list_writes, message_name};
 use crate::app::common::view::inputs::{as_if_scheduled, told_inputs};
 use crate::app::common::view::wording;
 use crate::explain::{Change, Write, entry_on, is_forced_timeout};
-use crate::raft::{Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RoleKind};
-use crate::session::Session;
+use crate::milestone::Milestone;
+use crate::raft::{Entry, NoteCategory, Payload, Replica, ReplicaId, ReplicaSet, RoleCause, RoleKind};
+use crate::session::{HeartbeatObstacle, LostHeartbeat, Session};
 use crate::sim::{Command, Input, InputSource, Sim, StepTrace, TraceEvent, TraceEventKind, client_id, notes_of};
 use crate::text::{ChangeContext, Sentence};
 use crate::tr;
@@ -135,6 +137,26 @@ fn followers_brief(sim: &Sim, leader: ReplicaId, term: u32) -> Sentence {
     }
 }
 
+/// The brief for a new role or term, which the general wording takes to be the result of a message from the leader.
+fn role_brief(session: &Session, input: &Input, context: &ChangeContext) -> Option<Sentence> {
+    let sim = session.sim();
+    let is_leading = |leader| sim.status(leader).is_some_and(|status| status.role == RoleKind::Leader);
+    match (input.source, context.leader, context.late) {
+        (InputSource::Message(_), Some(leader), _)
+            if context.role == Some(RoleKind::Follower) && is_leading(leader) =>
+        {
+            Some(followers_brief(sim, leader, context.epoch))
+        }
+        (InputSource::Message(sender), _, Some(stopped_leader)) if sender == stopped_leader => None,
+        (InputSource::Message(_), None, None)
+            if notes_of(&input.events).any(|note| note.role_cause() == Some(RoleCause::LaterTerm)) =>
+        {
+            None
+        }
+        _ => Some(wording::describe_input(session, as_if_scheduled(input.trace()), false)),
+    }
+}
+
 /// Whether a node that was added to the run has been started only once so far.
 fn is_first_start(session: &Session, id: ReplicaId) -> bool {
     let past_actions = session.actions().iter().take_while(|action| action.step < session.position());
@@ -153,6 +175,7 @@ fn specific_brief(session: &Session, change: Change, input: &Input, context: &Ch
     let mut notes = notes_of(trace);
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
     let trace_has = |predicate: fn(&TraceEventKind) -> bool| trace.iter().any(|event| predicate(&event.what));
+    let is_pause = trace_has(|kind| matches!(kind, TraceEventKind::Command(Command::Pause { .. })));
     // During a membership change, a leader's own configuration and the cluster's can differ, so both are tested.
     let has_joint_configuration = |id| session.sim().votes(id).is_some_and(|votes| votes.voters.both().is_some());
     let is_cluster_joint = session.sim().voters().both().is_some();
@@ -215,17 +238,26 @@ fn specific_brief(session: &Session, change: Change, input: &Input, context: &Ch
             id,
             &notes.find(|note| matches!(note.summary().theme, NoteCategory::Log | NoteCategory::WRITE_ACCEPTED))?,
         ),
-        Change::Deposed(id) if context.role == Some(RoleKind::Resigned) => {
-            phrases.note(id, &notes.rfind(|note| note.role_change().is_some())?)
+        Change::Log(id) if context.write.is_none() && !context.has_new_voters => {
+            let log = session.sim().log(id)?;
+            let payload = log.get(log.end_offset().checked_sub(1)?)?.payload;
+            tr!("brief-append", node = language.who(id), write = control_entry_name(payload))
         }
-        Change::Role(_) if context.role == Some(RoleKind::Follower) => {
-            followers_brief(session.sim(), context.leader?, context.epoch)
+        // Only a later term makes a leader follow another or leave its term. Its own note gives any other reason.
+        Change::Deposed(id)
+            if let Some(note) = notes.clone().find(|note| note.role_change().is_some())
+                && note.role_cause() != Some(RoleCause::LaterTerm) =>
+        {
+            phrases.note(id, &note)
+        }
+        Change::Role(_) => role_brief(session, input, context)?,
+        // Enough voters may be running, and yet be unable to reach each other.
+        Change::Stopped(id) if !session.sim().is_whole() && context.left == context.need && !is_pause => {
+            describe_node("brief-down", id)
         }
         Change::Started(id) if is_first_start(session, id) => describe_node("brief-new-node", id),
         Change::Network => network_brief(session.sim(), trace)?,
-        Change::Stopped(id) if trace_has(|kind| matches!(kind, TraceEventKind::Command(Command::Pause { .. }))) => {
-            describe_node("brief-paused", id)
-        }
+        Change::Stopped(id) if is_pause => describe_node("brief-paused", id),
         Change::Stopped(id) if is_cluster_joint => describe_node("brief-down", id),
         Change::Started(id)
             if trace_has(|kind| matches!(kind, TraceEventKind::Command(Command::Restart { is_wiped: true, .. }))) =>
@@ -252,5 +284,40 @@ pub(super) fn brief(session: &Session, step: u64, change: Change, trace: &[Trace
         }
         // A brief draws on the present state, which shows only the result of the last input.
         _ => wording::describe(session, as_if_scheduled(trace), false),
+    }
+}
+
+fn describe_lost_heartbeat(
+    session: &Session,
+    LostHeartbeat { from, to, message, obstacle }: LostHeartbeat,
+) -> Sentence {
+    let message_id = match obstacle {
+        HeartbeatObstacle::Partition => "brief-stopped-by-partition",
+        HeartbeatObstacle::BlockedLink => "brief-stopped-by-block",
+        HeartbeatObstacle::LossyLink => "brief-lost-on-link",
+        HeartbeatObstacle::ReceiverDown => "brief-receiver-down",
+    };
+    let (sender, receivers) = (wording::language().who(from), wording::phrases(session).nodes(to));
+    tr!(message_id, node = sender, message = message_name(session, message), nodes = receivers).capital()
+}
+
+/// Describes a step that matters although it has made no [`Change`]. `None` if its full description says it best.
+pub(super) fn quiet_brief(session: &Session, step: u64) -> Option<Sentence> {
+    let milestones = session.milestones_at(step);
+    match &milestones[..] {
+        [] => Some(describe_lost_heartbeat(session, session.first_lost_heartbeat(step)?)),
+        [Milestone::CommitLearned { nodes, writes, informed }] if informed.intersection(*nodes) == *nodes => {
+            let (count, writes) = (writes.len(), list_writes(writes)?);
+            let nodes = wording::phrases(session).nodes(*informed);
+            if informed.len() > 1 {
+                return Some(tr!("brief-commit-known", nodes = nodes, writes = writes, count = count).capital());
+            }
+            let message = session.trace_at(step)?.events.iter().find_map(|event| match event.what {
+                TraceEventKind::Delivered { summary, .. } => Some(message_name(session, summary)),
+                _ => None,
+            })?;
+            Some(tr!("brief-commit-learned", node = nodes, message = message, writes = writes, count = count).capital())
+        }
+        _ => None,
     }
 }

@@ -3,6 +3,7 @@
 //! pre-vote.
 
 use crate::app::common::view::wording::{self, language};
+use crate::explain::delivers;
 use crate::explain::pause::paused_nodes;
 use crate::outcome::candidate_status::{CandidateStatus, VoteObstacle, candidate_status};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
@@ -18,10 +19,22 @@ fn describe_nodes(phrases: Phrases<'_>, message_id: &str, nodes: ReplicaSet) -> 
     tr!(message_id, nodes = phrases.nodes(nodes), count = nodes.len()).capital()
 }
 
+/// The running nodes at which a candidate's requests arrive, itself included.
+fn reached_nodes(session: &Session, candidate: ReplicaId) -> ReplicaSet {
+    let sim = session.sim();
+    sim.ids().filter(|&id| id == candidate || sim.replica(id).is_some() && delivers(sim, candidate, id)).collect()
+}
+
+/// Whether a candidate that is cut off can still send to a majority, so that only the way back is blocked.
+fn reaches_majority(session: &Session, candidate: ReplicaId) -> bool {
+    session.sim().votes(candidate).is_some_and(|tally| tally.voters.is_majority(reached_nodes(session, candidate)))
+}
+
 /// The clauses that say why these voters will not vote for a candidate. `is_sufficient` means that they alone
 /// defeat it.
 fn obstacle_clauses(
     session: &Session,
+    candidate: ReplicaId,
     obstacle: VoteObstacle,
     voters: ReplicaSet,
     is_sufficient: bool,
@@ -42,7 +55,7 @@ fn obstacle_clauses(
             let mut clauses = if supporters == voters {
                 Vec::new()
             } else {
-                obstacle_clauses(session, obstacle, rivals, is_sufficient)
+                obstacle_clauses(session, candidate, obstacle, rivals, is_sufficient)
             };
             clauses.push(support);
             return clauses;
@@ -53,7 +66,10 @@ fn obstacle_clauses(
         VoteObstacle::HasLeader => "election-has-leader",
         VoteObstacle::Rejected => "election-rejected",
         VoteObstacle::Down => "election-down",
-        VoteObstacle::Unreachable => "election-unreachable",
+        VoteObstacle::Unreachable if voters.intersection(reached_nodes(session, candidate)).is_empty() => {
+            "election-unreachable"
+        }
+        VoteObstacle::Unreachable => "election-cannot-answer",
         VoteObstacle::PausedWithoutLink => "election-paused-without-link",
         VoteObstacle::Silent => "election-silent",
     };
@@ -67,13 +83,14 @@ pub fn describe_defeat(session: &Session, role: RoleKind, id: ReplicaId, status:
             let is_sufficient = reasons.len() == 1 && matches!(status, CandidateStatus::TooFewVotes(_));
             let mut clauses = reasons
                 .iter()
-                .flat_map(|&(obstacle, voters)| obstacle_clauses(session, obstacle, voters, is_sufficient));
+                .flat_map(|&(obstacle, voters)| obstacle_clauses(session, id, obstacle, voters, is_sufficient));
             let last = clauses.next_back().unwrap_or_default();
             match clauses.reduce(|list, next| tr!("election-list", list = list, next = next)) {
                 Some(list) => tr!("election-and", first = list, second = last),
                 None => last,
             }
         }
+        CandidateStatus::CutOff if reaches_majority(session, id) => tr!("election-votes-blocked"),
         CandidateStatus::CutOff => tr!(for wording::phrases(session), "election-cut-off"),
         _ => tr!("election-log-behind"),
     };
@@ -126,7 +143,7 @@ fn describe_defeats(session: &Session, role: RoleKind, losers: &[(ReplicaId, Can
     if let Some(paused) = pauses.reduce(ReplicaSet::union) {
         return tr!("election-paused", nodes = phrases.nodes(nodes), pause = phrases.pause(paused)).capital();
     }
-    if losers.iter().all(|(_, status)| *status == CandidateStatus::CutOff) {
+    if losers.iter().all(|(id, status)| *status == CandidateStatus::CutOff && !reaches_majority(session, *id)) {
         return tr!(for phrases, "election-all-cut-off", nodes = phrases.nodes(nodes)).capital();
     }
     let are_behind = losers.iter().all(|(_, status)| *status == CandidateStatus::LogBehind);

@@ -1,301 +1,236 @@
-//! The headline of the [narration](crate::app::stage::narration): one statement about the cluster's situation, such as
-//! who leads, or how far a write has been replicated.
-//!
-//! [`Headline`] selects what is reported. This module adds the facts that it cannot hold: stalls, lost writes, nodes
-//! that are not voters, and the two voter sets of a joint configuration.
-//!
-//! Of its variants, `Broken` is a safety violation, `Asks` a candidate that requests votes, `Done` a committed write,
-//! and `Waits` an uncommitted one, which is stored `on` some number of voters.
+//! Chooses the headline, by its [priorities](crate::app::common::view::priorities).
 
-use super::election::election_headline;
-use super::lost_write::LostWrite;
-use super::write_names::name_retries;
-use super::{disks, earlier_terms, news, stall};
-use crate::app::common::view::wording::{self, language};
-use crate::explain::stall::{Cause, Past, Stall, diagnose, without_quorum};
-use crate::explain::{Change, Headline, Write, commits_older_by_count, entry_at, entry_on, holders, majority_headline};
-use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, Voters};
+use super::statement::Statement;
+use super::{disks, leadership, results, situation, writes};
+use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, last_notable_change};
+use crate::app::common::view::priorities::{Rank, rank};
+use crate::app::common::view::wording;
+use crate::cause::{Focus, Topic};
+use crate::explain::Headline;
+use crate::explain::durability::committed_end;
+use crate::explain::stall::Symptom;
+use crate::milestone::{LogEntry, Milestone, Reached, doomed_writes};
+use crate::moves::is_forced_timeout;
 use crate::session::Session;
-use crate::sim::{Property, Sim, Violation};
-use crate::text::{Part, Phrases, Referent, Sentence};
-use crate::tr;
+use crate::sim::{Action, Command, Sim};
+use crate::text::Sentence;
 
-/// The headline, and what the rest of the narration needs to know about it.
-#[derive(Default)]
-pub(crate) struct Summary {
-    pub text: Sentence,
-    /// The lesson that explains it.
-    pub lesson_id: Option<&'static str>,
-    /// Why the write in the headline is lost.
-    pub loss_explanation: Option<Sentence>,
-    /// The stall that the headline reports.
-    pub stall: Option<Stall>,
-    /// Whether the write in the headline is lost or has been overwritten.
-    pub is_about_loss: bool,
+/// Delivering or dropping a message by hand only does the network's work, and starts nothing new.
+const fn is_move(action: Action) -> bool {
+    is_forced_timeout(action) || !matches!(action, Action::Command(Command::RunNow { .. } | Command::Drop { .. }))
 }
 
-/// How many of the old and the new voters are needed besides `nodes`. `None` if none are, or outside joint consensus.
-fn joint_shortfall(voters: Voters, nodes: ReplicaSet) -> Option<Sentence> {
-    match voters.both()?.map(|set| Voters::new(set).majority().saturating_sub(set.intersection(nodes).len())) {
-        [0, 0] => None,
-        [old, 0] => Some(tr!("headline-lacks-old", count = old)),
-        [0, new] => Some(tr!("headline-lacks-new", count = new)),
-        [old, new] => Some(tr!("headline-lacks-both", old = old, new = new)),
+/// The milestones since the user's last move. Of a long stretch, only two parts are examined: the one around the last
+/// action, role change or commit, and the end. An idle cluster thus keeps its news.
+fn milestones_since_move(session: &Session) -> Vec<Reached> {
+    let present = session.begun();
+    let past_actions =
+        &session.actions()[..session.actions().partition_point(|action| action.step < session.position())];
+    let past_marks = &session.marks()[..session.marks().partition_point(|mark| mark.step <= present)];
+    let last_activity = past_actions.last().map(|action| action.step + 1).max(past_marks.last().map(|mark| mark.step));
+    let last_activity = last_activity.unwrap_or(0);
+    let earliest = last_activity.saturating_sub(SEARCHED_STEPS_MAX);
+    let mut recent_actions = past_actions.iter().rev().take_while(|action| action.step >= earliest);
+    let start = recent_actions.find(|action| is_move(action.command)).map_or(earliest, |action| action.step + 1);
+    let activity_end = present.min(last_activity + SEARCHED_STEPS_MAX);
+    let mut milestones = session.milestones(start..=activity_end);
+    milestones.extend(session.milestones(activity_end.max(present.saturating_sub(SEARCHED_STEPS_MAX)) + 1..=present));
+    milestones
+}
+
+/// While a client writes periodically, headlines about single writes would change all the time.
+fn has_steady_writes(sim: &Sim) -> bool {
+    sim.clients().iter().any(|client| client.every_us() > 0)
+}
+
+const fn is_win(milestone: &Milestone) -> bool {
+    matches!(milestone, Milestone::Won { .. })
+}
+
+const fn is_step_down(milestone: &Milestone) -> bool {
+    matches!(milestone, Milestone::SteppedDown { .. })
+}
+
+/// The run at the moment of the headline.
+struct Moment<'a> {
+    session: &'a Session,
+    state: Headline,
+    milestones: Vec<Reached>,
+    /// The writes that a log still has, although they can no longer commit.
+    doomed_writes: Vec<LogEntry>,
+}
+
+impl<'a> Moment<'a> {
+    fn new(session: &'a Session, state: Headline) -> Self {
+        let sim = session.sim();
+        let doomed_writes = if has_steady_writes(sim) { Vec::new() } else { doomed_writes(sim) };
+        Self { session, state, milestones: milestones_since_move(session), doomed_writes }
     }
-}
 
-/// The votes that a candidate lacks during joint consensus.
-fn joint_tally(sim: &Sim, message_id: &str, node: ReplicaId) -> Option<Sentence> {
-    let tally = sim.votes(node)?;
-    Some(tr!(message_id, node = language().who(node), shortfall = joint_shortfall(tally.voters, tally.granted)?))
-}
-
-/// The progress of an uncommitted write, if the cluster has non-voters or a joint configuration. `is_old` means that
-/// the write is from an earlier term.
-fn replication_progress(sim: &Sim, phrases: Phrases<'_>, write: Write, is_old: bool) -> Option<Sentence> {
-    let (voters, term_word) = (sim.committers(), phrases.terminology.epoch);
-    if voters.both().is_none() && sim.ids().all(|id| sim.is_voter(id)) {
-        return None;
+    /// The position of the last milestone of a kind, or 0.
+    fn last_position_of(&self, is_wanted: fn(&Milestone) -> bool) -> u64 {
+        self.milestones.iter().rfind(|reached| is_wanted(&reached.milestone)).map_or(0, |reached| reached.position)
     }
-    let all_holders = holders(sim, write.offset, sim.log(sim.leader()?.0)?.get(write.offset)?);
-    let voting_holders: ReplicaSet = all_holders.iter().filter(|&id| sim.is_voter(id)).collect();
-    let write_text = language().write(write.key, write.value);
-    let write = Sentence::from(Part::Thing(Referent::Entry(write.offset), write_text.into()));
-    if voting_holders.is_empty() && !is_old {
-        return Some(tr!(for phrases, "headline-only-non-voters", write = write));
-    }
-    let holders_phrase = if is_old {
-        tr!("headline-node-count", count = all_holders.len())
-    } else if all_holders == voting_holders {
-        tr!("headline-voter-count", count = voting_holders.len())
-    } else {
-        tr!("headline-mixed-count", all = all_holders.len(), count = voting_holders.len())
-    };
-    let is_on_majority = voters.is_majority(voting_holders);
-    let entry_word = phrases.terminology.entry;
-    Some(match (voters.both(), is_on_majority, is_old) {
-        (Some(_), false, false) => {
-            tr!("headline-joint-replicating", write = write, shortfall = joint_shortfall(voters, voting_holders)?)
-        }
-        (Some(_), true, false) => tr!("headline-joint-replicated", write = write),
-        (Some(_), true, true) => {
-            tr!(for phrases, "headline-joint-older-term", write = write, term_word = term_word, entry_word = entry_word)
-        }
-        (None, false, false) => {
-            tr!("headline-needs-voters", write = write, nodes = holders_phrase, need = voters.majority())
-        }
-        (None, true, false) if all_holders != voting_holders => {
-            tr!(for phrases, "headline-mixed-replicated", write = write, count = all_holders.len())
-        }
-        (None, true, false) => tr!(for phrases, "headline-replicated", write = write, nodes = holders_phrase),
-        (_, _, true) => tr!(
-            for phrases,
-            "headline-older-term",
-            write = write,
-            nodes = holders_phrase,
-            term_word = term_word,
-            entry_word = entry_word
-        ),
-    })
-}
 
-/// The headline for the last write in a node's log, if it is from the leader's term and not yet committed.
-fn appended_write_progress(sim: &Sim, node: ReplicaId) -> Option<Headline> {
-    let (leader, term) = sim.leader()?;
-    let offset = sim.log(node)?.end_offset().checked_sub(1)?;
-    let entry = sim.log(node)?.get(offset).filter(|entry| entry.epoch == term)?;
-    let Payload::Set { key, value } = entry.payload else { return None };
-    let voting_holders: ReplicaSet = holders(sim, offset, entry).iter().filter(|&id| sim.is_voter(id)).collect();
-    let is_uncommitted = sim.status(leader)?.committed.unwrap_or(0) <= offset && voting_holders.contains(leader);
-    is_uncommitted.then(|| Headline::Waits {
-        write: Write { key, value, offset },
-        on: voting_holders.len(),
-        need: sim.committers().needed_with(voting_holders),
-        is_old: false,
-    })
-}
-
-/// A write that an earlier leader committed, and that this one cannot apply because it has no entry of its own term.
-fn unapplied_write(sim: &Sim, phrases: Phrases<'_>, leader: ReplicaId, term: u32) -> Option<Sentence> {
-    let (log, committed_end) = (sim.log(leader)?, sim.status(leader)?.committed.unwrap_or(0));
-    let has_latest_term = sim.ids().filter_map(|id| sim.status(id)).all(|status| status.epoch <= term);
-    // The explanation holds only for the leader of the latest term, and only if no rule of the protocol is changed.
-    if log.last_epoch() >= term || !has_latest_term || !sim.settings().protocol.changes().is_empty() {
-        return None;
+    fn deleted_doomed_write<'m>(&self, milestone: &'m Milestone) -> Option<&'m LogEntry> {
+        let Milestone::LogChanged { deleted, .. } = milestone else { return None };
+        deleted.iter().find(|write| self.doomed_writes.contains(write))
     }
-    let write =
-        (committed_end..sim.committed_log().end_offset()).rev().find_map(|offset| match log.get(offset)?.payload {
-            Payload::Set { key, value } => {
-                Some(Part::Thing(Referent::Entry(offset), language().write(key, value).into()))
+
+    /// The news, the most important first.
+    fn ranked_news(&self) -> Vec<&Reached> {
+        let last_win = self.last_position_of(is_win);
+        let last_step_down = self.last_position_of(is_step_down);
+        let has_steady_writes = has_steady_writes(self.session.sim());
+        let mut news = Vec::new();
+        for reached in self.milestones.iter().filter(|reached| reached.position >= last_win) {
+            let is_loss = self.deleted_doomed_write(&reached.milestone).is_some();
+            let Some(rank) = (if is_loss { Some(Rank::Loss) } else { rank(&reached.milestone) }) else { continue };
+            let is_frequent = matches!(rank, Rank::SnapshotTaken | Rank::Loss)
+                || matches!(
+                    reached.milestone,
+                    Milestone::LogChanged { .. } | Milestone::Committed { .. } | Milestone::Retried(_)
+                );
+            if (reached.position >= last_step_down || rank >= Rank::Duplicate) && !(has_steady_writes && is_frequent) {
+                news.push((rank, reached));
+            }
+        }
+        news.sort_by_key(|&(rank, _)| rank);
+        news.into_iter().rev().map(|(_, reached)| reached).collect()
+    }
+
+    /// Whether a milestone has moved an uncommitted write, which the present state describes best.
+    fn advances_write(&self, milestone: &Milestone) -> bool {
+        let Milestone::LogChanged { appended, .. } = milestone else { return false };
+        let committed_end = committed_end(self.session.sim());
+        matches!(self.state, Headline::Waits { .. })
+            && appended.iter().any(|entry| entry.is_write() && entry.offset >= committed_end)
+    }
+
+    /// The most important of the news that still holds. `None` if there is none, or the present state tells it.
+    fn describe_news(&self) -> Option<Statement> {
+        let session = self.session;
+        for reached in self.ranked_news() {
+            let milestone = &reached.milestone;
+            if rank(milestone) == Some(Rank::Leadership) {
+                return None;
+            }
+            let statement = match self.deleted_doomed_write(milestone) {
+                Some(write) => Some(writes::loss(session, write, writes::active_holder(session.sim(), write))),
+                None if self.advances_write(milestone) => return None,
+                None => results::describe(session, reached, &self.milestones),
+            };
+            if statement.is_some() {
+                return statement;
+            }
+        }
+        None
+    }
+
+    fn describe_doomed_write(&self) -> Option<Statement> {
+        if !matches!(self.state, Headline::Leads { .. } | Headline::Leaders(_) | Headline::Done(_)) {
+            return None;
+        }
+        self.doomed_writes.iter().find_map(|write| {
+            Some(writes::loss(self.session, write, Some(writes::active_holder(self.session.sim(), write)?)))
+        })
+    }
+
+    fn is_election(&self) -> bool {
+        matches!(
+            self.state,
+            Headline::Asks { .. } | Headline::Rivals { .. } | Headline::PreVote { .. } | Headline::SplitVote { .. }
+        )
+    }
+
+    fn describe(&self) -> Statement {
+        let (session, state) = (self.session, &self.state);
+        if matches!(state, Headline::Broken { .. }) {
+            return situation::describe(session, state);
+        }
+        if let Some(stall) = situation::describe_stall(session, state) {
+            return stall;
+        }
+        if self.is_election() {
+            return situation::describe(session, state);
+        }
+        let Some(result) = self.describe_news().or_else(|| self.describe_doomed_write()) else {
+            return situation::describe(session, state);
+        };
+        let phrases = wording::phrases(session);
+        let remark = disks::remark(session.sim(), phrases, session.playhead_us());
+        Statement { text: phrases.join([result.text, remark]), is_news: true, ..result }
+    }
+
+    /// Whether a headline is only about who leads now.
+    fn is_about_leader(&self, statement: &Statement) -> bool {
+        !statement.is_news && statement.stall.is_none() && matches!(self.state, Headline::Leads { .. })
+    }
+
+    /// Says that the previous leader is down, while it has no successor or has just got one, or that it is back.
+    fn predecessor_news(&self, statement: &Statement) -> Option<Sentence> {
+        let session = self.session;
+        let last_win = self.last_position_of(is_win);
+        match self.state {
+            _ if statement.stall.is_some() => None,
+            Headline::Nobody => leadership::absent_predecessor(session, session.position() + 1),
+            _ if last_win > 0 && self.is_about_leader(statement) => leadership::absent_predecessor(session, last_win),
+            Headline::Leads { .. } if last_win == 0 => {
+                let mut past_actions =
+                    session.actions().iter().rev().skip_while(|action| action.step >= session.position());
+                leadership::returned_predecessor(session, past_actions.find(|action| is_move(action.command))?.command)
             }
             _ => None,
-        })?;
-    let (write, leader) = (Sentence::from(write), language().who(leader));
-    Some(tr!("headline-unapplied", write = write, leader = leader, term = phrases.term(term)))
-}
-
-/// The headline for the first safety violation, if the name of the violated property does not say what happened.
-fn specific_violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
-    let Violation { property, step, replica, other, offset, .. } = *sim.violations().first()?;
-    let violation = match property {
-        Property::StateMachineSafety if other.is_some() => {
-            tr!("violated-same-state", entries_word = phrases.terminology.entries)
         }
-        Property::HighWatermarkOnMajority if sim.first_discard_of_committed() == Some(step) => {
-            tr!("violated-discarded", node = language().who(replica), entry = phrases.entry(offset?.checked_sub(1)?))
+    }
+
+    /// Tells first that a leader has stepped down, or else what has become of the previous leader or of a candidate.
+    fn with_leadership_news(&self, statement: Statement) -> Statement {
+        let (session, milestones) = (self.session, &self.milestones[..]);
+        let is_told_alone = matches!(statement.focus.topic, Topic::Violation | Topic::Loss)
+            || statement.stall.is_some_and(|stall| stall.symptom == Symptom::UnstableLeader);
+        if is_told_alone {
+            return statement;
         }
-        _ => return None,
-    };
-    Some(tr!("headline-violation", violation = violation))
-}
-
-/// The headline of the first violation.
-pub(crate) fn first_violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
-    let Violation { property, step, epoch, .. } = *sim.violations().first()?;
-    let general_headline = || phrases.headline(&Headline::Broken { property, epoch, step, lacks: None });
-    Some(specific_violation(sim, phrases).unwrap_or_else(general_headline))
-}
-
-/// Names all candidates of a candidate's term, if there are several.
-fn rival_candidates(sim: &Sim, phrases: Phrases<'_>, candidate: ReplicaId) -> Option<Sentence> {
-    let (term, needed_count) = (sim.status(candidate)?.epoch, sim.votes(candidate)?.voters.majority());
-    let is_rival = |&id: &ReplicaId| {
-        sim.replica(id).is_some()
-            && sim.status(id).is_some_and(|status| (status.role, status.epoch) == (RoleKind::Candidate, term))
-    };
-    let candidates: ReplicaSet = sim.ids().filter(is_rival).collect();
-    let needs_same_votes = |id| {
-        sim.votes(id).is_some_and(|votes| votes.voters.both().is_none() && votes.voters.majority() == needed_count)
-    };
-    (candidates.len() > 1).then(|| {
-        if candidates.iter().all(needs_same_votes) {
-            phrases.headline(&Headline::Rivals { candidates, need: needed_count })
+        let (opening, topic) = if let Some(opening) = leadership::step_down(session, milestones) {
+            // An election that is under way or has been won since is of more interest than what has made it necessary.
+            let has_successor = self.last_position_of(is_win) > self.last_position_of(is_step_down);
+            let is_main_subject =
+                matches!(statement.focus.topic, Topic::Leader | Topic::Election) && !self.is_election();
+            (opening, (is_main_subject && !has_successor).then_some(Topic::StepDown))
+        } else if let Some(opening) = self.predecessor_news(&statement) {
+            (opening, None)
+        } else if self.is_about_leader(&statement)
+            && let Some(opening) = leadership::defeat(session, milestones)
+        {
+            (opening, Some(Topic::Defeat))
         } else {
-            tr!("headline-joint-candidates", nodes = phrases.nodes(candidates)).capital()
+            return statement;
+        };
+        Statement {
+            text: wording::phrases(session).join([opening, statement.text]),
+            focus: topic.map_or(statement.focus, Focus::on),
+            ..statement
         }
-    })
-}
-
-/// A more precise sentence than the general one for `headline`, if one is needed.
-fn specific_headline(sim: &Sim, phrases: Phrases<'_>, headline: &Headline) -> Option<Sentence> {
-    match *headline {
-        Headline::Broken { .. } => specific_violation(sim, phrases).map(Sentence::capital),
-        Headline::Waits { write, is_old, .. } => replication_progress(sim, phrases, write, is_old),
-        Headline::Asks { candidate, .. } => rival_candidates(sim, phrases, candidate)
-            .or_else(|| joint_tally(sim, "headline-joint-candidate", candidate).map(Sentence::capital)),
-        Headline::PreVote { candidates, .. } if candidates.len() == 1 => {
-            joint_tally(sim, "headline-joint-pre-vote", candidates.iter().next()?).map(Sentence::capital)
-        }
-        Headline::Rivals { candidates, .. } => rival_candidates(sim, phrases, candidates.iter().next()?),
-        _ => None,
     }
 }
 
-/// The id of the lesson that explains why the cluster makes no progress.
-const fn lesson_for(stall: Stall) -> Option<&'static str> {
-    match stall.cause {
-        Cause::TooFewRunning { joint_set: Some(_), .. } => Some("joint-consensus"),
-        Cause::TooFewRunning { .. } | Cause::Partitioned => Some("how-many-may-fail"),
-        Cause::NarrowTimeouts { .. } => Some("two-ask-at-once"),
-        Cause::Disruptive { has_pre_vote: false, .. } => Some("pre-vote"),
-        Cause::OlderEntries => Some("old-entry"),
-        _ => None,
-    }
+pub(crate) fn headline(session: &Session) -> Statement {
+    let last_change = last_notable_change(session).map(|(_, change, _)| change);
+    let moment = Moment::new(session, situation::classify(session.sim(), last_change));
+    moment.with_leadership_news(moment.describe())
 }
 
-/// What the headline is about, apart from stalls and losses.
-pub(crate) fn situation(session: &Session, last_change: Option<Change>) -> Headline {
-    let headline = majority_headline(session.sim(), last_change);
-    // A commit stays in the headline while the other followers catch up.
-    if let Headline::Leads { leader, .. } = headline
-        && let Some(commit) = news::last_commit(session, leader)
-    {
-        return majority_headline(session.sim(), Some(commit));
-    }
-    headline
-}
-
-/// Builds the headline. A write that has just been overwritten takes precedence over the leader and its pending writes.
-pub(crate) fn summary(session: &Session, last_change: Option<Change>) -> Summary {
-    let headline = situation(session, last_change);
-    let is_routine = matches!(headline, Headline::Waits { .. } | Headline::Leads { .. });
-    let summary = summary_of(session, headline, last_change);
-    if is_routine
-        && summary.stall.is_none()
-        && !summary.is_about_loss
-        && let Some(text) = earlier_terms::overwritten_write(session)
-    {
-        let phrases = wording::phrases(session);
-        let text = phrases.join([text, disks::remark(session.sim(), phrases, session.playhead_us())]);
-        return Summary { text, lesson_id: Some("old-entry"), is_about_loss: true, ..Summary::default() };
-    }
-    summary
-}
-
-/// Describes a situation. A [stall](crate::explain::stall::Stall) takes precedence over a lost write, that over an
-/// unapplied write, and that over the usual wording. A safety violation is always reported.
-pub(crate) fn summary_of(session: &Session, headline: Headline, last_change: Option<Change>) -> Summary {
-    let (sim, phrases) = (session.sim(), wording::phrases(session));
-    let (marks, actions) = (session.marks(), session.actions());
-    let past = Past {
-        now_us: session.playhead_us(),
-        marks: &marks[..marks.partition_point(|mark| mark.step <= session.position())],
-        actions: &actions[..actions.partition_point(|action| action.step < session.position())],
-    };
-    let headline = match (headline, last_change) {
-        // The line below the headline names the write that a node has just appended. With several pending writes, the
-        // headline has to be about the same one.
-        (general_headline @ Headline::Waits { is_old: false, .. }, Some(Change::Log(node))) => {
-            appended_write_progress(sim, node).unwrap_or(general_headline)
-        }
-        // If the rule of §5.4.2 is disabled, a write of an earlier term only needs more copies, like any other.
-        (Headline::Waits { write, on: holder_count, need: needed_count, .. }, _) if commits_older_by_count(sim) => {
-            Headline::Waits { write, on: holder_count, need: needed_count, is_old: false }
-        }
-        (headline, _) => headline,
-    };
-    let stall = match headline {
-        Headline::Broken { .. } => None,
-        Headline::TooFew { .. } => without_quorum(sim),
-        _ => diagnose(sim, past),
-    };
-    if let Some(stall) = stall {
-        let waiting_read = stall::waiting_read(session, stall).unwrap_or_default();
-        let text = phrases.join([stall::describe(session, stall), waiting_read]);
-        return Summary { text, lesson_id: lesson_for(stall), stall: Some(stall), ..Summary::default() };
-    }
-    let has_nothing_pending = matches!(headline, Headline::Leads { .. } | Headline::Leaders(_) | Headline::Done(_));
-    if has_nothing_pending && let Some(lost_write) = LostWrite::find(session) {
-        let loss_explanation = Some(lost_write.explanation(sim, phrases));
-        let text = phrases.join([lost_write.headline(sim), disks::remark(sim, phrases, past.now_us)]);
-        return Summary { text, lesson_id: Some("two-leaders"), loss_explanation, stall: None, is_about_loss: true };
-    }
-    if let Headline::Leads { leader, epoch, .. } = headline
-        && let Some(text) = unapplied_write(sim, phrases, leader, epoch)
-    {
-        let text = name_retries(sim, text, &|offset| entry_on(sim, leader, offset));
-        return Summary { text, lesson_id: Some("old-entry"), ..Summary::default() };
-    }
-    let election_text = match headline {
-        Headline::Asks { .. } | Headline::Rivals { .. } => election_headline(session, RoleKind::Candidate),
-        Headline::PreVote { .. } => election_headline(session, RoleKind::Prospective),
-        _ => None,
-    };
-    // A verdict counts on votes that a stalled disk will hold up, even if no request has reached that node yet.
-    let remark = match disks::remark(sim, phrases, past.now_us) {
-        remark if remark.is_empty() && election_text.is_some() => {
-            wording::answerer(session).stalled_disks(sim.voters().all())
-        }
-        remark => remark,
-    };
-    let text = election_text
-        .or_else(|| earlier_terms::describe(session, &headline))
-        .or_else(|| specific_headline(sim, phrases, &headline))
-        .unwrap_or_else(|| phrases.headline(&headline));
-    let named_entry = |offset| match headline {
-        Headline::Waits { .. } => sim.leader().and_then(|(leader, _)| entry_on(sim, leader, offset)),
-        _ => entry_at(sim, offset),
-    };
-    let text = phrases.join([name_retries(sim, text, &named_entry), remark]);
-    Summary { text, lesson_id: headline.lesson(), ..Summary::default() }
+/// What *Why?* explains first for the package. Its answers must not change with the page's choice of a headline, so
+/// their subject is that of the released [`headline`](crate::explain::headline), a stall or a lost write.
+pub(crate) fn stable_focus(session: &Session) -> Focus {
+    let state = crate::explain::headline(session.sim(), last_notable_change(session).map(|(_, change, _)| change));
+    let moment = Moment::new(session, state);
+    let has_nothing_pending = matches!(moment.state, Headline::Leads { .. } | Headline::Leaders(_) | Headline::Done(_));
+    let lost_write = || moment.describe_news().filter(|news| has_nothing_pending && news.loss_explanation.is_some());
+    situation::describe_stall(session, &moment.state)
+        .or_else(|| moment.describe_doomed_write())
+        .or_else(lost_write)
+        .unwrap_or_else(|| situation::describe(session, &moment.state))
+        .focus
 }

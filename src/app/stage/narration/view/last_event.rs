@@ -1,10 +1,10 @@
-//! The description of the last event in the protocol view.
+//! The description of the last event, or of the last task, in the protocol view.
 
 use crate::app::common::view::inputs::{as_if_scheduled, input_that};
-use crate::app::common::view::wording;
+use crate::app::common::view::wording::{self, language};
 use crate::raft::NoteCategory;
 use crate::session::Session;
-use crate::sim::{TraceEvent, TraceEventKind};
+use crate::sim::{TraceEvent, TraceEventKind, notes_of};
 use crate::text::Sentence;
 use crate::tr;
 
@@ -41,4 +41,25 @@ pub fn describe_last_event(session: &Session) -> Sentence {
         Some((step, reason)) => tr!("narration-vote", now = sentence, event = step, reason = reason),
         None => sentence,
     }
+}
+
+/// Describes only the task that has just run: what it decided, or else what it sent. `None` if no task has run.
+pub(crate) fn describe_last_task(session: &Session) -> Option<Sentence> {
+    let (phrases, events) = (wording::phrases(session), session.last_step());
+    let (index, node, kind) = events.iter().enumerate().rev().find_map(|(index, event)| match event.what {
+        TraceEventKind::Task { kind, .. } => Some((index, event.replica, kind)),
+        _ => None,
+    })?;
+    let effects = &events[index..];
+    let send_count = effects.iter().filter(|event| matches!(event.what, TraceEventKind::Sent { .. })).count();
+    let effect = match notes_of(effects).max_by_key(|note| (note.ballot().is_some(), note.summary().weight)) {
+        _ if effects.iter().any(|event| matches!(event.what, TraceEventKind::Failed(..))) => return None,
+        Some(note) => wording::step_phrases(session, events).note(node, &note),
+        None if send_count > 0 => tr!("narration-task-sends", count = send_count),
+        None => Sentence::default(),
+    };
+    Some(
+        phrases
+            .join([tr!("narration-task", node = language().who(node), task = language().task(kind)).capital(), effect]),
+    )
 }

@@ -3,12 +3,14 @@
 pub(crate) mod answer;
 pub(crate) mod brief;
 mod disks;
-mod earlier_terms;
 pub(crate) mod election;
 pub(crate) mod headline;
 pub mod last_event;
-pub(crate) mod lost_write;
-mod news;
+mod leadership;
+mod results;
+pub(crate) mod situation;
 pub(crate) mod stall;
+mod statement;
 pub mod summary;
 mod write_names;
+mod writes;

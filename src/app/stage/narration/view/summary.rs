@@ -1,10 +1,12 @@
 //! Builds the [`Narration`] beside the cluster: a headline about its situation, and a sentence about the last notable
 //! change. Both depend only on the run and the position.
 
-use super::brief::{brief, change_context};
-use super::headline::{Summary, summary};
+use super::brief::{brief, change_context, quiet_brief};
+use super::headline::headline;
 use super::stall::{Safeguard, describe_without_advice};
+use super::statement::Statement;
 use crate::app::common::view::changes::last_notable_change;
+use crate::app::common::view::stops::last_stop;
 use crate::app::common::view::wording;
 use crate::explain::Change;
 use crate::explain::stall::{Stall, pauses_behind};
@@ -31,12 +33,12 @@ pub struct Narration {
 
 /// Why the cluster makes no progress, if the headline reports that.
 fn reported_stall(session: &Session) -> Option<Stall> {
-    summary(session, last_notable_change(session).map(|(_, change, _)| change)).stall
+    headline(session).stall
 }
 
 /// Whether the headline reports a lost write, which the line below it then explains.
 pub(crate) fn explains_lost_write(session: &Session) -> bool {
-    summary(session, last_notable_change(session).map(|(_, change, _)| change)).loss_explanation.is_some()
+    headline(session).loss_explanation.is_some()
 }
 
 /// The headline without its advice, if it reports a stall.
@@ -55,15 +57,12 @@ pub(crate) fn recommended_safeguard(session: &Session) -> Option<Safeguard> {
 #[must_use]
 pub fn narration(session: &Session, is_single_step: bool) -> Narration {
     let (language, terminology) = (wording::language(), wording::words(session));
-    let last_change = last_notable_change(session);
-    let Summary { text: headline, lesson_id: lesson, loss_explanation, .. } =
-        summary(session, last_change.map(|(_, change, _)| change));
+    let Statement { text: headline, lesson_id: lesson, loss_explanation, .. } = headline(session);
     let violation_step = session.sim().violations().first().map(|violation| violation.step);
-    let trace = if is_single_step {
-        Some(session.last_trace())
-    } else {
-        last_change.and_then(|(step, ..)| session.trace_at(step))
-    };
+    // An event can matter without changing a node's role or log, as when a follower learns of a commit.
+    let stop = last_stop(session);
+    let last_change = last_notable_change(session).filter(|&(step, ..)| Some(step) == stop);
+    let trace = if is_single_step { Some(session.last_trace()) } else { stop.and_then(|step| session.trace_at(step)) };
     let is_step_unfinished = is_single_step && session.is_open();
     let full_description = trace.map(|trace| wording::describe(session, trace, is_step_unfinished));
     // Below a headline about a lost write, a sentence about the replication or the commit of another entry would seem
@@ -75,12 +74,13 @@ pub fn narration(session: &Session, is_single_step: bool) -> Narration {
         Some(_) => false,
     });
     // If the brief is empty, the page shows the full description instead.
-    let brief = match last_change {
+    let brief = match (last_change, stop) {
         _ if is_single_step => Sentence::default(),
         _ if loss_explanation.is_some() => loss_explanation.unwrap_or_default(),
-        Some((step, change, trace)) => brief(session, step, change, trace),
-        None if session.begun() == 0 => language.start(terminology, session.sim().voters().all().len()),
-        None => Sentence::default(),
+        (Some((step, change, trace)), _) => brief(session, step, change, trace),
+        (None, Some(step)) => quiet_brief(session, step).unwrap_or_default(),
+        (None, None) if session.begun() == 0 => language.start(terminology, session.sim().voters().all().len()),
+        (None, None) => Sentence::default(),
     };
     Narration {
         headline,

@@ -1,20 +1,24 @@
 //! Names the writes in the narration. A retry has the same value as the first attempt, so its name says "retry".
 
-use crate::app::common::view::retries::is_retry;
+use crate::app::common::view::entry_names::write_text;
 use crate::app::common::view::wording::language;
 use crate::label;
+use crate::milestone::{LogEntry, is_retry};
 use crate::raft::{Entry, Payload};
 use crate::sim::Sim;
 use crate::text::{Part, Referent, Sentence};
 
-fn name(sim: &Sim, offset: u64, entry: Entry, starts_sentence: bool) -> Option<String> {
-    let Payload::Set { key, value } = entry.payload else { return None };
-    let write = language().write(key, value);
-    if !is_retry(sim, offset, entry.epoch) {
-        return Some(write);
+fn entry_name(write: &LogEntry, starts_sentence: bool) -> Option<String> {
+    let text = write_text(write.entry.payload)?;
+    if !write.is_retry {
+        return Some(text);
     }
     // Capitalising the sentence afterwards would turn the key x into X.
-    Some(label!(if starts_sentence { "headline-retry-first" } else { "headline-retry" }, write = write))
+    Some(label!(if starts_sentence { "headline-retry-first" } else { "headline-retry" }, write = text))
+}
+
+fn name(sim: &Sim, offset: u64, entry: Entry, starts_sentence: bool) -> Option<String> {
+    entry_name(&LogEntry { offset, entry, is_retry: is_retry(sim, offset, entry.epoch) }, starts_sentence)
 }
 
 /// The write in an entry, for the middle of a sentence; `None` for other kinds of entry.
@@ -23,9 +27,13 @@ pub(super) fn write_name(sim: &Sim, offset: u64, entry: Entry) -> Option<String>
 }
 
 /// The write that starts a sentence, linked to its entry.
+pub(super) fn linked_entry(write: &LogEntry) -> Sentence {
+    let text = entry_name(write, /* starts_sentence */ true).unwrap_or_default();
+    Part::Thing(Referent::Entry(write.offset), text.into()).into()
+}
+
 pub(super) fn linked_name(sim: &Sim, offset: u64, entry: Entry) -> Sentence {
-    let text = name(sim, offset, entry, /* starts_sentence */ true).unwrap_or_default();
-    Part::Thing(Referent::Entry(offset), text.into()).into()
+    linked_entry(&LogEntry { offset, entry, is_retry: is_retry(sim, offset, entry.epoch) })
 }
 
 /// Renames the retries in a sentence that was built from keys and values alone. `entry_at` gives the entry that the

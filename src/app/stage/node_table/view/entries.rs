@@ -3,11 +3,11 @@
 //! entries.
 
 use super::columns::{Logs, Slot, SlotState};
-use crate::app::common::view::retries::is_retry;
 use crate::app::common::view::table_parts::Withheld;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::{committed_entry, entry_on, is_same_entry, stored_log};
 use crate::label;
+use crate::milestone::is_retry;
 use crate::raft::{Entry, Log, Payload, Replica, ReplicaId, ReplicaSet};
 use crate::session::Session;
 

@@ -97,6 +97,11 @@ impl TaskMoves {
         self.0.iter().rposition(|task_move| task_move.to == now)
     }
 
+    /// Whether the user has come to the session's moment by running a task.
+    pub fn has_led_to(&self, session: &Session) -> bool {
+        self.index_at(session).is_some()
+    }
+
     /// How far the clock advanced in the move that has led here.
     pub fn elapsed_us(&self, session: &Session) -> u64 {
         self.index_at(session).map_or(0, |index| session.playhead_us().saturating_sub(self.0[index].from.playhead_us))

@@ -1,10 +1,11 @@
-//! Recognises consecutive events of an election that have the same outcome, such as three voters that reject a
+//! Recognises consecutive events that have the same outcome, such as three voters that reject a
 //! candidate for the same reason. In the simple view, one press of *Step* covers the whole series.
 //!
 //! A granted vote is never part of a series, because each one binds its voter and so changes the picture.
 
 use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, change_at};
 use crate::explain::Change;
+use crate::milestone::Milestone;
 use crate::raft::{Ballot, ReplicaId, RoleKind, Verdict};
 use crate::session::Session;
 use crate::sim::{TraceEvent, TraceEventKind};
@@ -25,6 +26,8 @@ pub enum RepeatedOutcome {
     },
     /// A node that was not a candidate starts to follow the winner.
     Follows,
+    /// One more follower learns of a commit. The first has a step of its own, which shows how the news travels.
+    LearnsOfCommit,
 }
 
 fn is_rejection(event: &TraceEvent) -> bool {
@@ -56,7 +59,14 @@ impl RepeatedOutcome {
     /// The outcome of the last event, if it is one that can repeat.
     pub fn of_last_event(session: &Session) -> Option<Self> {
         let trace = session.last_step();
-        Self::of(change_at(session, session.begun(), trace)?, trace)
+        match change_at(session, session.begun(), trace) {
+            Some(change) => Self::of(change, trace),
+            None => matches!(
+                session.milestones_at(session.begun())[..],
+                [Milestone::CommitLearned { informed, .. }] if informed.len() > 1
+            )
+            .then_some(Self::LearnsOfCommit),
+        }
     }
 
     /// The node of each change in the series that ends with the last event, latest first.

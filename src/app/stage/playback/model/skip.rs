@@ -7,8 +7,9 @@ use super::obstacle::{Obstacle, can_waiting_help};
 use super::stepping::SEARCH_STEPS_PER_FRAME;
 use crate::app::common::view::wording;
 use crate::executor::NEVER;
+use crate::milestone::Milestone;
 use crate::raft::checks::{ProtocolRule, record};
-use crate::session::{Condition, Session};
+use crate::session::{Condition, Jump, Session};
 use crate::text::Notice;
 use crate::tr;
 use std::ops::ControlFlow;
@@ -53,6 +54,17 @@ impl Skip {
         self.start_us.saturating_add(self.limit_us)
     }
 
+    fn is_met(self, condition: Condition, session: &Session) -> bool {
+        let has_reached = |is_wanted: fn(&Milestone) -> bool| {
+            session.position() > self.start_position && session.milestones_at(session.position()).iter().any(is_wanted)
+        };
+        match condition {
+            Condition::Next(Jump::Election) => has_reached(|milestone| matches!(milestone, Milestone::Won { .. })),
+            Condition::Next(Jump::Commit) => has_reached(|milestone| matches!(milestone, Milestone::Committed { .. })),
+            _ => session.holds(condition, self.start_position),
+        }
+    }
+
     /// Runs as many events as one animation frame allows. Returns `Break(None)` at the target or at a new safety
     /// violation, `Break(Some(_))` if the skip has failed, and otherwise `Continue`.
     ///
@@ -62,7 +74,7 @@ impl Skip {
         for _ in 0..SEARCH_STEPS_PER_FRAME {
             let mut step_within_limit = || session.next_due_us() <= self.end_us() && session.step();
             let (has_stepped, has_reached_target) = match self.target {
-                Target::Condition(condition) => (step_within_limit(), session.holds(condition, self.start_position)),
+                Target::Condition(condition) => (step_within_limit(), self.is_met(condition, session)),
                 Target::Rule(rule) => {
                     let (has_stepped, checks) = record(step_within_limit);
                     (has_stepped, checks.iter().any(|check| check.rule == rule))

@@ -1,9 +1,10 @@
-//! Implements *Step* and *Back*. They pass over routine events such as heartbeats, and stop at a notable
-//! [change](crate::explain::Change) or [decision](crate::decision::Decision), such as a vote or a commit.
+//! Implements *Step* and *Back*. They pass over routine events such as most heartbeats, and stop
+//! [where something is learned](crate::app::common::view::stops), or at a notable [decision](crate::decision::Decision).
 
 use super::repeats::RepeatedOutcome;
-use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, change_at, last_notable_change};
+use crate::app::common::view::changes::SEARCHED_STEPS_MAX;
 use crate::app::common::view::observation::is_event_of;
+use crate::app::common::view::stops::{is_stop, last_stop};
 use crate::decision::Decision;
 use crate::raft::ReplicaId;
 use crate::session::Session;
@@ -11,10 +12,10 @@ use crate::session::Session;
 /// The most events that are simulated in one animation frame, so that the page stays responsive.
 pub(super) const SEARCH_STEPS_PER_FRAME: u32 = 4_000;
 
-/// Goes to the next change, notable decision or safety violation. With `only_node`, it goes to that node's next event
+/// Goes to the next stop or notable decision. With `only_node`, it goes to that node's next event
 /// instead. Returns false if no event is left.
 pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) -> bool {
-    let (start_position, violations_before) = (session.position(), session.sim().violations().len());
+    let start_position = session.position();
     // A healthy cluster sends only heartbeats, so a step ends after the longest timeout at the latest.
     let deadline_us = session.playhead_us().saturating_add(session.base().protocol.longest_timeout_us());
     for _ in 0..=SEARCH_STEPS_PER_FRAME {
@@ -24,11 +25,7 @@ pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) 
         }
         let is_of_interest = match only_node {
             Some(node) => is_event_of(session.last_step(), node),
-            None => {
-                change_at(session, session.begun(), session.last_step()).is_some()
-                    || decision.is_some_and(|decision| decision.is_notable())
-                    || session.sim().violations().len() > violations_before
-            }
+            None => is_stop(session, session.begun()) || decision.is_some_and(|decision| decision.is_notable()),
         };
         if is_of_interest || session.playhead_us() >= deadline_us {
             break;
@@ -39,15 +36,14 @@ pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) 
     session.position() > start_position
 }
 
-/// Goes to the previous change or notable decision.
+/// Goes to the previous stop or notable decision.
 pub(super) fn step_back(session: &mut Session) {
     session.step_back();
-    let change_position = last_notable_change(session).map_or(0, |(step, ..)| step);
-    // A notable decision after that change is nearer, and so takes precedence.
-    let decisions =
-        Decision::since(session, change_position.max(session.position().saturating_sub(SEARCHED_STEPS_MAX)));
+    let stop_position = last_stop(session).unwrap_or(0);
+    // A notable decision after that stop is nearer, and so takes precedence.
+    let decisions = Decision::since(session, stop_position.max(session.position().saturating_sub(SEARCHED_STEPS_MAX)));
     let notable_decision = decisions.into_iter().rfind(|(_, decision)| decision.is_notable());
-    session.seek(notable_decision.map_or(change_position, |(position, _)| position));
+    session.seek(notable_decision.map_or(stop_position, |(position, _)| position));
 }
 
 /// Continues for as long as the next step would repeat the outcome of the last one.

@@ -4,9 +4,16 @@
 //! plays to its *ending*: the position at which the outcome is visible. Unless the link names that position, it is
 //! found by simulating ahead.
 
-use crate::app::common::view::milestone::Milestone;
-use crate::app::common::view::write_fate::{WriteFate, WriteFates};
+use crate::app::common::view::priorities::outcome_rank;
+use crate::explain::durability::has_guarantees;
+use crate::milestone::{LogEntry, Milestone, doomed_writes, is_committed, undecided_writes};
+use crate::raft::Payload;
 use crate::session::Session;
+use crate::sim::{ClientOperation, ClientRequest, Command, Sim};
+
+/// A search ends after this many of the cluster's longest timeouts, or after this many events.
+const TIMEOUTS_MAX: u64 = 10;
+const EVENTS_MAX: u64 = 5_000;
 
 /// If no [`Milestone`], such as a win or a commit, follows the question, the run plays for the cluster's longest
 /// timeout, but for at most this many events.
@@ -18,8 +25,6 @@ pub struct Ending {
     pub position: u64,
     /// Whether the link names the position.
     pub is_from_link: bool,
-    /// The write that is committed or lost at this position, if the question is about one.
-    pub fate: Option<WriteFate>,
     /// The run for which the ending was computed.
     pub run: RunIdentity,
     /// Whether the user has paused elsewhere or continued past the answer.
@@ -42,51 +47,138 @@ impl Ending {
     }
 }
 
-/// What happens after a question. It depends only on the run, so the sender and the recipient get the same result.
-pub struct Outcomes {
-    /// The ending if the link names none.
-    pub default_ending: u64,
-    /// Where each undecided write is committed or lost.
-    pub fates: Vec<WriteFate>,
+/// A copy of a run that goes on from a position, within the limits of a search.
+pub struct Lookahead {
+    pub session: Session,
+    last_position: u64,
+    deadline_us: u64,
 }
 
-impl Outcomes {
-    /// Simulates ahead from a question. It is taken to be about the writes that are undecided at `question_position`.
-    /// If there are none, it is about what the sender's last action leaves undecided: writes first, and then an
-    /// election.
-    pub fn of(session: &Session, question_position: u64) -> Self {
-        let last_action_step =
-            session.actions().last().map(|action| action.step).filter(|&step| step >= question_position);
-        let start_positions = [question_position].into_iter().chain(last_action_step.map(|step| step + 1));
-        start_positions
-            .map(|start_position| WriteFates::after(session, start_position))
-            .find_map(|write_fates| Some(Self { default_ending: write_fates.end()?, fates: write_fates.fates }))
-            .unwrap_or_else(|| Self {
-                default_ending: ending_without_writes(session, last_action_step.unwrap_or(question_position)),
-                fates: Vec::new(),
-            })
+impl Lookahead {
+    pub fn new(session: &Session, start: u64) -> Self {
+        let mut session = session.clone();
+        session.seek(start);
+        let deadline_us = Self::deadline_after(&session, session.playhead_us());
+        Self { session, last_position: start + EVENTS_MAX, deadline_us }
     }
 
-    pub fn fate_at(&self, position: u64) -> Option<WriteFate> {
-        self.fates.iter().copied().rfind(|fate| fate.position == position)
+    fn deadline_after(session: &Session, at_us: u64) -> u64 {
+        at_us.saturating_add(TIMEOUTS_MAX * session.base().protocol.longest_timeout_us())
+    }
+
+    /// Takes a step, and returns its milestones. `None` at the end of the search.
+    pub fn step(&mut self) -> Option<Vec<Milestone>> {
+        let session = &mut self.session;
+        (session.position() < self.last_position && session.next_due_us() <= self.deadline_us && session.step())
+            .then(|| session.milestones_at(session.position()))
     }
 }
 
-/// The position at which the next election is decided. Failing that, it is the position of the next milestone, or the
-/// one reached after the longest timeout.
-fn ending_without_writes(session: &Session, start_position: u64) -> u64 {
-    let mut lookahead = session.clone();
-    for advance in [Milestone::advance_to_election_result, Milestone::advance_to_next] {
-        lookahead.seek(start_position);
-        if advance(&mut lookahead).is_some() {
-            return lookahead.position();
+/// The writes that a client is still trying to commit.
+fn requested_writes(sim: &Sim) -> impl Iterator<Item = Payload> {
+    // `taken` lists the log positions at which a leader has appended the write.
+    let is_pending = move |request: &&ClientRequest| {
+        request.want == ClientOperation::Set
+            && !request.is_settled()
+            && !request.taken.iter().any(|place| is_committed(sim, place))
+    };
+    let requests = sim.clients().iter().flat_map(|client| client.requests());
+    requests.filter(is_pending).map(|request| Payload::Set { key: request.key, value: request.value })
+}
+
+/// The writes that were given directly to a node within the last timeout. They may still wait in its queue or batch.
+fn submitted_writes(session: &Session) -> impl Iterator<Item = Payload> {
+    let since_us = session.playhead_us().saturating_sub(session.base().protocol.longest_timeout_us());
+    let past_actions = session.actions().iter().rev().skip_while(|action| action.step >= session.begun());
+    past_actions.take_while(move |action| action.at_us >= since_us).filter_map(|action| {
+        let Command::Append { key, value, .. } = action.command.as_command()? else { return None };
+        Some(Payload::Set { key, value })
+    })
+}
+
+/// The writes that are in a log, requested by a client or waiting at a node, and are not committed. They are identified
+/// by their values, because a client's retries can put one into several entries.
+fn open_writes(session: &Session) -> Vec<Payload> {
+    let sim = session.sim();
+    let stored = undecided_writes(sim).into_iter().chain(doomed_writes(sim)).map(|write| write.entry.payload);
+    stored.chain(requested_writes(sim)).chain(submitted_writes(session)).collect()
+}
+
+/// The position from which nothing more happens to the writes that are open at `start`. `None` if nothing does.
+fn ending_of_writes(session: &Session, start: u64) -> Option<u64> {
+    let mut lookahead = Lookahead::new(session, start);
+    let mut writes = open_writes(&lookahead.session);
+    if writes.is_empty() || !lookahead.session.sim().violations().is_empty() {
+        return None;
+    }
+    let planned_times = lookahead.session.scheduled().iter().map(|plan| plan.at_us);
+    let action_times = planned_times.chain(session.actions().last().map(|action| action.at_us));
+    let last_action_us = action_times.fold(lookahead.session.playhead_us(), u64::max);
+    lookahead.deadline_us = Lookahead::deadline_after(session, last_action_us);
+    let mut ending = None;
+    while let Some(milestones) = lookahead.step() {
+        let position = lookahead.session.position();
+        for milestone in milestones {
+            // A doomed write stays open, because the question is answered best once its last copy is deleted.
+            let (entries, is_final) = match milestone {
+                Milestone::Violated(_) => return Some(position),
+                Milestone::Committed { entries, .. } | Milestone::Lost { writes: entries } => (entries, true),
+                Milestone::Doomed { writes } => (writes, false),
+                _ => continue,
+            };
+            let is_affected = |write: &Payload| entries.iter().any(|logged: &LogEntry| logged.entry.payload == *write);
+            if writes.iter().any(is_affected) {
+                ending = Some(position);
+            }
+            writes.retain(|write| !(is_final && is_affected(write)));
+        }
+        // Even after all writes are decided, go on while a later action or a safety violation could undo a commit.
+        let sim = lookahead.session.sim();
+        if writes.is_empty() && has_guarantees(sim) && sim.now_us() > last_action_us {
+            break;
         }
     }
-    lookahead.seek(start_position);
-    let deadline_us = lookahead.playhead_us().saturating_add(lookahead.base().protocol.longest_timeout_us());
-    while lookahead.step()
-        && lookahead.next_due_us() <= deadline_us
-        && lookahead.position() < start_position + QUIET_EVENTS_MAX
-    {}
-    lookahead.position()
+    ending
+}
+
+/// The position at which the next election is decided, or else that of the most important result.
+fn ending_of_results(session: &Session, start: u64) -> Option<u64> {
+    let mut lookahead = Lookahead::new(session, start);
+    let mut best = None;
+    while let Some(milestones) = lookahead.step() {
+        let position = lookahead.session.position();
+        for milestone in &milestones {
+            if let Milestone::Violated(_) | Milestone::Won { .. } | Milestone::Defeated { settles_election: true, .. } =
+                milestone
+            {
+                return Some(position);
+            }
+            if let Some(rank) = outcome_rank(milestone)
+                && best.is_none_or(|(best_rank, _)| rank > best_rank)
+            {
+                best = Some((rank, position));
+            }
+        }
+    }
+    best.map(|(_, position)| position)
+}
+
+fn quiet_ending(session: &Session, start: u64) -> u64 {
+    let mut session = Lookahead::new(session, start).session;
+    let deadline_us = session.playhead_us().saturating_add(session.base().protocol.longest_timeout_us());
+    while session.step() && session.next_due_us() <= deadline_us && session.position() < start + QUIET_EVENTS_MAX {}
+    session.position()
+}
+
+/// The ending if the link names none. It depends only on the run, so the sender and the recipient get the same one.
+///
+/// The question is taken to be about the writes that are open at `question_position`. If there are none, it is about
+/// what the sender's last action leaves undecided: writes first, then an election, and then any other result.
+pub fn default_ending(session: &Session, question_position: u64) -> u64 {
+    let last_action_step = session.actions().last().map(|action| action.step).filter(|&step| step >= question_position);
+    let start = last_action_step.unwrap_or(question_position);
+    ending_of_writes(session, question_position)
+        .or_else(|| ending_of_writes(session, last_action_step? + 1))
+        .or_else(|| ending_of_results(session, start))
+        .unwrap_or_else(|| quiet_ending(session, start))
 }

@@ -1,16 +1,17 @@
-//! Selects the steps for the list below the narration: the user's actions, the events with a notable
-//! [change](crate::explain::Change), rejections and retries. Only the last [`SEARCHED_STEPS_MAX`] events are examined
-//! in full. Of earlier ones, the list has the actions, the election wins, and what it has [shown](super::shown).
+//! Selects the steps for the list below the narration: the user's actions, the events with a
+//! [milestone](crate::milestone) or a notable [change](crate::explain::Change), and rejections. Only the last
+//! [`SEARCHED_STEPS_MAX`] events are examined in full. Of earlier ones, the list has the actions, the election wins, and
+//! what it has [shown](super::shown).
 
-use super::facts::step_facts;
-use super::names::{name_of_action, name_of_win, step_name};
-use super::writes::{Rejection, retry_target};
+use super::deliveries::{Delivery, deliveries};
+use super::names::{StepContents, name_of_action, name_of_win, step_name};
+use super::writes::Rejection;
 use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, change_at};
 use crate::app::common::view::rpc::MessageNamer;
 use crate::raft::RoleKind;
 use crate::session::Session;
 use crate::sim::{Action, Command, EventName, MarkKind, Placed, StepTrace};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The most steps that are looked for before the present, and after it.
 pub(crate) const STEPS_MAX: usize = 50;
@@ -34,14 +35,8 @@ fn message_namer(session: &Session) -> MessageNamer {
 pub(crate) fn last_event(session: &Session) -> Option<(u64, String)> {
     let current_position = session.begun();
     let trace = session.trace_at(current_position).filter(|_| current_position > 0)?;
-    let name =
-        step_name(
-            session,
-            &message_namer(session),
-            trace,
-            /* facts */ None,
-            |events| change_at(session, current_position, events),
-        );
+    let contents = StepContents::at(session, current_position, Delivery::default());
+    let name = step_name(session, &message_namer(session), trace, &contents);
     Some((trace.at_us()?, name))
 }
 
@@ -68,15 +63,15 @@ pub fn fault_positions(session: &Session, steps: &[ListedStep]) -> Vec<u64> {
     steps.iter().map(|step| step.position).filter(is_fault).collect()
 }
 
-fn is_notable(session: &Session, position: u64, trace: StepTrace<'_>) -> bool {
+/// Whether a step is listed even if it has no milestone.
+pub(crate) fn is_notable(session: &Session, position: u64, trace: StepTrace<'_>) -> bool {
     change_at(session, position, trace.events).is_some()
         || action_ending_at(session, position).is_some_and(|action| is_listed_action(session, action))
         || Rejection::find(trace.events).is_some()
-        || retry_target(trace.events).is_some()
 }
 
 /// The latest action or election win.
-pub(crate) fn latest_milestone(session: &Session) -> Option<ListedStep> {
+pub(crate) fn latest_action_or_win(session: &Session) -> Option<ListedStep> {
     early_steps(session, session.position(), 1).next()
 }
 
@@ -113,12 +108,17 @@ pub(super) fn extend_list(
     lists_every_event: bool,
 ) -> Vec<ListedStep> {
     let present = session.begun();
+    let early_end = present.saturating_sub(SEARCHED_STEPS_MAX);
+    let last_traced = session.traces().next_back().filter(|_| filter.has_future).map_or(present, |(step, _)| step);
+    let milestones = session.milestones(early_end + 1..=last_traced.clamp(present, present + SEARCHED_STEPS_MAX));
+    let milestone_positions: BTreeSet<u64> = milestones.iter().map(|reached| reached.position).collect();
     let position_if_listed = |(position, trace): (u64, StepTrace<'_>)| {
-        let is_listed =
-            lists_every_event || filter.has_last_event && position == present || is_notable(session, position, trace);
+        let is_listed = lists_every_event
+            || filter.has_last_event && position == present
+            || milestone_positions.contains(&position)
+            || is_notable(session, position, trace);
         (is_listed && trace.at_us().is_some()).then_some(position)
     };
-    let early_end = present.saturating_sub(SEARCHED_STEPS_MAX);
     let past_traces = session.traces().rev().filter(|&(position, _)| early_end < position && position <= present);
     let mut positions: Vec<_> = past_traces.filter_map(position_if_listed).take(STEPS_MAX).collect();
     for step in early_steps(session, early_end, STEPS_MAX - positions.len()) {
@@ -130,12 +130,11 @@ pub(super) fn extend_list(
     positions.retain(|position| !names.contains_key(position));
 
     let namer = message_namer(session);
-    let facts = step_facts(session, &positions);
+    let mut deliveries = deliveries(session, &positions);
     for position in positions {
         let Some(trace) = session.trace_at(position) else { continue };
-        let name =
-            step_name(session, &namer, trace, facts.get(&position), |events| change_at(session, position, events));
-        names.insert(position, name);
+        let contents = StepContents::at(session, position, deliveries.remove(&position).unwrap_or_default());
+        names.insert(position, step_name(session, &namer, trace, &contents));
     }
     let first = names.range(..=present).nth_back(SHOWN_STEPS_MAX - 1).map_or(0, |(&position, _)| position);
     let last = names.range(present + 1..).nth(SHOWN_STEPS_MAX - 1).map_or(u64::MAX, |(&position, _)| position);

@@ -1,11 +1,11 @@
 //! Selects and names the steps in the list.
 
-pub mod facts;
+pub mod deliveries;
 pub mod list;
 pub mod move_names;
 pub mod moves;
 pub mod names;
 pub mod recap;
-mod round_names;
+pub mod result_names;
 pub mod shown;
 mod writes;

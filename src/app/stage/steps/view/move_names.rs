@@ -3,7 +3,7 @@
 use super::names::{client_timer_name, name_of_action};
 use crate::app::common::view::wording::{self, language, phrases};
 use crate::moves::{Series, is_forced_timeout};
-use crate::raft::{ReplicaId, ReplicaSet, TaskKind};
+use crate::raft::{ReplicaSet, TaskKind};
 use crate::session::Session;
 use crate::sim::{Command, EventName, Groups};
 use crate::text::Sentence;
@@ -16,10 +16,6 @@ fn cut_off_side(session: &Session, groups: Groups) -> Option<Sentence> {
     let [first, second] = sides[..] else { return None };
     let nodes = if first.len() < second.len() { first } else { second };
     Some(tr!("recap-cut-off", nodes = phrases(session).nodes(nodes), count = nodes.len()))
-}
-
-pub(super) fn win_name(session: &Session, leader: ReplicaId, term: u32) -> Sentence {
-    tr!("recap-win", node = language().who(leader), name = wording::words(session).epoch, term = term).capital()
 }
 
 fn early_event_name(event: EventName) -> Sentence {

@@ -2,9 +2,11 @@
 
 use super::list::{ListedStep, Names, SHOWN_STEPS_MAX, StepFilter};
 use super::move_names::series_name;
-use super::round_names::round_name;
+use super::names::joined;
+use super::result_names::{Span, control_entry_names, result_names};
 use super::shown::last_shared_position;
-use crate::app::common::view::wording::language;
+use crate::app::common::view::wording::{self, language};
+use crate::milestone::{Milestone, summarise};
 use crate::moves::{MoveKind, Series, SeriesKind, moves_between, series_at, series_of};
 use crate::session::Session;
 use crate::sim::{Action, Command, Placed};
@@ -53,15 +55,42 @@ impl NamedMove {
     }
 }
 
+fn results_of(session: &Session, series: Series<'_>) -> Vec<Milestone> {
+    summarise(
+        session.milestones(series.start() + 1..=series.end()).into_iter().map(|reached| reached.milestone).collect(),
+    )
+}
+
+/// Names a round of deliveries by its results. `None` if it has none.
+fn round_name(session: &Session, series: Series<'_>) -> Option<String> {
+    let results = results_of(session, series);
+    let name =
+        joined(result_names(session, &results, Span::Round)).or_else(|| joined(control_entry_names(session, &results)));
+    Some(wording::plain(session, &name?))
+}
+
+/// Names a move other than a delivery. If it has several actions, its row replaces theirs, and so has their results.
+fn action_move(session: &Session, series: Series<'_>) -> NamedMove {
+    let named = NamedMove::of(session, series);
+    if series.actions.len() == 1 {
+        return named;
+    }
+    let mut results = results_of(session, series);
+    // The name of a write implies that its leader has appended it.
+    results.retain(|result| !matches!(result, Milestone::LogChanged { .. }));
+    let name = joined([named.name.clone().into()].into_iter().chain(result_names(session, &results, Span::Round)));
+    NamedMove { name: wording::plain(session, &name.unwrap_or_default()), ..named }
+}
+
 fn named_moves_of(session: &Session, series: Series<'_>) -> Vec<NamedMove> {
     if series.kind != SeriesKind::Deliveries {
-        return vec![NamedMove::of(session, series)];
+        return vec![action_move(session, series)];
     }
     let moves = moves_between(session, series.start()..series.end());
     let named_moves = moves.iter().map(|delivery| {
         let mut named = NamedMove { delivery_kind: Some(delivery.kind), ..NamedMove::of(session, delivery.series()) };
-        if delivery.kind != MoveKind::Literal
-            && let Some(result) = round_name(session, delivery)
+        if (delivery.kind != MoveKind::Literal || named.delivers_several())
+            && let Some(result) = round_name(session, delivery.series())
         {
             named.name = result;
         }
@@ -125,10 +154,11 @@ pub fn with_moves(
     let (past, future) = moves.split_at(moves.partition_point(|named| named.end <= present));
     let future = future.iter().take(if filter.has_future { SHOWN_STEPS_MAX } else { 0 });
     for named in past.iter().rev().take(SHOWN_STEPS_MAX).chain(future) {
-        // An event that was run early keeps its name, which says what it did.
-        let is_early_event =
-            named.end - named.start == 1 && matches!(named.action, Action::Command(Command::RunNow { .. }));
-        if named.is_one_row(present, is_playing) && !(is_early_event && names.contains_key(&named.end)) {
+        // A single step keeps its name, which has its results. Only the move names the sides of a partition.
+        let keeps_name = named.end - named.start == 1
+            && !matches!(named.action, Action::Command(Command::Partition { .. }))
+            && names.contains_key(&named.end);
+        if named.is_one_row(present, is_playing) && !keeps_name {
             for position in named.start + 1..named.end {
                 names.remove(&position);
             }

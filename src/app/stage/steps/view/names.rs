@@ -1,15 +1,18 @@
-//! Names a step for the list below the narration, in one short sentence. It reports the user's action; or else a
-//! notable [`Change`], such as a vote; or else the message, timer or task that triggered the step.
+//! Names a step for the list below the narration. The name has the user's action or what a node did, such as voting, and
+//! [the step's results](super::result_names). A routine step is named after its message, timer or task.
 
-use super::facts::StepFacts;
+use super::deliveries::Delivery;
+use super::result_names::{Span, control_entry_names, result_names};
 use super::writes::{self, Rejection};
+use crate::app::common::view::entry_names::message_name;
 use crate::app::common::view::flights::triggering_event;
-use crate::app::common::view::inputs::{SHORT_TEXT_INPUTS_MAX, told_inputs};
+use crate::app::common::view::inputs::{SHORT_TEXT_INPUTS_MAX, is_notable, told_inputs};
 use crate::app::common::view::rpc::MessageNamer;
 use crate::app::common::view::wording::{self, language};
-use crate::explain::Change;
+use crate::explain::{Change, change};
+use crate::milestone::{DefeatCause, Milestone};
 use crate::raft::{NoteCategory, ReplicaId, RoleKind, StateMachineRequest, TaskKind, Traffic, Verdict};
-use crate::session::Session;
+use crate::session::{LostHeartbeat, Session};
 use crate::sim::{
     Action, ClientTimer, Command, EventName, ExtendedNote, Input, InputSource, StepTrace, TraceEvent, TraceEventKind,
     WorkKind, client_id, notes_of,
@@ -89,15 +92,20 @@ fn action_template(action: Action) -> Option<NameTemplate> {
     Some((label_id, action.place(), action.place()))
 }
 
-fn change_template(change: Change, input: &Input) -> Option<NameTemplate> {
-    let mut notes = notes_of(&input.events);
+/// What a node did, unless the names of the step's results already say so.
+fn change_template(change: Change, input: &Input, results: &[Milestone]) -> Option<NameTemplate> {
+    let notes = notes_of(&input.events);
     let new_role = notes.clone().rev().find_map(|note| Some(note.role_change()?.to));
     let is_pre_vote = notes.clone().any(|note| note.is_pre_vote());
     let is_timeout =
         input.source == InputSource::Timer || matches!(triggering_event(&input.events), Some(EventName::Timer { .. }));
     let about_node = |label_id, node| (label_id, node, node);
+    let starts_campaign = |result: &Milestone| match result {
+        Milestone::Defeated { cause, .. } => is_timeout && *cause == DefeatCause::Timeout,
+        _ => matches!(result, Milestone::PreVoteWon { .. }),
+    };
     Some(match change {
-        Change::Elected { leader, .. } => about_node("step-wins", leader),
+        Change::Campaigns(_) if results.iter().any(starts_campaign) => return None,
         Change::Campaigns(node) if is_timeout => about_node("step-times-out", node),
         Change::Campaigns(node) if new_role == Some(RoleKind::Prospective) => about_node("step-starts-pre-vote", node),
         Change::Campaigns(node) => about_node("step-campaigns", node),
@@ -110,15 +118,10 @@ fn change_template(change: Change, input: &Input) -> Option<NameTemplate> {
         Change::Deposed(node) => match notes.filter(|note| note.ballot().is_some()).find_map(|note| note.vote()) {
             Some((candidate, true)) if !is_pre_vote => ("step-steps-down-and-votes", node, candidate),
             Some((candidate, false)) => ("step-steps-down-and-rejects", node, candidate),
-            _ => about_node("step-steps-down", node),
+            _ => return None,
         },
         Change::Stopped(node) => about_node("step-stops", node),
         Change::Started(node) => about_node("step-starts", node),
-        Change::Committed { leader, .. } => about_node("step-commits", leader),
-        Change::Log(node) if notes.any(|note| note.summary().theme == NoteCategory::Log) => {
-            about_node("step-appends", node)
-        }
-        Change::Cut(node) => about_node("step-truncates", node),
         _ => return None,
     })
 }
@@ -220,83 +223,130 @@ fn action_name(session: &Session, action: Action) -> Option<Sentence> {
         .or_else(|| action_template(action).map(sentence))
 }
 
-/// The name of an input that is part of a write's story.
-fn write_name(session: &Session, change: Option<Change>, input: &Input, facts: &StepFacts) -> Option<Sentence> {
-    let rejection = || Some(Rejection::find(&input.events)?.name(facts, wording::words(session).epoch));
-    let steps_down = notes_of(&input.events)
-        .filter_map(|note| note.role_change())
-        .any(|change| change.from == Some(RoleKind::Leader));
-    match change {
-        Some(Change::Committed { leader, .. }) => writes::commit(leader, facts),
-        Some(Change::Deposed(node) | Change::Cut(node)) if steps_down => {
-            writes::log_change(tr!("step-steps-down-and", node = language().who(node)), facts)
-        }
-        Some(Change::Log(node) | Change::Cut(node) | Change::Role(node)) => {
-            writes::log_change(language().who(node), facts).or_else(rejection)
-        }
-        Some(_) => None,
-        None => rejection().or_else(|| writes::retry(&input.events, facts)),
-    }
-}
-
-fn input_name(
-    session: &Session,
-    namer: &MessageNamer,
-    change: Option<Change>,
-    input: &Input,
-    facts: &StepFacts,
-) -> Sentence {
-    let trace = input.trace();
-    let command_action = trace.events.iter().find_map(|event| match event.what {
+fn action_of(input: &Input) -> Option<Action> {
+    let command_action = input.events.iter().find_map(|event| match event.what {
         TraceEventKind::Command(command) => Some(command.into()),
         _ => None,
     });
-    let notable_sentence = trace
-        .action()
-        .or(command_action)
-        .and_then(|action| action_name(session, action))
-        .or_else(|| write_name(session, change, input, facts))
-        .or_else(|| change_template(change?, input).map(sentence));
+    input.trace().action().or(command_action)
+}
+
+/// The name of an input that has done nothing notable. It is named after its trigger, unless it finishes slow work such
+/// as a disk sync.
+fn routine_name(session: &Session, namer: &MessageNamer, input: &Input) -> Sentence {
+    let trace = input.trace();
     let trigger_sentence = || {
         queued_input_name(input).or_else(|| trace.events.iter().find_map(|event| trigger_name(session, namer, event)))
     };
     let work_sentence = || trace.notes().find_map(work_template).map(sentence);
     let ends_work = !matches!(input.source, InputSource::Message(_))
         && trace.notes().any(|(_, note)| matches!(note, ExtendedNote::WorkFinished { .. }));
-    // A routine step is named after its trigger, unless it finishes slow work such as a disk sync.
-    let routine_sentence = || if ends_work { work_sentence() } else { trigger_sentence().or_else(work_sentence) };
-    notable_sentence.or_else(routine_sentence).unwrap_or_else(|| tr!("step-task")).capital()
+    let name = if ends_work { work_sentence() } else { trigger_sentence().or_else(work_sentence) };
+    name.unwrap_or_else(|| tr!("step-task"))
 }
 
-/// Names each input of a step, in order. `change_of` classifies the trace of one input.
+fn lost_heartbeat_name(session: &Session, LostHeartbeat { from, to, message, .. }: LostHeartbeat) -> Sentence {
+    let (node, nodes) = (language().who(from), wording::phrases(session).nodes(to));
+    tr!("step-heartbeat-lost", node = node, message = message_name(session, message), nodes = nodes)
+}
+
+/// What the name of a step needs besides its trace.
+#[derive(Default)]
+pub(crate) struct StepContents {
+    pub results: Vec<Milestone>,
+    pub delivery: Delivery,
+    pub lost_heartbeat: Option<LostHeartbeat>,
+}
+
+impl StepContents {
+    pub fn at(session: &Session, position: u64, delivery: Delivery) -> Self {
+        Self {
+            results: session.milestones_at(position),
+            delivery,
+            lost_heartbeat: session.first_lost_heartbeat(position),
+        }
+    }
+}
+
+/// The name of one input, and whether it is the cause of the step's results. `None` if those say it all.
+fn input_name(session: &Session, input: &Input, contents: &StepContents) -> Option<(Sentence, bool)> {
+    if let Some(name) = action_of(input).and_then(|action| action_name(session, action)) {
+        return Some((name, true));
+    }
+    let change = change(&input.events, /* is_commit */ false);
+    if let Some(template) = change.and_then(|change| change_template(change, input, &contents.results)) {
+        return Some((sentence(template), matches!(change, Some(Change::Counted { .. }))));
+    }
+    let Delivery { writes, checks_log, .. } = &contents.delivery;
+    Some((Rejection::find(&input.events)?.name(writes, *checks_log, wording::words(session).epoch), false))
+}
+
+/// Drops the results that the name of an input includes: the append of a write that the user has sent, and the stepping
+/// down of a leader that has then answered a vote request.
+fn unnamed_results(inputs: &[Input], results: &[Milestone]) -> Vec<Milestone> {
+    let is_write = |input: &Input| matches!(action_of(input), Some(Action::Command(Command::Append { .. })));
+    let votes_after_stepping_down = |input: &Input| {
+        action_of(input).is_none_or(|action| matches!(action, Action::Command(Command::RunNow { .. })))
+            && matches!(change(&input.events, /* is_commit */ false),
+                Some(change @ Change::Deposed(_)) if change_template(change, input, results).is_some())
+    };
+    let is_included = |result: &&Milestone| match result {
+        Milestone::LogChanged { .. } => matches!(inputs, [input] if is_write(input)),
+        Milestone::SteppedDown { .. } => inputs.iter().any(votes_after_stepping_down),
+        _ => false,
+    };
+    results.iter().filter(|result| !is_included(result)).cloned().collect()
+}
+
+/// Joins the parts of a name.
+pub(super) fn joined(parts: impl IntoIterator<Item = Sentence>) -> Option<Sentence> {
+    parts.into_iter().reduce(|first, second| tr!("step-both", first = first, second = second))
+}
+
+/// Names the inputs of a step in order, and its results.
 pub(crate) fn step_name(
     session: &Session,
     namer: &MessageNamer,
     trace: StepTrace<'_>,
-    facts: Option<&StepFacts>,
-    change_of: impl Fn(&[TraceEvent]) -> Option<Change>,
+    contents: &StepContents,
 ) -> String {
     let mut inputs = told_inputs(trace);
     let input_count = inputs.len();
+    let results = unnamed_results(&inputs, &contents.results);
     if input_count > SHORT_TEXT_INPUTS_MAX {
         let mut free_places = 1..SHORT_TEXT_INPUTS_MAX;
-        inputs.retain(|input| input.is_trigger || change_of(&input.events).is_some() && free_places.next().is_some());
+        inputs.retain(|input| input.is_trigger || is_notable(input.trace()) && free_places.next().is_some());
     }
-    // The facts are about the whole step, so they cannot be divided among several changes.
-    let no_facts = StepFacts::default();
-    let facts = facts.unwrap_or(&no_facts);
-    let change_count = inputs.iter().filter(|input| change_of(&input.events).is_some()).count();
-    let input_facts = if change_count <= 1 { facts } else { &no_facts };
-    let names = inputs.iter().map(|input| {
-        let name = input_name(session, namer, change_of(&input.events), input, input_facts);
-        match facts.wall {
-            Some(wall) if input.is_trigger => tr!("step-through-wall", step = name, sent = wall.why_crossed()),
-            _ => name,
+    let input_names: Vec<_> = inputs.iter().map(|input| input_name(session, input, contents)).collect();
+    let mut result_names = result_names(session, &results, Span::Event);
+    if result_names.is_empty() && input_names.iter().all(Option::is_none) {
+        result_names = control_entry_names(session, &results);
+    }
+    if result_names.is_empty() && input_names.iter().all(Option::is_none) {
+        result_names.extend(contents.lost_heartbeat.map(|lost| lost_heartbeat_name(session, lost).capital()));
+    }
+    let has_results = !result_names.is_empty();
+    let mut parts = Vec::new();
+    for (input, name) in inputs.iter().zip(input_names) {
+        match name {
+            Some((name, /* is_cause */ true)) => parts.push(name.capital()),
+            None if !has_results || input_count > 1 && !is_notable(input.trace()) => {
+                parts.push(routine_name(session, namer, input).capital());
+            }
+            // The results stand where the first of them may have come about.
+            name => {
+                parts.append(&mut result_names);
+                parts.extend(name.map(|(name, _)| name.capital()));
+            }
         }
-    });
+    }
+    parts.append(&mut result_names);
+    let mut name = joined(parts).unwrap_or_default();
+    if let Some(wall) = contents.delivery.wall {
+        name = tr!("step-through-wall", step = name, sent = wall.why_crossed());
+    }
     let others = (inputs.len() < input_count).then(|| tr!("step-other-inputs", count = input_count - inputs.len()));
-    let name = names.chain(others).reduce(|first, second| tr!("step-both", first = first, second = second));
-    wording::plain(session, &name.unwrap_or_default())
+    wording::plain(session, &joined([name].into_iter().chain(others)).unwrap_or_default())
 }
 
 /// The name of an action, without its trace. `None` if it only ran an event early.

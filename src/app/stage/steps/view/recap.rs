@@ -1,7 +1,8 @@
 //! Tells the recipient of a question what has happened so far: the sender's actions, and who won the elections. It
 //! never looks beyond the present, and does not say what became of a write.
 
-use super::move_names::{series_name, win_name};
+use super::move_names::series_name;
+use super::result_names::win_name;
 use crate::app::common::view::wording;
 use crate::moves::{Series, is_forced_timeout, series_of};
 use crate::raft::{ReplicaId, RoleKind};

@@ -30,6 +30,17 @@ pub(super) fn last_shared_position(one: &[Placed<Action>], other: &[Placed<Actio
 impl ShownSteps {
     /// The steps to show now, oldest first. `run_generation` changes when another run opens.
     pub fn list(&self, session: &Session, run_generation: u64, filter: StepFilter) -> Vec<ListedStep> {
+        self.list_with(session, run_generation, filter, /* last_event_name */ None)
+    }
+
+    /// The same, with a name for the last event unless that has been shown already.
+    pub(crate) fn list_with(
+        &self,
+        session: &Session,
+        run_generation: u64,
+        filter: StepFilter,
+        last_event_name: Option<String>,
+    ) -> Vec<ListedStep> {
         let memory = &mut *self.memory.lock().unwrap_or_else(PoisonError::into_inner);
         let language_code = language().code();
         if memory.run_generation != run_generation || memory.language_code != language_code {
@@ -40,6 +51,9 @@ impl ShownSteps {
         let is_finished = |position: u64| !session.is_open() || position != session.begun();
         memory.names.retain(|&position, _| position <= last_valid && is_finished(position));
         session.actions().clone_into(&mut memory.actions);
+        if let Some(name) = last_event_name {
+            memory.names.entry(session.begun()).or_insert(name);
+        }
         let steps = extend_list(&mut memory.names, session, filter, /* lists_every_event */ false);
         memory.names.retain(|&position, _| is_finished(position));
         steps

@@ -3,23 +3,50 @@
 
 use crate::app::common::view::rpc::MessageNamer;
 use crate::app::stage::steps::view::list::{ListedStep, STEPS_MAX};
-use crate::app::stage::steps::view::names::step_name;
+use crate::app::stage::steps::view::names::{StepContents, step_name};
 use crate::app::stage::timeline::view::leader_timeline::LeaderTimeline;
 use crate::app::stage::viewpoint::view::observations::{Observation, Observations};
-use crate::explain::change;
-use crate::raft::ReplicaId;
+use crate::milestone::{Entries, LogEntry, Milestone, merge};
+use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::Session;
 use crate::sim::{Mark, MarkKind};
+
+/// What a node can tell of a result of one of its own events. It does not know what the other logs hold, whether an
+/// entry comes from a retry, or whether another node has committed an entry before.
+fn as_seen_by(node: ReplicaId, result: Milestone) -> Option<Milestone> {
+    let plain =
+        |entries: &Entries| -> Entries { entries.iter().map(|&entry| LogEntry { is_retry: false, ..entry }).collect() };
+    let is_own = |nodes: ReplicaSet| nodes.contains(node);
+    match result {
+        Milestone::LogChanged { nodes, deleted, appended } if is_own(nodes) => {
+            Some(Milestone::LogChanged { nodes, deleted: plain(&deleted), appended: plain(&appended) })
+        }
+        Milestone::Committed { entries, .. } | Milestone::CommitLearned { writes: entries, .. } => {
+            let writes: Entries = plain(&entries).iter().copied().filter(LogEntry::is_write).collect();
+            let nodes = ReplicaSet::only(node);
+            (!writes.is_empty()).then_some(Milestone::CommitLearned { nodes, writes, informed: nodes })
+        }
+        Milestone::Defeated { nodes, .. } | Milestone::SnapshotTaken { nodes, .. } if is_own(nodes) => Some(result),
+        Milestone::PreVoteWon { .. }
+        | Milestone::Won { .. }
+        | Milestone::SteppedDown { .. }
+        | Milestone::ConfigurationInEffect { .. }
+        | Milestone::SnapshotSent { .. }
+        | Milestone::SnapshotInstalled { .. } => Some(result),
+        _ => None,
+    }
+}
 
 /// The node's latest events, oldest first.
 pub fn own_steps(session: &Session, observations: &Observations) -> Vec<ListedStep> {
     let namer = MessageNamer::without_history(session);
     let first_index = observations.events().len().saturating_sub(STEPS_MAX).max(observations.forgotten_count());
-    // One node cannot know whether an entry was committed before, so each commit counts as the first.
     let to_listed_step = |observation: &Observation| ListedStep {
         position: observation.step,
         name: observation.with_trace(session, observations.node, |trace| {
-            step_name(session, &namer, trace, /* facts */ None, |events| change(events, /* is_commit */ true))
+            let results = session.milestones_at(observation.step).into_iter();
+            let results = merge(results.filter_map(|result| as_seen_by(observations.node, result)).collect());
+            step_name(session, &namer, trace, &StepContents { results, ..StepContents::default() })
         }),
     };
     observations.events().iter().skip(first_index).map(to_listed_step).collect()

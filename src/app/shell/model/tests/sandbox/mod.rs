@@ -2,6 +2,7 @@
 
 mod every_action;
 mod repeating;
+mod results;
 mod rounds;
 mod steps;
 mod timeline;

@@ -32,11 +32,13 @@ fn figure_8_has_one_row_for_each_move() {
             "Node 1 restarted",
             "Node 4 was cut off",
             "Node 1 got too few votes in term 2",
+            "Node 1 timed out without winning term 2",
             "Node 1 won term 3. x = 2 reached a majority",
             "Node 1 crashed",
             "Node 5 restarted",
             "Node 5 got too few votes in term 3",
-            "Node 5 won term 4. x = 3 replaced x = 2 on nodes 2 and 3",
+            "Node 5 timed out without winning term 3",
+            "Node 5 won term 4. x = 3 replaced x = 2 on nodes 2 and 3. x = 3 reached a majority",
         ]
     );
 }
@@ -79,7 +81,10 @@ fn the_name_of_a_round_is_true_and_omits_no_win_commit_or_loss() {
                 let (_, nodes) = values_and_numbers(sentence.rsplit("node").next().unwrap());
                 let copies = |sim| (1..=5).filter(|&node| holds(sim, node, values[0])).count();
                 let says = |words| sentence.contains(words);
-                let is_true = if says(" won ") {
+                let is_true = if says("won its pre-vote") {
+                    let term = |sim: &Sim| sim.status(ReplicaId(numbers[0] - 1)).unwrap().epoch;
+                    term(&after) > term(&before)
+                } else if says(" won ") {
                     let mut has_won = false;
                     session.visit_states(round.start + 1, round.end, &mut |sim| {
                         has_won |= leads(sim, numbers[0])
@@ -87,10 +92,30 @@ fn the_name_of_a_round_is_true_and_omits_no_win_commit_or_loss() {
                     });
                     has_won
                 } else if says("too few") || says("did not win") {
-                    let role = before.status(ReplicaId(numbers[0] - 1)).unwrap().role;
-                    matches!(role, RoleKind::Candidate | RoleKind::Prospective) && !leads(&after, numbers[0])
-                } else if says("stepped down") {
+                    // A KRaft node that is told of a resignation can begin its pre-vote within the round.
+                    let mut has_campaigned = false;
+                    session.visit_states(round.start, round.end, &mut |sim| {
+                        let role = sim.status(ReplicaId(numbers[0] - 1)).unwrap().role;
+                        has_campaigned |= matches!(role, RoleKind::Candidate | RoleKind::Prospective);
+                    });
+                    has_campaigned && !leads(&after, numbers[0])
+                } else if says("stepped down") || says("resigned") {
                     leads(&before, numbers[0]) && !leads(&after, numbers[0])
+                } else if says("learned that") {
+                    values.iter().all(|&value| has(before.committed_log(), value))
+                } else if says(" record") {
+                    before.committed_log().end_offset() < after.committed_log().end_offset()
+                        || says("appended")
+                        || says("deleted")
+                } else if says("caught up") {
+                    let lacks = |sim: &Sim, node| {
+                        (1..30).any(|value| has(before.committed_log(), value) && !holds(sim, node, value))
+                    };
+                    numbers.iter().all(|&node| !lacks(&after, node) && (1..30).any(|value| gains(node, value)))
+                } else if says("lost") || says("no longer commit") {
+                    values.iter().all(|&value| {
+                        !has(session.sim().committed_log(), value) && (copies(&after) == 0) == says("lost")
+                    })
                 } else if says("committed") {
                     values.iter().all(|&value| commits(value))
                 } else if says("a majority") {
@@ -110,9 +135,20 @@ fn the_name_of_a_round_is_true_and_omits_no_win_commit_or_loss() {
                 round.name.contains(" won ") || (1..=5).all(|node| leads(&before, node) || !leads(&after, node)),
                 "{context}"
             );
-            assert_eq!(round.name.contains("committed"), (1..30).any(commits), "{context}");
+            assert_eq!(
+                round
+                    .name
+                    .split(". ")
+                    .any(|part| part.contains("committed") && part.contains(" = ") && !part.contains("learned")),
+                (1..30).any(commits),
+                "{context}"
+            );
             let has_loss = (1..30).any(|value| (1..=5).any(|node| loses(node, value)));
-            assert_eq!(round.name.contains("replaced") || round.name.contains("deleted"), has_loss, "{context}");
+            assert_eq!(
+                round.name.contains("replaced") || round.name.contains("deleted") && round.name.contains(" = "),
+                has_loss,
+                "{context}"
+            );
         }
     }
 }

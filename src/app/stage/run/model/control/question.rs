@@ -6,7 +6,7 @@ use super::RunControl;
 use crate::app::common::model::route::{Route, UNTIL};
 use crate::app::stage::playback::model::moment::ExactMoment;
 use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::ending::{Ending, Outcomes, RunIdentity};
+use crate::app::stage::run::model::ending::{Ending, RunIdentity, default_ending};
 use crate::app::stage::run::model::live_question::LiveQuestion;
 use crate::scenario::Run;
 
@@ -61,26 +61,20 @@ impl RunControl<'_> {
         };
         self.view_state.question_ending.take_if(|ending| ending.run != run_identity);
         let linked_position = requested_position.filter(|&position| position > question_position);
-        // Simulates ahead from the question. A `fate` is the commit or the loss of a write that was undecided there.
-        let simulate_outcomes =
-            || (question_position <= session.length()).then(|| Outcomes::of(session, question_position));
         if let Some(position) = linked_position {
-            let fate = simulate_outcomes().and_then(|outcomes| outcomes.fate_at(position));
             let is_from_link = self.view_state.live_question.is_none();
             self.view_state.question_ending =
-                Some(Ending { position, is_from_link, fate, run: run_identity, is_exploring: false });
+                Some(Ending { position, is_from_link, run: run_identity, is_exploring: false });
         } else if self.view_state.question_ending.is_none()
             && (is_question_open || self.runs.is_guest())
-            && let Some(outcomes) = simulate_outcomes()
+            && question_position <= session.length()
         {
             // The link names no ending. One is needed while the question is open, or the run is still as it came from
             // the link (a guest).
-            let position = outcomes.default_ending;
-            let fate = outcomes.fate_at(position);
+            let position = default_ending(session, question_position);
             self.view_state.question_ending = (position > question_position).then_some(Ending {
                 position,
                 is_from_link: false,
-                fate,
                 run: run_identity,
                 is_exploring: false,
             });

@@ -1,0 +1,48 @@
+//! A *stop* is an event from which something is learned. It has a [milestone](crate::milestone), changes a node, or loses
+//! the first heartbeat after a new fault. *Step* goes to the next one, and the narration describes the last.
+
+use super::changes::{SEARCHED_STEPS_MAX, change_at};
+use crate::session::Session;
+use crate::sim::{StepTrace, TraceEventKind};
+
+fn is_eventful(session: &Session, position: u64, trace: StepTrace<'_>) -> bool {
+    change_at(session, position, trace.events).is_some() || session.first_lost_heartbeat(position).is_some()
+}
+
+/// Whether the step that ends at a position is a stop.
+pub fn is_stop(session: &Session, position: u64) -> bool {
+    !session.milestones_at(position).is_empty()
+        || session.trace_at(position).is_some_and(|trace| is_eventful(session, position, trace))
+}
+
+/// The traces of the steps that are searched, the latest first.
+fn recent_traces(session: &Session) -> impl Iterator<Item = (u64, StepTrace<'_>)> {
+    let present = session.begun();
+    let past_traces = session.traces().rev().skip_while(move |&(position, _)| position > present);
+    past_traces.take_while(move |&(position, _)| position + SEARCHED_STEPS_MAX > present)
+}
+
+/// The position after the last stop up to now.
+pub fn last_stop(session: &Session) -> Option<u64> {
+    let present = session.begun();
+    let last_eventful = recent_traces(session).find(|&(position, trace)| is_eventful(session, position, trace));
+    let last_eventful = last_eventful.map(|(position, _)| position);
+    let first_unknown = last_eventful.unwrap_or_else(|| present.saturating_sub(SEARCHED_STEPS_MAX)) + 1;
+    session.milestones(first_unknown..=present).last().map(|reached| reached.position).or(last_eventful)
+}
+
+/// For how long there has been neither a stop nor an action, if that is at least the cluster's longest timeout. After a
+/// very long time, this is only the part that is searched.
+pub fn idle_time_us(session: &Session) -> Option<u64> {
+    let stop = last_stop(session);
+    let mut since_us = session.playhead_us();
+    for (position, trace) in recent_traces(session) {
+        since_us = trace.at_us().unwrap_or(since_us);
+        let is_action = trace.action().is_some()
+            || trace.events.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)));
+        if Some(position) == stop || is_action {
+            break;
+        }
+    }
+    Some(session.playhead_us() - since_us).filter(|&idle_us| idle_us >= session.base().protocol.longest_timeout_us())
+}

@@ -1,0 +1,287 @@
+//! The headline, the steps, *Step* and *Why?* tell the same result, whatever its kind.
+
+use super::*;
+use crate::app::panels::why::view::focus::inquire;
+use crate::app::panels::why::view::text::question;
+use crate::raft::{MemberChange, ReplicaSet, StateMachineRequest};
+use crate::seeds::seeds;
+use crate::sim::{ClientOptions, Command, client_id};
+
+/// KRaft: the leader and one follower of three are down, and the pre-vote of node 2 has just timed out.
+const EXPIRED_PRE_VOTE: &str = "1.AAEEAAIA3AsKAgADBwIFAwA1AQMAypePAQADAwEAAAEAAQAAAwAAAAADTa5YCD8Avu2DAwG3m9-XAgItu6kA";
+/// KRaft: node 1 has just sent its snapshot to node 3.
+const SNAPSHOT_CHUNK: &str = "1.AAEEAAIA3AsKAgADBwIFBgA1AQEQAQYAypePAQAAgIl6AAYDAQAAAQADAAwBAAEBAwEIAAEdAQEDAAAAAAZNrrtTwisITgDu0psCAdOD1LgCamWyRg";
+/// Only the links to node 3 are blocked, and it has timed out.
+const ONE_WAY_LINKS: &str = "1.AR2LsRFAQBREd__yjzFDKGAUogZ60JlIDzejDaECpDpw5yUb7HsUC9wNY29P6AAFKx01E44jzki4CNApuolSsvLCZPz_cRqWdavaHHA_r9c-eD04NQ";
+/// KRaft: a new leader has committed the x = 1 that it inherited.
+const INHERITED_WRITE: &str = "1.AQ3FMQ5AQBAF0P9nxpC1F1A6hGNInMkFlHottURCp3IChYOoxL7m0SB4yiDQXDJHQyEd1zgQ722AKwFGglQWSMMoAaaMSLytznpfiw5bfwinb174Awgfdlhw";
+/// A snapshot has replaced the log of the old leader, which had the only copy of x = 1.
+const REPAIR_BY_SNAPSHOT: &str = "1.ASWLMQ6CABRD234NkE_iiIM6eQrPZNxcnFw9gDfQibgKl-AAJByAAUZ2PqFD27R5NG7QOetCfbIDLNHWkXFVRse3vmDV8_WAGwEW8eUEaQpEilGmsPClCXkkj9oH5ofT_9qMafu-39Izqs9EDuWv1AwwNbbQQ";
+/// KRaft: the leader and one follower are cut off, and the other three have split the vote.
+const TIE_BEHIND_PARTITION: &str =
+    "1.AAEEAAIA3AsKAgAFBwIFAwBkAQMAqbqPAQADAwEAAAEEBAEJABcBAgECAAAAAzuhhwiOAQCN4aQCAfTwlokIclKNOg";
+
+const LEADER: ReplicaId = ReplicaId(0);
+
+impl Sandbox {
+    fn opened(link: &str) -> Self {
+        let mut sandbox = Self { visit: Visit::new(link) };
+        sandbox.watch();
+        sandbox
+    }
+
+    fn perform(&mut self, command: Command) {
+        self.visit.send(Effect::Perform(vec![command.into()]));
+    }
+
+    fn headline(&self) -> String {
+        self.visit.page.narration().unwrap().headline.plain(&[])
+    }
+
+    /// The line below the headline.
+    fn line(&self) -> String {
+        let narration = self.visit.page.narration().unwrap();
+        if narration.brief.is_empty() { narration.full } else { narration.brief }.plain(&[])
+    }
+
+    fn last_step_name(&self) -> String {
+        self.step_names().pop().unwrap()
+    }
+
+    fn why(&self) -> String {
+        let inquiry = inquire(self.session());
+        question(&inquiry, inquiry.topics()[0]).plain(&[])
+    }
+
+    /// Selects *Step* until the name of the last step has some words.
+    fn step_until(&mut self, words: &str) {
+        for _ in 0..40 {
+            self.click("Step");
+            if self.last_step_name().contains(words) {
+                return;
+            }
+        }
+        panic!("no step has “{words}”: {:#?}", self.step_names());
+    }
+
+    fn committed(family: Family) -> Self {
+        let mut sandbox = Self::elected(family);
+        sandbox.click("Write, Deliver all");
+        sandbox
+    }
+}
+
+#[test]
+fn step_stops_at_the_heartbeat_that_spreads_a_commit_and_then_says_how_long_nothing_changed() {
+    let mut sandbox = Sandbox::committed(Family::PAPER);
+    sandbox.click("Step");
+    assert_eq!(sandbox.line(), "The heartbeat tells node 4 that x = 1 is committed.");
+    sandbox.click("Step");
+    assert_eq!(sandbox.line(), "Nodes 2, 3, 4 and 5 now know that x = 1 is committed.");
+    let informed_position = sandbox.session().position();
+
+    sandbox.click("Step, Step");
+    assert!(sandbox.line().starts_with("Nothing has changed for 6.0"), "{}", sandbox.line());
+    assert!(sandbox.last_step_name().starts_with("Nothing changed for 6.0"));
+    assert_eq!(sandbox.headline(), "x = 1 is committed.");
+    sandbox.click("Back");
+    assert_eq!(sandbox.session().position(), informed_position);
+}
+
+#[test]
+fn step_stops_once_at_the_heartbeat_that_a_new_fault_stops() {
+    let block = |from, to| Command::SetCut { from: ReplicaId(from), to: ReplicaId(to), is_cut: true };
+    let crash = |node| Command::Crash { replica: ReplicaId(node), keep_unflushed: false };
+    for (family, fault, line) in [
+        (Family::PAPER, block(0, 1), "Node 1’s heartbeat does not reach node 2, because that link is blocked."),
+        (
+            Family::PAPER,
+            block(1, 0),
+            "Node 2’s heartbeat response does not reach node 1, because that link is blocked.",
+        ),
+        (Family::PAPER, crash(1), "Node 1’s heartbeat gets no answer, because node 2 is down."),
+        (Family::KAFKA, block(0, 1), "Node 1’s Fetch response does not reach node 2, because that link is blocked."),
+        (Family::KAFKA, block(1, 0), "Node 2’s Fetch does not reach node 1, because that link is blocked."),
+    ] {
+        let mut sandbox = Sandbox::elected(family);
+        sandbox.perform(fault);
+        sandbox.click("Step");
+        assert_eq!(sandbox.line(), line);
+        let position = sandbox.session().position();
+        sandbox.click("Step");
+        assert_ne!(sandbox.line(), line);
+        sandbox.click("Back");
+        assert_eq!(sandbox.session().position(), position, "{line}");
+    }
+}
+
+#[test]
+fn a_read_at_a_follower_is_told_from_its_wait_to_its_answer() {
+    let mut sandbox = Sandbox::committed(Family::PAPER);
+    sandbox.click("Step, Step, Deliver all");
+    sandbox.perform(Command::Ask { replica: ReplicaId(1), ask: StateMachineRequest::Read { key: 0 } });
+    assert_eq!(sandbox.why(), "Why does the read wait?");
+    let mut headlines = vec![sandbox.headline()];
+    for _ in 0..3 {
+        sandbox.click("Step");
+        headlines.push(sandbox.headline());
+    }
+    assert_eq!(
+        headlines,
+        [
+            "The read waits, because node 2 must first ask the leader how much is committed.",
+            "The read waits until a majority confirms that node 1 is still the leader.",
+            "A majority has confirmed that node 1 still leads, so node 2 may answer the read.",
+            "Node 2 answered the read with x = 1, after asking the leader how much is committed.",
+        ]
+    );
+}
+
+#[test]
+fn a_snapshot_stays_in_the_headline_until_the_next_move() {
+    for (family, last_entry) in [(Family::PAPER, "entry 2"), (Family::KAFKA, "record 4")] {
+        let mut sandbox = Sandbox::elected(family);
+        sandbox.click("Crash, 4, Write, Deliver all, Write, Deliver all");
+        sandbox.perform(Command::TakeSnapshot { replica: LEADER });
+        assert_eq!(sandbox.headline(), format!("Node 1 has replaced its log up to {last_entry} with a snapshot."));
+        sandbox.click("Restart, 4");
+        sandbox.step_until("installed a snapshot");
+        let headline =
+            format!("Node 4 has caught up by installing the leader’s snapshot of everything up to {last_entry}.");
+        assert_eq!(sandbox.headline(), headline);
+
+        let installed_position = sandbox.session().position();
+        while sandbox.session().position() < installed_position + 2_000 {
+            sandbox.click("Step");
+        }
+        assert_eq!(sandbox.headline(), headline);
+        assert_eq!(sandbox.why(), "Why did node 4 install a snapshot?");
+        assert_eq!(Sandbox::linked(&sandbox.session().run()).headline(), headline);
+        sandbox.click("Crash, 5");
+        assert!(sandbox.headline().starts_with("Node 1 is the leader"));
+    }
+}
+
+#[test]
+fn a_membership_change_states_the_new_majority_and_a_removed_leader_its_reason() {
+    for (family, verb) in [(Family::PAPER, "stepped down"), (Family::KAFKA, "resigned")] {
+        let mut sandbox = Sandbox::committed(family);
+        let remove =
+            |node| Command::ChangeMembers { replica: LEADER, how: MemberChange::Remove, who: ReplicaSet::only(node) };
+        sandbox.perform(remove(ReplicaId(4)));
+        sandbox.step_until("was committed: ");
+        assert_eq!(
+            sandbox.headline(),
+            "Node 5 is no longer a voter. The change is committed, and a majority is 3 of 4 voters."
+        );
+        sandbox.perform(remove(LEADER));
+        sandbox.step_until("it is no longer a voter");
+        assert_eq!(
+            sandbox.headline(),
+            format!(
+                "Node 1 committed its own removal and {verb}. A majority is now 2 of 3 voters. There is no leader."
+            )
+        );
+        assert_eq!(sandbox.why(), "Why did node 1 step down?");
+    }
+}
+
+#[test]
+fn the_headline_follows_a_leader_through_its_crash_and_its_return() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.click("Crash, 1");
+    assert_eq!(sandbox.headline(), "Node 1, the previous leader, is down. There is no leader.");
+    sandbox.click("Force timeout, 2, Deliver all");
+    assert_eq!(sandbox.headline(), "Node 1, the previous leader, is down. Node 2 is the leader in term 2.");
+    sandbox.click("Restart, 1, Step, Deliver all");
+    assert_eq!(
+        sandbox.headline(),
+        "Node 1, the previous leader, is back as a follower. Node 2 is the leader in term 2."
+    );
+}
+
+#[test]
+fn a_pre_vote_that_leaves_the_leader_in_place_is_told_with_its_reason() {
+    let mut sandbox = Sandbox::elected(Family::KAFKA);
+    sandbox.click("Force timeout, 3, Deliver all");
+    assert_eq!(
+        sandbox.headline(),
+        "Node 3 did not win its pre-vote, because the others still have a leader. Node 1 is the leader in epoch 1."
+    );
+    sandbox.click("Partition, 4, 5, Split, Force timeout, 4, Force timeout, 5, Deliver all");
+    assert_eq!(
+        sandbox.headline(),
+        "Nodes 4 and 5 are cut off and cannot win a pre-vote, so they stay in epoch 1. Node 1 is the leader in epoch 1."
+    );
+}
+
+#[test]
+fn a_commit_names_the_voters_that_it_did_without() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.click("Crash, 4, Crash, 5, Write, Deliver all");
+    assert_eq!(sandbox.headline(), "x = 1 is committed. A majority has it, although nodes 4 and 5 are down.");
+}
+
+#[test]
+fn a_retry_whose_first_attempt_was_committed_is_applied_twice() {
+    for family in Family::ALL {
+        let mut sandbox = Sandbox::elected(family);
+        sandbox.perform(Command::AddClient { options: ClientOptions::default() });
+        sandbox.perform(Command::ClientRequest { client: 0, key: 0, value: 2 });
+        sandbox.step_until("committed x = 2");
+        let (reply, _) = sandbox.sim().flights().find(|(key, _)| key.to == client_id(0)).unwrap();
+        sandbox.perform(Command::Drop { from: reply.from, to: reply.to, number: reply.number, is_copy: false });
+        sandbox.step_until("retried");
+        assert!(sandbox.headline().starts_with("The client does not know whether x = 2 was committed"));
+        sandbox.step_until("x = 2 was applied twice");
+        assert_eq!(
+            sandbox.headline(),
+            "x = 2 is applied twice, because both the first attempt and the retry were committed."
+        );
+    }
+}
+
+#[test]
+fn the_fate_of_a_write_is_told_whichever_mechanism_decides_it() {
+    assert_eq!(
+        Sandbox::opened(INHERITED_WRITE).headline(),
+        "x = 1 is committed. Node 3, the new leader, inherited it from epoch 1."
+    );
+    let sandbox = Sandbox::opened(REPAIR_BY_SNAPSHOT);
+    assert_eq!(sandbox.headline(), "x = 1 was lost.");
+    assert!(sandbox.last_step_name().ends_with("x = 1 was lost"));
+}
+
+#[test]
+fn a_sentence_says_what_happened_and_not_what_usually_does() {
+    assert_eq!(
+        Sandbox::opened(EXPIRED_PRE_VOTE).line(),
+        "Node 2 did not win the pre-vote. It resumes following node 1 in epoch 1."
+    );
+    assert_eq!(Sandbox::opened(SNAPSHOT_CHUNK).last_step_name(), "Node 1 sent node 3 a chunk of its snapshot");
+    let headline = Sandbox::opened(ONE_WAY_LINKS).headline();
+    assert!(headline.ends_with("Node 3 cannot win term 2: too few votes can get back to it."), "{headline}");
+}
+
+#[test]
+fn a_tie_behind_a_partition_is_a_split_vote() {
+    let sandbox = Sandbox::opened(TIE_BEHIND_PARTITION);
+    assert_eq!(sandbox.headline(), "Split vote: no candidate can win the election for epoch 2.");
+    let chain = crate::reports::causes(sandbox.session(), None).unwrap().to_string();
+    assert!(chain.contains("fetch timeout"), "{chain}");
+}
+
+#[test]
+fn the_milestones_of_a_run_do_not_depend_on_the_way_to_its_moment() {
+    for seed in seeds(60) {
+        let random = &mut Random::new(seed);
+        let mut sandbox = Sandbox::elected(random.pick(&Family::ALL));
+        for _ in 0..25 {
+            sandbox.click_at_random(random);
+            sandbox.click(random.pick(&["Cancel", "Cancel", "Undo", "Back, Back", "Step, Step"]));
+            let position = sandbox.session().position();
+            let reopened = Session::from_run(sandbox.session().run()).unwrap();
+            assert_eq!(sandbox.session().milestones(1..=position), reopened.milestones(1..=position), "seed {seed}");
+        }
+    }
+}

@@ -1,0 +1,63 @@
+//! Finds out what a delivered message carried, and whether it came through a wall. A trace does not say, so the steps
+//! are replayed.
+
+use super::writes::Rejection;
+use crate::app::common::view::entry_names::listed_name;
+use crate::app::common::view::flights::{find_flight, message_of, triggering_event};
+use crate::app::common::view::rpc::{carried_entries, checked_offset};
+use crate::app::stage::cluster::view::walls::Wall;
+use crate::lesson::story::leaders;
+use crate::milestone::{LogEntry, is_retry};
+use crate::session::Session;
+use crate::sim::{Command, Sim, TraceEvent, TraceEventKind};
+use std::collections::BTreeMap;
+
+#[derive(Debug, Default)]
+pub struct Delivery {
+    /// The names of the writes in the message.
+    pub writes: Vec<String>,
+    /// Whether its receiver makes the consistency check. A leader rejects a rival of its own term without it.
+    pub checks_log: bool,
+    /// The wall through which it has come.
+    pub wall: Option<Wall>,
+}
+
+impl Delivery {
+    /// `sim` is the cluster before the step with this trace.
+    fn of(sim: &Sim, trace: &[TraceEvent]) -> Option<Self> {
+        trace.iter().find(|event| matches!(event.what, TraceEventKind::Delivered { is_wasted: false, .. }))?;
+        let message @ (from, to, ..) = triggering_event(trace).and_then(message_of)?;
+        let flight = find_flight(sim, message);
+        let records = flight.and_then(|flight| carried_entries(&flight.message, from));
+        let entries = records.iter().flat_map(|records| (records.base()..).zip(records.entries()));
+        let entries =
+            entries.map(|(offset, &entry)| LogEntry { offset, entry, is_retry: is_retry(sim, offset, entry.epoch) });
+        Some(Self {
+            writes: entries.filter_map(|entry| listed_name(&entry)).collect(),
+            checks_log: leaders(sim).all(|(leader, _)| leader != to)
+                && flight.is_some_and(|flight| checked_offset(&flight.message, from).is_some()),
+            wall: Wall::between(sim, from, to),
+        })
+    }
+}
+
+/// The deliveries of the steps that end at these ascending positions, as far as their names can need them. An
+/// unfinished step has none.
+pub fn deliveries(session: &Session, positions: &[u64]) -> BTreeMap<u64, Delivery> {
+    let mut commands = session.actions().iter().filter_map(|action| action.command.as_command());
+    let has_walls = commands.any(|command| matches!(command, Command::Partition { .. } | Command::SetCut { .. }));
+    let needed_trace = |&position: &u64| {
+        let trace = session.trace_at(position)?.events;
+        let is_unfinished = session.is_open() && position == session.begun();
+        (!is_unfinished && (has_walls || Rejection::find(trace).is_some())).then_some((position, trace))
+    };
+    let traces: BTreeMap<u64, &[TraceEvent]> = positions.iter().filter_map(needed_trace).collect();
+    let mut deliveries = BTreeMap::new();
+    if let Some((&first, &last)) = traces.keys().next().zip(traces.keys().next_back()) {
+        session.visit_states(first.saturating_sub(1), last.saturating_sub(1), &mut |sim| {
+            let position = sim.steps() + 1;
+            deliveries.extend(traces.get(&position).and_then(|trace| Some((position, Delivery::of(sim, trace)?))));
+        });
+    }
+    deliveries
+}

@@ -44,10 +44,10 @@ pub fn listed_name(write: &LogEntry) -> Option<String> {
 
 /// [Lists](list) the writes among some entries. `None` if there are none.
 pub fn list_writes(entries: &[LogEntry]) -> Option<String> {
-    let writes = entries.iter().filter(|entry| entry.is_write());
+    let mut writes = entries.iter().filter(|entry| entry.is_write());
     match writes.clone().count() {
         ..=2 => list(&writes.filter_map(listed_name).collect::<Vec<_>>()),
-        count => Some(label!("step-many-writes", count = count, last = listed_name(writes.last()?)?)),
+        count => Some(label!("step-many-writes", count = count, last = listed_name(writes.next_back()?)?)),
     }
 }
 

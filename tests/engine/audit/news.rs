@@ -103,10 +103,10 @@ impl<'a> Claim<'a> {
 
     /// The nodes that have the committed write in the first placeholder, if a snapshot has not replaced it.
     fn holders(&self) -> Option<Nodes> {
-        let entries = (0..self.sim.committed_log().end_offset())
+        let mut entries = (0..self.sim.committed_log().end_offset())
             .filter_map(|offset| Some((offset, self.sim.ever_committed(offset)?)));
         let (offset, entry) =
-            entries.filter(|&(_, entry)| write_name(entry).is_some_and(|name| name == self.parts[0])).next_back()?;
+            entries.rfind(|&(_, entry)| write_name(entry).is_some_and(|name| name == self.parts[0]))?;
         let has_compacted = those(self.sim, |node| offset < log(self.sim, node).start().end_offset);
         Some(&holders(self.sim, offset, entry) | &has_compacted)
     }
@@ -248,7 +248,7 @@ const HEADLINES: &[(&str, Check)] = &[
     }),
     ("{nodes} (?:has replaced its log|have replaced their logs) up to (entry|record) {n} with a snapshot.", |it| {
         it.has_snapshot(true)
-            && it.nodes(0).into_iter().all(|node| log(it.sim, node).start().end_offset as usize >= it.number(2))
+            && it.nodes(0).into_iter().all(|node| log(it.sim, node).start().end_offset >= it.number(2) as u64)
     }),
     ("{nodes} has lost {*} from its log.", |it| {
         it.has(|fact| matches!(fact, Fact::Deleted { node, .. } if *node == it.node(0)))

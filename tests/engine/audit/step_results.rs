@@ -134,8 +134,9 @@ impl Claim<'_> {
 
     /// A change of the learners leaves the voters as they were.
     fn keeps_voters(&self) -> bool {
-        self.parts[0] == "new configuration" && self.describes(&[super::facts::nodes(self.sim.voters().all())])
-            || self.parts[0] == "new configuration" && super::facts::leaders(self.sim).len() != 1
+        let has_one_leader = super::facts::leaders(self.sim).len() == 1;
+        self.parts[0] == "new configuration"
+            && (!has_one_leader || self.describes(&[super::facts::nodes(self.sim.voters().all())]))
     }
 
     fn has_snapshot(&self, wanted: bool) -> bool {

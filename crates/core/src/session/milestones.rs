@@ -1,6 +1,6 @@
 //! Lists the [milestones](crate::milestone) of a run.
 //!
-//! They are found only when somebody asks, so a run that nobody watches does not pay for them. The steps are examined
+//! Milestones are computed on demand, so they do not slow down the simulation itself. The steps are examined
 //! in blocks, which are cached. During playback, the last block grows by one step at a time, without a replay.
 
 use super::Session;

@@ -289,6 +289,71 @@ answer-undecided = { $writes } { $count ->
     } still undecided
 headline-unapplied = { $write } is committed, but { $leader }, the leader, will not know that until it commits an entry from { $term }.
 
+remark-already-voted = { $node } refused to vote for { $other }, because it had voted for { $rival }.
+remark-vote-kept = { $node } refused to vote for { $other }: it has kept its vote for { $rival } across its restart.
+remark-log-behind = { $nodes } refused to vote for { $other }, whose log was less up-to-date.
+remark-leader-active = { $nodes } ignored the vote request from { $other }, to protect a leader that may still be active.
+remark-earlier-term = { $nodes } rejected a request from { $other }, because it was from an earlier { $term_word }.
+remark-ignored-earlier-term = { $node } ignored a late { $message } from { $other }, because { $term } is over.
+remark-ignored-records = { $node } ignored the records in a response that it was no longer waiting for.
+remark-knew-entries = { $nodes } received entries that { $count ->
+        [one] it
+       *[other] they
+    } already had, and left { $count ->
+        [one] its log
+       *[other] their logs
+    } unchanged.
+remark-repeated-vote = { $node } was asked again, and repeated its vote for { $other }.
+remark-knew-vote = { $node } received { $other }’s vote twice, but counts it only once.
+remark-log-mismatch = { $nodes } rejected an AppendEntries that failed the consistency check.
+remark-backtracked = The consistency check failed on { $nodes } at first, so the leader went back in its log.
+remark-diverging-log = { $nodes } answered a Fetch from { $other } with the offset at which their logs diverge.
+remark-not-leader = { $nodes } refused a client’s request, because only the leader may handle it.
+remark-transferring = { $nodes } refused a request while it was transferring its leadership to { $other }.
+remark-unfinished-transfer = { $nodes } gave up the transfer, because { $other } did not take over in time.
+remark-not-voter = { $nodes } timed out but started no election, because only voters may.
+remark-change-unfinished = { $node } refused a membership change, because the previous one was not finished.
+remark-change-too-early = { $node } refused a membership change, because it had committed nothing in its { $term_word } yet.
+remark-change-behind = { $node } gave up a membership change, because the new voter had not caught up.
+remark-change-unreachable = { $node } gave up a membership change, because the new voter did not respond.
+remark-change-static = { $node } refused a membership change, because this cluster uses a static quorum.
+remark-change-refused = { $node } did not carry out a membership change.
+remark-no-heartbeat = { $nodes } timed out without a heartbeat, although { $leader } had not crashed.
+remark-fetch-timeout = { $nodes } could not fetch from { $leader } within the fetch timeout.
+remark-found-leader = { $nodes } { $count ->
+        [one] has
+       *[other] have
+    } found the leader without an election.
+remark-wiped = { $node } restarted with an empty disk, and so lost its { $term_word }, vote and log.
+remark-not-resumed = { $node } restarted, but did not resume leading { $term }.
+remark-replayed = { $node } has learned what is committed, and has rebuilt its state machine from its own log.
+remark-restarted-unaware = { $node } restarted with the { $term_word }, vote and log on its disk, but has yet to learn what is committed.
+remark-restarted = { $node } restarted with the { $term_word }, vote and log on its disk.
+remark-outlasted = It still has a majority without { $nodes }.
+remark-rivals-follow = { $nodes } lost that election, and now { $count ->
+        [one] follows
+       *[other] follow
+    } it.
+remark-term-without-leader = { $term } passed without a leader.
+remark-after-drop = { $nodes } received it in a later message, after one was dropped.
+remark-doomed = { $writes } can no longer commit.
+remark-unheard-majority = The leader has not heard that, so it cannot commit it yet.
+remark-next-fetch = The leader learns that only from their next Fetch requests.
+remark-earlier-writes = So { $count ->
+        [one] is
+       *[other] are
+    } { $writes }, earlier in the log.
+remark-all-followers = all followers
+remark-commit-learned = { $nodes } { $count ->
+        [one] has
+       *[other] have
+    } since learned that from a later message.
+remark-high-watermark = A majority has fetched it, which moved the high watermark.
+remark-high-watermark-learned = A majority has fetched it, and { $nodes } { $count ->
+        [one] has
+       *[other] have
+    } learned the new high watermark.
+
 brief-elected-alone = The node’s own vote is a majority.
 brief-elected = { $leader } got the { $need } { $need ->
         [one] vote
@@ -344,6 +409,7 @@ brief-stopped-by-block = { $node }’s { $message } does not reach { $nodes }, b
 brief-lost-on-link = { $node }’s { $message } to { $nodes } is lost on the way.
 brief-receiver-down = { $node }’s { $message } gets no answer, because { $nodes } is down.
 brief-idle = Nothing has changed for { $duration }.
+idle-long = a long time
 brief-late-leader = { $node } receives a message that { $leader } sent before going down.
 brief-term = { $node } is now in { $term }.
 brief-committed = The write has reached a { GLOSSARY("majority", "majority") }, and the leader commits it.

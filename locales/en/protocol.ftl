@@ -496,7 +496,7 @@ step-writes-lost = { $writes } { $count ->
     } lost
 step-applied-twice = { $writes } was applied twice
 step-duplicate-skipped = The second entry for { $writes } was skipped as a duplicate
-step-control-entries = { $count } { $entries_word } without a write
+step-control-entries = { $count } control { $entries_word }
 entry-no-op = a no-op entry
 entry-leader-change = a LeaderChange record
 entry-upgrade = a KRaftVersion record

@@ -101,7 +101,7 @@ pub fn counts_older_entries(sim: &Sim) -> bool {
 
 pub fn headline(session: &Session) -> String {
     let text = in_standard_terms(&narration(session, false).headline.plain(&[]), session.sim());
-    without_read(session, super::news::without_opening(&text))
+    without_read(session, super::news::without_opening(&super::remarks::without_remark(&text)))
 }
 
 /// Checks and removes a headline's last sentence, if it is about a read.

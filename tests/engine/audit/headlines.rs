@@ -8,7 +8,7 @@ use super::facts::{
 use super::report::Report;
 use super::results::{Results, write_name};
 use super::retries::without_retries;
-use super::{disks, earlier_terms, elections, losses, news, stalls};
+use super::{disks, earlier_terms, elections, losses, news, remarks, stalls};
 use raftwerk::raft::{Entry, RoleKind};
 use raftwerk::session::Session;
 use raftwerk::sim::Sim;
@@ -315,6 +315,7 @@ pub fn audit(session: &Session, results: &Results, report: &mut Report) {
         in_standard_terms(&narration.headline.plain(&[]), sim).replace("epoch", "term"),
         in_standard_terms(&narration.brief.plain(&[]), sim),
     );
+    let text = remarks::audit(session, results, &text, report);
     let text = disks::audit_remarks(session, without_read(session, text), report);
     let [text, brief] = [text, brief].map(|sentence| without_retries(&sentence));
     let text = news::audit_opening(session, results, &text, report);

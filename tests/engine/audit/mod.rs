@@ -31,6 +31,7 @@ mod pauses;
 mod presses;
 mod previews;
 mod regressions;
+mod remarks;
 mod replicas;
 mod report;
 mod reported;
@@ -149,23 +150,38 @@ fn headlines_are_true_in_variations_of_figure_8() {
     report.finish(earlier_terms::expected().chain([elections::OUTRANKED.to_owned()]));
 }
 
+/// Audits only the headline after every event of a run.
+fn audit_headlines(run: Run, report: &mut Report) {
+    let end = run.position;
+    let mut session = Session::from_run(run.rewound()).expect("the run opens");
+    let mut results = results::Results::new(&session);
+    while session.position() < end && session.step() && session.sim().violations().is_empty() {
+        results.observe(&session);
+        // The other audits cover what a headline says about an election in progress.
+        let headline = narration(&session, false).headline.plain(&[]);
+        if headline.contains(" win") {
+            let rest = remarks::audit(&session, &results, &headline, report);
+            news::audit_opening(&session, &results, &rest, report);
+        } else {
+            headlines::audit(&session, &results, report);
+        }
+    }
+}
+
+#[test]
+fn remarks_on_late_repeated_and_lost_messages_and_on_restarts_are_true() {
+    let mut report = Report::default();
+    for run in seeds(200).map(staging::mishaps) {
+        audit_headlines(run, &mut report);
+    }
+    report.finish(remarks::expected());
+}
+
 #[test]
 fn headlines_about_reads_members_snapshots_and_retries_are_true() {
     let mut report = Report::default();
     for run in seeds(200).map(staging::rest_of_the_paper) {
-        let end = run.position;
-        let mut session = Session::from_run(run.rewound()).expect("the run opens");
-        let mut results = results::Results::new(&session);
-        while session.position() < end && session.step() && session.sim().violations().is_empty() {
-            results.observe(&session);
-            // The other audits cover what a headline says about an election in progress.
-            if facts::headline(&session).contains(" win") {
-                let headline = narration(&session, false).headline.plain(&[]);
-                news::audit_opening(&session, &results, &headline, &mut report);
-            } else {
-                headlines::audit(&session, &results, &mut report);
-            }
-        }
+        audit_headlines(run, &mut report);
     }
     report.finish(news::expected());
 }

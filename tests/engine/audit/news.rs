@@ -21,20 +21,25 @@ struct Claim<'a> {
     parts: Vec<String>,
 }
 
+/// The position after the user's last move, or 0.
+pub fn start_of_news(session: &Session) -> u64 {
+    let mut past_actions = session.actions().iter().rev().filter(|action| action.step < session.position());
+    let last_move = past_actions.find(|action| match action.command.as_command() {
+        Some(Command::RunNow { event: EventName::Timer { timer, .. } }) => {
+            matches!(timer.kind, TimerKind::Election | TimerKind::Fetch)
+        }
+        Some(Command::RunNow { .. } | Command::Drop { .. }) => false,
+        _ => true,
+    });
+    last_move.map_or(0, |action| action.step + 1)
+}
+
 impl<'a> Claim<'a> {
     fn new(session: &'a Session, results: &'a Results, parts: Vec<String>) -> Self {
-        let mut past_actions = session.actions().iter().rev().filter(|action| action.step < session.position());
-        let last_move = past_actions.find(|action| match action.command.as_command() {
-            Some(Command::RunNow { event: EventName::Timer { timer, .. } }) => {
-                matches!(timer.kind, TimerKind::Election | TimerKind::Fetch)
-            }
-            Some(Command::RunNow { .. } | Command::Drop { .. }) => false,
-            _ => true,
-        });
         Self {
             session,
             sim: session.sim(),
-            news: results.since(last_move.map_or(0, |it| it.step + 1)).collect(),
+            news: results.since(start_of_news(session)).collect(),
             all: &results.facts,
             parts,
         }

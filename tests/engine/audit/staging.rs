@@ -1,6 +1,6 @@
 //! Stages runs as a lecturer does, with the sandbox's buttons.
 
-use super::facts::{has_role, id, log, newest_leader};
+use super::facts::{has_role, id, is_running, log, newest_leader};
 use crate::properties::random::Random;
 use crate::properties::script::Script;
 use raftwerk::page::protocol::Bulk;
@@ -272,6 +272,41 @@ pub fn rest_of_the_paper(seed: u64) -> Run {
             _ => lecture.partition(&[node]).time_out(node).time_out(node).heal(),
         };
         lecture.deliver_all().session.run_ms(random.pick(&[0, 3_000, 5_000]));
+    }
+    lecture.session.run()
+}
+
+/// Messages are dropped, repeated or held back, and nodes restart, in the middle of elections and writes.
+pub fn mishaps(seed: u64) -> Run {
+    let mut random = Random::new(seed);
+    let mut run = random.pick(&[Run::newcomer, Run::newcomer, kraft_without_pre_vote])().at_start(seed);
+    if let ProtocolSettings::Classic(raft) = &mut run.protocol {
+        raft.rules.check_quorum = random.below(4) == 0;
+    }
+    let mut lecture = Lecture::new(run, Pace::Button);
+    lecture.time_out(1);
+    for value in 1..30 {
+        let node = random.pick(&[1, 2, 3, 4, 5]);
+        let later_position = lecture.session.position() + random.pick(&[2, 5, 25]);
+        let messages = lecture.messages();
+        let message = (!messages.is_empty()).then(|| random.pick(&messages));
+        match (random.below(16), message) {
+            (0 | 1, Some((from, to, number, _))) => {
+                lecture.act(Command::Duplicate { from, to, number, after_us: 1 }).deliver_all()
+            }
+            (2, Some((from, to, number, is_copy))) => {
+                lecture.act(Command::Delay { from, to, number, is_copy, by_us: 4_000_000 })
+            }
+            (3..=5, Some(message)) => lecture.act(Command::RunNow { event: message.into() }),
+            (6, _) => lecture.drop_all(),
+            (7, _) => lecture.crash(node).act(Command::Restart { replica: id(node), is_wiped: value == 20 }),
+            (8, _) if is_running(lecture.session.sim(), node) => lecture.crash(node),
+            (8 | 9, _) => lecture.restart(node).time_out(node),
+            (10, _) => lecture.deliver_all(),
+            (11, _) => lecture.act(Command::Append { replica: id(node), key: 0, value, count: 1 }),
+            (0..=12, _) => lecture.write(value),
+            _ => lecture.play_until(|sim| sim.steps() >= later_position),
+        };
     }
     lecture.session.run()
 }

@@ -198,7 +198,9 @@ const RESULTS: &[(&str, Check)] = &[
     ("{nodes} stepped down and replaced {*} with {*}", |it| it.is_deposed() && it.deletes(1) && it.appends(2)),
     ("{nodes} stepped down and deleted {*}", |it| it.is_deposed() && it.deletes(1)),
     ("{nodes} stepped down and appended {*}", |it| it.is_deposed() && it.appends(1)),
-    ("{nodes} (?:appended|deleted|committed) (?:an? [^=]+|[^=]+ without a write)", |it| it.changes_other_entries()),
+    ("{nodes} (?:appended|deleted|committed) (?:an? [^=]+|[0-9]+ control (?:entries|records))", |it| {
+        it.changes_other_entries()
+    }),
     ("{nodes} replaced {*} with {*}", |it| it.deletes(1) && it.appends(2)),
     ("{nodes} appended {*}", |it| it.appends(1) && !it.has(|fact| matches!(fact, Fact::Deleted { .. }))),
     ("{nodes} deleted {*}", |it| it.deletes(1) && !it.has(|fact| matches!(fact, Fact::Appended { .. }))),

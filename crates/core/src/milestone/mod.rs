@@ -10,6 +10,7 @@
 //! | `kinds` | Defines [`Milestone`] |
 //! | `observation`, `open_writes` | Keep what is needed of the cluster before an event |
 //! | `leadership`, `logs`, `fates`, `clients`, `membership` | Compare it with the cluster after the event |
+//! | `reactions` | Finds the [`Reaction`]s, which explain results |
 //! | `detection` | Runs those comparisons |
 //! | `summary` | Shortens the milestones of several events to what a reader needs |
 
@@ -23,6 +24,7 @@ mod logs;
 mod membership;
 mod observation;
 mod open_writes;
+mod reactions;
 mod summary;
 
 pub use entries::{is_committed, is_retry};
@@ -33,4 +35,5 @@ pub use kinds::{
 pub use membership::has_uncommitted_configuration;
 pub(crate) use observation::Observation;
 pub use open_writes::{doomed_writes, undecided_writes};
+pub use reactions::{NodeReaction, Reaction};
 pub use summary::{merge, summarise};

@@ -1,6 +1,6 @@
 //! Caches the [milestones](crate::milestone) of the steps that have been examined, in blocks.
 
-use crate::milestone::{Observation, Reached};
+use crate::milestone::{NodeReaction, Observation, Reached};
 use crate::sim::{Sim, StepTrace};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -12,6 +12,7 @@ pub(super) const BLOCKS_MAX: usize = 64;
 #[derive(Clone, Debug)]
 pub(super) struct Block {
     pub milestones: Vec<Reached>,
+    pub reactions: Vec<NodeReaction>,
     pub end_position: u64,
     /// The cluster at that position.
     observation: Observation,
@@ -19,17 +20,29 @@ pub(super) struct Block {
 
 impl Block {
     pub fn starting_at(sim: &Sim) -> Self {
-        Self { milestones: Vec::new(), end_position: sim.steps(), observation: Observation::of(sim) }
+        Self {
+            milestones: Vec::new(),
+            reactions: Vec::new(),
+            end_position: sim.steps(),
+            observation: Observation::of(sim),
+        }
     }
 
     pub fn successor(&self) -> Self {
-        Self { milestones: Vec::new(), end_position: self.end_position, observation: self.observation.clone() }
+        Self {
+            milestones: Vec::new(),
+            reactions: Vec::new(),
+            end_position: self.end_position,
+            observation: self.observation.clone(),
+        }
     }
 
     pub fn examine(&mut self, sim: &Sim, trace: StepTrace<'_>) {
         self.end_position += 1;
         let (position, at_us) = (self.end_position, sim.now_us());
-        let milestones = self.observation.advance(sim, trace).into_iter();
+        let findings = self.observation.advance(sim, trace);
+        self.reactions.extend(findings.reactions);
+        let milestones = findings.milestones.into_iter();
         self.milestones.extend(milestones.map(|milestone| Reached { position, at_us, milestone }));
     }
 }

@@ -48,6 +48,7 @@ mod listener;
 mod log;
 mod probe;
 mod projection;
+mod rejection;
 mod replica;
 mod request;
 mod rpc;
@@ -84,6 +85,8 @@ pub use projection::{
 };
 #[doc(hidden)]
 pub use projection::{ReadWait, RoleCause};
+#[doc(hidden)]
+pub use rejection::Rejection;
 pub use replica::{DiskContents, Replica};
 pub use request::{
     AppendError, ChangeError, ClientResponse, Fault, MemberChange, RequestError, ShutdownOutcome, StateMachineRequest,

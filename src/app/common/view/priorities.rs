@@ -8,9 +8,19 @@
 //! 6. The present state: an uncommitted write, or who leads.
 //!
 //! The news are the milestones since the user's last move. A win ends the news before it, and so does a leader that
-//! steps down, except for a lost or repeated write. That a leader has stepped down is then told in front of the rest.
+//! steps down, except for a lost or repeated write.
+//!
+//! The headline can have one more sentence, its *remark*. That is the first of these that applies:
+//!
+//! 1. A leader has stepped down.
+//! 2. A candidate has failed to unseat the leader.
+//! 3. A node's [reaction](Reaction) that is at least [unusual](ReactionRank::Unusual), such as a rejection.
+//! 4. A write can no longer commit, or the previous leader is down, or is back.
+//! 5. Any other reaction.
+//! 6. The aftermath of the last move, such as what a restarted node has kept, or who knows of a commit.
 
-use crate::milestone::Milestone;
+use crate::milestone::{Milestone, Reaction};
+use crate::raft::Rejection;
 
 /// How much a milestone matters to the headline, from the least to the most.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -68,4 +78,38 @@ pub fn outcome_rank(milestone: &Milestone) -> Option<Rank> {
         _ => false,
     };
     if is_under_way { None } else { rank(milestone) }
+}
+
+/// How much a reaction matters to the headline's remark, from the least to the most.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum ReactionRank {
+    /// It is part of an ordinary election or repair.
+    Background,
+    Unusual,
+    /// It is told even after a long headline, because nothing else would show it.
+    Essential,
+}
+
+pub const fn reaction_rank(reaction: Reaction) -> ReactionRank {
+    match reaction {
+        Reaction::Rejected(
+            Rejection::MembershipChange(_) | Rejection::Transferring { .. } | Rejection::UnfinishedTransfer { .. },
+        )
+        | Reaction::KnewVote { .. } => ReactionRank::Essential,
+        Reaction::Rejected(
+            Rejection::LeaderActive { .. }
+            | Rejection::EarlierTerm { .. }
+            | Rejection::LateMessage { .. }
+            | Rejection::LogBehind { .. }
+            | Rejection::LogMismatch
+            | Rejection::DivergingLog { .. },
+        )
+        | Reaction::IgnoredEarlierTerm { .. }
+        | Reaction::IgnoredRecords
+        | Reaction::KnewEntries
+        | Reaction::RepeatedVote { .. } => ReactionRank::Unusual,
+        Reaction::Rejected(Rejection::AlreadyVoted { .. } | Rejection::NotLeader | Rejection::NotVoter)
+        | Reaction::TimedOut { .. }
+        | Reaction::FoundLeader => ReactionRank::Background,
+    }
 }

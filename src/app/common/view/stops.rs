@@ -2,6 +2,8 @@
 //! the first heartbeat after a new fault. *Step* goes to the next one, and the narration describes the last.
 
 use super::changes::{SEARCHED_STEPS_MAX, change_at};
+use super::wording::phrases;
+use crate::label;
 use crate::session::Session;
 use crate::sim::{StepTrace, TraceEventKind};
 
@@ -31,18 +33,18 @@ pub fn last_stop(session: &Session) -> Option<u64> {
     session.milestones(first_unknown..=present).last().map(|reached| reached.position).or(last_eventful)
 }
 
-/// For how long there has been neither a stop nor an action, if that is at least the cluster's longest timeout. After a
-/// very long time, this is only the part that is searched.
-pub fn idle_time_us(session: &Session) -> Option<u64> {
+/// For how long there has been neither a stop nor an action, if that is at least the cluster's longest timeout.
+pub fn idle_duration(session: &Session) -> Option<String> {
     let stop = last_stop(session);
-    let mut since_us = session.playhead_us();
-    for (position, trace) in recent_traces(session) {
-        since_us = trace.at_us().unwrap_or(since_us);
-        let is_action = trace.action().is_some()
-            || trace.events.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)));
-        if Some(position) == stop || is_action {
-            break;
-        }
-    }
-    Some(session.playhead_us() - since_us).filter(|&idle_us| idle_us >= session.base().protocol.longest_timeout_us())
+    let is_activity = |&(position, trace): &(u64, StepTrace<'_>)| {
+        Some(position) == stop
+            || trace.action().is_some()
+            || trace.events.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)))
+    };
+    let last_activity = recent_traces(session).find(is_activity);
+    let (_, first_idle_trace) = last_activity.or_else(|| recent_traces(session).last())?;
+    let idle_us = session.playhead_us() - first_idle_trace.at_us()?;
+    let is_beyond_search = last_activity.is_none() && session.begun() > SEARCHED_STEPS_MAX;
+    (idle_us >= session.base().protocol.longest_timeout_us())
+        .then(|| if is_beyond_search { label!("idle-long") } else { phrases(session).duration(idle_us) })
 }

@@ -3,7 +3,7 @@
 
 use crate::app::common::view::changes::change_at;
 use crate::app::common::view::inputs::as_if_scheduled;
-use crate::app::common::view::stops::idle_time_us;
+use crate::app::common::view::stops::idle_duration;
 use crate::app::common::view::wording::{describe, language, phrases};
 use crate::app::stage::cluster::view::walls::Wall;
 use crate::app::stage::narration::view::answer::{Answer, answer_lines};
@@ -49,8 +49,7 @@ pub fn idle_time(run: RunContext<'_>) -> Option<String> {
     if !run.is_sandbox() || run.playback.is_going() || run.playback.is_single() || run.view_state.is_close {
         return None;
     }
-    let session = run.session?;
-    Some(phrases(session).duration(idle_time_us(session)?))
+    idle_duration(run.session?)
 }
 
 /// Whether the line below the headline is omitted, because a node's [speech bubble](crate::app::stage::callout) says

@@ -360,6 +360,9 @@ fn a_question_without_a_write_or_an_election_ends_at_its_most_important_result()
     session.seek(session.position() + 200);
     act(&mut session, Command::Restart { replica: ReplicaId(3), is_wiped: false });
     let AnswerPreview { headline, results } = shown_answer(&answered(&session));
-    assert_eq!(headline, "Node 4 has caught up with node 1, the leader in term 1.");
+    assert_eq!(
+        headline,
+        "Node 4 has caught up with node 1, the leader in term 1. The consistency check failed on node 4 at first, so the leader went back in its log."
+    );
     assert_eq!(results, ["Node 4 caught up"]);
 }

@@ -81,7 +81,7 @@ fn a_write_to_the_minority_is_announced_as_lost() {
     let (peer, far) = (ReplicaId((old.0 + 1) % 5), ReplicaId((old.0 + 2) % 5));
     visit.press(&[ToolbarMsg::Use(NodeTool::Write)]);
     visit.steps(60);
-    assert_eq!(visit.headline(), "x = 1 is committed.");
+    assert_eq!(visit.headline(), "x = 1 is committed. All followers have since learned that from a later message.");
     visit.press(&[ToolbarMsg::Use(NodeTool::Partition), ToolbarMsg::Split]);
     assert_eq!(visit.session().sim().groups().last(), 0, "no node is selected yet");
     visit.press(&[far, old, peer, far].map(ToolbarMsg::Pick));
@@ -98,7 +98,7 @@ fn a_write_to_the_minority_is_announced_as_lost() {
     assert_eq!(visit.headline(), "x = 2 was lost.");
     visit.press(&[ToolbarMsg::Use(NodeTool::Write)]);
     visit.steps(100);
-    assert_eq!(visit.headline(), "x = 4 is committed.");
+    assert_eq!(visit.headline(), "x = 4 is committed. All followers have since learned that from a later message.");
 }
 
 #[test]

@@ -158,7 +158,7 @@ fn role_brief(session: &Session, input: &Input, context: &ChangeContext) -> Opti
 }
 
 /// Whether a node that was added to the run has been started only once so far.
-fn is_first_start(session: &Session, id: ReplicaId) -> bool {
+pub(super) fn is_first_start(session: &Session, id: ReplicaId) -> bool {
     let past_actions = session.actions().iter().take_while(|action| action.step < session.position());
     let start_commands = past_actions.filter_map(|action| action.command.as_command()).filter(
         |command| matches!(*command, Command::Restart { replica, .. } | Command::Resume { replica } if replica == id),

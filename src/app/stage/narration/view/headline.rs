@@ -1,61 +1,30 @@
 //! Chooses the headline, by its [priorities](crate::app::common::view::priorities).
 
-use super::statement::Statement;
-use super::{disks, leadership, results, situation, writes};
-use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, last_notable_change};
-use crate::app::common::view::priorities::{Rank, rank};
+use super::news::News;
+use super::statement::{Remark, Statement};
+use super::{aftermath, disks, leadership, reactions, results, situation, writes};
+use crate::app::common::view::changes::last_notable_change;
+use crate::app::common::view::priorities::{Rank, ReactionRank, rank};
 use crate::app::common::view::wording;
 use crate::cause::{Focus, Topic};
 use crate::explain::Headline;
 use crate::explain::durability::committed_end;
 use crate::explain::stall::Symptom;
 use crate::milestone::{LogEntry, Milestone, Reached, doomed_writes};
-use crate::moves::is_forced_timeout;
 use crate::session::Session;
-use crate::sim::{Action, Command, Sim};
+use crate::sim::Sim;
 use crate::text::Sentence;
-
-/// Delivering or dropping a message by hand only does the network's work, and starts nothing new.
-const fn is_move(action: Action) -> bool {
-    is_forced_timeout(action) || !matches!(action, Action::Command(Command::RunNow { .. } | Command::Drop { .. }))
-}
-
-/// The milestones since the user's last move. Of a long stretch, only two parts are examined: the one around the last
-/// action, role change or commit, and the end. An idle cluster thus keeps its news.
-fn milestones_since_move(session: &Session) -> Vec<Reached> {
-    let present = session.begun();
-    let past_actions =
-        &session.actions()[..session.actions().partition_point(|action| action.step < session.position())];
-    let past_marks = &session.marks()[..session.marks().partition_point(|mark| mark.step <= present)];
-    let last_activity = past_actions.last().map(|action| action.step + 1).max(past_marks.last().map(|mark| mark.step));
-    let last_activity = last_activity.unwrap_or(0);
-    let earliest = last_activity.saturating_sub(SEARCHED_STEPS_MAX);
-    let mut recent_actions = past_actions.iter().rev().take_while(|action| action.step >= earliest);
-    let start = recent_actions.find(|action| is_move(action.command)).map_or(earliest, |action| action.step + 1);
-    let activity_end = present.min(last_activity + SEARCHED_STEPS_MAX);
-    let mut milestones = session.milestones(start..=activity_end);
-    milestones.extend(session.milestones(activity_end.max(present.saturating_sub(SEARCHED_STEPS_MAX)) + 1..=present));
-    milestones
-}
 
 /// While a client writes periodically, headlines about single writes would change all the time.
 fn has_steady_writes(sim: &Sim) -> bool {
     sim.clients().iter().any(|client| client.every_us() > 0)
 }
 
-const fn is_win(milestone: &Milestone) -> bool {
-    matches!(milestone, Milestone::Won { .. })
-}
-
-const fn is_step_down(milestone: &Milestone) -> bool {
-    matches!(milestone, Milestone::SteppedDown { .. })
-}
-
 /// The run at the moment of the headline.
 struct Moment<'a> {
     session: &'a Session,
     state: Headline,
-    milestones: Vec<Reached>,
+    news: News<'a>,
     /// The writes that a log still has, although they can no longer commit.
     doomed_writes: Vec<LogEntry>,
 }
@@ -64,12 +33,7 @@ impl<'a> Moment<'a> {
     fn new(session: &'a Session, state: Headline) -> Self {
         let sim = session.sim();
         let doomed_writes = if has_steady_writes(sim) { Vec::new() } else { doomed_writes(sim) };
-        Self { session, state, milestones: milestones_since_move(session), doomed_writes }
-    }
-
-    /// The position of the last milestone of a kind, or 0.
-    fn last_position_of(&self, is_wanted: fn(&Milestone) -> bool) -> u64 {
-        self.milestones.iter().rfind(|reached| is_wanted(&reached.milestone)).map_or(0, |reached| reached.position)
+        Self { session, state, news: News::of(session), doomed_writes }
     }
 
     fn deleted_doomed_write<'m>(&self, milestone: &'m Milestone) -> Option<&'m LogEntry> {
@@ -79,11 +43,11 @@ impl<'a> Moment<'a> {
 
     /// The news, the most important first.
     fn ranked_news(&self) -> Vec<&Reached> {
-        let last_win = self.last_position_of(is_win);
-        let last_step_down = self.last_position_of(is_step_down);
+        let last_win = self.news.last_win_position();
+        let last_step_down = self.news.last_step_down_position();
         let has_steady_writes = has_steady_writes(self.session.sim());
         let mut news = Vec::new();
-        for reached in self.milestones.iter().filter(|reached| reached.position >= last_win) {
+        for reached in self.news.milestones.iter().filter(|reached| reached.position >= last_win) {
             let is_loss = self.deleted_doomed_write(&reached.milestone).is_some();
             let Some(rank) = (if is_loss { Some(Rank::Loss) } else { rank(&reached.milestone) }) else { continue };
             let is_frequent = matches!(rank, Rank::SnapshotTaken | Rank::Loss)
@@ -118,7 +82,7 @@ impl<'a> Moment<'a> {
             let statement = match self.deleted_doomed_write(milestone) {
                 Some(write) => Some(writes::loss(session, write, writes::active_holder(session.sim(), write))),
                 None if self.advances_write(milestone) => return None,
-                None => results::describe(session, reached, &self.milestones),
+                None => results::describe(session, reached, &self.news.milestones),
             };
             if statement.is_some() {
                 return statement;
@@ -159,7 +123,8 @@ impl<'a> Moment<'a> {
         };
         let phrases = wording::phrases(session);
         let remark = disks::remark(session.sim(), phrases, session.playhead_us());
-        Statement { text: phrases.join([result.text, remark]), is_news: true, ..result }
+        let admits_remark = result.admits_remark && remark.is_empty();
+        Statement { text: phrases.join([result.text, remark]), is_news: true, admits_remark, ..result }
     }
 
     /// Whether a headline is only about who leads now.
@@ -170,45 +135,65 @@ impl<'a> Moment<'a> {
     /// Says that the previous leader is down, while it has no successor or has just got one, or that it is back.
     fn predecessor_news(&self, statement: &Statement) -> Option<Sentence> {
         let session = self.session;
-        let last_win = self.last_position_of(is_win);
+        let last_win = self.news.last_win_position();
         match self.state {
             _ if statement.stall.is_some() => None,
             Headline::Nobody => leadership::absent_predecessor(session, session.position() + 1),
             _ if last_win > 0 && self.is_about_leader(statement) => leadership::absent_predecessor(session, last_win),
-            Headline::Leads { .. } if last_win == 0 => {
-                let mut past_actions =
-                    session.actions().iter().rev().skip_while(|action| action.step >= session.position());
-                leadership::returned_predecessor(session, past_actions.find(|action| is_move(action.command))?.command)
-            }
+            Headline::Leads { .. } if last_win == 0 => leadership::returned_predecessor(session, self.news.last_move?),
             _ => None,
         }
     }
 
-    /// Tells first that a leader has stepped down, or else what has become of the previous leader or of a candidate.
-    fn with_leadership_news(&self, statement: Statement) -> Statement {
-        let (session, milestones) = (self.session, &self.milestones[..]);
-        let is_told_alone = matches!(statement.focus.topic, Topic::Violation | Topic::Loss)
-            || statement.stall.is_some_and(|stall| stall.symptom == Symptom::UnstableLeader);
-        if is_told_alone {
-            return statement;
-        }
-        let (opening, topic) = if let Some(opening) = leadership::step_down(session, milestones) {
+    /// The reaction with at least this rank that is most worth a remark.
+    fn reaction(&self, statement: &Statement, rank_min: ReactionRank) -> Option<Remark> {
+        let rank_min = if statement.admits_remark { rank_min } else { ReactionRank::Essential };
+        self.has_remarks(statement).then(|| reactions::remark(self.session, &self.news, rank_min))?
+    }
+
+    /// Reactions and the aftermath of a move are explained only under the standard rules, and in a calm cluster.
+    fn has_remarks(&self, statement: &Statement) -> bool {
+        let sim = self.session.sim();
+        statement.stall.is_none() && sim.settings().protocol.changes().is_empty() && !has_steady_writes(sim)
+    }
+
+    /// The remark on a statement, with the topic of *Why?* if the remark changes that.
+    fn remark(&self, statement: &Statement) -> Option<(Remark, Option<Topic>)> {
+        let (session, news) = (self.session, &self.news);
+        if let Some(text) = leadership::step_down(session, &news.milestones) {
             // An election that is under way or has been won since is of more interest than what has made it necessary.
-            let has_successor = self.last_position_of(is_win) > self.last_position_of(is_step_down);
+            let has_successor = news.last_win_position() > news.last_step_down_position();
             let is_main_subject =
                 matches!(statement.focus.topic, Topic::Leader | Topic::Election) && !self.is_election();
-            (opening, (is_main_subject && !has_successor).then_some(Topic::StepDown))
-        } else if let Some(opening) = self.predecessor_news(&statement) {
-            (opening, None)
-        } else if self.is_about_leader(&statement)
-            && let Some(opening) = leadership::defeat(session, milestones)
+            return Some((Remark::Before(text), (is_main_subject && !has_successor).then_some(Topic::StepDown)));
+        }
+        if self.is_about_leader(statement)
+            && let Some(text) = leadership::defeat(session, &news.milestones)
         {
-            (opening, Some(Topic::Defeat))
-        } else {
+            return Some((Remark::Before(text), Some(Topic::Defeat)));
+        }
+        let has_aftermath = statement.admits_remark && self.has_remarks(statement);
+        let remark = self
+            .reaction(statement, ReactionRank::Unusual)
+            .or_else(|| self.has_remarks(statement).then(|| aftermath::doomed_writes(news, &self.doomed_writes))?)
+            .or_else(|| self.predecessor_news(statement).map(Remark::Before))
+            .or_else(|| self.reaction(statement, ReactionRank::Background))
+            .or_else(|| has_aftermath.then(|| aftermath::remark(session, news, &self.state, statement))?)?;
+        Some((remark, None))
+    }
+
+    fn with_remark(&self, statement: Statement) -> Statement {
+        let is_told_alone = matches!(statement.focus.topic, Topic::Violation | Topic::Loss)
+            || statement.stall.is_some_and(|stall| stall.symptom == Symptom::UnstableLeader);
+        let Some((remark, topic)) = (if is_told_alone { None } else { self.remark(&statement) }) else {
             return statement;
         };
+        let sentences = match remark {
+            Remark::Before(text) => [text, statement.text],
+            Remark::After(text) => [statement.text, text],
+        };
         Statement {
-            text: wording::phrases(session).join([opening, statement.text]),
+            text: wording::phrases(self.session).join(sentences),
             focus: topic.map_or(statement.focus, Focus::on),
             ..statement
         }
@@ -218,7 +203,7 @@ impl<'a> Moment<'a> {
 pub(crate) fn headline(session: &Session) -> Statement {
     let last_change = last_notable_change(session).map(|(_, change, _)| change);
     let moment = Moment::new(session, situation::classify(session.sim(), last_change));
-    moment.with_leadership_news(moment.describe())
+    moment.with_remark(moment.describe())
 }
 
 /// What *Why?* explains first for the package. Its answers must not change with the page's choice of a headline, so

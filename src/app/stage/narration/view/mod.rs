@@ -1,5 +1,6 @@
 //! Builds the sentences of the narration from a run. [`summary`] is the entry point.
 
+mod aftermath;
 pub(crate) mod answer;
 pub(crate) mod brief;
 mod disks;
@@ -7,6 +8,8 @@ pub(crate) mod election;
 pub(crate) mod headline;
 pub mod last_event;
 mod leadership;
+mod news;
+mod reactions;
 mod results;
 pub(crate) mod situation;
 pub(crate) mod stall;

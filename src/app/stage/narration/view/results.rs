@@ -243,5 +243,6 @@ pub(super) fn describe(session: &Session, reached: &Reached, news: &[Reached]) -
         | Milestone::CommitLearned { .. }
         | Milestone::Violated(_) => return None,
     };
-    Some(Statement::new(text, focus, None))
+    let admits_remark = matches!(reached.milestone, Milestone::CaughtUp { .. });
+    Some(Statement { admits_remark, ..Statement::new(text, focus, None) })
 }

@@ -273,8 +273,11 @@ pub(super) fn describe(session: &Session, headline: &Headline) -> Statement {
         }
         remark => remark,
     };
-    let text = election_text
-        .or_else(|| writes::across_terms(session, headline))
+    let detailed_text = election_text.or_else(|| writes::across_terms(session, headline));
+    let admits_remark = detailed_text.is_none()
+        && remark.is_empty()
+        && !matches!(headline, Headline::Waits { is_old: true, .. } | Headline::SplitVote { .. });
+    let text = detailed_text
         .or_else(|| specific_headline(sim, phrases, headline))
         .unwrap_or_else(|| phrases.headline(headline));
     let named_entry = |offset| match headline {
@@ -283,5 +286,5 @@ pub(super) fn describe(session: &Session, headline: &Headline) -> Statement {
     };
     let text = phrases.join([name_retries(sim, text, &named_entry), remark]);
     let focus = focus_of(headline, named_offset(&text));
-    Statement::new(text, focus, headline.lesson())
+    Statement { admits_remark, ..Statement::new(text, focus, headline.lesson()) }
 }

@@ -131,11 +131,14 @@ fn commit_remark(session: &Session, write: &LogEntry) -> Option<Sentence> {
 /// Reports the last write among entries that were committed together.
 pub(super) fn commit(session: &Session, entries: &[LogEntry]) -> Option<Statement> {
     let write = entries.iter().rfind(|entry| entry.is_write())?;
-    let text = indirect_commit(session, write, entries).unwrap_or_else(|| {
-        let text = tr!("headline-committed", write = linked_entry(write));
-        wording::phrases(session).join([text, commit_remark(session, write).unwrap_or_default()])
-    });
-    Some(Statement::new(text, Focus { offset: Some(write.offset), ..Focus::on(Topic::Commit) }, None))
+    let focus = Focus { offset: Some(write.offset), ..Focus::on(Topic::Commit) };
+    if let Some(text) = indirect_commit(session, write, entries) {
+        return Some(Statement::new(text, focus, None));
+    }
+    let remark = commit_remark(session, write).unwrap_or_default();
+    let admits_remark = remark.is_empty();
+    let text = wording::phrases(session).join([tr!("headline-committed", write = linked_entry(write)), remark]);
+    Some(Statement { admits_remark, ..Statement::new(text, focus, None) })
 }
 
 /// Reports that a write has been deleted from some of the majority that had it. That write is not called lost, because a

@@ -1,6 +1,7 @@
 //! The sandbox's buttons do what their labels and the picture suggest.
 
 mod every_action;
+mod remarks;
 mod repeating;
 mod results;
 mod rounds;

@@ -30,11 +30,11 @@ impl Sandbox {
         sandbox
     }
 
-    fn perform(&mut self, command: Command) {
+    pub(super) fn perform(&mut self, command: Command) {
         self.visit.send(Effect::Perform(vec![command.into()]));
     }
 
-    fn headline(&self) -> String {
+    pub(super) fn headline(&self) -> String {
         self.visit.page.narration().unwrap().headline.plain(&[])
     }
 
@@ -54,7 +54,7 @@ impl Sandbox {
     }
 
     /// Selects *Step* until the name of the last step has some words.
-    fn step_until(&mut self, words: &str) {
+    pub(super) fn step_until(&mut self, words: &str) {
         for _ in 0..40 {
             self.click("Step");
             if self.last_step_name().contains(words) {
@@ -64,7 +64,7 @@ impl Sandbox {
         panic!("no step has “{words}”: {:#?}", self.step_names());
     }
 
-    fn committed(family: Family) -> Self {
+    pub(super) fn committed(family: Family) -> Self {
         let mut sandbox = Self::elected(family);
         sandbox.click("Write, Deliver all");
         sandbox
@@ -83,7 +83,7 @@ fn step_stops_at_the_heartbeat_that_spreads_a_commit_and_then_says_how_long_noth
     sandbox.click("Step, Step");
     assert!(sandbox.line().starts_with("Nothing has changed for 6.0"), "{}", sandbox.line());
     assert!(sandbox.last_step_name().starts_with("Nothing changed for 6.0"));
-    assert_eq!(sandbox.headline(), "x = 1 is committed.");
+    assert_eq!(sandbox.headline(), "x = 1 is committed. All followers have since learned that from a later message.");
     sandbox.click("Back");
     assert_eq!(sandbox.session().position(), informed_position);
 }
@@ -284,4 +284,11 @@ fn the_milestones_of_a_run_do_not_depend_on_the_way_to_its_moment() {
             assert_eq!(sandbox.session().milestones(1..=position), reopened.milestones(1..=position), "seed {seed}");
         }
     }
+}
+
+#[test]
+fn an_idle_time_that_is_too_long_to_examine_is_not_given_as_a_number() {
+    let mut sandbox = Sandbox::committed(Family::PAPER);
+    sandbox.click(&["Step"; 30].join(", "));
+    assert_eq!(sandbox.line(), "Nothing has changed for a long time.");
 }

@@ -1,0 +1,133 @@
+//! Puts a node's [reaction](Reaction) into words, as a remark on the headline.
+
+use super::news::News;
+use super::statement::Remark;
+use crate::app::common::view::entry_names::message_name;
+use crate::app::common::view::priorities::{ReactionRank, reaction_rank};
+use crate::app::common::view::wording::{self, language};
+use crate::milestone::{NodeReaction, Reaction};
+use crate::raft::{ChangeError, Rejection, ReplicaId, RoleKind};
+use crate::session::Session;
+use crate::sim::{Mark, MarkKind};
+use crate::text::Sentence;
+use crate::tr;
+
+/// Whether a node has stopped since it entered its present term, in which it cast its vote.
+fn has_restarted_in_term(session: &Session, node: ReplicaId, position: u64) -> bool {
+    let Some(term) = session.sim().status(node).map(|status| status.epoch) else { return false };
+    let is_own = |mark: &&Mark| mark.replica == node && mark.step < position;
+    let own_marks = session.marks().iter().filter(is_own);
+    let mut marks_in_term =
+        own_marks.skip_while(|mark| !matches!(mark.what, MarkKind::Became { epoch, .. } if epoch == term));
+    marks_in_term.any(|mark| mark.what == MarkKind::Stopped)
+}
+
+fn refused_change(session: &Session, node: ReplicaId, error: ChangeError) -> Sentence {
+    let message_id = match error {
+        ChangeError::Busy | ChangeError::LastNotCommitted => "remark-change-unfinished",
+        ChangeError::NothingCommitted => "remark-change-too-early",
+        ChangeError::Behind => "remark-change-behind",
+        ChangeError::Unreachable => "remark-change-unreachable",
+        ChangeError::Configured => "remark-change-static",
+        _ => "remark-change-refused",
+    };
+    tr!(message_id, node = language().who(node), term_word = wording::words(session).epoch)
+}
+
+fn describe_rejection(session: &Session, news: &News, last: NodeReaction, rejection: Rejection) -> Option<Sentence> {
+    let (sim, phrases, nodes) = (session.sim(), wording::phrases(session), news.nodes_with(last.reaction));
+    let about = |message_id, other| {
+        tr!(
+            message_id,
+            nodes = phrases.nodes(nodes),
+            count = nodes.len(),
+            other = language().who(other),
+            term_word = phrases.terminology.epoch
+        )
+    };
+    Some(match rejection {
+        Rejection::AlreadyVoted { candidate, voted_for } => {
+            let is_candidate = sim.status(candidate)?.role == RoleKind::Candidate;
+            if !is_candidate || voted_for == last.node || voted_for == candidate {
+                return None;
+            }
+            let has_restarted = has_restarted_in_term(session, last.node, last.position);
+            tr!(
+                if has_restarted { "remark-vote-kept" } else { "remark-already-voted" },
+                node = language().who(last.node),
+                other = language().who(candidate),
+                rival = language().who(voted_for)
+            )
+        }
+        Rejection::LogBehind { candidate } => about("remark-log-behind", candidate),
+        Rejection::LeaderActive { candidate } => about("remark-leader-active", candidate),
+        // In every KRaft election, some Fetch requests arrive too late.
+        Rejection::EarlierTerm { .. } if phrases.terminology.pulls && news.has_election => return None,
+        Rejection::EarlierTerm { sender } => about("remark-earlier-term", sender),
+        Rejection::LateMessage { .. } => return None,
+        Rejection::LogMismatch if news.appended_after(last.node, last.position).next().is_some() => {
+            phrases.about_nodes("remark-backtracked", nodes)
+        }
+        Rejection::LogMismatch => phrases.about_nodes("remark-log-mismatch", nodes),
+        Rejection::DivergingLog { follower } => about("remark-diverging-log", follower),
+        Rejection::NotLeader => phrases.about_nodes("remark-not-leader", nodes),
+        Rejection::Transferring { to } => about("remark-transferring", to),
+        Rejection::UnfinishedTransfer { to } => about("remark-unfinished-transfer", to),
+        Rejection::MembershipChange(error) => refused_change(session, last.node, error),
+        Rejection::NotVoter => phrases.about_nodes("remark-not-voter", nodes),
+    })
+}
+
+fn describe(session: &Session, news: &News, last: NodeReaction) -> Option<Remark> {
+    let (phrases, node) = (wording::phrases(session), language().who(last.node));
+    let nodes = news.nodes_with(last.reaction);
+    let text = match last.reaction {
+        Reaction::Rejected(rejection) => describe_rejection(session, news, last, rejection)?,
+        Reaction::IgnoredEarlierTerm { sender, message } => tr!(
+            "remark-ignored-earlier-term",
+            node = node,
+            other = language().who(sender),
+            message = message_name(session, message),
+            term = phrases.term(message.epoch)
+        ),
+        Reaction::IgnoredRecords if news.has_election => return None,
+        Reaction::IgnoredRecords => tr!("remark-ignored-records", node = node),
+        Reaction::KnewEntries => phrases.about_nodes("remark-knew-entries", nodes),
+        Reaction::RepeatedVote { candidate } => {
+            tr!("remark-repeated-vote", node = node, other = language().who(candidate))
+        }
+        Reaction::KnewVote { voter } => tr!("remark-knew-vote", node = node, other = language().who(voter)),
+        Reaction::TimedOut { leader } => {
+            let message_id = if phrases.terminology.pulls { "remark-fetch-timeout" } else { "remark-no-heartbeat" };
+            let text =
+                tr!(message_id, nodes = phrases.nodes(nodes), count = nodes.len(), leader = language().who(leader));
+            return Some(Remark::Before(text.capital()));
+        }
+        // The remark on a node that has returned uses it.
+        Reaction::FoundLeader => return None,
+    };
+    Some(Remark::After(text.capital()))
+}
+
+/// Whether a node has refused a second vote that it could only remember from its disk.
+fn is_kept_vote(session: &Session, reaction: &NodeReaction) -> bool {
+    matches!(reaction.reaction, Reaction::Rejected(Rejection::AlreadyVoted { .. }))
+        && has_restarted_in_term(session, reaction.node, reaction.position)
+}
+
+/// The most important of the reactions with at least this rank, and of several the latest.
+pub(super) fn remark(session: &Session, news: &News, rank_min: ReactionRank) -> Option<Remark> {
+    let rank_of = |reaction: &NodeReaction| {
+        if is_kept_vote(session, reaction) { ReactionRank::Essential } else { reaction_rank(reaction.reaction) }
+    };
+    let last_win = news.last_win_position();
+    // An election ends the reactions before it, except for those that explain it.
+    let is_current = |reaction: &&NodeReaction| {
+        reaction.position >= last_win
+            || matches!(reaction.reaction, Reaction::TimedOut { .. } | Reaction::Rejected(Rejection::LogBehind { .. }))
+    };
+    let mut ranked: Vec<_> = news.reactions.iter().filter(is_current).map(|&last| (rank_of(&last), last)).collect();
+    ranked.retain(|&(rank, _)| rank >= rank_min);
+    ranked.sort_by_key(|&(rank, _)| rank);
+    ranked.into_iter().rev().find_map(|(_, last)| describe(session, news, last))
+}

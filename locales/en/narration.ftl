@@ -13,6 +13,7 @@ violated-monotonic-commit = A node’s { $commit_word } went backwards.
 violated-high-watermark-on-majority = A leader committed data that was not stored on a majority of the voters.
 violated-leader-high-watermark = A leader’s { $commit_word } is below an earlier leader’s.
 violated-linearizable-reads = A client read a stale value.
+violated-stale-value = { $node } returned the stale value { $stale }, although { $committed } was already committed.
 violated-exactly-once = A retried command was applied twice.
 
 headline-violation = { $violation } That is a safety violation.
@@ -215,7 +216,7 @@ headline-cut-off-election = { $nodes } { $count ->
        *[other] are
     } cut off and cannot win an election.
 headline-pre-vote-refused = { $nodes } did not win its pre-vote, because the others still have a leader.
-headline-forgotten = { $node } has lost { $writes } from its log.
+headline-forgotten = { $node }’s log has lost { $writes }.
 headline-retries = The client does not know whether { $write } was committed, so it tries again at { $node }.
 headline-retry-applied-twice = { $write } is applied twice, because both the first attempt and the retry were committed.
 headline-applied-twice = { $write } is applied twice, because two entries for the same request were committed.
@@ -266,6 +267,7 @@ headline-log-compacted = { $nodes } { $count ->
        *[other] have replaced their logs
     } up to { $entry } with a snapshot.
 headline-snapshot-sent = { $leader } has discarded the { $entries_word } that { $node } needs, so it sends its snapshot.
+headline-snapshot-fetched = { $leader } has discarded the { $entries_word } that { $node } needs, so that node fetches a snapshot.
 headline-snapshot-installed = { $nodes } has installed the leader’s snapshot of everything up to { $entry }.
 headline-caught-up-by-snapshot = { $nodes } has caught up by installing the leader’s snapshot of everything up to { $entry }.
 headline-caught-up = { $nodes } { $count ->
@@ -310,9 +312,9 @@ remark-backtracked = The consistency check failed on { $nodes } at first, so the
 remark-diverging-log = { $nodes } answered a Fetch from { $other } with the offset at which their logs diverge.
 remark-not-leader = { $nodes } refused a client’s request, because only the leader may handle it.
 remark-transferring = { $nodes } refused a request while it was transferring its leadership to { $other }.
-remark-unfinished-transfer = { $nodes } gave up the transfer, because { $other } did not take over in time.
+remark-unfinished-transfer = { $nodes } gave up transferring its leadership, because { $other } did not take over in time.
 remark-not-voter = { $nodes } timed out but started no election, because only voters may.
-remark-change-unfinished = { $node } refused a membership change, because the previous one was not finished.
+remark-change-unfinished = { $node } refused a membership change, because the previous one was not committed yet.
 remark-change-too-early = { $node } refused a membership change, because it had committed nothing in its { $term_word } yet.
 remark-change-behind = { $node } gave up a membership change, because the new voter had not caught up.
 remark-change-unreachable = { $node } gave up a membership change, because the new voter did not respond.
@@ -325,6 +327,20 @@ remark-found-leader = { $nodes } { $count ->
        *[other] have
     } found the leader without an election.
 remark-wiped = { $node } restarted with an empty disk, and so lost its { $term_word }, vote and log.
+remark-wiped-earlier = { $nodes } had restarted with { $count ->
+        [one] an empty disk
+       *[other] empty disks
+    }.
+remark-paused = { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } paused, and { $count ->
+        [one] handles
+       *[other] handle
+    } no messages.
+remark-resumed = { $node } has resumed after a pause.
+remark-fast-clock = { $nodes } timed out on a faster clock, although { $leader } had not crashed.
+remark-leader-paused = { $nodes } timed out, and { $leader }, the previous leader, is paused.
 remark-not-resumed = { $node } restarted, but did not resume leading { $term }.
 remark-replayed = { $node } has learned what is committed, and has rebuilt its state machine from its own log.
 remark-restarted-unaware = { $node } restarted with the { $term_word }, vote and log on its disk, but has yet to learn what is committed.
@@ -334,11 +350,15 @@ remark-rivals-follow = { $nodes } lost that election, and now { $count ->
         [one] follows
        *[other] follow
     } it.
+remark-deposed = Its later { $term_word } has deposed { $node }.
 remark-term-without-leader = { $term } passed without a leader.
 remark-after-drop = { $nodes } received it in a later message, after one was dropped.
 remark-doomed = { $writes } can no longer commit.
 remark-unheard-majority = The leader has not heard that, so it cannot commit it yet.
-remark-next-fetch = The leader learns that only from their next Fetch requests.
+remark-next-fetch = Their next Fetch requests acknowledge it, which moves the high watermark.
+remark-awaits-fetch = A follower gets it only in the response to a Fetch.
+remark-read-cut-off = It cannot reach a majority, so heal the network to end the wait.
+remark-read-needs-write = Committing a write will release it.
 remark-earlier-writes = So { $count ->
         [one] is
        *[other] are
@@ -535,6 +555,7 @@ reason-minority = This node cannot contact a leader or a majority of the voters.
 reason-would-lose = This node cannot win an election because too many voters have more up-to-date logs.
 reason-resigned = This node has resigned and is asking the voters to elect a successor.
 narration-client-searches = The client does not know who the leader is, so it tries { $node } first. Press Play to watch it search for the leader.
+narration-too-early = The voters have just heard from their leader, so they refuse a candidate. Time must pass first: select Step or Play.
 
 ## The view of one node
 

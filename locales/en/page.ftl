@@ -61,6 +61,7 @@ client-write-rejected = Client, { $write } was rejected
 client-write-unknown = Client, the outcome of { $write } is unknown
 client-assumed-leader = assumed leader
 client-committed = committed
+client-acknowledged = acknowledged
 client-rejected = rejected
 client-unknown = unknown
 client-request-timeout = request timeout

@@ -1,6 +1,11 @@
 ### Cluster settings and the rules that can be disabled.
 
 setting-nodes = Nodes
+settings-group-cluster = Cluster
+settings-group-elections = Elections
+settings-group-log = Log
+settings-group-network = Network
+settings-group-executor = Executor
 setting-node-range = 1 to 25
 setting-random-seed = Random seed
 setting-min-latency = Min latency

@@ -14,6 +14,7 @@ toolbar-too-few-timers = A split vote needs two nodes that can time out.
 toolbar-split = Split
 
 toolbar-hint-write = Select the leader to write to.
+toolbar-hint-read = Select the leader to read from.
 toolbar-hint-crash = Select the node to crash.
 toolbar-hint-restart = Select the node to restart.
 toolbar-hint-partition = Select the nodes on one side, or draw a line around them.
@@ -22,6 +23,18 @@ toolbar-no-leader = { $node } cannot reach a leader. Play until its side elects 
 toolbar-no-reads = KRaft does not serve client reads. Switch to Raft to read.
 toolbar-one-node = A partition needs at least two nodes. Add a node first.
 toolbar-write-needs-leader = A write needs a leader. Elect one first.
+toolbar-read-needs-leader = A read needs a leader. Elect one first.
+options-repeat = Repeat this run with
+option-no-op = no-op entries
+option-no-op-item = A no-op entry in each term
+option-local-reads = local reads
+option-local-reads-item = Local reads (unsafe)
+options-raft-with = Raft with { $options }
+options-kraft-without = KRaft without { $options }
+option-result-with = With { $option }, the result was: “{ $result }”
+option-result-without = Without { $option }, the result was: “{ $result }”
+option-same-result = This run has the same result and the same leader with and without { $option }.
+option-undo = Undo the option
 toolbar-leader-paused = The leader is paused. Resume it first.
 toolbar-no-timers = No node has a running election timer.
 toolbar-all-up = No node is down.
@@ -30,19 +43,18 @@ toolbar-messages-wait = The remaining messages are held, or are waiting for a pa
 
 ## Add node
 
-add-node-election = { $node } has started. It is waiting for a leader.
-add-node-first-commit = { $node } has started. The leader must first commit an entry from its own term.
-add-node-catch-up = { $node } is catching up with the leader’s log.
-add-node-configuration = { $node } is a voter. The new configuration is being committed.
 add-node-full = A cluster can have at most { $count } nodes.
 add-node-fixed-voters = This cluster’s voters are fixed. Start a new cluster to add nodes.
 add-node-static-quorum = This cluster’s voters are fixed. In New cluster → All settings, set Quorum type to dynamic.
 add-node-partitioned = Heal the partition before you add a node.
 add-node-no-quorum = Adding a node needs a majority. Restart a voter first.
 add-node-too-long = This run is too long to add a node. Start a new cluster.
-add-node-no-leader = No node was added, because no leader would be elected.
-add-node-no-catch-up = No node was added, because it could not catch up with the leader.
-add-node-no-commit = No node was added, because the leader could not commit.
+add-node-needs-leader = Adding a node needs a leader. Elect one first.
+add-node-needs-write = The leader must first commit an entry from its own term. Select Write, and then Deliver all.
+add-node-awaits-commit = The leader must first commit something that it has appended. Select Deliver all.
+add-node-unfinished = The previous membership change must finish first. Select Deliver all.
+add-node-pending = { $node } is waiting to become a voter.
+add-node-abandoned = { $node } has not become a voter. To try again, select it and then Add voter.
 
 ## Set up
 

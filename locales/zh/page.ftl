@@ -49,6 +49,7 @@ client-write-rejected = 客户端，{ $write } 被拒绝
 client-write-unknown = 客户端，{ $write } 的结果未知
 client-assumed-leader = 假定的领导者
 client-committed = 已提交
+client-acknowledged = 已确认
 client-rejected = 被拒绝
 client-unknown = 未知
 client-request-timeout = 请求超时

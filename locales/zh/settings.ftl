@@ -1,6 +1,11 @@
 ### Cluster settings and the rules that can be disabled.
 
 setting-nodes = 节点数
+settings-group-cluster = 集群
+settings-group-elections = 选举
+settings-group-log = 日志
+settings-group-network = 网络
+settings-group-executor = 执行器
 setting-node-range = 1 至 25
 setting-random-seed = 随机种子
 setting-min-latency = 最小延迟

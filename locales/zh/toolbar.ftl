@@ -14,6 +14,7 @@ toolbar-too-few-timers = 至少要有两个节点能超时，才会出现选票�
 toolbar-split = 分开
 
 toolbar-hint-write = 请选择向哪个领导者写入。
+toolbar-hint-read = 请选择从哪个领导者读取。
 toolbar-hint-crash = 请选择让哪个节点崩溃。
 toolbar-hint-restart = 请选择重启哪个节点。
 toolbar-hint-partition = 请点选或圈出要分到同一侧的节点。
@@ -22,6 +23,18 @@ toolbar-no-leader = { $node } 无法连接到领导者。请继续播放，直�
 toolbar-no-reads = KRaft 不处理客户端的读请求。如需读取，请切换到 Raft。
 toolbar-one-node = 网络分区至少需要两个节点。请先添加节点。
 toolbar-write-needs-leader = 写入需要领导者，请先选出一个。
+toolbar-read-needs-leader = 读取需要领导者，请先选出一个。
+options-repeat = 用以下选项重现本次运行
+option-no-op = 空操作条目
+option-no-op-item = 每个任期一个空操作条目
+option-local-reads = 本地读
+option-local-reads-item = 本地读（不安全）
+options-raft-with = Raft，启用 { $options }
+options-kraft-without = KRaft，关闭 { $options }
+option-result-with = 启用 { $option } 时，结果是：“{ $result }”
+option-result-without = 未启用 { $option } 时，结果是：“{ $result }”
+option-same-result = 无论是否启用 { $option }，本次运行的结果和领导者都相同。
+option-undo = 撤销选项
 toolbar-leader-paused = 领导者已暂停，请先让它恢复运行。
 toolbar-no-timers = 所有节点的选举计时器都没有运行。
 toolbar-all-up = 没有宕机的节点。
@@ -30,19 +43,18 @@ toolbar-messages-wait = 剩下的消息被扣留，或正在等待已暂停的�
 
 ## 添加节点
 
-add-node-election = { $node } 已启动，正在等待集群选出领导者。
-add-node-first-commit = { $node } 已启动，但要等领导者先提交一个本任期的条目，才能加入集群。
-add-node-catch-up = { $node } 正在追赶领导者的日志。
-add-node-configuration = { $node } 已成为投票者，新配置正在提交。
 add-node-full = 一个集群最多有 { $count } 个节点。
 add-node-fixed-voters = 此集群的投票者是固定的。如需添加节点，请新建集群。
 add-node-static-quorum = 此集群的投票者是固定的。请新建集群，并在“全部设置”中将“仲裁类型”设为“动态”。
 add-node-partitioned = 请先恢复网络，再添加节点。
 add-node-no-quorum = 多数投票者在运行时才能添加节点，请先重启一个投票者。
 add-node-too-long = 这次模拟已运行太久，无法再添加节点。请新建集群。
-add-node-no-leader = 集群选不出领导者，无法添加节点。
-add-node-no-catch-up = 新节点追不上领导者的日志，添加失败。
-add-node-no-commit = 领导者无法提交日志，未能添加节点。
+add-node-needs-leader = 添加节点需要领导者，请先选出一个。
+add-node-needs-write = 领导者必须先提交一个本任期的条目。请先选择“写入”，再选择“全部送达”。
+add-node-awaits-commit = 领导者必须先提交自己追加的内容。请选择“全部送达”。
+add-node-unfinished = 上一次成员变更必须先完成。请选择“全部送达”。
+add-node-pending = { $node } 正在等待成为投票者。
+add-node-abandoned = { $node } 没有成为投票者。如需重试，请选中它，再选择“添加投票者”。
 
 ## 配置
 

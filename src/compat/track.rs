@@ -42,7 +42,7 @@ impl SceneLayout {
         let end_fraction = match flight.lost {
             None => 1.0,
             Some(Some(thousandths)) => f64::from(thousandths) / 1_000.0,
-            Some(None) => self.loss_fraction(track.first, track.last),
+            Some(None) => self.loss_fraction(track.first, track.last, /* wall_fraction */ None),
         };
         Some(Track { ends: end_fraction, ..track })
     }

@@ -136,7 +136,7 @@ export async function clickerOf(page, device = DEVICES.laptop) {
   return async (...targets) => {
     for (const target of targets) {
       await pointer.select(await locate(target));
-      for (let frame = 0; await button(page, "Pause").isVisible(); frame += 1) {
+      for (let frame = 0; await button(page.locator("footer"), "Pause").isVisible(); frame += 1) {
         assert.ok(frame < ROUND_FRAMES_MAX, "the round does not end");
         await page.clock.fastForward(500);
       }

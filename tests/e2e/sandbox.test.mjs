@@ -47,7 +47,7 @@ test("Figure 8 takes at most 45 clicks, and each part's headline states its poin
   assert.ok(clicks <= 45, `${clicks} clicks`);
 
   await click("Node 1 won term 3. x = 2 reached a majority", "Write", "Deliver all");
-  const partE = [["1 1 3", "1 1 3", "1 1 3", "1", "1 2"], "x = 4 is committed, and that also commits x = 2 from term 1."];
+  const partE = [["1 1 3", "1 1 3", "1 1 3", "1", "1 2"], "x = 4 is committed, and that also commits x = 2 from term 1. x = 3 can no longer commit."];
   await sees(...partE);
   assert.match(await page.locator(".node-table tbody tr").first().textContent(), /x=1.*x=2.*x=4/);
   await page.clock.resume();

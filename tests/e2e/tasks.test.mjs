@@ -64,6 +64,8 @@ async function doTasks(t, options) {
   assert.equal(new Set((await logs(page)).filter(Boolean)).size, 1);
 
   task("add a node");
+  await tool("Write");
+  await says(/ is committed\./);
   await tool("Add node");
   await says(/^Node 6 is now a voter\. The change is committed/);
   assert.match((await names(page))[5], /^Node 6, follower/);

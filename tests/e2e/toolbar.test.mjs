@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { axeViolations } from "./axe.mjs";
-import { act, ask, button, elect, moment, names, node, pass, position, watchUntil } from "./browser.mjs";
+import { act, ask, button, deliverAll, elect, moment, names, node, pass, position } from "./browser.mjs";
 import { LINKS, setUp } from "./visitor.mjs";
 
 const visit = setUp();
@@ -36,7 +36,7 @@ test("an action is done by keyboard, and the focus returns to its button", async
 test("the Set up menu skips its hidden entries, and Escape returns to its button", async (t) => {
   const page = await visit(t, "", still);
   await button(page, "Set up").press("Enter");
-  assert.equal(await focused(page), "New cluster");
+  assert.equal(await focused(page), "PreVote");
   await page.keyboard.press("ArrowUp");
   assert.equal(await focused(page), "Membership");
   await page.keyboard.press("Escape");
@@ -45,17 +45,16 @@ test("the Set up menu skips its hidden entries, and Escape returns to its button
 });
 
 for (const protocol of ["Raft", "KRaft"]) {
-  test(`Add node shows its steps in ${protocol}, and the run survives a reload`, async (t) => {
+  test(`Add node waits for its messages in ${protocol}, and the run survives a reload`, async (t) => {
     const page = await visit(t, "", still);
     await button(page, protocol).click();
     await elect(page);
+    await button(page, "Write").click();
+    await deliverAll(page);
     await button(page, "Add node").click();
-    const headlines = [];
-    await watchUntil(page, "the end of the addition", async () => {
-      headlines.push(await page.locator(".narration .headline").textContent());
-      return headlines.at(-1).startsWith("Node 6 is now a voter. The change is committed");
-    });
-    assert.match(headlines.join("\n"), /catching up[^]*is a voter/);
+    await page.getByText("Node 6 is waiting to become a voter.").first().waitFor();
+    await deliverAll(page);
+    assert.match(await page.locator(".narration .headline").textContent(), /^Node 6 is now a voter\. The change is committed/);
     assert.match((await names(page))[5], /^Node 6, follower/);
     const before = await moment(page);
     await page.reload();

@@ -260,7 +260,7 @@ impl<L: Localized> PageTexts for L {
         let (tally, options) = (state.tally(), state.options());
         vec![
             (self.label("client-assumed-leader"), self.who(state.believes()).plain(&[])),
-            (self.label("client-committed"), tally.acknowledged.to_string()),
+            (self.label("client-acknowledged"), tally.acknowledged.to_string()),
             (self.label("client-rejected"), tally.refused.to_string()),
             (self.label("client-unknown"), tally.unknown.to_string()),
             (self.label("client-request-timeout"), format!("{} ms", options.timeout_ms)),

@@ -105,7 +105,10 @@ fn audit_events(run: Run, report: &mut Report) {
                 headlines::audit(&session, &results, report);
                 briefs::audit(&session, &inputs, &replicas, report);
             }
-            Some(violation) if violation.step == session.position() => past.audit(&session, before, report),
+            Some(violation) if violation.step == session.position() => {
+                remarks::audit(&session, &results, &narration(&session, false).headline.plain(&[]), report);
+                past.audit(&session, before, report);
+            }
             Some(_) => {}
         }
         past.observe(session.sim());

@@ -255,7 +255,7 @@ const HEADLINES: &[(&str, Check)] = &[
         it.has_snapshot(true)
             && it.nodes(0).into_iter().all(|node| log(it.sim, node).start().end_offset >= it.number(2) as u64)
     }),
-    ("{nodes} has lost {*} from its log.", |it| {
+    ("{nodes}’s log has lost {*}.", |it| {
         it.has(|fact| matches!(fact, Fact::Deleted { node, .. } if *node == it.node(0)))
     }),
     ("The client does not know whether {*} was committed, so it tries again at {nodes}.", |it| {
@@ -319,10 +319,13 @@ const HEADLINES: &[(&str, Check)] = &[
     ("{nodes} has caught up by installing the leader’s snapshot of everything up to (entry|record) {n}.", |it| {
         it.has_snapshot(false) && it.have_caught_up()
     }),
-    ("{nodes} has discarded the (?:entries|records) that {nodes} needs, so it sends its snapshot.", |it| {
-        let is_sent = it.news.contains(&&Fact::SentSnapshot { node: it.node(0), to: it.node(1) });
-        log(it.sim, it.node(0)).start().end_offset > 0 && (is_sent || it.sim.has_unfinished_work(id(it.node(0))))
-    }),
+    (
+        "{nodes} has discarded the (?:entries|records) that {nodes} needs, so (?:it sends its|that node fetches a) snapshot.",
+        |it| {
+            let is_sent = it.news.contains(&&Fact::SentSnapshot { node: it.node(0), to: it.node(1) });
+            log(it.sim, it.node(0)).start().end_offset > 0 && (is_sent || it.sim.has_unfinished_work(id(it.node(0))))
+        },
+    ),
     ("{nodes} (?:has|have) caught up with {nodes}, the leader in term {n}.", |it| {
         it.have_caught_up()
             && newest_leader(it.sim) == Some(it.node(1))

@@ -292,11 +292,11 @@ const REMARKS: &[(&str, Check)] = &[
     ("{nodes} refused a request while it was transferring its leadership to {nodes}.", |it| {
         it.each_has_traced(&["Transferring"])
     }),
-    ("{nodes} gave up the transfer, because {nodes} did not take over in time.", |it| {
+    ("{nodes} gave up transferring its leadership, because {nodes} did not take over in time.", |it| {
         it.each_has_traced(&["KeepsLeading"])
     }),
     ("{nodes} timed out but started no election, because only voters may.", |it| it.each_has_traced(&["NoVote"])),
-    ("{nodes} refused a membership change, because the previous one was not finished.", |it| {
+    ("{nodes} refused a membership change, because the previous one was not committed yet.", |it| {
         it.each_has_traced(&["Busy", "LastNotCommitted"])
     }),
     ("{nodes} refused a membership change, because it had committed nothing in its term yet.", |it| {
@@ -313,6 +313,23 @@ const REMARKS: &[(&str, Check)] = &[
     }),
     ("{nodes} did not carry out a membership change.", |it| it.each_has_traced(&["Refused(Change", "ChangeRefused"])),
     ("{nodes} timed out without a heartbeat, although {nodes} had not crashed.", |it| it.has_timed_out()),
+    ("{nodes} timed out on a faster clock, although {nodes} had not crashed.", |it| {
+        let rate = |node| it.sim.clock(id(node)).rate_ppm;
+        it.has_timed_out() && it.nodes(0).into_iter().all(|node| rate(node) > rate(it.node(1)))
+    }),
+    ("{nodes} timed out, and {nodes}, the previous leader, is paused.", |it| {
+        it.has_timed_out() && it.sim.is_paused(id(it.node(1)))
+    }),
+    ("{nodes} (?:is|are) paused, and handles? no messages.", |it| {
+        it.nodes(0).into_iter().all(|node| it.sim.is_paused(id(node)))
+    }),
+    ("{nodes} has resumed after a pause.", |it| {
+        it.each_has_step(|step, node| step.commands().any(|command| command == Command::Resume { replica: id(node) }))
+    }),
+    ("{nodes} had restarted with (?:an empty disk|empty disks).", |it| {
+        let commands: Vec<_> = it.all_steps.iter().flat_map(Step::commands).collect();
+        it.nodes(0).into_iter().all(|node| commands.contains(&Command::Restart { replica: id(node), is_wiped: true }))
+    }),
     ("{nodes} could not fetch from {nodes} within the fetch timeout.", |it| it.has_timed_out() && it.is_kraft()),
     ("{nodes} (?:has|have) found the leader without an election.", |it| {
         let is_new_term = |step: &Step, node| {
@@ -359,6 +376,9 @@ const REMARKS: &[(&str, Check)] = &[
             .into_iter()
             .all(|node| it.follows_leader(node) && it.was_in_role(node, RoleKind::Candidate, won_term))
     }),
+    ("Its later term has deposed {nodes}.", |it| {
+        it.facts.contains(&&Fact::SteppedDown { node: it.node(0), later_term: Some(term(it.sim, it.leader())) })
+    }),
     ("Term {n} passed without a leader.", |it| {
         let has_had = |role| !those(it.sim, |node| it.was_in_role(node, role, it.number(0))).is_empty();
         has_had(RoleKind::Candidate) && !has_had(RoleKind::Leader) && it.number(0) < term(it.sim, it.leader())
@@ -371,7 +391,22 @@ const REMARKS: &[(&str, Check)] = &[
         })
     }),
     ("The leader has not heard that, so it cannot commit it yet.", |it| it.has_unheard_majority()),
-    ("The leader learns that only from their next Fetch requests.", |it| it.has_unheard_majority() && it.is_kraft()),
+    ("A follower gets it only in the response to a Fetch.", |it| it.is_kraft()),
+    ("It cannot reach a majority, so heal the network to end the wait.", |it| {
+        let leader = *named_nodes(&it.rest).first().expect("a leader");
+        let is_linked = |node| {
+            node == leader
+                || is_running(it.sim, node) && delivers(it.sim, leader, node) && delivers(it.sim, node, leader)
+        };
+        !is_quorum(&those(it.sim, is_linked), &voter_sets(it.sim, leader)) && !it.sim.is_whole()
+    }),
+    ("Committing a write will release it.", |it| {
+        let leader = *named_nodes(&it.rest).first().expect("a leader");
+        log(it.sim, leader).last_epoch() < term(it.sim, leader)
+    }),
+    ("Their next Fetch requests acknowledge it, which moves the high watermark.", |it| {
+        it.has_unheard_majority() && it.is_kraft()
+    }),
     ("So (?:is|are) {*}, earlier in the log.", |it| {
         let named_writes = it.parts[0].rsplit("up to ").next().expect("a write").split(" and ");
         named_writes.map(|name| name.trim_start_matches("a retry of ").trim_end_matches(" (retry)")).all(|name| {
@@ -438,8 +473,12 @@ pub fn audit(session: &Session, results: &Results, headline: &str, report: &mut 
     claim.rest
 }
 
-/// All but the remarks on membership changes, transfers and non-voters, which the random mishaps do not have.
+/// The remarks that late, repeated and lost messages and restarts can lead to.
 pub fn expected() -> impl Iterator<Item = String> {
     let texts = REMARKS.iter().map(|(text, _)| (*text).to_owned());
-    texts.filter(|text| !["membership", "transfer", "only voters"].iter().any(|word| text.contains(word)))
+    texts.filter(|text| {
+        !["membership", "transfer", "only voters", "the wait", "release", "pause", "clock", "had restarted"]
+            .iter()
+            .any(|word| text.contains(word))
+    })
 }

@@ -130,7 +130,7 @@ impl Event<'_> {
 
 type Check = fn(&Event<'_>) -> bool;
 
-const VIOLATIONS: [(&str, Check); 14] = [
+const VIOLATIONS: [(&str, Check); 15] = [
     ("Term {n} has two leaders.", |it| {
         let term: u32 = it.parts[0].parse().expect("a term");
         it.past.leaders.iter().any(|&(led, node)| led == term && node != it.node)
@@ -154,6 +154,15 @@ const VIOLATIONS: [(&str, Check); 14] = [
     ("{nodes} discarded the committed {*}, leaving it on too few voters.", |it| it.discards_committed_entry()),
     ("A leader’s {*} is below an earlier leader’s.", |it| commit(it.after, it.node) < it.past.highest_commit),
     ("A client read a stale value.", |it| it.answers_from_old_state()),
+    ("{nodes} returned the stale value {*}, although {*} was already committed.", |it| {
+        let committed = (0..it.after.committed_log().end_offset()).filter_map(|offset| it.after.ever_committed(offset));
+        let writes: Vec<_> = committed.filter_map(super::results::write_name).collect();
+        let key = it.parts[2].split(' ').next().expect("a key");
+        it.answers_from_old_state()
+            && it.parts[0] == it.node.to_string()
+            && writes.iter().rfind(|write| write.starts_with(key)) == Some(&it.parts[2])
+            && it.parts[1] != it.parts[2]
+    }),
     ("A retried command was applied twice.", |it| {
         it.after.replica(id(it.node)).is_some_and(|node| node.listener().has_run_twice())
     }),

@@ -27,7 +27,7 @@ mod open_writes;
 mod reactions;
 mod summary;
 
-pub use entries::{is_committed, is_retry};
+pub use entries::{is_committed, is_retry, write_committed_before};
 pub use kinds::{
     Campaign, DefeatCause, Entries, LogEntry, Milestone, Reached, Read, ReadBasis, Reconfiguration, Retry,
     StepDownReason,

@@ -25,6 +25,8 @@ pub enum ButtonKind {
     Tab,
     /// An entry of a `Dropdown`. With `pressed`, it is one of several values.
     MenuItem,
+    /// An entry of a `Dropdown` that `pressed` turns on or off.
+    MenuCheckbox,
     /// A whole row of a list.
     Row,
     /// A whole card.
@@ -49,6 +51,7 @@ impl ButtonKind {
             Self::Segment => "segment",
             Self::Tab => "tab",
             Self::MenuItem => "row-button menu-item",
+            Self::MenuCheckbox => "row-button menu-item checkbox",
             Self::Row => "row-button",
             Self::Card => "card",
             Self::Cell => "",
@@ -122,7 +125,13 @@ pub fn Button(props: &ButtonProps) -> Html {
         ButtonSize::Medium => "",
         ButtonSize::Large => "large",
     };
-    let (is_link, is_in_menu) = (props.href.is_some(), props.kind == ButtonKind::MenuItem);
+    let (is_link, is_in_menu) =
+        (props.href.is_some(), matches!(props.kind, ButtonKind::MenuItem | ButtonKind::MenuCheckbox));
+    let menu_role = match props.kind {
+        ButtonKind::MenuCheckbox => "menuitemcheckbox",
+        _ if props.pressed.is_some() => "menuitemradio",
+        _ => "menuitem",
+    };
     let has_no_action = props.onclick.is_none() && props.pressed.is_none() && !is_link && !props.submit;
     let aria_bool = |is_on: bool| if is_on { "true" } else { "false" };
     let mut element = html! {
@@ -130,7 +139,7 @@ pub fn Button(props: &ButtonProps) -> Html {
             ref={&props.node_ref}
             class={classes!(props.kind.class(), size_class, props.class.clone())}
             type={(!is_link).then_some(if props.submit { "submit" } else { "button" })}
-            role={is_in_menu.then_some(if props.pressed.is_some() { "menuitemradio" } else { "menuitem" })}
+            role={is_in_menu.then_some(menu_role)}
             href={&props.href}
             target={props.target}
             title={&props.title}

@@ -16,6 +16,11 @@ pub fn radio_item(text: String, is_selected: bool, onclick: Callback<MouseEvent>
     html! { <Button kind={ButtonKind::MenuItem} pressed={is_selected} {onclick}>{ text }</Button> }
 }
 
+/// An entry that acts as a checkbox.
+pub fn checkbox_item(text: String, is_checked: bool, onclick: Callback<MouseEvent>) -> Html {
+    html! { <Button kind={ButtonKind::MenuCheckbox} pressed={is_checked} {onclick}>{ text }</Button> }
+}
+
 /// Moves the focus to the next or the previous entry that the styles do not hide.
 fn move_focus(menu_ref: &NodeRef, is_forward: bool) {
     let Some(buttons) = menu_ref.cast::<Element>().and_then(|menu| menu.query_selector_all("button").ok()) else {

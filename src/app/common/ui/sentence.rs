@@ -19,10 +19,19 @@ fn leading_punctuation_len(text: &str) -> usize {
     text.find(|letter: char| letter.is_alphanumeric() || letter.is_whitespace()).unwrap_or(text.len())
 }
 
+/// Text in which no line ends inside a write, such as `x = 2`.
+fn with_whole_writes(text: &str) -> Html {
+    let Some((before, after)) = text.split_once(" = ") else { return html! { { text.to_owned() } } };
+    let is_in_name = |letter: char| letter.is_ascii_alphanumeric();
+    let (start, rest) = (before.trim_end_matches(is_in_name), after.trim_start_matches(is_in_name));
+    let write = &text[start.len()..text.len() - rest.len()];
+    html! { <>{ start.to_owned() }<span class="reference">{ write.to_owned() }</span>{ with_whole_writes(rest) }</> }
+}
+
 /// Text in which the name of a Kafka setting can wrap after each dot, instead of inside a word.
 fn breakable(text: &str) -> Html {
     if !text.contains("controller.quorum.") {
-        return html! { { text.to_owned() } };
+        return with_whole_writes(text);
     }
     html! { <>{ for text.split_inclusive('.').map(|piece| html! { <>{ piece.to_owned() }<wbr /></> }) }</> }
 }

@@ -13,6 +13,7 @@ pub mod halt;
 pub mod inputs;
 pub mod message_filter;
 pub mod observation;
+pub mod options;
 pub mod priorities;
 pub mod replay;
 pub mod rpc;

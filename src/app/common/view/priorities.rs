@@ -14,7 +14,7 @@
 //!
 //! 1. A leader has stepped down.
 //! 2. A candidate has failed to unseat the leader.
-//! 3. A node's [reaction](Reaction) that is at least [unusual](ReactionRank::Unusual), such as a rejection.
+//! 3. An [essential](ReactionRank::Essential) [reaction](Reaction), then a lost disk or a pause, and then an unusual reaction.
 //! 4. A write can no longer commit, or the previous leader is down, or is back.
 //! 5. Any other reaction.
 //! 6. The aftermath of the last move, such as what a restarted node has kept, or who knows of a commit.

@@ -13,12 +13,9 @@ use crate::app::common::model::fields::Fields;
 use crate::app::common::model::route::Screen;
 use crate::app::panels::disks::model::actions as disk_actions;
 use crate::app::panels::new_cluster::model::form::NewCluster;
-use crate::app::panels::new_cluster::model::settings::{with_protocol, with_safeguard};
+use crate::app::panels::new_cluster::model::settings::with_protocol;
 use crate::app::panels::why::model::WhyMsg;
-use crate::app::stage::narration::model::offered_safeguard;
-use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::{Effect, Redraw};
-use crate::app::stage::run::model::repetition::repeated_run;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::text::Notice;
 
@@ -68,16 +65,6 @@ impl Page {
                 let initial_run = self.context().run_at_start();
                 if initial_run.protocol.family() != family {
                     self.begin_run(with_protocol(&initial_run, family), environment);
-                }
-            }
-            PageMsg::ReplayWithSafeguard => {
-                let safeguard = offered_safeguard(self.context(), self.source().controls());
-                if let Some((session, safeguard)) = session.zip(safeguard)
-                    && let Some((run, failure)) = repeated_run(session, with_safeguard(session.base(), safeguard))
-                {
-                    self.begin_run(run, environment);
-                    self.apply(Effect::Playback(TimeMsg::PlayPause), environment);
-                    self.apply_all(failure.map(Effect::rejection), environment);
                 }
             }
             PageMsg::StateEditor(msg) => self.edit_table(msg, environment),

@@ -61,6 +61,7 @@ impl Page {
             Effect::RunNextTask(node) => self.control().run_next_task(node, environment),
             Effect::ShowTasks(node) => self.protocol_view.task_node = Some(node),
             Effect::Runs(msg) => self.open(msg, environment),
+            Effect::ToggleOption(option) => self.toggle_option(option, environment),
             Effect::Begin(run) => self.begin_run(*run, environment),
             Effect::ShowWalkthroughStep(step) => self.control().show_step(&step, environment),
             Effect::PlayWalkthrough(walkthrough) => {

@@ -40,8 +40,6 @@ pub enum PageMsg {
     NewCluster(NewClusterMsg),
     /// Restarts the cluster under this protocol.
     SwitchProtocol(Family),
-    /// Restarts a stalled run with the protocol option that the narration recommends, such as PreVote.
-    ReplayWithSafeguard,
     StateEditor(StateEditorMsg),
     /// Edits a walkthrough, which is a lesson that a teacher composes.
     Walkthrough(AuthorMsg),

@@ -13,6 +13,7 @@ pub mod message;
 pub mod narrated;
 pub mod navigation;
 pub mod opening;
+mod option_change;
 pub mod page;
 pub mod places;
 pub mod projection;

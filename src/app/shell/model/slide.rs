@@ -14,8 +14,8 @@ use crate::app::stage::cluster::view::arrows::{DETAILED_NODES_MAX, MessageDetail
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::clients::NamedClient;
+use crate::app::stage::cluster::view::requests::RequestReceipt;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::cluster::view::writes::WriteReceipt;
 use crate::app::stage::narration::model::is_line_replaced_by_callout;
 use crate::app::stage::node_table::view::columns::LogSpace;
 use crate::app::stage::node_table::view::table::NodeTable;
@@ -145,7 +145,7 @@ pub struct Slide {
     pub badges: Rc<[Badges]>,
     pub bands: Vec<Band>,
     pub clients: Rc<[NamedClient]>,
-    pub write_receipt: Option<WriteReceipt>,
+    pub request_receipt: Option<RequestReceipt>,
     pub details: MessageDetails,
     pub callout: Option<Callout>,
     pub marked_nodes: ReplicaSet,
@@ -206,7 +206,7 @@ impl Slide {
             badges: run.with_lesson_notes(source.badges(Side::Main)).into(),
             bands: source.bands(),
             clients: source.clients().into(),
-            write_receipt: source.write_receipt(),
+            request_receipt: source.request_receipt(),
             details: message_details(page, None),
             callout: run.callout.cloned(),
             marked_nodes: run.references().unwrap_or_default().nodes,

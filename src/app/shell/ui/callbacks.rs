@@ -13,7 +13,6 @@ use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::page::Page;
 use crate::app::stage::cluster::ui::svg::ClusterInput;
 use crate::app::stage::narration::ui::notice::notice;
-use crate::app::stage::narration::ui::summary::NarrationRequest;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::PanelContext;
@@ -31,7 +30,8 @@ pub struct Callbacks {
     pub cluster_input: Callback<ClusterInput>,
     /// A glossary term in a text was selected, or the pointer is over the name of a node.
     pub sentence: Callback<SentenceMsg>,
-    pub narration: Callback<NarrationRequest>,
+    /// *Why?* was selected.
+    pub why: Callback<()>,
     /// The name and the new text of a field in the open panel.
     pub field_input: Callback<(String, String)>,
     pub panels: PanelCallbacks,
@@ -48,10 +48,7 @@ impl Callbacks {
             playback: effect.reform(Effect::Playback),
             cluster_input: root.reform(RootMsg::Cluster),
             sentence: root.reform(RootMsg::Sentence),
-            narration: page.reform(|request| match request {
-                NarrationRequest::Why => PageMsg::Why(WhyMsg::Open),
-                NarrationRequest::ReplayWithSafeguard => PageMsg::ReplayWithSafeguard,
-            }),
+            why: page.reform(|()| PageMsg::Why(WhyMsg::Open)),
             field_input: page.reform(|(name, text)| PageMsg::SetField(name, text)),
             panels: PanelCallbacks {
                 on_bulk_action: page.reform(PageMsg::BulkAction),

@@ -4,7 +4,7 @@ use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::shell::model::page::Page;
-use crate::app::stage::cluster::view::writes::has_waiting_write;
+use crate::app::stage::cluster::view::requests::has_waiting_write;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::playback::ui::destinations::destination_menu;
 use crate::app::stage::playback::ui::speed::SpeedMenu;

@@ -83,7 +83,7 @@ fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbac
         narration,
         definition,
         offers_return_to_lesson,
-        &callbacks.narration,
+        &callbacks.why,
     ))
 }
 

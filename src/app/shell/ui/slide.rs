@@ -41,7 +41,7 @@ impl SlideView {
         });
         viewport.badges = slide.badges.clone();
         viewport.clients = slide.clients.clone();
-        viewport.write_receipt.clone_from(&slide.write_receipt);
+        viewport.request_receipt.clone_from(&slide.request_receipt);
         viewport.details = slide.details.clone();
         viewport.lay_out(&slide.scene, at_us, &[]);
         Self { slide, viewport }
@@ -97,7 +97,7 @@ impl SlideView {
                     size={Some((layout.ground().width, layout.ground().height))}
                     badges={slide.badges.clone()}
                     clients={slide.clients.clone()}
-                    write_receipt={slide.write_receipt.clone()}
+                    request_receipt={slide.request_receipt.clone()}
                     groups={slide.bands.clone()}
                     referenced={slide.marked_nodes}
                     annotation={annotation.unwrap_or_default()}

@@ -1,5 +1,5 @@
 //! Adapts the [narration](crate::app::stage::narration), a headline and a line about the last change, to what the user
-//! is doing: playing, stepping, using the protocol view, adding a node, or viewing the answer to a question in a link.
+//! is doing: playing, stepping, using the protocol view, or viewing the answer to a question in a link.
 
 use crate::app::common::view::changes::change_at;
 use crate::app::common::view::inputs::as_if_scheduled;
@@ -8,23 +8,19 @@ use crate::app::common::view::wording::{describe, language, phrases};
 use crate::app::stage::cluster::view::walls::Wall;
 use crate::app::stage::narration::view::answer::{Answer, answer_lines};
 use crate::app::stage::narration::view::last_event::{describe_last_event, describe_last_task};
-use crate::app::stage::narration::view::stall::Safeguard;
-use crate::app::stage::narration::view::summary::{Narration, explains_lost_write, narration, recommended_safeguard};
+use crate::app::stage::narration::view::summary::{Narration, explains_lost_write, narration};
 use crate::app::stage::playback::model::repeats::RepeatedOutcome;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
+use crate::app::stage::run::model::membership::{awaited_voter, has_pending_change};
 use crate::app::stage::run::model::protocol_view::Pane;
-use crate::moves::{SeriesKind, series_at};
+use crate::app::stage::run::model::repetition::is_refusal_for_leader;
+use crate::explain::{is_running, reach};
+use crate::moves::{SeriesKind, is_forced_timeout, series_at};
 use crate::session::Session;
 use crate::sim::{Command, Sim, TraceEventKind, client_number};
 use crate::text::Sentence;
 use crate::{label, tr};
-
-/// The option, PreVote or CheckQuorum, with which the page offers to replay a run that has stalled without it.
-pub fn offered_safeguard(run: RunContext<'_>, controls: Controls) -> Option<Safeguard> {
-    let can_offer = run.is_sandbox() && !run.playback.is_going() && controls.has_narration_buttons;
-    if can_offer { recommended_safeguard(run.session?) } else { None }
-}
 
 /// If the run came from a link with a question: the position of that question, while the run is paused at its ending.
 fn answered_position(run: RunContext<'_>) -> Option<u64> {
@@ -130,6 +126,36 @@ pub fn wall_remark(sim: &Sim) -> Option<Sentence> {
     Some(tr!("wall-remark", sent = wall.why_crossed()))
 }
 
+/// Says that time must pass, if voters have refused a forced timeout for the sake of a leader that they can no
+/// longer hear. While they can, waiting would not help.
+pub fn too_early_remark(session: &Session) -> Option<Sentence> {
+    let (sim, voters) = (session.sim(), session.sim().voters());
+    if session
+        .leader()
+        .is_some_and(|(leader, _)| is_running(sim, leader) && voters.is_majority(reach(sim, leader, voters)))
+    {
+        return None;
+    }
+    let past_traces = session.traces().rev().skip_while(|&(position, _)| position > session.begun());
+    let mut was_refused = false;
+    for (_, trace) in past_traces.take_while(|(_, trace)| trace.at_us() == Some(session.playhead_us())) {
+        let Some(TraceEventKind::Command(command)) = trace.events.first().map(|event| event.what) else { break };
+        match command {
+            _ if is_forced_timeout(command.into()) => return was_refused.then(|| tr!("narration-too-early")),
+            Command::RunNow { .. } => was_refused |= is_refusal_for_leader(trace.events),
+            _ => break,
+        }
+    }
+    None
+}
+
+/// Says that a node is still waiting to become a voter, or that the change has ended without it.
+pub fn addition_remark(session: &Session) -> Option<Sentence> {
+    let (sim, node) = (session.sim(), awaited_voter(session)?);
+    let is_pending = sim.ids().any(|id| has_pending_change(sim, id));
+    Some(tr!(if is_pending { "add-node-pending" } else { "add-node-abandoned" }, node = language().who(node)).capital())
+}
+
 /// The protocol view's line. Beside *Executor*, where the user runs one task at a time, it is about that task alone.
 fn detailed_line(run: RunContext<'_>, session: &Session) -> Sentence {
     if !matches!(run.protocol_view.pane, Pane::Executor | Pane::Modes) {
@@ -183,11 +209,6 @@ pub fn narrate(run: RunContext<'_>) -> Option<Narration> {
         && !explains_lost_write(session)
     {
         narration.brief = tr!("brief-idle", duration = duration);
-    }
-    // While a node is being added, the headline reports its progress, unless there is a safety violation to report.
-    let node_addition = run.addition().filter(|_| narration.broken.is_none());
-    if let Some(headline) = node_addition.and_then(|node_addition| node_addition.headline(session.position())) {
-        (narration.headline, narration.lesson) = (headline, None);
     }
     if let Some(Answer { headline, explanation, lesson }) = question_answer(run) {
         narration = Narration { headline, lesson, brief: explanation, ..narration };

@@ -1,6 +1,7 @@
 //! Chooses the toolbar's buttons: exactly the allowed actions during a lesson's
 //! [challenge](crate::lesson::challenge::Challenge), and a fixed set otherwise.
 
+use crate::app::stage::cluster::model::actions::heal_all;
 use crate::app::stage::cluster::view::scene::node_label;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
@@ -33,6 +34,10 @@ fn partition_button() -> ToolButton {
     ToolButton { name: "partition", text: label!("toolbar-partition"), effect }
 }
 
+fn heal_button() -> ToolButton {
+    ToolButton { name: "partition", text: label!("page-heal"), effect: Effect::Toolbar(ToolbarMsg::Heal) }
+}
+
 /// The button for a kind of action. While the network is partitioned, *Partition* becomes *Heal*.
 pub fn button(tool: Tool, sim: &Sim) -> ToolButton {
     // The sides of a partition are numbered from 0, and `last` is the highest number in use.
@@ -41,9 +46,9 @@ pub fn button(tool: Tool, sim: &Sim) -> ToolButton {
     let (name, label_id, msg) = match tool {
         Tool::Timeout => ("timeout", "action-force-timeout", pick_node_msg),
         Tool::Write => ("write", "action-write", ToolbarMsg::Use(NodeTool::Write)),
-        Tool::Read => ("read", "action-read", ToolbarMsg::Read),
+        Tool::Read => ("read", "action-read", ToolbarMsg::Use(NodeTool::Read)),
         Tool::Crash => ("crash", "action-crash", ToolbarMsg::Use(NodeTool::Crash)),
-        Tool::Partition if is_partitioned => ("partition", "page-heal", ToolbarMsg::Heal),
+        Tool::Partition if is_partitioned => return heal_button(),
         Tool::Partition => return partition_button(),
         Tool::Messages => ("messages", "toolbar-messages", ToolbarMsg::Messages),
         Tool::Restart => ("restart", "action-restart", pick_node_msg),
@@ -79,7 +84,10 @@ pub fn buttons(context: RunContext<'_>, sim: &Sim) -> Vec<ToolButton> {
     }
     let add_node =
         ToolButton { name: "add-node", text: label!("toolbar-add-node"), effect: Effect::Toolbar(ToolbarMsg::AddNode) };
-    SANDBOX_TOOLS.into_iter().map(|tool| button(tool, sim)).chain([add_node]).collect()
+    // Here, *Heal* also removes the blocks on links.
+    let sandbox_button =
+        |tool| if tool == Tool::Partition && !heal_all(sim).is_empty() { heal_button() } else { button(tool, sim) };
+    SANDBOX_TOOLS.into_iter().map(sandbox_button).chain([add_node]).collect()
 }
 
 /// While *Force timeout* waits for its node: the ways to force several timeouts at once. A challenge has none.

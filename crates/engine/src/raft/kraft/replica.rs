@@ -13,7 +13,7 @@ use super::snapshot::Snapshot;
 use super::state::{Follower, QuorumRecord, Role};
 use super::voter_set::VoterSetHistory;
 use crate::raft::context::Context;
-use crate::raft::ids::ReplicaId;
+use crate::raft::ids::{ReplicaId, ReplicaSet};
 use crate::raft::listener::Listener;
 use crate::raft::log::Log;
 use crate::raft::request::ShutdownOutcome;
@@ -115,6 +115,13 @@ impl KRaftReplica {
     #[must_use]
     pub const fn voters(&self) -> Voters {
         self.voters
+    }
+
+    /// The replicas whose Fetch requests it has parked.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn waiting_fetchers(&self) -> ReplicaSet {
+        self.parked.iter().map(|fetch| fetch.from).collect()
     }
 
     /// The number of records in the accumulator, which are not in the log yet.

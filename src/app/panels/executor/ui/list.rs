@@ -36,7 +36,13 @@ fn row_classes(row: &Row) -> Classes {
         TaskState::Cancelled => "cancelled",
     };
     let is_inbound = matches!(row.kind, TaskKind::Message(_));
-    classes!("task", state_class, row.is_marked.then_some("marked"), is_inbound.then_some("inbound"))
+    classes!(
+        "task",
+        state_class,
+        row.is_marked.then_some("marked"),
+        is_inbound.then_some("inbound"),
+        row.is_idle.then_some("idle")
+    )
 }
 
 fn row_text(row: &Row) -> Html {

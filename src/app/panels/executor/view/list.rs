@@ -41,6 +41,8 @@ pub struct Row {
     /// What the task did, or a remark on one that has not run.
     pub summary: String,
     pub is_marked: bool,
+    /// Whether it has only checked the state, and found nothing to do.
+    pub is_idle: bool,
 }
 
 impl Row {
@@ -98,6 +100,7 @@ impl ListReader<'_> {
             message: message.map(|arrival| message_name(self.namer, arrival.id, &arrival.summary)),
             summary: String::new(),
             is_marked: false,
+            is_idle: false,
         }
     }
 
@@ -109,7 +112,9 @@ impl ListReader<'_> {
         if effects.iter().any(|event| matches!(event.what, TraceEventKind::Failed(..))) {
             return Row { state: TaskState::Failed, summary: label!("executor-failed", summary = summary), ..row };
         }
-        Row { summary, ..row }
+        let has_effect =
+            effects.iter().any(|event| matches!(event.what, TraceEventKind::Note(_) | TraceEventKind::Sent { .. }));
+        Row { summary, is_idle: kind == TaskKind::PollState && !has_effect, ..row }
     }
 
     fn waiting_row(&self, task: &Task, history: &mut NodeHistory<'_>) -> Row {

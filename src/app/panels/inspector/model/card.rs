@@ -11,7 +11,7 @@ use crate::app::panels::inspector::view::comparison::Topic;
 use crate::app::panels::inspector::view::event::{EventStatus, EventView, event_view};
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
 use crate::app::stage::cluster::model::actions::Selected;
-use crate::app::stage::cluster::view::writes::recent_receipts;
+use crate::app::stage::cluster::view::requests::recent_receipts;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::offer::Offer;
@@ -162,14 +162,22 @@ fn election_timer_offer(run: RunContext<'_>, sim: &Sim, subject: Selected) -> Op
     ))
 }
 
-/// For the sandbox's client: what it knows about its last writes.
-fn list_of_writes(run: RunContext<'_>, subject: Selected) -> Option<Sentence> {
+/// For the sandbox's client: what it knows about its last requests.
+fn list_of_requests(run: RunContext<'_>, subject: Selected) -> Option<Sentence> {
     if subject != Selected::Client(0) || !run.is_sandbox() {
         return None;
     }
     let session = run.session?;
     let sentences = recent_receipts(session).map(|receipt| tr!("client-receipt", receipt = receipt.text()));
     Some(wording::phrases(session).join(sentences)).filter(|list| !list.is_empty())
+}
+
+/// One figure stands for all clients, so the card of each leads to the others.
+fn other_clients(session: &Session, subject: Selected) -> Vec<Offer> {
+    let Selected::Client(own_number) = subject else { return Vec::new() };
+    let numbers = (0..).take(session.sim().clients().len()).filter(|&number| number != own_number);
+    let select = |number: u8| Effect::View(ViewMsg::Choose(Some(Selected::Client(number))));
+    numbers.map(|number| Offer::new(label!("client-show", number = number + 1), select(number))).collect()
 }
 
 /// Whether an offer of the card makes a button with these commands redundant.
@@ -216,8 +224,8 @@ impl Inspection {
         }
         let inspection = inspection.unwrap_or_else(|| Self {
             title: if subject == Selected::PARTITION { label!("toolbar-partition") } else { details.title.clone() },
-            text: list_of_writes(run, subject).unwrap_or_else(|| details.reason.clone()),
-            actions: run.actions_on(subject),
+            text: list_of_requests(run, subject).unwrap_or_else(|| details.reason.clone()),
+            actions: run.actions_on(subject).into_iter().chain(other_clients(session, subject)).collect(),
             timer_offer: election_timer_offer(run, session.sim(), subject),
             viewpoint_offer: match subject {
                 Selected::Node(id) if !run.lesson_player.has_task() => Some(node_view_offer(id)),

@@ -3,6 +3,7 @@
 //!
 //! Every subject has the same structure (a sentence, fields, tables and actions), so one component draws them all.
 
+use crate::app::common::view::entry_names::read_result;
 use crate::app::common::view::flights::{duplicate, find_flight};
 use crate::app::common::view::rpc::{MessageNamer, accessible_name, request_name};
 use crate::app::common::view::wording::{self, language};
@@ -19,7 +20,7 @@ use crate::label;
 use crate::raft::{Replica, ReplicaId, RoleKind, Traffic, Verdict};
 use crate::session::Session;
 use crate::sim::{
-    ClientOperation, Command, EventName, Flight, FlightName, LinkConditions, TraceEventKind, client_id, fate,
+    ClientOperation, Command, EventName, Flight, FlightName, LinkConditions, Outcome, TraceEventKind, client_id, fate,
 };
 use crate::text::fluent::constant;
 use crate::text::{Sentence, capital};
@@ -375,7 +376,10 @@ fn client_details(session: &Session, client_number: u8) -> Option<Details> {
         let actual_outcomes: Vec<String> = actual_outcomes.collect();
         vec![
             request_name(request.want, request.key, request.value),
-            language().outcome(terminology, request.outcome),
+            match (request.want, request.outcome) {
+                (ClientOperation::Read, Outcome::Acknowledged { .. }) => read_result(request.key, request.result),
+                _ => language().outcome(terminology, request.outcome),
+            },
             if actual_outcomes.is_empty() && request.want == ClientOperation::Set {
                 label!("details-not-accepted")
             } else {

@@ -5,7 +5,6 @@
 //! are public API.
 
 use crate::app::common::model::fields::{format_number, read};
-use crate::app::stage::narration::view::stall::Safeguard;
 use crate::raft::classic::{Backtracking, Reads, WhenRefused};
 use crate::raft::kraft::{Bootstrap, VoterSource};
 use crate::raft::{ExecutorMode, Family, ProtocolSettings, ReplicaSet};
@@ -464,18 +463,6 @@ pub(crate) fn with_protocol(base_run: &Run, family: Family) -> Run {
         && run.starts.is_empty()
     {
         (kraft.voters_from, kraft.bootstrap) = (VoterSource::Log, Bootstrap::Voters);
-    }
-    run
-}
-
-/// The same cluster as a new run, with PreVote or CheckQuorum enabled.
-pub(crate) fn with_safeguard(run: &Run, safeguard: Safeguard) -> Run {
-    let mut run = run.at_start(run.seed).into_new_run();
-    match (&mut run.protocol, safeguard) {
-        (ProtocolSettings::Classic(raft), Safeguard::CheckQuorum) => raft.rules.check_quorum = true,
-        (ProtocolSettings::Classic(raft), Safeguard::PreVote) => raft.rules.pre_vote = true,
-        (ProtocolSettings::KRaft(kraft), Safeguard::CheckQuorum) => kraft.rules.check_quorum = true,
-        (ProtocolSettings::KRaft(kraft), Safeguard::PreVote) => kraft.rules.pre_vote = true,
     }
     run
 }

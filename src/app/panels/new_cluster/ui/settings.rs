@@ -4,7 +4,50 @@ use crate::app::common::ui::number_field::input_value;
 use crate::app::common::ui::select::Select;
 use crate::app::common::view::wording::language;
 use crate::app::panels::new_cluster::model::settings::{Draft, Field, Kind, fields};
+use crate::label;
 use yew::prelude::*;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum SettingGroup {
+    Cluster,
+    Elections,
+    Log,
+    Network,
+    Executor,
+}
+
+impl SettingGroup {
+    const ALL: [Self; 5] = [Self::Cluster, Self::Elections, Self::Log, Self::Network, Self::Executor];
+
+    fn of(path: &str) -> Self {
+        match path.rsplit('.').next().unwrap_or(path) {
+            _ if path.starts_with("links.") => Self::Network,
+            _ if path.starts_with("raft_client.") => Self::Executor,
+            "replicas" | "seed" | "newcomers" | "observers" | "voters_from" | "auto_join" | "bootstrap" => {
+                Self::Cluster
+            }
+            "election_min_ms"
+            | "election_max_ms"
+            | "election_timeout_ms"
+            | "fetch_timeout_ms"
+            | "heartbeat_ms"
+            | "refused"
+            | "pre_vote"
+            | "check_quorum" => Self::Elections,
+            _ => Self::Log,
+        }
+    }
+
+    fn heading(self) -> String {
+        label!(match self {
+            Self::Cluster => "settings-group-cluster",
+            Self::Elections => "settings-group-elections",
+            Self::Log => "settings-group-log",
+            Self::Network => "settings-group-network",
+            Self::Executor => "settings-group-executor",
+        })
+    }
+}
 
 /// One input for each setting, with its validation error.
 pub fn settings_fields(draft: &Draft, shows_node_counts: bool, on_change: &Callback<Draft>) -> Html {
@@ -78,9 +121,18 @@ pub fn settings_fields(draft: &Draft, shows_node_counts: bool, on_change: &Callb
     let is_shown = |path: &str| {
         shows_node_counts || !["replicas", "observers", "newcomers"].iter().any(|suffix| path.ends_with(suffix))
     };
+    let group_rows = |group: SettingGroup| {
+        let is_in_group = |(_, field): &(usize, &Field)| SettingGroup::of(field.path) == group && is_shown(field.path);
+        html! {
+            <fieldset class="setting-group">
+                <legend>{ group.heading() }</legend>
+                { for fields(draft.family).enumerate().filter(is_in_group).map(field_row) }
+            </fieldset>
+        }
+    };
     html! {
         <>
-            { for fields(draft.family).enumerate().filter(|(_, field)| is_shown(field.path)).map(field_row) }
+            { for SettingGroup::ALL.map(group_rows) }
             if let Some(error) = general_error {
                 <p class="wrong" role="alert">{ error.to_string() }</p>
             }

@@ -10,8 +10,8 @@ use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::clients::NamedClient;
+use crate::app::stage::cluster::view::requests::RequestReceipt;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::cluster::view::writes::WriteReceipt;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::context::RunContext;
@@ -55,7 +55,7 @@ pub trait Source {
     }
 
     /// What the sandbox's client knows about its last write.
-    fn write_receipt(&self) -> Option<WriteReceipt> {
+    fn request_receipt(&self) -> Option<RequestReceipt> {
         None
     }
 

@@ -1,6 +1,7 @@
 //! The stage's usual content: the whole cluster of a simulated run, in the sandbox or a lesson.
 
 use super::interface::{Side, Source};
+use crate::app::common::view::options::changed_options;
 use crate::app::common::view::rpc::MessageId;
 use crate::app::panels::executor::model::ModeComparison;
 use crate::app::panels::outcomes::model::OutcomeSampling;
@@ -10,14 +11,14 @@ use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::chapter::model::card::card;
 use crate::app::stage::chapter::model::content::Card;
 use crate::app::stage::chapter::model::majorities::bands;
-use crate::app::stage::cluster::view::badges::{Badges, badges};
+use crate::app::stage::cluster::view::badges::{Badges, badges, show_waiting_fetches};
 use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::carried_entries::{CarriedEntriesByMessage, entries_by_message};
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::receipts::named_clients;
+use crate::app::stage::cluster::view::requests::{RequestReceipt, last_receipt, show_last_request};
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::app::stage::cluster::view::walls::{clear_old_crosses, finish_lost_arrows, keep_recent_drops};
-use crate::app::stage::cluster::view::writes::{WriteReceipt, last_receipt, show_last_write};
 use crate::app::stage::narration::model::{idle_time, narrate};
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
@@ -50,6 +51,15 @@ pub struct RunSource<'a> {
     pub run_generation: u64,
 }
 
+/// Names the options that are not the protocol's usual ones. KRaft counts them as rules, so their names replace the notice
+/// of changed rules, unless there are others.
+fn name_options(scene: &mut Scene, session: &Session) {
+    let protocol = &session.base().protocol;
+    let Some(names) = changed_options(protocol) else { return };
+    let has_other_changes = protocol.changes().iter().any(|rule| !["pre_vote", "check_quorum"].contains(rule));
+    scene.altered = if has_other_changes { format!("{}\n{names}", scene.altered) } else { names };
+}
+
 impl RunSource<'_> {
     fn main_scene(&self) -> Option<Scene> {
         if let Some(preview) = self.preview {
@@ -62,7 +72,8 @@ impl RunSource<'_> {
         clear_old_crosses(&mut scene, session, self.context.is_sandbox());
         if self.context.is_sandbox() {
             finish_lost_arrows(&mut scene, session);
-            show_last_write(&mut scene, session);
+            show_last_request(&mut scene, session);
+            name_options(&mut scene, session);
         }
         Some(scene)
     }
@@ -89,7 +100,11 @@ impl Source for RunSource<'_> {
         let shows_preview = is_main && self.context.view_state.is_setting_up();
         let Some(session) = side.session(self.context).filter(|_| !shows_preview) else { return Vec::new() };
         // While a lesson's text is about the votes, the leader keeps showing those that elected it.
-        badges(session, is_main && self.context.refers_to_votes())
+        let mut badges = badges(session, is_main && self.context.refers_to_votes());
+        if self.context.is_sandbox() {
+            show_waiting_fetches(&mut badges, session.sim());
+        }
+        badges
     }
 
     /// Clients are named only in chapters that show the responses they receive. The current sentence may refer to one.
@@ -99,7 +114,7 @@ impl Source for RunSource<'_> {
         named_clients(session.sim(), self.context.shown_beat().and_then(|beat| beat.client))
     }
 
-    fn write_receipt(&self) -> Option<WriteReceipt> {
+    fn request_receipt(&self) -> Option<RequestReceipt> {
         // "x = 2 saved" could be the answer to an open question.
         if self.context.is_sandbox() && self.context.shown_question().is_none() {
             last_receipt(self.context.session?)

@@ -30,7 +30,7 @@ impl Visit {
 fn the_card_of_a_client_acts_on_that_client() {
     let mut visit = Visit::new("");
     visit.send(Effect::perform([Command::AddClient { options: ClientOptions::default() }; 2]));
-    for action in ["Write with retries", "Read", "Write continuously", "Stop writing"] {
+    for action in ["Write with retries", "Read with retries", "Write continuously", "Stop writing"] {
         visit.use_card(Selected::Client(1), action);
     }
     let clients = visit.sim().clients().iter().map(|client| (client.requests().count(), client.every_us()));

@@ -62,7 +62,7 @@ fn every_frame_of_a_video_asks_the_question() {
     for position in 0..=48 {
         let slide = Slide::of(tab.page()).unwrap();
         assert_eq!((slide.text.headline.as_str(), slide.text.body.as_str()), ("What happens?", ""));
-        assert!(slide.callout.is_none() && slide.write_receipt.is_none());
+        assert!(slide.callout.is_none() && slide.request_receipt.is_none());
         tab.send(Effect::Playback(TimeMsg::GoToStep(position)));
     }
 }

@@ -28,7 +28,6 @@ mod reloads;
 mod replaced_runs;
 mod rhythm;
 mod routes;
-mod safeguards;
 mod sandbox;
 mod skips;
 mod story;

@@ -21,15 +21,16 @@ impl Visit {
         }
     }
 
-    /// Plays until playback stops, and returns each headline that was shown while a node was being added.
-    fn watch(&mut self) -> Vec<String> {
-        let mut headlines = Vec::new();
+    fn watch(&mut self) {
         while self.page.is_moving() {
-            headlines.extend(self.page.context().addition().map(|_| self.headline()));
             self.send(PageMsg::Tick(50.0));
         }
-        headlines.dedup();
-        headlines
+    }
+
+    /// Commits a write, as a leader must before it can add a node.
+    fn commit_write(&mut self) {
+        self.press(&[ToolbarMsg::Use(NodeTool::Write), ToolbarMsg::DeliverAll]);
+        self.watch();
     }
 
     fn until(&mut self, condition: Condition) {
@@ -102,19 +103,14 @@ fn a_write_to_the_minority_is_announced_as_lost() {
 }
 
 #[test]
-fn add_node_shows_its_steps_and_leaves_the_past_unchanged() {
+fn add_node_leaves_the_past_unchanged() {
     for family in Family::ALL {
         let (mut visit, _) = elected(family);
+        visit.commit_write();
         let (position, before) = (visit.session().position(), visit.session().digests().protocol);
         let past = (visit.page.narration(), visit.page.scene.clone());
-        visit.press(&[ToolbarMsg::AddNode]);
-        assert_eq!(
-            visit.page.narration().unwrap().brief.plain(&[]),
-            "Node 6 starts with an empty log. It is not a voter yet."
-        );
-        let steps = visit.watch();
-        assert_eq!(steps.len(), if family == Family::PAPER { 3 } else { 2 }, "{steps:?}");
-        assert!(steps.iter().all(|step| step.starts_with("Node 6 ")), "{steps:?}");
+        visit.press(&[ToolbarMsg::AddNode, ToolbarMsg::DeliverAll]);
+        visit.watch();
         assert_eq!((visit.session().sim().voters().all().len(), visit.page.context().toolbar_hint()), (6, None));
 
         let reopened = Session::from_run(Run::from_link(&visit.session().run().to_link()).unwrap().unwrap()).unwrap();
@@ -125,19 +121,29 @@ fn add_node_shows_its_steps_and_leaves_the_past_unchanged() {
         assert_eq!((visit.session().sim().replicas(), visit.session().digests().protocol), (5, before));
         assert_eq!(visit.page.scene, past.1);
         assert_eq!(visit.page.narration().map(|panel| panel.headline), past.0.map(|panel| panel.headline));
-        visit.send(Effect::Branches(BranchMsg::Undo));
+        for _ in 0..2 {
+            visit.send(Effect::Branches(BranchMsg::Undo));
+        }
         assert_eq!((visit.session().sim().replicas(), visit.session().has_future()), (5, false));
     }
 }
 
 #[test]
-fn any_new_cluster_can_grow_from_its_start_to_the_limit() {
+fn any_new_cluster_can_grow_to_the_limit() {
     for (family, seed) in Family::ALL.into_iter().flat_map(|family| (0..12).map(move |seed| (family, seed))) {
         let (nodes, network) = ([1, 2, 5, 19][seed % 4], Network::ALL[seed % 2]);
         let mut visit = Visit::new("");
         visit.send(Effect::Begin(Box::new(cluster(family, nodes, network, seed as u64).into())));
+        visit.press(&[
+            ToolbarMsg::Use(NodeTool::OnNode(Tool::Timeout)),
+            ToolbarMsg::Pick(ReplicaId(0)),
+            ToolbarMsg::DeliverAll,
+        ]);
+        visit.watch();
+        visit.commit_write();
         for count in nodes + 1..=nodes + 6 {
-            visit.press(&[ToolbarMsg::AddNode]);
+            visit.press(&[ToolbarMsg::AddNode, ToolbarMsg::DeliverAll]);
+            visit.watch();
             assert_eq!(
                 visit.session().sim().replicas(),
                 count,
@@ -158,11 +164,13 @@ fn any_new_cluster_can_grow_from_its_start_to_the_limit() {
 #[test]
 fn add_node_keeps_all_branches_and_the_retries_of_a_client() {
     let (mut visit, _) = elected(Family::PAPER);
+    visit.commit_write();
+    let commit_position = visit.session().position();
     visit.press(&[ToolbarMsg::Use(NodeTool::Crash), ToolbarMsg::Pick(ReplicaId(0))]);
     visit.press(&[ToolbarMsg::Use(NodeTool::Crash), ToolbarMsg::Pick(ReplicaId(4)), ToolbarMsg::Use(NodeTool::Write)]);
     visit.steps(200);
     let original = visit.session().digests().protocol;
-    visit.send(Effect::Playback(TimeMsg::GoToStep(20)));
+    visit.send(Effect::Playback(TimeMsg::GoToStep(commit_position)));
     visit.press(&[ToolbarMsg::AddNode]);
     visit.watch();
     assert_eq!((visit.session().branches().len(), visit.session().sim().replicas()), (2, 6));
@@ -175,13 +183,11 @@ fn add_node_keeps_all_branches_and_the_retries_of_a_client() {
 fn a_refused_addition_gives_its_reason_and_changes_nothing() {
     let crash = |node| [ToolbarMsg::Use(NodeTool::Crash), ToolbarMsg::Pick(ReplicaId(node))];
     let partition = [ToolbarMsg::Use(NodeTool::Partition), ToolbarMsg::Pick(ReplicaId(0)), ToolbarMsg::Split];
-    let mut blocked = Run::newcomer();
-    blocked.links.loss_ppm = 1_000_000;
     let cases = [
         (Run::newcomer(), [0, 1, 2].map(crash).concat(), "needs a majority"),
         (Run::newcomer(), partition.to_vec(), "Heal the partition"),
         (Run::of(Family::PAPER.other()), Vec::new(), "set Quorum type to dynamic"),
-        (blocked, Vec::new(), "no leader would be elected"),
+        (Run::newcomer(), Vec::new(), "needs a leader"),
     ];
     for (run, faults, reason) in cases {
         let mut visit = Visit::new(&run.to_link());

@@ -92,13 +92,14 @@ impl Root {
                     pointed={self.pointed_nodes.union(self.app.page().toolbar.picked_nodes())}
                     annotation={menu.or(callout).unwrap_or_default()}
                     clients={self.main_viewport.clients.clone()}
-                    write_receipt={self.main_viewport.write_receipt.clone()}
+                    request_receipt={self.main_viewport.request_receipt.clone()}
                     groups={source.bands()}
                     is_by_hand={source.controls().is_by_hand}
                     badges={self.main_viewport.badges.clone()}
                     pointed_message={self.pointed_message}
                     {referenced}
-                    is_asking={self.asks_for_node() || self.app.page().toolbar.tool().is_some()}
+                    is_asking={self.asks_for_node() || run.toolbar.tool().is_some()}
+                    disabled_nodes={run.unsuitable_nodes()}
                     on_press={self.callbacks.cluster_input.clone()}
                 />
                 if !self.main_viewport.clients.is_empty() {

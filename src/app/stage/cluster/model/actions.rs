@@ -2,9 +2,9 @@
 
 use crate::app::common::view::flights::duplicate;
 use crate::app::stage::cluster::view::scene::next_value;
-use crate::raft::{MemberChange, ReplicaId, ReplicaSet, SHUTDOWN_TIMEOUT_US};
+use crate::raft::{MemberChange, ReplicaId, ReplicaSet, SHUTDOWN_TIMEOUT_US, StateMachineRequest};
 use crate::session::Session;
-use crate::sim::{Action, ClientOptions, Command, EventName, FlightName, Groups, client_id, client_number};
+use crate::sim::{Action, ClientOptions, Command, EventName, FlightName, Groups, Sim, client_id, client_number};
 
 /// The interval between continuous writes, in microseconds.
 const WRITE_INTERVAL_US: u32 = 1_000_000;
@@ -203,4 +203,23 @@ pub(crate) fn schedulable(session: &Session, action: Action) -> Option<Action> {
 /// A graceful shutdown with the default timeout.
 pub(crate) fn shutdown(replica: ReplicaId) -> Command {
     Command::Shutdown { replica, timeout_ms: u32::try_from(SHUTDOWN_TIMEOUT_US / 1_000).unwrap_or(u32::MAX) }
+}
+
+/// One attempt to read x at a node.
+pub(crate) const fn read_at(replica: ReplicaId) -> Command {
+    Command::Ask { replica, ask: StateMachineRequest::Read { key: 0 } }
+}
+
+/// Blocks both directions of a link.
+pub(crate) fn block_link(one: ReplicaId, other: ReplicaId) -> [Command; 2] {
+    [(one, other), (other, one)].map(|(from, to)| Command::SetCut { from, to, is_cut: true })
+}
+
+/// Removes the partition and all blocks on links.
+pub(crate) fn heal_all(sim: &Sim) -> Vec<Command> {
+    let endpoints: Vec<_> = sim.ids().chain((0..).take(sim.clients().len()).map(client_id)).collect();
+    let links = endpoints.iter().flat_map(|&from| endpoints.iter().map(move |&to| (from, to)));
+    let blocked_links = links.filter(|&(from, to)| from != to && sim.is_cut(from, to));
+    let restorations = blocked_links.map(|(from, to)| Command::SetCut { from, to, is_cut: false });
+    restorations.chain((sim.groups().last() > 0).then_some(Command::Heal)).collect()
 }

@@ -5,17 +5,17 @@
 //! Each part is drawn around the centre of the figure, with y pointing down. Its offsets are multiples of the figure's
 //! radius or of the font size, so that the drawing scales as a whole.
 
-use super::write_receipt::draw_write_receipt;
+use super::request_receipt::draw_request_receipt;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::svg::{ClusterInput, px, text_line};
-use crate::app::stage::cluster::view::arrows::Arrows;
+use crate::app::stage::cluster::view::arrows::{Arrows, Rect};
 use crate::app::stage::cluster::view::clients::{NamedClient, Receipt, ReceiptState};
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::cluster::view::placement::float;
+use crate::app::stage::cluster::view::requests::RequestReceipt;
 use crate::app::stage::cluster::view::scene::{self, Scene};
 use crate::app::stage::cluster::view::shapes::translation;
-use crate::app::stage::cluster::view::writes::WriteReceipt;
 use crate::label;
 use crate::raft::ReplicaId;
 use yew::prelude::*;
@@ -77,7 +77,7 @@ fn anonymous_client(client: &scene::Client) -> NamedClient {
 /// its name on its outer side. A single one is inside the ring, with both below it.
 pub fn client_figures(
     named_clients: &[NamedClient],
-    write_receipt: Option<&WriteReceipt>,
+    request_receipt: Option<&RequestReceipt>,
     scene: &Scene,
     layout: &SceneLayout,
     arrows: &Arrows,
@@ -90,6 +90,9 @@ pub fn client_figures(
     // Inside the ring, the name is hidden if an arrow or a partition crosses it.
     let has_name =
         !layout.client_caption_area().is_some_and(|area| arrows.touch(area) || layout.partition_lines.touch(area));
+    // The figure gives way to a message that passes it.
+    let is_covered =
+        scene_client.and(layout.client).is_some_and(|centre| arrows.cover(Rect::square(centre, 0.8 * radius)));
     let draw_client = |(client, number): (&NamedClient, u8)| {
         let outward_sign = if number == 0 { -1.0 } else { 1.0 };
         let name_x = (0.8 * radius + (line_width(&client.name) / 2.0 + 0.5) * font_size) * outward_sign;
@@ -103,6 +106,7 @@ pub fn client_figures(
             if scene_client.is_some() { "client" } else { "named-client" },
             (selected == Some(Selected::Client(number))).then_some("chosen"),
             client.is_referenced.then_some("referenced"),
+            is_covered.then_some("covered"),
         );
         Some(html! {
             <g
@@ -116,8 +120,8 @@ pub fn client_figures(
             >
                 <circle class="target" r={px((1.1 * radius).max(if is_in_corner { 22.0 } else { 14.0 }))} />
                 { figure(radius) }
-                if let Some(receipt) = write_receipt {
-                    { draw_write_receipt(receipt, scene, layout, arrows) }
+                if let Some(receipt) = request_receipt {
+                    { draw_request_receipt(receipt, scene, layout, arrows) }
                 } else if has_name {
                     <g class="name" transform={translation(name_position)}>
                         { text_line(&client.name, 0.0, font_size) }

@@ -10,6 +10,7 @@ use super::client::client_figures;
 use super::drag::MessageDrag;
 use super::key::key_line;
 use super::lasso::Lasso;
+use super::links::{link_line, waiting_fetch};
 use super::message::{MessageArrow, MessageHead, MessageLabel, MessageProps};
 use super::node::Node;
 use super::notes::notes;
@@ -21,12 +22,13 @@ use crate::app::stage::cluster::view::arrows::{Arrow, Arrows, DETAILED_NODES_MAX
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::clients::NamedClient;
+use crate::app::stage::cluster::view::key::Symbol;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::narrated::Emphasis;
-use crate::app::stage::cluster::view::placement::{TEXT_REM, interpolate};
-use crate::app::stage::cluster::view::scene::{Link, Scene};
-use crate::app::stage::cluster::view::shapes::{cross, point, translation};
-use crate::app::stage::cluster::view::writes::WriteReceipt;
+use crate::app::stage::cluster::view::placement::TEXT_REM;
+use crate::app::stage::cluster::view::requests::RequestReceipt;
+use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::cluster::view::shapes::translation;
 use crate::label;
 use crate::raft::ReplicaSet;
 use crate::sim::FlightName;
@@ -73,7 +75,7 @@ pub struct ClusterViewProps {
     pub clients: Rc<[NamedClient]>,
     /// It takes the place of the name of the scene's client.
     #[prop_or_default]
-    pub write_receipt: Option<WriteReceipt>,
+    pub request_receipt: Option<RequestReceipt>,
     /// The nodes that ignore a click.
     #[prop_or_default]
     pub disabled_nodes: ReplicaSet,
@@ -151,6 +153,16 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         !is_crowded || is_selected(arrow) || is_pointed(arrow) || arrow.flight.is_touched || arrow.flight.held.is_some()
     };
     let separate_arrows = arrows.arrows.iter().filter(has_own_elements);
+    let (selected_labelled, other_labelled): (Vec<_>, Vec<_>) =
+        arrows.arrows.iter().filter(|arrow| arrow.label.is_some()).partition(|arrow| is_selected(arrow));
+    let waiting_fetches = scene
+        .nodes
+        .iter()
+        .filter_map(|node| waiting_fetch(scene, layout, node, props.badges.get(node.id.index())?.fetch_waits_at?));
+    let mut key = motion.key();
+    if props.badges.iter().any(|badges| badges.fetch_waits_at.is_some()) {
+        key.add(Symbol::WaitingFetch);
+    }
     let partition_input = |(nodes, with_client)| ClusterInput::Act(ClusterAction::CutOff { nodes, with_client });
 
     html! {
@@ -169,20 +181,23 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
         >
             { bands(&props.groups, scene, layout) }
             { partition_lines(layout, is_interactive.then_some(on_press)) }
-            { for scene.links.iter().filter_map(|link| link_line(scene, layout, link)) }
+            { for scene.links.iter().filter_map(|link| link_line(scene, layout, link, is_interactive.then_some(on_press))) }
+            <g>{ for waiting_fetches }</g>
             { annotation.background.clone() }
             { motion.bundles() }
             <g class="arrows">{ for separate_arrows.clone().map(draw_line) }</g>
             <g>{ for arriving_arrows }</g>
-            { client_figures(clients, props.write_receipt.as_ref(), scene, layout, arrows, *selected, on_press) }
+            { client_figures(clients, props.request_receipt.as_ref(), scene, layout, arrows, *selected, on_press) }
             <g class="nodes">{ for scene.nodes.iter().enumerate().map(draw_node) }</g>
             <g class="node-notes" aria-hidden="true">{ for all_notes }</g>
-            <g aria-hidden="true">{ for arrows.arrows.iter().filter(|arrow| arrow.label.is_some()).map(draw_label) }</g>
+            <g aria-hidden="true">{ for other_labelled.into_iter().map(draw_label) }</g>
             <g class="heads">
                 { for separate_arrows.filter(|arrow| arrow.emphasis != Emphasis::Faded).map(draw_head) }
             </g>
+            // The label of the selected message lies above the marks of the others.
+            <g aria-hidden="true">{ for selected_labelled.into_iter().map(draw_label) }</g>
             { motion.entry_animations() }
-            { key_line(&motion.key(), layout, classes!(term_class(highest_term))) }
+            { key_line(&key, layout, classes!(term_class(highest_term))) }
             { notices(scene, layout, arrows.unplaced_count + props.filtered_count) }
             { annotation.foreground.clone() }
             if is_interactive {
@@ -236,20 +251,4 @@ fn partition_lines(layout: &SceneLayout, on_press: Option<&Callback<ClusterInput
             </g>
         }
     }
-}
-
-/// Draws a slow link, whose latency is among its receiver's notes, or a blocked link with a cross.
-fn link_line(scene: &Scene, layout: &SceneLayout, link: &Link) -> Option<Html> {
-    let (from, to) = layout.link_ends(scene, link)?;
-    let is_blocked = link.takes.is_none();
-    // The cross stops short of the middle, where it would meet that of the other direction.
-    let end = if is_blocked { interpolate(from, to, 0.36) } else { to };
-    Some(html! {
-        <g class="link" aria-hidden="true">
-            <path class="link-line" d={format!("M{}L{}", point(from), point(end))} />
-            if is_blocked {
-                <path class="lost" transform={translation(end)} d={cross(6.0)} />
-            }
-        </g>
-    })
 }

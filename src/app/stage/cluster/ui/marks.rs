@@ -29,8 +29,9 @@ pub fn draw_symbol(symbol: Symbol, radius: f64) -> Html {
     };
     let (class, shape) = match symbol {
         Symbol::Partition => return html! { <path class="partition-sample" d="M-8 0H8" /> },
+        Symbol::BlockedLink => return html! { <path class="link-wall-sample" d="M0 -6V6" /> },
         Symbol::Announcement => ("asks announces", disc(EXCLAMATION_PATH)),
-        Symbol::Mark(MarkKind::Request) => ("asks", disc(QUESTION_PATH)),
+        Symbol::Mark(MarkKind::Request) | Symbol::WaitingFetch => ("asks", disc(QUESTION_PATH)),
         Symbol::Mark(MarkKind::Heartbeat) => ("pulse", disc(PULSE_PATH)),
         Symbol::Mark(MarkKind::Yes) => ("yes", disc(CHECK_PATH)),
         Symbol::Mark(MarkKind::No) => ("no", disc(CROSS_PATH)),

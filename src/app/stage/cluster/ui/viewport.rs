@@ -9,8 +9,8 @@ use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::clients::{NamedClient, Receipt};
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::StageArea;
+use crate::app::stage::cluster::view::requests::RequestReceipt;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::cluster::view::writes::WriteReceipt;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default)]
@@ -21,7 +21,7 @@ pub struct Viewport {
     /// The badges of each node, by id.
     pub badges: Rc<[Badges]>,
     pub clients: Rc<[NamedClient]>,
-    pub write_receipt: Option<WriteReceipt>,
+    pub request_receipt: Option<RequestReceipt>,
     pub details: MessageDetails,
     pub area: Option<StageArea>,
 }
@@ -41,7 +41,7 @@ impl Viewport {
         let Some(layout) = &mut self.layout else { return };
         let nodes = layout.lay_out_nodes(scene, &self.badges);
         let receipt = self.clients.first().and_then(|client| client.receipts.last());
-        let receipt_width = receipt.map(Receipt::width).or(self.write_receipt.as_ref().map(WriteReceipt::width));
+        let receipt_width = receipt.map(Receipt::width).or(self.request_receipt.as_ref().map(RequestReceipt::width));
         let receipt_half_width = receipt_width.map(|width| width * layout.client_font_size() / 2.0);
         // Components share the layout, so writing to it makes a copy. Do that only if something has changed.
         if (&layout.nodes, layout.receipt_half_width) != (&nodes, receipt_half_width) {

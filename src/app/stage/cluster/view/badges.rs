@@ -3,12 +3,13 @@
 //!
 //! They are separate from [`Node`](super::scene::Node) because that type is released, and cannot get new fields.
 
+use super::arrows::DETAILED_NODES_MAX;
 use super::ballot::Ballot;
 use super::captions::{Caption, LastHeard, membership_caption};
 use crate::app::common::view::disk_work::work_badge;
 use crate::app::common::view::wording::{self, language};
 use crate::label;
-use crate::raft::{LocalClock, Replica, ReplicaId, ReplicaSet};
+use crate::raft::{LocalClock, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
 use crate::sim::Sim;
 
@@ -34,6 +35,8 @@ pub struct Badges {
     pub work_text: Option<String>,
     /// When that work began and will end, in global microseconds.
     pub work_span_us: Option<(u64, u64)>,
+    /// The KRaft leader at which its Fetch is waiting.
+    pub fetch_waits_at: Option<ReplicaId>,
     /// In the view of another node: when that node last heard from this one.
     pub last_heard: Option<LastHeard>,
     /// In the [story](crate::app::stage::story): the value that it stores.
@@ -86,4 +89,17 @@ pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
         }
     };
     sim.ids().map(badges).collect()
+}
+
+/// Adds the Fetch requests that are waiting at a KRaft leader. A larger cluster has no room for them.
+pub fn show_waiting_fetches(badges: &mut [Badges], sim: &Sim) {
+    for leader in sim.ids().filter(|_| usize::from(sim.replicas()) <= DETAILED_NODES_MAX) {
+        let replica = sim.replica(leader).filter(|replica| replica.status().role == RoleKind::Leader);
+        let fetchers =
+            replica.and_then(|replica| replica.kraft()).map(|kraft| kraft.waiting_fetchers()).unwrap_or_default();
+        let follows = |&id: &ReplicaId| sim.replica(id).is_some_and(|replica| replica.status().leader == Some(leader));
+        for follower in fetchers.iter().filter(follows).filter(|&id| !sim.is_blocked(leader, id)) {
+            badges[follower.index()].fetch_waits_at = Some(leader);
+        }
+    }
 }

@@ -10,6 +10,8 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Symbol {
     Partition,
+    BlockedLink,
+    WaitingFetch,
     /// The mark of a request that asks for nothing, such as a resignation.
     Announcement,
     Mark(MarkKind),
@@ -27,6 +29,8 @@ impl Symbol {
     fn general_meaning(self) -> String {
         match self {
             Self::Partition => label!("legend-partition"),
+            Self::BlockedLink => label!("mark-blocked-link"),
+            Self::WaitingFetch => label!("mark-waiting-fetch"),
             Self::Announcement => label!("mark-announcement"),
             Self::Mark(MarkKind::Request) => label!("legend-request"),
             Self::Mark(MarkKind::Yes) => label!("mark-response"),
@@ -50,6 +54,7 @@ impl Symbol {
             _ if has_client || rpc.is_empty() => self.general_meaning(),
             Self::Mark(MarkKind::Request) | Self::Announcement => rpc.to_owned(),
             Self::Mark(MarkKind::Yes) => label!("mark-response-to", rpc = rpc),
+            Self::Mark(MarkKind::Entries) if rpc == "Fetch" => label!("mark-response-to", rpc = rpc),
             Self::Mark(MarkKind::No) => label!("mark-rejected", rpc = rpc),
             _ => self.general_meaning(),
         };
@@ -84,16 +89,28 @@ impl Key {
             key.has_votes |= flight.is_about_vote();
         }
         if !scene.groups.is_empty() {
-            key.meanings.insert(Symbol::Partition, None);
+            key.add(Symbol::Partition);
+        }
+        if scene.links.iter().any(|link| link.takes.is_none()) {
+            key.add(Symbol::BlockedLink);
         }
         key
+    }
+
+    /// Adds a symbol that stands on no message.
+    pub fn add(&mut self, symbol: Symbol) {
+        self.meanings.insert(symbol, None);
     }
 
     /// Keeps the marks of the previous key too, until an election starts or ends. During playback, they would otherwise
     /// vanish before they can be read.
     pub fn keep_marks_of(&mut self, previous: &Self) {
         if self.has_votes == previous.has_votes {
-            for (&symbol, meaning) in previous.meanings.iter().filter(|&(&symbol, _)| symbol != Symbol::Partition) {
+            for (&symbol, meaning) in previous
+                .meanings
+                .iter()
+                .filter(|&(&symbol, _)| !matches!(symbol, Symbol::Partition | Symbol::BlockedLink))
+            {
                 self.meanings.entry(symbol).or_insert_with(|| meaning.clone());
             }
         }

@@ -22,12 +22,13 @@ pub mod notes;
 pub mod partitions;
 pub mod picture;
 pub mod placement;
+mod reads;
 pub mod receipts;
+pub mod requests;
 pub mod ring;
 pub mod scene;
 pub mod shapes;
 pub mod walls;
-pub mod writes;
 
 #[cfg(test)]
 mod picture_tests;

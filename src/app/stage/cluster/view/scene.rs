@@ -114,6 +114,10 @@ impl Scene {
         self.nodes.iter().find(|node| node.id == id).map_or_else(|| id.to_string(), |node| node.label.clone())
     }
 
+    pub(crate) fn is_link_blocked(&self, from: ReplicaId, to: ReplicaId) -> bool {
+        self.links.iter().any(|link| (link.from, link.to) == (from, to) && link.takes.is_none())
+    }
+
     /// Whether a node is requesting votes while there is no leader.
     pub(crate) fn is_electing(&self) -> bool {
         self.nodes.iter().any(|node| node.votes.is_some())

@@ -9,6 +9,7 @@ use crate::sim::{Command, EventName, SendOutcome, Sim, TraceEvent, TraceEventKin
 use std::rc::Rc;
 
 const RECENT_DROP_US: u64 = 500_000;
+const WALL_FRACTION: f64 = 0.3;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wall {
@@ -40,9 +41,7 @@ impl Wall {
         if has_side(flight.from) && has_side(flight.to) && side_of(flight.from) != side_of(flight.to) {
             return Some(Self::Partition);
         }
-        let is_blocked =
-            scene.links.iter().any(|link| (link.from, link.to) == (flight.from, flight.to) && link.takes.is_none());
-        is_blocked.then_some(Self::BlockedLink)
+        scene.is_link_blocked(flight.from, flight.to).then_some(Self::BlockedLink)
     }
 
     /// Why a message gets through it.
@@ -52,6 +51,13 @@ impl Wall {
             Self::BlockedLink => label!("arrow-before-block"),
         }
     }
+}
+
+/// How far along a link its wall stands, if it is blocked. Both directions share one wall. It stands off the middle, where
+/// a link across the ring passes the client.
+pub fn wall_fraction(scene: &Scene, from: ReplicaId, to: ReplicaId) -> Option<f64> {
+    let is_second_direction = to < from && scene.is_link_blocked(to, from);
+    scene.is_link_blocked(from, to).then_some(if is_second_direction { 1.0 - WALL_FRACTION } else { WALL_FRACTION })
 }
 
 /// Removes the crosses of the messages that were lost before a wall last fell or moved. In the sandbox, the clock

@@ -7,9 +7,9 @@ use crate::app::common::ui::sentence::{SentenceMsg, render_sentence};
 use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::language;
 use crate::app::stage::narration::model::{
-    answered_results, invitation, is_line_replaced_by_callout, offered_safeguard, repeated_outcome, wall_remark,
+    addition_remark, answered_results, invitation, is_line_replaced_by_callout, repeated_outcome, too_early_remark,
+    wall_remark,
 };
-use crate::app::stage::narration::view::stall::Safeguard;
 use crate::app::stage::narration::view::summary;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
@@ -17,6 +17,7 @@ use crate::app::stage::run::model::controls::Controls;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::app::stage::run::ui::PanelContext;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::label;
 use crate::raft::TimerKind;
 use crate::session::Edit;
@@ -40,7 +41,7 @@ pub struct NarrationPanelProps {
     /// Whether a node has a [speech bubble](crate::app::stage::callout), which a screen reader then announces instead
     /// of that line.
     pub has_callout: bool,
-    /// A second line: the summary of a series of identical outcomes, or why messages pass through a partition.
+    /// A second line: the summary of a series of identical outcomes, or what stands in the way of the last move.
     pub remark: Option<crate::text::Sentence>,
     /// The definition of the glossary term that the user has selected.
     pub glossary_definition: Option<String>,
@@ -63,16 +64,16 @@ pub struct NarrationPanelProps {
     pub has_paused_lesson: bool,
     /// The label of the *Undo* button, if there is an edit to undo.
     pub undo_label: Option<String>,
-    /// PreVote or CheckQuorum, if the run has stalled without it. A button offers to replay the run with it.
-    pub safeguard: Option<Safeguard>,
+    /// If the run has just been repeated with another option: the sentences about how it differs.
+    pub option_change: Option<Vec<String>>,
     pub on_effect: Callback<Effect>,
     pub on_sentence: Callback<SentenceMsg>,
-    pub on_request: Callback<NarrationRequest>,
+    pub on_why: Callback<()>,
 }
 
 #[component]
 pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
-    let NarrationPanelProps { narration, node_names, is_playing, has_callout, on_effect, on_request, .. } = props;
+    let NarrationPanelProps { narration, node_names, is_playing, has_callout, on_effect, on_why, .. } = props;
     let render = |sentence: &crate::text::Sentence| {
         html! { { render_sentence(sentence, node_names, &props.on_sentence) } }
     };
@@ -109,6 +110,9 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
             if let Some(remark) = &props.remark {
                 <p class="says repeats">{ render(remark) }</p>
             }
+            { for props.option_change.iter().flatten().map(|text| html! {
+                <p class="says option-change" data-announce="true">{ text.clone() }</p>
+            }) }
             if let Some(glossary_definition) = &props.glossary_definition {
                 <p class="note" data-announce="true">{ glossary_definition.clone() }</p>
             }
@@ -125,15 +129,10 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                         { label!("page-run-the-election") }
                     </Button>
                 }
-                if let Some(safeguard) = props.safeguard {
-                    <Button onclick={on_request.reform(|_| NarrationRequest::ReplayWithSafeguard)}>
-                        { label!("page-replay-with", option = safeguard.name()) }
-                    </Button>
-                }
                 if props.has_past_events && !*is_playing {
                     <Button
                         kind={ButtonKind::primary_if(props.is_at_answer)}
-                        onclick={on_request.reform(|_| NarrationRequest::Why)}
+                        onclick={on_why.reform(|_| ())}
                     >
                         { label!("page-why") }
                     </Button>
@@ -148,7 +147,11 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                         { if *is_playing { label!("page-pause") } else { label!("page-continue") } }
                     </Button>
                 }
-                if let Some(undo_label) = &props.undo_label {
+                if props.option_change.is_some() {
+                    <Button class="undo" onclick={on_effect.reform(|_| Effect::Runs(RunsMsg::Back))}>
+                        { label!("option-undo") }
+                    </Button>
+                } else if let Some(undo_label) = &props.undo_label {
                     <Button class="undo" onclick={on_effect.reform(|_| Effect::Branches(BranchMsg::Undo))}>
                         { undo_label.clone() }
                     </Button>
@@ -169,13 +172,6 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
     }
 }
 
-/// The buttons of the narration that lead to other features.
-#[derive(Clone, Copy)]
-pub enum NarrationRequest {
-    Why,
-    ReplayWithSafeguard,
-}
-
 /// Draws the narration of a run.
 pub fn panel(
     &PanelContext { run, session, on_effect, on_sentence }: &PanelContext<'_>,
@@ -184,7 +180,7 @@ pub fn panel(
     narration: &Rc<summary::Narration>,
     glossary_definition: Option<String>,
     has_paused_lesson: bool,
-    on_request: &Callback<NarrationRequest>,
+    on_why: &Callback<()>,
 ) -> Html {
     let has_buttons = controls.has_narration_buttons;
     let undo_label = run.to_undo().filter(|_| has_buttons).map(|edit| match edit {
@@ -199,10 +195,11 @@ pub fn panel(
     let is_at_answer = has_buttons && run.is_at_question_ending();
     let is_protocol_view = run.view_state.is_close;
     let is_inviting = has_buttons && !is_at_answer && !run.playback.is_going() && !is_protocol_view;
-    let wall_remark = if has_buttons { wall_remark(session.sim()) } else { None };
+    let move_remark =
+        || too_early_remark(session).or_else(|| addition_remark(session)).or_else(|| wall_remark(session.sim()));
     html! {
         <NarrationPanel
-            remark={repeated_outcome(run).or(wall_remark)}
+            remark={repeated_outcome(run).or_else(|| has_buttons.then(move_remark)?)}
             has_callout={run.callout.is_some()}
             is_line_replaced={is_line_replaced_by_callout(run)}
             invitation={if is_inviting { invitation(session, controls) } else { None }}
@@ -220,10 +217,10 @@ pub fn panel(
             {is_at_answer}
             results={if is_at_answer { answered_results(run) } else { Vec::new() }}
             withholds_controls={run.withholds_controls()}
-            safeguard={offered_safeguard(run, controls)}
+            option_change={run.toolbar.option_change.clone().filter(|_| has_buttons)}
             on_effect={on_effect.clone()}
             on_sentence={on_sentence.clone()}
-            on_request={on_request.clone()}
+            on_why={on_why.clone()}
         />
     }
 }

@@ -9,7 +9,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::cause::Topic;
 use crate::explain::durability::committed_end;
 use crate::explain::{Headline, holders, reach};
-use crate::milestone::{LogEntry, Milestone, Reaction};
+use crate::milestone::{LogEntry, Milestone, Reaction, StepDownReason};
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
 use crate::sim::{Command, Mark, MarkKind};
@@ -57,13 +57,11 @@ fn has_replayed_log(session: &Session, news: &News, node: ReplicaId) -> bool {
         && sim.replica(node).is_some_and(|replica| replica.listener().next_offset() >= committed_end(sim))
 }
 
-fn restart(session: &Session, news: &News, id: ReplicaId, is_wiped: bool) -> Option<Remark> {
+fn restart(session: &Session, news: &News, id: ReplicaId) -> Option<Remark> {
     let (sim, phrases, node) = (session.sim(), wording::phrases(session), language().who(id));
     let known_end = sim.replica(id).filter(|_| !is_first_start(session, id))?.status().committed.unwrap_or(0);
     let term_word = phrases.terminology.epoch;
-    let text = if is_wiped {
-        tr!("remark-wiped", node = node, term_word = term_word)
-    } else if let Some(term) = interrupted_term(session, id) {
+    let text = if let Some(term) = interrupted_term(session, id) {
         tr!("remark-not-resumed", node = node, term = phrases.term(term))
     } else if has_replayed_log(session, news, id) {
         return Some(Remark::After(tr!("remark-replayed", node = node).capital()));
@@ -86,8 +84,9 @@ fn outlasted_fault(session: &Session, leader: ReplicaId) -> Option<Sentence> {
         .then(|| wording::phrases(session).about_nodes("remark-outlasted", absent_voters))
 }
 
-/// Says what has become of the other candidates in the leader's term, or else of the elections before it.
-fn rivals(session: &Session, leader: ReplicaId, term: u32) -> Option<Sentence> {
+/// Says what has become of the other candidates in the leader's term, or else of its predecessor, or of the elections
+/// before it.
+fn rivals(session: &Session, news: &News, leader: ReplicaId, term: u32) -> Option<Sentence> {
     let (sim, phrases) = (session.sim(), wording::phrases(session));
     let is_earlier_win = |mark: &&Mark| term_as(mark, RoleKind::Leader).is_some_and(|won_term| won_term != term);
     let recent_marks = past_marks(session).iter().rev().take_while(|mark| !is_earlier_win(mark));
@@ -100,6 +99,17 @@ fn rivals(session: &Session, leader: ReplicaId, term: u32) -> Option<Sentence> {
         .collect();
     if !losers.is_empty() {
         return Some(phrases.about_nodes("remark-rivals-follow", losers));
+    }
+    let deposed_leader = news.milestones.iter().find_map(|reached| match reached.milestone {
+        Milestone::SteppedDown { node, reason: StepDownReason::LaterTerm { term: later_term, .. }, .. }
+            if later_term == term =>
+        {
+            Some(node)
+        }
+        _ => None,
+    });
+    if let Some(node) = deposed_leader.filter(|&node| node != leader) {
+        return Some(tr!("remark-deposed", node = language().who(node), term_word = phrases.terminology.epoch));
     }
     let last_term = candidacies.map(|(_, own_term)| own_term).filter(|&own_term| own_term < term).max()?;
     let had_leader = past_marks(session).iter().any(|mark| term_as(mark, RoleKind::Leader) == Some(last_term));
@@ -135,6 +145,12 @@ fn unheard_majority(session: &Session, offset: u64) -> Option<Sentence> {
     let is_on_its_way =
         sim.flights().any(|(key, _)| key.to == leader) || sim.ids().any(|id| sim.has_unfinished_work(id));
     (!is_on_its_way).then(|| tr!("remark-unheard-majority"))
+}
+
+/// Says how a write leaves a KRaft leader, while no follower has it.
+fn awaits_fetch(session: &Session, offset: u64) -> Option<Sentence> {
+    let (sim, (leader, _)) = (session.sim(), session.leader().filter(|_| wording::words(session).pulls)?);
+    (holders(sim, offset, sim.log(leader)?.get(offset)?).len() == 1).then(|| tr!("remark-awaits-fetch"))
 }
 
 /// Says which earlier writes have been committed with this one, or else who knows of the commit.
@@ -174,7 +190,9 @@ fn commit(session: &Session, news: &News, offset: u64) -> Option<Sentence> {
 fn about_write(session: &Session, news: &News, statement: &Statement) -> Option<Sentence> {
     let offset = statement.focus.offset?;
     match statement.focus.topic {
-        Topic::Uncommitted => unheard_majority(session, offset).or_else(|| made_up_for_drop(session, news, offset)),
+        Topic::Uncommitted => unheard_majority(session, offset)
+            .or_else(|| made_up_for_drop(session, news, offset))
+            .or_else(|| awaits_fetch(session, offset)),
         Topic::Commit => made_up_for_drop(session, news, offset).or_else(|| commit(session, news, offset)),
         _ => None,
     }
@@ -195,13 +213,13 @@ pub(super) fn remark(session: &Session, news: &News, state: &Headline, statement
     if let Some(text) = about_write(session, news, statement) {
         return Some(Remark::After(text));
     }
-    if let Some(Command::Restart { replica, is_wiped }) = last_command {
-        return restart(session, news, replica, is_wiped);
+    if let Some(Command::Restart { replica, is_wiped: false }) = last_command {
+        return restart(session, news, replica);
     }
     let Headline::Leads { leader, epoch: term, .. } = *state else { return None };
     let text =
         match last_command {
-            _ if news.last_win_position() > 0 && !statement.is_news => rivals(session, leader, term),
+            _ if news.last_win_position() > 0 && !statement.is_news => rivals(session, news, leader, term),
             Some(Command::Heal | Command::Resume { .. } | Command::SetCut { is_cut: false, .. }) => {
                 found_leader(session, news)
             }

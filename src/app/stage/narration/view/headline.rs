@@ -2,7 +2,7 @@
 
 use super::news::News;
 use super::statement::{Remark, Statement};
-use super::{aftermath, disks, leadership, reactions, results, situation, writes};
+use super::{aftermath, disks, faults, leadership, reactions, results, situation, writes};
 use crate::app::common::view::changes::last_notable_change;
 use crate::app::common::view::priorities::{Rank, ReactionRank, rank};
 use crate::app::common::view::wording;
@@ -81,6 +81,8 @@ impl<'a> Moment<'a> {
             }
             let statement = match self.deleted_doomed_write(milestone) {
                 Some(write) => Some(writes::loss(session, write, writes::active_holder(session.sim(), write))),
+                // The remark says that the node has lost its whole disk.
+                None if matches!(milestone, Milestone::EntriesForgotten { .. }) && self.news.follows_wipe() => None,
                 None if self.advances_write(milestone) => return None,
                 None => results::describe(session, reached, &self.news.milestones),
             };
@@ -148,7 +150,11 @@ impl<'a> Moment<'a> {
     /// The reaction with at least this rank that is most worth a remark.
     fn reaction(&self, statement: &Statement, rank_min: ReactionRank) -> Option<Remark> {
         let rank_min = if statement.admits_remark { rank_min } else { ReactionRank::Essential };
-        self.has_remarks(statement).then(|| reactions::remark(self.session, &self.news, rank_min))?
+        match self.has_remarks(statement).then(|| reactions::remark(self.session, &self.news, rank_min))?? {
+            // Who leads is no news, so it comes last.
+            Remark::After(text) if self.is_about_leader(statement) => Some(Remark::Before(text)),
+            remark => Some(remark),
+        }
     }
 
     /// Reactions and the aftermath of a move are explained only under the standard rules, and in a calm cluster.
@@ -174,7 +180,9 @@ impl<'a> Moment<'a> {
         }
         let has_aftermath = statement.admits_remark && self.has_remarks(statement);
         let remark = self
-            .reaction(statement, ReactionRank::Unusual)
+            .reaction(statement, ReactionRank::Essential)
+            .or_else(|| has_aftermath.then(|| faults::remark(session, news, &statement.text))?)
+            .or_else(|| self.reaction(statement, ReactionRank::Unusual))
             .or_else(|| self.has_remarks(statement).then(|| aftermath::doomed_writes(news, &self.doomed_writes))?)
             .or_else(|| self.predecessor_news(statement).map(Remark::Before))
             .or_else(|| self.reaction(statement, ReactionRank::Background))
@@ -183,11 +191,14 @@ impl<'a> Moment<'a> {
     }
 
     fn with_remark(&self, statement: Statement) -> Statement {
-        let is_told_alone = matches!(statement.focus.topic, Topic::Violation | Topic::Loss)
-            || statement.stall.is_some_and(|stall| stall.symptom == Symptom::UnstableLeader);
-        let Some((remark, topic)) = (if is_told_alone { None } else { self.remark(&statement) }) else {
-            return statement;
+        let is_unstable = statement.stall.is_some_and(|stall| stall.symptom == Symptom::UnstableLeader);
+        let remark_and_topic = match statement.focus.topic {
+            Topic::Violation => faults::wiped_before_violation(self.session).map(|remark| (remark, None)),
+            Topic::Loss => None,
+            _ if is_unstable => None,
+            _ => self.remark(&statement),
         };
+        let Some((remark, topic)) = remark_and_topic else { return statement };
         let sentences = match remark {
             Remark::Before(text) => [text, statement.text],
             Remark::After(text) => [statement.text, text],

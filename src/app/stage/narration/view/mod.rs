@@ -5,6 +5,7 @@ pub(crate) mod answer;
 pub(crate) mod brief;
 mod disks;
 pub(crate) mod election;
+mod faults;
 pub(crate) mod headline;
 pub mod last_event;
 mod leadership;

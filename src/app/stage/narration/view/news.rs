@@ -61,8 +61,16 @@ impl<'a> News<'a> {
         self.last_position_of(|milestone| matches!(milestone, Milestone::Won { .. }))
     }
 
+    pub fn last_retry_position(&self) -> u64 {
+        self.last_position_of(|milestone| matches!(milestone, Milestone::Retried(_)))
+    }
+
     pub fn last_step_down_position(&self) -> u64 {
         self.last_position_of(|milestone| matches!(milestone, Milestone::SteppedDown { .. }))
+    }
+
+    pub fn follows_wipe(&self) -> bool {
+        matches!(self.last_move, Some(Action::Command(Command::Restart { is_wiped: true, .. })))
     }
 
     /// The entries that a node has appended after a position.

@@ -6,7 +6,7 @@ use crate::app::common::view::entry_names::message_name;
 use crate::app::common::view::priorities::{ReactionRank, reaction_rank};
 use crate::app::common::view::wording::{self, language};
 use crate::milestone::{NodeReaction, Reaction};
-use crate::raft::{ChangeError, Rejection, ReplicaId, RoleKind};
+use crate::raft::{ChangeError, Rejection, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
 use crate::sim::{Mark, MarkKind};
 use crate::text::Sentence;
@@ -78,6 +78,25 @@ fn describe_rejection(session: &Session, news: &News, last: NodeReaction, reject
     })
 }
 
+/// Leaves out the nodes that follow the same leader again.
+fn describe_timeout(session: &Session, nodes: ReplicaSet, leader: ReplicaId) -> Option<Sentence> {
+    let (sim, phrases) = (session.sim(), wording::phrases(session));
+    let is_back =
+        |id| sim.status(id).is_some_and(|status| (status.role, status.leader) == (RoleKind::Follower, Some(leader)));
+    let nodes =
+        Some(nodes.iter().filter(|&id| !is_back(id)).collect::<ReplicaSet>()).filter(|nodes| !nodes.is_empty())?;
+    let fast_nodes: ReplicaSet =
+        nodes.iter().filter(|&id| sim.clock(id).rate_ppm > sim.clock(leader).rate_ppm).collect();
+    let (message_id, nodes) = if !fast_nodes.is_empty() {
+        ("remark-fast-clock", fast_nodes)
+    } else if sim.is_paused(leader) {
+        ("remark-leader-paused", nodes)
+    } else {
+        (if phrases.terminology.pulls { "remark-fetch-timeout" } else { "remark-no-heartbeat" }, nodes)
+    };
+    Some(tr!(message_id, nodes = phrases.nodes(nodes), count = nodes.len(), leader = language().who(leader)).capital())
+}
+
 fn describe(session: &Session, news: &News, last: NodeReaction) -> Option<Remark> {
     let (phrases, node) = (wording::phrases(session), language().who(last.node));
     let nodes = news.nodes_with(last.reaction);
@@ -97,12 +116,7 @@ fn describe(session: &Session, news: &News, last: NodeReaction) -> Option<Remark
             tr!("remark-repeated-vote", node = node, other = language().who(candidate))
         }
         Reaction::KnewVote { voter } => tr!("remark-knew-vote", node = node, other = language().who(voter)),
-        Reaction::TimedOut { leader } => {
-            let message_id = if phrases.terminology.pulls { "remark-fetch-timeout" } else { "remark-no-heartbeat" };
-            let text =
-                tr!(message_id, nodes = phrases.nodes(nodes), count = nodes.len(), leader = language().who(leader));
-            return Some(Remark::Before(text.capital()));
-        }
+        Reaction::TimedOut { leader } => return describe_timeout(session, nodes, leader).map(Remark::Before),
         // The remark on a node that has returned uses it.
         Reaction::FoundLeader => return None,
     };
@@ -120,10 +134,10 @@ pub(super) fn remark(session: &Session, news: &News, rank_min: ReactionRank) -> 
     let rank_of = |reaction: &NodeReaction| {
         if is_kept_vote(session, reaction) { ReactionRank::Essential } else { reaction_rank(reaction.reaction) }
     };
-    let last_win = news.last_win_position();
-    // An election ends the reactions before it, except for those that explain it.
+    // A win or a retry ends the reactions before it, except for those that explain an election.
+    let start = news.last_win_position().max(news.last_retry_position());
     let is_current = |reaction: &&NodeReaction| {
-        reaction.position >= last_win
+        reaction.position >= start
             || matches!(reaction.reaction, Reaction::TimedOut { .. } | Reaction::Rejected(Rejection::LogBehind { .. }))
     };
     let mut ranked: Vec<_> = news.reactions.iter().filter(is_current).map(|&last| (rank_of(&last), last)).collect();

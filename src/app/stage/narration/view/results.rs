@@ -7,7 +7,7 @@ use crate::app::common::view::entry_names::{list_writes, read_result, write_text
 use crate::app::common::view::rpc::request_name;
 use crate::app::common::view::wording::{self, language};
 use crate::cause::{Focus, Topic};
-use crate::explain::{holders, is_running, stored_log};
+use crate::explain::{holders, is_running, reach, stored_log};
 use crate::milestone::{
     LogEntry, Milestone, Reached, Read, ReadBasis, Reconfiguration, Retry, StepDownReason,
     has_uncommitted_configuration,
@@ -25,18 +25,32 @@ fn present_wait(sim: &Sim, read: Read) -> Option<(ReplicaId, ReadWait)> {
     )
 }
 
+/// What the user must do for a read at a leader, if delivering the messages is not enough.
+fn way_to_end_wait(sim: &Sim, leader: ReplicaId, wait: ReadWait) -> Option<Sentence> {
+    if matches!(wait, ReadWait::ReadIndex | ReadWait::Apply) || !sim.settings().protocol.changes().is_empty() {
+        return None;
+    }
+    let voters = sim.votes(leader)?.voters;
+    if !voters.is_majority(reach(sim, leader, voters)) {
+        return (!sim.is_whole()).then(|| tr!("remark-read-cut-off"));
+    }
+    let has_own_entry = sim.log(leader)?.last_epoch() == sim.status(leader)?.epoch;
+    (wait == ReadWait::FirstCommit && !has_own_entry).then(|| tr!("remark-read-needs-write"))
+}
+
 fn waiting_read(session: &Session, read: Read, wait: ReadWait) -> Option<Sentence> {
     if present_wait(session.sim(), read) != Some((read.held_by, wait)) {
         return None;
     }
     let (phrases, node) = (wording::phrases(session), language().who(read.held_by));
-    Some(match wait {
+    let reason = match wait {
         ReadWait::ReadIndex => tr!("headline-read-awaits-index", node = node),
         ReadWait::FirstCommit => tr!("headline-read-awaits-commit", node = node),
         ReadWait::Confirmation => tr!(for phrases, "headline-read-awaits-confirmation", node = node),
         ReadWait::Apply => tr!("headline-read-awaits-apply", node = node),
         ReadWait::OwnEntry => tr!("headline-read-awaits-entry", node = node),
-    })
+    };
+    Some(phrases.join([reason, way_to_end_wait(session.sim(), read.held_by, wait).unwrap_or_default()]))
 }
 
 fn answered_read(session: &Session, request: SubmittedRead, value: Option<u64>, basis: ReadBasis) -> Sentence {
@@ -223,7 +237,9 @@ pub(super) fn describe(session: &Session, reached: &Reached, news: &[Reached]) -
             }
             let (leader, node) = (language().who(leader), language().who(to));
             let entries_word = phrases.terminology.entries;
-            (tr!("headline-snapshot-sent", leader = leader, node = node, entries_word = entries_word).capital(), event)
+            let message_id =
+                if phrases.terminology.pulls { "headline-snapshot-fetched" } else { "headline-snapshot-sent" };
+            (tr!(message_id, leader = leader, node = node, entries_word = entries_word).capital(), event)
         }
         Milestone::SnapshotInstalled { node, end_offset } => {
             let has_caught_up = caught_up_nodes(news).contains(node);

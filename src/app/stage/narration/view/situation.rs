@@ -14,6 +14,7 @@ use crate::app::common::view::wording::{self, language};
 use crate::cause::{Focus, Topic};
 use crate::explain::stall::{Cause, Past, Stall, diagnose, without_quorum};
 use crate::explain::{Change, Headline, Write, commits_older_by_count, entry_at, entry_on, holders, majority_headline};
+use crate::milestone::{Milestone, write_committed_before};
 use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, Voters};
 use crate::session::Session;
 use crate::sim::{Property, Sim, Violation};
@@ -133,6 +134,20 @@ fn specific_violation(sim: &Sim, phrases: Phrases<'_>) -> Option<Sentence> {
         _ => return None,
     };
     Some(tr!("headline-violation", violation = violation))
+}
+
+/// Sets a stale value beside the committed one, if the first violation is such a read.
+fn stale_read(session: &Session) -> Option<Sentence> {
+    let violation = session.sim().violations().first().filter(|first| first.property == Property::LinearizableReads)?;
+    let (request, value) = session.milestones_at(violation.step).into_iter().find_map(|milestone| match milestone {
+        Milestone::ReadAnswered { request, value, is_stale: true, .. } => Some((request, value?)),
+        _ => None,
+    })?;
+    let (_, committed_value) = write_committed_before(session, violation.step, request.key)?;
+    let [stale, committed] = [value, committed_value].map(|value| language().write(request.key, value));
+    let violation =
+        tr!("violated-stale-value", node = language().who(request.node), stale = stale, committed = committed);
+    (value != committed_value).then(|| tr!("headline-violation", violation = violation.capital()))
 }
 
 /// The headline of the first violation.
@@ -278,6 +293,7 @@ pub(super) fn describe(session: &Session, headline: &Headline) -> Statement {
         && remark.is_empty()
         && !matches!(headline, Headline::Waits { is_old: true, .. } | Headline::SplitVote { .. });
     let text = detailed_text
+        .or_else(|| stale_read(session))
         .or_else(|| specific_headline(sim, phrases, headline))
         .unwrap_or_else(|| phrases.headline(headline));
     let named_entry = |offset| match headline {

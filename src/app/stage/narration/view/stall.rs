@@ -10,32 +10,6 @@ use crate::sim::{ClientOperation, ClientRequest, Outcome};
 use crate::text::{Phrases, Sentence};
 use crate::tr;
 
-/// An option of the protocol that prevents a kind of stall.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Safeguard {
-    CheckQuorum,
-    PreVote,
-}
-
-impl Safeguard {
-    /// The option that would help against a cause, if it is disabled.
-    pub(super) const fn against(cause: Cause) -> Option<Self> {
-        match cause {
-            Cause::IsolatedLeader { has_check_quorum: false, .. } => Some(Self::CheckQuorum),
-            Cause::Disruptive { has_pre_vote: false, .. } => Some(Self::PreVote),
-            _ => None,
-        }
-    }
-
-    #[must_use]
-    pub const fn name(self) -> &'static str {
-        match self {
-            Self::CheckQuorum => "CheckQuorum",
-            Self::PreVote => "PreVote",
-        }
-    }
-}
-
 fn advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
     match repair {
         Repair::Start { down, paused } if down.union(paused).is_empty() => tr!("stall-no-known-repair"),

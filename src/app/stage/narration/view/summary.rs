@@ -3,13 +3,13 @@
 
 use super::brief::{brief, change_context, quiet_brief};
 use super::headline::headline;
-use super::stall::{Safeguard, describe_without_advice};
+use super::stall::describe_without_advice;
 use super::statement::Statement;
 use crate::app::common::view::changes::last_notable_change;
 use crate::app::common::view::stops::last_stop;
 use crate::app::common::view::wording;
 use crate::explain::Change;
-use crate::explain::stall::{Stall, pauses_behind};
+use crate::explain::stall::Stall;
 use crate::session::Session;
 use crate::text::Sentence;
 
@@ -44,12 +44,6 @@ pub(crate) fn explains_lost_write(session: &Session) -> bool {
 /// The headline without its advice, if it reports a stall.
 pub(crate) fn headline_without_advice(session: &Session) -> Option<Sentence> {
     reported_stall(session).map(|stall| describe_without_advice(session, stall))
-}
-
-/// The disabled option, PreVote or CheckQuorum, that the headline recommends.
-pub(crate) fn recommended_safeguard(session: &Session) -> Option<Safeguard> {
-    let cause = reported_stall(session)?.cause;
-    Safeguard::against(cause).filter(|_| pauses_behind(session.sim(), session.playhead_us(), cause).is_empty())
 }
 
 /// Describes the current moment. `is_single_step` means that the user has just stepped by one event. The text then

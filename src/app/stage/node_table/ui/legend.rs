@@ -61,7 +61,10 @@ pub fn legend(table: &NodeTable) -> Html {
     let shows_commits = has_log && table.cells().all(|cell| !undetermined_states.contains(&cell.slot.state));
     let basic_states = [SlotState::Committed, SlotState::Uncommitted].into_iter().filter(|_| shows_commits);
     let marks = [CellMark::Unsynced, CellMark::Carried, CellMark::Next, CellMark::Matched];
-    let states: BTreeSet<SlotState> = table.cells().map(|cell| cell.slot.state).chain(basic_states).collect();
+    // A snapshot has its own label.
+    let has_sample = |state: &SlotState| *state != SlotState::Compacted;
+    let states: BTreeSet<SlotState> =
+        table.cells().map(|cell| cell.slot.state).chain(basic_states).filter(has_sample).collect();
     let draw_state = |state: SlotState| {
         let (class, label_id) = appearance(state);
         Some(html! {

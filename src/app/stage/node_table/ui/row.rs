@@ -87,9 +87,12 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html
         .chain(mark_names)
         .collect::<Vec<_>>()
         .join(", ");
+    let is_gap = cell.column.is_fold
+        && cell.slot.term.is_none()
+        && !matches!(cell.slot.state, SlotState::Missing | SlotState::Empty);
     let class = classes!(
         "entry",
-        state_class,
+        if is_gap { "gap" } else { state_class },
         cell.slot.term.map(term_class),
         cell.marks.contains(&CellMark::Next).then_some("at-next-index"),
         cell.marks.contains(&CellMark::Matched).then_some("at-match-index"),
@@ -141,6 +144,37 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html
     }
 }
 
+/// The snapshot at the start of a log, as one block across its cells.
+fn snapshot_block(row: &Row, cells: &[Cell], style: EntryStyle) -> Option<Html> {
+    let (first, last) = cells.first().zip(cells.last())?;
+    let name = match &row.snapshot {
+        Some((content, _)) if cells.len() > 1 => label!("table-snapshot-with", content = content.as_str()),
+        _ => label!("table-snapshot"),
+    };
+    let detail = style.term_word.zip(row.snapshot.as_ref()).map(|(term_word, (content, term))| {
+        if cells.len() > 1 { format!("{term_word} {term}") } else { content.clone() }
+    });
+    let first_index = u64::from(!style.is_kraft);
+    let range = label!(
+        "table-snapshot-range",
+        first = first.column.first_offset + first_index,
+        last = last.column.last_offset + first_index
+    );
+    let marks: Vec<_> = cells.iter().flat_map(|cell| &cell.marks).filter(|&&mark| mark != CellMark::Changed).collect();
+    Some(html! {
+        <td class="slot snapshot" colspan={cells.len().to_string()}>
+            <span class="entry compacted">
+                <b>{ name }</b>
+                if let Some(detail) = detail {
+                    <small>{ detail }</small>
+                }
+            </span>
+            <span class="spoken">{ range }</span>
+            { for marks.into_iter().map(|&mark| html! { <i class={mark_class(mark)} /> }) }
+        </td>
+    })
+}
+
 #[component]
 pub fn NodeRow(
     RowProps { row, is_active, is_referenced, deciding_variable, style, spare_columns, send }: &RowProps,
@@ -149,6 +183,7 @@ pub fn NodeRow(
         let leading_class = (index < row.leading_values.len()).then_some("leading");
         variable_cell(cell, classes!("value", leading_class, (*deciding_variable == Some(index)).then_some("deciding")))
     };
+    let snapshot_length = row.cells.iter().take_while(|cell| cell.slot.state == SlotState::Compacted).count();
     let last_entry_column = row.cells.iter().rposition(|cell| cell.slot.term.is_some());
     let cell = |(index, cell): (usize, &Cell)| {
         html! {
@@ -176,7 +211,8 @@ pub fn NodeRow(
             </th>
             { for row.role.iter().map(|cell| variable_cell(cell, classes!("value", "role"))) }
             { for row.leading_values.iter().enumerate().map(draw_variable) }
-            <>{ for row.cells.iter().enumerate().map(cell) }</>
+            { snapshot_block(row, &row.cells[..snapshot_length], *style) }
+            <>{ for row.cells.iter().enumerate().skip(snapshot_length).map(cell) }</>
             <>{ for (0..*spare_columns).map(|_| html! { <td class="slot"><span class="entry vacant" /></td> }) }</>
             <td class="filler" aria-hidden="true" />
             { for (row.leading_values.len()..).zip(&row.trailing_values).map(draw_variable) }

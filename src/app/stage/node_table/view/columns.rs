@@ -13,6 +13,8 @@ const PADDING_REM: f64 = 0.6;
 pub const ENTRY_MIN_REM: f64 = 1.5;
 /// The usual width of an entry with its command.
 pub const ENTRY_REM: f64 = 3.25;
+/// The least width of the first column, if it stands for a snapshot.
+const SNAPSHOT_REM: f64 = 4.0;
 /// How much larger the command of a large entry is than the rest of the table.
 const LARGE_COMMAND_SCALE: f64 = 1.2;
 /// The most entries shown, however wide the table is.
@@ -75,6 +77,11 @@ pub trait Logs {
     /// configurations and the requests of client sessions get a text.
     fn command(&self, _row: usize, _offset: u64, _is_full: bool) -> String {
         String::new()
+    }
+
+    /// The content of the snapshot that has replaced the start of a log, such as `x=3`, and the term of its last entry.
+    fn snapshot(&self, _row: usize) -> Option<(String, u32)> {
+        None
     }
 }
 
@@ -172,6 +179,13 @@ pub struct ColumnLayout {
     pub used_rem: f64,
 }
 
+impl ColumnLayout {
+    /// Whether every entry is shown, with its command.
+    pub fn is_complete(&self) -> bool {
+        self.has_commands && self.columns.iter().all(|column| !column.is_fold)
+    }
+}
+
 /// The offsets shown so far, each with its width.
 struct Selection<'a> {
     logs: &'a dyn Logs,
@@ -198,9 +212,14 @@ impl Selection<'_> {
         columns
     }
 
+    fn width_min_rem(&self, offset: u64) -> f64 {
+        let has_snapshot = |row| self.logs.slot(row, 0).state == SlotState::Compacted;
+        if offset == 0 && (0..self.logs.row_count()).any(has_snapshot) { SNAPSHOT_REM } else { ENTRY_MIN_REM }
+    }
+
     /// The width of an offset's column: that of its heading or its widest entry.
     fn width_rem(&self, offset: u64) -> f64 {
-        let mut widest_rem = text_rem(&(offset + 1).to_string()).max(ENTRY_MIN_REM);
+        let mut widest_rem = text_rem(&(offset + 1).to_string()).max(self.width_min_rem(offset));
         let mut previous_term = None;
         for row in 0..self.logs.row_count() {
             let term = self.logs.slot(row, offset).term;
@@ -229,7 +248,7 @@ impl Selection<'_> {
             Column { is_fold: false, first_offset: first, .. } => self.widths[&first],
             // A fold is as wide as its heading, such as "3–17": 0.45 rem per digit, plus the dash and the padding.
             Column { first_offset: first, last_offset: last, .. } => {
-                (0.45 * (digits(first) + digits(last)) + 0.65).max(ENTRY_MIN_REM)
+                (0.45 * (digits(first) + digits(last)) + 0.65).max(self.width_min_rem(first))
             }
         };
         let fits = self.widths.len() == 1 || self.columns().into_iter().map(width).sum::<f64>() <= self.space.width_rem;
@@ -308,7 +327,6 @@ pub fn choose_columns(
         .unwrap_or(with_commands);
     let columns = selection.columns();
     let used_rem = selection.widths.values().map(|width| width.max(ENTRY_REM)).sum();
-    let shows_everything = selection.has_commands && columns.iter().all(|column| !column.is_fold);
-    let spare_columns = if shows_everything { count_spare_columns(used_rem) } else { 0 };
-    ColumnLayout { columns, has_commands: selection.has_commands, spare_columns, used_rem }
+    let layout = ColumnLayout { columns, has_commands: selection.has_commands, spare_columns: 0, used_rem };
+    ColumnLayout { spare_columns: if layout.is_complete() { count_spare_columns(used_rem) } else { 0 }, ..layout }
 }

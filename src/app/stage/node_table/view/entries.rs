@@ -3,6 +3,7 @@
 //! entries.
 
 use super::columns::{Logs, Slot, SlotState};
+use super::variables::format_contents;
 use crate::app::common::view::table_parts::Withheld;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::{committed_entry, entry_on, is_same_entry, stored_log};
@@ -13,6 +14,8 @@ use crate::session::Session;
 
 /// How far back a related entry is looked for, to name a configuration or a repeated command.
 const LOOKBACK_ENTRIES_MAX: u64 = 1_000;
+
+const SNAPSHOT_KEYS_MAX: usize = 2;
 
 struct NodeLog<'a> {
     log: &'a Log,
@@ -84,10 +87,6 @@ impl<'a> RunLogs<'a> {
         }
     }
 
-    fn node_list(&self, node_logs: ReplicaSet) -> String {
-        node_logs.iter().map(|id| wording::short_node_name(self.session, id)).collect::<Vec<_>>().join(",")
-    }
-
     /// Whether a node has skipped a client's command as a duplicate, because the same request is earlier in its log.
     fn is_skipped(&self, row: usize, offset: u64, command: Payload) -> bool {
         let Some(replica) = self.session.sim().ids().nth(row).and_then(|id| self.session.sim().replica(id)) else {
@@ -102,25 +101,39 @@ impl<'a> RunLogs<'a> {
             && earlier_entries.any(|entry| entry.payload == command)
     }
 
-    /// The text of a Raft configuration entry: `C_new` if it ends joint consensus, the learners if only they have
-    /// changed, and otherwise the voters.
-    fn configuration_text(&self, log: &Log, offset: u64, voters: ReplicaSet, learners: ReplicaSet) -> String {
-        let mut earlier_entries = (offset.saturating_sub(LOOKBACK_ENTRIES_MAX)..offset)
-            .rev()
-            .map_while(|earlier_offset| log.get(earlier_offset));
-        let previous_configuration = earlier_entries.find_map(|entry| match entry.payload {
-            Payload::Members { voters, old, .. } => Some((voters, !old.is_empty())),
-            _ => None,
-        });
+    /// The configuration before the one at an offset: its voters and learners, and whether it is joint. `None` before
+    /// the first voter set of a KRaft log.
+    fn previous_configuration(&self, log: &Log, offset: u64) -> Option<(ReplicaSet, ReplicaSet, bool)> {
         let sim = self.session.sim();
-        let (previous_voters, was_joint) =
-            previous_configuration.unwrap_or_else(|| (sim.settings().protocol.voters(sim.replicas()).all(), false));
-        if was_joint {
-            "C_new".to_owned()
-        } else if previous_voters == voters && !learners.is_empty() {
-            label!("table-learners", nodes = self.node_list(learners))
-        } else {
-            label!("table-voters", nodes = self.node_list(voters))
+        let earlier_offsets = (offset.saturating_sub(LOOKBACK_ENTRIES_MAX)..offset).rev();
+        let mut earlier_entries =
+            earlier_offsets.map_while(|earlier| log.get(earlier).or_else(|| sim.ever_committed(earlier)));
+        let initial_voters = sim.settings().protocol.voters(self.session.base().replicas).all();
+        earlier_entries
+            .find_map(|entry| match entry.payload {
+                Payload::Members { voters, old, learners } => Some((voters, learners, !old.is_empty())),
+                Payload::Voters { members, .. } => Some((members, ReplicaSet::default(), false)),
+                _ => None,
+            })
+            .or_else(|| (!wording::words(self.session).pulls).then_some((initial_voters, ReplicaSet::default(), false)))
+    }
+
+    /// The text of a configuration entry: what it changes, if that is one node. The entry's card lists its members.
+    fn configuration_text(&self, log: &Log, offset: u64, voters: ReplicaSet, learners: ReplicaSet) -> String {
+        let Some((old_voters, old_learners, was_joint)) = self.previous_configuration(log, offset) else {
+            return label!("table-voters");
+        };
+        let changes = [
+            ("table-add", voters.without(old_voters)),
+            ("table-add-learner", learners.without(old_learners)),
+            ("table-remove", old_voters.union(old_learners).without(voters.union(learners))),
+        ];
+        let changed_nodes =
+            changes.into_iter().flat_map(|(label_id, nodes)| nodes.iter().map(move |id| (label_id, id)));
+        match changed_nodes.collect::<Vec<_>>()[..] {
+            _ if was_joint => "C_new".to_owned(),
+            [(label_id, id)] => label!(label_id, node = wording::short_node_name(self.session, id)),
+            _ => label!("table-voters"),
         }
     }
 }
@@ -153,7 +166,9 @@ impl Logs for RunLogs<'_> {
             Some(payload) if is_full && is_retry => label!("table-retry", write = language().short_payload(payload)),
             Some(Payload::Members { old, .. }) if !old.is_empty() => "C_old,new".to_owned(),
             Some(Payload::Members { voters, learners, .. }) => self.configuration_text(log, offset, voters, learners),
-            Some(Payload::Voters { members, .. }) => label!("table-voters", nodes = self.node_list(members)),
+            Some(Payload::Voters { members, .. }) => {
+                self.configuration_text(log, offset, members, ReplicaSet::default())
+            }
             Some(Payload::LeaderChange { leader, .. }) if is_full => {
                 label!("table-leader-change", node = wording::short_node_name(self.session, leader))
             }
@@ -169,9 +184,16 @@ impl Logs for RunLogs<'_> {
                 }
             }
             Some(Payload::NoOp) if is_full => "no-op".to_owned(),
-            Some(Payload::Upgraded) if is_full => "kraft.version=1".to_owned(),
+            Some(Payload::Upgraded) if is_full => label!("table-version"),
             Some(payload) if is_full => language().short_payload(payload),
             _ => String::new(),
         }
+    }
+
+    fn snapshot(&self, row: usize) -> Option<(String, u32)> {
+        let (sim, log) = (self.session.sim(), self.node_logs[row].as_ref()?.log);
+        let (end, key_values) = sim.latest_snapshot(sim.ids().nth(row)?)?;
+        // A node that has kept some of the covered entries shows its snapshot in a column instead.
+        (end.end_offset == log.start().end_offset).then(|| (format_contents(key_values, SNAPSHOT_KEYS_MAX), end.epoch))
     }
 }

@@ -172,7 +172,14 @@ pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
     spec.leading.extend(reader.membership().map(|variable| ("membership", variable)));
     // A column for the membership replaces the one for the role.
     spec.roles.take_if(|_| !spec.leading.is_empty());
-    spec.leading.extend(reader.snapshots(machine_keys_max - 1).map(|variable| ("snapshot", variable)));
+    // A snapshot is a block in its log, unless the node has kept some of the entries that it covers.
+    let keeps_covered_entries = |id| {
+        let snapshot_and_log = sim.latest_snapshot(id).zip(stored_log(sim, id));
+        snapshot_and_log.is_some_and(|((end, _), log)| end.end_offset > log.start().end_offset)
+    };
+    if is_wanted("snapshot") || sim.ids().any(keeps_covered_entries) {
+        spec.leading.extend(reader.snapshots(machine_keys_max - 1).map(|variable| ("snapshot", variable)));
+    }
     spec.trailing = reader.protocol_variables(&is_wanted);
     // Put the term and the vote first, unless a narrow table already has a membership or a snapshot there.
     if options.has_votes && !options.has_all_variables && (spec.leading.is_empty() || !is_narrow) {

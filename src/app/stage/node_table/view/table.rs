@@ -65,6 +65,8 @@ pub struct Row {
     pub leading_values: Vec<StateCell>,
     pub trailing_values: Vec<StateCell>,
     pub cells: Vec<Cell>,
+    /// The content of the snapshot in its first cells, and the term of its last entry.
+    pub snapshot: Option<(String, u32)>,
 }
 
 /// The heading of a variable's column.
@@ -205,6 +207,22 @@ impl NodeTable {
                 log_space_rem = without_machine_rem.max(whole_log_rem);
             }
         }
+        // The cluster view shows the roles and the membership too, so they give way if the logs then fit whole.
+        let fits_whole = |width_rem| {
+            let space = LogSpace { width_rem, is_large: spec.is_large };
+            choose_columns(logs, end_offset, &[], /* is_browsing */ false, space, terminology.epoch).is_complete()
+        };
+        if !spec.may_scroll && (1..=WHOLE_LOG_MAX).contains(&end_offset) && !fits_whole(log_space_rem) {
+            let is_optional = |(key, _): &(&str, Variable)| {
+                *key == "membership" && !spec.discussed_keys.iter().any(|other| other == key)
+            };
+            let optional_rem = spec.leading.iter().filter(|column| is_optional(column)).map(column_rem).sum::<f64>()
+                + if roles.is_some() { ROLES_REM } else { 0.0 };
+            if fits_whole(log_space_rem + optional_rem) {
+                spec.leading.retain(|column| !is_optional(column));
+                (roles, log_space_rem) = (None, log_space_rem + optional_rem);
+            }
+        }
         let log_space = LogSpace { width_rem: log_space_rem, is_large: spec.is_large };
         let ColumnLayout { columns, has_commands, spare_columns, used_rem } =
             choose_columns(logs, end_offset, &spec.focus_offsets, spec.is_browsing, log_space, terminology.epoch);
@@ -242,6 +260,7 @@ impl NodeTable {
                 leading_values: values(&spec.leading),
                 trailing_values: values(&spec.trailing),
                 cells: columns.iter().map(cell).collect(),
+                snapshot: logs.snapshot(row_index),
             })
         };
         let headings = |variables: &[(&'static str, Variable)]| {

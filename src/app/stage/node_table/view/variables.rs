@@ -47,7 +47,7 @@ pub struct VariableReader<'a> {
 }
 
 /// The first `keys_max` keys of a state machine: `x=3 y=4`.
-fn format_contents(key_values: &[(u16, u64)], keys_max: usize) -> String {
+pub(super) fn format_contents(key_values: &[(u16, u64)], keys_max: usize) -> String {
     let format_pair = |&(key, value): &(u16, u64)| language().short_payload(Payload::Set { key, value });
     let overflow_note = (key_values.len() > keys_max).then(|| format!("+{}", key_values.len() - keys_max));
     let texts: Vec<String> = key_values.iter().take(keys_max).map(format_pair).chain(overflow_note).collect();

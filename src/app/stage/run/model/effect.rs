@@ -6,6 +6,7 @@ use super::lesson_player::{ChallengeMsg, LessonMsg};
 use super::protocol_view::{Pane, ProtocolMsg};
 use super::toolbar::ToolbarMsg;
 use super::view_state::{Overlay, ViewMsg, Viewpoint};
+use crate::app::common::view::options::RunOption;
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
@@ -40,6 +41,8 @@ pub enum Effect {
     Runs(RunsMsg),
     /// Starts a new run.
     Begin(Box<Run>),
+    /// Repeats the run with an option the other way round.
+    ToggleOption(RunOption),
     /// Previews one step of a [`Walkthrough`], a presentation made of moments of runs. If the user's own run passes
     /// through that moment, it is shown there.
     ShowWalkthroughStep(Box<Step>),

@@ -3,13 +3,17 @@
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::steps::view::move_names::series_name;
 use crate::moves::{FailedMove, Hindrance, Repetition, Series};
-use crate::scenario::Run;
+use crate::raft::Ballot;
+use crate::scenario::{InputError, Run};
 use crate::session::Session;
-use crate::sim::Plan;
+use crate::sim::{Plan, TraceEvent, TraceEventKind, notes_of};
+use crate::text::Sentence;
 use crate::tr;
 
 /// How far a new run is simulated in advance, so that the page stays responsive.
 const EVENTS_MAX: u64 = 200_000;
+/// How much of it is searched for the cause of a move that could not be made.
+const SEARCHED_EVENTS_MAX: u64 = 5_000;
 
 /// Says which of some moves was the first that could not be made, and why.
 pub fn describe_failures(original: &Session, failures: &[FailedMove]) -> Option<String> {
@@ -31,19 +35,40 @@ pub fn describe_failures(original: &Session, failures: &[FailedMove]) -> Option<
     Some(wording::plain(original, &wording::phrases(original).join(sentences)))
 }
 
-/// A new run with `settings` in which the moves of `original` lie ahead, and a sentence if some could not be made.
-pub fn repeated_run(original: &Session, settings: Run) -> Option<(Run, Option<String>)> {
-    let mut session = Session::from_run(settings).ok()?;
+/// Whether a node has refused a vote or a pre-vote in a step, because it has recently heard from its leader.
+pub fn is_refusal_for_leader(trace: &[TraceEvent]) -> bool {
+    notes_of(trace).any(|note| note.ballot() == Some(Ballot::HasLeader))
+}
+
+/// Whether voters have refused a node for the sake of their leader, while the user was delivering the messages.
+fn has_refusal_by_hand(session: &Session) -> bool {
+    let mut has_refusal = false;
+    session.visit(1, session.length().min(SEARCHED_EVENTS_MAX), &mut |_, trace| {
+        let is_by_hand = trace.iter().any(|event| matches!(event.what, TraceEventKind::Command(_)));
+        has_refusal |= is_by_hand && is_refusal_for_leader(trace);
+    });
+    has_refusal
+}
+
+/// The moves of `original` in a new run with `settings`, at the same moment, and a sentence if some could not be made.
+pub fn repeated_session(original: &Session, settings: Run) -> Result<(Session, Option<String>), InputError> {
+    let mut session = Session::from_run(settings)?;
     let mut repetition = Repetition::under_other_rules(original);
-    repetition.make_moves(&mut session, usize::MAX, &mut { EVENTS_MAX });
-    // The faults and writes beyond that limit are scheduled for their times.
+    let made_count = repetition.moves().len() - original.scheduled().len();
+    repetition.make_moves(&mut session, made_count, &mut { EVENTS_MAX });
+    follow(&mut repetition, &mut session, original.position(), original.playhead_us(), EVENTS_MAX);
+    // The faults and writes that were scheduled, or lie beyond that limit, are scheduled for their times.
     let later_actions = repetition.moves()[repetition.spans().len()..].iter().flat_map(|later| &later.actions);
-    let mut run = session.run().rewound();
+    let mut run = session.run();
     run.plans = later_actions
         .filter(|action| action.command.suits_any_run())
         .map(|action| Plan { at_us: action.at_us, command: action.command })
         .collect();
-    Some((run, describe_failures(original, repetition.failures())))
+    let failure = describe_failures(original, repetition.failures()).map(|failure| {
+        let cause = if has_refusal_by_hand(&session) { tr!("narration-too-early") } else { Sentence::default() };
+        wording::plain(original, &wording::phrases(original).join([failure.into(), cause]))
+    });
+    Ok((Session::from_run(run)?, failure))
 }
 
 /// Takes the `session` of a repetition to the moment that corresponds to a position and a time of the original. `None`

@@ -6,14 +6,15 @@ use super::offer::Offer;
 use super::possible_actions::possible_actions;
 use super::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::cluster::model::actions::{self, ClusterAction, Selected};
+use crate::app::stage::cluster::view::requests::unused_value;
 use crate::app::stage::cluster::view::scene::next_value;
-use crate::app::stage::cluster::view::writes::unused_value;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
+use crate::explain::is_running;
 use crate::label;
 use crate::lesson::challenge::Tool;
 use crate::raft::ReplicaId;
-use crate::sim::Command;
+use crate::sim::{Command, Sim, client_number};
 
 /// The kinds of action that the *Disks* panel offers.
 pub const DISK_TOOLS: [Tool; 3] = [Tool::Durations, Tool::SyncInterval, Tool::Backup];
@@ -31,6 +32,19 @@ fn challenge_actions(replica: ReplicaId) -> [Offer<Vec<Command>>; 4] {
         offer_clock_rate(25, 'L'),
         offer_clock_rate(400, 'F'),
     ]
+}
+
+/// The actions that only the sandbox has, because a task counts and grades the plain commands.
+fn sandbox_actions(sim: &Sim, subject: Selected) -> Option<Offer<Vec<Command>>> {
+    match subject {
+        Selected::Node(id) if is_running(sim, id) && sim.settings().protocol.answers_clients() => {
+            Some(Offer::with_key(label!("action-read-here"), 'R', vec![actions::read_at(id)]))
+        }
+        Selected::Message((from, to, ..)) if from != to && client_number(from).or(client_number(to)).is_none() => {
+            Some(Offer::with_key(label!("action-block-link"), 'B', actions::block_link(from, to).into()))
+        }
+        _ => None,
+    }
 }
 
 impl RunContext<'_> {
@@ -53,17 +67,20 @@ impl RunContext<'_> {
         let node = if let Selected::Node(id) = subject { Some(id) } else { None };
         let client_number = if let Selected::Client(number) = subject { number } else { 0 };
         let mut usual_offers = possible_actions(session, subject);
-        let mut single_attempt = None;
-        if self.acts_on_picture()
-            && let Some(write) = usual_offers.iter_mut().find(|offer| offer.effect == ClusterAction::Write)
-        {
-            // *Write* means the same as in the toolbar, so the client's own way of writing gets another name.
-            let toolbar_write = ToolbarMsg::Use(NodeTool::Write);
-            if client_number == 0 && self.offers_actions() && self.obstacle_to(toolbar_write).is_none() {
-                single_attempt = Some(write.clone().map(|_| Effect::Toolbar(toolbar_write)));
+        // *Write* and *Read* mean the same as in the toolbar, so the client's own ways get other names.
+        let mut single_attempts = Vec::new();
+        for offer in usual_offers.iter_mut().filter(|_| self.acts_on_picture()) {
+            let (tool, label_id, shortcut) = match offer.effect {
+                ClusterAction::Write => (NodeTool::Write, "action-write-with-retries", 'E'),
+                ClusterAction::Read => (NodeTool::Read, "action-read-with-retries", 'A'),
+                _ => continue,
+            };
+            if client_number == 0 && self.offers_actions() && self.obstacle_to(ToolbarMsg::Use(tool)).is_none() {
+                single_attempts.push(offer.clone().map(|_| Effect::Toolbar(ToolbarMsg::Use(tool))));
             }
-            *write = Offer::with_key(label!("action-write-with-retries"), 'E', ClusterAction::Write);
+            *offer = Offer::with_key(label!(label_id), shortcut, offer.effect);
         }
+        let sandbox_offer = sandbox_actions(session.sim(), subject).filter(|_| self.acts_on_picture());
         let usual_offers =
             usual_offers.into_iter().map(|offer| offer.map(|action| self.commands(action, client_number)));
         // A selected node may get further buttons: those of `challenge_actions`, and one that opens *Disks*.
@@ -71,10 +88,11 @@ impl RunContext<'_> {
             node.filter(|&id| self.challenge_attempt().is_some() && session.sim().replica(id).is_some());
         let disk_node = node.filter(|_| self.offers_actions() && self.allows_any(&DISK_TOOLS));
         let offers = usual_offers
+            .chain(sandbox_offer)
             .chain(challenge_node.into_iter().flat_map(challenge_actions))
             .filter(|offer| self.allows(&offer.effect))
             .map(|offer| offer.map(Effect::perform))
             .chain(disk_node.map(|id| Offer::with_key(label!("disks-menu"), 'K', Effect::ShowDisk(Some(id)))));
-        single_attempt.into_iter().chain(offers).collect()
+        single_attempts.into_iter().chain(offers).collect()
     }
 }

@@ -1,7 +1,6 @@
 //! The state and the messages of the toolbar. An action such as *Crash* takes two clicks: its button activates a
 //! [`NodeTool`], and the user then selects the target node.
 
-use crate::app::stage::run::model::addition::Addition;
 use crate::lesson::challenge::Tool;
 use crate::raft::{ReplicaId, ReplicaSet};
 
@@ -9,6 +8,7 @@ use crate::raft::{ReplicaId, ReplicaSet};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeTool {
     Write,
+    Read,
     Crash,
     Partition,
     /// Any other kind of action on one node.
@@ -19,7 +19,6 @@ pub enum NodeTool {
 pub enum ToolbarMsg {
     /// Starts an action, or cancels it if it is waiting for its target.
     Use(NodeTool),
-    Read,
     /// Inspects the first message in flight.
     Messages,
     Heal,
@@ -49,8 +48,8 @@ pub struct Toolbar {
     pub(super) picked_nodes: ReplicaSet,
     /// Why the last action or target was not accepted.
     pub(super) refusal: Option<String>,
-    /// The node that is being added, and the branch in which that happens.
-    pub(super) node_addition: Option<(Addition, u32)>,
+    /// If the run has just been repeated with another option: the sentences about how it differs.
+    pub(crate) option_change: Option<Vec<String>>,
     /// The position at which the setup of a contested election has ended.
     pub(crate) contest_position: Option<u64>,
 }
@@ -66,10 +65,10 @@ impl Toolbar {
         self.picked_nodes
     }
 
-    /// Ends the choice of a target, and removes a refusal. The progress of an addition stays.
+    /// Ends the choice of a target, and removes a refusal.
     pub(crate) fn cancel(&mut self) {
         *self = Self {
-            node_addition: self.node_addition.take(),
+            option_change: self.option_change.take(),
             contest_position: self.contest_position,
             ..Self::default()
         };

@@ -1,16 +1,19 @@
 //! Queries about the toolbar: which actions it offers, and which hint it shows while a [`Tool`] waits for the user to
 //! select a node.
 
-use super::addition::{Addition, check_preconditions};
+use super::addition;
 use super::context::RunContext;
 use super::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::common::view::wording;
 use crate::app::stage::playback::model::bulk::Bulk;
+use crate::explain::is_running;
 use crate::label;
 use crate::lesson::challenge::Tool;
 use crate::lesson::story::leaders;
+use crate::raft::{ReplicaId, ReplicaSet};
+use crate::session::Session;
 
-impl<'a> RunContext<'a> {
+impl RunContext<'_> {
     /// Whether playback waits for the user, who is reading a panel or the inspector, or choosing a target.
     pub(crate) const fn suspends_playback(&self) -> bool {
         self.view_state.holds_time() || self.toolbar.tool.is_some()
@@ -26,10 +29,18 @@ impl<'a> RunContext<'a> {
         self.session.is_some() && self.lesson_player.course().is_none() && !self.view_state.is_setting_up()
     }
 
-    /// The addition of a node that is under way at the current position.
-    pub(crate) fn addition(&self) -> Option<&'a Addition> {
-        let ((addition, branch), session) = self.toolbar.node_addition.as_ref().zip(self.session)?;
-        (*branch == session.branch() && addition.phase_at(session.position()).is_some()).then_some(addition)
+    /// The nodes that the waiting action cannot apply to.
+    pub(crate) fn unsuitable_nodes(&self) -> ReplicaSet {
+        let Some((sim, tool)) = self.session.map(Session::sim).zip(self.toolbar.tool) else {
+            return ReplicaSet::default();
+        };
+        let is_target = |&id: &ReplicaId| match tool {
+            NodeTool::OnNode(Tool::Restart) => sim.replica(id).is_none(),
+            NodeTool::Crash => sim.replica(id).is_some(),
+            NodeTool::Read => is_running(sim, id),
+            NodeTool::Write | NodeTool::Partition | NodeTool::OnNode(_) => true,
+        };
+        sim.ids().filter(|id| !is_target(id)).collect()
     }
 
     /// How to choose a target, or why an action was refused.
@@ -40,6 +51,7 @@ impl<'a> RunContext<'a> {
             NodeTool::OnNode(Tool::Restart) => label!("toolbar-hint-restart"),
             NodeTool::OnNode(_) => label!("toolbar-hint-node"),
             NodeTool::Write => label!("toolbar-hint-write"),
+            NodeTool::Read => label!("toolbar-hint-read"),
             NodeTool::Crash => label!("toolbar-hint-crash"),
             NodeTool::Partition if toolbar.picked_nodes.is_empty() => label!("toolbar-hint-partition"),
             NodeTool::Partition => wording::plain(
@@ -57,17 +69,22 @@ impl<'a> RunContext<'a> {
         let is_up = |id| sim.replica(id).is_some();
         let can_time_out = |id| !sim.is_paused(id) && sim.campaign(id).is_some();
         let is_direct_write = msg == ToolbarMsg::Use(NodeTool::Write) && self.acts_on_picture();
+        let is_read = msg == ToolbarMsg::Use(NodeTool::Read);
+        let is_direct_read = is_read && self.acts_on_picture();
         let label_id = match msg {
+            _ if is_read && !session.base().protocol.answers_clients() => "toolbar-no-reads",
+            _ if is_direct_read && sim.leader().is_none() => "toolbar-read-needs-leader",
             _ if is_direct_write && sim.leader().is_none() => "toolbar-write-needs-leader",
-            _ if is_direct_write && leaders(sim).all(|(id, _)| sim.is_paused(id)) => "toolbar-leader-paused",
+            _ if (is_direct_write || is_direct_read) && leaders(sim).all(|(id, _)| sim.is_paused(id)) => {
+                "toolbar-leader-paused"
+            }
             ToolbarMsg::Use(NodeTool::OnNode(Tool::Timeout)) if !sim.ids().any(can_time_out) => "toolbar-no-timers",
             ToolbarMsg::Use(NodeTool::OnNode(Tool::Restart | Tool::Wipe)) if sim.ids().all(is_up) => "toolbar-all-up",
             ToolbarMsg::Use(NodeTool::Crash) if !sim.ids().any(is_up) => "toolbar-all-down",
             ToolbarMsg::Use(NodeTool::Partition) if sim.replicas() == 1 => "toolbar-one-node",
-            ToolbarMsg::Read if !session.base().protocol.answers_clients() => "toolbar-no-reads",
             ToolbarMsg::DeliverAll | ToolbarMsg::DropAll if sim.flights().next().is_none() => "toolbar-no-messages",
             ToolbarMsg::DeliverAll if !Bulk::DeliverUntilIdle.can_act(sim) => "toolbar-messages-wait",
-            ToolbarMsg::AddNode => return check_preconditions(session).err().map(|refusal| refusal.text(session)),
+            ToolbarMsg::AddNode => return addition::obstacle(session),
             _ => return None,
         };
         Some(label!(label_id))

@@ -73,6 +73,7 @@ fn configuration_name(session: &Session, message_id: &str, change: Reconfigurati
     let is_about_voters = !change.added_voters.union(change.removed_voters).is_empty();
     let configuration = match voters.both() {
         Some(_) => tr!("configuration-joint"),
+        None if !change.added_learners.is_empty() => tr!("configuration-new"),
         None if change.removed_voters.is_empty() && is_about_voters => {
             tr!("configuration-with", nodes = phrases.nodes(change.added_voters))
         }

@@ -4,7 +4,8 @@ use super::action::action_button;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::ButtonKind;
 use crate::app::common::ui::controls::click_handler;
-use crate::app::common::ui::dropdown::{Dropdown, menu_item, radio_item};
+use crate::app::common::ui::dropdown::{Dropdown, checkbox_item, menu_item, radio_item};
+use crate::app::common::view::options::RunOption;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
@@ -29,6 +30,25 @@ fn panel_items(on_effect: &Callback<Effect>) -> Html {
             { panel_item(label!("members"), Overlay::Membership) }
         </>
     }
+}
+
+/// The menu items that repeat the run with one option changed.
+fn option_items(run: RunContext<'_>, on_effect: &Callback<Effect>) -> Option<Html> {
+    let protocol = &run.session?.base().protocol;
+    let item = |&option: &RunOption| {
+        checkbox_item(
+            option.menu_text(),
+            option.is_on(protocol),
+            click_handler(Effect::ToggleOption(option), on_effect),
+        )
+    };
+    Some(html! {
+        <div class="options" role="group" aria-label={label!("options-repeat")}>
+            <p aria-hidden="true">{ label!("options-repeat") }</p>
+            { for RunOption::all_of(protocol.family()).iter().map(item) }
+            <hr />
+        </div>
+    })
 }
 
 pub fn setup_menu(run: RunContext<'_>, switches: &[Switch], on_effect: &Callback<Effect>) -> Html {
@@ -61,16 +81,15 @@ pub fn setup_menu(run: RunContext<'_>, switches: &[Switch], on_effect: &Callback
                 <div class="folded-restart">
                     { action_item(label!("action-restart"), ToolbarMsg::Use(NodeTool::OnNode(Tool::Restart))) }
                 </div>
-                { action_item(label!("action-read"), ToolbarMsg::Read) }
+                { action_item(label!("action-read"), ToolbarMsg::Use(NodeTool::Read)) }
                 { action_item(label!("toolbar-add-node"), ToolbarMsg::AddNode) }
-                if has_panels {
-                    <hr />
-                }
             </div>
+            { for switches.iter().map(switch_group) }
             if has_panels {
+                <hr class="folded" />
+                { option_items(run, on_effect) }
                 { panel_items(on_effect) }
             }
-            { for switches.iter().map(switch_group) }
         </Dropdown>
     }
 }

@@ -3,6 +3,7 @@
 use super::*;
 use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::inspector::model::details::ButtonAction;
+use crate::app::stage::run::model::toolbar::NodeTool;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::sim::Command;
 
@@ -87,9 +88,10 @@ fn every_action_of_the_toolbar_acts_respects_the_walls_and_is_one_step() {
         for clicks in ["Force timeout, 2", "Write", "Crash, 1", "Partition, 1, 2, Split", "Deliver all", "Drop all"] {
             assert_eq!(fault_of(&mut sandbox, clicks, |sandbox| sandbox.click(clicks)), None);
         }
-        for msg in [ToolbarMsg::SplitVote, ToolbarMsg::TwoCandidates, ToolbarMsg::Tie, ToolbarMsg::Read] {
+        for msg in [ToolbarMsg::SplitVote, ToolbarMsg::TwoCandidates, ToolbarMsg::Tie, ToolbarMsg::Use(NodeTool::Read)]
+        {
             if sandbox.visit.page.context().is_unavailable(msg) {
-                assert_eq!((family, msg), (Family::PAPER.other(), ToolbarMsg::Read));
+                assert_eq!((family, msg), (Family::PAPER.other(), ToolbarMsg::Use(NodeTool::Read)));
                 continue;
             }
             let press = |sandbox: &mut Sandbox| _ = sandbox.visit.send(Effect::Toolbar(msg));
@@ -104,14 +106,14 @@ fn every_action_of_the_toolbar_acts_respects_the_walls_and_is_one_step() {
 
 /// *Undo* leaves a hidden reserve node, so the digest of the whole state differs.
 #[test]
-fn adding_a_node_keeps_the_write_in_flight_and_is_one_step() {
+fn adding_a_node_keeps_the_write_in_flight_and_can_be_undone() {
     for family in Family::ALL {
         let mut sandbox = healthy(family);
         let messages_before = messages(sandbox.sim());
-        sandbox.click("Add node");
+        sandbox.click("Add node, Deliver all");
         assert!(sandbox.sim().is_voter(ReplicaId(5)));
         assert_eq!(sandbox.values(6), [1, 2]);
-        sandbox.click("Undo");
+        sandbox.click("Undo, Undo");
         assert_eq!(sandbox.sim().replicas(), 5);
         assert_eq!(messages(sandbox.sim()), messages_before);
     }

@@ -1,6 +1,8 @@
 //! The sandbox's buttons do what their labels and the picture suggest.
 
 mod every_action;
+mod options;
+mod paper;
 mod remarks;
 mod repeating;
 mod results;
@@ -142,7 +144,7 @@ impl Sandbox {
     }
 
     fn receipt(&self) -> String {
-        self.visit.page.source().write_receipt().unwrap().text()
+        self.visit.page.source().request_receipt().unwrap().text()
     }
 
     fn crossing_count(&self) -> usize {

@@ -93,7 +93,7 @@ fn the_buttons_get_their_remarks() {
         (
             Family::PAPER,
             "Force timeout, 2, Drop all, Force timeout, 2, Deliver all",
-            "Node 2 is the leader in term 3. Term 2 passed without a leader.",
+            "Node 2 is the leader in term 3. Its later term has deposed node 1.",
         ),
         (
             Family::PAPER,
@@ -196,20 +196,57 @@ fn a_refused_request_is_told_with_its_reason() {
     let write = |node| Command::Append { replica: ReplicaId(node), key: 0, value: 7, count: 1 };
     let transfer = Command::Transfer { replica: LEADER, to: Some(ReplicaId(1)) };
     for (commands, remark) in [
-        (vec![remove(4), remove(3)], "Node 1 refused a membership change, because the previous one was not finished."),
+        (
+            vec![remove(4), remove(3)],
+            "Node 1 refused a membership change, because the previous one was not committed yet.",
+        ),
         (vec![write(1)], "Node 2 refused a client’s request, because only the leader may handle it."),
         (vec![transfer, write(0)], "Node 1 refused a request while it was transferring its leadership to node 2."),
     ] {
         let mut sandbox = Sandbox::committed(Family::PAPER);
         commands.into_iter().for_each(|command| sandbox.perform(command));
-        assert!(sandbox.headline().ends_with(remark), "{}", sandbox.headline());
+        assert!(sandbox.headline().contains(remark), "{}", sandbox.headline());
     }
 
     let mut sandbox = Sandbox::elected(Family::PAPER);
     sandbox.perform(remove(4));
-    assert!(
-        sandbox.headline().ends_with("because it had committed nothing in its term yet."),
-        "{}",
-        sandbox.headline()
-    );
+    assert!(sandbox.headline().contains("because it had committed nothing in its term yet."), "{}", sandbox.headline());
+}
+
+#[test]
+fn the_fault_behind_a_headline_is_named() {
+    let mut sandbox = Sandbox::committed(Family::PAPER);
+    sandbox.perform(Command::Pause { replica: LEADER });
+    assert_eq!(sandbox.headline(), "Node 1 is paused, and handles no messages. Node 1 is the leader in term 1.");
+    sandbox.click("Force timeout, 2, Deliver all");
+    sandbox.perform(Command::Resume { replica: LEADER });
+    assert!(sandbox.headline().starts_with("Node 1 has resumed after a pause. Two leaders"), "{}", sandbox.headline());
+
+    let mut sandbox = Sandbox::committed(Family::PAPER);
+    sandbox.click("Crash, 3");
+    sandbox.perform(Command::Restart { replica: ReplicaId(2), is_wiped: true });
+    sandbox.step_until("caught up");
+    assert!(sandbox.headline().starts_with("Node 3 restarted with an empty disk"), "{}", sandbox.headline());
+
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.perform(Command::SetClock { replica: ReplicaId(2), rate_ppm: 4_000_000 });
+    sandbox.step_until("timed out");
+    assert!(sandbox.headline().starts_with("Node 3 timed out on a faster clock"), "{}", sandbox.headline());
+}
+
+#[test]
+fn a_timeout_is_no_longer_told_once_its_node_follows_the_same_leader_again() {
+    let mut sandbox = Sandbox::elected(Family::KAFKA);
+    sandbox.click("Write");
+    let (from, to, number, is_copy) = sandbox.message(1, 2);
+    sandbox.perform(Command::Drop { from, to, number, is_copy });
+    sandbox.step_until("Node 2 caught up");
+    assert_eq!(sandbox.headline(), "x = 1 is committed. Node 2 received it in a later message, after one was dropped.");
+}
+
+#[test]
+fn a_term_without_a_leader_is_named() {
+    let mut sandbox = Sandbox::new(Family::PAPER);
+    sandbox.click("Force timeout, 2, Drop all, Force timeout, 2, Deliver all");
+    assert_eq!(sandbox.headline(), "Node 2 is the leader in term 2. Term 1 passed without a leader.");
 }

@@ -3,7 +3,7 @@
 use super::*;
 use crate::app::panels::why::view::focus::inquire;
 use crate::app::stage::run::model::comparison::ComparisonTarget;
-use crate::app::stage::run::model::repetition::repeated_run;
+use crate::app::stage::run::model::repetition::repeated_session;
 use crate::cause::{self, Blame, Claim, Factor, FactorKind};
 use crate::raft::{Log, RoleKind};
 use crate::reports::causes;
@@ -90,11 +90,9 @@ fn repeating_the_moves_of_random_presses_gives_the_same_run() {
             press_at_random(&mut sandbox, random, &mut presses);
         }
         let original = sandbox.session();
-        let (run, failure) = repeated_run(original, original.base().clone()).unwrap();
+        let (repeated, failure) = repeated_session(original, original.base().clone()).unwrap();
         assert_eq!(failure, None, "seed {seed}");
-        assert_eq!(run.commands, original.actions(), "seed {seed}: {presses:#?}");
-        let mut repeated = Session::from_run(run).unwrap();
-        repeated.seek(original.position());
+        assert_eq!(repeated.actions(), original.actions(), "seed {seed}: {presses:#?}");
         assert_eq!(repeated.digests(), original.digests(), "seed {seed}");
     }
 }

@@ -90,7 +90,7 @@ fn watching_the_past_of_a_question_shows_no_answer() {
             recipient.visit.send(msg);
             let page = &recipient.visit.page;
             assert!(page.context().withholds_controls() && page.callout.is_none());
-            assert!(page.source().steps().is_none() && page.source().write_receipt().is_none());
+            assert!(page.source().steps().is_none() && page.source().request_receipt().is_none());
             assert!(page.source().chapter_card(&page.narration().unwrap()).is_some());
         }
     }

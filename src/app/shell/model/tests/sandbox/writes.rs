@@ -1,5 +1,5 @@
 use super::*;
-use crate::app::stage::cluster::view::writes::{WriteStatus, has_waiting_write, recent_receipts};
+use crate::app::stage::cluster::view::requests::{RequestStatus, has_waiting_write, recent_receipts};
 use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget};
 use crate::lesson::story::{is_saved, leaders};
 use crate::session::{Condition, Jump};
@@ -81,7 +81,7 @@ fn a_write_reaches_the_other_protocols_leader_in_a_comparison() {
 }
 
 /// Follows the state of the node that took the last write.
-fn expected_status(session: &Session) -> Option<WriteStatus> {
+fn expected_status(session: &Session) -> Option<RequestStatus> {
     let mut commands = session.actions().iter().filter_map(|action| action.as_command());
     let write = commands.rfind(|placed| matches!(placed.command, Command::Append { .. }))?;
     let node = write.command.place();
@@ -89,13 +89,13 @@ fn expected_status(session: &Session) -> Option<WriteStatus> {
     let mut result = None;
     session.visit_states(write.step + 1, session.position(), &mut |sim| {
         if !leaders(sim).any(|leader| leader == (node, before.epoch)) {
-            result.get_or_insert(WriteStatus::NoAnswer);
+            result.get_or_insert(RequestStatus::NoAnswer);
         } else if sim.status(node).unwrap().committed > Some(before.end_offset) {
-            result.get_or_insert(WriteStatus::Saved);
+            result.get_or_insert(RequestStatus::Saved);
         }
     });
     let has_timed_out = session.playhead_us() - write.at_us >= 1_500_000;
-    result.or(Some(if has_timed_out { WriteStatus::NoAnswer } else { WriteStatus::Waiting }))
+    result.or(Some(if has_timed_out { RequestStatus::NoAnswer } else { RequestStatus::Waiting }))
 }
 
 #[test]
@@ -109,7 +109,7 @@ fn in_random_runs_the_client_knows_what_its_leader_could_tell_it() {
             let status = recent_receipts(sandbox.session()).next().map(|receipt| receipt.status);
             assert_eq!(status, expected_status(sandbox.session()), "#{}", sandbox.session().run().to_link());
             assert_eq!(sandbox.crossing_count(), 0, "seed {seed}");
-            seen_statuses.extend(status.map(WriteStatus::text));
+            seen_statuses.extend(status.map(RequestStatus::text));
         }
     }
     assert_eq!(Vec::from_iter(seen_statuses), ["no answer", "saved", "waiting"]);

@@ -6,6 +6,7 @@ use crate::app::stage::cluster::view::messages::Flight;
 use crate::app::stage::cluster::view::narrated::Emphasis;
 use crate::app::stage::cluster::view::placement::{Point, Rect, distance};
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::cluster::view::walls::wall_fraction;
 use crate::raft::ReplicaId;
 use std::rc::Rc;
 
@@ -68,7 +69,9 @@ impl Arrow {
             // The user dropped it at this point.
             Some(Some(thousandths)) => initial_progress + (1.0 - initial_progress) * f64::from(thousandths) / 1_000.0,
             // The network lost it. At least 15% of the route is drawn, so that the arrow is visible.
-            Some(None) => layout.loss_fraction(route.from, route.to).max(0.15),
+            Some(None) => {
+                layout.loss_fraction(route.from, route.to, wall_fraction(scene, flight.from, flight.to)).max(0.15)
+            }
         };
         let mark = Mark::default();
         Some(Self {

@@ -53,14 +53,15 @@ impl Arrows {
 
     /// Whether the route, the mark or the words of any arrow touch an area. Faded arrows may be covered.
     pub(crate) fn touch(&self, area: Rect) -> bool {
+        let mut shown_arrows = self.arrows.iter().filter(|arrow| arrow.emphasis != Emphasis::Faded);
+        shown_arrows.any(|arrow| arrow.route.crosses(area, arrow.max_progress)) || self.cover(area)
+    }
+
+    /// Whether a mark, such as an entry, or a label lies on an area.
+    pub(crate) fn cover(&self, area: Rect) -> bool {
         self.arrows.iter().filter(|arrow| arrow.emphasis != Emphasis::Faded).any(|arrow| {
             let progress = arrow.progress(self.at_us);
-            arrow.route.crosses(area, arrow.max_progress)
-                || arrow
-                    .label_area(progress)
-                    .into_iter()
-                    .chain([arrow.mark_area(progress)])
-                    .any(|part| part.overlaps(&area))
+            arrow.label_area(progress).into_iter().chain([arrow.mark_area(progress)]).any(|part| part.overlaps(&area))
         })
     }
 

@@ -5,10 +5,9 @@ use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::common::view::flights::message_of;
 use crate::app::common::view::wording;
-use crate::app::stage::cluster::model::actions::{ClusterAction, Selected, commands};
+use crate::app::stage::cluster::model::actions::{ClusterAction, Selected, commands, heal_all, read_at};
 use crate::app::stage::playback::model::bulk::{Bulk, Scope};
-use crate::app::stage::playback::model::player::TimeMsg;
-use crate::app::stage::run::model::addition::Addition;
+use crate::app::stage::run::model::addition;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::offer::Offer;
 use crate::app::stage::run::model::toolbar::{NodeTool, ToolbarMsg};
@@ -19,6 +18,7 @@ use crate::outcome::contest::{tie_commands, two_candidates};
 use crate::raft::{ReplicaId, ReplicaSet};
 use crate::session::Session;
 use crate::sim::{Command, Sim};
+use crate::text::Notice;
 
 /// The node itself if it is a leader, or else the latest leader on its side of the partition.
 fn leader_for(sim: &Sim, node: ReplicaId) -> Option<ReplicaId> {
@@ -33,6 +33,7 @@ impl RunControl<'_> {
         let is_partitioned = sim.groups().last() > 0;
         let acts_on_picture = self.context().acts_on_picture();
         let leader_ids: Vec<_> = leaders(sim).map(|(id, _)| id).collect();
+        let down_ids: Vec<_> = sim.ids().filter(|&id| sim.replica(id).is_none()).collect();
         self.view_state.deselect();
         let action = match (msg, self.toolbar.tool) {
             (ToolbarMsg::Dismiss, _) => return self.toolbar.cancel(),
@@ -43,6 +44,13 @@ impl RunControl<'_> {
                 ClusterAction::WriteHere(leader)
             }
             (ToolbarMsg::Use(NodeTool::Write), _) if !is_partitioned && leader_ids.len() < 2 => ClusterAction::Write,
+            (ToolbarMsg::Use(NodeTool::Read), _) if !acts_on_picture => ClusterAction::Read,
+            (ToolbarMsg::Use(NodeTool::Read), _) if let [leader] = leader_ids[..] => {
+                return self.perform_actions([read_at(leader)], environment);
+            }
+            (ToolbarMsg::Use(NodeTool::OnNode(Tool::Restart)), _) if acts_on_picture && let [node] = down_ids[..] => {
+                ClusterAction::Start { node, is_wiped: false }
+            }
             (ToolbarMsg::DeliverAll, _) => return self.deliver_all(environment),
             (ToolbarMsg::DropAll, _) => {
                 return self.perform_actions(Bulk::Drop(Scope::All).commands(session), environment);
@@ -51,7 +59,9 @@ impl RunControl<'_> {
                 self.toolbar.cancel();
                 return self.toolbar.tool = Some(tool);
             }
-            (ToolbarMsg::Read, _) => ClusterAction::Read,
+            (ToolbarMsg::Pick(node), Some(NodeTool::Read)) => {
+                return self.perform_actions([read_at(node)], environment);
+            }
             (ToolbarMsg::Messages, _) => {
                 return match sim.pending().into_iter().find(|event| message_of(event.name).is_some()) {
                     Some(event) => self.view_state.select_event(event.name),
@@ -59,6 +69,7 @@ impl RunControl<'_> {
                 };
             }
             (ToolbarMsg::Pick(node), Some(NodeTool::OnNode(kind))) => return self.use_on_node(kind, node, environment),
+            (ToolbarMsg::Heal, _) if acts_on_picture => return self.perform_actions(heal_all(sim), environment),
             (ToolbarMsg::Heal, _) => ClusterAction::HEAL,
             (ToolbarMsg::AddNode, _) if self.context().challenge_attempt().is_some() => {
                 return self.refuse(label!("challenge-not-allowed"));
@@ -143,33 +154,13 @@ impl RunControl<'_> {
         self.perform_actions(timeouts, environment);
     }
 
-    /// Plans the addition of a voter, and plays it.
     fn add_node(&mut self, environment: &mut dyn PageEnvironment) {
-        let pending_addition_end = self.context().addition().map(|addition| addition.end_position);
         let Some(session) = self.runs.session_mut() else { return };
-        let branch_before = session.branch();
-        // If another node is still being added, this addition starts where that one ends.
-        let mut start_session = session.clone();
-        if let Some(end_position) = pending_addition_end {
-            start_session.seek(end_position);
+        let previous_branch = session.branch();
+        if let Err(error) = session.transaction(addition::add_node) {
+            return *self.notice = Some(Notice::Cannot(error));
         }
-        let addition = match Addition::plan(&start_session) {
-            Ok((planned_session, addition)) => {
-                *session = planned_session;
-                addition
-            }
-            Err(refusal) => {
-                let reason = refusal.text(session);
-                return self.refuse(reason);
-            }
-        };
-        if !self.playback.is_playing() {
-            self.playback.update(TimeMsg::PlayTo(addition.end_position), session);
-        }
-        let addition_and_branch = Some((addition, session.branch()));
         self.view_state.move_on();
-        self.finish_action(branch_before, /* schedule_at_us */ None, environment);
-        // This comes last, because `finish_action` resets the toolbar.
-        self.toolbar.node_addition = addition_and_branch;
+        self.finish_action(previous_branch, /* schedule_at_us */ None, environment);
     }
 }

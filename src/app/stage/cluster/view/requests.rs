@@ -1,39 +1,61 @@
-//! What the sandbox's client knows about its writes.
+//! What the sandbox's client knows about its writes and [reads](super::reads).
 //!
 //! *Write* hands its value directly to a leader, as a [`Command::Append`]. That write is *saved* once this leader
 //! commits it. It has *no answer* if the leader loses its role first, or takes longer than a client's timeout, although
 //! a later leader may still commit it. *Write with retries* uses the simulated client, which keeps its own record.
 
 use super::lines::line_width;
+use super::reads;
 use super::scene::{Scene, next_value};
 use crate::app::common::view::wording::language;
 use crate::executor::MICROS_PER_MILLI;
 use crate::label;
-use crate::raft::{Payload, ReplicaId, RoleKind};
+use crate::raft::{Payload, ReplicaId, RoleKind, StateMachineRequest};
 use crate::session::Session;
-use crate::sim::{Action, ClientOperation, ClientOptions, Command, Mark, MarkKind, Outcome, Placed, client_id};
+use crate::sim::{
+    Action, ClientOperation, ClientOptions, ClientRequest, Command, Mark, MarkKind, Outcome, Placed, client_id,
+};
 
-/// How many writes the client's card lists.
-const LISTED_WRITES_MAX: usize = 4;
+/// How many requests the client's card lists.
+const LISTED_REQUESTS_MAX: usize = 4;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum WriteStatus {
-    /// It is behind an earlier write of a client that retries.
+pub enum RequestStatus {
+    /// It is behind an earlier request of a client that retries.
     Queued,
     Waiting,
     Retrying,
     Saved,
+    Answered,
+    /// A read has found that its key has no value.
+    NoValue,
+    /// A read has returned another value than the one that was committed when it began.
+    Stale,
     NoAnswer,
     Rejected,
 }
 
-impl WriteStatus {
+impl RequestStatus {
+    pub(super) const fn of_request(request: &ClientRequest) -> Self {
+        match request.outcome {
+            Outcome::Asked if request.attempts > 1 => Self::Retrying,
+            Outcome::Waits => Self::Queued,
+            Outcome::Asked => Self::Waiting,
+            Outcome::Acknowledged { .. } => Self::Saved,
+            Outcome::Refused => Self::Rejected,
+            Outcome::Unknown => Self::NoAnswer,
+        }
+    }
+
     pub fn text(self) -> String {
         label!(match self {
             Self::Queued => "client-queued",
             Self::Waiting => "client-caption-waiting",
             Self::Retrying => "client-caption-retrying",
             Self::Saved => "client-caption-saved",
+            Self::Answered => "client-caption-answered",
+            Self::NoValue => "client-caption-no-value",
+            Self::Stale => "client-caption-stale",
             Self::NoAnswer => "client-caption-no-answer",
             Self::Rejected => "client-rejected",
         })
@@ -41,24 +63,25 @@ impl WriteStatus {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct WriteReceipt {
-    /// Such as `x = 2`.
-    pub write: String,
-    pub status: WriteStatus,
-    /// The node that took the write directly.
-    pub leader: Option<ReplicaId>,
-    /// Whether it has just been handed over.
+pub struct RequestReceipt {
+    /// Such as `x = 2` or `read x`.
+    pub request: String,
+    pub status: RequestStatus,
+    /// The node that took the request directly.
+    pub node: Option<ReplicaId>,
+    /// Whether it is a write that has just been handed over.
     pub is_new: bool,
+    pub is_read: bool,
 }
 
-impl WriteReceipt {
+impl RequestReceipt {
     /// The width of its two lines, in units of the font size.
     pub fn width(&self) -> f64 {
-        line_width(&self.write).max(line_width(&self.status.text()))
+        line_width(&self.request).max(line_width(&self.status.text()))
     }
 
     pub fn text(&self) -> String {
-        label!("receipt-line", asked = self.write.as_str(), answer = self.status.text())
+        label!("receipt-line", asked = self.request.as_str(), answer = self.status.text())
     }
 }
 
@@ -84,7 +107,7 @@ const fn committed_end(mark: &Mark) -> Option<u64> {
 }
 
 /// The status of the `payload` that `write` gave directly to a node.
-fn direct_status(session: &Session, write: Placed, payload: Payload) -> WriteStatus {
+fn direct_status(session: &Session, write: Placed, payload: Payload) -> RequestStatus {
     let node = write.command.place();
     let marks = &session.marks()[..session.marks().partition_point(|mark| mark.step <= session.position())];
     let (earlier_marks, later_marks) = marks.split_at(marks.partition_point(|mark| mark.step <= write.step));
@@ -92,7 +115,7 @@ fn direct_status(session: &Session, write: Placed, payload: Payload) -> WriteSta
         |mark: &Mark| mark.replica == node && matches!(mark.what, MarkKind::Became { .. } | MarkKind::Stopped);
     let last_role = earlier_marks.iter().rfind(|mark| changes_role(mark)).map(|mark| mark.what);
     let Some(MarkKind::Became { role: RoleKind::Leader, epoch: term }) = last_role else {
-        return WriteStatus::Rejected;
+        return RequestStatus::Rejected;
     };
     let is_this_write = |offset| {
         session.sim().ever_committed(offset).is_some_and(|entry| entry.epoch == term && entry.payload == payload)
@@ -100,43 +123,52 @@ fn direct_status(session: &Session, write: Placed, payload: Payload) -> WriteSta
     let mut searched_end = earlier_marks.iter().rev().find_map(committed_end).unwrap_or(0);
     for mark in later_marks {
         if changes_role(mark) {
-            return WriteStatus::NoAnswer;
+            return RequestStatus::NoAnswer;
         }
         if let Some(end) = committed_end(mark) {
             if mark.replica == node && (searched_end..end).any(is_this_write) {
-                return WriteStatus::Saved;
+                return RequestStatus::Saved;
             }
             searched_end = end;
         }
     }
     let timeout_us = u64::from(ClientOptions::default().timeout_ms) * MICROS_PER_MILLI;
-    if session.playhead_us() < write.at_us + timeout_us { WriteStatus::Waiting } else { WriteStatus::NoAnswer }
+    if session.playhead_us() < write.at_us + timeout_us { RequestStatus::Waiting } else { RequestStatus::NoAnswer }
 }
 
-/// `None` unless the command is a write of the first client.
-fn receipt(session: &Session, placed: Placed) -> Option<WriteReceipt> {
+/// `None` unless the command is a request of the first client.
+fn receipt(session: &Session, placed: Placed) -> Option<RequestReceipt> {
     match placed.command {
         Command::Append { replica, key, value, count } => {
             let value = value.wrapping_add(count.saturating_sub(1).into());
             let status = direct_status(session, placed, Payload::Set { key, value });
             // In KRaft, a second command puts the write into the log.
             let is_new = placed.at_us == session.playhead_us() && session.position() <= placed.step + 2;
-            Some(WriteReceipt { write: language().write(key, value), status, leader: Some(replica), is_new })
+            Some(RequestReceipt {
+                request: language().write(key, value),
+                status,
+                node: Some(replica),
+                is_new,
+                is_read: false,
+            })
         }
         Command::ClientRequest { client: 0, key, value } => {
             let mut requests = session.sim().clients().first()?.requests();
             let request = requests
                 .rfind(|request| (request.want, request.key, request.value) == (ClientOperation::Set, key, value))?;
-            let status = match request.outcome {
-                Outcome::Asked if request.attempts > 1 => WriteStatus::Retrying,
-                Outcome::Waits => WriteStatus::Queued,
-                Outcome::Asked => WriteStatus::Waiting,
-                Outcome::Acknowledged { .. } => WriteStatus::Saved,
-                Outcome::Refused => WriteStatus::Rejected,
-                Outcome::Unknown => WriteStatus::NoAnswer,
-            };
-            Some(WriteReceipt { write: language().write(key, value), status, leader: None, is_new: false })
+            let status = RequestStatus::of_request(request);
+            Some(RequestReceipt {
+                request: language().write(key, value),
+                status,
+                node: None,
+                is_new: false,
+                is_read: false,
+            })
         }
+        Command::Ask { replica, ask: StateMachineRequest::Read { key } } => {
+            reads::direct_receipt(session, placed, replica, key)
+        }
+        Command::ClientRead { client: 0, key } => reads::retrying_receipt(session, placed, key),
         _ => None,
     }
 }
@@ -144,19 +176,23 @@ fn receipt(session: &Session, placed: Placed) -> Option<WriteReceipt> {
 const fn is_request(placed: &Placed) -> bool {
     matches!(
         placed.command,
-        Command::Append { .. } | Command::ClientRequest { .. } | Command::ClientRead { .. } | Command::SetRate { .. }
+        Command::Append { .. }
+            | Command::Ask { .. }
+            | Command::ClientRequest { .. }
+            | Command::ClientRead { .. }
+            | Command::SetRate { .. }
     )
 }
 
-/// The receipt for the user's last request, if that was a write. A queued one gives way to the one before it.
-pub fn last_receipt(session: &Session) -> Option<WriteReceipt> {
+/// The receipt for the user's last request. A queued one gives way to the one before it.
+pub fn last_receipt(session: &Session) -> Option<RequestReceipt> {
     let mut receipts = past_commands(session).filter(is_request).map_while(|placed| receipt(session, placed));
-    receipts.find(|receipt| receipt.status != WriteStatus::Queued)
+    receipts.find(|receipt| receipt.status != RequestStatus::Queued)
 }
 
-/// The receipts for the last few writes, newest first.
-pub fn recent_receipts(session: &Session) -> impl Iterator<Item = WriteReceipt> {
-    past_commands(session).filter_map(|placed| receipt(session, placed)).take(LISTED_WRITES_MAX)
+/// The receipts for the last few requests, newest first.
+pub fn recent_receipts(session: &Session) -> impl Iterator<Item = RequestReceipt> {
+    past_commands(session).filter_map(|placed| receipt(session, placed)).take(LISTED_REQUESTS_MAX)
 }
 
 /// Whether the client is waiting for its last write, or the leader has entries to commit.
@@ -164,13 +200,14 @@ pub fn has_waiting_write(session: &Session) -> bool {
     let sim = session.sim();
     let leader_log = sim.leader().and_then(|(leader, _)| sim.log(leader));
     leader_log.is_some_and(|log| log.end_offset() > sim.committed_log().end_offset())
-        || last_receipt(session)
-            .is_some_and(|receipt| matches!(receipt.status, WriteStatus::Waiting | WriteStatus::Retrying))
+        || last_receipt(session).is_some_and(|receipt| {
+            !receipt.is_read && matches!(receipt.status, RequestStatus::Waiting | RequestStatus::Retrying)
+        })
 }
 
-/// Names the client after its last write. If that went directly to a leader during the current partition, the client
-/// stands on that leader's side, unless it has requests of its own to finish.
-pub fn show_last_write(scene: &mut Scene, session: &Session) {
+/// Names the client after its last request. If that went directly to a node during the current partition, the client
+/// stands on that node's side, unless it has requests of its own to finish.
+pub fn show_last_request(scene: &mut Scene, session: &Session) {
     let Some((client, receipt)) = scene.client.as_mut().zip(last_receipt(session)) else { return };
     client.name = label!("client-with-receipt", receipt = receipt.text());
     let is_partition = |placed: &Placed| matches!(placed.command, Command::Partition { .. });
@@ -179,12 +216,12 @@ pub fn show_last_write(scene: &mut Scene, session: &Session) {
     let uses_network = client.waits
         || session.sim().clients().iter().any(|client| client.every_us() > 0)
         || scene.flights.iter().any(|flight| [flight.from, flight.to].contains(&client_id(0)));
-    if let Some(leader) = receipt.leader
+    if let Some(node) = receipt.node
         && follows_partition
         && !uses_network
     {
         for group in &mut scene.groups {
-            group.has_client = group.nodes.iter().any(|&index| scene.nodes[index].id == leader);
+            group.has_client = group.nodes.iter().any(|&index| scene.nodes[index].id == node);
         }
     }
 }

@@ -1,0 +1,128 @@
+//! *Set up* repeats the run with one option changed.
+
+use super::*;
+use crate::app::common::view::options::RunOption;
+use crate::app::stage::narration::model::too_early_remark;
+use crate::app::stage::saved_runs::model::current::RunsMsg;
+use crate::sim::Command;
+
+const REJOIN: &str = "Partition, 4, Split, Force timeout, 4, Force timeout, 4, Heal, Force timeout, 4, Deliver all";
+
+impl Sandbox {
+    pub(super) fn toggle(&mut self, option: RunOption) {
+        self.visit.send(Effect::ToggleOption(option));
+    }
+
+    fn option_change(&self) -> String {
+        self.visit.page.toolbar.option_change.clone().unwrap_or_default().join(" ")
+    }
+
+    fn stage_notice(&self) -> String {
+        self.visit.page.scene.as_ref().unwrap().altered.clone()
+    }
+
+    /// Blocks the links from all other nodes to one.
+    fn make_deaf(&mut self, to: ReplicaId) {
+        for from in self.sim().ids().filter(|&id| id != to).collect::<Vec<_>>() {
+            self.perform(Command::SetCut { from, to, is_cut: true });
+        }
+    }
+
+    fn wait_a_minute(&mut self) {
+        while self.session().playhead_us() < 60_000_000 {
+            self.visit.page.runs.session_mut().unwrap().step();
+        }
+    }
+}
+
+#[test]
+fn pre_vote_keeps_a_rejoining_node_from_deposing_the_leader_and_can_be_taken_back() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.click(REJOIN);
+    let (original, headline) = (sandbox.session().run(), sandbox.headline());
+    assert_eq!(sandbox.session().leader(), Some((ReplicaId(3), 4)));
+
+    sandbox.toggle(RunOption::PreVote);
+    assert_eq!(
+        sandbox.headline(),
+        "Node 4 did not win its pre-vote, because the others still have a leader. Node 1 is the leader in term 1."
+    );
+    assert_eq!(sandbox.option_change(), format!("Without PreVote, the result was: “{headline}”"));
+    assert_eq!(sandbox.stage_notice(), "Raft with PreVote");
+    assert!(!sandbox.visit.page.is_moving());
+
+    sandbox.visit.send(Effect::Runs(RunsMsg::Back));
+    assert_eq!(sandbox.session().run(), original);
+    assert_eq!((sandbox.option_change(), sandbox.stage_notice()), (String::new(), String::new()));
+}
+
+#[test]
+fn kraft_without_pre_vote_lets_a_rejoining_node_depose_the_leader() {
+    let mut sandbox = Sandbox::elected(Family::KAFKA);
+    sandbox.click(REJOIN);
+    assert_eq!(sandbox.session().leader(), Some((ReplicaId(0), 1)));
+    sandbox.toggle(RunOption::PreVote);
+    assert_ne!(sandbox.session().leader(), Some((ReplicaId(0), 1)));
+    assert_eq!(sandbox.stage_notice(), "KRaft without PreVote");
+}
+
+#[test]
+fn changing_an_option_twice_gives_the_same_run() {
+    for &option in RunOption::all_of(Family::PAPER) {
+        let mut sandbox = Sandbox::committed(Family::PAPER);
+        sandbox.click("Add node, Deliver all, Crash, 3, Write, Deliver all, Step, Read, Deliver all");
+        let (values, headline) = (sandbox.values(6), sandbox.headline());
+        sandbox.toggle(option);
+        assert!(option.is_on(&sandbox.session().base().protocol));
+        assert_eq!(sandbox.values(6), values, "{option:?}");
+        sandbox.toggle(option);
+        assert_eq!((sandbox.values(6), sandbox.headline()), (values, headline), "{option:?}");
+    }
+}
+
+#[test]
+fn an_option_that_makes_no_difference_says_so() {
+    let mut sandbox = Sandbox::committed(Family::PAPER);
+    sandbox.toggle(RunOption::CheckQuorum);
+    assert_eq!(
+        sandbox.option_change(),
+        "This run has the same result and the same leader with and without CheckQuorum."
+    );
+    sandbox.click("Write");
+    assert_eq!(sandbox.option_change(), "");
+}
+
+#[test]
+fn check_quorum_replaces_a_leader_that_receives_nothing() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.make_deaf(ReplicaId(0));
+    sandbox.click("Write");
+    sandbox.wait_a_minute();
+    assert_eq!(sandbox.session().leader(), Some((ReplicaId(0), 1)));
+    sandbox.toggle(RunOption::CheckQuorum);
+    assert_ne!(sandbox.session().leader().unwrap().0, ReplicaId(0));
+}
+
+#[test]
+fn pre_vote_protects_a_leader_from_a_node_that_receives_nothing() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.make_deaf(ReplicaId(4));
+    sandbox.wait_a_minute();
+    assert!(sandbox.sim().status(ReplicaId(4)).unwrap().epoch > 5);
+    sandbox.toggle(RunOption::PreVote);
+    assert_eq!(sandbox.session().leader(), Some((ReplicaId(0), 1)));
+}
+
+#[test]
+fn a_timeout_that_comes_too_early_says_that_time_must_pass() {
+    let mut sandbox = Sandbox::elected(Family::KAFKA);
+    sandbox.click("Crash, 1, Force timeout, 2");
+    assert!(too_early_remark(sandbox.session()).is_none());
+    sandbox.click("Deliver all");
+    assert!(too_early_remark(sandbox.session()).unwrap().plain(&[]).contains("Time must pass"));
+
+    let mut sandbox = Sandbox::figure_8();
+    sandbox.toggle(RunOption::PreVote);
+    assert!(sandbox.option_change().contains("there is no leader"), "{}", sandbox.option_change());
+    assert!(sandbox.option_change().contains("Time must pass"));
+}

@@ -1,0 +1,202 @@
+//! Sections 6 to 8 of the Raft paper by hand: reads, membership changes and snapshots.
+
+use super::*;
+use crate::app::common::view::options::RunOption;
+use crate::app::stage::narration::model::addition_remark;
+use crate::app::stage::node_table::view::run::{TableOptions, node_table};
+use crate::app::stage::node_table::view::table::NodeTable;
+use crate::sim::Command;
+
+const TWO_LEADERS: &str = "Partition, 1, Split, Force timeout, 3, Deliver all, Write, 3, Deliver all";
+
+impl Sandbox {
+    fn hint(&self) -> String {
+        self.visit.page.context().toolbar_hint().unwrap_or_default()
+    }
+
+    /// The table of the simple view at 1366 px.
+    fn laptop_table(&self) -> NodeTable {
+        node_table(self.session(), &TableOptions { width_rem: 25.625, is_large: true, ..TableOptions::default() })
+    }
+
+    fn entry_texts(&self) -> Vec<String> {
+        self.laptop_table().rows[1].cells.iter().map(|cell| cell.command.clone()).collect()
+    }
+}
+
+#[test]
+fn a_read_is_one_attempt_at_the_leader_and_the_client_shows_its_value() {
+    let mut sandbox = Sandbox::committed(Family::PAPER);
+    sandbox.click("Read");
+    assert_eq!(sandbox.receipt(), "read x: waiting");
+    sandbox.click("Deliver all");
+    assert_eq!(sandbox.receipt(), "read x = 1: answered");
+    assert!(sandbox.sim().clients().is_empty());
+
+    sandbox.use_card(Selected::Node(ReplicaId(2)), "Read here");
+    sandbox.click("Deliver all");
+    assert_eq!(
+        sandbox.headline(),
+        "Node 3 answered the read with x = 1, after asking the leader how much is committed."
+    );
+}
+
+#[test]
+fn a_read_under_a_new_leader_says_that_a_write_releases_it() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.click("Read");
+    assert_eq!(
+        sandbox.headline(),
+        "The read waits until node 1 has committed an entry from its own term. Committing a write will release it."
+    );
+    sandbox.click("Write, Deliver all");
+    assert!(sandbox.headline().starts_with("Node 1 answered the read with x = 1"), "{}", sandbox.headline());
+}
+
+#[test]
+fn an_old_leader_cannot_answer_a_read_unless_reads_are_local() {
+    let mut sandbox = Sandbox::committed(Family::PAPER);
+    sandbox.click(TWO_LEADERS);
+    sandbox.click("Read, 1");
+    assert_eq!(sandbox.receipt(), "read x: waiting");
+    assert!(sandbox.headline().ends_with("It cannot reach a majority, so heal the network to end the wait."));
+
+    let mut healed = Sandbox::linked(&sandbox.session().run());
+    healed.click("Heal");
+    healed.step_until("refused");
+    assert_eq!(healed.receipt(), "read x: rejected");
+
+    sandbox.toggle(RunOption::LocalReads);
+    assert_eq!(sandbox.receipt(), "read x = 1: stale");
+    assert_eq!(
+        sandbox.headline(),
+        "Node 1 returned the stale value x = 1, although x = 2 was already committed. That is a safety violation."
+    );
+}
+
+#[test]
+fn a_read_with_retries_shows_its_value_too() {
+    let mut sandbox = Sandbox::committed(Family::PAPER);
+    sandbox.use_card(Selected::Client(0), "Read with retries");
+    sandbox.click("Deliver all");
+    assert_eq!(sandbox.receipt(), "read x = 1: answered");
+}
+
+#[test]
+fn two_nodes_join_and_the_leader_is_removed() {
+    for family in Family::ALL {
+        let mut sandbox = Sandbox::committed(family);
+        for (node, majority) in [(6, "4 of 6"), (7, "4 of 7")] {
+            sandbox.visit.send(Effect::Toolbar(ToolbarMsg::AddNode));
+            assert!(!sandbox.visit.page.is_moving());
+            let remark = addition_remark(sandbox.session()).unwrap().plain(&[]);
+            assert_eq!(remark, format!("Node {node} is waiting to become a voter."));
+            sandbox.click("Deliver all");
+            let headline =
+                format!("Node {node} is now a voter. The change is committed, and a majority is {majority} voters.");
+            assert_eq!(sandbox.headline(), headline, "{family:?}");
+        }
+        sandbox.use_card(Selected::Node(ReplicaId(0)), "Remove voter");
+        sandbox.click("Deliver all");
+        assert!(sandbox.headline().starts_with("Node 1 committed its own removal"), "{}", sandbox.headline());
+        assert!(sandbox.entry_texts().ends_with(&["add 6".into(), "add 7".into(), "remove 1".into()]));
+    }
+}
+
+#[test]
+fn an_addition_survives_other_moves_or_says_that_it_has_ended() {
+    for family in Family::ALL {
+        let mut sandbox = Sandbox::committed(family);
+        sandbox.click("Add node, Write, Crash, 3, Deliver all");
+        assert!(sandbox.sim().is_voter(ReplicaId(5)), "{family:?}");
+
+        let mut sandbox = Sandbox::committed(family);
+        sandbox.click("Add node");
+        sandbox.step_until("configuration with node 6 was committed");
+
+        let mut sandbox = Sandbox::committed(family);
+        sandbox.click("Add node, Crash, 1");
+        assert!(addition_remark(sandbox.session()).unwrap().plain(&[]).starts_with("Node 6 has not become a voter."));
+    }
+}
+
+#[test]
+fn add_node_names_what_must_come_first_instead_of_doing_it() {
+    let mut sandbox = Sandbox::new(Family::PAPER);
+    for (clicks, hint) in [
+        ("Cancel", "Elect one first."),
+        ("Force timeout, 1, Deliver all", "Select Write, and then Deliver all."),
+        ("Write", "something that it has appended. Select Deliver all."),
+        ("Deliver all, Add node", "must finish first. Select Deliver all."),
+    ] {
+        sandbox.click(clicks);
+        let before = sandbox.session().run();
+        sandbox.click("Add node");
+        assert!(sandbox.hint().ends_with(hint), "{}", sandbox.hint());
+        assert_eq!(sandbox.session().run(), before);
+    }
+}
+
+#[test]
+fn a_laptop_shows_five_entries_without_a_fold() {
+    for (family, clicks) in [
+        (Family::PAPER, "Write, Write, Write, Write, Deliver all"),
+        (Family::PAPER, "Add node, Deliver all, Write, Write, Deliver all, Add node, Deliver all"),
+        (Family::PAPER, "Write, Write, Write, Write, Deliver all, Add node"),
+        (Family::KAFKA, "Add node, Deliver all"),
+    ] {
+        let mut sandbox = Sandbox::committed(family);
+        sandbox.click(clicks);
+        let texts = sandbox.entry_texts();
+        assert!(texts.len() == 5 && texts.iter().all(|text| !text.is_empty()), "{clicks}: {texts:?}");
+    }
+}
+
+#[test]
+fn a_snapshot_is_a_block_with_its_content() {
+    let mut sandbox = Sandbox::committed(Family::PAPER);
+    sandbox.click("Write, Deliver all");
+    sandbox.perform(Command::TakeSnapshot { replica: ReplicaId(0) });
+    let table = sandbox.laptop_table();
+    assert_eq!((&table.rows[0].snapshot, &table.rows[1].snapshot), (&Some(("x=2".to_owned(), 1)), &None));
+    assert_eq!(table.leading_headings, []);
+}
+
+#[test]
+fn a_fetch_waits_at_the_leader_until_a_record_answers_it() {
+    let mut sandbox = Sandbox::elected(Family::KAFKA);
+    let waiting_count = |sandbox: &Sandbox| {
+        let badges = sandbox.visit.page.source().badges(crate::app::shell::model::source::interface::Side::Main);
+        badges.iter().filter(|badges| badges.fetch_waits_at == Some(ReplicaId(0))).count()
+    };
+    assert_eq!(waiting_count(&sandbox), 4);
+    sandbox.click("Write");
+    assert_eq!(waiting_count(&sandbox), 0);
+    assert!(sandbox.headline().ends_with("A follower gets it only in the response to a Fetch."));
+    sandbox.step_until("reached a majority");
+    assert!(sandbox.headline().ends_with("Their next Fetch requests acknowledge it, which moves the high watermark."));
+}
+
+#[test]
+fn an_arrow_blocks_its_link_and_heal_removes_the_block() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.click("Write");
+    let (key, _) = sandbox.sim().flights().find(|(key, _)| key.to == ReplicaId(1)).unwrap();
+    sandbox.use_card(Selected::Message((key.from, key.to, key.number, key.is_copy)), "Block link");
+    sandbox.click("Deliver all");
+    assert!(sandbox.sim().is_cut(ReplicaId(0), ReplicaId(1)) && sandbox.sim().is_cut(ReplicaId(1), ReplicaId(0)));
+    assert_eq!(sandbox.headline(), "x = 1 is committed. A majority has it, although node 2 is out of reach.");
+    assert!(sandbox.visit.page.source().toolbar_content().buttons.iter().any(|button| button.text == "Heal"));
+    sandbox.click("Heal");
+    assert!(sandbox.sim().is_whole());
+}
+
+#[test]
+fn restart_asks_for_a_node_only_if_several_are_down() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    sandbox.click("Crash, 2, Crash, 3, Restart");
+    let unsuitable_nodes: Vec<_> = sandbox.visit.page.context().unsuitable_nodes().iter().map(|id| id.0 + 1).collect();
+    assert_eq!(unsuitable_nodes, [1, 4, 5]);
+    sandbox.click("2, Restart");
+    assert!(sandbox.sim().ids().all(|id| sandbox.sim().replica(id).is_some()));
+}

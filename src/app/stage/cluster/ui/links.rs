@@ -1,0 +1,77 @@
+//! Draws what lies between two nodes apart from their messages: a slow or blocked link, and a Fetch that waits at a KRaft
+//! leader.
+
+use super::marks::mark;
+use super::svg::ClusterInput;
+use super::term_colours::term_class;
+use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::cluster::view::arrows::MarkKind;
+use crate::app::stage::cluster::view::layout::SceneLayout;
+use crate::app::stage::cluster::view::placement::{Point, distance, interpolate};
+use crate::app::stage::cluster::view::scene::{Link, Node, Scene};
+use crate::app::stage::cluster::view::shapes::{point, translation};
+use crate::app::stage::cluster::view::walls::wall_fraction;
+use crate::label;
+use crate::raft::ReplicaId;
+use yew::prelude::*;
+
+/// In node radii.
+const WALL_HALF_LENGTH: f64 = 0.55;
+const FETCH_MARK_RADIUS: f64 = 0.24;
+
+fn line(from: Point, to: Point) -> String {
+    format!("M{}L{}", point(from), point(to))
+}
+
+/// Draws a slow link, whose latency is among its receiver's notes, or a blocked one, which ends at a short wall.
+/// Selecting that wall opens the link's card.
+pub fn link_line(
+    scene: &Scene,
+    layout: &SceneLayout,
+    link: &Link,
+    on_press: Option<&Callback<ClusterInput>>,
+) -> Option<Html> {
+    let (from, to) = layout.link_ends(scene, link)?;
+    if link.takes.is_some() {
+        return Some(html! { <g class="link" aria-hidden="true"><path class="link-line" d={line(from, to)} /></g> });
+    }
+    let middle @ (x, y) = interpolate(from, to, wall_fraction(scene, link.from, link.to)?);
+    let scale = WALL_HALF_LENGTH * layout.radius / distance(from, to).max(1.0);
+    let (across_x, across_y) = ((from.1 - to.1) * scale, (to.0 - from.0) * scale);
+    let wall = line((x - across_x, y - across_y), (x + across_x, y + across_y));
+    // Both directions of a link share one wall.
+    let has_wall = link.from < link.to || !scene.is_link_blocked(link.to, link.from);
+    let subject = Selected::Link(link.from, link.to);
+    let onclick = on_press.map(|on_press| {
+        on_press.reform(move |event: MouseEvent| {
+            event.stop_propagation();
+            ClusterInput::Select(subject)
+        })
+    });
+    let name = label!("link-wall", from = scene.label_of(link.from), to = scene.label_of(link.to));
+    Some(html! {
+        <g class="link">
+            <path class="link-line" d={line(from, middle)} />
+            if has_wall {
+                <g class="link-wall" role="button" tabindex="0" aria-label={name} {onclick}>
+                    <path class="link-wall-band" d={wall.clone()} />
+                    <path class="link-wall-line" d={wall} />
+                </g>
+            }
+        </g>
+    })
+}
+
+/// Draws a follower's Fetch as a faint line, with its mark at the leader that holds it.
+pub fn waiting_fetch(scene: &Scene, layout: &SceneLayout, follower: &Node, leader: ReplicaId) -> Option<Html> {
+    let (from, to) = layout.link_ends(scene, &Link { from: follower.id, to: leader, takes: None })?;
+    let radius = (FETCH_MARK_RADIUS * layout.radius).max(7.0);
+    let centre = interpolate(to, from, (radius / distance(from, to).max(1.0)).min(0.5));
+    let name = label!("fetch-waiting-name", from = follower.label.as_str(), to = scene.label_of(leader));
+    Some(html! {
+        <g class={classes!("waiting-fetch", term_class(follower.term))} role="img" aria-label={name}>
+            <path class="fetch-line" d={line(from, centre)} />
+            <g transform={translation(centre)}>{ mark(MarkKind::Request, radius) }</g>
+        </g>
+    })
+}

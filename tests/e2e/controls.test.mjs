@@ -112,9 +112,9 @@ test("D17 a link is cut one way, looks so, and is mended; all links are made slo
   await button(inside, "To node 3").click();
   const link = region(page, /^Link from node 2 to node 3/);
   await button(link, "Block one way").click();
-  await page.locator(".stage .link .lost").waitFor();
+  await page.locator(".stage .link-wall-band").waitFor({ state: "attached" });
   await button(link, "Restore one way").click();
-  await page.locator(".stage .link .lost").waitFor({ state: "detached" });
+  await page.locator(".stage .link-wall-band").waitFor({ state: "detached" });
   await link.getByLabel("Min latency").fill("2000");
   await link.getByLabel("Max latency").fill("1000");
   await button(link, "Apply both ways").click();

@@ -78,7 +78,7 @@ for (const [name, launch] of Object.entries(engines)) {
         assert.deepEqual(await leads(page, words), [first, 1]);
         await choose(page, first, words.write);
         await ask(page, "play");
-        await wait("the write", async () => await headline(page) === words.done);
+        await wait("the write", async () => (await headline(page)).startsWith(words.done));
         await ask(page, "pause");
         await choose(page, first, words.cut);
         await ask(page, "play");

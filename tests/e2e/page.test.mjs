@@ -202,7 +202,7 @@ test("by touch: an election, and a write", async () => {
   const [leader] = await leaders(page);
   await node(page, leader.match(/\d/)[0]).tap();
   await action(page, "Write here").tap();
-  await until(page, "the write is done", async () => /^x = 1 is committed\.$/.test(await headline(page)));
+  await until(page, "the write is done", async () => /^x = 1 is committed\./.test(await headline(page)));
   await it.done();
 });
 

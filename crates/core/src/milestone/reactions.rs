@@ -104,7 +104,8 @@ fn has_found_leader(old: &NodeState, new: &NodeState) -> bool {
 pub(super) fn detect(event: &Event<'_>) -> Vec<NodeReaction> {
     let position = event.sim.steps();
     let mut reactions = Vec::new();
-    for (old, new) in event.nodes().filter(|(old, new)| old.is_running && new.is_running) {
+    let has_acted = |node| event.trace.events.iter().any(|trace_event| trace_event.replica == node);
+    for (old, new) in event.nodes().filter(|(old, new)| old.is_running && new.is_running && has_acted(new.id)) {
         let rejections =
             rejections(event, new.id).filter(|rejection| !matches!(rejection, Rejection::LateMessage { .. }));
         let own_reactions = rejections

@@ -78,13 +78,14 @@ fn describe_rejection(session: &Session, news: &News, last: NodeReaction, reject
     })
 }
 
-/// Leaves out the nodes that follow the same leader again.
+/// Leaves out the nodes that follow the same leader again, and those behind a partition, which the picture explains.
 fn describe_timeout(session: &Session, nodes: ReplicaSet, leader: ReplicaId) -> Option<Sentence> {
     let (sim, phrases) = (session.sim(), wording::phrases(session));
     let is_back =
         |id| sim.status(id).is_some_and(|status| (status.role, status.leader) == (RoleKind::Follower, Some(leader)));
     let nodes =
-        Some(nodes.iter().filter(|&id| !is_back(id)).collect::<ReplicaSet>()).filter(|nodes| !nodes.is_empty())?;
+        Some(nodes.iter().filter(|&id| !is_back(id) && !sim.groups().are_apart(id, leader)).collect::<ReplicaSet>())
+            .filter(|nodes| !nodes.is_empty())?;
     let fast_nodes: ReplicaSet =
         nodes.iter().filter(|&id| sim.clock(id).rate_ppm > sim.clock(leader).rate_ppm).collect();
     let (message_id, nodes) = if !fast_nodes.is_empty() {

@@ -57,13 +57,14 @@ const EXACT: [&str; 11] =
 /// The only modules that may name a protocol, including their children: its own folder, the two protocol enums, and
 /// the code that exists once per protocol, such as its part of the record, its section of the catalogue and its
 /// settings in the form. All other code uses the enums.
-const NAMES_PROTOCOLS: [&[&str]; 17] = [
+const NAMES_PROTOCOLS: [&[&str]; 19] = [
     &["raft", "changes"],
     &["experiment", "design"],
     &["raft", "kraft"],
     &["raft", "classic"],
     &["raft", "any"],
     &["raft", "either"],
+    &["raft", "rejection"],
     &["raft", "rpc"],
     &["raft", "writes"],
     &["scenario", "v1"],
@@ -76,6 +77,7 @@ const NAMES_PROTOCOLS: [&[&str]; 17] = [
     &["text", "catalogue", "kraft"],
     &["text", "catalogue", "classic"],
     &["app", "panels", "new_cluster", "model", "settings"],
+    &["app", "common", "view", "options"],
 ];
 
 /// The files that declare the protocols' modules.

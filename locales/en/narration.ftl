@@ -346,6 +346,7 @@ remark-replayed = { $node } has learned what is committed, and has rebuilt its s
 remark-restarted-unaware = { $node } restarted with the { $term_word }, vote and log on its disk, but has yet to learn what is committed.
 remark-restarted = { $node } restarted with the { $term_word }, vote and log on its disk.
 remark-outlasted = It still has a majority without { $nodes }.
+remark-majority-lost = It can no longer reach a majority.
 remark-rivals-follow = { $nodes } lost that election, and now { $count ->
         [one] follows
        *[other] follow

@@ -193,6 +193,7 @@ remark-replayed = { $node } 已得知哪些内容已提交，并用自己的日�
 remark-restarted-unaware = { $node } 带着磁盘上的{ $term_word }、选票和日志重启，但还不知道哪些内容已提交。
 remark-restarted = { $node } 带着磁盘上的{ $term_word }、选票和日志重启。
 remark-outlasted = 即使没有{ $nodes }，它仍拥有多数派。
+remark-majority-lost = 它已经联系不上多数派。
 remark-rivals-follow = { $nodes } 在这次选举中落败，现在跟随它。
 remark-deposed = 它更新的{ $term_word }迫使{ $node } 退位。
 remark-term-without-leader = { $term } 没有选出领导者。

@@ -38,7 +38,7 @@ test("an old leader cannot answer a read, and with local reads returns a stale v
   await click("Set up", option("Local reads"));
   await sees("Node 1 returned the stale value");
   assert.deepEqual(await page.locator(".request-receipt text, .stage .altered text").allTextContents(), ["read x = 1", "stale", "Raft with local reads"]);
-  await click("Undo the option");
+  await click("Back to the original run");
   await sees("The read waits");
 }));
 

@@ -166,6 +166,17 @@ impl Claim<'_> {
         newest_leader(self.sim).expect("a leader")
     }
 
+    fn linked_nodes(&self, leader: u8) -> Nodes {
+        let sim = self.sim;
+        those(sim, |node| {
+            node == leader || is_running(sim, node) && delivers(sim, leader, node) && delivers(sim, node, leader)
+        })
+    }
+
+    fn reaches_majority(&self, leader: u8) -> bool {
+        is_quorum(&self.linked_nodes(leader), &voter_sets(self.sim, leader))
+    }
+
     fn follows_leader(&self, node: u8) -> bool {
         status(self.sim, node).is_some_and(|it| it.leader == Some(id(self.leader())))
     }
@@ -362,14 +373,9 @@ const REMARKS: &[(&str, Check)] = &[
     }),
     ("{nodes} restarted with the term, vote and log on its disk.", |it| it.has_restarted(false)),
     ("It still has a majority without {nodes}.", |it| {
-        let leader = it.leader();
-        let is_linked = |node| {
-            node == leader
-                || is_running(it.sim, node) && delivers(it.sim, leader, node) && delivers(it.sim, node, leader)
-        };
-        let linked_nodes = those(it.sim, is_linked);
-        is_quorum(&linked_nodes, &voter_sets(it.sim, leader)) && linked_nodes.is_disjoint(&it.nodes(0))
+        it.reaches_majority(it.leader()) && it.linked_nodes(it.leader()).is_disjoint(&it.nodes(0))
     }),
+    ("It can no longer reach a majority.", |it| !it.reaches_majority(it.leader())),
     ("{nodes} lost that election, and now follows? it.", |it| {
         let won_term = term(it.sim, it.leader());
         it.nodes(0)
@@ -393,12 +399,7 @@ const REMARKS: &[(&str, Check)] = &[
     ("The leader has not heard that, so it cannot commit it yet.", |it| it.has_unheard_majority()),
     ("A follower gets it only in the response to a Fetch.", |it| it.is_kraft()),
     ("It cannot reach a majority, so heal the network to end the wait.", |it| {
-        let leader = *named_nodes(&it.rest).first().expect("a leader");
-        let is_linked = |node| {
-            node == leader
-                || is_running(it.sim, node) && delivers(it.sim, leader, node) && delivers(it.sim, node, leader)
-        };
-        !is_quorum(&those(it.sim, is_linked), &voter_sets(it.sim, leader)) && !it.sim.is_whole()
+        !it.reaches_majority(*named_nodes(&it.rest).first().expect("a leader")) && !it.sim.is_whole()
     }),
     ("Committing a write will release it.", |it| {
         let leader = *named_nodes(&it.rest).first().expect("a leader");
@@ -477,8 +478,18 @@ pub fn audit(session: &Session, results: &Results, headline: &str, report: &mut 
 pub fn expected() -> impl Iterator<Item = String> {
     let texts = REMARKS.iter().map(|(text, _)| (*text).to_owned());
     texts.filter(|text| {
-        !["membership", "transfer", "only voters", "the wait", "release", "pause", "clock", "had restarted"]
-            .iter()
-            .any(|word| text.contains(word))
+        ![
+            "membership",
+            "transfer",
+            "only voters",
+            "the wait",
+            "release",
+            "pause",
+            "clock",
+            "had restarted",
+            "no longer reach",
+        ]
+        .iter()
+        .any(|word| text.contains(word))
     })
 }

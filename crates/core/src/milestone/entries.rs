@@ -3,8 +3,7 @@
 use super::kinds::LogEntry;
 use crate::explain::committed_entry;
 use crate::raft::{Entry, Payload};
-use crate::session::Session;
-use crate::sim::{AppendedAt, ClientRequest, MarkKind, Sim};
+use crate::sim::{AppendedAt, ClientRequest, Mark, MarkKind, Sim};
 use std::ops::Range;
 
 const SEARCHED_ENTRIES_MAX: u64 = 1_000;
@@ -38,14 +37,14 @@ pub(super) fn committed_entries(sim: &Sim, offsets: Range<u64>) -> impl Iterator
 
 /// The offset and the value of the last write to a key that was committed up to a position. `None` if there is none among
 /// the recent entries, or if it was an increment.
-pub fn write_committed_before(session: &Session, position: u64, key: u16) -> Option<(u64, u64)> {
-    let earlier_marks = &session.marks()[..session.marks().partition_point(|mark| mark.step <= position)];
+pub fn write_committed_before(sim: &Sim, marks: &[Mark], position: u64, key: u16) -> Option<(u64, u64)> {
+    let earlier_marks = &marks[..marks.partition_point(|mark| mark.step <= position)];
     let end = earlier_marks
         .iter()
         .rev()
         .find_map(|mark| if let MarkKind::Committed { end } = mark.what { Some(end) } else { None })?;
     for offset in (end.saturating_sub(SEARCHED_ENTRIES_MAX)..end).rev() {
-        match session.sim().ever_committed(offset)?.payload {
+        match sim.ever_committed(offset)?.payload {
             Payload::Set { key: written_key, value } if written_key == key => return Some((offset, value)),
             Payload::Add { key: written_key, .. } if written_key == key => return None,
             _ => {}

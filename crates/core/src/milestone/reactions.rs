@@ -3,7 +3,9 @@
 
 use super::observation::{Event, NodeState};
 use crate::explain::is_forced_timeout;
-use crate::raft::{AnyKind, MessageSummary, NoteCategory, Rejection, ReplicaId, RoleCause, RoleKind, Traffic, Verdict};
+use crate::raft::{
+    AnyKind, Family, MessageSummary, NoteCategory, Rejection, ReplicaId, RoleCause, RoleKind, Traffic, Verdict,
+};
 use crate::sim::{ClientNote, TraceEventKind};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,6 +59,7 @@ fn reaction_to_message(event: &Event<'_>, old: &NodeState, new: &NodeState) -> O
     let has_note = |category| event.notes_of(new.id).any(|note| note.summary().theme == category);
     let is_late = rejections(event, new.id).any(|rejection| rejection == Rejection::LateMessage { sender });
     let has_entries = message.traffic() == Traffic::Entries && message.entries > 0;
+    let followers_fetch = event.sim.settings().protocol.family() != Family::PAPER;
     let is_same_term = old.status.epoch == new.status.epoch;
     let is_vote = event.notes_of(new.id).any(|note| note.vote() == Some((sender, true)) && !note.is_pre_vote());
     let is_accepted = event.trace.events.iter().any(|trace_event| {
@@ -64,7 +67,7 @@ fn reaction_to_message(event: &Event<'_>, old: &NodeState, new: &NodeState) -> O
     });
     let reaction = match message.verdict {
         // A KRaft node ignores responses to its pre-vote and its Fetch requests in every election.
-        _ if is_late && matches!(message.kind, AnyKind::KRaft(_)) => has_entries.then_some(Reaction::IgnoredRecords)?,
+        _ if is_late && followers_fetch => has_entries.then_some(Reaction::IgnoredRecords)?,
         _ if is_late
             && is_assent(message)
             && message.epoch < old.status.epoch

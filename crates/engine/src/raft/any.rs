@@ -354,6 +354,13 @@ impl AnyReplica {
         self.classic()?.transfer_target()
     }
 
+    /// The replicas whose Fetch requests are waiting at this one. Raft has none.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn waiting_fetchers(&self) -> ReplicaSet {
+        self.kraft().map(KRaftReplica::waiting_fetchers).unwrap_or_default()
+    }
+
     /// What the read with this ticket is waiting for at this replica.
     pub(crate) fn read_wait(&self, ticket: u32) -> Option<ReadWait> {
         self.classic()?.read_wait(ticket)

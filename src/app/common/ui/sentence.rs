@@ -25,7 +25,13 @@ fn with_whole_writes(text: &str) -> Html {
     let is_in_name = |letter: char| letter.is_ascii_alphanumeric();
     let (start, rest) = (before.trim_end_matches(is_in_name), after.trim_start_matches(is_in_name));
     let write = &text[start.len()..text.len() - rest.len()];
-    html! { <>{ start.to_owned() }<span class="reference">{ write.to_owned() }</span>{ with_whole_writes(rest) }</> }
+    html! {
+        <>
+            { start.to_owned() }
+            <span class="reference">{ write.to_owned() }</span>
+            { with_whole_writes(rest) }
+        </>
+    }
 }
 
 /// Text in which the name of a Kafka setting can wrap after each dot, instead of inside a word.

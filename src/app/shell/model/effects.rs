@@ -5,6 +5,7 @@
 //! `time` the playback state, and `choices` the user's preferences.
 
 use super::lessons;
+use super::option_change;
 use super::page::Page;
 use super::worker::jobs;
 use crate::app::common::model::environment::PageEnvironment;
@@ -61,7 +62,7 @@ impl Page {
             Effect::RunNextTask(node) => self.control().run_next_task(node, environment),
             Effect::ShowTasks(node) => self.protocol_view.task_node = Some(node),
             Effect::Runs(msg) => self.open(msg, environment),
-            Effect::ToggleOption(option) => self.toggle_option(option, environment),
+            Effect::ToggleOption(option) => option_change::toggle_option(self, option, environment),
             Effect::Begin(run) => self.begin_run(*run, environment),
             Effect::ShowWalkthroughStep(step) => self.control().show_step(&step, environment),
             Effect::PlayWalkthrough(walkthrough) => {

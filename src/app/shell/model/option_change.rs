@@ -30,17 +30,15 @@ fn describe_difference(original: &Session, repeated: &Session, option: RunOption
     }
 }
 
-impl Page {
-    pub(super) fn toggle_option(&mut self, option: RunOption, environment: &mut dyn PageEnvironment) {
-        let Some(original) = self.context().session.filter(|_| self.context().is_sandbox()) else { return };
-        let (repeated, failure) = match repeated_session(original, option.toggled_in(original.base())) {
-            Ok(repetition) => repetition,
-            Err(error) => return self.notice = Some(Notice::CannotOpen(error.into())),
-        };
-        let difference = (original.position() > 0).then(|| describe_difference(original, &repeated, option));
-        self.begin_run(repeated.run(), environment);
-        self.notice.take_if(|notice| *notice == Notice::Replaced);
-        self.toolbar.option_change =
-            difference.map(|difference| [Some(difference), failure].into_iter().flatten().collect());
-    }
+pub(super) fn toggle_option(page: &mut Page, option: RunOption, environment: &mut dyn PageEnvironment) {
+    let Some(original) = page.context().session.filter(|_| page.context().is_sandbox()) else { return };
+    let (repeated, failure) = match repeated_session(original, option.toggled_in(original.base())) {
+        Ok(repetition) => repetition,
+        Err(error) => return page.notice = Some(Notice::CannotOpen(error.into())),
+    };
+    let difference = (original.position() > 0).then(|| describe_difference(original, &repeated, option));
+    page.begin_run(repeated.run(), environment);
+    page.notice.take_if(|notice| *notice == Notice::Replaced);
+    page.toolbar.option_change =
+        difference.map(|difference| [Some(difference), failure].into_iter().flatten().collect());
 }

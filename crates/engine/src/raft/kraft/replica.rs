@@ -118,9 +118,7 @@ impl KRaftReplica {
     }
 
     /// The replicas whose Fetch requests it has parked.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn waiting_fetchers(&self) -> ReplicaSet {
+    pub(crate) fn waiting_fetchers(&self) -> ReplicaSet {
         self.parked.iter().map(|fetch| fetch.from).collect()
     }
 

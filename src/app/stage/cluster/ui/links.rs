@@ -33,7 +33,11 @@ pub fn link_line(
 ) -> Option<Html> {
     let (from, to) = layout.link_ends(scene, link)?;
     if link.takes.is_some() {
-        return Some(html! { <g class="link" aria-hidden="true"><path class="link-line" d={line(from, to)} /></g> });
+        return Some(html! {
+            <g class="link" aria-hidden="true">
+                <path class="link-line" d={line(from, to)} />
+            </g>
+        });
     }
     let middle @ (x, y) = interpolate(from, to, wall_fraction(scene, link.from, link.to)?);
     let scale = WALL_HALF_LENGTH * layout.radius / distance(from, to).max(1.0);

@@ -3,13 +3,13 @@
 //!
 //! They are separate from [`Node`](super::scene::Node) because that type is released, and cannot get new fields.
 
-use super::arrows::DETAILED_NODES_MAX;
 use super::ballot::Ballot;
 use super::captions::{Caption, LastHeard, membership_caption};
+use super::placement::DETAILED_NODES_MAX;
 use crate::app::common::view::disk_work::work_badge;
 use crate::app::common::view::wording::{self, language};
 use crate::label;
-use crate::raft::{LocalClock, Replica, ReplicaId, ReplicaSet, RoleKind};
+use crate::raft::{AnyReplica, LocalClock, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
 use crate::sim::Sim;
 
@@ -95,8 +95,7 @@ pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
 pub fn show_waiting_fetches(badges: &mut [Badges], sim: &Sim) {
     for leader in sim.ids().filter(|_| usize::from(sim.replicas()) <= DETAILED_NODES_MAX) {
         let replica = sim.replica(leader).filter(|replica| replica.status().role == RoleKind::Leader);
-        let fetchers =
-            replica.and_then(|replica| replica.kraft()).map(|kraft| kraft.waiting_fetchers()).unwrap_or_default();
+        let fetchers = replica.map(AnyReplica::waiting_fetchers).unwrap_or_default();
         let follows = |&id: &ReplicaId| sim.replica(id).is_some_and(|replica| replica.status().leader == Some(leader));
         for follower in fetchers.iter().filter(follows).filter(|&id| !sim.is_blocked(leader, id)) {
             badges[follower.index()].fetch_waits_at = Some(leader);

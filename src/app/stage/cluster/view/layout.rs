@@ -303,10 +303,11 @@ impl SceneLayout {
             })
     }
 
-    /// The fraction of its path at which a lost message disappears: at a partition line, at the wall on a
+    /// The fraction of its path at which a lost message disappears: at a partition line, in front of the wall on a
     /// blocked link, or else just after halfway.
     pub(crate) fn loss_fraction(&self, from: Point, to: Point, wall_fraction: Option<f64>) -> f64 {
-        self.partition_lines.crossings(from, to).reduce(f64::min).or(wall_fraction).unwrap_or(0.6)
+        let before_wall = wall_fraction.map(|fraction| fraction - 0.4 * self.radius / distance(from, to));
+        self.partition_lines.crossings(from, to).reduce(f64::min).or(before_wall).unwrap_or(0.6)
     }
 
     /// The ends of a slow or blocked link, just outside its nodes. It runs between the lanes of the arrows.

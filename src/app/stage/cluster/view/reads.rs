@@ -30,7 +30,7 @@ fn answered(
     value: Option<u64>,
     applied_end: u64,
 ) -> (String, RequestStatus) {
-    let is_stale = write_committed_before(session, placed.step, key)
+    let is_stale = write_committed_before(session.sim(), session.marks(), placed.step, key)
         .is_some_and(|(offset, committed_value)| offset >= applied_end && value != Some(committed_value));
     let text = value.map_or_else(
         || label!("receipt-read-key", key = key_name(key)),

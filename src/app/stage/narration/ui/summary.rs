@@ -130,10 +130,7 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                     </Button>
                 }
                 if props.has_past_events && !*is_playing {
-                    <Button
-                        kind={ButtonKind::primary_if(props.is_at_answer)}
-                        onclick={on_why.reform(|_| ())}
-                    >
+                    <Button kind={ButtonKind::primary_if(props.is_at_answer)} onclick={on_why.reform(|_| ())}>
                         { label!("page-why") }
                     </Button>
                 }

@@ -75,13 +75,14 @@ fn restart(session: &Session, news: &News, id: ReplicaId) -> Option<Remark> {
     Some(Remark::Before(text.capital()))
 }
 
-/// Says that the leader still has a majority, although it cannot exchange messages with some voters.
-fn outlasted_fault(session: &Session, leader: ReplicaId) -> Option<Sentence> {
+/// Says whether the leader still has a majority, if it cannot exchange messages with some voters.
+fn majority_after_fault(session: &Session, leader: ReplicaId) -> Option<Sentence> {
     let (sim, voters) = (session.sim(), session.sim().voters());
     let linked_voters = reach(sim, leader, voters);
     let absent_voters = voters.all().without(linked_voters);
-    (!absent_voters.is_empty() && voters.is_majority(linked_voters) && !sim.is_paused(leader))
-        .then(|| wording::phrases(session).about_nodes("remark-outlasted", absent_voters))
+    let message_id = if voters.is_majority(linked_voters) { "remark-outlasted" } else { "remark-majority-lost" };
+    (!absent_voters.is_empty() && !sim.is_paused(leader))
+        .then(|| wording::phrases(session).about_nodes(message_id, absent_voters))
 }
 
 /// Says what has become of the other candidates in the leader's term, or else of its predecessor, or of the elections
@@ -225,7 +226,7 @@ pub(super) fn remark(session: &Session, news: &News, state: &Headline, statement
             }
             Some(
                 Command::Crash { .. } | Command::Pause { .. } | Command::Partition { .. } | Command::SetCut { .. },
-            ) if !statement.is_news => outlasted_fault(session, leader),
+            ) if !statement.is_news => majority_after_fault(session, leader),
             _ => None,
         };
     text.map(Remark::After)

@@ -38,7 +38,7 @@ fn describe_step_down(session: &Session, node: ReplicaId, reason: StepDownReason
 }
 
 /// The last leader that has stepped down among some milestones. It is left out once the election that deposed it is
-/// won, because that is how any leader is replaced.
+/// won, because that is how any leader is replaced, and also if it leads again.
 pub(super) fn step_down(session: &Session, milestones: &[Reached]) -> Option<Sentence> {
     let mut won_terms = Vec::new();
     for reached in milestones.iter().rev() {
@@ -47,6 +47,9 @@ pub(super) fn step_down(session: &Session, milestones: &[Reached]) -> Option<Sen
             Milestone::SteppedDown { reason: StepDownReason::LaterTerm { term, .. }, .. }
                 if won_terms.contains(&term) =>
             {
+                return None;
+            }
+            Milestone::SteppedDown { node, .. } if session.leader().is_some_and(|(leader, _)| leader == node) => {
                 return None;
             }
             Milestone::SteppedDown { node, reason, .. } => return Some(describe_step_down(session, node, reason)),

@@ -130,10 +130,20 @@ fn is_kept_vote(session: &Session, reaction: &NodeReaction) -> bool {
         && has_restarted_in_term(session, reaction.node, reaction.position)
 }
 
+/// Whether a node has failed the consistency check, and has appended nothing since.
+fn is_open_mismatch(news: &News, reaction: &NodeReaction) -> bool {
+    reaction.reaction == Reaction::Rejected(Rejection::LogMismatch)
+        && news.appended_after(reaction.node, reaction.position).next().is_none()
+}
+
 /// The most important of the reactions with at least this rank, and of several the latest.
 pub(super) fn remark(session: &Session, news: &News, rank_min: ReactionRank) -> Option<Remark> {
     let rank_of = |reaction: &NodeReaction| {
-        if is_kept_vote(session, reaction) { ReactionRank::Essential } else { reaction_rank(reaction.reaction) }
+        if is_kept_vote(session, reaction) || is_open_mismatch(news, reaction) {
+            ReactionRank::Essential
+        } else {
+            reaction_rank(reaction.reaction)
+        }
     };
     // A win or a retry ends the reactions before it, except for those that explain an election.
     let start = news.last_win_position().max(news.last_retry_position());

@@ -143,7 +143,7 @@ fn stale_read(session: &Session) -> Option<Sentence> {
         Milestone::ReadAnswered { request, value, is_stale: true, .. } => Some((request, value?)),
         _ => None,
     })?;
-    let (_, committed_value) = write_committed_before(session, violation.step, request.key)?;
+    let (_, committed_value) = write_committed_before(session.sim(), session.marks(), violation.step, request.key)?;
     let [stale, committed] = [value, committed_value].map(|value| language().write(request.key, value));
     let violation =
         tr!("violated-stale-value", node = language().who(request.node), stale = stale, committed = committed);

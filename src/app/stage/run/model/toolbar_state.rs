@@ -3,6 +3,7 @@
 
 use super::addition;
 use super::context::RunContext;
+use super::membership::Membership;
 use super::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::common::view::wording;
 use crate::app::stage::playback::model::bulk::Bulk;
@@ -93,7 +94,10 @@ impl RunContext<'_> {
     /// Whether to draw a button as disabled. Messages come and go during playback, so their buttons would flicker.
     pub(crate) fn is_unavailable(&self, msg: ToolbarMsg) -> bool {
         let would_flicker = self.is_moving && matches!(msg, ToolbarMsg::DeliverAll | ToolbarMsg::DropAll);
-        !would_flicker && self.obstacle_to(msg).is_some()
+        // A healthy cluster gives no sign that its leader must commit first, so that button invites the press that says so.
+        let awaits_commit =
+            || self.session.and_then(Membership::of).is_some_and(|membership| membership.awaited_offset.is_some());
+        !(would_flicker || msg == ToolbarMsg::AddNode && awaits_commit()) && self.obstacle_to(msg).is_some()
     }
 
     /// Whether the selected nodes are some of the nodes, but not all.

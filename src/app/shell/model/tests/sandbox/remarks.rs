@@ -59,6 +59,7 @@ fn the_buttons_get_their_remarks() {
             "Partition, 4, 5, Split",
             "Node 1 is the leader in term 1. It still has a majority without nodes 4 and 5.",
         ),
+        (Family::PAPER, "Partition, 1, Split", "Node 1 is the leader in term 1. It can no longer reach a majority."),
         (Family::PAPER, "Write, Write, Deliver all", "x = 2 is committed. So is x = 1, earlier in the log."),
         (
             Family::PAPER,

@@ -14,7 +14,7 @@ use crate::app::stage::cluster::view::arrows::{DETAILED_NODES_MAX, MessageDetail
 use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::clients::NamedClient;
-use crate::app::stage::cluster::view::requests::RequestReceipt;
+use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::narration::model::is_line_replaced_by_callout;
 use crate::app::stage::node_table::view::columns::LogSpace;

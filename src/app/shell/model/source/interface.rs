@@ -10,7 +10,7 @@ use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::carried_entries::CarriedEntriesByMessage;
 use crate::app::stage::cluster::view::clients::NamedClient;
-use crate::app::stage::cluster::view::requests::RequestReceipt;
+use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::narration::view::summary::Narration;
 use crate::app::stage::node_table::view::table::NodeTable;

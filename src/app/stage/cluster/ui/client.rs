@@ -13,7 +13,7 @@ use crate::app::stage::cluster::view::clients::{NamedClient, Receipt, ReceiptSta
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::cluster::view::placement::float;
-use crate::app::stage::cluster::view::requests::RequestReceipt;
+use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::scene::{self, Scene};
 use crate::app::stage::cluster::view::shapes::translation;
 use crate::label;

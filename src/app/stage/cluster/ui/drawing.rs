@@ -26,7 +26,7 @@ use crate::app::stage::cluster::view::key::Symbol;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::narrated::Emphasis;
 use crate::app::stage::cluster::view::placement::TEXT_REM;
-use crate::app::stage::cluster::view::requests::RequestReceipt;
+use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::translation;
 use crate::label;

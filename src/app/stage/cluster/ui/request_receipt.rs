@@ -6,7 +6,7 @@ use super::svg::{rounded_rect, text_line};
 use crate::app::stage::cluster::view::arrows::{Arrows, MarkKind, Rect, Route};
 use crate::app::stage::cluster::view::layout::{SceneLayout, clear_distance};
 use crate::app::stage::cluster::view::placement::{TEXT_REM, distance};
-use crate::app::stage::cluster::view::requests::{RequestReceipt, RequestStatus};
+use crate::app::stage::cluster::view::request_receipt::{RequestReceipt, RequestStatus};
 use crate::app::stage::cluster::view::scene::Scene;
 use crate::app::stage::cluster::view::shapes::translation;
 use yew::prelude::*;

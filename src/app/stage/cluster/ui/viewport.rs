@@ -9,7 +9,7 @@ use crate::app::stage::cluster::view::badges::Badges;
 use crate::app::stage::cluster::view::clients::{NamedClient, Receipt};
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::StageArea;
-use crate::app::stage::cluster::view::requests::RequestReceipt;
+use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::scene::Scene;
 use std::rc::Rc;
 

@@ -24,6 +24,7 @@ pub mod picture;
 pub mod placement;
 mod reads;
 pub mod receipts;
+pub mod request_receipt;
 pub mod requests;
 pub mod ring;
 pub mod scene;

@@ -1,7 +1,7 @@
 //! What the sandbox's client knows about its reads. *Read* is one attempt at one node, as a [`Command::Ask`]. *Read with
 //! retries* uses the simulated client.
 
-use super::requests::{RequestReceipt, RequestStatus};
+use super::request_receipt::{RequestReceipt, RequestStatus};
 use crate::app::common::view::wording::language;
 use crate::label;
 use crate::milestone::{Milestone, write_committed_before};

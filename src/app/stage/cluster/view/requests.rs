@@ -4,86 +4,18 @@
 //! commits it. It has *no answer* if the leader loses its role first, or takes longer than a client's timeout, although
 //! a later leader may still commit it. *Write with retries* uses the simulated client, which keeps its own record.
 
-use super::lines::line_width;
 use super::reads;
+use super::request_receipt::{RequestReceipt, RequestStatus};
 use super::scene::{Scene, next_value};
 use crate::app::common::view::wording::language;
 use crate::executor::MICROS_PER_MILLI;
 use crate::label;
-use crate::raft::{Payload, ReplicaId, RoleKind, StateMachineRequest};
+use crate::raft::{Payload, RoleKind, StateMachineRequest};
 use crate::session::Session;
-use crate::sim::{
-    Action, ClientOperation, ClientOptions, ClientRequest, Command, Mark, MarkKind, Outcome, Placed, client_id,
-};
+use crate::sim::{Action, ClientOperation, ClientOptions, Command, Mark, MarkKind, Placed, client_id};
 
 /// How many requests the client's card lists.
 const LISTED_REQUESTS_MAX: usize = 4;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RequestStatus {
-    /// It is behind an earlier request of a client that retries.
-    Queued,
-    Waiting,
-    Retrying,
-    Saved,
-    Answered,
-    /// A read has found that its key has no value.
-    NoValue,
-    /// A read has returned another value than the one that was committed when it began.
-    Stale,
-    NoAnswer,
-    Rejected,
-}
-
-impl RequestStatus {
-    pub(super) const fn of_request(request: &ClientRequest) -> Self {
-        match request.outcome {
-            Outcome::Asked if request.attempts > 1 => Self::Retrying,
-            Outcome::Waits => Self::Queued,
-            Outcome::Asked => Self::Waiting,
-            Outcome::Acknowledged { .. } => Self::Saved,
-            Outcome::Refused => Self::Rejected,
-            Outcome::Unknown => Self::NoAnswer,
-        }
-    }
-
-    pub fn text(self) -> String {
-        label!(match self {
-            Self::Queued => "client-queued",
-            Self::Waiting => "client-caption-waiting",
-            Self::Retrying => "client-caption-retrying",
-            Self::Saved => "client-caption-saved",
-            Self::Answered => "client-caption-answered",
-            Self::NoValue => "client-caption-no-value",
-            Self::Stale => "client-caption-stale",
-            Self::NoAnswer => "client-caption-no-answer",
-            Self::Rejected => "client-rejected",
-        })
-    }
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RequestReceipt {
-    /// Such as `x = 2` or `read x`.
-    pub request: String,
-    pub status: RequestStatus,
-    /// The node that took the request directly.
-    pub node: Option<ReplicaId>,
-    /// Whether it is a write that has just been handed over.
-    pub is_new: bool,
-    pub is_read: bool,
-}
-
-impl RequestReceipt {
-    /// The width of its two lines, in units of the font size.
-    pub fn width(&self) -> f64 {
-        line_width(&self.request).max(line_width(&self.status.text()))
-    }
-
-    pub fn text(&self) -> String {
-        label!("receipt-line", asked = self.request.as_str(), answer = self.status.text())
-    }
-}
 
 /// The commands up to the present, newest first.
 fn past_commands(session: &Session) -> impl Iterator<Item = Placed> {

@@ -12,14 +12,16 @@ use crate::sim::{Mark, MarkKind};
 use crate::text::Sentence;
 use crate::tr;
 
-/// Whether a node has stopped since it entered its present term, in which it cast its vote.
-fn has_restarted_in_term(session: &Session, node: ReplicaId, position: u64) -> bool {
-    let Some(term) = session.sim().status(node).map(|status| status.epoch) else { return false };
-    let is_own = |mark: &&Mark| mark.replica == node && mark.step < position;
-    let own_marks = session.marks().iter().filter(is_own);
-    let mut marks_in_term =
-        own_marks.skip_while(|mark| !matches!(mark.what, MarkKind::Became { epoch, .. } if epoch == term));
-    marks_in_term.any(|mark| mark.what == MarkKind::Stopped)
+/// Whether a node already had the vote with which it has refused a candidate when it stopped last.
+fn is_kept_vote(session: &Session, refusal: &NodeReaction) -> bool {
+    let Reaction::Rejected(Rejection::AlreadyVoted { voted_for, .. }) = refusal.reaction else { return false };
+    let Some(term) = session.sim().status(refusal.node).map(|status| status.epoch) else { return false };
+    let is_earlier_term = |mark: &Mark| matches!(mark.what, MarkKind::Became { epoch, .. } if epoch < term);
+    let own_marks =
+        session.marks().iter().rev().filter(|mark| mark.replica == refusal.node && mark.step < refusal.position);
+    let last_stop = own_marks.take_while(|mark| !is_earlier_term(mark)).find(|mark| mark.what == MarkKind::Stopped);
+    let status_on_disk = last_stop.and_then(|mark| session.after_step(mark.step)?.status(refusal.node));
+    status_on_disk.is_some_and(|status| (status.epoch, status.voted) == (term, Some(voted_for)))
 }
 
 fn refused_change(session: &Session, node: ReplicaId, error: ChangeError) -> Sentence {
@@ -51,9 +53,8 @@ fn describe_rejection(session: &Session, news: &News, last: NodeReaction, reject
             if !is_candidate || voted_for == last.node || voted_for == candidate {
                 return None;
             }
-            let has_restarted = has_restarted_in_term(session, last.node, last.position);
             tr!(
-                if has_restarted { "remark-vote-kept" } else { "remark-already-voted" },
+                if is_kept_vote(session, &last) { "remark-vote-kept" } else { "remark-already-voted" },
                 node = language().who(last.node),
                 other = language().who(candidate),
                 rival = language().who(voted_for)
@@ -122,12 +123,6 @@ fn describe(session: &Session, news: &News, last: NodeReaction) -> Option<Remark
         Reaction::FoundLeader => return None,
     };
     Some(Remark::After(text.capital()))
-}
-
-/// Whether a node has refused a second vote that it could only remember from its disk.
-fn is_kept_vote(session: &Session, reaction: &NodeReaction) -> bool {
-    matches!(reaction.reaction, Reaction::Rejected(Rejection::AlreadyVoted { .. }))
-        && has_restarted_in_term(session, reaction.node, reaction.position)
 }
 
 /// Whether a node has failed the consistency check, and has appended nothing since.

@@ -1,5 +1,6 @@
 use super::*;
-use crate::app::stage::cluster::view::requests::{RequestStatus, has_waiting_write, recent_receipts};
+use crate::app::stage::cluster::view::request_receipt::RequestStatus;
+use crate::app::stage::cluster::view::requests::{has_waiting_write, recent_receipts};
 use crate::app::stage::run::model::comparison::{ComparedRun, ComparisonTarget};
 use crate::lesson::story::{is_saved, leaders};
 use crate::session::{Condition, Jump};

@@ -219,7 +219,9 @@ pub(crate) fn block_link(one: ReplicaId, other: ReplicaId) -> [Command; 2] {
 pub(crate) fn heal_all(sim: &Sim) -> Vec<Command> {
     let endpoints: Vec<_> = sim.ids().chain((0..).take(sim.clients().len()).map(client_id)).collect();
     let links = endpoints.iter().flat_map(|&from| endpoints.iter().map(move |&to| (from, to)));
-    let blocked_links = links.filter(|&(from, to)| from != to && sim.is_cut(from, to));
+    // Two clients have no link between them.
+    let exists = |from, to| from != to && client_number(from).and(client_number(to)).is_none();
+    let blocked_links = links.filter(|&(from, to)| exists(from, to) && sim.is_cut(from, to));
     let restorations = blocked_links.map(|(from, to)| Command::SetCut { from, to, is_cut: false });
     restorations.chain((sim.groups().last() > 0).then_some(Command::Heal)).collect()
 }

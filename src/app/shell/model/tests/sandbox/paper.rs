@@ -2,6 +2,7 @@
 
 use super::*;
 use crate::app::common::view::options::RunOption;
+use crate::app::shell::model::source::interface::Side;
 use crate::app::stage::narration::model::addition_remark;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
 use crate::app::stage::node_table::view::table::NodeTable;
@@ -166,7 +167,7 @@ fn a_snapshot_is_a_block_with_its_content() {
 fn a_fetch_waits_at_the_leader_until_a_record_answers_it() {
     let mut sandbox = Sandbox::elected(Family::KAFKA);
     let waiting_count = |sandbox: &Sandbox| {
-        let badges = sandbox.visit.page.source().badges(crate::app::shell::model::source::interface::Side::Main);
+        let badges = sandbox.visit.page.source().badges(Side::Main);
         badges.iter().filter(|badges| badges.fetch_waits_at == Some(ReplicaId(0))).count()
     };
     assert_eq!(waiting_count(&sandbox), 4);
@@ -199,4 +200,22 @@ fn restart_asks_for_a_node_only_if_several_are_down() {
     assert_eq!(unsuitable_nodes, [1, 4, 5]);
     sandbox.click("2, Restart");
     assert!(sandbox.sim().ids().all(|id| sandbox.sim().replica(id).is_some()));
+}
+
+#[test]
+fn every_released_link_can_be_narrated_and_drawn() {
+    let lines = include_str!("../../../../../../tests/golden/links.txt").lines().filter(|line| !line.starts_with('#'));
+    for link in lines.filter_map(|line| line.split(' ').nth(1)) {
+        let mut visit = Visit::new(link);
+        while visit.page.session().is_none() {
+            visit.send(PageMsg::Tick(50.0));
+        }
+        let sandbox = Sandbox { visit };
+        let source = sandbox.visit.page.source();
+        assert!(source.narration().is_some() && source.scene(Side::Main).is_some(), "{link}");
+        assert_eq!(source.badges(Side::Main).len(), sandbox.laptop_table().rows.len());
+        assert!(!source.toolbar_content().buttons.is_empty());
+        // These must not panic either.
+        _ = (source.request_receipt(), addition_remark(sandbox.session()));
+    }
 }

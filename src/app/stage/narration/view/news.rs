@@ -61,6 +61,11 @@ impl<'a> News<'a> {
         self.last_position_of(|milestone| matches!(milestone, Milestone::Won { .. }))
     }
 
+    pub fn has_won_after(&self, winner: ReplicaId, position: u64) -> bool {
+        let mut later = self.milestones.iter().filter(|reached| reached.position > position);
+        later.any(|reached| matches!(reached.milestone, Milestone::Won { node, .. } if node == winner))
+    }
+
     pub fn last_retry_position(&self) -> u64 {
         self.last_position_of(|milestone| matches!(milestone, Milestone::Retried(_)))
     }

@@ -118,6 +118,8 @@ fn describe(session: &Session, news: &News, last: NodeReaction) -> Option<Remark
             tr!("remark-repeated-vote", node = node, other = language().who(candidate))
         }
         Reaction::KnewVote { voter } => tr!("remark-knew-vote", node = node, other = language().who(voter)),
+        // A leader that has won again did so in a later election, which this timeout does not explain.
+        Reaction::TimedOut { leader } if news.has_won_after(leader, last.position) => return None,
         Reaction::TimedOut { leader } => return describe_timeout(session, nodes, leader).map(Remark::Before),
         // The remark on a node that has returned uses it.
         Reaction::FoundLeader => return None,

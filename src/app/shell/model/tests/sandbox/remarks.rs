@@ -1,7 +1,7 @@
 //! A remark on the headline says what was unusual since the last move, and an ordinary run has none.
 
 use super::*;
-use crate::raft::{MemberChange, ReplicaSet, Verdict};
+use crate::raft::{MemberChange, ReplicaSet, RoleKind, Verdict};
 use crate::seeds::seeds;
 use crate::sim::{Command, FlightName};
 
@@ -185,6 +185,20 @@ fn an_election_under_a_running_leader_names_its_cause() {
         sandbox.step_until("timed out");
         assert!(sandbox.headline().starts_with(remark), "{}", sandbox.headline());
     }
+}
+
+#[test]
+fn the_cause_of_an_election_is_not_repeated_when_the_old_leader_wins_again() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    for (from, to) in [(LEADER, ReplicaId(1)), (ReplicaId(1), LEADER)] {
+        sandbox.perform(Command::SetCut { from, to, is_cut: true });
+    }
+    let has_won_again = (0..200).any(|_| {
+        sandbox.click("Step");
+        sandbox.sim().status(LEADER).is_some_and(|status| status.role == RoleKind::Leader && status.epoch > 1)
+    });
+    assert!(has_won_again);
+    assert!(!sandbox.headline().contains("although node 1 had not crashed"), "{}", sandbox.headline());
 }
 
 #[test]

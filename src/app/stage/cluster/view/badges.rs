@@ -91,9 +91,12 @@ pub fn badges(session: &Session, keeps_tally: bool) -> Vec<Badges> {
     sim.ids().map(badges).collect()
 }
 
-/// Adds the Fetch requests that are waiting at a KRaft leader. A larger cluster has no room for them.
 pub fn show_waiting_fetches(badges: &mut [Badges], sim: &Sim) {
-    for leader in sim.ids().filter(|_| usize::from(sim.replicas()) <= DETAILED_NODES_MAX) {
+    // In a large cluster, the nodes stand too close together to draw a waiting Fetch for each follower.
+    if usize::from(sim.replicas()) > DETAILED_NODES_MAX {
+        return;
+    }
+    for leader in sim.ids() {
         let replica = sim.replica(leader).filter(|replica| replica.status().role == RoleKind::Leader);
         let fetchers = replica.map(AnyReplica::waiting_fetchers).unwrap_or_default();
         let follows = |&id: &ReplicaId| sim.replica(id).is_some_and(|replica| replica.status().leader == Some(leader));

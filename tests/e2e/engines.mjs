@@ -64,9 +64,18 @@ async function webkit() {
   await call("POST", `${path}/window/rect`, { width: 1300, height: 900 });
   const keys = { Enter: "\uE007", Escape: "\uE00C", ArrowLeft: "\uE012", ArrowRight: "\uE014" };
   const actions = (id, type, all, more) => call("POST", `${path}/actions`, { actions: [{ type, id, ...more, actions: all }] });
+  const evaluate = (script) => call("POST", `${path}/execute/sync`, { script, args: [] });
+  // The driver may answer before the new document has replaced the old one. A script that runs just then loses its result.
+  const go = async (url) => {
+    await evaluate("window.isLeaving = true;");
+    await call("POST", `${path}/url`, { url });
+    await wait(url, () => evaluate("return !window.isLeaving && document.readyState === 'complete';").catch((error) => {
+      if (!error.message.includes("Could not parse script result")) throw error;
+    }));
+  };
   return {
-    faults: () => call("POST", `${path}/execute/sync`, { script: "return JSON.parse(sessionStorage.testErrors ?? '[]');", args: [] }),
-    go: (url) => call("POST", `${path}/url`, { url }),
+    faults: () => evaluate("return JSON.parse(sessionStorage.testErrors ?? '[]');"),
+    go,
     run: (script, ...args) => call("POST", `${path}/execute/async`, { script: `const done = arguments[arguments.length - 1]; Promise.resolve((${script})(...Array.from(arguments).slice(0, -1))).then(done);`, args }),
     press: (x, y) => actions("mouse", "pointer", [{ type: "pointerMove", duration: 0, x: Math.round(x), y: Math.round(y) }, { type: "pointerDown", button: 0 }, { type: "pointerUp", button: 0 }]),
     type: (key) => actions("keys", "key", ["keyDown", "keyUp"].map((type) => ({ type, value: keys[key] ?? key }))),

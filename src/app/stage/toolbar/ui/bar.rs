@@ -90,6 +90,7 @@ pub fn toolbar(
                 "toolbar",
                 has_actions.then_some("with-tools"),
                 hint.is_some().then_some("with-hint"),
+                (hint.is_some() && tool.is_none()).then_some("with-refusal"),
                 (!election_presets.is_empty()).then_some("with-contests"),
             )}
         >

@@ -82,6 +82,7 @@ action-release = Release
 action-drop = Drop
 action-write = Write
 action-write-with-retries = Write with retries
+action-increment-with-retries = Increment with retries
 action-write-continuously = Write continuously
 action-stop-writing = Stop writing
 

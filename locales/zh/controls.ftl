@@ -79,6 +79,7 @@ action-release = 放行
 action-drop = 丢弃
 action-write = 写入
 action-write-with-retries = 写入并自动重试
+action-increment-with-retries = 递增并自动重试
 action-write-continuously = 持续写入
 action-stop-writing = 停止写入
 

@@ -302,7 +302,7 @@ fn judge(session: &Session, named: &Nodes, predicate: &str, report: &mut Report)
             (4, named.iter().all(|&node| has_full_reasons(session, node, &paused, report)))
         }
         ("cannot win", "they cannot reach a majority") => (4, named.iter().all(|&node| explains(node, CUT_OFF_REASON))),
-        ("cannot win", "") => {
+        ("cannot win this election", "") => {
             (8, is_conditional && named.iter().all(|&node| has_full_reasons(session, node, &paused, report)))
         }
         _ if has_role(sim, node, RoleKind::Prospective) => {

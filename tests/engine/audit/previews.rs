@@ -94,7 +94,7 @@ const CLAUSES: &[(&str, Check)] = &[
     ("grants the pre-vote", |it| it.responds(Verdict::Granted)),
     ("votes no after comparing logs", |it| it.responds(Verdict::Refused)),
     ("rejects the request", |it| it.responds(Verdict::Refused)),
-    ("refuses because a leader is active", |it| it.is.voted == it.was.voted),
+    ("refuses because it thinks there is still a leader", |it| it.is.voted == it.was.voted),
     ("refuses because it voted for itself", |it| it.responds(Verdict::Refused) && it.is.voted == Some(id(it.node))),
     ("refuses because it voted for node {n}", |it| {
         it.responds(Verdict::Refused) && it.is.voted == Some(id(it.other()))

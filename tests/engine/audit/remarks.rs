@@ -7,9 +7,9 @@ use super::facts::{
 use super::news::start_of_news;
 use super::report::Report;
 use super::results::{Fact, Results, write_name};
-use raftwerk::raft::{AnyKind, MessageSummary, Replica, ReplicaId, RoleKind, Status, Traffic, Verdict};
+use raftwerk::raft::{AnyKind, MessageSummary, Payload, Replica, ReplicaId, RoleKind, Status, Traffic, Verdict};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, Sim, TraceEventKind};
+use raftwerk::sim::{AppendedAt, ClientState, Command, Outcome, Sim, TraceEventKind};
 use std::sync::LazyLock;
 
 type Message = MessageSummary<AnyKind>;
@@ -215,6 +215,18 @@ impl Claim<'_> {
         })
     }
 
+    /// The end of the no-op entry of the leader's term.
+    fn no_op_end(&self) -> Option<u64> {
+        let (log, term) = (log(self.sim, self.leader()), term(self.sim, self.leader()));
+        let is_no_op =
+            |offset| log.get(offset).is_some_and(|entry| entry.epoch == term && entry.payload == Payload::NoOp);
+        (0..log.end_offset()).find(|&offset| is_no_op(offset)).map(|offset| offset + 1)
+    }
+
+    fn known_commit(&self) -> Option<u64> {
+        status(self.sim, self.leader())?.committed
+    }
+
     fn was_in_role(&self, node: u8, role: RoleKind, term: u32) -> bool {
         let mut states = self.all_steps.iter().flat_map(|step| [step.old(node), step.new_status(node)]).flatten();
         states.any(|status| (status.role, status.epoch) == (role, term))
@@ -397,6 +409,30 @@ const REMARKS: &[(&str, Check)] = &[
         })
     }),
     ("The leader has not heard that, so it cannot commit it yet.", |it| it.has_unheard_majority()),
+    ("The client has not heard that yet, and will retry if no reply reaches it.", |it| {
+        let has_unanswered_request = |client: &ClientState| {
+            let mut requests = client.requests().filter(|request| request.outcome == Outcome::Asked);
+            requests.any(|request| {
+                let is_committed = |at: &AppendedAt| {
+                    let entry = it.sim.ever_committed(at.offset).filter(|entry| entry.epoch == at.epoch);
+                    entry.and_then(write_name) == Some(it.write())
+                };
+                let is_committed_increment = (0..it.sim.committed_log().end_offset()).any(|offset| {
+                    let payload = it.sim.ever_committed(offset).map(|entry| entry.payload);
+                    matches!(payload, Some(Payload::Add { number, .. }) if number == request.number)
+                });
+                (request.taken.iter().any(is_committed) || is_committed_increment)
+                    && request.attempts < client.options().attempts
+            })
+        };
+        it.sim.clients().iter().any(has_unanswered_request)
+    }),
+    ("It has appended a no-op entry, to find out which entries are committed.", |it| {
+        it.no_op_end() > it.known_commit()
+    }),
+    ("It has committed a no-op entry, and so knows which entries are committed.", |it| {
+        it.no_op_end().is_some() && it.no_op_end() == it.known_commit()
+    }),
     ("A follower gets it only in the response to a Fetch.", |it| it.is_kraft()),
     ("It cannot reach a majority, so heal the network to end the wait.", |it| {
         !it.reaches_majority(*named_nodes(&it.rest).first().expect("a leader")) && !it.sim.is_whole()

@@ -41,6 +41,7 @@ impl SlideView {
         });
         viewport.badges = slide.badges.clone();
         viewport.clients = slide.clients.clone();
+        viewport.client_count = slide.client_count;
         viewport.request_receipt.clone_from(&slide.request_receipt);
         viewport.details = slide.details.clone();
         viewport.lay_out(&slide.scene, at_us, &[]);

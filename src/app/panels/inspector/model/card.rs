@@ -162,22 +162,19 @@ fn election_timer_offer(run: RunContext<'_>, sim: &Sim, subject: Selected) -> Op
     ))
 }
 
-/// For the sandbox's client: what it knows about its last requests.
+/// For a client of the sandbox: what it knows about its last requests, or what it is for if it has made none.
 fn list_of_requests(run: RunContext<'_>, subject: Selected) -> Option<Sentence> {
-    if subject != Selected::Client(0) || !run.is_sandbox() {
+    let (Selected::Client(number), Some(session)) = (subject, run.session) else { return None };
+    if !run.is_sandbox() {
         return None;
     }
-    let session = run.session?;
-    let sentences = recent_receipts(session).map(|receipt| tr!("client-receipt", receipt = receipt.text()));
-    Some(wording::phrases(session).join(sentences)).filter(|list| !list.is_empty())
-}
-
-/// One figure stands for all clients, so the card of each leads to the others.
-fn other_clients(session: &Session, subject: Selected) -> Vec<Offer> {
-    let Selected::Client(own_number) = subject else { return Vec::new() };
-    let numbers = (0..).take(session.sim().clients().len()).filter(|&number| number != own_number);
-    let select = |number: u8| Effect::View(ViewMsg::Choose(Some(Selected::Client(number))));
-    numbers.map(|number| Offer::new(label!("client-show", number = number + 1), select(number))).collect()
+    let sentences = recent_receipts(session, number).map(|receipt| tr!("client-receipt", receipt = receipt.text()));
+    let list = wording::phrases(session).join(sentences);
+    if !list.is_empty() {
+        return Some(list);
+    }
+    let state = session.sim().clients().get(usize::from(number));
+    state.is_none_or(|state| state.every_us() == 0 && state.requests().next().is_none()).then(|| tr!("client-unused"))
 }
 
 /// Whether an offer of the card makes a button with these commands redundant.
@@ -225,7 +222,7 @@ impl Inspection {
         let inspection = inspection.unwrap_or_else(|| Self {
             title: if subject == Selected::PARTITION { label!("toolbar-partition") } else { details.title.clone() },
             text: list_of_requests(run, subject).unwrap_or_else(|| details.reason.clone()),
-            actions: run.actions_on(subject).into_iter().chain(other_clients(session, subject)).collect(),
+            actions: run.actions_on(subject),
             timer_offer: election_timer_offer(run, session.sim(), subject),
             viewpoint_offer: match subject {
                 Selected::Node(id) if !run.lesson_player.has_task() => Some(node_view_offer(id)),

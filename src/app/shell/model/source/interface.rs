@@ -54,7 +54,12 @@ pub trait Source {
         Vec::new()
     }
 
-    /// What the sandbox's client knows about its last write.
+    /// How many figures stand for the scene's client.
+    fn client_count(&self) -> u8 {
+        1
+    }
+
+    /// What a client of the sandbox knows about the user's last request.
     fn request_receipt(&self) -> Option<RequestReceipt> {
         None
     }

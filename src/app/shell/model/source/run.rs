@@ -115,6 +115,16 @@ impl Source for RunSource<'_> {
         named_clients(session.sim(), self.context.shown_beat().and_then(|beat| beat.client))
     }
 
+    /// A lesson draws one figure, unless it names its clients.
+    fn client_count(&self) -> u8 {
+        match self.context.session {
+            Some(session) if self.context.is_sandbox() => {
+                u8::try_from(session.sim().clients().len()).unwrap_or(1).max(1)
+            }
+            _ => 1,
+        }
+    }
+
     fn request_receipt(&self) -> Option<RequestReceipt> {
         // "x = 2 saved" could be the answer to an open question.
         if self.context.is_sandbox() && self.context.shown_question().is_none() {

@@ -113,6 +113,7 @@ impl Root {
         let work_periods = self.main_viewport.badges.iter().map(|badges| badges.work_span_us).collect();
         self.main_viewport.motion.set_work_periods(work_periods);
         self.main_viewport.clients = source.clients().into();
+        self.main_viewport.client_count = source.client_count();
         self.main_viewport.request_receipt = source.request_receipt();
         self.main_viewport.lay_out(scene, playhead_us, &delivered_messages);
         let callout = self.app.page().callout.as_ref().zip(self.main_viewport.layout.as_ref());

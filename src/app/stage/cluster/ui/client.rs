@@ -1,5 +1,5 @@
-//! Draws a client as a small figure of a person. Usually there is one, inside the ring of nodes. Some lessons instead
-//! show named clients with their [receipts](crate::app::stage::cluster::view::clients::Receipt), which say what the
+//! Draws a client as a small figure of a person. Usually the clients stand inside the ring of nodes. Some lessons
+//! instead show named clients with their [receipts](crate::app::stage::cluster::view::clients::Receipt), which say what the
 //! cluster has told them.
 //!
 //! Each part is drawn around the centre of the figure, with y pointing down. Its offsets are multiples of the figure's
@@ -63,9 +63,11 @@ fn receipt_stack(receipts: &[Receipt], font_size: f64) -> Html {
     receipts.iter().rev().map(draw_receipt).collect()
 }
 
-/// The client of a run without named ones. Its name says if it is waiting, or if its last outcome is unknown.
-fn anonymous_client(client: &scene::Client) -> NamedClient {
+/// A client of a run without named ones. One of several has its number. The name of the only one says if it is waiting,
+/// or if its last outcome is unknown.
+fn anonymous_client(client: &scene::Client, number: u8, client_count: u8) -> NamedClient {
     let name = match (client.is_unsure, client.waits) {
+        _ if client_count > 1 => (number + 1).to_string(),
         (true, _) => label!("client-caption-unsure"),
         (_, true) => label!("client-caption-waiting"),
         _ => label!("page-client"),
@@ -73,8 +75,16 @@ fn anonymous_client(client: &scene::Client) -> NamedClient {
     NamedClient { name, receipts: Vec::new(), neighbour: ReplicaId(0), is_referenced: false, is_selectable: true }
 }
 
-/// Draws the named clients, or else the scene's. Two clients are in the corners, each with its receipts above it and
-/// its name on its outer side. A single one is inside the ring, with both below it.
+/// The accessible name of one of several clients inside the ring.
+fn numbered_name(number: u8, receipt: Option<&RequestReceipt>) -> String {
+    receipt.map_or_else(
+        || label!("client-numbered", number = number + 1),
+        |receipt| label!("client-numbered-with-receipt", number = number + 1, receipt = receipt.text()),
+    )
+}
+
+/// Draws the named clients, or else the scene's. Two named clients are in the corners, each with its receipts above it
+/// and its name on its outer side. Any others are inside the ring, with both below them.
 pub fn client_figures(
     named_clients: &[NamedClient],
     request_receipt: Option<&RequestReceipt>,
@@ -87,13 +97,22 @@ pub fn client_figures(
     let (radius, font_size, is_in_corner) =
         (layout.client_radius(), layout.client_font_size(), layout.client.is_none());
     let scene_client = scene.client.as_ref().filter(|_| named_clients.is_empty());
-    // Inside the ring, the name is hidden if an arrow or a partition crosses it.
-    let has_name =
-        !layout.client_caption_area().is_some_and(|area| arrows.touch(area) || layout.partition_lines.touch(area));
-    // The figure gives way to a message that passes it.
-    let is_covered =
-        scene_client.and(layout.client).is_some_and(|centre| arrows.cover(Rect::square(centre, 0.8 * radius)));
+    let is_numbered = layout.client_count > 1;
     let draw_client = |(client, number): (&NamedClient, u8)| {
+        let centre = layout.client_position(number)?;
+        let receipt = request_receipt.filter(|receipt| receipt.client == number);
+        // Inside the ring, the name is hidden if an arrow or a partition crosses it.
+        let is_name_crossed = layout
+            .client_caption_area(number)
+            .is_some_and(|area| arrows.touch(area) || layout.partition_lines.touch(area));
+        let has_name = !is_name_crossed && (is_numbered || receipt.is_none());
+        // The figure gives way to a message that passes it.
+        let is_covered = scene_client.is_some() && !is_in_corner && arrows.cover(Rect::square(centre, 0.8 * radius));
+        let accessible_name = match scene_client {
+            Some(_) if is_numbered => numbered_name(number, receipt),
+            Some(only_client) => only_client.name.clone(),
+            None => client.description(),
+        };
         let outward_sign = if number == 0 { -1.0 } else { 1.0 };
         let name_x = (0.8 * radius + (line_width(&client.name) / 2.0 + 0.5) * font_size) * outward_sign;
         let name_position = if is_in_corner { (name_x, 0.3 * radius) } else { (0.0, 0.7 * radius + 0.6 * font_size) };
@@ -111,18 +130,19 @@ pub fn client_figures(
         Some(html! {
             <g
                 {class}
-                transform={translation(layout.client_position(number)?)}
+                transform={translation(centre)}
                 role={if client.is_selectable { "button" } else { "img" }}
                 tabindex={client.is_selectable.then_some("0")}
-                aria-label={scene_client.map_or_else(|| client.description(), |client| client.name.clone())}
+                aria-label={accessible_name}
                 data-client={number.to_string()}
                 onclick={client.is_selectable.then_some(onclick)}
             >
                 <circle class="target" r={px((1.1 * radius).max(if is_in_corner { 22.0 } else { 14.0 }))} />
                 { figure(radius) }
-                if let Some(receipt) = request_receipt {
+                if let Some(receipt) = receipt {
                     { draw_request_receipt(receipt, scene, layout, arrows) }
-                } else if has_name {
+                }
+                if has_name {
                     <g class="name" transform={translation(name_position)}>
                         { text_line(&client.name, 0.0, font_size) }
                     </g>
@@ -131,5 +151,8 @@ pub fn client_figures(
             </g>
         })
     };
-    named_clients.iter().chain(&scene_client.map(anonymous_client)).zip(0..).filter_map(draw_client).collect()
+    let anonymous_clients: Vec<_> = (0..layout.client_count)
+        .filter_map(|number| Some(anonymous_client(scene_client?, number, layout.client_count)))
+        .collect();
+    named_clients.iter().chain(&anonymous_clients).zip(0..).filter_map(draw_client).collect()
 }

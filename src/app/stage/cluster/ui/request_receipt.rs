@@ -1,4 +1,4 @@
-//! Draws the last request of the sandbox's client around its figure: a badge with the status, the same in words, and an
+//! Draws the last request in the sandbox around its client's figure: a badge with the status, the same in words, and an
 //! arrow. That of a write fades. That of a read stays, and points back to the client once the node has responded.
 
 use super::marks::mark;
@@ -12,7 +12,7 @@ use crate::app::stage::cluster::view::shapes::translation;
 use yew::prelude::*;
 
 fn arrow(receipt: &RequestReceipt, scene: &Scene, layout: &SceneLayout) -> Option<Html> {
-    let client @ (client_x, client_y) = layout.client?;
+    let client @ (client_x, client_y) = layout.client_position(receipt.client)?;
     let (node @ (node_x, node_y), outline_radii) = layout.endpoint(scene, receipt.node?)?;
     let length = distance(client, node);
     let towards_node = |reach: f64| ((node_x - client_x) * reach / length, (node_y - client_y) * reach / length);
@@ -40,13 +40,18 @@ pub fn draw_request_receipt(
 ) -> Option<Html> {
     let radius = layout.client_radius();
     let font_size = TEXT_REM * layout.ground().rem;
-    let words = Rect {
-        centre: (0.0, 0.7 * radius + 1.25 * font_size),
+    let (top_x, top_y) = layout.receipt_top()?;
+    let area = Rect {
+        centre: (top_x, top_y + 1.25 * font_size),
         half_size: (receipt.width() * font_size / 2.0, 1.1 * font_size),
     };
-    let area = words.moved_by(layout.client?);
+    // The receipt is drawn relative to its client.
+    let (client_x, client_y) = layout.client_position(receipt.client)?;
+    let words = area.moved_by((-client_x, -client_y));
     let badge = match receipt.status {
-        RequestStatus::Saved | RequestStatus::Answered | RequestStatus::NoValue => MarkKind::Yes,
+        RequestStatus::Saved | RequestStatus::SavedByRetry | RequestStatus::Answered | RequestStatus::NoValue => {
+            MarkKind::Yes
+        }
         RequestStatus::Rejected | RequestStatus::Stale => MarkKind::No,
         RequestStatus::Queued | RequestStatus::Waiting | RequestStatus::Retrying | RequestStatus::NoAnswer => {
             MarkKind::Request

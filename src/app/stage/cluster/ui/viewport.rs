@@ -21,6 +21,8 @@ pub struct Viewport {
     /// The badges of each node, by id.
     pub badges: Rc<[Badges]>,
     pub clients: Rc<[NamedClient]>,
+    /// How many unnamed clients are drawn inside the ring. The scene's client is drawn even if this is 0.
+    pub client_count: u8,
     pub request_receipt: Option<RequestReceipt>,
     pub details: MessageDetails,
     pub area: Option<StageArea>,
@@ -43,10 +45,16 @@ impl Viewport {
         let receipt = self.clients.first().and_then(|client| client.receipts.last());
         let receipt_width = receipt.map(Receipt::width).or(self.request_receipt.as_ref().map(RequestReceipt::width));
         let receipt_half_width = receipt_width.map(|width| width * layout.client_font_size() / 2.0);
+        let client_count = self.client_count.max(1);
         // Components share the layout, so writing to it makes a copy. Do that only if something has changed.
-        if (&layout.nodes, layout.receipt_half_width) != (&nodes, receipt_half_width) {
+        if layout.nodes != nodes
+            || layout.receipt_half_width != receipt_half_width
+            || layout.client_count != client_count
+        {
             let layout = Rc::make_mut(layout);
-            (layout.nodes, layout.receipt_half_width) = (nodes, receipt_half_width);
+            layout.nodes = nodes;
+            layout.receipt_half_width = receipt_half_width;
+            layout.client_count = client_count;
         }
         self.motion.prepare(scene, layout, &self.details, at_us, delivered_messages);
     }

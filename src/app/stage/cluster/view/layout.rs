@@ -65,7 +65,9 @@ pub struct SceneLayout {
     note_places: Vec<NotePlace>,
     /// In the order of the scene. Unlike the rest of the layout, these change with each event.
     pub(crate) nodes: Vec<NodeLayout>,
-    /// Half the width of the receipt below a single client.
+    /// How many clients stand around the position `client`.
+    pub(crate) client_count: u8,
+    /// Half the width of the receipt below them.
     pub(crate) receipt_half_width: Option<f64>,
     /// Set if two clients are drawn beside the nodes, instead of one inside their ring.
     pub(crate) client_placement: Option<ClientPlacement>,
@@ -112,6 +114,10 @@ const DIVIDING_LINE_MIN: f64 = 0.35;
 /// The height of the [key](super::key) below the nodes, and the least size of a picture that has one.
 const KEY_HEIGHT_REM: f64 = 1.3;
 const KEY_FROM_REM: Point = (17.0, 11.0);
+/// Several clients inside the ring stand in rows of this length. The first row is the lowest.
+const CLIENTS_PER_ROW: u8 = 3;
+/// The least distance between two of them in pixels, so that a finger can select each.
+const CLIENT_SPACING_MIN: f64 = 28.0;
 
 impl SceneLayout {
     pub(crate) fn new(scene: &Scene, area: &StageArea) -> Self {
@@ -164,6 +170,7 @@ impl SceneLayout {
             picture_size: (area.width, area.height),
             note_places: inputs.ring_slots.iter().map(note_place).collect(),
             nodes: Vec::new(),
+            client_count: 1,
             receipt_half_width: None,
             client_placement,
             inputs,
@@ -224,17 +231,34 @@ impl SceneLayout {
         self.client_placement.map_or(0.8125 * self.ground().rem, |client_placement| client_placement.font_size)
     }
 
-    /// The area of the name below a client inside the ring.
-    pub(crate) fn client_caption_area(&self) -> Option<Rect> {
-        let ((x, y), rem) = (self.client?, self.ground().rem);
-        Some(Rect { centre: (x, y + 0.7 * self.client_radius() + 0.5 * rem), half_size: (1.35 * rem, 0.35 * rem) })
+    /// The area of the name below a client inside the ring. One of several has only its number there.
+    pub(crate) fn client_caption_area(&self, client_index: u8) -> Option<Rect> {
+        let (x, y) = self.client.and(self.client_position(client_index))?;
+        let rem = self.ground().rem;
+        let half_width = if self.client_count > 1 { 0.35 * rem } else { 1.35 * rem };
+        Some(Rect { centre: (x, y + 0.7 * self.client_radius() + 0.5 * rem), half_size: (half_width, 0.35 * rem) })
     }
 
-    /// The centre of a client's figure. Unless two clients are drawn in the corners, all share one.
+    /// Where the receipt below the clients inside the ring begins. It replaces a single client's name, but not the numbers.
+    pub(crate) fn receipt_top(&self) -> Option<Point> {
+        let (x, y) = self.client?;
+        let numbers_height = if self.client_count > 1 { self.ground().rem } else { 0.0 };
+        Some((x, y + 0.7 * self.client_radius() + numbers_height))
+    }
+
+    /// The centre of a client's figure. Inside the ring, a client that is not drawn shares the last figure.
     pub(crate) fn client_position(&self, client_index: u8) -> Option<Point> {
-        self.client_placement.map_or(self.client, |client_placement| {
-            client_placement.client_centres.get(usize::from(client_index)).copied()
-        })
+        if let Some(client_placement) = self.client_placement {
+            return client_placement.client_centres.get(usize::from(client_index)).copied();
+        }
+        let (x, y) = self.client?;
+        let index = client_index.min(self.client_count - 1);
+        let row = index / CLIENTS_PER_ROW;
+        let row_length = (self.client_count - row * CLIENTS_PER_ROW).min(CLIENTS_PER_ROW);
+        let columns_from_middle = f64::from(index % CLIENTS_PER_ROW) - f64::from(row_length - 1) / 2.0;
+        let spacing = (2.1 * self.client_radius()).max(CLIENT_SPACING_MIN);
+        let row_height = 1.8 * self.client_radius() + self.ground().rem;
+        Some((x + columns_from_middle * spacing, y - f64::from(row) * row_height))
     }
 
     /// The lines of a notice in the upper left corner, which ends before the top node.
@@ -253,11 +277,17 @@ impl SceneLayout {
         let (rem, client_radius) = (self.ground().rem, self.client_radius());
         let mut areas: Vec<_> = self.nodes.iter().flat_map(NodeLayout::text_areas).collect();
         areas.extend(self.client_placement.iter().flat_map(ClientPlacement::areas));
-        if let Some((x, y)) = self.client.filter(|_| scene.client.is_some()) {
-            areas.extend(self.client_caption_area().into_iter().chain([Rect::square((x, y), 0.8 * client_radius)]));
-            // Words just above the client's head would look like its speech.
-            areas.push(Rect::square((x, y - 1.6 * client_radius), 0.8 * client_radius));
-            let centre = (x, y + 0.7 * client_radius + 1.5 * rem);
+        if scene.client.is_some()
+            && let Some((receipt_x, receipt_y)) = self.receipt_top()
+        {
+            for index in 0..self.client_count {
+                let Some((x, y)) = self.client_position(index) else { continue };
+                areas.extend(self.client_caption_area(index));
+                areas.push(Rect::square((x, y), 0.8 * client_radius));
+                // Words just above the client's head would look like its speech.
+                areas.push(Rect::square((x, y - 1.6 * client_radius), 0.8 * client_radius));
+            }
+            let centre = (receipt_x, receipt_y + 1.5 * rem);
             areas.extend(self.receipt_half_width.map(|half_width| Rect { centre, half_size: (half_width, rem) }));
         }
         areas.extend(self.notice_lines(&scene.altered).into_iter().map(|(_, rect)| rect));

@@ -1,4 +1,4 @@
-//! What the sandbox's client knows about its reads. *Read* is one attempt at one node, as a [`Command::Ask`]. *Read with
+//! What the sandbox's clients know about their reads. *Read* is one attempt at one node, as a [`Command::Ask`]. *Read with
 //! retries* uses the simulated client.
 
 use super::request_receipt::{RequestReceipt, RequestStatus};
@@ -59,20 +59,25 @@ pub(super) fn direct_receipt(session: &Session, placed: Placed, node: ReplicaId,
         None if has_stopped_since(session, node, placed.step) => unanswered(RequestStatus::NoAnswer),
         None => unanswered(RequestStatus::Waiting),
     };
-    Some(RequestReceipt { request, status, node: Some(node), is_new: false, is_read: true })
+    Some(RequestReceipt { client: 0, request, status, node: Some(node), is_new: false, is_read: true })
 }
 
-pub(super) fn retrying_receipt(session: &Session, placed: Placed, key: u16) -> Option<RequestReceipt> {
+/// How many commands of a kind lie between `placed` and the present.
+pub(super) fn count_later_commands(session: &Session, placed: Placed, is_wanted: impl Fn(Command) -> bool) -> usize {
     let later_actions =
         session.actions().iter().filter(|action| (placed.step + 1..session.position()).contains(&action.step));
-    let later_read_count = later_actions
-        .filter(|action| matches!(action.command.as_command(), Some(Command::ClientRead { client: 0, .. })))
-        .count();
-    let reads = session.sim().clients().first()?.requests().filter(|request| request.want == ClientOperation::Read);
+    later_actions.filter_map(|action| action.command.as_command()).filter(|&command| is_wanted(command)).count()
+}
+
+pub(super) fn retrying_receipt(session: &Session, placed: Placed, client: u8, key: u16) -> Option<RequestReceipt> {
+    let is_own_read = |command| matches!(command, Command::ClientRead { client: reader, .. } if reader == client);
+    let later_read_count = count_later_commands(session, placed, is_own_read);
+    let requests = session.sim().clients().get(usize::from(client))?.requests();
+    let reads = requests.filter(|request| request.want == ClientOperation::Read);
     let read = reads.rev().nth(later_read_count)?;
     let (request, status) = match read.outcome {
         Outcome::Acknowledged { offset } => answered(session, placed, key, read.result, offset),
         _ => (label!("receipt-read-key", key = key_name(key)), RequestStatus::of_request(read)),
     };
-    Some(RequestReceipt { request, status, node: None, is_new: false, is_read: true })
+    Some(RequestReceipt { client, request, status, node: None, is_new: false, is_read: true })
 }

@@ -1,4 +1,4 @@
-//! What the sandbox's client shows about one of its requests.
+//! What a client of the sandbox shows about one of its requests.
 
 use super::lines::line_width;
 use crate::label;
@@ -12,6 +12,8 @@ pub enum RequestStatus {
     Waiting,
     Retrying,
     Saved,
+    /// It was saved, after an attempt whose outcome the client never learned.
+    SavedByRetry,
     Answered,
     /// A read has found that its key has no value.
     NoValue,
@@ -27,6 +29,7 @@ impl RequestStatus {
             Outcome::Asked if request.attempts > 1 => Self::Retrying,
             Outcome::Waits => Self::Queued,
             Outcome::Asked => Self::Waiting,
+            Outcome::Acknowledged { .. } if request.is_doubtful => Self::SavedByRetry,
             Outcome::Acknowledged { .. } => Self::Saved,
             Outcome::Refused => Self::Rejected,
             Outcome::Unknown => Self::NoAnswer,
@@ -39,6 +42,7 @@ impl RequestStatus {
             Self::Waiting => "client-caption-waiting",
             Self::Retrying => "client-caption-retrying",
             Self::Saved => "client-caption-saved",
+            Self::SavedByRetry => "client-caption-saved-by-retry",
             Self::Answered => "client-caption-answered",
             Self::NoValue => "client-caption-no-value",
             Self::Stale => "client-caption-stale",
@@ -50,6 +54,8 @@ impl RequestStatus {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RequestReceipt {
+    /// Counted from 0. The toolbar's requests belong to the first client.
+    pub client: u8,
     /// Such as `x = 2` or `read x`.
     pub request: String,
     pub status: RequestStatus,

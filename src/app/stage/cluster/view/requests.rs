@@ -1,4 +1,4 @@
-//! What the sandbox's client knows about its writes and [reads](super::reads).
+//! What the sandbox's clients know about their writes and [reads](super::reads).
 //!
 //! *Write* hands its value directly to a leader, as a [`Command::Append`]. That write is *saved* once this leader
 //! commits it. It has *no answer* if the leader loses its role first, or takes longer than a client's timeout, although
@@ -7,12 +7,13 @@
 use super::reads;
 use super::request_receipt::{RequestReceipt, RequestStatus};
 use super::scene::{Scene, next_value};
+use crate::app::common::view::rpc::request_name;
 use crate::app::common::view::wording::language;
 use crate::executor::MICROS_PER_MILLI;
 use crate::label;
 use crate::raft::{Payload, RoleKind, StateMachineRequest};
 use crate::session::Session;
-use crate::sim::{Action, ClientOperation, ClientOptions, Command, Mark, MarkKind, Placed, client_id};
+use crate::sim::{Action, ClientOperation, ClientOptions, Command, Mark, MarkKind, Placed, Writes, client_id};
 
 /// How many requests the client's card lists.
 const LISTED_REQUESTS_MAX: usize = 4;
@@ -68,7 +69,34 @@ fn direct_status(session: &Session, write: Placed, payload: Payload) -> RequestS
     if session.playhead_us() < write.at_us + timeout_us { RequestStatus::Waiting } else { RequestStatus::NoAnswer }
 }
 
-/// `None` unless the command is a request of the first client.
+/// The receipt for the write that `placed` has asked of a client that retries.
+fn retrying_receipt(session: &Session, placed: Placed, client: u8, key: u16, value: u64) -> Option<RequestReceipt> {
+    let state = session.sim().clients().get(usize::from(client))?;
+    let request = if state.options().writes == Writes::Set {
+        state
+            .requests()
+            .rfind(|request| (request.want, request.key, request.value) == (ClientOperation::Set, key, value))?
+    } else {
+        // Increments all look alike, so only their order tells them apart, and periodic ones upset that.
+        let is_own = |command| matches!(command, Command::ClientRequest { client: writer, .. } if writer == client);
+        let sets_rate = |command| matches!(command, Command::SetRate { client: writer, .. } if writer == client);
+        if state.every_us() > 0 || reads::count_later_commands(session, placed, sets_rate) > 0 {
+            return None;
+        }
+        let increments = state.requests().filter(|request| matches!(request.want, ClientOperation::Add { .. }));
+        increments.rev().nth(reads::count_later_commands(session, placed, is_own))?
+    };
+    Some(RequestReceipt {
+        client,
+        request: request_name(request.want, request.key, request.value),
+        status: RequestStatus::of_request(request),
+        node: None,
+        is_new: false,
+        is_read: false,
+    })
+}
+
+/// `None` unless the command is a read or a write.
 fn receipt(session: &Session, placed: Placed) -> Option<RequestReceipt> {
     match placed.command {
         Command::Append { replica, key, value, count } => {
@@ -77,6 +105,7 @@ fn receipt(session: &Session, placed: Placed) -> Option<RequestReceipt> {
             // In KRaft, a second command puts the write into the log.
             let is_new = placed.at_us == session.playhead_us() && session.position() <= placed.step + 2;
             Some(RequestReceipt {
+                client: 0,
                 request: language().write(key, value),
                 status,
                 node: Some(replica),
@@ -84,23 +113,11 @@ fn receipt(session: &Session, placed: Placed) -> Option<RequestReceipt> {
                 is_read: false,
             })
         }
-        Command::ClientRequest { client: 0, key, value } => {
-            let mut requests = session.sim().clients().first()?.requests();
-            let request = requests
-                .rfind(|request| (request.want, request.key, request.value) == (ClientOperation::Set, key, value))?;
-            let status = RequestStatus::of_request(request);
-            Some(RequestReceipt {
-                request: language().write(key, value),
-                status,
-                node: None,
-                is_new: false,
-                is_read: false,
-            })
-        }
+        Command::ClientRequest { client, key, value } => retrying_receipt(session, placed, client, key, value),
         Command::Ask { replica, ask: StateMachineRequest::Read { key } } => {
             reads::direct_receipt(session, placed, replica, key)
         }
-        Command::ClientRead { client: 0, key } => reads::retrying_receipt(session, placed, key),
+        Command::ClientRead { client, key } => reads::retrying_receipt(session, placed, client, key),
         _ => None,
     }
 }
@@ -116,15 +133,23 @@ const fn is_request(placed: &Placed) -> bool {
     )
 }
 
-/// The receipt for the user's last request. A queued one gives way to the one before it.
+/// The receipt for the user's last request. A queued one gives way to an earlier one of its client that is under way.
 pub fn last_receipt(session: &Session) -> Option<RequestReceipt> {
     let mut receipts = past_commands(session).filter(is_request).map_while(|placed| receipt(session, placed));
-    receipts.find(|receipt| receipt.status != RequestStatus::Queued)
+    let last = receipts.next()?;
+    if last.status != RequestStatus::Queued {
+        return Some(last);
+    }
+    let unqueued = receipts.find(|earlier| earlier.client == last.client && earlier.status != RequestStatus::Queued);
+    let is_under_way =
+        |receipt: &RequestReceipt| matches!(receipt.status, RequestStatus::Waiting | RequestStatus::Retrying);
+    Some(unqueued.filter(is_under_way).unwrap_or(last))
 }
 
-/// The receipts for the last few requests, newest first.
-pub fn recent_receipts(session: &Session) -> impl Iterator<Item = RequestReceipt> {
-    past_commands(session).filter_map(|placed| receipt(session, placed)).take(LISTED_REQUESTS_MAX)
+/// The receipts for a client's last few requests, newest first.
+pub fn recent_receipts(session: &Session, client: u8) -> impl Iterator<Item = RequestReceipt> {
+    let receipts = past_commands(session).filter_map(|placed| receipt(session, placed));
+    receipts.filter(move |receipt| receipt.client == client).take(LISTED_REQUESTS_MAX)
 }
 
 /// Whether the client is waiting for its last write, or the leader has entries to commit.

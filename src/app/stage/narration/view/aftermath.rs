@@ -10,9 +10,9 @@ use crate::cause::Topic;
 use crate::explain::durability::committed_end;
 use crate::explain::{Headline, holders, reach};
 use crate::milestone::{LogEntry, Milestone, Reaction, StepDownReason};
-use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind};
+use crate::raft::{Payload, Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
-use crate::sim::{Command, Mark, MarkKind};
+use crate::sim::{ClientOperation, ClientRequest, Command, Mark, MarkKind};
 use crate::text::Sentence;
 use crate::tr;
 
@@ -154,6 +154,37 @@ fn awaits_fetch(session: &Session, offset: u64) -> Option<Sentence> {
     (holders(sim, offset, sim.log(leader)?.get(offset)?).len() == 1).then(|| tr!("remark-awaits-fetch"))
 }
 
+/// Says that the client of a committed write is still waiting, if it has attempts left.
+fn awaits_reply(session: &Session, offset: u64) -> Option<Sentence> {
+    let entry = session.sim().ever_committed(offset)?;
+    let is_its_request = |request: &ClientRequest| match entry.payload {
+        Payload::Add { session, number, .. } => {
+            request.want == ClientOperation::Add { session } && request.number == number
+        }
+        _ => request.taken.iter().any(|place| place.offset == offset && place.epoch == entry.epoch),
+    };
+    let mut senders = session
+        .sim()
+        .clients()
+        .iter()
+        .filter_map(|client| Some((client.options(), client.requests().find(|request| is_its_request(request))?)));
+    let (options, request) = senders.next()?;
+    // Without a session, the increments of two clients can look alike.
+    let is_waiting = senders.next().is_none() && !request.is_settled() && request.attempts < options.attempts;
+    is_waiting.then(|| tr!("remark-awaits-reply"))
+}
+
+/// Says that a new leader has a no-op entry, while that is the last in its log.
+fn no_op(session: &Session, leader: ReplicaId, term: u32) -> Option<Sentence> {
+    let log = session.sim().log(leader)?;
+    let last_entry = log.get(log.end_offset().checked_sub(1)?)?;
+    if last_entry.epoch != term || last_entry.payload != Payload::NoOp {
+        return None;
+    }
+    let is_committed = session.sim().status(leader)?.committed == Some(log.end_offset());
+    Some(tr!(if is_committed { "remark-no-op-committed" } else { "remark-no-op-appended" }))
+}
+
 /// Says which earlier writes have been committed with this one, or else who knows of the commit.
 fn commit(session: &Session, news: &News, offset: u64) -> Option<Sentence> {
     let mut earlier_writes: Vec<LogEntry> = Vec::new();
@@ -194,7 +225,9 @@ fn about_write(session: &Session, news: &News, statement: &Statement) -> Option<
         Topic::Uncommitted => unheard_majority(session, offset)
             .or_else(|| made_up_for_drop(session, news, offset))
             .or_else(|| awaits_fetch(session, offset)),
-        Topic::Commit => made_up_for_drop(session, news, offset).or_else(|| commit(session, news, offset)),
+        Topic::Commit => awaits_reply(session, offset)
+            .or_else(|| made_up_for_drop(session, news, offset))
+            .or_else(|| commit(session, news, offset)),
         _ => None,
     }
 }
@@ -220,7 +253,9 @@ pub(super) fn remark(session: &Session, news: &News, state: &Headline, statement
     let Headline::Leads { leader, epoch: term, .. } = *state else { return None };
     let text =
         match last_command {
-            _ if news.last_win_position() > 0 && !statement.is_news => rivals(session, news, leader, term),
+            _ if news.last_win_position() > 0 && !statement.is_news => {
+                rivals(session, news, leader, term).or_else(|| no_op(session, leader, term))
+            }
             Some(Command::Heal | Command::Resume { .. } | Command::SetCut { is_cut: false, .. }) => {
                 found_leader(session, news)
             }

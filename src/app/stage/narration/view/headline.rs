@@ -120,7 +120,10 @@ impl<'a> Moment<'a> {
         if self.is_election() {
             return situation::describe(session, state);
         }
-        let Some(result) = self.describe_news().or_else(|| self.describe_doomed_write()) else {
+        let pending_increment =
+            || (!has_steady_writes(session.sim())).then(|| writes::pending_increment(session, state))?;
+        let Some(result) = self.describe_news().or_else(|| self.describe_doomed_write()).or_else(pending_increment)
+        else {
             return situation::describe(session, state);
         };
         let phrases = wording::phrases(session);

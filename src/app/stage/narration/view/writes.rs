@@ -82,6 +82,28 @@ pub(super) fn across_terms(session: &Session, headline: &Headline) -> Option<Sen
     }
 }
 
+/// How far the leader's last entry has been replicated, if it is an uncommitted increment. [`Headline`] is released, and
+/// can only hold a write that sets a value.
+pub(super) fn pending_increment(session: &Session, state: &Headline) -> Option<Statement> {
+    let (sim, phrases) = (session.sim(), wording::phrases(session));
+    let Headline::Leads { leader, epoch: term, .. } = *state else { return None };
+    let offset = sim.log(leader)?.end_offset().checked_sub(1)?;
+    let entry = entry_on(sim, leader, offset)?;
+    let is_pending = entry.epoch == term && sim.status(leader)?.committed <= Some(offset);
+    if !is_pending || !matches!(entry.payload, Payload::Add { .. }) || !is_plain_cluster(sim) {
+        return None;
+    }
+    let write = linked_name(sim, offset, entry);
+    let holders = holders(sim, offset, entry);
+    let nodes = tr!("headline-node-count", count = holders.len());
+    let text = if sim.voters().is_majority(holders) {
+        tr!(for phrases, "headline-replicated", write = write, nodes = nodes)
+    } else {
+        tr!("headline-replicating", write = write, nodes = nodes, need = sim.voters().majority())
+    };
+    Some(Statement::new(text, Focus { offset: Some(offset), ..Focus::on(Topic::Uncommitted) }, None))
+}
+
 /// Says that a write has also committed the writes of earlier terms among `entries`, if there are any.
 fn indirect_commit(session: &Session, write: &LogEntry, entries: &[LogEntry]) -> Option<Sentence> {
     let mut older_writes =

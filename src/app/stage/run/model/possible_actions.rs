@@ -11,7 +11,7 @@ use crate::app::stage::cluster::view::scene::client;
 use crate::label;
 use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind};
 use crate::session::Session;
-use crate::sim::{FlightName, Sim};
+use crate::sim::{FlightName, Sim, Writes};
 
 /// A node is offered to join one other side of a partition for each of these keys.
 const JOIN_KEYS: [char; 2] = ['I', 'J'];
@@ -106,6 +106,11 @@ fn message_actions(sim: &Sim, message: FlightName) -> Vec<Offer<ClusterAction>> 
     ];
     offers.extend(duplicate(sim, message).map(|_| offer("action-duplicate", 'U', ClusterAction::Duplicate(message))));
     offers
+}
+
+/// Whether a client's writes increment x, instead of setting it.
+pub fn is_counter_client(sim: &Sim, number: u8) -> bool {
+    sim.clients().get(usize::from(number)).is_some_and(|client| client.options().writes != Writes::Set)
 }
 
 fn client_actions(session: &Session, number: u8) -> Vec<Offer<ClusterAction>> {

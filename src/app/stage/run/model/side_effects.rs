@@ -1,8 +1,9 @@
 //! Decides when an action gets its [side effects](crate::moves::side_effects).
 
 use super::context::RunContext;
+use crate::app::stage::cluster::view::scene::client;
 use crate::moves::side_effects::{drops_at_wall, end_of_linger};
-use crate::sim::{Action, Command};
+use crate::sim::{Action, ClientOptions, Command, Writes};
 
 impl RunContext<'_> {
     /// Whether the buttons have their meanings of the sandbox. A task counts and grades the plain commands, and a
@@ -26,6 +27,13 @@ impl RunContext<'_> {
             // Only the protocol view shows a batch and its timer.
             [write @ Action::Command(Command::Append { .. })] if is_simple_view => {
                 actions.extend(end_of_linger(session.sim(), session.playhead_us(), write));
+            }
+            // The first figure sends the toolbar's requests, even before the run has a client. The new one stands beside it.
+            [Action::Command(Command::AddClient { options })]
+                if session.sim().clients().is_empty()
+                    && (options.writes != Writes::Set || client(session, 0).is_some()) =>
+            {
+                actions.insert(0, Command::AddClient { options: ClientOptions::default() }.into());
             }
             _ => {}
         }

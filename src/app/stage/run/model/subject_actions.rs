@@ -3,7 +3,7 @@
 //! few.
 
 use super::offer::Offer;
-use super::possible_actions::possible_actions;
+use super::possible_actions::{is_counter_client, possible_actions};
 use super::toolbar::{NodeTool, ToolbarMsg};
 use crate::app::stage::cluster::model::actions::{self, ClusterAction, Selected};
 use crate::app::stage::cluster::view::requests::unused_value;
@@ -57,7 +57,14 @@ impl RunContext<'_> {
     /// The commands of an action. `client` is the one that reads or writes.
     pub(crate) fn commands(&self, action: ClusterAction, client: u8) -> Vec<Command> {
         let Some(session) = self.session else { return Vec::new() };
-        let value = if self.lesson_player.has_task() { next_value(session.sim()) } else { unused_value(session) };
+        let value = if self.lesson_player.has_task() {
+            next_value(session.sim())
+        } else if is_counter_client(session.sim(), client) && action == ClusterAction::Write {
+            // A counter adds the value of its request.
+            1
+        } else {
+            unused_value(session)
+        };
         actions::commands_for_client(session, action, client, value)
     }
 
@@ -66,11 +73,13 @@ impl RunContext<'_> {
         let Some(session) = self.session else { return Vec::new() };
         let node = if let Selected::Node(id) = subject { Some(id) } else { None };
         let client_number = if let Selected::Client(number) = subject { number } else { 0 };
+        let is_counter = is_counter_client(session.sim(), client_number);
         let mut usual_offers = possible_actions(session, subject);
         // *Write* and *Read* mean the same as in the toolbar, so the client's own ways get other names.
         let mut single_attempts = Vec::new();
         for offer in usual_offers.iter_mut().filter(|_| self.acts_on_picture()) {
             let (tool, label_id, shortcut) = match offer.effect {
+                ClusterAction::Write if is_counter => (NodeTool::Write, "action-increment-with-retries", 'E'),
                 ClusterAction::Write => (NodeTool::Write, "action-write-with-retries", 'E'),
                 ClusterAction::Read => (NodeTool::Read, "action-read-with-retries", 'A'),
                 _ => continue,

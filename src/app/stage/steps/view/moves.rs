@@ -5,6 +5,7 @@ use super::move_names::series_name;
 use super::names::joined;
 use super::result_names::{Span, control_entry_names, result_names};
 use super::shown::last_shared_position;
+use super::writes::written_value;
 use crate::app::common::view::wording::{self, language};
 use crate::milestone::{Milestone, summarise};
 use crate::moves::{MoveKind, Series, SeriesKind, moves_between, series_at, series_of};
@@ -23,6 +24,8 @@ pub struct NamedMove {
     pub at_us: u64,
     pub action: Action,
     pub name: String,
+    /// Such as `x=3`, if it writes one value.
+    pub written_value: Option<String>,
     /// Set if it delivers messages.
     delivery_kind: Option<MoveKind>,
 }
@@ -35,6 +38,7 @@ impl NamedMove {
             at_us: series.at_us(),
             action: series.main_action(),
             name: series_name(session, series),
+            written_value: written_value(session, series.main_action()).map(|text| text.replace(' ', "")),
             delivery_kind: None,
         }
     }

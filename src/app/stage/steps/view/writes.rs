@@ -14,15 +14,24 @@ pub(super) fn direct_write(action: Action) -> Option<Sentence> {
     Some(tr!("step-direct-write", node = language().who(replica), writes = list(&writes)?))
 }
 
-/// `None` for a client that increments, because its request is no value.
-pub(super) fn client_write(session: &Session, action: Action) -> Option<Sentence> {
-    let Command::ClientRequest { client, key, value } = action.as_command()? else { return None };
+/// The one value that an action writes. `None` for a client that increments, because its request is no value.
+pub(super) fn written_value(session: &Session, action: Action) -> Option<String> {
     let mut kinds_of_write = session.actions().iter().filter_map(|action| match action.command.as_command()? {
         Command::AddClient { options } => Some(options.writes),
         _ => None,
     });
-    (kinds_of_write.nth(client.into())? == Writes::Set)
-        .then(|| tr!("step-client-write", write = language().write(key, value)))
+    match action.as_command()? {
+        Command::Append { key, value, count: 1, .. } => Some(language().write(key, value)),
+        Command::ClientRequest { client, key, value } if kinds_of_write.nth(client.into())? == Writes::Set => {
+            Some(language().write(key, value))
+        }
+        _ => None,
+    }
+}
+
+pub(super) fn client_write(session: &Session, action: Action) -> Option<Sentence> {
+    let Command::ClientRequest { .. } = action.as_command()? else { return None };
+    Some(tr!("step-client-write", write = written_value(session, action)?))
 }
 
 /// A node has rejected a leader's request.

@@ -1,6 +1,5 @@
 //! Marks the moves above the timeline's bar, and lets the keyboard go from one to the next.
 
-use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::ui::svg::px;
 use crate::app::stage::cluster::view::lines::line_width;
 use crate::app::stage::steps::view::moves::NamedMove;
@@ -35,15 +34,6 @@ pub(super) const fn symbol(action: Action) -> Option<(&'static str, &'static str
     })
 }
 
-fn written_value(action: Action) -> Option<String> {
-    let (Command::Append { key, value, count: 1, .. } | Command::ClientRequest { key, value, .. }) =
-        action.as_command()?
-    else {
-        return None;
-    };
-    Some(language().write(key, value).replace(' ', ""))
-}
-
 /// Draws each move at its horizontal position. `room` is the width of one move, and `zoom` is the user's font size
 /// over 16 px.
 pub(super) fn move_marks(moves: &[NamedMove], x_of: &dyn Fn(&NamedMove) -> f64, room: f64, zoom: f64) -> Html {
@@ -62,11 +52,11 @@ pub(super) fn move_marks(moves: &[NamedMove], x_of: &dyn Fn(&NamedMove) -> f64, 
         let fits = |text: &String| {
             let width = line_width(text) * FONT_SIZE;
             moves[..index].last().into_iter().chain(moves.get(index + 1)).all(|neighbour| {
-                let neighbour_width = if written_value(neighbour.action).is_some() { width } else { SHAPE_WIDTH };
+                let neighbour_width = if neighbour.written_value.is_some() { width } else { SHAPE_WIDTH };
                 (x_of(neighbour) - x).abs() > width.midpoint(neighbour_width) * zoom
             })
         };
-        marks.push(if let Some(text) = written_value(named.action).filter(fits) {
+        marks.push(if let Some(text) = named.written_value.clone().filter(fits) {
             html! { <text class="move-value" x={px(x)} y={px(7.5 * zoom)}>{ text }</text> }
         } else {
             let (class, shape) = symbol(named.action).unwrap_or(("move-tick", TICK));

@@ -1,5 +1,6 @@
 //! The sandbox's buttons do what their labels and the picture suggest.
 
+mod clients;
 mod every_action;
 mod options;
 mod paper;

@@ -126,3 +126,14 @@ fn a_timeout_that_comes_too_early_says_that_time_must_pass() {
     assert!(sandbox.option_change().contains("there is no leader"), "{}", sandbox.option_change());
     assert!(sandbox.option_change().contains("Time must pass"));
 }
+
+#[test]
+fn a_new_leader_names_its_no_op_entry() {
+    let mut sandbox = Sandbox::elected(Family::PAPER);
+    assert_eq!(sandbox.headline(), "Node 1 is the leader in term 1.");
+    sandbox.toggle(RunOption::NoOp);
+    assert_eq!(
+        sandbox.headline(),
+        "Node 1 is the leader in term 1. It has committed a no-op entry, and so knows which entries are committed."
+    );
+}

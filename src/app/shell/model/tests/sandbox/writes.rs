@@ -107,7 +107,7 @@ fn in_random_runs_the_client_knows_what_its_leader_could_tell_it() {
         let mut sandbox = Sandbox::elected(random.pick(&Family::ALL));
         for _ in 0..25 {
             sandbox.click_at_random(random);
-            let status = recent_receipts(sandbox.session()).next().map(|receipt| receipt.status);
+            let status = recent_receipts(sandbox.session(), 0).next().map(|receipt| receipt.status);
             assert_eq!(status, expected_status(sandbox.session()), "#{}", sandbox.session().run().to_link());
             assert_eq!(sandbox.crossing_count(), 0, "seed {seed}");
             seen_statuses.extend(status.map(RequestStatus::text));

@@ -75,9 +75,8 @@ impl Arrows {
         let previous_by_key: BTreeMap<ArrowKey, &Rc<Arrow>> =
             previous.arrows.iter().map(|arrow| (arrow.key(), arrow)).collect();
         let mut flights_by_link: BTreeMap<(usize, usize), Vec<&Rc<Flight>>> = BTreeMap::new();
-        // The ids of clients follow those of the nodes. One or two clients are drawn, and any further ones share the
-        // lanes of the last.
-        let last_drawn_client = if layout.client_placement.is_some() { 1 } else { 0 };
+        // The ids of clients follow those of the nodes. Clients that are not drawn share the lanes of the last figure.
+        let last_drawn_client = if layout.client_placement.is_some() { 1 } else { layout.client_count - 1 };
         let last_endpoint = crate::sim::client_id(last_drawn_client).index();
         let endpoint_index = |id: ReplicaId| id.index().min(last_endpoint);
         // A KRaft node that is looking for the leader may fetch from itself. That crosses no link, so it has no arrow.

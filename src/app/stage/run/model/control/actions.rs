@@ -5,7 +5,7 @@
 use super::RunControl;
 use super::tasks::active_node;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::stage::cluster::model::actions;
+use crate::app::stage::cluster::model::actions::{self, Selected};
 use crate::app::stage::run::model::toolbar::Toolbar;
 use crate::label;
 use crate::sim::{Action, Command, Plan};
@@ -19,7 +19,16 @@ impl RunControl<'_> {
         environment: &mut dyn PageEnvironment,
     ) {
         let actions = self.context().with_side_effects(actions.into_iter().map(Into::into).collect());
+        let client_count = |control: &Self| control.runs.session().map_or(0, |session| session.sim().clients().len());
+        let previous_client_count = client_count(self);
         self.perform_exactly(&actions, environment);
+        // A new client does nothing until it is told to, so its card opens.
+        if matches!(actions.last(), Some(Action::Command(Command::AddClient { .. })))
+            && client_count(self) > previous_client_count
+        {
+            self.view_state.close();
+            self.view_state.select(u8::try_from(client_count(self) - 1).ok().map(Selected::Client));
+        }
     }
 
     /// Performs actions as one edit, or schedules them if a time was set. Playback continues.

@@ -1,0 +1,103 @@
+//! The sandbox's clients that retry: each has its own figure, card and requests.
+
+use super::*;
+use crate::app::panels::inspector::model::card::Inspection;
+use crate::app::stage::run::model::view_state::ViewMsg;
+use crate::app::stage::steps::view::moves::NamedMoves;
+use crate::sim::{ClientOptions, Command, Writes};
+
+impl Sandbox {
+    fn add_client(&mut self, writes: Writes) {
+        let options = ClientOptions { writes, ..ClientOptions::default() };
+        self.visit.send(Effect::perform([Command::AddClient { options }]));
+    }
+
+    fn figure_count(&self) -> u8 {
+        self.visit.page.source().client_count()
+    }
+
+    fn card_text(&mut self, client: u8) -> String {
+        self.visit.send(Effect::View(ViewMsg::Choose(None)));
+        self.visit.send(Effect::View(ViewMsg::Choose(Some(Selected::Client(client)))));
+        Inspection::of(self.visit.page.context(), None).unwrap().text.plain(&[])
+    }
+
+    fn step_until_headline(&mut self, words: &str) {
+        for _ in 0..20 {
+            if self.headline().contains(words) {
+                return;
+            }
+            self.click("Step");
+        }
+        panic!("{words}: {}", self.headline());
+    }
+}
+
+#[test]
+fn an_added_client_stands_beside_the_first_and_opens_its_card() {
+    let mut sandbox = Sandbox::committed(Family::PAPER);
+    sandbox.add_client(Writes::Add);
+    assert_eq!(sandbox.figure_count(), 2);
+    assert_eq!(sandbox.visit.page.context().view_state.subject(), Some(Selected::Client(1)));
+    sandbox.add_client(Writes::Set);
+    assert_eq!(sandbox.figure_count(), 3);
+    sandbox.click("Undo, Undo");
+    assert_eq!(sandbox.figure_count(), 1);
+}
+
+#[test]
+fn a_counter_never_sends_the_toolbars_writes() {
+    for (writes, figure_count) in [(Writes::Set, 1), (Writes::Add, 2), (Writes::AddOnce, 2)] {
+        let mut sandbox = Sandbox::new(Family::PAPER);
+        sandbox.add_client(writes);
+        assert_eq!(sandbox.figure_count(), figure_count, "{writes:?}");
+        assert_eq!(sandbox.sim().clients()[0].options().writes, Writes::Set);
+    }
+}
+
+#[test]
+fn each_card_lists_only_the_requests_of_its_client() {
+    let mut sandbox = Sandbox::committed(Family::PAPER);
+    sandbox.add_client(Writes::Add);
+    assert!(sandbox.card_text(1).starts_with("This client has sent nothing yet."));
+    sandbox.use_card(Selected::Client(1), "Increment with retries");
+    sandbox.click("Deliver all");
+    sandbox.use_card(Selected::Client(1), "Read with retries");
+    sandbox.click("Deliver all");
+    assert_eq!(sandbox.visit.page.source().request_receipt().unwrap().client, 1);
+    assert_eq!(sandbox.card_text(0), "x = 1: saved.");
+    assert_eq!(sandbox.card_text(1), "read x = 2: answered. Increment: saved.");
+}
+
+#[test]
+fn the_timeline_gives_an_increment_no_value() {
+    let mut sandbox = Sandbox::committed(Family::PAPER);
+    sandbox.add_client(Writes::Add);
+    sandbox.use_card(Selected::Client(1), "Increment with retries");
+    sandbox.use_card(Selected::Client(0), "Write with retries");
+    let moves = NamedMoves::default().of(sandbox.session(), 0);
+    let values: Vec<_> = moves.iter().filter_map(|named| named.written_value.as_deref()).collect();
+    assert_eq!(values, ["x=1", "x=2"]);
+}
+
+#[test]
+fn a_commit_points_to_the_reply_whose_loss_makes_the_client_retry() {
+    for (writes, action) in [(Writes::Set, "Write with retries"), (Writes::Add, "Increment with retries")] {
+        let mut sandbox = Sandbox::elected(Family::PAPER);
+        sandbox.add_client(writes);
+        sandbox.use_card(Selected::Client(1), action);
+        sandbox.step_until_headline("has reached 1 node. It cannot commit until 3 have it.");
+        sandbox.step_until_headline("has reached a majority");
+        sandbox.step_until_headline("is committed");
+        assert!(sandbox.headline().ends_with("will retry if no reply reaches it."), "{}", sandbox.headline());
+
+        sandbox.click("Deliver all");
+        assert!(!sandbox.headline().contains("retry"), "{}", sandbox.headline());
+        assert!(sandbox.receipt().ends_with(": saved"));
+
+        sandbox.click("Undo, Drop all");
+        sandbox.step_until_headline("applied twice");
+        sandbox.click("Deliver all");
+        assert!(sandbox.receipt().ends_with(": saved on retry"), "{}", sandbox.receipt());
+    }
+}

@@ -6,6 +6,8 @@ import { create } from "./svg.js";
 
 const TRANSPARENT = "rgba(0, 0, 0, 0)";
 const UNDERLINE_PX = 3;
+/** In units of the font size. */
+const ELLIPSIS_WIDTH = 0.9;
 /** @type {Record<string, string>} */
 const DASHES = { dashed: "3 2", dotted: "1 2" };
 
@@ -75,6 +77,24 @@ function linesOf(node) {
 }
 
 /**
+ * Cuts a line where the page would, if it is too long for an element that ends its text with an ellipsis.
+ * @param {Range} line
+ * @param {Element} element
+ * @returns {boolean} Whether it was cut.
+ */
+function cutToFit(line, element) {
+  const style = getComputedStyle(element);
+  const edge = element.getBoundingClientRect().right - parseFloat(style.paddingRight);
+  if (style.textOverflow !== "ellipsis" || line.getBoundingClientRect().right <= edge + 1) return false;
+  const ellipsisStart = edge - ELLIPSIS_WIDTH * parseFloat(style.fontSize);
+  for (const letter of [...line.toString()].slice(1).reverse()) {
+    if (line.getBoundingClientRect().right <= ellipsisStart) break;
+    line.setEnd(line.endContainer, line.endOffset - letter.length);
+  }
+  return true;
+}
+
+/**
  * @param {HTMLElement} root
  * @returns {{ shapes: Element[], width: number, height: number }}
  */
@@ -90,8 +110,12 @@ export function traceBoxes(root) {
       if (child instanceof Element) return trace(child);
       const font = { "font-family": style.fontFamily, "font-size": style.fontSize, "font-weight": style.fontWeight, fill: style.color };
       return linesOf(child).map((line) => {
+        const isCut = cutToFit(line, element);
         const { x, y, width, height } = relative(line.getBoundingClientRect());
-        return create("text", { x: x + width / 2, y: y + height / 2, "text-anchor": "middle", "dominant-baseline": "central", textLength: width, ...font }, line.toString());
+        const textLength = width + (isCut ? ELLIPSIS_WIDTH * parseFloat(style.fontSize) : 0);
+        // With a narrower font, prose keeps its left edge, and the text of a cell its middle.
+        const anchor = style.textAlign === "center" || element.closest("td, th") ? { x: x + textLength / 2, "text-anchor": "middle" } : { x };
+        return create("text", { ...anchor, y: y + height / 2, "dominant-baseline": "central", textLength, ...font }, `${line}${isCut ? "…" : ""}`);
       });
     });
     // The cells that stay in place while the table scrolls have a background only for that.

@@ -6,6 +6,7 @@
 import { assetUrl, singleFile } from "./assets.js";
 import { traceBoxes } from "./boxes.js";
 import { create } from "./svg.js";
+import { makePortable } from "./portable-svg.js";
 
 /** @typedef {{ fonts: string, sheet: CSSStyleSheet }} Styles */
 
@@ -123,6 +124,7 @@ export function draw({ fonts, sheet }, title) {
       create("rect", { width, height, fill: getComputedStyle(body).backgroundColor }),
       ...[...slide.children].map((part) => tracePart(part, slide)),
     );
+    makePortable(svg);
     return new Blob([new XMLSerializer().serializeToString(svg)], { type: "image/svg+xml" });
   } finally {
     host.remove();

@@ -51,15 +51,28 @@ test("an image and an embed contain the callout, which a screen reader gets once
 
 test("an image contains the node table, in the page's font", async (t) => {
   const page = await visit(t, LINKS.repair, { real: true });
-  // The table is drawn again once its width is measured, so the entry is found and read in one call.
   await page.locator(".node-table [data-term]").first().waitFor();
-  const font = await page.evaluate(() => getComputedStyle(document.querySelector(".node-table .entry")).fontFamily);
   await openShare(page);
   const viewer = await page.context().newPage();
   await viewer.setContent(`${(await download(page, "Image (SVG)")).bytes}`);
   for (const hasText of [/^(t|term )2\b/, /^conflicts with leader$/]) {
-    assert.equal(await viewer.locator("text[dominant-baseline=central]").filter({ hasText }).last().evaluate((text) => getComputedStyle(text).fontFamily), font);
+    assert.match(await viewer.locator("text[textLength]").filter({ hasText }).last().getAttribute("font-family"), /^Label, Arial/);
   }
+});
+
+test("an SVG slide needs only SVG 1.1, and keeps long names in their cells and apart", async (t) => {
+  const page = await visit(t, "", { real: true });
+  const names = [0, 1, 2, 3, 4].map((number) => `kafka-controller-${number}.eu-west-1`);
+  await openScenario(page, { title: "Long names", replicas: 5, names });
+  await openShare(page);
+  const svg = `${(await download(page, "Image (SVG)")).bytes}`;
+  assert.doesNotMatch(svg, /rgba\(|color\(|dominant-baseline="central"/);
+  const viewer = await page.context().newPage();
+  await viewer.setContent(svg);
+  const [rowNames, [logHeading]] = await Promise.all([/^\d kafka.*…$/, /^log index$/].map((hasText) => viewer.locator("text").filter({ hasText })
+    .evaluateAll((texts) => texts.map((text) => ({ text: text.textContent, ...text.getBoundingClientRect().toJSON() })))));
+  assert.deepEqual(rowNames.map(({ text }) => text[0]), ["1", "2", "3", "4", "5"]);
+  assert.ok(rowNames.every(({ right }) => right <= logHeading.left));
 });
 
 test("a video from a phone has content", async (t) => {

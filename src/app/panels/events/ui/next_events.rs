@@ -4,6 +4,7 @@
 use crate::app::common::ui::button::{Button, ButtonSize};
 use crate::app::common::ui::controls::{click_handler, scroll_into_view};
 use crate::app::common::view::flights::message_of;
+use crate::app::common::view::wording::language;
 use crate::app::panels::events::view::rows::NextEvent;
 use crate::app::stage::playback::model::bulk::{Bulk, Scope};
 use crate::app::stage::run::model::effect::Effect;
@@ -103,6 +104,7 @@ pub struct NextEventsProps {
     pub events: Rc<(Vec<NextEvent>, usize)>,
     /// What each event would do if it ran now.
     pub previews: Rc<[String]>,
+    pub node_names: Vec<String>,
     pub selected_event: Option<EventName>,
     /// The message whose arrow is under the pointer.
     pub hovered_message: Option<FlightName>,
@@ -113,8 +115,11 @@ pub struct NextEventsProps {
 fn event_row(index: usize, event: &NextEvent, props: &NextEventsProps) -> Html {
     let (message, preview) = (message_of(event.name), props.previews.get(index).cloned().unwrap_or_default());
     // The outcome of a response says more than the name of its RPC: `4→1 RequestVote t2` becomes `4→1 ✓ granted`.
-    let summary = match (&event.outcome, event.title.split_once(' ')) {
-        (Some(outcome), Some((link, _))) => format!("{link} {outcome}"),
+    let summary = match (&event.outcome, message) {
+        (Some(outcome), Some((from, to, ..))) => {
+            let [sender, receiver] = [from, to].map(|id| language().mark(id).plain(&props.node_names));
+            format!("{sender}→{receiver} {outcome}")
+        }
         _ => event.title.clone(),
     };
     // A mouse shortcut for the event's main action, such as *Deliver*. Users of a keyboard or a screen reader have the

@@ -272,6 +272,7 @@ impl Panels<'_> {
                 <NextEvents
                     events={events.clone()}
                     previews={self.contents.previews.clone()}
+                    node_names={session.names().to_vec()}
                     selected_event={run.view_state.inspected_event()}
                     hovered_message={self.hovered_message}
                     on_hover={self.callbacks.hover_message.clone()}

@@ -181,6 +181,8 @@ impl NoteWriter<'_> {
 fn shortened(name: &str, label: &str, width: f64) -> String {
     // Remove the invisible Unicode marks that isolate the direction of a text.
     let name = name.trim_matches(['\u{2068}', '\u{2069}']);
+    // The node itself shows the number that tells equal names apart.
+    let name = name.trim_end_matches(&format!(" ({label})"));
     let fits = |text: &str| line_width(text) + line_width("…") <= width;
     if line_width(name) <= width {
         return name.to_owned();

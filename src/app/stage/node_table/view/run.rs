@@ -15,6 +15,8 @@ use crate::label;
 use crate::raft::{Replica, ReplicaId, ReplicaSet, Voters};
 use crate::session::Session;
 use crate::sim::{Command, FlightName, Sim, TraceEventKind};
+use std::collections::BTreeSet;
+use unicode_width::UnicodeWidthStr;
 
 /// How many entries at the end of a log are compared to find what the last event changed.
 const CHANGES_MAX: u64 = 64;
@@ -81,6 +83,26 @@ fn node_of_last_log_change(session: &Session) -> Option<ReplicaId> {
         (_, Change::Log(node) | Change::Cut(node), _) => Some(node),
         _ => None,
     }
+}
+
+/// A column may have room for only this many letters of a name, or for half as many Chinese characters.
+const SHOWN_NAME_WIDTH: usize = 7;
+
+/// Puts each node's number before its name, if two names would look alike once their ends are cut off.
+fn distinguishable(nodes: Vec<(ReplicaId, String)>) -> Vec<(ReplicaId, String)> {
+    let start_of = |name: &str| -> String {
+        let ends = name.char_indices().map(|(index, character)| index + character.len_utf8());
+        name[..ends.take_while(|&end| name[..end].width() <= SHOWN_NAME_WIDTH).last().unwrap_or(0)].to_owned()
+    };
+    let starts: BTreeSet<String> = nodes.iter().map(|(_, name)| start_of(name)).collect();
+    if starts.len() == nodes.len() {
+        return nodes;
+    }
+    let numbered = |(id, name): (ReplicaId, String)| {
+        let own_name = name.trim_end_matches(&format!(" ({id})"));
+        (id, if own_name == id.to_string() { name } else { format!("{id} {own_name}") })
+    };
+    nodes.into_iter().map(numbered).collect()
 }
 
 /// The entries that a message carries from the sender's log.
@@ -168,7 +190,8 @@ pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
     let is_narrow = options.width_rem < NARROW_REM;
     let machine_keys_max = if is_narrow { 2 } else { 3 };
 
-    let mut spec = TableSpec { nodes: reader.nodes(), roles: Some(reader.roles()), ..TableSpec::default() };
+    let mut spec =
+        TableSpec { nodes: distinguishable(reader.nodes()), roles: Some(reader.roles()), ..TableSpec::default() };
     spec.leading.extend(reader.membership().map(|variable| ("membership", variable)));
     // A column for the membership replaces the one for the role.
     spec.roles.take_if(|_| !spec.leading.is_empty());

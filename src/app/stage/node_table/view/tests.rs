@@ -274,3 +274,19 @@ fn the_tallies_of_joint_consensus_count_the_voters_that_store_the_entry() {
     }
     assert_eq!(marks.len(), 4, "{marks:?}");
 }
+
+#[test]
+fn names_that_begin_alike_get_the_numbers_of_their_nodes() {
+    let row_names = |names: [&str; 3]| {
+        let mut run = Run::newcomer();
+        run.replicas = 3;
+        run.names = names.map(str::to_owned).into();
+        let table = node_table(&Session::from_run(run).unwrap(), &TableOptions::default());
+        table.rows.iter().map(|row| row.name.clone()).collect::<Vec<_>>()
+    };
+    assert_eq!(row_names(["Frankfurt", "Virginia", "São Paulo"]), ["Frankfurt", "Virginia", "São Paulo"]);
+    assert_eq!(row_names(["controller-a", "controller-b", ""]), ["1 controller-a", "2 controller-b", "3"]);
+    assert_eq!(row_names(["法兰克福一号", "法兰克福二号", "东京"]), ["1 法兰克福一号", "2 法兰克福二号", "3 东京"]);
+    let long_names = row_names(["kafka-controller-0", "kafka-controller-1", "kafka-controller-2"]);
+    assert_eq!(long_names[2], "3 kafka-controlle…");
+}

@@ -11,6 +11,8 @@ pub const VIEW_PARAMETERS: [&str; 6] = ["view", "tab", "list", "spacing", "selec
 pub const WHY: &str = "why";
 /// The parameter that shows the run as one node sees it.
 pub const NODE: &str = "node";
+/// The parameter with the node whose tasks the *Executor* panel lists.
+pub const TASKS: &str = "tasks";
 /// The parameter that opens a lesson's chapter partway, at a [beat](crate::lesson::beat::Beat) or at its follow-up
 /// question.
 pub const BEAT: &str = "beat";
@@ -211,7 +213,7 @@ pub struct Route {
     pub experiment: Option<String>,
     /// The parameters of *Change a rule*. On any screen but [`Screen::WhatIf`], they stay in `other_parameters`.
     pub rule_change: Parameters,
-    /// How the run is displayed: [`VIEW_PARAMETERS`], [`WHY`], [`NODE`], [`BEAT`] and [`UNTIL`].
+    /// How the run is displayed: [`VIEW_PARAMETERS`], [`WHY`], [`NODE`], [`TASKS`], [`BEAT`] and [`UNTIL`].
     pub view: Parameters,
     /// The visitor's `lang`, `projector` and `embed`, and all unknown parameters, which may belong to the host.
     pub other_parameters: Parameters,
@@ -249,7 +251,7 @@ impl Route {
             screen,
             rule_change: query.take_all(CHANGE_PARAMETERS.into_iter().filter(|_| screen == Some(Screen::WhatIf))),
             experiment,
-            view: query.take_all(VIEW_PARAMETERS.into_iter().chain([WHY, NODE, BEAT, UNTIL])),
+            view: query.take_all(VIEW_PARAMETERS.into_iter().chain([WHY, NODE, TASKS, BEAT, UNTIL])),
             other_parameters: query,
         }
     }

@@ -5,7 +5,7 @@
 
 use super::page::Page;
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::common::model::route::{BEAT, NODE, Parameters, Route, Subject, UNTIL, WHY};
+use crate::app::common::model::route::{BEAT, NODE, Parameters, Route, Subject, TASKS, UNTIL, WHY};
 use crate::app::panels::protocol_view::model::url::{restore_view, selection_parameter, view_parameters};
 use crate::app::panels::share::model::targets::{Shareable, Sharing};
 use crate::lesson::walkthrough::Walkthrough;
@@ -59,6 +59,7 @@ impl Page {
         view.set("select", selection_parameter(self.context()));
         view.set(WHY, self.panels.why.url_parameter());
         view.set(NODE, self.context().viewer());
+        view.set(TASKS, self.context().task_node_parameter());
         view
     }
 

@@ -4,6 +4,7 @@
 //! The protocol view has two sets of tabs. The URL's `tab` chooses the pane (`ProtocolView::pane`), and its `list`
 //! chooses between past and upcoming events (`ViewState::tab`).
 
+use crate::app::common::model::route::TASKS;
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
 use crate::app::panels::inspector::model::details::details;
@@ -139,4 +140,5 @@ pub fn restore_view(
         PANE_NAMES.iter().find(|(_, name)| has_value("tab", name)).map(|&(pane, _)| pane).unwrap_or_default();
     protocol_view.spacing = if has_value("spacing", "time") { Spacing::ByTime } else { Spacing::ByEvent };
     protocol_view.requested_selection = read_parameter("select");
+    protocol_view.requested_task_node = read_parameter(TASKS);
 }

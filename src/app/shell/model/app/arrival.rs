@@ -11,7 +11,7 @@
 use super::history::RouteCause;
 use super::{App, LessonDownload, PracticePage};
 use crate::app::common::model::environment::{PageEnvironment, Units};
-use crate::app::common::model::route::{BEAT, LessonLink, NODE, Parameters, Route, Screen, Subject, WHY};
+use crate::app::common::model::route::{BEAT, LessonLink, NODE, Parameters, Route, Screen, Subject, TASKS, WHY};
 use crate::app::panels::documents::model::state::EditorKind as DocumentKind;
 use crate::app::panels::protocol_view::model::url::ignored_parameters;
 use crate::app::places::assignments::model::pages::AssignmentPage;
@@ -85,9 +85,10 @@ impl App {
 
     /// Applies the route's view parameters, such as the selection and the open pane.
     pub(super) fn restore_view(&mut self, route: &Route) {
-        // These four parameters refer to a run. For a lesson they must wait, because its run has not loaded yet.
-        let applies_now =
-            |name: &str| ![WHY, NODE, BEAT, "select"].contains(&name) || !matches!(route.subject, Subject::Lesson(_));
+        // These parameters refer to a run. For a lesson they must wait, because its run has not loaded yet.
+        let applies_now = |name: &str| {
+            ![WHY, NODE, TASKS, BEAT, "select"].contains(&name) || !matches!(route.subject, Subject::Lesson(_))
+        };
         self.page.restore_view(!route.fragment.is_empty(), |name| route.view.get(name).filter(|_| applies_now(name)));
         self.page.synchronise(&mut self.environment);
     }
@@ -220,6 +221,7 @@ impl App {
                 self.page.look.requested_viewer = route.view.get(NODE);
                 self.page.look.requested_beat = route.view.get(BEAT);
                 self.page.protocol_view.requested_selection = route.view.get("select");
+                self.page.protocol_view.requested_task_node = route.view.get(TASKS);
                 self.page.synchronise(&mut self.environment);
             }
             // The fragment has changed meanwhile, because the user cancelled opening the run. Reporting that as a move

@@ -6,7 +6,7 @@
 
 use super::{App, PracticePage};
 use crate::app::common::model::environment::PageEnvironment;
-use crate::app::common::model::route::{NODE, Parameters, Route, Screen, Subject, UNTIL, WHY};
+use crate::app::common::model::route::{NODE, Parameters, Route, Screen, Subject, TASKS, UNTIL, WHY};
 use crate::app::stage::election::model::election_fragment;
 use crate::app::stage::run::model::ending::Ending;
 use crate::lesson::Course;
@@ -74,6 +74,7 @@ impl App {
         let walkthrough_position = page.walkthrough().and(lesson_player.course()).map(Course::place);
         let step_number = walkthrough_position.map(|(index, _)| lesson_player.awaited_step().unwrap_or(index) + 1);
         parameters.set("step", step_number.filter(|&step_number| step_number > 1));
+        parameters.set(TASKS, page.context().task_node_parameter());
         parameters.set(WHY, page.panels.why.url_parameter());
         // The position at which the answer to a shared question stops playing.
         parameters.set(UNTIL, page.look.question_ending.and_then(Ending::until_parameter));

@@ -137,3 +137,18 @@ fn the_line_beside_the_executor_describes_only_the_task_that_has_just_run() {
     assert!(lines.contains(&"Node 1 runs poll-state. It sends 4 messages.".to_owned()), "{lines:#?}");
     assert_eq!(lines.iter().filter(|line| line.contains("candidate")).count(), 1, "{lines:#?}");
 }
+
+#[test]
+fn the_address_keeps_the_node_whose_tasks_are_listed() {
+    for node in (0..5).map(ReplicaId) {
+        let mut tab = executor_tab(Family::PAPER.other());
+        let event = tab.page().session().unwrap().sim().campaign(ReplicaId(0)).unwrap();
+        tab.send(Effect::perform([Command::RunNow { event }]));
+        tab.send(Effect::ShowTasks(node));
+        let shared_address = format!("{}#{}", tab.page().address_of_view(""), tab.moment());
+        assert_eq!(shared_address.contains("tasks="), node != ReplicaId(0));
+        assert_eq!(BrowserTab::open(&shared_address).page().protocol_view.task_node, Some(node));
+        tab.reload();
+        assert_eq!(tab.page().protocol_view.task_node, Some(node));
+    }
+}

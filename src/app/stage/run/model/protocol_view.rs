@@ -59,6 +59,8 @@ pub struct ProtocolView {
     pub(crate) is_maximised: bool,
     /// The node whose tasks are listed; `None` while the *Executor* panel is closed.
     pub(crate) task_node: Option<ReplicaId>,
+    /// The `tasks` parameter of a link whose run is still being replayed.
+    pub(crate) requested_task_node: Option<String>,
     /// The node that was last selected or named by a lesson. When it changes, that panel follows.
     pub(crate) discussed_node: Option<ReplicaId>,
 }
@@ -75,6 +77,7 @@ impl Default for ProtocolView {
             found_rule: None,
             is_maximised: false,
             task_node: None,
+            requested_task_node: None,
             discussed_node: None,
         }
     }

@@ -3,6 +3,7 @@
 use super::RunControl;
 use crate::app::common::model::environment::PageEnvironment;
 use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::raft::ReplicaId;
 use crate::session::Session;
@@ -20,6 +21,16 @@ fn initial_node(session: &Session) -> ReplicaId {
     let is_busy = |&id: &ReplicaId| !session.is_open() && sim.node_work(id, session.playhead_us()).busy.is_some();
     let running_node = || sim.ids().find(|&id| sim.raft_client(id).is_some());
     sim.ids().find(is_busy).or_else(|| active_node(session)).or_else(running_node).unwrap_or(ReplicaId(0))
+}
+
+impl RunContext<'_> {
+    /// The node that a link must name, because its recipient would otherwise see the tasks of another.
+    pub(crate) fn task_node_parameter(&self) -> Option<ReplicaId> {
+        // During playback, the initial node changes with every event, and the address must not.
+        let first_node = || if self.playback.is_going() { None } else { self.session.map(initial_node) };
+        let usual_node = self.protocol_view.discussed_node.or_else(first_node);
+        self.protocol_view.task_node.filter(|&node| Some(node) != usual_node)
+    }
 }
 
 impl RunControl<'_> {
@@ -48,6 +59,7 @@ impl RunControl<'_> {
 
     /// While `pane` lists tasks, it stays with one node until the selection or the lesson turns to another.
     pub(crate) fn update_task_node(&mut self, pane: Option<Pane>) {
+        let requested_node = self.protocol_view.requested_task_node.take();
         let (Some(session), Some(Pane::Executor | Pane::Modes)) = (self.runs.session(), pane) else {
             self.protocol_view.task_node = None;
             return;
@@ -61,6 +73,9 @@ impl RunControl<'_> {
             view.task_node = discussed_node.or(view.task_node);
         }
         view.discussed_node = discussed_node;
+        if let Some(node) = session.sim().ids().find(|id| Some(id.to_string()) == requested_node) {
+            view.task_node = Some(node);
+        }
         // *Undo* can remove a node that was added.
         if view.task_node.is_none_or(|node| session.sim().ids().all(|id| id != node)) {
             view.task_node = Some(initial_node(session));

@@ -10,7 +10,6 @@ use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::placement::{Point, distance, interpolate};
 use crate::app::stage::cluster::view::scene::{Link, Node, Scene};
 use crate::app::stage::cluster::view::shapes::{point, translation};
-use crate::app::stage::cluster::view::walls::wall_fraction;
 use crate::label;
 use crate::raft::ReplicaId;
 use yew::prelude::*;
@@ -39,7 +38,7 @@ pub fn link_line(
             </g>
         });
     }
-    let middle @ (x, y) = interpolate(from, to, wall_fraction(scene, link.from, link.to)?);
+    let middle @ (x, y) = layout.wall_centre(scene, link)?;
     let scale = WALL_HALF_LENGTH * layout.radius / distance(from, to).max(1.0);
     let (across_x, across_y) = ((from.1 - to.1) * scale, (to.0 - from.0) * scale);
     let wall = line((x - across_x, y - across_y), (x + across_x, y + across_y));

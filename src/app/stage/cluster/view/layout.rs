@@ -14,6 +14,7 @@ use super::partitions::{Group, PartitionLines, SideOutlines};
 use super::placement::{Measures, Point, Rect, StageArea, TEXT_REM, default_measures, distance, float, interpolate};
 use super::ring::{SPARSE_NODES_MAX, arrange, has_short_notes};
 use super::scene::{Link, Scene};
+use super::walls::wall_fraction;
 use crate::raft::ReplicaId;
 use crate::sim::client_number;
 use std::f64::consts::TAU;
@@ -272,7 +273,7 @@ impl SceneLayout {
         text.lines().flat_map(|line| wrap(line, line_width_max)).enumerate().map(place_line).collect()
     }
 
-    /// The areas of the clients and of all text, apart from the messages.
+    /// The areas of the clients, the walls on links and all text, apart from the messages.
     pub(crate) fn reserved_areas(&self, scene: &Scene) -> Vec<Rect> {
         let (rem, client_radius) = (self.ground().rem, self.client_radius());
         let mut areas: Vec<_> = self.nodes.iter().flat_map(NodeLayout::text_areas).collect();
@@ -290,6 +291,8 @@ impl SceneLayout {
             let centre = (receipt_x, receipt_y + 1.5 * rem);
             areas.extend(self.receipt_half_width.map(|half_width| Rect { centre, half_size: (half_width, rem) }));
         }
+        let wall_centres = scene.links.iter().filter_map(|link| self.wall_centre(scene, link));
+        areas.extend(wall_centres.map(|centre| Rect::square(centre, 0.4 * self.radius)));
         areas.extend(self.notice_lines(&scene.altered).into_iter().map(|(_, rect)| rect));
         areas
     }
@@ -345,6 +348,12 @@ impl SceneLayout {
         let ((from, _), (to, _)) = (self.endpoint(scene, link.from)?, self.endpoint(scene, link.to)?);
         let margin = (1.45 * self.radius / distance(from, to)).min(0.4);
         Some((interpolate(from, to, margin), interpolate(to, from, margin)))
+    }
+
+    /// The middle of the wall on a link, if it is blocked.
+    pub(crate) fn wall_centre(&self, scene: &Scene, link: &Link) -> Option<Point> {
+        let (from, to) = self.link_ends(scene, link)?;
+        Some(interpolate(from, to, wall_fraction(scene, link.from, link.to)?))
     }
 
     /// The indices of the nodes that a drawn line partitions from the rest, and whether the client is on their side.

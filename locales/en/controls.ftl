@@ -150,6 +150,7 @@ panel-start-from-here = Start from here
 panel-network-and-clients = Network and clients
 panel-partition-help = To partition the network, draw a line between or around nodes in the cluster view.
 panel-all-links = All links
+panel-one-link = To block a single link, select a message on it and then “Block link”.
 panel-clients = Clients
 panel-request-timeout = Request timeout
 panel-retry-backoff = Retry backoff

@@ -75,6 +75,7 @@ client-outcome-at = { $outcome } at { $index }
 
 quiz-none-of-them = none of them
 quiz-node-correct = You said { $guess }. Correct!
+quiz-node-guess = You said { $guess }.
 quiz-node-wrong = You said { $guess }. The answer is { $answer }.
 quiz-node-answer = The answer is { $answer }.
 quiz-nodes-wrong = You said { $guess }. One answer is { $answer }.

@@ -369,6 +369,7 @@ preview-own-fetch = fetches from itself while looking for the leader
 preview-violation = safety is violated: { $effect }
 preview-steps-down = steps down
 preview-truncates = deletes conflicting { $entries_word }
+preview-deletes = deletes its log from { $entry } on
 preview-appends = appends up to { $entry }
 preview-commits = marks { $entry } as committed
 preview-follows = follows { $leader }

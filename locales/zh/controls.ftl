@@ -147,6 +147,7 @@ panel-start-from-here = 从这里开始
 panel-network-and-clients = 网络和客户端
 panel-partition-help = 在集群视图中画线，把节点隔开或圈起来，即可制造网络分区。
 panel-all-links = 所有链路
+panel-one-link = 要阻断单条链路，请选择该链路上的一条消息，再选择“阻断链路”。
 panel-clients = 客户端
 panel-request-timeout = 请求超时
 panel-retry-backoff = 重试退避

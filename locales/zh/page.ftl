@@ -63,6 +63,7 @@ client-outcome-at = { $outcome }（位置 { $index }）
 
 quiz-none-of-them = 都不是
 quiz-node-correct = 你选了{ $guess }，答对了！
+quiz-node-guess = 你选了{ $guess }。
 quiz-node-wrong = 你选了{ $guess }，答案是{ $answer }。
 quiz-node-answer = 答案是{ $answer }。
 quiz-nodes-wrong = 你选了{ $guess }，答案之一是{ $answer }。

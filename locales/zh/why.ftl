@@ -275,6 +275,7 @@ preview-own-fetch = 寻找领导者时把 Fetch 发给了自己
 preview-violation = 违反了安全性：{ $effect }
 preview-steps-down = 退位
 preview-truncates = 删除冲突的{ $entries_word }
+preview-deletes = 从{ $entry } 起删除日志
 preview-appends = 把日志追加到{ $entry }
 preview-commits = 把{ $entry } 标记为已提交
 preview-follows = 跟随{ $leader }

@@ -112,7 +112,7 @@ async function studyAlone(page) {
   await page.getByText("Select that node.").waitFor();
   await node(page, 2).click();
   await skipBeats(page);
-  await page.getByText("You said node 2. The answer is node 1.").first().waitFor();
+  await page.getByText("You said node 2.").first().waitFor();
   await page.goto(`${server.address}?lesson=timing&chapter=6`);
   await solveTiming(page);
   await page.goto(`${server.address}?lesson=who-leads&chapter=6`);

@@ -11,13 +11,13 @@ const languages = {
   en: {
     begin: "Start the cluster", leads: /Node (\d) is the leader in term (\d)\.$/, crash: "Crash", undo: "Undo the crash", write: "Write here", done: "x = 1 is committed.",
     cut: "Isolate", two: /^Two leaders/, mend: "Heal",
-    question: "Which node will time out first?", guessed: "You said node 2. The answer is node 1.", skip: "Skip to the",
+    question: "Which node will time out first?", guessed: "You said node 2.", skip: "Skip to the",
     second: "Which node will be the next leader?", right: "You said node 2. Correct!", task: "Make it impossible to elect a leader.", did: "You did it.", challenge: "Make node 4 the leader.",
   },
   zh: {
     begin: "启动集群", leads: /节点 (\d) 是任期 (\d) 的领导者。$/, crash: "崩溃", undo: "撤销崩溃", write: "在此写入", done: "x = 1 已提交。",
     cut: "隔离", two: /^同时有 2 个领导者/, mend: "恢复",
-    question: "哪个节点最先超时？", guessed: "你选了节点 2，答案是节点 1。", skip: "跳过，直接看",
+    question: "哪个节点最先超时？", guessed: "你选了节点 2。", skip: "跳过，直接看",
     second: "哪个节点会成为下一任领导者？", right: "你选了节点 2，答对了！", task: "让集群无法选出领导者。", did: "你做到了。", challenge: "让节点 4 成为领导者。",
   },
 };

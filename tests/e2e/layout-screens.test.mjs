@@ -2,11 +2,11 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { button, load, pass, until } from "./browser.mjs";
+import { button, forceTimeout, load, pass, until } from "./browser.mjs";
 import { assertLayout, isSampled } from "./layout-cases.mjs";
 import { findFaults } from "./layout.mjs";
 import { QUESTION, SCREENS, openScreen, typeQuestion } from "./screens.mjs";
-import { LINKS, RIVAL_WRITES, download, setUp } from "./visitor.mjs";
+import { FIGURE_8, LINKS, RIVAL_WRITES, download, setUp } from "./visitor.mjs";
 
 const visit = setUp();
 const DEVICES = {
@@ -115,6 +115,7 @@ test("a class scans a question from the projector, and neither screen answers it
   const { data, width, height } = load("pngjs").PNG.sync.read(await projector.screenshot());
   const phone = await visit(t, load("jsqr")(new Uint8ClampedArray(data), width, height).data, DEVICES.phone);
   assert.equal(await button(phone, "Exit").count(), 0);
+  await button(projector, "Show the cluster").tap();
 
   for (const page of [projector, phone]) {
     await pass(page, 500);
@@ -129,3 +130,30 @@ test("a class scans a question from the projector, and neither screen answers it
   await button(projector, "Exit").tap();
   await button(projector, "Settings").waitFor();
 });
+
+test("the code of a long question about Figure 8 decodes at two thirds of a projector's size, and one press shows the cluster", async (t) => {
+  const page = await visit(t, `?projector${FIGURE_8}`, { viewport: { width: 1280, height: 720 }, deviceScaleFactor: 2 / 3 });
+  const question = "Node 1 copied x = 2 to a majority in term 3, and then it crashed. Node 5, which has x = 3 from term 2 at that same index, has since won the election for term 4. Which of the two writes will be committed?".slice(-200);
+  await typeQuestion(page, question);
+  await button(page, "Show QR code").click();
+  const code = page.getByRole("img", { name: "QR code" });
+  assert.ok((await code.boundingBox()).height > 0.95 * 720);
+  const { data, width, height } = load("pngjs").PNG.sync.read(await page.screenshot());
+  assert.equal(height, 480);
+  const phone = await visit(t, load("jsqr")(new Uint8ClampedArray(data), width, height).data, DEVICES.phone);
+  assert.match(await phone.locator("h1").textContent(), /Which of the two writes will be committed\?$/);
+
+  await page.keyboard.press("ArrowRight");
+  await code.waitFor({ state: "detached" });
+  await button(page, "See what happens").waitFor();
+  await page.keyboard.press("ArrowLeft");
+  await code.waitFor();
+});
+
+for (const [width, height] of [[640, 460], [800, 580]]) {
+  test(`an embed of ${width} by ${height} shows the button that its text recommends`, async (t) => {
+    const page = await visit(t, "?embed", { viewport: { width, height } });
+    await forceTimeout(page, 1);
+    assert.deepEqual(await findFaults(page, { minSize: 12, inView: [".headline", ".node .body", ".playback > .round > :first-child"] }), []);
+  });
+}

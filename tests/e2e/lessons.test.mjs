@@ -25,7 +25,8 @@ test("a newcomer guesses wrong, crashes the leader, and finds out who leads next
   await page.getByText("How long a node waits to hear from a leader").waitFor();
   await node(page, 2).click();
   await skipBeats(page);
-  await page.getByText("You said node 2. The answer is node 1.").waitFor();
+  await page.getByRole("heading", { name: "The answer is node 1." }).waitFor();
+  await page.getByText("You said node 2. The timer on node 2 is still running.").waitFor();
   await button(page, "Count the votes").click();
   await skipBeats(page);
   await solid(page).click();
@@ -167,7 +168,7 @@ test("an answer moves neither the choices nor the primary button", async () => {
   await button(page, "Skip to the result").click();
   await until(page, "the answer", async () => await solid(page).count() > 0);
   assert.deepEqual(await columns(), before);
-  assert.match(await page.locator(".feedback.incorrect .headline").textContent(), /You said “yes”/);
+  assert.match(await page.locator(".feedback.incorrect .mistake").textContent(), /You said “yes”/);
   assert.match(await page.locator(".choices .so").textContent(), /^no/);
   const next = await solid(page).boundingBox();
   assert.deepEqual([next.x, next.y], [first.x, first.y]);
@@ -353,5 +354,5 @@ test("a question with several correct nodes does not call one of them the answer
   await page.locator(".lesson .says").waitFor();
   await node(page, 5).click();
   await skipBeats(page);
-  await page.getByText("You said node 5. One answer is node 2.").first().waitFor();
+  await page.getByText("One answer is node 2.").first().waitFor();
 });

@@ -5,11 +5,9 @@ import { test } from "node:test";
 import { WITH_DRAWING, axeViolationsInBothThemes } from "./axe.mjs";
 import { button, pass, position, until } from "./browser.mjs";
 import { DEVICES, centreOf, pointerOf } from "./pointer.mjs";
-import { logs, setUp } from "./visitor.mjs";
+import { FIGURE_8, logs, setUp } from "./visitor.mjs";
 
 const visit = setUp();
-/** Parts (a) to (d) of Figure 8, in 27 moves at 0 s. */
-const FIGURE_8 = "#1.Ab2SPUscURRA77vv3pkNkc1H4YpF6pAyIRALISSkSdImdVJsZaqQEJIuKSKiNjZbaGcloo0KFoqKYmcjWAhaaKMgWqighV_3jP_B2eWw7Dtv73k7k3Iy2bqfZhu6Xz4Q8VK9KekOrqbcxdXMSSRpvERTBg4s4CmQgQJLlaIoQIEpiqIoOxRPpS3FXxRyxgMOLCNn5IyckTMyA7OJJQNu0iAp3oZsUSjZRUydRKfO6MzAaXJKjLAcaHOJ--Yx3zymikeOdDRSJMRxc8x3ooA6I5wyE1Ytvis4KfCC1YLVSi5ZAF6yULJQyTU-lYSG2EFsEWFGGOAgjq632Rw9gBcPFDVugBpPNbzqKIbHXmrcAHGe7qFUv0I6cLrcgFaDqr2kB7jTL__9-rTU_a6rc_Ck_fd__bay3TqfebH7tji-bv9zetLfGhma_zs1NLG2tDVx-eNhevXsTe_OZOdefftR_eP78aOvC5-nH7fWe852NtW6F58P96x-f_ph-OeXq9GLg6651ytPxpZXa_HYpsOBjb76DQWULNxg";
 
 const timeline = (page) => page.getByRole("slider", { name: "Timeline" });
 

@@ -59,8 +59,9 @@ export const SCREENS = {
     open: async (page) => {
       await typeQuestion(page);
       await button(page, "Show QR code").click();
+      await button(page, "Show the cluster").click();
     },
-    inView: [".question h1", ".recap li", ".qr-figure svg"],
+    inView: [".question h1", ".recap li", ".lesson .primary"],
     keepsLogs: true,
   },
   "received question": { url: RIVAL_WRITES_QUESTION, inView: [".question h1", ".recap li", ".lesson .primary", ".node-table tbody th"] },

@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
-import { action, button, forceTimeout, leaders, names, node, pass, position, ready } from "./browser.mjs";
+import { action, button, forceTimeout, leaders, names, node, pass, position, ready, until } from "./browser.mjs";
 import { grade } from "./grading.mjs";
 import { DEVICES, clickerOf } from "./pointer.mjs";
 import { answerHomework, chooseLog, manualPage } from "./tutorials.mjs";
@@ -20,10 +20,10 @@ const ON_LAPTOP = { ...DEVICES.laptop, lessons: true };
 const REAL_TIME = { ...NEW_USER, real: true };
 const [election, teaching, lab] = ["election", "class", "lab"].map((name) => manualPage(`tutorials/${name}.md`));
 
-/** Presses Page Down until the lecture ends, and returns each card. @param {Page} page */
-async function present(page) {
+/** Presses a key until the lecture ends, and returns each card. @param {Page} page */
+async function present(page, key = "PageDown") {
   const cards = [];
-  await page.locator(".lesson").getByRole("heading", { name: "Raft in 50 minutes", exact: true }).waitFor();
+  await page.locator(".lesson").getByRole("heading", { name: "One server", exact: true }).waitFor();
   for (;;) {
     const text = (await page.locator(".lesson").textContent()).replace(/\s+/g, " ");
     if (text === cards.at(-1)?.text) return cards;
@@ -31,7 +31,7 @@ async function present(page) {
     cards.push({ text, isCut, step: Number(text.match(/· (\d+) of/)[1]), isQuestion: text.includes("Just show me") });
     do {
       await pass(page, 320);
-      await page.keyboard.press("PageDown");
+      await page.keyboard.press(key);
     } while (await button(page, "Skip animation").isVisible());
   }
 }
@@ -95,9 +95,16 @@ test("a node's tasks elect it, in the run that the tutorial's Rust code opens", 
   await tasks.shows(page, "Mock clock: 0.2");
 });
 
-test("the lecture fits a laptop's window that is not in full screen", async (t) => {
+test("the lecture is played to its end with the right arrow, and fits a laptop's window that is not in full screen", async (t) => {
   const page = await visit(t, teaching.link("the lecture"), { ...NEW_USER, viewport: { width: 1366, height: 650 } });
-  assert.deepEqual((await present(page)).filter((card) => card.isCut), []);
+  const cards = await present(page, "ArrowRight");
+  assert.match(cards.at(-1).text, /What to remember/);
+  assert.deepEqual(cards.filter((card) => card.isCut), []);
+  await page.keyboard.press("ArrowUp");
+  assert.doesNotMatch(await page.locator(".lesson").textContent(), /What to remember/);
+  await pass(page, 320);
+  await button(page, "Full screen").click();
+  await until(page, "full screen", () => page.evaluate(() => document.fullscreenElement !== null));
 });
 
 test("the lecture fits a projector, follows its timetable, and plays offline from a saved file", async (t) => {

@@ -63,3 +63,5 @@ export async function openShare(page) {
 export const RIVAL_WRITES = "#1.AAEDAQQA3AsBuBcC6AcPAAAFBwIFBAcSARIE_dhr2POCAQDbzUEEFwECAQIMAQABAQwEAAIBGAAAAASd6oZZCC0AsJqwAgHUu5v9Cgi2Jzgw";
 /** A similar run, with the question "Which write survives?". */
 export const RIVAL_WRITES_QUESTION = "#1.AAEDAQQA3AsBuBcC6AcPAAAFBwMFBA0PARIE28ty-oB8ANvNQQQXAQIBAgwBAAEBDAQAAgEYAAAABDUbP10HATAVV2hpY2ggd3JpdGUgc3Vydml2ZXM_AAgwALCasAIBmpzr6gslgJ9kg";
+/** Parts (a) to (d) of Figure 8, in 27 moves at 0 s. */
+export const FIGURE_8 = "#1.Ab2SPUscURRA77vv3pkNkc1H4YpF6pAyIRALISSkSdImdVJsZaqQEJIuKSKiNjZbaGcloo0KFoqKYmcjWAhaaKMgWqighV_3jP_B2eWw7Dtv73k7k3Iy2bqfZhu6Xz4Q8VK9KekOrqbcxdXMSSRpvERTBg4s4CmQgQJLlaIoQIEpiqIoOxRPpS3FXxRyxgMOLCNn5IyckTMyA7OJJQNu0iAp3oZsUSjZRUydRKfO6MzAaXJKjLAcaHOJ--Yx3zymikeOdDRSJMRxc8x3ooA6I5wyE1Ytvis4KfCC1YLVSi5ZAF6yULJQyTU-lYSG2EFsEWFGGOAgjq632Rw9gBcPFDVugBpPNbzqKIbHXmrcAHGe7qFUv0I6cLrcgFaDqr2kB7jTL__9-rTU_a6rc_Ck_fd__bay3TqfebH7tji-bv9zetLfGhma_zs1NLG2tDVx-eNhevXsTe_OZOdefftR_eP78aOvC5-nH7fWe852NtW6F58P96x-f_ph-OeXq9GLg6651ytPxpZXa_HYpsOBjb76DQWULNxg";

@@ -51,7 +51,9 @@ export function guardLessonInput(root) {
     const { key, target } = event;
     // A control that the user has just moved to is pressed on purpose.
     const isAimed = target !== lastKeyTarget && target instanceof Element && target.matches("a, button, input, textarea, [role=button]");
-    const advances = key === "PageDown" || ((key === "Enter" || key === " ") && !isAimed);
+    const isPresenting = document.documentElement.dataset.view === "projector";
+    const turnsPage = key === "PageDown" || (isPresenting && !event.shiftKey && (key === "ArrowRight" || key === "ArrowDown"));
+    const advances = turnsPage || ((key === "Enter" || key === " ") && !isAimed);
     if (advances && performance.now() - changedAt < SETTLE_MS) drop(event);
     // A held key pages through the sentences, and stops at the question.
     const isAsking = root.querySelector(".lesson .question h1") !== null;

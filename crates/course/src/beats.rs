@@ -110,6 +110,8 @@ pub trait Marks {
     fn noting(&self, nodes: &[u8], fact: Fact) -> Beat;
     /// The same beat, at which *Play* pauses for longer.
     fn with_playback_pause(&self) -> Beat;
+    /// The same beat, at which the reader can run the node's next task.
+    fn inviting_next_task(&self) -> Beat;
 }
 
 impl Marks for Beat {
@@ -141,5 +143,9 @@ impl Marks for Beat {
 
     fn with_playback_pause(&self) -> Beat {
         Self { stops: true, ..self.clone() }
+    }
+
+    fn inviting_next_task(&self) -> Beat {
+        Self { invites_task: true, ..self.clone() }
     }
 }

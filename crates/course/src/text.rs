@@ -93,6 +93,9 @@ pub struct ChallengeText {
     /// The labels of the settings among which the student chooses, if any.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     settings: Vec<String>,
+    /// Why each setting fails by itself; empty for one that can succeed.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    wrong_settings: Vec<String>,
     hints: Vec<String>,
     /// For each check of the goal, what is missing while that check fails.
     lacks: Vec<String>,

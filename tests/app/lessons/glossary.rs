@@ -71,8 +71,17 @@ pub fn reading_order(unit: &Unit) -> Vec<String> {
         texts.push(wording.button.clone());
     }
     let words = unit.notes.challenge.clone();
-    [texts, vec![words.says, words.asks], words.settings, words.lacks, words.hints, words.failures, vec![words.then]]
-        .concat()
+    [
+        texts,
+        vec![words.says, words.asks],
+        words.settings,
+        words.wrong_settings,
+        words.lacks,
+        words.hints,
+        words.failures,
+        vec![words.then],
+    ]
+    .concat()
 }
 
 #[test]

@@ -66,7 +66,9 @@ impl Claim<'_> {
 
     fn is_routine(&self) -> bool {
         let state = |it: Status| (it.epoch, it.end_offset, it.committed.unwrap_or(0));
-        state(self.was) >= state(self.is) && (self.is.voted.is_none() || self.is.voted == self.was.voted)
+        state(self.was) >= state(self.is)
+            && self.is.end_offset >= self.was.end_offset
+            && (self.is.voted.is_none() || self.is.voted == self.was.voted)
     }
 
     /// The words with which the preview must begin.
@@ -114,6 +116,9 @@ const CLAUSES: &[(&str, Check)] = &[
     ("(?:deletes conflicting entries|deletes conflicting records|truncates its log)", |it| {
         // Without this rule, a follower can delete entries and append them again.
         it.has_lost_entries() || it.after.settings().protocol.changes().contains(&"cut_at_conflict")
+    }),
+    ("deletes its log from (?:entry|record) {n} on", |it| {
+        it.is.end_offset < it.was.end_offset && it.is.end_offset + it.first == it.numbers[0]
     }),
     ("appends up to (?:entry|record) {n}", |it| {
         it.is.end_offset > it.was.end_offset && it.is.end_offset + it.first == it.numbers[0] + 1

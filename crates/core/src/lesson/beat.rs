@@ -31,6 +31,9 @@ pub struct Beat {
     /// at the first such decision.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub stops: bool,
+    /// Whether the sentence asks the reader to run the node's next task.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub invites_task: bool,
     /// Set if the sentence describes a movement, and so appears as that starts. Any other appears after the event.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub movement: Option<Movement>,
@@ -85,6 +88,8 @@ pub enum TaskMark {
     /// The task that handled the last message.
     Message,
     PollState,
+    /// The poll of the state that has preceded the last message.
+    PollBeforeMessage,
     PollListeners,
     FetchTimeout,
     ShutdownTimeout,

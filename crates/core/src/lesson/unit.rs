@@ -133,6 +133,8 @@ pub struct ChallengeWording {
     pub failures: Vec<String>,
     /// The label for each of [`Challenge::runs`], if the student can choose among several.
     pub settings: Vec<String>,
+    /// Why each of those settings fails by itself; empty for one that can succeed.
+    pub wrong_settings: Vec<String>,
 }
 
 /// Replaces each role, such as `{2}`, with the name of its node.

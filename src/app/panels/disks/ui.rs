@@ -13,6 +13,7 @@ use crate::app::panels::network::ui::schedule::schedule_section;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::ui::{PanelContext, close_panel_button};
 use crate::label;
+use crate::lesson::challenge::Tool;
 use crate::raft::ReplicaId;
 use crate::session::Session;
 use crate::sim::{Durations, SyncMode};
@@ -115,6 +116,9 @@ pub fn panel(
         .collect();
     // With all nodes selected, the fields show the settings of the first one.
     let disk_settings = node_states[0].disk;
+    // A challenge shows only the controls that it allows, and never one that causes a fault.
+    let allows = |tool| run.allows_any(&[tool]);
+    let allows_faults = run.challenge_attempt().is_none();
     let send = on_disk.reform(move |operation| (selected_node, operation));
     let terminology = wording::words(session);
     let entry_option = |offset| {
@@ -137,57 +141,72 @@ pub fn panel(
                     if node_states.iter().any(|node_state| node_state.disk != disk_settings) {
                         <p class="note">{ label!("disks-differ") }</p>
                     }
-                    <h2>
-                        { label!("disks-durations") }
-                    </h2>
-                    <DurationsForm durations={disk_settings.durations} send={send.clone()} />
-                    <Number
-                        label={label!("disks-stall")}
-                        unit="s"
-                        initial={5 * SECOND_US}
-                        scale={SECOND_US}
-                        max={HOUR_US}
-                        on_set={send.reform(DiskOperation::Stall)}
-                    />
-                    if node_states.iter().any(|node_state| node_state.stalled_until_us.is_some()) {
-                        <p class="buttons">
-                            <Button onclick={send.reform(|_| DiskOperation::Stall(0))}>
-                                { label!("disks-end-stall") }
-                            </Button>
-                        </p>
+                    if allows(Tool::Durations) {
+                        <h2>{ label!("disks-durations") }</h2>
+                        <DurationsForm durations={disk_settings.durations} send={send.clone()} />
                     }
-                    <h2>
-                        { label!("disks-data-loss") }
-                    </h2>
-                    <p class="note">{ label!("disks-outside-assumptions") }</p>
-                    <Number
-                        label={label!("disks-sync-interval")}
-                        unit="s"
-                        initial={disk_settings.sync_interval_us}
-                        scale={SECOND_US}
-                        max={HOUR_US}
-                        on_set={send.reform(DiskOperation::SetSyncInterval)}
-                    />
+                    if allows_faults {
+                        <Number
+                            label={label!("disks-stall")}
+                            unit="s"
+                            initial={5 * SECOND_US}
+                            scale={SECOND_US}
+                            max={HOUR_US}
+                            on_set={send.reform(DiskOperation::Stall)}
+                        />
+                        if node_states.iter().any(|node_state| node_state.stalled_until_us.is_some()) {
+                            <p class="buttons">
+                                <Button onclick={send.reform(|_| DiskOperation::Stall(0))}>
+                                    { label!("disks-end-stall") }
+                                </Button>
+                            </p>
+                        }
+                        <h2>
+                            { label!("disks-data-loss") }
+                        </h2>
+                        <p class="note">{ label!("disks-outside-assumptions") }</p>
+                    }
+                    if allows(Tool::SyncInterval) {
+                        <Number
+                            label={label!("disks-sync-interval")}
+                            unit="s"
+                            initial={disk_settings.sync_interval_us}
+                            scale={SECOND_US}
+                            max={HOUR_US}
+                            on_set={send.reform(DiskOperation::SetSyncInterval)}
+                        />
+                    }
                 </div>
             </div>
-            <p class="buttons">
-                <Button onclick={send.reform(|_| DiskOperation::FailPower)}>{ label!("disks-power-failure") }</Button>
-                <Button onclick={send.reform(|_| DiskOperation::BackUp)}>{ label!("disks-back-up") }</Button>
-                <Button
-                    disabled={node_states.iter().any(|node_state| node_state.backup_us.is_none())}
-                    onclick={send.reform(|_| DiskOperation::Restore)}
-                >
-                    { label!("disks-restore") }
-                </Button>
-            </p>
+            if allows(Tool::Backup) {
+                <p class="buttons">
+                    if allows_faults {
+                        <Button onclick={send.reform(|_| DiskOperation::FailPower)}>
+                            { label!("disks-power-failure") }
+                        </Button>
+                    }
+                    <Button
+                        onclick={send.reform(|_| DiskOperation::BackUp)}
+                    >
+                        { label!("disks-back-up") }
+                    </Button>
+                    if allows_faults {
+                        <Button
+                            disabled={node_states.iter().any(|node_state| node_state.backup_us.is_none())}
+                            onclick={send.reform(|_| DiskOperation::Restore)}
+                        >
+                            { label!("disks-restore") }
+                        </Button>
+                    }
+                </p>
+            }
             if let Some(at_us) = node_states[0].backup_us.filter(|_| selected_node.is_some()) {
                 <p class="note">{ label!("disks-backup-time", time = language().time(at_us)) }</p>
             }
-            <DamageForm
-                {entry_options}
-                send={send.clone()}
-            />
-            { schedule_section(run, session, on_effect) }
+            if allows_faults {
+                <DamageForm {entry_options} send={send.clone()} />
+                { schedule_section(run, session, on_effect) }
+            }
         </section>
     }
 }

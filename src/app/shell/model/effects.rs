@@ -88,6 +88,11 @@ impl Page {
                 self.beside = None;
                 self.control().ask_live(sharing.route);
             }
+            Effect::ShowLiveCode(is_shown) => {
+                if let Some(live) = &mut self.look.live_question {
+                    live.shows_code = is_shown;
+                }
+            }
             Effect::CloseLiveQuestion => self.control().close_live_question(),
             Effect::BackToQuestion => self.control().return_to_question(),
             Effect::WatchFromStart => self.control().watch_from_start(),

@@ -89,6 +89,7 @@ pub fn shortcut(page: &Page, shortcut: Shortcut) -> Option<PageMsg> {
     Some(match shortcut {
         Shortcut::Page(_) | Shortcut::Digit(_) if is_run_covered(page) => return None,
         Shortcut::Page(true) if page.context().live_route().is_some() => Effect::Lesson(LessonMsg::Answer(None)).into(),
+        Shortcut::Page(false) if page.context().live_route().is_some() => Effect::ShowLiveCode(true).into(),
         Shortcut::Page(is_next) if page.context().scenario_chapter_index().is_some() => {
             Effect::Playback(page.context().adjacent_chapter_msg(is_next)?).into()
         }

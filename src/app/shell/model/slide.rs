@@ -164,6 +164,7 @@ fn present_question(page: &Page, session: &Session) -> Option<LiveQuestion> {
     let chapter = question_chapter(position, &page.look.asks).or_else(|| unanswered.cloned())?;
     let moment = ExactMoment::of(session);
     Some(LiveQuestion {
+        shows_code: false,
         chapter: Chapter { position, ..chapter },
         moment,
         previous_moment: moment,

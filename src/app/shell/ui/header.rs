@@ -76,6 +76,16 @@ fn popup_panel(title: String, content: Html, send: &Callback<HeaderMsg>) -> Html
     }
 }
 
+fn toggle_full_screen() {
+    let document = gloo_utils::document();
+    if document.fullscreen_element().is_some() {
+        document.exit_fullscreen();
+    } else {
+        // The browser may refuse, which leaves the page as it is.
+        let _ = gloo_utils::document_element().request_fullscreen();
+    }
+}
+
 impl Header {
     pub fn view(&self, send: &Callback<HeaderMsg>) -> Html {
         let onclick = |msg: HeaderMsg| send.reform(move |_: MouseEvent| msg);
@@ -136,6 +146,18 @@ impl Header {
                     </Button>
                 </nav>
                 <Button class="share" expanded={is_share_open} onclick={on_share}>{ label!("page-share") }</Button>
+                if self.preferences.is_projector && gloo_utils::document().fullscreen_enabled() {
+                    <Button
+                        class="full-screen"
+                        label={label!("presentation-full-screen")}
+                        title={label!("presentation-full-screen")}
+                        onclick={|_| toggle_full_screen()}
+                    >
+                        <svg viewBox="0 0 12 12" aria-hidden="true">
+                            <path d="M1 4V1H4M8 1H11V4M11 8V11H8M4 11H1V8" />
+                        </svg>
+                    </Button>
+                }
                 if self.preferences.is_projector {
                     <Button class="exit" onclick={onclick(HeaderMsg::Prefer(Preference::Presentation(false)))}>
                         { label!("presentation-exit") }

@@ -70,6 +70,7 @@ fn recognise_key(event: &KeyboardEvent) -> Option<Key> {
     }
     let (key, is_shifted) = (event.key(), event.shift_key());
     let playback_key = |msg: TimeMsg| Some(Key::Playback(msg));
+    let turns_pages = || !is_shifted && browser::has_element("[data-view=projector]");
     match key.as_str() {
         _ if key.trim().len() == 1 && !has_character_shortcuts() => None,
         "?" => Some(Key::Help),
@@ -78,6 +79,9 @@ fn recognise_key(event: &KeyboardEvent) -> Option<Key> {
         // The state editor hides the run, so the remaining keys do not apply.
         _ if browser::has_element(".setting-up") => None,
         " " => playback_key(TimeMsg::PlayPause),
+        // Presenters' remote controls differ in the pair of keys that they send.
+        "ArrowRight" | "ArrowDown" if turns_pages() => Some(Key::Shortcut(Shortcut::Page(true))),
+        "ArrowLeft" | "ArrowUp" if turns_pages() => Some(Key::Shortcut(Shortcut::Page(false))),
         "ArrowRight" => playback_key(TimeMsg::Step { is_event: is_shifted }),
         // The third button of a presenter's remote control sends one of these.
         "b" | "B" | "." => Some(Key::ToggleProse),

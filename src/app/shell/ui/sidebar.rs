@@ -10,7 +10,7 @@ use crate::app::common::ui::form::PanelForm;
 use crate::app::common::view::wording::{self, language};
 use crate::app::panels::inspector::model::card::Inspection;
 use crate::app::panels::share::ui::form::SharedWalkthrough;
-use crate::app::panels::share::ui::qr::QrFigure;
+use crate::app::panels::share::ui::qr::QrDialog;
 use crate::app::panels::walkthrough::model::chapters::step_count;
 use crate::app::panels::walkthrough::model::editor::AuthorMsg;
 use crate::app::panels::walkthrough::ui::editor::author_bar;
@@ -33,10 +33,14 @@ use crate::app::stage::run::ui::PanelContext;
 use crate::app::stage::saved_runs::model::current::Run;
 use crate::app::stage::saved_runs::ui::opening::{bad_link, replay_progress};
 use crate::label;
+use crate::scenario::plain;
 use crate::session::Session;
 use crate::text::Notice;
 use std::rc::Rc;
 use yew::prelude::*;
+
+/// The most characters of a question that stand beside its QR code.
+const QUESTION_CHARS_MAX: usize = 200;
 
 /// A warning while rules are disabled, so that the run is not mistaken for the real protocol.
 fn disabled_rules_warning(session: &Session) -> Html {
@@ -66,10 +70,9 @@ fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbac
     }
     if let Some(card) = source.chapter_card(narration) {
         let assignment = card.lesson_id.as_ref().and_then(|lesson| claim_for_lesson(lesson, &Browser));
-        let qr_code = run.live_route().map(|route| html! { <QrFigure link={address::shared(route)} /> });
         let can_hide_prose = page.choices.is_projector && (run.question().is_none() || page.school.course().is_some());
         let card = if can_hide_prose { card.for_presentation(page.look.hides_prose) } else { card };
-        return Some(show_card(&card, definition, assignment.map(|(_, url)| url), qr_code, &context));
+        return Some(show_card(&card, definition, assignment.map(|(_, url)| url), &context));
     }
     // Normally the header's tab leads back to a paused lesson. Embeds and presentations need a button for that, unless
     // a notice about the lesson is showing.
@@ -85,6 +88,15 @@ fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbac
         offers_return_to_lesson,
         &callbacks.why,
     ))
+}
+
+/// The QR code of a live question, while the class scans it.
+fn live_code(page: &Page, callbacks: &Callbacks) -> Option<Html> {
+    let route = page.context().live_route()?;
+    let live = page.look.live_question.as_ref().filter(|live| live.shows_code)?;
+    let on_close = callbacks.effect.reform(|()| Effect::ShowLiveCode(false));
+    let question = plain(&live.chapter.text, QUESTION_CHARS_MAX);
+    Some(html! { <QrDialog link={address::shared(route)} {question} {on_close} /> })
 }
 
 /// Whether this visit is or began in presentation mode, which a lecturer leaves to edit a walkthrough.
@@ -192,6 +204,7 @@ pub fn sidebar(
     html! {
         <>
             <>{ drawer }</>
+            <>{ live_code(page, callbacks) }</>
             <>
                 <section class="words narration" key={panel_key}>
                     { inline_callout.zip(page.scene.as_ref()).map(|(callout, scene)| callout::ui::callout_block(callout, scene)) }

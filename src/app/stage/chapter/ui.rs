@@ -13,7 +13,13 @@ use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::PanelContext;
 use crate::label;
+use unicode_width::UnicodeWidthStr;
 use yew::prelude::*;
+
+/// Whether a question that a user has typed needs smaller type, so that the buttons below it stay in view.
+fn is_long(question: &str) -> bool {
+    question.width() > 100
+}
 
 /// One answer of a multiple-choice question. The class "yours" marks the student's answer, and "so" the correct one.
 fn choice_button(choice: &Choice, can_answer: bool, on_effect: &Callback<Effect>) -> Html {
@@ -104,7 +110,6 @@ pub fn show_card(
     card: &Card,
     glossary_definition: Option<String>,
     assignment_url: Option<String>,
-    qr_code: Option<Html>,
     context: &PanelContext<'_>,
 ) -> Html {
     let (title, can_answer) = (&card.title, card.question.is_some());
@@ -127,7 +132,8 @@ pub fn show_card(
     // A late click on *Continue* must not reach a button that reveals the answer.
     let has_primary =
         card.next_lesson.is_some() || card.buttons.iter().any(|button| button.style == ButtonStyle::Primary);
-    let keeps_continue = can_answer && !has_primary && card.beat.is_some() && !card.is_task;
+    let follows_continue = card.beat.is_some() || card.has_long_choices && !card.choices.is_empty();
+    let keeps_continue = can_answer && !has_primary && follows_continue && !card.is_task;
     let has_heading = card.answered_question.is_some() || card.question.is_some() || !card.headline.is_empty();
     html! {
         <section {class} tabindex="-1" aria-label={name}>
@@ -215,7 +221,9 @@ pub fn show_card(
             </div>
             <div class="question" data-announce="true">
                 if let Some(question) = &card.question {
-                    <h1 class="headline" tabindex="-1">{ question.clone() }</h1>
+                    <h1 class={classes!("headline", is_long(question).then_some("long"))} tabindex="-1">
+                        { question.clone() }
+                    </h1>
                     if let Some(instruction) = &card.instruction {
                         <p class="request">{ instruction.clone() }</p>
                     }
@@ -233,7 +241,6 @@ pub fn show_card(
                     { for card.choices.iter().map(|choice| choice_button(choice, can_answer, context.on_effect)) }
                 </p>
             }
-            { qr_code }
             <p
                 class="do"
             >

@@ -241,7 +241,7 @@ const fn is_uncounted(action: Action) -> bool {
 
 /// Whether the student took this action. `NumberEntries`, which gives the initial log entries their values, is
 /// excluded: it belongs to the setup, although it cannot be scheduled.
-fn is_student_action(placed_action: &Placed<Action>) -> bool {
+pub fn is_student_action(placed_action: &Placed<Action>) -> bool {
     !placed_action.is_planned && placed_action.command != Command::NumberEntries.into()
 }
 

@@ -6,6 +6,7 @@
 use super::step::{Prompt, Step};
 use super::{Course, Ordering, Stage, StudentResponse};
 use crate::lesson::ChapterWording;
+use crate::lesson::beat::Beat;
 use crate::lesson::challenge::Attempt;
 use crate::lesson::unit::{Exercise, FollowUp, Notes};
 
@@ -25,6 +26,14 @@ impl Step {
         self.follow_up = Some(Box::new(Self { position, wording, corrections, prompt, ..self.clone() }));
     }
 
+    /// Asks this follow-up at a beat's event, with its marks. The choices need the room of a speech bubble.
+    pub(super) fn ask_at(&mut self, beat: &Beat) {
+        self.position = beat.position;
+        self.answer_position = Some(beat.position);
+        self.highlighted_nodes.clone_from(&beat.nodes);
+        self.beats.follow_up = Some(Beat { is_decision: false, ..beat.clone() });
+    }
+
     pub(super) fn add_exercise(&mut self, Exercise { challenge, wording }: Exercise, variant_index: usize) {
         self.follow_up = Some(Box::new(Self {
             origin: self.origin.clone(),
@@ -40,6 +49,12 @@ impl Course {
     #[doc(hidden)]
     pub const fn is_at_follow_up(&self) -> bool {
         self.is_at_follow_up
+    }
+
+    /// The beat whose marks go with the follow-up question on display.
+    #[doc(hidden)]
+    pub fn follow_up_beat(&self) -> Option<&Beat> {
+        if self.is_at_follow_up { self.current_step().beats.follow_up.as_ref() } else { None }
     }
 
     /// Whether a follow-up comes next. In the story, follow-ups are optional, so the result is false.

@@ -112,11 +112,15 @@ impl Course {
             step.prompt = Prompt::Group(group);
         }
         // Beats tie each sentence to an event of the run. A follow-up with a beat of its own is asked at that event.
+        // Any other keeps the marks and the labels of the sentence before it.
         let beats = beats.into_iter().nth(start.variant).unwrap_or_default();
         for (step, (beats, wording)) in steps.iter_mut().zip(beats.into_iter().zip(beat_wordings)) {
-            if let Some((follow_up, beat)) = step.follow_up.as_mut().zip(beats.follow_up.as_ref()) {
-                (follow_up.position, follow_up.answer_position) = (beat.position, Some(beat.position));
-                follow_up.highlighted_nodes.clone_from(&beat.nodes);
+            if let Some(follow_up) = step.follow_up.as_deref_mut().filter(|follow_up| !follow_up.is_challenge()) {
+                let last_beat = beats.answer.last().or_else(|| beats.opening.last());
+                let kept_beat = last_beat.filter(|beat| beat.position == follow_up.position);
+                if let Some(beat) = beats.follow_up.as_ref().or(kept_beat) {
+                    follow_up.ask_at(beat);
+                }
             }
             (step.beats, step.beat_wording) = (beats, wording);
         }

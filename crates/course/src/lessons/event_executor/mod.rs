@@ -154,7 +154,9 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
                     .marking_task(TaskMark::PollListeners)
                     .showing(one(Message::FetchResponse).from(1).to(2).with(Field::HighWatermark)),
             ])
-            .follow_up_beat(response_handled),
+            .follow_up_beat(
+                response_handled.marking_task(TaskMark::PollBeforeMessage).showing(one(Message::Entries).from(1).to(2)),
+            ),
         // Choices: "node 2" or "node 3", whichever leads.
         Chapter::choices(&[leads(2), leads(3)])
             .in_run(1)

@@ -85,7 +85,10 @@ fn play(seed: u64) -> Result<PlayedLesson, String> {
             .on_screen("executor")
             .opening_beats(&[request_beat.marking_nodes(&[2, 3]), request_beat.marking_nodes(&[]), request_beat])
             .answer_beats(&[waiting_beat.showing(every(Message::EndQuorumEpoch).from(1))]),
-        Chapter::text().in_run(1).on_screen("executor").opening_beats(&[waiting_beat.marking_nodes(&[]), waiting_beat]),
+        Chapter::text()
+            .in_run(1)
+            .on_screen("executor")
+            .opening_beats(&[waiting_beat.marking_nodes(&[]), waiting_beat.inviting_next_task()]),
         Chapter::text().in_run(1).on_screen("executor").opening_beats(&[timeout_beat]),
     ];
     PlayedLesson::expect_safe(&[&script, &lone_script], chapters)

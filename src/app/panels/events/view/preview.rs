@@ -111,6 +111,10 @@ impl NodeChange<'_> {
             _ if self.notes().any(|note| note.summary().theme == NoteCategory::TRUNCATION) => {
                 tr!(for phrases, "preview-truncates", entries_word = phrases.terminology.entries)
             }
+            // Only a changed rule lets a node delete entries that do not conflict.
+            _ if new_status.end_offset < old_status.end_offset => {
+                tr!("preview-deletes", entry = phrases.entry(new_status.end_offset))
+            }
             // A leader's commit is news to the cluster. A follower's is mentioned only if it appended nothing.
             _ if let Some(commit_end @ 1..) = new_status.committed
                 && new_status.committed > old_status.committed

@@ -37,7 +37,12 @@ pub fn executor_panel(
 ) -> Html {
     let compares_designs = picture.subject == Subject::Designs;
     let is_challenge = run.references().is_some_and(|references| references.is_challenge);
-    let can_run = !run.has_open_question()
+    // Another task would run ahead of a lesson's sentences, so the button waits for the one that asks for it.
+    let passage = run.lesson_player.passage();
+    let has_invitation = passage.is_some_and(|passage| passage.beats.iter().any(|beat| beat.invites_task));
+    let is_invited = passage.is_some_and(|passage| passage.beat().invites_task);
+    let can_run = (!is_lesson || is_invited)
+        && !run.has_open_question()
         && !is_challenge
         && run.session.is_some_and(|session| can_run_task(session, picture.node));
     let other_pane = if compares_designs { Pane::Executor } else { Pane::Modes };
@@ -60,7 +65,7 @@ pub fn executor_panel(
                 { for (0..picture.lists.len()).map(queue) }
             </div>
             <div class="executor-tools">
-                if !is_lesson || picture.subject == Subject::Executor && !is_challenge {
+                if !is_lesson || has_invitation {
                     <Button
                         kind={ButtonKind::primary_if(!is_lesson)}
                         class="run-task"

@@ -60,6 +60,9 @@ fn named_row(list: &mut TaskList, task_mark: TaskMark) -> Option<&mut Row> {
         TaskMark::WaitingPoll => future.next(),
         TaskMark::Message => past.find(|row| row.message.is_some()),
         TaskMark::PollState => past.find(|row| row.kind == TaskKind::PollState),
+        TaskMark::PollBeforeMessage => {
+            past.skip_while(|row| row.message.is_none()).find(|row| row.kind == TaskKind::PollState)
+        }
         TaskMark::PollListeners => past.find(|row| row.kind == TaskKind::PollListeners),
         TaskMark::FetchTimeout => future.chain(past).find(|row| row.is_timer(TimerKind::Fetch)),
         TaskMark::ShutdownTimeout => past.chain(future).find(|row| row.is_timer(TimerKind::Shutdown)),
@@ -91,7 +94,8 @@ fn passing_task(session: &Session, node: ReplicaId, list: &TaskList) -> Option<R
         }
         _ => None,
     })?;
-    list.past.iter().find(|row| row.number == number).cloned()
+    // Below a later task that has already run, it would seem to be done and due at once.
+    list.past.last().filter(|row| row.number == number).cloned()
 }
 
 impl Picture {

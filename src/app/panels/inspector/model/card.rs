@@ -162,19 +162,18 @@ fn election_timer_offer(run: RunContext<'_>, sim: &Sim, subject: Selected) -> Op
     ))
 }
 
-/// For a client of the sandbox: what it knows about its last requests, or what it is for if it has made none.
+/// For a client of the sandbox: what it knows about its last requests, and how to see a retry, until it has
+/// used the network.
 fn list_of_requests(run: RunContext<'_>, subject: Selected) -> Option<Sentence> {
     let (Selected::Client(number), Some(session)) = (subject, run.session) else { return None };
     if !run.is_sandbox() {
         return None;
     }
     let sentences = recent_receipts(session, number).map(|receipt| tr!("client-receipt", receipt = receipt.text()));
-    let list = wording::phrases(session).join(sentences);
-    if !list.is_empty() {
-        return Some(list);
-    }
     let state = session.sim().clients().get(usize::from(number));
-    state.is_none_or(|state| state.every_us() == 0 && state.requests().next().is_none()).then(|| tr!("client-unused"))
+    let is_unused = state.is_none_or(|state| state.every_us() == 0 && state.requests().next().is_none());
+    let text = wording::phrases(session).join(sentences.chain(is_unused.then(|| tr!("client-retry-hint"))));
+    (!text.is_empty()).then_some(text)
 }
 
 /// Whether an offer of the card makes a button with these commands redundant.

@@ -49,6 +49,7 @@ pub fn panel(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>) -
             { close_panel_button(on_effect) }
             <h1 class="headline" tabindex="-1">{ label!("panel-network-and-clients") }</h1>
             <h2>{ label!("panel-all-links") }</h2>
+            <p class="note">{ label!("panel-one-link") }</p>
             { link_conditions_form(None, &session.base().links, &on_effect.reform(Effect::perform)) }
             <h2>{ label!("panel-clients") }</h2>
             <p class="buttons">{ for (0..).take(session.sim().clients().len()).map(client_button) }</p>

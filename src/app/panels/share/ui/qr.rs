@@ -21,9 +21,13 @@ pub struct QrProps {
     pub on_ask: Option<Callback<()>>,
 }
 
-#[derive(PartialEq, Eq, Properties)]
-pub struct QrFigureProps {
+#[derive(PartialEq, Properties)]
+pub struct QrDialogProps {
     pub link: String,
+    /// The question that the link asks, if it is asked live.
+    #[prop_or_default]
+    pub question: String,
+    pub on_close: Callback<()>,
 }
 
 fn qr_svg(code: &QrCode) -> Html {
@@ -48,31 +52,49 @@ fn qr_svg(code: &QrCode) -> Html {
     }
 }
 
-/// The code, with a warning if other devices cannot open its link.
+/// The code at the size of the window, with a warning if other devices cannot open its link.
 #[component]
-pub fn QrFigure(QrFigureProps { link }: &QrFigureProps) -> Html {
-    html! {
-        <figure class="qr-figure">
-            if has_local_link(link) {
-                <figcaption class="local-link">
-                    { label!("qr-local") }
-                    { " " }
-                    <code>{ "raftwerk serve --host 0.0.0.0" }</code>
-                </figcaption>
+pub fn QrDialog(QrDialogProps { link, question, on_close }: &QrDialogProps) -> Html {
+    let dialog = use_node_ref();
+    // The element has to be made modal once it is rendered.
+    use_effect_with(dialog.clone(), |dialog| {
+        dialog.cast::<web_sys::HtmlDialogElement>().map(|element| element.show_modal());
+    });
+    let onkeydown = {
+        let dialog = dialog.clone();
+        move |event: KeyboardEvent| {
+            // The forward button of a presenter's remote control sends one of these.
+            if matches!(event.key().as_str(), "PageDown" | "ArrowRight" | "ArrowDown") {
+                event.prevent_default();
+                dialog.cast::<web_sys::HtmlDialogElement>().inspect(|element| element.close());
             }
+        }
+    };
+    let close_label = if question.is_empty() { label!("qr-close") } else { label!("qr-show-cluster") };
+    html! {
+        <dialog class="qr" ref={dialog} aria-label={label!("qr-code")} {onkeydown} onclose={on_close.reform(|_| ())}>
             { for QrCode::encode_text(link, QrCodeEcc::Low).ok().as_ref().map(qr_svg) }
-        </figure>
+            <form method="dialog">
+                if !question.is_empty() {
+                    <p class="qr-question">{ question.clone() }</p>
+                }
+                if has_local_link(link) {
+                    <p class="local-link">
+                        { label!("qr-local") }
+                        { " " }
+                        <code>{ "raftwerk serve --host 0.0.0.0" }</code>
+                    </p>
+                }
+                <Button kind={ButtonKind::Primary} submit=true>{ close_label }</Button>
+            </form>
+        </dialog>
     }
 }
 
-/// A button that shows the code at the size of the window, so that a class can scan it.
+/// A button that shows the code, so that a class can scan it.
 #[component]
 pub fn Qr(QrProps { link, on_ask }: &QrProps) -> Html {
-    let (is_open, dialog) = (use_state_eq(|| false), use_node_ref());
-    // The dialog element exists only while it is open, and has to be made modal once it is rendered.
-    use_effect_with((dialog.clone(), *is_open), |(dialog, _)| {
-        dialog.cast::<web_sys::HtmlDialogElement>().map(|element| element.show_modal());
-    });
+    let is_open = use_state_eq(|| false);
     // A phone cannot open a `file:` link to this computer.
     if has_file_link(link) {
         return nothing();
@@ -88,17 +110,7 @@ pub fn Qr(QrProps { link, on_ask }: &QrProps) -> Html {
         <>
             <Button onclick={move |_| open_setter.set(true)}>{ label!("qr-show") }</Button>
             if *is_open {
-                <dialog
-                    class="qr"
-                    ref={dialog}
-                    aria-label={label!("qr-code")}
-                    onclose={move |_| close_setter.set(false)}
-                >
-                    <QrFigure link={link.clone()} />
-                    <form method="dialog">
-                        <Button kind={ButtonKind::Primary} submit=true>{ label!("qr-close") }</Button>
-                    </form>
-                </dialog>
+                <QrDialog link={link.clone()} on_close={move |()| close_setter.set(false)} />
             }
         </>
     }

@@ -331,3 +331,11 @@ fn page_up_returns_from_a_follow_up_to_the_first_chapter() {
     tab.turn(false);
     assert_eq!(tab.slide().question, first);
 }
+
+#[test]
+fn the_lecture_of_release_1_8_keeps_its_steps() {
+    let tab =
+        BrowserTab::open(&format!("?step=13#{}", include_str!("../../../../../tests/golden/lecture-1.8.txt").trim()));
+    assert_eq!(tab.playing().place(), (12, 30));
+    assert_eq!(tab.playing().chapter(), Some(("two-leaders", 1)));
+}

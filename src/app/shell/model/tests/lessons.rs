@@ -326,7 +326,7 @@ fn a_wrong_answer_is_explained_and_offered_again_in_another_variant() {
     visit.open_question("write-done", 1, 0);
     answer(&mut visit, 0);
     let (question, reason) = visit.card().answered_question.zip(visit.card().correction).unwrap();
-    assert!(question.starts_with("How many nodes") && reason.starts_with("One node is not enough"));
+    assert!(question.starts_with("How many nodes") && reason.starts_with("You said “one”. One node is not enough"));
     let [.., result] = crate::app::panels::share::model::links::lesson(
         visit.page.school.course().unwrap(),
         visit.page.session().unwrap(),

@@ -4,6 +4,7 @@ mod beats;
 mod by_hand;
 mod callouts;
 mod clients;
+mod corrections;
 mod course;
 mod elections;
 mod executor;

@@ -8,7 +8,9 @@ use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
 use crate::lesson::StudentResponse;
+use crate::lesson::challenge::is_student_action;
 use crate::raft::Replica;
+use crate::reports::{next_events, previews};
 use crate::sim::Command;
 
 const WATCH: &str = "Let’s see what happens…";
@@ -60,6 +62,52 @@ fn no_solution_meets_a_failure_message_on_its_way() {
 }
 
 #[test]
+fn forward_goes_to_the_verdict_of_every_right_move_while_it_plays_or_is_paused() {
+    for (unit, is_playing) in UNITS.iter().flat_map(|unit| [(unit, true), (unit, false)]) {
+        if unit.challenge.is_none() {
+            continue;
+        }
+        let mut visit = Visit::at_challenge(&unit.lesson.name);
+        let mut solution = visit.page.context().challenge_attempt().unwrap().solution().unwrap();
+        let last_action = solution.actions().iter().rfind(|action| is_student_action(action));
+        let Some(after_last_action) = last_action.map(|action| action.step + 1) else { continue };
+        solution.seek(after_last_action);
+        visit.page.control().continue_attempt(solution.detached());
+        if is_playing {
+            visit.page.control().play_turn();
+        }
+        visit.page.project();
+        if visit.card().text.plain(&[]) == WATCH {
+            let forward_button = visit.card().buttons.remove(0);
+            assert_eq!(forward_button.text, "Continue", "{}", unit.lesson.name);
+            visit.send(forward_button.effect);
+        }
+        assert!(visit.is_solved() && visit.card().question.is_none(), "{}", unit.lesson.name);
+    }
+}
+
+#[test]
+fn forward_only_ends_the_turn_of_a_first_move() {
+    let mut visit = Visit::at_challenge("kraft-resignation");
+    visit.send(Effect::perform([Command::Crash { replica: node(2), keep_unflushed: false }]));
+    visit.send(Effect::Lesson(LessonMsg::Next));
+    assert_eq!(visit.card().text.plain(&[]), "So far: Node 2 crashed. Node 1 has not resigned.");
+}
+
+#[test]
+fn a_preview_names_the_deletion_that_violates_safety() {
+    let visit = Visit::at_challenge("late-message");
+    let mut solution = visit.page.context().challenge_attempt().unwrap().solution().unwrap();
+    solution.seek(solution.length());
+    solution.seek(solution.sim().violations()[0].step - 1);
+    let previews = previews(&solution, &next_events(&solution, 10).0);
+    assert!(
+        previews.contains(&"Safety is violated: node 2 deletes its log from entry 2 on".to_owned()),
+        "{previews:?}"
+    );
+}
+
+#[test]
 fn a_right_and_a_wrong_move_are_both_watched_before_they_are_judged() {
     let crash = |number| Effect::perform([Command::Crash { replica: node(number), keep_unflushed: false }]);
     for (second, verdict) in [(3, Verdict::Correct), (4, Verdict::Incorrect)] {
@@ -94,6 +142,10 @@ fn a_correction_gives_the_answer_before_the_reasons() {
     let mut visit = Visit::new("");
     visit.open_question("log-repair", 1, 0);
     visit.answer(Effect::Lesson(LessonMsg::Guess(StudentResponse::Choice(0))));
-    assert_eq!(visit.card().headline, "You said “yes”. The answer is “no”.");
+    assert_eq!(visit.card().headline, "The answer is “no”.");
+    assert_eq!(
+        visit.card().correction.unwrap(),
+        "You said “yes”. At index 2, the leader has term 6 and node 2 has term 5."
+    );
     assert!(visit.card().text.plain(&[]).starts_with("The entries at index 2 conflict too."));
 }

@@ -84,8 +84,7 @@ impl Root {
             page.look.question_ending.map(|_| "with-question"),
             page.context().withholds_controls().then_some("question-only"),
             page.context().shown_question().map(|_| "open-question"),
-            page.context().live_route().map(|_| "live"),
-            page.school.passage().map(|_| "with-beats"),
+            page.school.course().map(|_| "with-chapter"),
             page.context().hides_transport().then_some("narrating"),
             // Two runs side by side are "two", and also a "pair" if a lesson has set up the comparison.
             page.beside.as_ref().filter(|compared_run| compared_run.is_from_lesson()).map(|_| "pair"),
@@ -166,7 +165,7 @@ impl Root {
         let class = || {
             classes!(
                 story_classes(page.context()),
-                page.school.passage().map(|_| "with-beats"),
+                page.school.course().map(|_| "with-chapter"),
                 page.look.is_close.then_some("protocol"),
             )
         };

@@ -24,7 +24,7 @@ use crate::app::stage::run::model::lesson_player::{ChallengeMsg, LessonMsg, miss
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::steps::view::recap::recap;
 use crate::label;
-use crate::lesson::challenge::{Attempt, Outcome};
+use crate::lesson::challenge::{Attempt, Outcome, is_student_action};
 use crate::lesson::walkthrough::Step;
 use crate::lesson::{Course, Stage, StudentResponse, path};
 use crate::raft::Family;
@@ -57,10 +57,18 @@ pub fn card(run: RunContext<'_>, narration: &Narration) -> Option<Card> {
         if awaits_success {
             card = challenge::before_success(card, course);
         }
-        if (awaits_result || awaits_success) && !run.playback.is_going() {
-            let play_effect = Effect::Playback(TimeMsg::PlayPause);
+        if awaits_result || awaits_success {
+            // *Continue* takes the place of the button that would give up the task.
             card.buttons
-                .insert(0, Button::new(ButtonStyle::Secondary, label!("lessons-see-what-happens"), play_effect));
+                .retain(|button| !matches!(button.effect, Effect::Lesson(LessonMsg::Next | LessonMsg::Guess(_))));
+            if !run.playback.is_going() {
+                let play_effect = Effect::Playback(TimeMsg::PlayPause);
+                card.buttons
+                    .insert(0, Button::new(ButtonStyle::Secondary, label!("lessons-see-what-happens"), play_effect));
+            }
+            card.buttons.insert(0, button(ButtonStyle::Primary, label!("page-continue"), LessonMsg::Next));
+            // A key that skips the result must not also press the button that comes next.
+            card.button_group_key = "result";
         }
         let rule = run.references().and_then(|references| references.rule);
         card.counterexample_link = rule.map(|rule| counterexample_link(Family::PAPER, rule));
@@ -114,6 +122,7 @@ fn link_question_card(run: RunContext<'_>, session: &Session, question: &Chapter
         buttons.push(Button::new(ButtonStyle::Secondary, label!("page-watch"), Effect::WatchFromStart));
     }
     if run.live_route().is_some() {
+        buttons.push(Button::new(ButtonStyle::Secondary, label!("qr-show"), Effect::ShowLiveCode(true)));
         buttons.push(Button::new(ButtonStyle::Secondary, label!("qr-close"), Effect::CloseLiveQuestion));
     }
     Card {
@@ -215,14 +224,7 @@ impl LessonChapter<'_> {
             has_long_choices: course.is_at_follow_up(),
             buttons: self.buttons(next_lesson.is_some()),
             next_lesson,
-            correction: course.correction().filter(|_| !self.is_playing).map(|text| {
-                let guessed_node = course.flag().map(|id| language().who(id)).unwrap_or_default();
-                let reason = text.replace("{node}", &wording::plain(self.session, &guessed_node));
-                match self.chosen_text() {
-                    Some(guess) if course.is_at_follow_up() => language().both(&language().you_said(guess), &reason),
-                    _ => reason,
-                }
-            }),
+            correction: if self.is_playing { None } else { self.correction() },
             skipped_note: Some(course.skipped_chapters())
                 .filter(|&count| count > 0)
                 .map(|count| label!("lessons-skipped", count = count)),
@@ -272,6 +274,18 @@ impl LessonChapter<'_> {
         self.course.words().choices.get(index).map(String::as_str)
     }
 
+    /// The student's wrong answer, and what speaks against it.
+    fn correction(&self) -> Option<String> {
+        let remark = self.course.correction()?;
+        let Some(id) = self.course.flag() else {
+            // A statement that was put in the wrong order is not quoted.
+            let guess = self.chosen_text().map(|guess| language().you_said(guess));
+            return Some(guess.map_or_else(|| remark.to_owned(), |guess| language().both(&guess, remark)));
+        };
+        let node = wording::plain(self.session, &language().who(id));
+        Some(language().both(&label!("quiz-node-guess", guess = node.as_str()), &remark.replace("{node}", &node)))
+    }
+
     /// The explanation of the answer. After a wrong choice, the headline gives the answer, so a first sentence
     /// that only repeats it is left out.
     fn explanation(&self) -> &str {
@@ -318,15 +332,19 @@ impl LessonChapter<'_> {
         if let Some(outcome) = attempt.failure() {
             let mut reason = challenge::failure_text(outcome, challenge_text, self.session);
             if matches!(outcome, Outcome::OutOfTime | Outcome::OutOfActions) {
-                // Where the student only chooses a setting, the state of the cluster is the explanation.
-                let unmet_goal = unmet_goal.filter(|_| !attempt.challenge.tools.is_empty());
                 reason = language().both(
                     &reason,
                     &unmet_goal.unwrap_or_else(|| self.headline_without_advice().plain(self.session.names())),
                 );
             }
-            if attempt.obstacle_position() == Some(self.session.position()) {
-                reason = language().both(&reason, &label!("challenge-obstacle"));
+            // Once the student has also acted on the cluster, the setting alone no longer explains the result.
+            let has_acted = self.session.actions().iter().any(is_student_action);
+            match challenge_text.wrong_settings.get(attempt.setting_index) {
+                Some(remark) if !remark.is_empty() && !has_acted => reason.clone_from(remark),
+                _ if attempt.obstacle_position() == Some(self.session.position()) => {
+                    reason = language().both(&reason, &label!("challenge-obstacle"));
+                }
+                _ => {}
             }
             (card.verdict, card.text) = (Some(Verdict::Incorrect), reason.into());
             return card.buttons.insert(0, retry_button(ButtonStyle::Primary));
@@ -360,6 +378,8 @@ impl LessonChapter<'_> {
             Stage::Told | Stage::Guessed(_) => return None,
         };
         let ((correct_response, is_correct), challenge_verdict) = (course.outcome(), &course.notes().challenge.verdict);
+        // The student's answer is quoted with its correction. Without one, the headline quotes it.
+        let has_correction = course.correction().is_some();
         let graded_verdict = if is_correct { Verdict::Correct } else { Verdict::Incorrect };
         Some(match (response, correct_response) {
             _ if course.attempt().is_some() && !challenge_verdict.is_empty() => {
@@ -371,11 +391,11 @@ impl LessonChapter<'_> {
                 let [guess, answer] =
                     [response, answer].map(|node| wording::plain(self.session, &language().guess(node, &[])));
                 match response {
-                    StudentResponse::Node(_) => {
+                    StudentResponse::Node(_) if !has_correction => {
                         (graded_verdict, label!("quiz-nodes-wrong", guess = guess, answer = answer))
                     }
                     StudentResponse::ShowMe => (Verdict::Neutral, label!("quiz-nodes-answer", answer = answer)),
-                    StudentResponse::Choice(_) | StudentResponse::Did => {
+                    StudentResponse::Node(_) | StudentResponse::Choice(_) | StudentResponse::Did => {
                         (graded_verdict, label!("quiz-nodes-answer", answer = answer))
                     }
                 }
@@ -384,7 +404,8 @@ impl LessonChapter<'_> {
                 let node = |response| if let StudentResponse::Node(id) = response { Some(id) } else { None };
                 // `None` if the student skipped the question, and `Some(None)` if their answer was not a node.
                 let guess = (response != StudentResponse::ShowMe).then(|| node(response));
-                let sentence = language().guessed(guess, correct_response.and_then(node), is_correct);
+                let quoted_guess = if has_correction { None } else { guess };
+                let sentence = language().guessed(quoted_guess, correct_response.and_then(node), is_correct);
                 (
                     if guess.is_some() { graded_verdict } else { Verdict::Neutral },
                     wording::plain(self.session, &sentence),
@@ -394,8 +415,7 @@ impl LessonChapter<'_> {
             (_, Some(_)) => {
                 let answer = self.missed_choice()?;
                 match self.chosen_text() {
-                    // The choices of a follow-up are sentences, so the student's is quoted with its correction.
-                    Some(_) if course.is_at_follow_up() => (graded_verdict, language().right_is(None, answer)),
+                    Some(_) if has_correction => (graded_verdict, language().right_is(None, answer)),
                     Some(guess) => (graded_verdict, language().right_is(Some(guess), answer)),
                     None if self.text_starts_with_answer(answer) => (Verdict::Neutral, String::new()),
                     None => (Verdict::Neutral, language().right_is(None, answer)),
@@ -499,7 +519,7 @@ impl LessonChapter<'_> {
             Button::new(ButtonStyle::Secondary, label!("challenge-retry"), Effect::Challenge(ChallengeMsg::Retry));
         let back_button = button(ButtonStyle::Back, label!("navigation-previous"), LessonMsg::Back);
         let can_undo = self.has_tried && self.session.to_undo().is_some();
-        let can_go_back = chapter_index > 0 || course.is_at_follow_up();
+        let can_go_back = chapter_index > 0 || course.is_at_follow_up() || course.stage() != Stage::Told;
         let buttons = [
             forward_button,
             can_undo.then_some(undo_button),

@@ -197,6 +197,11 @@ impl PlaybackState {
         !matches!(self.drive, Drive::Paused)
     }
 
+    /// The position to which the run is playing, if it has one.
+    pub(crate) const fn destination(&self) -> Option<u64> {
+        if let Drive::PlayingTo(destination) = &self.drive { Some(destination.position) } else { None }
+    }
+
     pub(crate) const fn round(&self) -> Option<Round> {
         if let Drive::Round(round) = self.drive { Some(round) } else { None }
     }

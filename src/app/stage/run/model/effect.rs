@@ -63,6 +63,8 @@ pub enum Effect {
     PlayBeats,
     /// Shows the question in *Share* as its recipients will see it, with its QR code.
     AskLive,
+    /// Covers the screen with the QR code of that question, or returns to its cluster.
+    ShowLiveCode(bool),
     CloseLiveQuestion,
     /// Returns to the moment of the question in a link, and opens it again.
     BackToQuestion,

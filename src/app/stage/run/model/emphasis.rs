@@ -30,8 +30,11 @@ impl<'a> RunContext<'a> {
     /// describes.
     pub(crate) fn reached_beat(&self) -> Option<&'a Beat> {
         // A passage is the series of sentences before or after a chapter's question, with one beat for each.
-        let (beat, session) = (self.lesson_player.passage()?.beat(), self.session?);
-        (beat.position == session.position()).then_some(beat)
+        let beat = match self.lesson_player.passage() {
+            Some(passage) => passage.beat(),
+            None => self.lesson_player.course()?.follow_up_beat()?,
+        };
+        (beat.position == self.session?.position()).then_some(beat)
     }
 
     /// The beat whose sentence is on display, while the picture shows its movement or its result.

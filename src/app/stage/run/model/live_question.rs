@@ -16,4 +16,6 @@ pub struct LiveQuestion {
     /// The link in the QR code.
     pub route: Route,
     pub run: RunIdentity,
+    /// Whether the code covers the screen, so that the class can scan it.
+    pub shows_code: bool,
 }

@@ -142,7 +142,7 @@ impl RunContext<'_> {
         // A chapter may be told one sentence (beat) at a time. Each beat then has its own highlights, which appear
         // with its sentence.
         let (node_numbers, task) = match self.lesson_player.passage() {
-            None => (course.looks_at(), None),
+            None => (course.looks_at(), course.follow_up_beat().and_then(|beat| beat.task)),
             Some(passage) if passage.shows_beat_at(position) => (&passage.beat().nodes[..], passage.beat().task),
             Some(_) => (&[][..], None),
         };

@@ -47,14 +47,38 @@ impl RunContext<'_> {
         position_where(session, |run| !is_changing_members(run.sim()))
     }
 
-    /// Whether a challenge's turn is still playing, or waiting is enough to solve the open task.
-    pub(crate) fn awaits_result(&self) -> bool {
-        let Some((course, session)) = self.lesson_player.course().zip(self.session) else { return false };
+    /// Where the open task is solved, if waiting is enough for that.
+    fn solving_position(&self) -> Option<u64> {
+        let (course, session) = self.lesson_player.course().zip(self.session)?;
         let Some(attempt) = course.attempt() else {
             let is_solved = |run: &Session| course.task().iter().all(|&goal| run.holds(goal, course.begins()));
-            return !course.task().is_empty() && position_where(session, is_solved).is_some();
+            return if course.task().is_empty() { None } else { position_where(session, is_solved) };
         };
-        attempt.failure().is_none()
-            && (self.playback.is_going() || attempt.challenge.play_to_end(&mut session.detached()) == Outcome::Solved)
+        let mut lookahead = session.detached();
+        let is_solved = attempt.failure().is_none() && attempt.challenge.play_to_end(&mut lookahead) == Outcome::Solved;
+        is_solved.then(|| lookahead.position())
+    }
+
+    /// Whether a challenge's turn is still playing, or waiting is enough to solve the open task.
+    pub(crate) fn awaits_result(&self) -> bool {
+        let is_open = self.challenge_attempt().is_some_and(|attempt| attempt.failure().is_none());
+        is_open && self.playback.is_going() || self.solving_position().is_some()
+    }
+
+    /// Where the result of the student's move appears, if it is still to come.
+    pub(crate) fn result_position(&self) -> Option<u64> {
+        let (course, session) = self.lesson_player.course().zip(self.session)?;
+        if !course.has_task() {
+            return self.success_position_ahead();
+        }
+        let end_of_turn = || {
+            // An experiment without a goal has no verdict to wait for.
+            if course.is_open_ended() || !self.awaits_result() {
+                return None;
+            }
+            let attempt = course.attempt()?;
+            Some(self.playback.destination().unwrap_or_else(|| attempt.turn_end(session)))
+        };
+        self.solving_position().or_else(end_of_turn).filter(|&position| position > session.position())
     }
 }

@@ -215,6 +215,17 @@ impl StoryChapter<'_> {
             _ => button(ButtonStyle::Secondary, "challenge-next-hint", Effect::Challenge(ChallengeMsg::Hint)),
         };
         let has_begun = self.run.session.is_some_and(|session| attempt.challenge.has_begun(session));
+        if has_begun && !is_open_ended && self.run.awaits_result() {
+            let buttons = vec![continue_button(), self.play_pause_button()];
+            let instruction = Some(label!("lessons-watch"));
+            return Card {
+                beat: self.last_opening_sentence(),
+                instruction,
+                buttons,
+                button_group_key: "result",
+                ..card
+            };
+        }
         let hint = attempt.hint_number.checked_sub(1).and_then(|index| text.hints.get(index)).cloned();
         let instruction = if clip.vocabulary < Vocabulary::Roles {
             label!("story-select-server")

@@ -59,13 +59,13 @@ fn a_counter_never_sends_the_toolbars_writes() {
 fn each_card_lists_only_the_requests_of_its_client() {
     let mut sandbox = Sandbox::committed(Family::PAPER);
     sandbox.add_client(Writes::Add);
-    assert!(sandbox.card_text(1).starts_with("This client has sent nothing yet."));
+    assert!(sandbox.card_text(1).starts_with("To see a retry,"));
     sandbox.use_card(Selected::Client(1), "Increment with retries");
     sandbox.click("Deliver all");
     sandbox.use_card(Selected::Client(1), "Read with retries");
     sandbox.click("Deliver all");
     assert_eq!(sandbox.visit.page.source().request_receipt().unwrap().client, 1);
-    assert_eq!(sandbox.card_text(0), "x = 1: saved.");
+    assert!(sandbox.card_text(0).starts_with("x = 1: saved. To see a retry,"));
     assert_eq!(sandbox.card_text(1), "read x = 2: answered. Increment: saved.");
 }
 

@@ -126,7 +126,7 @@ fn add_node_names_what_must_come_first_instead_of_doing_it() {
     let mut sandbox = Sandbox::new(Family::PAPER);
     for (clicks, hint) in [
         ("Cancel", "Elect one first."),
-        ("Force timeout, 1, Deliver all", "Select Write, and then Deliver all."),
+        ("Force timeout, 1, Deliver all", "Select Write, and let that write commit."),
         ("Write", "something that it has appended. Select Deliver all."),
         ("Deliver all, Add node", "must finish first. Select Deliver all."),
     ] {

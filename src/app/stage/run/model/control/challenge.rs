@@ -125,6 +125,15 @@ impl RunControl<'_> {
         }
     }
 
+    /// Jumps to the position at which the student's move has its result, and on to where the picture shows a success.
+    pub(super) fn skip_to_result(&mut self, position: u64) {
+        self.seek(position);
+        self.check_attempt();
+        if let Some(position) = self.context().success_position_ahead() {
+            self.seek(position);
+        }
+    }
+
     /// Checks whether the student has just solved or failed the task, and stops playback if so. If a node's decision
     /// defeated the attempt, it goes to that event.
     pub fn check_attempt(&mut self) {

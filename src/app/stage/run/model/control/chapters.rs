@@ -54,6 +54,7 @@ impl RunControl<'_> {
                 }
             }
             LessonMsg::Next if self.context().is_reading() => self.go_to_next_beat(),
+            LessonMsg::Next if let Some(position) = self.context().result_position() => self.skip_to_result(position),
             // A goal that a shared link has set is a single task, with no chapter after it.
             LessonMsg::Next if self.lesson_player.course().is_some_and(Course::is_standalone_goal) => {
                 self.leave_for_sandbox();

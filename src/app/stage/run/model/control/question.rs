@@ -30,6 +30,7 @@ impl RunControl<'_> {
             previous_moment: ExactMoment::of(session),
             route,
             run,
+            shows_code: true,
         });
         self.toolbar.cancel();
         self.return_to_question();

@@ -51,10 +51,10 @@ impl RunControl<'_> {
         }
     }
 
-    /// Sets the pacing with which a lesson starts. Only the tour plays by itself.
+    /// Sets the pacing with which a lesson starts. Only the tour plays by itself, and not while a lecturer presents it.
     pub(super) fn reset_pacing(&mut self) {
         let is_tour = self.context().story().is_some_and(|story_place| story_place.story.is_tour());
-        let plays = is_tour && !self.view_state.has_reduced_motion;
+        let plays = is_tour && !self.view_state.has_reduced_motion && self.context().walkthrough().is_none();
         self.lesson_player.pacing = if plays { Pacing::Playing } else { Pacing::Waiting };
     }
 

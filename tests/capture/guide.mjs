@@ -74,7 +74,7 @@ const PICTURES = {
   "tasks": [manualPage("tutorials/tasks.md").link("three KRaft nodes"), clicking("Force timeout", 1), {
     clip: { x: 346, y: 100, width: 1010, height: 494 },
   }],
-  "lecture": [teaching.link("the lecture").replace("#", "&step=15#"), (page) => button(page, "Skip to the question").click(), { height: 720 }],
+  "lecture": [teaching.link("the lecture").replace("#", "&step=16#"), (page) => button(page, "Skip to the question").click(), { height: 720 }],
   "grades": [teaching.link("the homework"), async (page) => {
     const result = await answerHomework(page);
     await page.goto(`${page.url()}&collect`);

@@ -136,8 +136,9 @@ test("clients are added with their options, write once and steadily, and say wha
   const all = region(page, "Network and clients");
   await all.getByLabel("Request timeout").fill("800");
   await button(all, "Add a client").click();
-  await button(all, "Client 1").click();
-  const client = region(page, "Client 1");
+  assert.equal(await page.locator(".stage .client").count(), 2);
+  const client = region(page, "Client 2");
+  await button(client, /^More/).click();
   assert.equal(await field(client, "request timeout"), "800 ms");
   await button(client, "Write with retries").click();
   await ask(page, "play");

@@ -69,7 +69,7 @@ test("an SVG slide needs only SVG 1.1, and keeps long names in their cells and a
   assert.doesNotMatch(svg, /rgba\(|color\(|dominant-baseline="central"/);
   const viewer = await page.context().newPage();
   await viewer.setContent(svg);
-  const [rowNames, [logHeading]] = await Promise.all([/^\d kafka.*…$/, /^log index$/].map((hasText) => viewer.locator("text").filter({ hasText })
+  const [rowNames, [logHeading]] = await Promise.all([/^\d kafka/, /^log index$/].map((hasText) => viewer.locator("text").filter({ hasText })
     .evaluateAll((texts) => texts.map((text) => ({ text: text.textContent, ...text.getBoundingClientRect().toJSON() })))));
   assert.deepEqual(rowNames.map(({ text }) => text[0]), ["1", "2", "3", "4", "5"]);
   assert.ok(rowNames.every(({ right }) => right <= logHeading.left));

@@ -80,7 +80,7 @@ test("the keyboard alone follows the tour, steps through an election, shares it 
   await expectFocus(page, ".lesson h1", /^Each entry is.*$/);
   await select(button(page, "Skip to the question"), ".lesson", /^.*\nWill the first request.*$/);
   await select(button(page, "yes"), ".lesson", /^To test its guess.*$/);
-  await select(button(page, "Skip to the result"), ".lesson", /^The answer is “no”.*You said “yes”/);
+  await select(button(page, "Skip to the result"), ".lesson", /^The answer is “no”.*You said “yes”/s);
 });
 
 test("single-character shortcuts can be turned off, and the other keys still work", async (t) => {

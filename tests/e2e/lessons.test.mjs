@@ -103,7 +103,7 @@ test("on a phone, the keyboard fails an outage's challenge, reads a hint and the
   const { page } = it;
   const shows = (text) => until(page, text, async () => await page.locator(".lesson").getByText(text).count() > 0);
   await button(page, "加快心跳").press("Enter");
-  await shows(chinese["partial-partition"].challenge.failures[0]);
+  await shows(chinese["partial-partition"].challenge.wrong_settings[1]);
   await button(page, "再试一次").press("Enter");
   // A second Enter just after the controls change is dropped.
   await pass(page, 350);

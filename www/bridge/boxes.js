@@ -114,7 +114,7 @@ export function traceBoxes(root) {
         const { x, y, width, height } = relative(line.getBoundingClientRect());
         const textLength = width + (isCut ? ELLIPSIS_WIDTH * parseFloat(style.fontSize) : 0);
         // With a narrower font, prose keeps its left edge, and the text of a cell its middle.
-        const anchor = style.textAlign === "center" || element.closest("td, th") ? { x: x + textLength / 2, "text-anchor": "middle" } : { x };
+        const anchor = style.textAlign === "center" || element.closest("td, th") ? { x: x + textLength / 2, "text-anchor": "middle" } : { x, "text-anchor": "start" };
         return create("text", { ...anchor, y: y + height / 2, "dominant-baseline": "central", textLength, ...font }, `${line}${isCut ? "…" : ""}`);
       });
     });

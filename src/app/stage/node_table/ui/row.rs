@@ -14,6 +14,7 @@ use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::label;
 use crate::raft::ReplicaId;
 use std::rc::Rc;
+use unicode_width::UnicodeWidthStr;
 use yew::prelude::*;
 
 /// How the entries of a table are worded.
@@ -207,7 +208,7 @@ pub fn NodeRow(
                 scope="row"
                 onclick={send.as_ref().map(|on_effect| select_on_click(Selected::Node(row.id), on_effect))}
             >
-                <span>{ row.name.clone() }</span>
+                <span class={classes!(is_word(&row.name).then_some("word"))}>{ row.name.clone() }</span>
             </th>
             { for row.role.iter().map(|cell| variable_cell(cell, classes!("value", "role"))) }
             { for row.leading_values.iter().enumerate().map(draw_variable) }
@@ -218,4 +219,9 @@ pub fn NodeRow(
             { for (row.leading_values.len()..).zip(&row.trailing_values).map(draw_variable) }
         </tr>
     }
+}
+
+/// Whether a node has a name, which needs smaller type than a number.
+fn is_word(name: &str) -> bool {
+    name.width() > 3
 }

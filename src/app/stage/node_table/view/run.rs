@@ -86,7 +86,7 @@ fn node_of_last_log_change(session: &Session) -> Option<ReplicaId> {
 }
 
 /// A column may have room for only this many letters of a name, or for half as many Chinese characters.
-const SHOWN_NAME_WIDTH: usize = 7;
+const SHOWN_NAME_WIDTH: usize = 14;
 
 /// Puts each node's number before its name, if two names would look alike once their ends are cut off.
 fn distinguishable(nodes: Vec<(ReplicaId, String)>) -> Vec<(ReplicaId, String)> {

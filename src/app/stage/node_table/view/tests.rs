@@ -285,8 +285,11 @@ fn names_that_begin_alike_get_the_numbers_of_their_nodes() {
         table.rows.iter().map(|row| row.name.clone()).collect::<Vec<_>>()
     };
     assert_eq!(row_names(["Frankfurt", "Virginia", "São Paulo"]), ["Frankfurt", "Virginia", "São Paulo"]);
-    assert_eq!(row_names(["controller-a", "controller-b", ""]), ["1 controller-a", "2 controller-b", "3"]);
-    assert_eq!(row_names(["法兰克福一号", "法兰克福二号", "东京"]), ["1 法兰克福一号", "2 法兰克福二号", "3 东京"]);
+    assert_eq!(row_names(["kafka-server-1a", "kafka-server-1b", ""]), ["1 kafka-server-1a", "2 kafka-server-1b", "3"]);
+    assert_eq!(
+        row_names(["法兰克福控制器甲", "法兰克福控制器乙", "东京"]),
+        ["1 法兰克福控制器甲", "2 法兰克福控制器乙", "3 东京"]
+    );
     let long_names = row_names(["kafka-controller-0", "kafka-controller-1", "kafka-controller-2"]);
     assert_eq!(long_names[2], "3 kafka-controlle…");
 }

@@ -63,7 +63,7 @@ test("an image contains the node table, in the page's font", async (t) => {
 test("an SVG slide needs only SVG 1.1, and keeps long names in their cells and apart", async (t) => {
   const page = await visit(t, "", { real: true });
   const names = [0, 1, 2, 3, 4].map((number) => `kafka-controller-${number}.eu-west-1`);
-  await openScenario(page, { title: "Long names", replicas: 5, names });
+  await openScenario(page, { title: "Long names", replicas: 5, names, starts: names.map(() => ({ epoch: 1, log: [[1, 2]] })) });
   await openShare(page);
   const svg = `${(await download(page, "Image (SVG)")).bytes}`;
   assert.doesNotMatch(svg, /rgba\(|color\(|dominant-baseline="central"/);

@@ -129,7 +129,7 @@ fn a_kafka_candidate_names_its_unreachable_peers() {
 fn a_consul_server_has_no_leader_for_the_logged_reason_until_a_write_succeeds() {
     let report = check(file("consul"));
     assert_eq!(report.elections.len(), 2);
-    assert_eq!(outage(&report), "unknown (76 s on ?) | ? aborted its election: no known peers");
+    assert_eq!(outage(&report), "unknown (76 s on this server) | this server aborted its election: no known peers");
     for recovery in ["agent: Synced node info", "consul: New leader elected: server-b  "] {
         assert_eq!(outage(&check(format!("{}2024/03/05 10:01:50 [INFO] {recovery}\n", file("consul")))), "");
     }

@@ -91,7 +91,7 @@ fn the_slowest_sync_of_a_deposed_etcd_leader_is_cited_with_its_duration() {
     assert_eq!(section.elections.len(), 2);
     let [disk, heartbeat] = section.hints.try_into().expect("two hints");
     assert_eq!((disk.code, disk.at.line), ("slow_disk", 3));
-    assert_eq!(disk.text, "etcd: a1 took 6.5 s for its slowest disk write (warnings: 3).");
+    assert_eq!(disk.text, "etcd: a1 took 6.5 s for its slowest disk write, which began at 10:00:23.500 (warnings: 3).");
     assert_eq!((heartbeat.code, heartbeat.node.as_str()), ("late_heartbeat", "a1"));
 }
 
@@ -117,5 +117,54 @@ fn a_slow_tikv_write_counts_only_if_the_disk_took_the_time() {
     ]
     .map(|times| format!("[2025/03/04 10:00:30.000 +00:00] [WARN] [\"[store 7] async write too slow, {times}\"]\n"));
     let [section] = report(&text(log.concat())).try_into().expect("one section");
-    assert_eq!(section.hints[0].text, "TiKV: store 7 took 2.5 s for its slowest disk write (warnings: 2).");
+    assert_eq!(
+        section.hints[0].text,
+        "TiKV: store 7 took 2.5 s for its slowest disk write, which began at 10:00:27.500 (warnings: 2)."
+    );
+}
+
+#[test]
+fn a_slow_write_is_dated_from_its_start_in_the_form_of_the_election_table() {
+    let sync = "W | wal: sync duration of 1m10s, expected less than 1s";
+    let election = "I | raft: a1 became leader at term 4";
+    let tikv = "[WARN] [\"[store 7] async write too slow, write_kv: 70s, write_raft: 2s, send: 0s, callback: 3s\"]";
+    for (log, start) in [
+        (format!("2025-03-04 10:00:20 {election}\n2025-03-04 10:01:25.000000 {sync}"), "10:00:15"),
+        (format!("2025-03-05 00:00:30.250000 {sync}"), "23:59:20.250"),
+        (format!("2025-03-04T10:00:20.000Z {election}\n2025-03-04T12:01:25.000+02:00 {sync}"), "10:00:15.000"),
+        (
+            r#"{"level":"warn","ts":"2025-03-04T10:01:25.000Z","msg":"slow fdatasync","took":"1m10s"}"#.into(),
+            "10:00:15.000",
+        ),
+        (format!("[2025/03/04 10:01:25.000 +00:00] {tikv}"), "10:00:10.000"),
+    ] {
+        let [section] = report(&text(&log)).try_into().expect("one section");
+        let expected = format!("took 70.0 s for its slowest disk write, which began at {start} (warnings: 1).");
+        assert!(section.hints[0].text.ends_with(&expected), "{log}: {}", section.hints[0].text);
+    }
+}
+
+#[test]
+fn a_pasted_warning_without_a_name_is_about_this_server() {
+    for (line, expected) in [
+        (
+            "2025-03-04 10:00:13.000000 W | wal: sync duration of 2.5s, expected less than 1s",
+            "etcd: this server took 2.5 s for its slowest disk write, which began at 10:00:10.500 (warnings: 1).",
+        ),
+        (
+            "sync duration of 2.5s, expected less than 1s",
+            "etcd: this server took 2.5 s for its slowest disk write (warnings: 1).",
+        ),
+        (
+            "2025-03-04 10:00:13.000000 W | etcdserver: failed to send out heartbeat on time",
+            "etcd: this server was late sending heartbeats (warnings: 1).",
+        ),
+        (
+            "[WARN]  storage.raft: failed to contact: server-id=b time=2.5s",
+            "Vault: this server cannot reach b (failures: 1).",
+        ),
+    ] {
+        let [(_, hint)] = hints("", line.to_owned()).try_into().expect("one hint");
+        assert_eq!(hint, expected);
+    }
 }

@@ -8,7 +8,7 @@ use super::import::Format;
 use super::line::{EventKind, Note};
 use super::parsed_line::ParsedLine;
 use super::servers::Servers;
-use super::sources::Sources;
+use super::sources::{Sources, UNNAMED_SOURCE};
 use super::split::{Record, SectionPart};
 use crate::raft::RoleKind;
 use std::collections::{BTreeMap, BTreeSet};
@@ -150,10 +150,10 @@ impl<'a> Authors<'a> {
         lines.reduce(|(total, first_line), (count, line_number)| (total + count, first_line.min(line_number)))
     }
 
-    /// The only node of a source, unless the source itself is unknown (`?`). This attributes a rotated file, which may
-    /// have no line in which its node names itself.
+    /// The only node of a source, unless the source itself is unknown. This attributes a rotated file, which may have
+    /// no line in which its node names itself.
     fn only_node(&self, source: &str) -> Option<&String> {
-        self.nodes_by_source.get(source).filter(|nodes| nodes.len() == 1 && source != "?")?.first()
+        self.nodes_by_source.get(source).filter(|nodes| nodes.len() == 1 && source != UNNAMED_SOURCE)?.first()
     }
 
     /// The node that wrote a line which is not a record, or else the name of its source.

@@ -1,6 +1,6 @@
 //! Puts the timestamps of several files on one axis, and formats times on that axis.
 
-use super::timestamp::{DAY_US, MINUTE_US, SECOND_US, Scale, Stamp};
+use super::timestamp::{DAY_US, SECOND_US, Scale, Stamp};
 use jiff::Timestamp;
 use jiff::civil::DateTime;
 use jiff::tz::Offset;
@@ -16,6 +16,17 @@ fn date_time_at(us: i64) -> Option<DateTime> {
 }
 
 impl Clock {
+    /// A clock whose time 0 is `stamp`, in the zone of `other` and no more precise than it.
+    pub(super) fn at(stamp: Stamp, other: Option<Self>) -> Self {
+        let Some(Self(other)) = other else { return Self(stamp) };
+        Self(Stamp {
+            local_us: stamp.local_us_in_zone(other.offset_min),
+            offset_min: other.offset_min,
+            is_coarse: stamp.is_coarse || other.is_coarse,
+            ..stamp
+        })
+    }
+
     /// Whether the log has whole seconds only.
     #[must_use]
     pub const fn is_coarse(self) -> bool {
@@ -90,9 +101,7 @@ pub(super) fn align(stamps_by_file: &[Vec<Option<Stamp>>]) -> Option<(Clock, Vec
     // The clock shows whole seconds if more than a quarter of the timestamps do.
     let is_coarse = stamps().filter(|stamp| stamp.is_coarse).count() * 4 > stamps().count();
     let to_axis_us = |stamp: Stamp, previous_us: i64| {
-        let shift_min =
-            offset_min.zip(stamp.offset_min).map_or(0, |(common_offset, stamp_offset)| common_offset - stamp_offset);
-        let us = stamp.local_us + i64::from(shift_min) * MINUTE_US;
+        let us = stamp.local_us_in_zone(offset_min);
         match stamp.scale {
             Scale::MonthAndDay => in_nearest_year(us, previous_us),
             // Chooses the day that puts it within 12 hours of the previous line, so that a log can pass midnight.

@@ -107,7 +107,9 @@ pub use encoding::decode_text;
 #[doc(hidden)]
 pub use print_mistakes::PrintMistake;
 #[doc(hidden)]
-pub use problem::{Problem, ProblemReport};
+pub use problem::{Problem, ProblemReport, SlowWrite};
+#[doc(hidden)]
+pub use sources::UNNAMED_SOURCE;
 #[doc(hidden)]
 pub use test_outcome::Ending;
 #[doc(hidden)]

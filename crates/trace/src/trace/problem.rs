@@ -1,6 +1,7 @@
 //! A problem that a server logs without a change of leader, such as a peer that it cannot reach.
 //! [`problem_reports`](super::problem_reports) collects them, and the report shows them as hints.
 
+use super::clock::Clock;
 use super::format::Format;
 use super::timestamp::Stamp;
 use serde::{Deserialize, Serialize};
@@ -20,6 +21,23 @@ pub enum Problem {
     LateHeartbeat,
 }
 
+/// A disk write of which a server has warned.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub struct SlowWrite {
+    pub duration_us: u64,
+    /// The line of the warning.
+    pub line: u32,
+    pub(super) start: Option<Stamp>,
+}
+
+impl SlowWrite {
+    /// The time at which the write began, in the same zone and form as the other times of a section with this `clock`.
+    #[must_use]
+    pub fn start_time(&self, clock: Option<Clock>) -> Option<String> {
+        self.start.map(|start| Clock::at(start, clock).time(0))
+    }
+}
+
 /// The lines of one node about one problem.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub struct ProblemReport {
@@ -33,9 +51,8 @@ pub struct ProblemReport {
     pub count: u32,
     /// The first and the last line.
     pub lines: [u32; 2],
-    /// For a slow disk: the duration of the slowest write, and its line.
-    pub slowest_us: u64,
-    pub slowest_line: u32,
+    /// Only a slow disk has one.
+    pub slowest_write: Option<SlowWrite>,
     pub(super) format: Format,
     pub(super) time: Option<Stamp>,
 }

@@ -9,13 +9,14 @@ use super::error::ReadError;
 use super::import::{Format, Import, Section};
 use super::lazy_regex::LazyRegex;
 use super::parsed_line::ParsedLine;
-use super::problem::{Problem, ProblemReport};
+use super::problem::{Problem, ProblemReport, SlowWrite};
 use super::sources;
 use super::split::{Record, SectionPart, Splitter};
 use super::test_outcome::shortened;
-use super::timestamp;
+use super::timestamp::{self, Stamp};
 use super::unwrap::origin;
 use crate::raft::REPLICAS_MAX;
+use regex::Captures;
 use std::collections::BTreeMap;
 
 #[derive(Debug, Default)]
@@ -56,7 +57,10 @@ fn product_name(line: &str) -> Option<&'static str> {
 /// A provisional name for the node that wrote a line: its prefix, or else its file.
 fn source<'a>(file: &'a str, line: &'a str) -> &'a str {
     let name = file.rsplit(['/', '\\']).next().map(|name| name.split_once(".log").map_or(name, |(stem, _)| stem));
-    [origin(line), name.unwrap_or_default()].into_iter().find(|name| !name.is_empty()).unwrap_or("?")
+    [origin(line), name.unwrap_or_default()]
+        .into_iter()
+        .find(|name| !name.is_empty())
+        .unwrap_or(sources::UNNAMED_SOURCE)
 }
 
 impl ProblemReports {
@@ -70,15 +74,16 @@ impl ProblemReports {
         ));
         let Some(statement) = STATEMENT.find(line) else { return false };
         let after_statement = &line[statement.end()..];
-        let mut slowest_us = 0;
+        let time = timestamp::of_line(line, statement.start());
+        let mut slowest_write = None;
         let parsed_problem = match statement.as_str() {
             text if text.starts_with("ailed") => self.parse_unreachable_peer(after_statement),
             text if text.starts_with("ejecting") => parse_rejected_candidate(after_statement),
             "sent a voter key" => parse_wrong_voter_key(after_statement),
             "send out heartbeat on time" => Some((Problem::LateHeartbeat, "", "")),
             _ => {
-                slowest_us = slowest_write_us(after_statement);
-                (slowest_us >= SLOW_WRITE_MIN_US).then_some((Problem::SlowDisk, "", ""))
+                slowest_write = parse_slow_write(after_statement, line_number, time);
+                slowest_write.map(|_| (Problem::SlowDisk, "", ""))
             }
         };
         let Some((problem, subject, detail)) = parsed_problem else { return false };
@@ -92,7 +97,6 @@ impl ProblemReports {
         };
         let Some((format, system, node_name)) = author else { return false };
         let [system, node_name, subject, detail] = [system, node_name, subject, detail].map(shortened);
-        let time = timestamp::of_line(line, statement.start());
         let report = ProblemReport {
             problem,
             system,
@@ -101,8 +105,7 @@ impl ProblemReports {
             detail,
             count: 1,
             lines: [line_number; 2],
-            slowest_us,
-            slowest_line: line_number,
+            slowest_write,
             format,
             time,
         };
@@ -148,9 +151,9 @@ impl ProblemReports {
             existing_report.count += new_report.count;
             existing_report.lines =
                 [existing_report.lines[0].min(new_report.lines[0]), existing_report.lines[1].max(new_report.lines[1])];
-            if new_report.slowest_us > existing_report.slowest_us {
-                existing_report.slowest_us = new_report.slowest_us;
-                existing_report.slowest_line = new_report.slowest_line;
+            let longest_us = |report: &ProblemReport| report.slowest_write.map(|write| write.duration_us);
+            if longest_us(&new_report) > longest_us(existing_report) {
+                existing_report.slowest_write = new_report.slowest_write;
             }
             if !new_report.detail.is_empty() {
                 existing_report.detail = new_report.detail;
@@ -259,21 +262,29 @@ fn parse_wrong_voter_key(after_statement: &str) -> Option<(Problem, &str, &str)>
     Some((Problem::WrongVoterKey, keys.get(1)?.as_str(), keys.get(2)?.as_str()))
 }
 
-/// The longest write in the text after a warning about the disk, or 0 if it states none. etcd prints ` 6.5s` or
-/// `"took":"1m6.5s"`, and TiKV `write_kv: 0s, write_raft: 6.5s`.
-fn slowest_write_us(after_statement: &str) -> u64 {
-    static DURATION: LazyRegex = LazyRegex::new(concat!(
-        r#"(?:^|took|write_kv|write_raft)[":= ]+"#,
+/// Parses the longest write from the text after a warning about the disk, unless it is too short to report. etcd prints
+/// ` 6.5s` or `"took":"1m6.5s"`. TiKV prints its phases in order: `write_kv: 0s, write_raft: 6.5s, send: 0s, callback: 0s`.
+fn parse_slow_write(after_statement: &str, line: u32, logged_at: Option<Stamp>) -> Option<SlowWrite> {
+    static PHASE: LazyRegex = LazyRegex::new(concat!(
+        r#"(?:^|took|write_kv|write_raft|(?<after_disk>send|callback))[":= ]+"#,
         r"(?:(?<hours>\d{1,6})h)?(?:(?<minutes>\d\d?)m)?(?<seconds>\d{1,9})(?:\.(?<fraction>\d+))?s",
     ));
-    let durations_us = DURATION.captures_iter(after_statement).map(|captures| {
-        let digits = |group| captures.name(group).map_or("", |capture| capture.as_str());
-        let number = |group| digits(group).parse::<u64>().unwrap_or(0);
-        let seconds = (number("hours") * 60 + number("minutes")) * 60 + number("seconds");
-        let fraction_us = format!("{:0<6.6}", digits("fraction")).parse::<u64>().unwrap_or(0);
-        seconds * 1_000_000 + fraction_us
-    });
-    durations_us.max().unwrap_or(0)
+    let phases: Vec<_> = PHASE.captures_iter(after_statement).collect();
+    let writes = phases.iter().enumerate().filter(|(_, phase)| phase.name("after_disk").is_none());
+    let (position, longest_write) = writes.max_by_key(|(_, phase)| duration_us(phase))?;
+    // The warning is logged when the last phase has ended.
+    let age_us = phases[position..].iter().map(duration_us).fold(0, u64::saturating_add);
+    let start = logged_at.map(|stamp| Stamp { local_us: stamp.local_us.saturating_sub_unsigned(age_us), ..stamp });
+    let write = SlowWrite { duration_us: duration_us(longest_write), line, start };
+    (write.duration_us >= SLOW_WRITE_MIN_US).then_some(write)
+}
+
+fn duration_us(phase: &Captures<'_>) -> u64 {
+    let digits = |group| phase.name(group).map_or("", |capture| capture.as_str());
+    let number = |group| digits(group).parse::<u64>().unwrap_or(0);
+    let seconds = (number("hours") * 60 + number("minutes")) * 60 + number("seconds");
+    let fraction_us = format!("{:0<6.6}", digits("fraction")).parse::<u64>().unwrap_or(0);
+    seconds * 1_000_000 + fraction_us
 }
 
 fn tikv_store(line: &str) -> Option<&str> {

@@ -6,6 +6,9 @@
 use super::split::SectionPart;
 use std::collections::{BTreeMap, BTreeSet};
 
+/// The name of a source that has neither a prefix nor a file, as pasted text may.
+pub const UNNAMED_SOURCE: &str = "?";
+
 pub(super) struct Sources {
     /// By prefix, or by path without the extension and rotation suffix.
     names: BTreeMap<String, String>,
@@ -43,7 +46,7 @@ impl Sources {
             // A source without a distinct word is named by its last word. The Kubernetes log tool stern prints `pod
             // container`, so there the container is skipped.
             let container_words = if is_prefix && key.contains(' ') { 1 } else { 0 };
-            let fallback_name = words(key, is_prefix).nth_back(container_words).unwrap_or("?");
+            let fallback_name = words(key, is_prefix).nth_back(container_words).unwrap_or(UNNAMED_SOURCE);
             (
                 key.to_owned(),
                 if distinct_words.is_empty() { fallback_name.to_owned() } else { distinct_words.join("/") },
@@ -53,6 +56,6 @@ impl Sources {
     }
 
     pub(super) fn name(&self, origin: &str, file: &str) -> &str {
-        self.names.get(source_key(origin, file)).map_or("?", String::as_str)
+        self.names.get(source_key(origin, file)).map_or(UNNAMED_SOURCE, String::as_str)
     }
 }

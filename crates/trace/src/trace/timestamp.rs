@@ -35,6 +35,12 @@ pub(super) struct Stamp {
 }
 
 impl Stamp {
+    /// The same moment on a clock with this offset from UTC. If either zone is unknown, they are taken to be the same.
+    pub(super) fn local_us_in_zone(self, offset_min: Option<i16>) -> i64 {
+        let shift_min = offset_min.zip(self.offset_min).map_or(0, |(offset, own_offset)| offset - own_offset);
+        self.local_us.saturating_add(i64::from(shift_min) * MINUTE_US)
+    }
+
     /// Converts a number whose unit lasts `unit_us`. It is a Unix time if it falls between 2001 and 2128 (1e15 to 5e15
     /// µs) in that unit, or in milliseconds, microseconds or nanoseconds. Otherwise it is an elapsed time.
     pub(super) fn from_number(number: f64, unit_us: f64) -> Option<Self> {

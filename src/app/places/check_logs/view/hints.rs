@@ -2,12 +2,13 @@
 //! each with advice and the lines that show it. The page, `raftwerk trace` and the npm package all show them.
 
 use super::citation::Citation;
+use super::names::full_name;
 use super::proof::ProofStep;
 use super::replay::plain;
 use crate::text::Sentence;
 use crate::text::log_event::{node, rpc_name};
 use crate::trace::{
-    Calls, Entry, Event, EventKind, Hint, Import, Kind, Problem, ProblemReport, Section, Stall, Trace, Verdict,
+    Calls, Clock, Entry, Event, EventKind, Hint, Import, Kind, Problem, ProblemReport, Section, Stall, Trace, Verdict,
 };
 use crate::{label, tr};
 use serde::Serialize;
@@ -183,8 +184,9 @@ impl HintRow {
     }
 
     /// The hint for a problem that a server itself has logged, such as an unreachable peer.
-    fn from_problem_report(import: &Import, trace: &Trace, report: &ProblemReport) -> Self {
-        let ProblemReport { problem, system, node, subject, detail, count, .. } = report;
+    fn from_problem_report(import: &Import, trace: &Trace, clock: Option<Clock>, report: &ProblemReport) -> Self {
+        let ProblemReport { problem, system, node, subject, detail, count, slowest_write, .. } = report;
+        let write_start = slowest_write.and_then(|write| write.start_time(clock));
         let has_pre_vote = |&line: &u32| trace.events.iter().any(|event| event.line == line && is_pre_vote(event));
         let (code, message_id, advice_id) = match problem {
             Problem::UnreachablePeer if detail.is_empty() => {
@@ -198,13 +200,16 @@ impl HintRow {
                 ("rejected_candidate", "trace-trouble-candidate", "trace-trouble-candidate-advice")
             }
             Problem::WrongVoterKey => ("wrong_voter_key", "trace-trouble-voter-key", "trace-trouble-voter-key-advice"),
+            Problem::SlowDisk if write_start.is_some() => {
+                ("slow_disk", "trace-trouble-slow-disk-since", "trace-trouble-slow-disk-advice")
+            }
             Problem::SlowDisk => ("slow_disk", "trace-trouble-slow-disk", "trace-trouble-slow-disk-advice"),
             Problem::LateHeartbeat => {
                 ("late_heartbeat", "trace-trouble-late-heartbeat", "trace-trouble-late-heartbeat-advice")
             }
         };
-        let [system, node_name, subject, detail] = [system, node, subject, detail].map(String::as_str);
-        let cited_lines = if *problem == Problem::SlowDisk { [report.slowest_line; 2] } else { report.lines };
+        let [system, subject, detail] = [system, subject, detail].map(String::as_str);
+        let cited_lines = slowest_write.map_or(report.lines, |write| [write.line; 2]);
         let mut lines: Vec<_> = cited_lines.map(|line| (line, None)).into();
         lines.dedup();
         let evidence: Vec<_> = lines.iter().map(|&(line, _)| Citation::of_line(import, line, /* event */ 0)).collect();
@@ -215,10 +220,11 @@ impl HintRow {
             text: label!(
                 message_id,
                 system = system,
-                node = node_name,
+                node = full_name(node),
                 subject = subject,
                 detail = detail,
-                seconds = format_seconds(report.slowest_us),
+                seconds = format_seconds(slowest_write.map_or(0, |write| write.duration_us)),
+                start = write_start.unwrap_or_default(),
                 count = *count
             ),
             advice: label!(advice_id),
@@ -237,7 +243,9 @@ impl HintRow {
         let calls = section.calls.matching(&trace.events);
         let pattern_rows = verdict.hints.iter().map(|hint| Self::new(import, trace, calls, hint));
         pattern_rows
-            .chain(section.troubles.iter().map(|report| Self::from_problem_report(import, trace, report)))
+            .chain(
+                section.troubles.iter().map(|report| Self::from_problem_report(import, trace, section.clock, report)),
+            )
             .collect()
     }
 }

@@ -1,9 +1,17 @@
-//! Shortens the names of a log's nodes where space is limited.
+//! Chooses how a log's nodes are named on screen, and shortens their names where space is limited.
+
+use crate::label;
+use crate::trace::UNNAMED_SOURCE;
 
 /// Enough for any IPv4 address with a port.
 const HEADING_CHARS_MAX: usize = 21;
 /// The number of characters that fit inside a node.
 const LABEL_CHARS_MAX: usize = 4;
+
+/// A node's name in full. Pasted lines may not say which server wrote them.
+pub(crate) fn full_name(name: &str) -> String {
+    if name == UNNAMED_SOURCE { label!("trace-this-server") } else { name.to_owned() }
+}
 
 /// The number of leading characters that a name shares with all others.
 fn common_prefix_length(names: &[String], name: &str) -> usize {
@@ -30,8 +38,8 @@ pub(crate) fn heading(names: &[String], name: &str) -> String {
     };
     let short_name = shorten(name);
     // Keep the full name if two nodes would get the same heading.
-    if short_name != name && names.iter().any(|other_name| other_name != name && shorten(other_name) == short_name) {
-        name.to_owned()
+    if short_name == name || names.iter().any(|other_name| other_name != name && shorten(other_name) == short_name) {
+        full_name(name)
     } else {
         short_name
     }

@@ -5,6 +5,7 @@
 //! violations found. In the view, `says` is a visible label, `reigns` are the leaders' periods, `is_no` marks a
 //! rejection, and `broken` refers to a violation.
 
+use super::names::full_name;
 use crate::app::common::view::rpc::Rpc;
 use crate::app::common::view::wording::language;
 use crate::app::stage::cluster::view::messages::{Flight, MessageStyle};
@@ -36,7 +37,7 @@ pub(crate) fn trace_terminology(trace: &Trace) -> &'static Terminology {
 /// A node's name in a sentence: `node 4` if the log only has a number.
 pub(crate) fn node_name(trace: &Trace, id: ReplicaId) -> String {
     let name = &trace.names[id.index()];
-    if name.parse::<u64>().is_ok() { format!("{} {name}", label!("details-node")) } else { name.clone() }
+    if name.parse::<u64>().is_ok() { format!("{} {name}", label!("details-node")) } else { full_name(name) }
 }
 
 fn names(trace: &Trace) -> Vec<String> {
@@ -58,7 +59,8 @@ pub(crate) fn stopped_label() -> &'static str {
 pub fn plain(trace: &Trace, sentence: &Sentence) -> String {
     let text = sentence.plain(&names(trace));
     // A custom node name keeps its case.
-    if text.starts_with(&label!("details-node")) { capital(&text) } else { text }
+    let starts_with_words = ["details-node", "trace-this-server"].iter().any(|&id| text.starts_with(&label!(id)));
+    if starts_with_words { capital(&text) } else { text }
 }
 
 /// The nodes that have joined the cluster by now, each with the state that the log implies for it.

@@ -8,6 +8,7 @@ use super::duration::{Bound, bound_us, duration};
 use super::ending::{NodeEnding, node_endings};
 use super::findings::Finding;
 use super::hints::HintRow;
+use super::names::full_name;
 use super::replay::{node_name, trace_terminology};
 use super::verdict::{describe_print_mistakes, headline, recorder_notes, test_advice, test_message};
 use crate::label;
@@ -155,7 +156,7 @@ impl ElectionRow {
         });
         let cells = [
             election.term.map_or_else(placeholder, |term| term.to_string()),
-            leader.clone().unwrap_or_else(|| label!("trace-none")),
+            leader.as_deref().map_or_else(|| label!("trace-none"), full_name),
             match (&leader, timestamp) {
                 (None, _) => label!("trace-end"),
                 (_, None) => label!("trace-unknown"),

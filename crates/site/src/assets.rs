@@ -89,6 +89,7 @@ fn add_asset(site: &mut Site, tag: &StartTag<usize>, root: &Path) -> Result<Stri
 fn add_binary(site: &mut Site, tag: &StartTag<usize>, compile: impl FnOnce(&Binary) -> Result<Site>) -> Result<String> {
     let binary_name = attribute(tag, "data-bin").context("data-bin is missing")?;
     let features = attribute(tag, "data-cargo-features").unwrap_or_default();
+    // The page asks for `-O1` with its functions ordered by name, which compresses better than `-Oz`.
     let wasm_opt_level = attribute(tag, "data-wasm-opt").unwrap_or_default();
     let wasm_opt_parameters = attribute(tag, "data-wasm-opt-params").unwrap_or_default();
     let mut output = compile(&Binary {

@@ -1,6 +1,7 @@
 //! Converts a Markdown page of `docs/` into HTML for the online manual, and extracts its title, its description and,
 //! from the index page, the navigation.
 
+use super::section_list::{Heading, LONG_PAGE_WORDS, section_list};
 use crate::pages::{description, escape};
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd, html};
 use std::collections::BTreeMap;
@@ -83,11 +84,16 @@ fn anchor(heading: &str, counts: &mut BTreeMap<String, usize>) -> String {
 }
 
 pub(super) fn to_html(text: &str) -> String {
-    let (events, mut anchor_counts): (Vec<_>, _) = (parse(text).collect(), BTreeMap::new());
+    let events: Vec<_> = parse(text).collect();
+    let mut anchor_counts = BTreeMap::new();
+    let mut headings = Vec::new();
     let converted_events = events.iter().cloned().enumerate().map(|(event_index, mut event)| {
         match &mut event {
-            Event::Start(Tag::Heading { id, .. }) => {
-                *id = Some(anchor(&text_of(&events[event_index..]), &mut anchor_counts).into());
+            Event::Start(Tag::Heading { level, id, .. }) => {
+                let text = text_of(&events[event_index..]);
+                let anchor = anchor(&text, &mut anchor_counts);
+                *id = Some(anchor.clone().into());
+                headings.push(Heading { level: *level, text, anchor });
             }
             // A link into the application opens a new tab, so that the reader keeps the instructions.
             Event::Start(Tag::Link { dest_url, .. }) if dest_url.contains("../index.html?") => {
@@ -104,6 +110,11 @@ pub(super) fn to_html(text: &str) -> String {
     });
     let mut output = String::new();
     html::push_html(&mut output, converted_events);
+    if text.split_whitespace().count() >= LONG_PAGE_WORDS
+        && let Some(end_of_introduction) = output.find("<h2 ")
+    {
+        output.insert_str(end_of_introduction, &section_list(&headings));
+    }
     // For accessibility, whatever scrolls must be focusable, and a header cell needs text. The Content Security Policy
     // forbids style attributes.
     [
@@ -127,6 +138,19 @@ mod tests {
         for part in ["\"one-nodes-view\"", "\"why\"", "\"why-1\"", "\"index.html#x\"", "org/b.md\"", "&lt;i&gt;"] {
             assert!(html.contains(part), "{part} in {html}");
         }
+    }
+
+    #[test]
+    fn a_long_page_lists_its_sections_after_its_introduction() {
+        let page = |words| format!("# Title\nIntro.\n## A <b\n### Why\n#### Deep\n## Why\n{}", "word ".repeat(words));
+        let expected = concat!(
+            r#"<p>Intro.</p><nav class="sections" aria-label="On this page"><ul>"#,
+            r##"<li><a href="#a-b">A &lt;b</a><ul><li><a href="#why">Why</a></li></ul></li>"##,
+            r##"<li><a href="#why-1">Why</a></li></ul></nav><h2 id="a-b">"##,
+        );
+        let html = to_html(&page(LONG_PAGE_WORDS)).replace('\n', "");
+        assert!(html.contains(expected), "{html}");
+        assert!(!to_html(&page(10)).contains("<nav"));
     }
 
     #[test]

@@ -1,6 +1,7 @@
 //! Renders `docs/` into the site's `manual/`. The headings and lists of `docs/README.md` become the navigation.
 
 mod markdown;
+mod section_list;
 mod sources;
 
 use crate::files::Site;

@@ -2,11 +2,15 @@
 // An optional argument names another checkout with dist/, whose visits take turns with these.
 
 import { join } from "node:path";
-import { launch, open, serve } from "../e2e/browser.mjs";
+import { launch, open, serve, site } from "../e2e/browser.mjs";
 import { sized } from "./size.mjs";
+import { slowNetwork } from "./slow-network.mjs";
 
 const VISITS = sized(5, 1);
-const NETWORKS = sized([{ megabits: 10, latency: 20 }, { megabits: 1.6, latency: 150 }], [{ megabits: 1_000, latency: 0 }]);
+const NETWORKS = sized(
+  [{ megabits: 100, latency: 40 }, { megabits: 10, latency: 40 }, { megabits: 1.6, latency: 150 }],
+  [{ megabits: 1_000, latency: 0 }],
+);
 const ENTRANCES = {
   "bare page": "",
   "run": "#1.AAEDAQQA3AsBuBcC6AcPAAAFBwMFAgABAgAAAgMBAAABAwMAAAEAAAACNT4HAQUgV2hpY2ggbm9kZSB3aW5zIHRlcm0gMSwgYW5kIHdoeT8ACAUAs4oFAbn-u9IKHnLoKA",
@@ -30,16 +34,12 @@ function watch() {
   };
 }
 
-async function visit(browser, server, entrance, { megabits, latency }) {
-  const throttle = async (page) => {
-    const devtools = await page.context().newCDPSession(page);
-    const throughput = megabits * 1e6 / 8;
-    await devtools.send("Network.enable");
-    await devtools.send("Network.emulateNetworkConditions", { offline: false, latency, downloadThroughput: throughput, uploadThroughput: throughput });
-  };
+async function visit(browser, server, entrance) {
   const sentBefore = server.sent();
   const { page, done } = await open(browser, server.address + entrance, {
-    real: true, lessons: true, reducedMotion: "no-preference", serviceWorkers: "allow", script: watch, before: throttle,
+    real: true, lessons: true, reducedMotion: "no-preference", serviceWorkers: "allow", script: watch,
+    // Otherwise `open` would poll the page until it is ready.
+    before: () => {},
   });
   const times = await page.evaluate(async () => {
     const { content, still, usable } = window.moments;
@@ -54,13 +54,14 @@ async function visit(browser, server, entrance, { megabits, latency }) {
 const median = (visits, key) => Math.round(visits.map((it) => it[key]).sort((a, b) => a - b)[VISITS >> 1]);
 const ratio = (visits, others, key) => (median(visits, key) / median(others, key)).toFixed(2);
 
-const servers = [await serve(), ...process.argv[2] ? [await serve(join(process.argv[2], "dist"))] : []];
+const sites = [site, ...process.argv[2] ? [join(process.argv[2], "dist")] : []];
 const browser = await launch();
 for (const network of NETWORKS) {
+  const servers = await Promise.all(sites.map((root) => serve(root, { deliver: slowNetwork(network) })));
   const results = servers.map(() => Object.fromEntries(Object.keys(ENTRANCES).map((name) => [name, []])));
   for (let round = 0; round < VISITS; round += 1) {
     for (const [name, entrance] of Object.entries(ENTRANCES)) {
-      for (const [index, server] of servers.entries()) results[index][name].push(await visit(browser, server, entrance, network));
+      for (const [index, server] of servers.entries()) results[index][name].push(await visit(browser, server, entrance));
     }
   }
   const [own, other] = results;
@@ -71,6 +72,6 @@ for (const network of NETWORKS) {
   }
   console.log(`  the lesson: still ${median(own.lesson, "still")} ms; usable in ${ratio(own.lesson, own.run, "usable")} of the run's time`);
   console.log(`  the bare page transfers ${median(own["bare page"], "size")} kB, including the offline cache`);
+  await Promise.all(servers.map((server) => server.close()));
 }
 await browser.close();
-await Promise.all(servers.map((server) => server.close()));

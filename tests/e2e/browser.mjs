@@ -36,8 +36,8 @@ function etagOf(file, content) {
   return lastServed.get(file).etag;
 }
 
-/** Serves dist/, or another folder, under a sub-path, so that nothing relies on standing at the root. `sent` says how many bytes of files it has sent. `prelude` is code that runs before the page's first script. With `isCacheable`, a browser context requests each file only once. */
-export async function serve(root = site, { prelude, isCacheable = false, encodings = [["br", ".br"], ["gzip", ".gz"]] } = {}) {
+/** Serves dist/, or another folder, under a sub-path, so that nothing relies on standing at the root. `sent` says how many bytes of files it has sent. `prelude` is code that runs before the page's first script. With `isCacheable`, a browser context requests each file only once. `deliver` sends a response's body. */
+export async function serve(root = site, { prelude, isCacheable = false, encodings = [["br", ".br"], ["gzip", ".gz"]], deliver = (response, body) => response.end(body) } = {}) {
   let sent = 0;
   const server = createServer(async (request, response) => {
     const { pathname } = new URL(request.url, "http://x");
@@ -55,9 +55,9 @@ export async function serve(root = site, { prelude, isCacheable = false, encodin
       if (isCacheable) response.setHeader("cache-control", "max-age=3600");
       // What a browser has already is not sent again, as by any host.
       const etag = etagOf(file, whole);
-      if (request.headers["if-none-match"] === etag) { response.writeHead(304, { etag }).end(); return; }
+      if (request.headers["if-none-match"] === etag) { deliver(response.writeHead(304, { etag })); return; }
       sent += whole.length;
-      response.writeHead(200, small ? { ...type, etag, "content-encoding": encoding } : { ...type, etag }).end(whole);
+      deliver(response.writeHead(200, small ? { ...type, etag, "content-encoding": encoding } : { ...type, etag }), whole);
     } catch { response.writeHead(404).end(); }
   });
   await new Promise((done) => server.listen(0, "127.0.0.1", done));

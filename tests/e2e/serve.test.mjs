@@ -71,10 +71,10 @@ test("errors are not cached", async () => {
 test("200 clients with six keep-alive connections each leave descriptors free", async (t) => {
   const agents = Array.from({ length: 200 }, () => new Agent({ keepAlive: true, maxSockets: 6 }));
   t.after(() => agents.forEach((agent) => agent.destroy()));
-  const names = readdirSync(join(site, "bridge")).filter((name) => name.endsWith(".js")).slice(0, 12);
+  const names = readdirSync(site, { recursive: true }).filter((name) => name.endsWith(".js")).slice(0, 12);
   const start = performance.now();
   const responses = [];
-  for (const agent of agents) responses.push(...await Promise.all(names.map((name) => get(`bridge/${name}`, { agent }))));
+  for (const agent of agents) responses.push(...await Promise.all(names.map((name) => get(name, { agent }))));
   assert.equal(responses.filter(({ status }) => status === 200).length, 2_400);
   const kept = [...new Map(responses.map((it) => [it.socket, it])).values()].filter(({ headers }) => headers.connection !== "close");
   t.diagnostic(`2,400 responses in ${Math.round(performance.now() - start)} ms; ${kept.length} connections were kept`);

@@ -18,13 +18,13 @@ async function firstVisit(encodings) {
   return server.sent();
 }
 
-test("the first visit is at most 2.0 MB with Brotli, including the offline cache", async (context) => {
+test("the first visit is at most 2.1 MB with Brotli, including the offline cache", async (context) => {
   const [brotli, gzip] = [await firstVisit([["br", ".br"]]), await firstVisit([["gzip", ".gz"]])];
   context.diagnostic(`a first visit loads ${Math.round(brotli / 1_000)} kB with Brotli and ${Math.round(gzip / 1_000)} kB with gzip`);
-  assert.ok(brotli <= 2_000_000 && brotli < gzip, `${brotli} and ${gzip} bytes`);
+  assert.ok(brotli <= 2_100_000 && brotli < gzip, `${brotli} and ${gzip} bytes`);
 });
 
-test("the single file is at most 5.5 MB", () => {
+test("the single file is at most 5.8 MB", () => {
   const { size } = statSync(`${site}/raftwerk.html`);
-  assert.ok(size <= 5_500_000, `${size} bytes`);
+  assert.ok(size <= 5_800_000, `${size} bytes`);
 });

@@ -8,12 +8,16 @@ use anyhow::{Context, Result};
 use raftwerk_site::{Recipe, Site, package_docs, with_published_links};
 use std::env;
 use std::path::PathBuf;
+use std::process::Command;
 
 /// The version of everything that is published.
 pub(crate) const VERSION: &str = env!("CARGO_PKG_VERSION");
 
 /// Files that are copied into the npm package, with their links pointing to the published documents.
 const PACKAGE_TEXTS: [&str; 3] = ["LICENSE-MIT", "LICENSE-APACHE", "CHANGELOG.md"];
+
+/// The modules in `www/bridge` that `www/boot.js` imports.
+const BRIDGE_ENTRY_POINTS: [&str; 3] = ["bridge/index.js", "bridge/updates.js", "bridge/has-fallback.js"];
 
 /// The directory of the quick or the release site.
 pub(crate) fn site_dir(is_quick: bool) -> PathBuf {
@@ -51,11 +55,20 @@ pub(crate) fn release_site(base_url: Option<&str>) -> Result<PathBuf> {
 fn minify(site: &mut Site) -> Result<()> {
     let directory = empty_directory(target_dir().join("minified"))?;
     site.write(&directory)?;
+    let esbuild = || -> Result<Command> {
+        let mut command = npm_tool("esbuild")?;
+        command.current_dir(&directory).arg("--target=chrome109,firefox115,safari16.4");
+        command.args(["--minify", "--allow-overwrite", "--log-level=warning", "--outbase=.", "--outdir=."]);
+        Ok(command)
+    };
+    // The browser finds separate modules one level of imports at a time. On a fast network, those round trips take
+    // longer than the download of the wasm.
+    run(esbuild()?.args(BRIDGE_ENTRY_POINTS).args(["--bundle", "--format=esm"]))?;
+    let is_in_bridge = |name: &str| name.starts_with("bridge/");
     let scripts_and_styles = site.files.keys().filter(|name| name.ends_with(".js") || name.ends_with(".css"));
-    let options = ["--minify", "--allow-overwrite", "--log-level=warning", "--outbase=.", "--outdir=."];
-    let target = "--target=chrome109,firefox115,safari16.4";
-    run(npm_tool("esbuild")?.current_dir(&directory).args(scripts_and_styles).args(options).arg(target))?;
+    run(esbuild()?.args(scripts_and_styles.filter(|name| !is_in_bridge(name))))?;
     *site = Site::read(&directory)?;
+    site.files.retain(|name, _| !is_in_bridge(name) || BRIDGE_ENTRY_POINTS.contains(&name.as_str()));
     Ok(())
 }
 

@@ -12,7 +12,7 @@ pub struct Recipe<'a> {
     pub root: &'a Path,
     /// Builds the wasm binaries.
     pub compiler: &'a Compiler,
-    /// Minifies the scripts and stylesheets.
+    /// Bundles and minifies the scripts, and minifies the stylesheets.
     pub minify: Option<fn(&mut Site) -> Result<()>>,
     /// A build for the development server omits the offline cache, which would hide an edit, and the
     /// *reading pages* (the manual and the lessons' articles), which that server adds on request.
@@ -24,10 +24,11 @@ impl Recipe<'_> {
     pub fn build(&self) -> Result<Site> {
         let index_html = fs_err::read_to_string(self.root.join("index.html"))?;
         let mut site = expand_links(&index_html, self.root, |binary_name| self.compiler.build_binary(binary_name))?;
+        // This step edits single modules, so it precedes their bundling.
+        site.hash_on_demand_files()?;
         if let Some(minify) = self.minify {
             minify(&mut site)?;
         }
-        site.hash_on_demand_files()?;
         site.add_linked_lessons(self.root)?;
         site.join_stylesheets()?;
         if !self.is_for_dev_server {

@@ -1,7 +1,8 @@
 // The release build and the quick build both start, and they contain the same files.
 
 import assert from "node:assert/strict";
-import { readdirSync } from "node:fs";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
 import { open, quickSite, serve, site } from "../e2e/browser.mjs";
@@ -19,9 +20,16 @@ for (const [name, directory] of [["release", site], ["quick", quickSite]]) {
   });
 }
 
-test("both builds contain the same files", () => {
+test("the release build has every module of the bridge that boot.js imports, and each is complete", () => {
+  const read = (name) => readFileSync(join(site, name), "utf8");
+  const modules = new Set(read("boot.js").match(/bridge\/[\w-]+\.js/g));
+  assert.ok(modules.has("bridge/index.js"));
+  for (const name of modules) assert.doesNotMatch(read(name), /(from|import)\s*\(?"\./, name);
+});
+
+test("both builds contain the same files, apart from the bundled modules", () => {
   const names = (directory) => readdirSync(directory, { recursive: true })
-    .filter((name) => !/\.(gz|br)$/.test(name))
+    .filter((name) => !/^bridge|\.(gz|br)$/.test(name))
     .map((name) => name.replace(/-[0-9a-f]{8,16}/, "-HASH"))
     .sort();
   assert.deepEqual(names(quickSite), names(site));

@@ -110,7 +110,7 @@ test("D53 after the first visit the page works without a network, lessons and hu
   await page.getByText(/^No match yet after [1-9]/).waitFor();
   await context.setOffline(false);
   const keeper = join(site, "offline.js");
-  rmSync(`${keeper}.gz`, { force: true });
+  for (const suffix of [".gz", ".br"]) rmSync(keeper + suffix, { force: true });
   writeFileSync(keeper, readFileSync(keeper, "utf8").replace(/version ?= ?"/, "$&1"));
   await page.reload();
   await Promise.all([page.waitForEvent("load"), button(page, "Reload").click()]);

@@ -9,7 +9,7 @@ use super::line::EventKind;
 use super::parsed_line::Identity;
 use super::sources::Sources;
 use super::split::SectionPart;
-use super::timestamp::{MINUTE_US, SECOND_US, Stamp};
+use super::timestamp::{SECOND_US, Stamp};
 use crate::raft::RoleKind;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -56,7 +56,7 @@ pub(super) struct Servers {
 }
 
 fn utc_us(time: Option<Stamp>) -> i64 {
-    time.map_or(0, |time| time.local_us - i64::from(time.offset_min.unwrap_or(0)) * MINUTE_US)
+    time.map_or(0, |time| time.local_us_in_zone(Some(0)))
 }
 
 impl Servers {

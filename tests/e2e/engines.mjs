@@ -46,7 +46,10 @@ async function webkit() {
   const screen = spawn(XVFB_PATH, [display, "-screen", "0", "1400x1000x24", "-nolisten", "tcp"], { stdio: "ignore" });
   // Without a GPU, compositing halves the frame rate.
   const graphics = { DISPLAY: display, LIBGL_ALWAYS_SOFTWARE: "1", WEBKIT_DISABLE_COMPOSITING_MODE: "1" };
-  const driver = spawn(WEBKIT_DRIVER, [`--port=${port}`], { stdio: "ignore", env: { ...process.env, ...graphics, ...(!isSandboxed && { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: "1" }) } });
+  // WebKitGTK 2.50's newer wasm interpreter reloads two registers from below the stack pointer after a call, where a signal
+  // can overwrite them. That crashes an occasional page, which the driver reports as "Could not parse script result".
+  const olderInterpreter = { JSC_useWasmIPInt: "false" };
+  const driver = spawn(WEBKIT_DRIVER, [`--port=${port}`], { stdio: "ignore", env: { ...process.env, ...graphics, ...olderInterpreter, ...(!isSandboxed && { WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS: "1" }) } });
   const call = async (method, path, body) => {
     const answer = await fetch(`http://127.0.0.1:${port}${path}`, { method, body: body && JSON.stringify(body), signal: AbortSignal.timeout(DEADLINE_MS) });
     const { value } = await answer.json();
@@ -64,18 +67,9 @@ async function webkit() {
   await call("POST", `${path}/window/rect`, { width: 1300, height: 900 });
   const keys = { Enter: "\uE007", Escape: "\uE00C", ArrowLeft: "\uE012", ArrowRight: "\uE014" };
   const actions = (id, type, all, more) => call("POST", `${path}/actions`, { actions: [{ type, id, ...more, actions: all }] });
-  const evaluate = (script) => call("POST", `${path}/execute/sync`, { script, args: [] });
-  // The driver may answer before the new document has replaced the old one. A script that runs just then loses its result.
-  const go = async (url) => {
-    await evaluate("window.isLeaving = true;");
-    await call("POST", `${path}/url`, { url });
-    await wait(url, () => evaluate("return !window.isLeaving && document.readyState === 'complete';").catch((error) => {
-      if (!error.message.includes("Could not parse script result")) throw error;
-    }));
-  };
   return {
-    faults: () => evaluate("return JSON.parse(sessionStorage.testErrors ?? '[]');"),
-    go,
+    faults: () => call("POST", `${path}/execute/sync`, { script: "return JSON.parse(sessionStorage.testErrors ?? '[]');", args: [] }),
+    go: (url) => call("POST", `${path}/url`, { url }),
     run: (script, ...args) => call("POST", `${path}/execute/async`, { script: `const done = arguments[arguments.length - 1]; Promise.resolve((${script})(...Array.from(arguments).slice(0, -1))).then(done);`, args }),
     press: (x, y) => actions("mouse", "pointer", [{ type: "pointerMove", duration: 0, x: Math.round(x), y: Math.round(y) }, { type: "pointerDown", button: 0 }, { type: "pointerUp", button: 0 }]),
     type: (key) => actions("keys", "key", ["keyDown", "keyUp"].map((type) => ({ type, value: keys[key] ?? key }))),

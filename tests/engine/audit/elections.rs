@@ -5,7 +5,7 @@ use super::facts::{
     those, voter_sets, voters_among,
 };
 use super::report::{Exemption, Report};
-use super::{disks, pauses, runs};
+use super::{disks, pauses, runs, staging};
 use crate::properties::random::{Random, try_apply};
 use crate::seeds::{sample, seeds};
 use raftwerk::outcome::candidate_status::candidate_status;
@@ -492,6 +492,7 @@ fn audit_run(run: Run, report: &mut Report) {
 fn ballots_and_verdicts_are_true_under_every_change() {
     let mut report = Report::default();
     let all = seeds(120).map(runs::contested).chain(seeds(3).flat_map(runs::each_change));
+    let all = all.chain(seeds(12).map(staging::unheard_voters));
     for run in sample(all.chain(seeds(30).map(|seed| disks::random(seed, false)))) {
         audit_run(run, &mut report);
     }

@@ -174,7 +174,10 @@ fn audit_headlines(run: Run, report: &mut Report) {
 #[test]
 fn remarks_on_late_repeated_and_lost_messages_and_on_restarts_are_true() {
     let mut report = Report::default();
-    for run in seeds(200).map(staging::mishaps) {
+    let scenes = seeds(20).flat_map(|seed| {
+        [staging::restarted_voter(seed), staging::successions(seed), staging::rest_of_the_paper(seed)]
+    });
+    for run in seeds(200).map(staging::mishaps).chain(scenes) {
         audit_headlines(run, &mut report);
     }
     report.finish(remarks::expected());
@@ -183,7 +186,7 @@ fn remarks_on_late_repeated_and_lost_messages_and_on_restarts_are_true() {
 #[test]
 fn headlines_about_reads_members_snapshots_and_retries_are_true() {
     let mut report = Report::default();
-    for run in seeds(200).map(staging::rest_of_the_paper) {
+    for run in seeds(200).map(staging::rest_of_the_paper).chain(seeds(20).map(staging::successions)) {
         audit_headlines(run, &mut report);
     }
     report.finish(news::expected());

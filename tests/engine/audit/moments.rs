@@ -1,7 +1,7 @@
 //! Audits the predictions that are made at random moments of a run.
 
 use super::report::Report;
-use super::{commits, disks, outcomes, previews, runs, wording};
+use super::{commits, disks, outcomes, previews, runs, staging, wording};
 use crate::properties::random::Random;
 use crate::properties::tables::{cluster, disturb};
 use crate::seeds::seeds;
@@ -44,6 +44,9 @@ fn previews_and_texts_are_true_under_any_rules() {
         let session = moment(seed, &mut random);
         wording::audit_moment(&session, &mut report);
         previews::audit(session, &mut random, &mut report);
+    }
+    for seed in seeds(20) {
+        previews::audit(staging::overtaken_entries(seed), &mut Random::new(seed), &mut report);
     }
     report.finish(previews::expected().chain(wording::expected()));
 }

@@ -496,7 +496,7 @@ pub fn without_remark(headline: &str) -> String {
     split_remark(headline).map_or_else(|| headline.to_owned(), |(_, _, rest)| rest)
 }
 
-/// Checks and removes a headline's remark.
+/// Checks and removes a headline's remarks. The advice on a waiting read can come with a second one.
 pub fn audit(session: &Session, results: &Results, headline: &str, report: &mut Report) -> String {
     let Some((row, parts, rest)) = split_remark(headline) else { return headline.to_owned() };
     let ((template, check), start) = (REMARKS[row], start_of_news(session));
@@ -507,7 +507,7 @@ pub fn audit(session: &Session, results: &Results, headline: &str, report: &mut 
     if !check(&claim) {
         report.fault(session, format!("false: {template}"), || headline.to_owned());
     }
-    claim.rest
+    audit(session, results, &claim.rest, report)
 }
 
 /// The remarks that late, repeated and lost messages and restarts can lead to.

@@ -76,6 +76,14 @@ impl Lecture {
         self
     }
 
+    /// Delivers what is in flight on one link.
+    fn deliver_from(&mut self, sender: u8, receiver: u8) -> &mut Self {
+        for message in self.messages().into_iter().filter(|&(from, to, ..)| (from, to) == (id(sender), id(receiver))) {
+            self.act(Command::RunNow { event: message.into() });
+        }
+        self
+    }
+
     pub fn play_until(&mut self, is_reached: impl Fn(&Sim) -> bool) -> &mut Self {
         let end = self.session.position() + 300;
         while !is_reached(self.session.sim()) && self.session.position() < end && self.session.step() {}
@@ -309,6 +317,69 @@ pub fn mishaps(seed: u64) -> Run {
         };
     }
     lecture.session.run()
+}
+
+/// A voter restarts between the requests of two candidates. The other messages are dropped or remain in flight.
+pub fn restarted_voter(seed: u64) -> Run {
+    let mut random = Random::new(seed);
+    let run = random.pick(&[Run::newcomer, kraft_without_pre_vote])().at_start(seed);
+    let mut lecture = Lecture::new(run, Pace::Button);
+    let voter = random.pick(&[3, 4, 5]);
+    lecture.time_out(1).deliver_from(1, voter);
+    if random.below(2) == 0 {
+        lecture.drop_all();
+    }
+    lecture.crash(voter).act(Command::Restart { replica: id(voter), is_wiped: random.below(4) == 0 });
+    lecture.time_out(2).deliver_from(2, voter).deliver_all().session.run()
+}
+
+/// Leaders crash before or after a write has reached their followers, and their successors may append a no-op entry.
+pub fn successions(seed: u64) -> Run {
+    let mut random = Random::new(seed);
+    let mut run = random.pick(&[Run::newcomer, Run::newcomer, kraft_without_pre_vote])().at_start(seed);
+    if let ProtocolSettings::Classic(raft) = &mut run.protocol {
+        raft.rules.no_op = random.below(2) == 0;
+    }
+    let mut lecture = Lecture::new(run, Pace::Button);
+    lecture.elect(1);
+    for leader in [1, 2] {
+        let value = 10 * u64::from(leader);
+        lecture.write(value);
+        for follower in leader + 1..=random.pick(&[0, 3, 5]) {
+            lecture.deliver_from(leader, follower);
+        }
+        lecture.drop_all().crash(leader).elect(leader + 1).write(value + 1).deliver_all();
+    }
+    lecture.session.run()
+}
+
+/// A candidate can send to every node, but some of them cannot answer.
+pub fn unheard_voters(seed: u64) -> Run {
+    let mut random = Random::new(seed);
+    let mut lecture = Lecture::new(Run::newcomer().at_start(seed), random.pick(&[Pace::Waves, Pace::Play]));
+    for voter in 2..=random.pick(&[3, 4, 5]) {
+        lecture.block(voter, &[1]);
+    }
+    lecture.time_out(1).deliver_all().session.run()
+}
+
+/// A leader's messages overtake each other, and its followers delete entries even if there is no conflict.
+pub fn overtaken_entries(seed: u64) -> Session {
+    let mut random = Random::new(seed);
+    let mut run = Run::newcomer().at_start(seed);
+    run.protocol.switch("cut_at_conflict", false);
+    let mut lecture = Lecture::new(run, Pace::Button);
+    let follower = random.pick(&[2, 3, 4, 5]);
+    lecture.elect(1).write(1);
+    let first_messages = lecture.messages();
+    lecture.write(2).send_heartbeats();
+    for message in lecture.messages().into_iter().filter(|message| !first_messages.contains(message)) {
+        let (_, receiver, ..) = message;
+        if receiver == id(follower) || random.below(2) == 0 {
+            lecture.act(Command::RunNow { event: message.into() });
+        }
+    }
+    lecture.session
 }
 
 /// In KRaft, a write reaches a majority without a record of the new epoch only if the backlog exceeds one Fetch.

@@ -5,10 +5,10 @@ use super::facts::{id, numbers};
 use super::report::{Exemption, Report};
 use super::{disks, inputs, runs, step_results};
 use crate::seeds::seeds;
-use raftwerk::raft::{ReplicaId, RoleKind, Verdict};
+use raftwerk::raft::{MemberChange, ReplicaId, RoleKind, StateMachineRequest, Verdict};
 use raftwerk::reports::{ShownSteps, StepFilter, listed_steps};
 use raftwerk::session::Session;
-use raftwerk::sim::{HandledInput, InputSource, TraceEventKind};
+use raftwerk::sim::{Command, HandledInput, InputSource, TraceEventKind};
 
 const PAUSED: StepFilter = StepFilter { has_last_event: true, has_future: false };
 
@@ -30,6 +30,11 @@ fn describes(name: &str, input: &HandledInput) -> Option<bool> {
     let (node, is_from_peer) = (|| named(0), || named(0) != named(1) && input.source == InputSource::Message(named(1)));
     let (was, is) = (|| input.before.status(node()).expect("a node"), || sim.status(node()).expect("a node"));
     let answers = |verdict| is_from_peer() && may_have_answered(input, named(1), verdict);
+    let is_command = |command| sim.last_step().iter().any(|event| event.what == TraceEventKind::Command(command));
+    let is_change = |how| {
+        let who = (1..nodes.len()).map(named).collect();
+        is_command(Command::ChangeMembers { replica: node(), how, who })
+    };
     let has_vote_of = || sim.votes(node()).is_some_and(|votes| votes.granted.contains(named(1)));
     Some(match kind.trim() {
         "An executor task ran" | "Node N’s timer fired: next request" | "Node N’s timer fired: retry" => false,
@@ -68,6 +73,17 @@ fn describes(name: &str, input: &HandledInput) -> Option<bool> {
         "Node N stepped down" => was().role == RoleKind::Leader && is().role != RoleKind::Leader,
         "The network was partitioned" => sim.groups().last() > 0,
         "The network was healed" => sim.is_whole(),
+        "The client sent a read to node N" => sim.last_step().iter().any(|event| {
+            matches!(event.what, TraceEventKind::Command(Command::Ask { replica, ask: StateMachineRequest::Read { .. } }) if replica == node())
+        }),
+        "Node N was asked to transfer its leadership" => is_command(Command::Transfer { replica: node(), to: None }),
+        "Node N was asked to transfer its leadership to node N" => {
+            is_command(Command::Transfer { replica: node(), to: Some(named(1)) })
+        }
+        _ if kind.ends_with(" to the voters") => is_change(MemberChange::Add),
+        _ if kind.ends_with(" to the learners") => is_change(MemberChange::Learn),
+        _ if kind.starts_with("Node N was asked to remove ") => is_change(MemberChange::Remove),
+        _ if kind.starts_with("Node N was asked to replace ") => is_change(MemberChange::Replace),
         _ if kind.starts_with("Node N got node N’s") => {
             is_from_peer() || named(0) != named(1) && is_delivered(input, named(1), node())
         }
@@ -140,7 +156,10 @@ fn every_event_has_a_specific_and_true_name() {
         }
     }
     let expected = [
-        "A read was submitted",
+        "The client sent a read to node N",
+        "Node N was asked to add node N to the voters",
+        "Node N was asked to remove node N",
+        "Node N was asked to transfer its leadership to node N",
         "Node N rejected node N’s old term",
         "Node N crashed",
         "Node N was paused",

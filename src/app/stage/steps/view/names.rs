@@ -11,7 +11,7 @@ use crate::app::common::view::rpc::MessageNamer;
 use crate::app::common::view::wording::{self, language};
 use crate::explain::{Change, change};
 use crate::milestone::{DefeatCause, Milestone};
-use crate::raft::{NoteCategory, ReplicaId, RoleKind, StateMachineRequest, TaskKind, Traffic, Verdict};
+use crate::raft::{MemberChange, NoteCategory, ReplicaId, RoleKind, StateMachineRequest, TaskKind, Traffic, Verdict};
 use crate::session::{LostHeartbeat, Session};
 use crate::sim::{
     Action, ClientTimer, Command, EventName, ExtendedNote, Input, InputSource, StepTrace, TraceEvent, TraceEventKind,
@@ -26,7 +26,8 @@ type NameTemplate = (&'static str, ReplicaId, ReplicaId);
 
 fn command_template(command: Command) -> Option<NameTemplate> {
     let label_id = match command {
-        Command::RunNow { .. } => return None,
+        // An event that runs early is named after what it does. A membership change needs a set of nodes.
+        Command::RunNow { .. } | Command::ChangeMembers { .. } => return None,
         Command::Crash { .. } => "step-crashes",
         Command::Restart { is_wiped: true, .. } => "step-wiped",
         Command::Restart { .. } => "step-starts",
@@ -34,14 +35,15 @@ fn command_template(command: Command) -> Option<NameTemplate> {
         Command::Resume { .. } => "step-resumes",
         Command::Shutdown { .. } => "step-shutdown",
         Command::Resign { .. } => "step-resign",
+        Command::Transfer { replica, to: Some(successor) } => return Some(("step-transfer-to", replica, successor)),
         Command::Transfer { .. } => "step-transfer",
-        Command::ChangeMembers { .. } => "step-membership",
         Command::Upgrade { .. } => "step-upgrade",
         Command::TakeSnapshot { .. } => "step-snapshot",
         Command::Append { .. }
         | Command::ClientRequest { .. }
         | Command::Ask { ask: StateMachineRequest::Add { .. }, .. } => "step-write",
-        Command::ClientRead { .. } | Command::Ask { ask: StateMachineRequest::Read { .. }, .. } => "step-read",
+        Command::Ask { ask: StateMachineRequest::Read { .. }, .. } => "step-direct-read",
+        Command::ClientRead { .. } => "step-read",
         Command::Ask { ask: StateMachineRequest::Register, .. } => "step-session",
         Command::AddClient { .. } => "step-client",
         Command::SetRate { every_us: 0, .. } => "step-writes-stop",
@@ -211,6 +213,17 @@ fn queued_input_name(input: &Input) -> Option<Sentence> {
     }))
 }
 
+fn membership_request(session: &Session, action: Action) -> Option<Sentence> {
+    let Command::ChangeMembers { replica, how, who } = action.as_command()? else { return None };
+    let label_id = match how {
+        MemberChange::Add => "step-add-voters",
+        MemberChange::Remove => "step-remove-members",
+        MemberChange::Learn => "step-add-learners",
+        MemberChange::Replace => "step-replace-voters",
+    };
+    Some(tr!(label_id, node = language().who(replica), members = wording::phrases(session).nodes(who)))
+}
+
 fn action_name(session: &Session, action: Action) -> Option<Sentence> {
     // The same command starts a node that has been added.
     if let Action::Command(Command::Restart { replica, is_wiped: false }) = action
@@ -220,6 +233,7 @@ fn action_name(session: &Session, action: Action) -> Option<Sentence> {
     }
     writes::direct_write(action)
         .or_else(|| writes::client_write(session, action))
+        .or_else(|| membership_request(session, action))
         .or_else(|| action_template(action).map(sentence))
 }
 

@@ -1,5 +1,5 @@
 // Records what a released page stores and shares during the story, a lesson's answer, an election by hand, Play a node,
-// a lost write, assignments and a lecture, and the markup that holds the link in its saved HTML files.
+// two questions, assignments and a lecture, and the markup that holds the link in its saved HTML files.
 // See "Recorded results" in docs/reference/promises.md.
 
 import { readFileSync } from "node:fs";
@@ -178,18 +178,47 @@ async function beginAnswer(page) {
 }
 
 /**
+ * Selects each target, which is the number of a node or the name of a button, and waits for its round to end.
+ * @param {Page} page
+ * @param {(number | string)[]} targets
+ */
+async function makeMoves(page, targets) {
+  for (const target of targets) {
+    await (typeof target === "number" ? node(page, target) : button(page, target)).click();
+    await stopped(page);
+  }
+}
+
+/**
+ * @param {Page} page
+ * @param {string} question
+ */
+async function shareQuestion(page, question) {
+  await button(page, "Share").click();
+  await page.locator("#question").fill(question);
+  return { link: await page.locator("#link").inputValue(), moment: await moment(page) };
+}
+
+/**
  * Writes on both sides of a partition, heals it, and asks what happens.
  * @param {Page} page
  */
 async function askAboutLostWrite(page) {
-  const firstTerm = ["Force timeout", 1, "Deliver all", "Partition", 1, 2, "Split", "Write", "Deliver all"];
-  const secondTerm = ["Force timeout", 4, "Deliver all", "Write", 4, "Deliver all", "Heal"];
-  for (const target of [...firstTerm, ...secondTerm, "Share"]) {
-    await (typeof target === "number" ? node(page, target) : button(page, target)).click();
-    await stopped(page);
-  }
-  await page.locator("#question").fill("Which write survives?");
-  return { link: await page.locator("#link").inputValue(), moment: await moment(page) };
+  await makeMoves(page, ["Force timeout", 1, "Deliver all", "Partition", 1, 2, "Split", "Write", "Deliver all"]);
+  await makeMoves(page, ["Force timeout", 4, "Deliver all", "Write", 4, "Deliver all", "Heal"]);
+  return shareQuestion(page, "Which write survives?");
+}
+
+/**
+ * Reads at the newer of two leaders, repeats the run with no-op entries, and asks what happens.
+ * @param {Page} page
+ */
+async function askAboutRepeatedRead(page) {
+  await makeMoves(page, ["Force timeout", 2, "Deliver all", "Write", "Deliver all", "Partition", 2, "Split", "Write"]);
+  await makeMoves(page, ["Force timeout", 3, "Deliver all", "Read", 3, "Set up"]);
+  await page.getByRole("menuitemcheckbox", { name: "no-op" }).click();
+  await button(page, "Back to the original run").waitFor();
+  return shareQuestion(page, "Which value does the read return?");
 }
 
 try {
@@ -203,6 +232,7 @@ try {
     election: await visit("?election", contestElection),
     answer: await visit("?lesson=joint-consensus&chapter=4", beginAnswer),
     question: await visit("?view=simple", askAboutLostWrite),
+    read: await visit("?view=simple", askAboutRepeatedRead),
     files,
   };
   record(`visits-${version}`, JSON.parse(JSON.stringify(visits).replaceAll(server.address, SITE)));

@@ -28,11 +28,14 @@ fn term_as(mark: &Mark, wanted_role: RoleKind) -> Option<u32> {
     }
 }
 
-/// The term that a node was leading when it stopped last.
+/// The term that a node was leading when it stopped last, unless its disk has lost that term and it has won it again.
 fn interrupted_term(session: &Session, node: ReplicaId) -> Option<u32> {
     let own_marks = past_marks(session).iter().rev().filter(|mark| mark.replica == node);
-    let mut earlier_marks = own_marks.skip_while(|mark| mark.what != MarkKind::Stopped).skip(1);
-    term_as(earlier_marks.find(|mark| matches!(mark.what, MarkKind::Became { .. }))?, RoleKind::Leader)
+    let is_after_stop = |mark: &&Mark| mark.what != MarkKind::Stopped;
+    let mut earlier_marks = own_marks.clone().skip_while(is_after_stop).skip(1);
+    let term = term_as(earlier_marks.find(|mark| matches!(mark.what, MarkKind::Became { .. }))?, RoleKind::Leader)?;
+    let has_won_again = own_marks.take_while(is_after_stop).any(|mark| term_as(mark, RoleKind::Leader) == Some(term));
+    (!has_won_again).then_some(term)
 }
 
 /// Says that nodes have learned who leads, if there has been no election since the last move.

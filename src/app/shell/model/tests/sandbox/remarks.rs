@@ -128,6 +128,13 @@ fn a_vote_survives_a_restart() {
 }
 
 #[test]
+fn a_sole_voter_that_lost_its_term_and_won_it_again_is_not_said_to_have_left_it() {
+    let link = "1.AAEDAQYDAQQCBxQJBAsCDQICAAEBAQFVBALoB9ihB6CNBgDQhgMFBw4CAQECAQEH99ihApChDwAA2NJKAAAHKAGAyM60DQABACwBAQEAAAEALQECAQEAAAAAByfXB1rsUqwIGAC_h9sDAdTYrtgICgMBl-oCAlUD0DwUyDBcQ";
+    let headline = Sandbox::opened(link).headline();
+    assert!(headline.contains("is the leader in term 2") && !headline.contains("did not resume"), "{headline}");
+}
+
+#[test]
 fn a_repeated_message_changes_nothing() {
     let mut sandbox = Sandbox::new(Family::PAPER);
     sandbox.click("Force timeout, 1");

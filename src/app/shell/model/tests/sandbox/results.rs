@@ -24,7 +24,7 @@ const TIE_BEHIND_PARTITION: &str =
 const LEADER: ReplicaId = ReplicaId(0);
 
 impl Sandbox {
-    fn opened(link: &str) -> Self {
+    pub(super) fn opened(link: &str) -> Self {
         let mut sandbox = Self { visit: Visit::new(link) };
         sandbox.watch();
         sandbox

@@ -17,6 +17,8 @@ use std::sync::LazyLock;
 
 /// The list during playback, which has no row for a routine event.
 const PLAYING: StepFilter = StepFilter { has_last_event: false, has_future: false };
+const PAUSED: StepFilter = StepFilter { has_last_event: true, has_future: false };
+const HANDED_OVER: &str = "{nodes} stepped down to let {nodes} take over";
 
 const UNCERTAIN_LOSS: Exemption =
     Exemption { reason: "a write is in no log, but a client, a message or a disk may still have it", percent_max: 75 };
@@ -185,7 +187,7 @@ const RESULTS: &[(&str, Check)] = &[
     ("{nodes} got too few votes in term {n}", |it| it.waits_in_vain(RoleKind::Candidate)),
     ("{nodes} got too few pre-votes", |it| it.waits_in_vain(RoleKind::Prospective)),
     ("{nodes} stepped down: it saw term {n}", |it| it.steps_down(Some(it.number(1)))),
-    ("{nodes} stepped down to let {nodes} take over", |it| {
+    (HANDED_OVER, |it| {
         it.is_deposed() && status(it.sim, it.node(0)).is_some_and(|status| status.voted == Some(id(it.node(1))))
     }),
     ("{nodes} (?:stepped down|resigned): it had not heard from a majority", |it| {
@@ -418,6 +420,26 @@ fn phrases_in_move(fact: &Fact) -> Vec<String> {
     }
 }
 
+/// Checks the name of a move that ends at `end`, if it tells of a leadership transfer. The name of a single event tells
+/// of the vote instead.
+fn audit_transfer(session: &Session, results: &Results, end: u64, name: &str, report: &mut Report) {
+    static TEMPLATE: LazyLock<Template> = LazyLock::new(|| Template::new(HANDED_OVER));
+    for parts in name.split(". ").filter_map(|clause| TEMPLATE.read(clause)) {
+        let [leader, successor] = [0, 1].map(|index| *named_nodes(&parts[index]).first().expect("a node"));
+        let has_stepped_down = results.facts.iter().any(|(position, fact)| {
+            *position <= end && matches!(fact, Fact::SteppedDown { node, .. } if *node == leader)
+        });
+        let was_asked = session.actions().iter().filter(|action| action.step < end).any(|action| {
+            matches!(action.command.as_command(),
+                Some(Command::Transfer { replica, to }) if replica == id(leader) && to.is_none_or(|to| to == id(successor)))
+        });
+        report.reach(HANDED_OVER, || name.to_owned());
+        if !has_stepped_down || !was_asked {
+            report.fault(session, format!("false in a move: {HANDED_OVER}"), || name.to_owned());
+        }
+    }
+}
+
 /// A run by hand is listed with one row for each move.
 fn audit_moves(session: &Session, results: &Results, story: &Story, steps: &ShownSteps, report: &mut Report) {
     let moves = NamedMoves::default().of(session, 0);
@@ -425,6 +447,7 @@ fn audit_moves(session: &Session, results: &Results, story: &Story, steps: &Show
     // The list keeps only the latest steps.
     let first_listed = steps.first().map_or(0, |step| step.position);
     let rows = with_moves(steps, &moves, session.position(), PLAYING, /* is_playing */ true);
+    rows.iter().for_each(|row| audit_transfer(session, results, row.position, &row.name, report));
     for (position, fact) in results.facts.iter().filter(|&&(position, _)| position > first_listed) {
         let phrases = phrases_in_move(fact);
         let name =
@@ -453,10 +476,15 @@ fn audit_run(mut run: Run, alter: &dyn Fn(String) -> String, report: &mut Report
         let (sim, position) = (session.sim(), session.position());
         let step = steps.list(&session, 0, PLAYING).pop().filter(|step| step.position == position);
         let name = alter(step.map(|step| step.name).unwrap_or_default());
-        let (clauses, _) = clauses(&name);
-        let name = clauses.join(". ").replace("epoch", "term");
+        let (mut named_clauses, _) = clauses(&name);
+        let name = named_clauses.join(". ").replace("epoch", "term");
+        // A lost heartbeat is listed only while the run is paused at it.
+        if name.is_empty() {
+            let last_step = steps.list(&session, 0, PAUSED).pop().filter(|step| step.position == position);
+            named_clauses.extend(last_step.map(|step| step.name).filter(|name| name.contains(" did not reach ")));
+        }
         in_standard_terms(&name, sim);
-        for (template, check, parts) in clauses.iter().filter_map(|clause| read(clause)) {
+        for (template, check, parts) in named_clauses.iter().filter_map(|clause| read(clause)) {
             let claim = Claim { before: &results.before, sim, facts: results.since(position).collect(), parts };
             report.reach(template, || name.clone());
             if !check(&claim) {

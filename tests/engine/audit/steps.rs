@@ -180,11 +180,9 @@ fn an_early_step_keeps_the_name_and_the_position_that_it_had() {
             session.seek(step.position);
             let original = listed_steps(&session, PAUSED).pop().expect("a step");
             assert_eq!(original.position, step.position, "seed {seed}");
-            // Of an event with several inputs, only the action or the win is kept.
-            assert!(
-                original.name.split(". ").any(|name| name.split(" (").next() == Some(&step.name)),
-                "seed {seed}: {original:?}, {step:?}"
-            );
+            // Of an event with several inputs, it may be only the action or the win that is kept.
+            let is_part = original.name.split(". ").any(|name| name.split(" (").next() == Some(&step.name));
+            assert!(original.name == step.name || is_part, "seed {seed}: {original:?}, {step:?}");
             early += 1;
         }
     }

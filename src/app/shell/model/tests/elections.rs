@@ -14,7 +14,8 @@ use crate::session::Session;
 use crate::sim::MarkKind;
 
 const REJECTED: &str = "#1.AAEDAQQA3AsBuBcC6AcPAAAFBwIFBQcBARgBBf3YawAAnsJDAAUABAAZ3Av6AQUAGmUAAQEEAAMEAAADAAAABZ1FZs6-CC4Aree8AQGh4Oe9BQWy55lQ";
-const TIE_STEPS_MAX: usize = 25;
+/// The election takes up to 25 presses of *Step*. One more can stop at the first heartbeat that a crashed node misses.
+const TIE_STEPS_MAX: usize = 26;
 /// With this many first seeds, every tie is known to resolve within that limit.
 const QUICK_TIE_SEEDS: u64 = 20;
 

@@ -93,7 +93,11 @@ fn repeating_the_moves_of_random_presses_gives_the_same_run() {
         let (repeated, failure) = repeated_session(original, original.base().clone()).unwrap();
         assert_eq!(failure, None, "seed {seed}");
         assert_eq!(repeated.actions(), original.actions(), "seed {seed}: {presses:#?}");
-        assert_eq!(repeated.digests(), original.digests(), "seed {seed}");
+        // Step can stop between two events of one instant, but a repetition runs all of them.
+        let mut continued = original.clone();
+        continued.seek(repeated.position().max(original.position()));
+        assert_eq!(continued.sim().now_us(), original.sim().now_us(), "seed {seed}");
+        assert_eq!(repeated.digests(), continued.digests(), "seed {seed}");
     }
 }
 

@@ -100,7 +100,10 @@ fn the_name_of_a_round_is_true_and_omits_no_win_commit_or_loss() {
                     });
                     has_campaigned && !leads(&after, numbers[0])
                 } else if says("stepped down") || says("resigned") {
-                    leads(&before, numbers[0]) && !leads(&after, numbers[0])
+                    // A node can win and be deposed within one round.
+                    let mut has_led = false;
+                    session.visit_states(round.start, round.end, &mut |sim| has_led |= leads(sim, numbers[0]));
+                    has_led && !leads(&after, numbers[0])
                 } else if says("learned that") {
                     values.iter().all(|&value| has(before.committed_log(), value))
                 } else if says(" record") {

@@ -65,17 +65,28 @@ pub static TONGUES: [LanguageInfo; LANGUAGES.len()] = {
     languages
 };
 
-/// The index of the current language in [`TONGUES`].
-static CURRENT: AtomicUsize = AtomicUsize::new(0);
+/// Gives access to the index of the current language in [`TONGUES`].
+#[cfg(not(test))]
+fn with_current<T>(access: impl FnOnce(&AtomicUsize) -> T) -> T {
+    static CURRENT: AtomicUsize = AtomicUsize::new(0);
+    access(&CURRENT)
+}
+
+/// Unit tests run side by side, so each has its own language.
+#[cfg(test)]
+fn with_current<T>(access: impl FnOnce(&AtomicUsize) -> T) -> T {
+    thread_local!(static CURRENT: AtomicUsize = const { AtomicUsize::new(0) });
+    CURRENT.with(access)
+}
 
 /// Makes a language the current one. Does nothing if the code is unknown or its wording has not been downloaded.
 pub(crate) fn select_language(code: &str) {
     if let Some(index) = TONGUES.iter().position(|language| language.code == code && is_available(code)) {
-        CURRENT.store(index, Ordering::Relaxed);
+        with_current(|current| current.store(index, Ordering::Relaxed));
     }
 }
 
 #[must_use]
 pub fn current_language() -> &'static LanguageInfo {
-    &TONGUES[CURRENT.load(Ordering::Relaxed)]
+    &TONGUES[with_current(|current| current.load(Ordering::Relaxed))]
 }

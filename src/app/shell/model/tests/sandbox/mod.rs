@@ -2,6 +2,7 @@
 
 mod clients;
 mod every_action;
+mod first_hour;
 mod options;
 mod paper;
 mod remarks;

@@ -1,0 +1,183 @@
+//! `tests/first-hour.txt` holds what Simple says after each press of the scenes that a new user plays first. A change
+//! of wording thus shows as a diff of that file. `cargo xtask fix` rewrites it.
+
+use super::*;
+use crate::app::common::view::options::RunOption;
+use crate::app::common::view::wording::switch_language;
+use crate::app::panels::why::view::focus::inquire;
+use crate::app::panels::why::view::text::title;
+use crate::app::stage::callout::view::content::Callout;
+use crate::app::stage::narration::model::{
+    addition_remark, invitation, is_line_replaced_by_callout, repeated_outcome, too_early_remark,
+};
+use crate::sim::Command;
+use crate::text::TONGUES;
+use std::fmt::Write;
+
+const PATH: &str = "tests/first-hour.txt";
+
+struct Scene {
+    title: &'static str,
+    family: Family,
+    /// The presses that have been recorded in another scene.
+    setup: &'static [&'static str],
+    presses: &'static [&'static str],
+}
+
+const ELECTED: &[&str] = &["Force timeout, 1", "Deliver all"];
+const COMMITTED: &[&str] = &["Force timeout, 1", "Deliver all", "Write", "Deliver all"];
+
+const fn raft(title: &'static str, setup: &'static [&'static str], presses: &'static [&'static str]) -> Scene {
+    Scene { title, family: Family::PAPER, setup, presses }
+}
+
+const fn kraft(title: &'static str, setup: &'static [&'static str], presses: &'static [&'static str]) -> Scene {
+    Scene { title, family: Family::KAFKA, setup, presses }
+}
+
+#[rustfmt::skip]
+const SCENES: &[Scene] = &[
+    raft("An election by Step", &[], &["Step"; 11]),
+    kraft("An election by Step in KRaft", &[], &["Step"; 16]),
+    raft("A failover", &[], &[
+        "Force timeout, 1", "Deliver all", "Write", "Deliver all",
+        "Crash, 1", "Force timeout, 2", "Deliver all", "Write", "Deliver all",
+        "Restart, 1", "Step", "Deliver all",
+    ]),
+    raft("A failover by Step", COMMITTED, &["Crash, 1", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step"]),
+    kraft("A failover in KRaft", &[], &[
+        "Force timeout, 1", "Deliver all", "Write", "Deliver all",
+        "Crash, 1", "Force timeout, 2", "Deliver all", "Step until a node wins", "Deliver all", "Write", "Deliver all",
+    ]),
+    raft("A write by Step", ELECTED, &["Write", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step"]),
+    raft("A read", COMMITTED, &["Read", "Deliver all"]),
+    raft("Too many crashes", COMMITTED, &["Crash, 2", "Crash, 3", "Crash, 4", "Write", "Deliver all", "Restart, 2"]),
+    raft("Two candidates", &[], &["Force timeout, 2", "Force timeout, 4", "Deliver all"]),
+    raft("A leadership transfer", COMMITTED, &["Node 2: Transfer leadership", "Deliver all"]),
+    raft("Tutorial: write on the wrong side of a partition", ELECTED, &[
+        "Partition, 1, 2, Split", "Write", "Deliver all", "Force timeout, 4", "Deliver all", "Write, 4", "Deliver all",
+        "Heal", "Step", "Step", "Step", "Step",
+    ]),
+    raft("Tutorial: Figure 8", COMMITTED, &[
+        "Write", "Partition, 1, 2, Split", "Deliver all",
+        "Crash, 1", "Force timeout, 5", "Deliver all", "Write", "Drop all",
+        "Crash, 5", "Restart, 1", "Heal", "Node 4: Isolate", "Force timeout, 1", "Deliver all", "Force timeout, 1", "Deliver all",
+        "Crash, 1", "Restart, 5", "Heal", "Force timeout, 5", "Deliver all", "Force timeout, 5", "Deliver all",
+        "Go back to: x = 2 reached a majority", "Write", "Deliver all",
+    ]),
+    raft("Recipe: a stale read", COMMITTED, &[
+        "Partition, 1, Split", "Force timeout, 3", "Deliver all", "Write, 3", "Deliver all", "Read, 1", "Set up: local reads",
+    ]),
+    raft("Recipe: a node that rejoins", ELECTED, &[
+        "Partition, 4, Split", "Force timeout, 4", "Force timeout, 4", "Heal", "Force timeout, 4", "Deliver all",
+        "Set up: PreVote",
+    ]),
+    raft("Recipe: two nodes join, and the leader leaves", COMMITTED, &[
+        "Add node", "Deliver all", "Add node", "Deliver all", "Node 1: Remove voter", "Deliver all",
+    ]),
+    raft("Recipe: catching up by a snapshot", ELECTED, &[
+        "Crash, 4", "Write", "Write", "Deliver all", "Node 1: Take a snapshot", "Restart, 4", "Step", "Step",
+    ]),
+    raft("Recipe: a retry that is applied twice", ELECTED, &[
+        "Client: Write with retries", "Step until a write commits", "Drop all", "Step until a client retries",
+        "Step until a write commits",
+    ]),
+    raft("Recipe: one broken link", ELECTED, &[
+        "Write", "Arrow to node 3: Block link", "Deliver all", "Step", "Step", "Step", "Step", "Step", "Step",
+    ]),
+];
+
+impl Sandbox {
+    fn press(&mut self, press: &str) {
+        let node = |number: &str| ReplicaId(number.parse::<u8>().unwrap() - 1);
+        match press.split_once(": ") {
+            Some(("Set up", "PreVote")) => self.toggle(RunOption::PreVote),
+            Some(("Set up", "local reads")) => self.toggle(RunOption::LocalReads),
+            Some(("Node 1", "Take a snapshot")) => self.perform(Command::TakeSnapshot { replica: node("1") }),
+            Some(("Client", label)) => self.use_card(Selected::Client(0), label),
+            Some(("Go back to", words)) => {
+                let steps = self.visit.page.source().steps().unwrap();
+                self.go_to(steps.iter().rfind(|step| step.name.contains(words)).expect(words).position);
+            }
+            Some((subject, label)) if let Some(number) = subject.strip_prefix("Node ") => {
+                self.use_card(Selected::Node(node(number)), label);
+            }
+            Some((subject, label)) if let Some(number) = subject.strip_prefix("Arrow to node ") => {
+                let (key, _) = self.sim().flights().find(|(key, _)| key.to == node(number)).expect(subject);
+                self.use_card(Selected::Message((key.from, key.to, key.number, key.is_copy)), label);
+            }
+            _ if press == "Step until a node wins" => self.step_until("won the election"),
+            _ if press == "Step until a write commits" => self.step_until(" committed x"),
+            _ if press == "Step until a client retries" => self.step_until("retried"),
+            _ => self.click(press),
+        }
+    }
+
+    /// Each text around the picture, with the name of its place. `start` is the position before the press.
+    fn texts(&self, start: u64) -> Vec<(&'static str, String)> {
+        let (page, session) = (&self.visit.page, self.session());
+        let (run, narration) = (page.context(), page.narration().unwrap());
+        let line = if narration.brief.is_empty() { narration.full } else { narration.brief };
+        let mut texts = vec![("headline", narration.headline.plain(&[]))];
+        if !is_line_replaced_by_callout(run) {
+            texts.push(("sentence", line.plain(&[])));
+        }
+        let remark = repeated_outcome(run).or_else(|| too_early_remark(session)).or_else(|| addition_remark(session));
+        texts.extend(remark.map(|remark| ("sentence", remark.plain(&[]))));
+        texts.extend(page.toolbar.option_change.iter().flatten().map(|text| ("option", text.clone())));
+        texts.extend(page.callout.as_ref().map(|callout| ("callout", Callout::quotation(callout))));
+        texts.extend(invitation(session, page.source().controls()).map(|hint| ("hint", hint)));
+        let steps = page.source().steps().unwrap();
+        let current = steps.iter().map(|step| step.position).rfind(|&position| position <= session.position());
+        let new_steps = steps.into_iter().filter(|step| Some(step.position) == current && start != session.position());
+        texts.extend(new_steps.map(|step| ("step", step.name)));
+        let inquiry = inquire(session);
+        let investigation = inquiry.topics().into_iter().find_map(|topic| inquiry.investigate(topic));
+        texts.extend(investigation.map(|answer| ("why", title(&inquiry, &answer.chain).plain(&[]))));
+        texts
+    }
+}
+
+/// The buttons are pressed by their English labels, and the page is then read in the given language.
+fn transcript(scene: &Scene, language_code: &str) -> String {
+    let mut sandbox = Sandbox::new(scene.family);
+    scene.setup.iter().for_each(|press| sandbox.press(press));
+    let mut text = format!("\n## {}\n", scene.title);
+    if !scene.setup.is_empty() {
+        writeln!(text, "\nAfter: {}", scene.setup.join("; ")).unwrap();
+    }
+    let new_cluster = scene.setup.is_empty().then_some("A new cluster");
+    for press in new_cluster.iter().chain(scene.presses) {
+        let start = sandbox.session().position();
+        // The note on an option is worded when it is pressed.
+        if press.starts_with("Set up") {
+            switch_language(language_code);
+        }
+        if Some(*press) != new_cluster {
+            sandbox.press(press);
+        }
+        switch_language(language_code);
+        sandbox.visit.page.refresh_text();
+        writeln!(text, "\n> {press}").unwrap();
+        for (place, words) in sandbox.texts(start).into_iter().filter(|(_, words)| !words.is_empty()) {
+            writeln!(text, "{place:<9} {words}").unwrap();
+        }
+        switch_language("en");
+    }
+    text
+}
+
+#[test]
+fn the_first_hour_reads_as_its_transcript() {
+    let mut text = "What Simple says after each press. `cargo xtask fix` rewrites this file.\n".to_owned();
+    for language in &TONGUES {
+        writeln!(text, "\n# {}", language.code).unwrap();
+        text.extend(SCENES.iter().map(|scene| transcript(scene, language.code)));
+    }
+    if std::env::var_os("RAFTWERK_WRITE").is_some() {
+        std::fs::write(PATH, &text).unwrap();
+    }
+    let recorded = std::fs::read_to_string(PATH).unwrap();
+    let difference = recorded.lines().zip(text.lines()).enumerate().find(|(_, (old, new))| old != new);
+    assert!(recorded == text, "{PATH} differs: {difference:?}. Run `cargo xtask fix`, and read its diff.");
+}

@@ -11,7 +11,7 @@ use raftwerk::raft::{ClientResponse, RoleKind, StateMachineRequest, Traffic};
 use raftwerk::reports::{NamedMoves, ShownSteps, StepFilter, with_moves};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{ClientNote, ClientOperation, Command, Property, Sim, TraceEventKind};
+use raftwerk::sim::{ClientNote, ClientOperation, Command, Outcome, Property, Sim, TraceEventKind};
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
@@ -20,8 +20,10 @@ const PLAYING: StepFilter = StepFilter { has_last_event: false, has_future: fals
 const PAUSED: StepFilter = StepFilter { has_last_event: true, has_future: false };
 const HANDED_OVER: &str = "{nodes} stepped down to let {nodes} take over";
 
+const LOSS_WITH_OLD_DISK: Exemption =
+    Exemption { reason: "a write is in no log, but a disk may hold an older log", percent_max: 60 };
 const UNCERTAIN_LOSS: Exemption =
-    Exemption { reason: "a write is in no log, but a client, a message or a disk may still have it", percent_max: 75 };
+    Exemption { reason: "a write is in no log and on no disk, but a client or a message has it", percent_max: 25 };
 
 /// The parts of a step's name, and whether it has a remark about a wall.
 pub fn clauses(name: &str) -> (Vec<String>, bool) {
@@ -334,6 +336,29 @@ impl Story {
     }
 }
 
+/// Whether another entry has the same write, so that the write is not lost.
+fn has_other_copy(sim: &Sim, write: &str) -> bool {
+    (1..=sim.replicas()).map(|node| super::facts::log(sim, node)).any(|log| {
+        let entries = (0..log.end_offset()).filter_map(|offset| log.get(offset).or(sim.ever_committed(offset)));
+        entries.filter_map(write_name).any(|name| name == write)
+    })
+}
+
+fn may_hold_older_log(sim: &Sim) -> bool {
+    sim.has_backups() || sim.ids().any(|node| sim.has_unfinished_work(node) || sim.sync_interval_us(node) > 0)
+}
+
+/// Whether a write that is in no log could come back from a message, or from a client that may still send it.
+fn may_return(sim: &Sim, write: &str) -> bool {
+    let value = format!("value: {} ", numbers(write).last().expect("a value"));
+    let is_carried = sim.flights().any(|(_, flight)| format!("{:?}", flight.message).contains(&value));
+    let mut requests = sim.clients().iter().flat_map(|client| client.requests());
+    let is_requested = requests
+        .any(|request| request.outcome != Outcome::Unknown && write.ends_with(&format!(" = {}", request.value)));
+    // Increments have no value of their own, so one cannot be told from another.
+    is_carried || is_requested || write.contains('+')
+}
+
 /// The results that need not be named in their own step, each with the phrases of which the story must have one.
 fn phrases_so_far(session: &Session, results: &Results, report: &mut Report) -> Vec<Vec<String>> {
     let sim = session.sim();
@@ -346,19 +371,10 @@ fn phrases_so_far(session: &Session, results: &Results, report: &mut Report) -> 
             }
             Fact::SentSnapshot { node, to } => vec![format!("Node {node} sent node {to} a chunk")],
             Fact::Vanished { write } => {
-                let has_copy = (1..=sim.replicas()).map(|node| super::facts::log(sim, node)).any(|log| {
-                    (0..log.end_offset()).any(|offset| {
-                        log.get(offset).or(sim.ever_committed(offset)).and_then(write_name).as_ref() == Some(write)
-                    })
-                });
-                let value = format!("value: {} ", numbers(write).last().expect("a value"));
-                let is_carried = sim.flights().any(|(_, flight)| format!("{:?}", flight.message).contains(&value));
-                let has_disk_settings = session.actions().iter().any(|it| it.command.as_command().is_none())
-                    || sim.ids().any(|node| sim.has_unfinished_work(node) || sim.sync_interval_us(node) > 0);
-                let mut requests = sim.clients().iter().flat_map(|client| client.requests());
-                let is_requested = requests.any(|request| write.ends_with(&format!(" = {}", request.value)));
-                let is_uncertain = has_copy || is_carried || has_disk_settings || is_requested || write.contains('+');
-                if report.skips(UNCERTAIN_LOSS, is_uncertain) {
+                if has_other_copy(sim, write)
+                    || report.skips(LOSS_WITH_OLD_DISK, may_hold_older_log(sim))
+                    || report.skips(UNCERTAIN_LOSS, may_return(sim, write))
+                {
                     continue;
                 }
                 vec![" was lost".into(), " were lost".into()]

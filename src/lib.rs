@@ -45,8 +45,8 @@ pub mod reports {
     pub use crate::app::stage::callout::view::content::Callout;
     pub use crate::app::stage::cluster::view::ballot::Ballot;
     pub use crate::app::stage::election::view::election_text;
-    pub use crate::app::stage::narration::view::election::describe_defeat;
-    pub use crate::app::stage::steps::view::list::{StepFilter, listed_steps};
+    pub use crate::app::stage::narration::view::{advice::advice, defeat::describe_defeat, headline::headline};
+    pub use crate::app::stage::steps::view::list::{ListedStep, StepFilter, listed_steps};
     pub use crate::app::stage::steps::view::moves::{NamedMoves, with_moves};
     pub use crate::app::stage::steps::view::shown::ShownSteps;
     pub use crate::app::stage::story::view::callout::story_callout;

@@ -29,16 +29,14 @@ answer-unknown = The cause is unknown.
 
 ## Headlines and narration
 
-headline-split-vote = Split vote: no candidate can win the election for { $term }.
-headline-pre-vote = { $votes ->
-        [0] { $node } has no pre-votes yet. It needs { $need }.
-       *[other] { $node } has { $votes } { $votes ->
-            [one] pre-vote
-           *[other] pre-votes
-        }. It needs { $need }.
-    }
-brief-pre-vote-starts = { $node } times out. It requests pre-votes and stays in { $term }.
-brief-resignation-ends = { $node } times out after resigning. It enters { $term } and then requests pre-votes.
+headline-split-vote = The vote is split, so nobody can win { $term }.
+headline-pre-vote = { $node } has { $votes ->
+        [0] no pre-votes yet
+        [one] { $votes } pre-vote
+       *[other] { $votes } pre-votes
+    }.
+brief-pre-vote-starts = { $node } times out and requests pre-votes, but stays in { $term }.
+brief-resignation-ends = { $node } times out after resigning, and requests pre-votes in { $term }.
 brief-pre-vote-won = { $node } won the pre-vote. It now requests votes in { $term }.
 brief-pre-vote-granted = { $voter } grants { $node } a pre-vote, which is not binding.
 brief-pre-vote-rejected = { $voter } rejects { $node }’s pre-vote request.

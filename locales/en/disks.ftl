@@ -53,7 +53,6 @@ note-entry-not-in-log = { $node } stays down, because { $entry } is not in its l
 
 ## Slow work, as the cause of a stall or as a remark after the headline.
 
-slow-remark = { $cause }.
 slow-stalled = the { $count ->
         [one] disk of { $nodes } is
        *[other] disks of { $nodes } are

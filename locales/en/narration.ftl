@@ -3,7 +3,7 @@
 violated-write-lost = { $write } was committed, but the new leader lacks it.
 violated-election-safety = { $term } has two leaders.
 violated-leader-append-only = A leader deleted or overwrote part of its log.
-violated-log-matching = Two logs have { $entries_word } with the same { $index_word } and { $term_word } but are not identical up to that point.
+violated-log-matching = Two logs share an { $index_word } and { $term_word }, but differ up to that point.
 violated-leader-completeness = A new leader lacks a committed { $entry_word }.
 violated-state-machine-safety = Different { $entries_word } were committed at the same { $index_word }.
 violated-same-state = Two state machines differ after applying the same number of { $entries_word }.
@@ -13,33 +13,17 @@ violated-monotonic-commit = A node’s { $commit_word } went backwards.
 violated-high-watermark-on-majority = A leader committed data that was not stored on a majority of the voters.
 violated-leader-high-watermark = A leader’s { $commit_word } is below an earlier leader’s.
 violated-linearizable-reads = A client read a stale value.
-violated-stale-value = { $node } returned the stale value { $stale }, although { $committed } was already committed.
+violated-stale-value = { $node } returned the stale value { $stale }.
 violated-exactly-once = A retried command was applied twice.
 
-headline-violation = { $violation } That is a safety violation.
+headline-clause = { $clause }.
 headline-committed = { $write } is committed.
-headline-despite-down = A majority has it, although { $nodes } { $count ->
-        [one] is
-       *[other] are
-    } down.
-headline-despite-unreachable = A majority has it, although { $nodes } { $count ->
-        [one] is
-       *[other] are
-    } out of reach.
-headline-copies-not-counted = { $nodes } { $count ->
-        [one] has
-       *[other] have
-    } it too, but only the voters’ copies count.
-headline-inherited = { $node }, the new leader, inherited it from { $term }.
-headline-also-commits = { $write } is committed, and that also commits { $other } from { $term }.
-headline-also-commits-several = { $write } is committed, and that also commits { $count } writes from before { $term }.
-headline-rival-write = { $write } is only on { $nodes }. { $rivals } { $count ->
-        [one] has
-       *[other] have
-    } { $other } at the same { $index_word }.
-headline-older-on-majority = { $write } is on a majority but is not committed, because it is from an earlier { $term_word }.
-headline-overwritten = { $write } was on a majority but never committed. Now { $other } has overwritten it on { $nodes }.
-headline-deleted = { $write } was on a majority but never committed. Now it has been deleted from { $nodes }.
+headline-also-commits = { $write } is committed, and that also commits { $other }.
+headline-also-commits-several = { $write } is committed, and so are { $count } older writes.
+headline-rival-write = { $write } is only on { $nodes }.
+headline-older-on-majority = { $write } is on a majority, but is not committed.
+headline-overwritten = { $write } was overwritten, although a majority had it.
+headline-deleted = { $write } was deleted, although a majority had it.
 headline-retry = a retry of { $write }
 headline-retry-first = A retry of { $write }
 headline-lost-after-heal = { $write } will be lost when the partition heals.
@@ -55,41 +39,27 @@ headline-too-few = Only { $left } { $left ->
         [one] voter is
        *[other] voters are
     } running; { $need } are needed.
-headline-enough-votes = { $candidate } has { $votes } { $votes ->
-        [one] vote
-       *[other] votes
+headline-candidate = { $node } is a candidate with { $votes ->
+        [0] no votes yet
+        [one] { $votes } vote
+       *[other] { $votes } votes
     }.
-headline-candidate = { $votes ->
-        [0] { $candidate } is a candidate with no votes yet. It needs { $need }.
-       *[other] { $candidate } is a candidate with { $votes } { $votes ->
-            [one] vote
-           *[other] votes
-        }. It needs { $need }.
-    }
-headline-candidates = { $candidates } are candidates. Each needs { $need } { $need ->
-        [one] vote
-       *[other] votes
+headline-candidates = { $nodes } are candidates.
+headline-pre-votes = { $nodes } are requesting pre-votes.
+headline-cannot-win = { $nodes } cannot win { $term }.
+headline-cannot-win-pre-vote = { $nodes } cannot win { $count ->
+        [one] its pre-vote
+       *[other] their pre-votes
     }.
-election-can-win = { $nodes } can still win.
-election-each-needs = Each needs { $need } { $need ->
-        [one] vote
-       *[other] votes
-    }.
-election-requests-votes = { $nodes } { $count ->
-        [one] is
-       *[other] are
-    } requesting votes.
-election-requests-pre-votes = { $nodes } { $count ->
-        [one] is
-       *[other] are
-    } requesting pre-votes.
+headline-lost-election = { $node } did not win { $term }.
+headline-lost-pre-vote = { $node } did not win its pre-vote.
 election-cannot-win = { $node } cannot win { $term }: { $reasons }.
 election-cannot-win-pre-vote = { $node } cannot win this pre-vote: { $reasons }.
 election-paused = { $nodes } cannot win this election while { $pause }.
 election-paused-and = { $node } cannot win { $term } while { $pause }; as for the other voters, { $reasons }.
-election-logs-behind = { $nodes } cannot win: too many voters have more up-to-date logs.
-election-all-cut-off = { $nodes } cannot win: they cannot reach a majority.
-election-too-few-left = { $nodes } cannot win: there are not enough votes left.
+election-logs-behind = too many voters have more up-to-date logs
+election-all-cut-off = they cannot reach a majority
+election-too-few-left = there are not enough votes left
 election-list = { $list }, { $next }
 election-and = { $first }, and { $second }
 election-cut-off = it cannot reach a majority
@@ -146,31 +116,13 @@ headline-node-count = { $count ->
         [one] { $count } node
        *[other] { $count } nodes
     }
-headline-replicating = { $write } has reached { $nodes }. It cannot commit until { $need } have it.
-headline-older-term = { $write } has reached { $nodes }. It is from an earlier { $term_word }, so it cannot commit until the current { $term_word }’s first { $entry_word } does.
-headline-replicated = { $write } has reached a majority ({ $nodes }).
+headline-replicating = { $write } has reached { $nodes }.
+headline-replicated = { $write } has reached a majority.
 headline-voter-count = { $count } { $count ->
         [one] voter
        *[other] voters
     }
-headline-mixed-count = { $all } { $all ->
-        [one] node
-       *[other] nodes
-    }, including { $count } { $count ->
-        [one] voter
-       *[other] voters
-    }
-headline-mixed-replicated = { $write } has reached { $count } nodes, including a majority of the voters.
-headline-needs-voters = { $write } has reached { $nodes }. It cannot commit until { $need } { $need ->
-        [one] voter has
-       *[other] voters have
-    } it.
-headline-only-non-voters = { $write } has not reached a voter yet, and copies on non-voters do not count.
-headline-joint-replicating = { $write } cannot commit until it reaches { $shortfall }.
-headline-joint-replicated = { $write } has reached a majority of both the old and the new voters.
-headline-joint-older-term = { $write } has reached enough old and new voters. It is from an earlier { $term_word }, so it cannot commit until the current { $term_word }’s first { $entry_word } does.
-headline-joint-candidate = { $node } is a candidate and still needs a yes from { $shortfall }.
-headline-joint-pre-vote = { $node } still needs pre-votes from { $shortfall }.
+headline-only-non-voters = { $write } has not reached a voter yet.
 headline-lacks-old = { $count } more { $count ->
         [one] voter
        *[other] voters
@@ -183,56 +135,22 @@ headline-lacks-both = { $old } more { $old ->
         [one] voter
        *[other] voters
     } in the old configuration and { $new } more in the new one
-headline-joint-candidates = { $nodes } are candidates.
-headline-leads-alone = { $leader }, the only voter, is the leader in { $term }.
 headline-leads = { $leader } is the leader in { $term }.
-headline-deposed-by = { $node } learned of { $term } from { $other } and stepped down.
-headline-deposed = { $node } learned of { $term } and stepped down.
-headline-transferred = { $node } stepped down to transfer its leadership to { $other }.
-headline-without-quorum = { $node } stepped down because it had not heard from a majority.
-headline-resigned-without-quorum = { $node } resigned because too few voters were fetching from it.
-headline-removed = { $node } committed its own removal and stepped down. A majority is now { $need } of { $count } { $count ->
-        [one] voter
-       *[other] voters
-    }.
-headline-resigned-removed = { $node } committed its own removal and resigned. A majority is now { $need } of { $count } { $count ->
-        [one] voter
-       *[other] voters
-    }.
-headline-resigned = { $node } resigned on request, and asked the voters to elect a successor at once.
-headline-resigned-for-shutdown = { $node } resigned in order to shut down, and asked the voters to elect a successor at once.
+headline-elected = { $node } is the leader.
+headline-new-leader = { $node } is the new leader.
+headline-several-leaders = { $nodes } are leaders at the same time.
+headline-leader-paused = { $node }, the leader, is paused.
+headline-leader-cut-off = { $node } still leads, but cannot reach a majority.
+headline-resigned = { $node } resigned.
 headline-stepped-down = { $node } stepped down.
-headline-predecessor-down = { $node }, the previous leader, is down.
-headline-predecessor-back = { $node }, the previous leader, is back as a follower.
-headline-cut-off-pre-vote = { $nodes } { $count ->
-        [one] is
-       *[other] are
-    } cut off and cannot win a pre-vote, so { $count ->
-        [one] it stays
-       *[other] they stay
-    } in { $term }.
-headline-cut-off-election = { $nodes } { $count ->
-        [one] is
-       *[other] are
-    } cut off and cannot win an election.
-headline-pre-vote-refused = { $nodes } did not win its pre-vote, because the others still have a leader.
 headline-forgotten = { $node }’s log has lost { $writes }.
-headline-retries = The client does not know whether { $write } was committed, so it tries again at { $node }.
-headline-retry-applied-twice = { $write } is applied twice, because both the first attempt and the retry were committed.
-headline-applied-twice = { $write } is applied twice, because two entries for the same request were committed.
-headline-duplicate-skipped = { $write } was committed twice, but the client’s session keeps it from being applied again.
-headline-read-awaits-index = The read waits, because { $node } must first ask the leader how much is committed.
-headline-read-awaits-commit = The read waits until { $node } has committed an entry from its own term.
-headline-read-awaits-confirmation = The read waits until a majority confirms that { $node } is still the leader.
-headline-read-awaits-apply = The read waits until { $node } has applied the committed entries.
-headline-read-awaits-entry = The read goes through the log, so it waits until { $node } has committed its entry.
-headline-read-confirmed = A majority has confirmed that { $leader } still leads, so { $node } may answer the read.
+headline-retries = The client retries { $write } at { $node }.
+headline-applied-twice = { $write } is applied twice.
+headline-applied-once = { $write } is applied only once.
+headline-read-waits = The read waits.
+headline-read-confirmed = A majority has confirmed that { $leader } still leads.
 headline-read-answered = { $node } answered the read with { $result }.
-headline-read-after-confirmation = { $node } answered the read with { $result }, after a majority had confirmed that it still leads.
-headline-read-at-follower = { $node } answered the read with { $result }, after asking the leader how much is committed.
-headline-read-by-lease = { $node } holds a lease, so it answered the read with { $result } at once.
-headline-read-local = { $node } answered the read with { $result }, without asking any other node.
-headline-read-refused = { $node } refused the read, because it is not the leader.
+headline-read-refused = { $node } refused the read.
 headline-now-voter = { $nodes } { $count ->
         [one] is now a voter
        *[other] are now voters
@@ -241,43 +159,38 @@ headline-no-longer-voter = { $nodes } { $count ->
         [one] is no longer a voter
        *[other] are no longer voters
     }.
-headline-now-learner = { $nodes } now { $count ->
-        [one] receives the log as a learner
-       *[other] receive the log as learners
-    }, without a vote.
+headline-now-learner = { $nodes } { $count ->
+        [one] is now a learner
+       *[other] are now learners
+    }.
+headline-new-voters = The { $count ->
+        [one] only voter is
+       *[other] voters are
+    } now { $nodes }.
 headline-learner-left = { $nodes } { $count ->
         [one] is no longer a learner
        *[other] are no longer learners
     }.
-headline-configuration-used = The change is not committed yet, but is already in effect: a majority is { $need } of { $count } { $count ->
-        [one] voter
-       *[other] voters
-    }.
-headline-configuration-committed = The change is committed, and a majority is { $need } of { $count } { $count ->
-        [one] voter
-       *[other] voters
-    }.
-headline-joint = Joint consensus is in effect. A decision needs { $old_need } of the { $old_count } old voters, and { $new_need } of the { $new_count } new ones.
+headline-joint = Joint consensus is in effect.
 headline-snapshot-taken = { $nodes } { $count ->
         [one] has
        *[other] have
-    } taken a snapshot of everything up to { $entry }.
-headline-log-compacted = { $nodes } { $count ->
-        [one] has replaced its log
-       *[other] have replaced their logs
-    } up to { $entry } with a snapshot.
-headline-snapshot-sent = { $leader } has discarded the { $entries_word } that { $node } needs, so it sends its snapshot.
-headline-snapshot-fetched = { $leader } has discarded the { $entries_word } that { $node } needs, so that node fetches a snapshot.
-headline-snapshot-installed = { $nodes } has installed the leader’s snapshot of everything up to { $entry }.
-headline-caught-up-by-snapshot = { $nodes } has caught up by installing the leader’s snapshot of everything up to { $entry }.
+    } taken a snapshot.
+headline-snapshot-sent = { $leader } sends its snapshot to { $node }.
+headline-snapshot-fetched = { $node } fetches a snapshot from { $leader }.
+headline-snapshot-installed = { $node } has installed the leader’s snapshot.
+headline-caught-up-by-snapshot = { $node } has caught up by installing a snapshot.
 headline-caught-up = { $nodes } { $count ->
         [one] has
        *[other] have
-    } caught up with { $leader }, the leader in { $term }.
+    } caught up with the leader.
+refused-write = { $node } refused the write
+refused-change = { $node } refused the membership change
+refused-request = { $node } refused the request
+refused-unfinished-change = { $node } gave up the membership change
+refused-unfinished-transfer = { $node } gave up the leadership transfer
+refused-election = { $node } did not start an election
 answer-won = { $node } won { $term }.
-answer-lost = { $node } did not win { $term }.
-answer-lost-pre-vote = { $node } did not win its pre-vote.
-answer-timed-out = It timed out before it had enough votes.
 answer-committed = It was appended in { $term } and is now in { $count } { $count ->
         [one] log
        *[other] logs
@@ -289,94 +202,103 @@ answer-undecided = { $writes } { $count ->
         [one] is
        *[other] are
     } still undecided
-headline-unapplied = { $write } is committed, but { $leader }, the leader, will not know that until it commits an entry from { $term }.
 
-remark-already-voted = { $node } refused to vote for { $other }, because it had voted for { $rival }.
-remark-vote-kept = { $node } refused to vote for { $other }: it has kept its vote for { $rival } across its restart.
-remark-log-behind = { $nodes } refused to vote for { $other }, whose log was less up-to-date.
-remark-leader-active = { $nodes } ignored the vote request from { $other }, to protect a leader that may still be active.
-remark-earlier-term = { $nodes } rejected a request from { $other }, because it was from an earlier { $term_word }.
-remark-ignored-earlier-term = { $node } ignored a late { $message } from { $other }, because { $term } is over.
-remark-ignored-records = { $node } ignored the records in a response that it was no longer waiting for.
-remark-knew-entries = { $nodes } received entries that { $count ->
-        [one] it
-       *[other] they
-    } already had, and left { $count ->
-        [one] its log
-       *[other] their logs
-    } unchanged.
-remark-repeated-vote = { $node } was asked again, and repeated its vote for { $other }.
-remark-knew-vote = { $node } received { $other }’s vote twice, but counts it only once.
-remark-log-mismatch = { $nodes } rejected an AppendEntries that failed the consistency check.
-remark-backtracked = The consistency check failed on { $nodes } at first, so the leader went back in its log.
-remark-diverging-log = { $nodes } answered a Fetch from { $other } with the offset at which their logs diverge.
-remark-not-leader = { $nodes } refused a client’s request, because only the leader may handle it.
-remark-transferring = { $nodes } refused a request while it was transferring its leadership to { $other }.
-remark-unfinished-transfer = { $nodes } gave up transferring its leadership, because { $other } did not take over in time.
-remark-not-voter = { $nodes } timed out but started no election, because only voters may.
-remark-change-unfinished = { $node } refused a membership change, because the previous one was not committed yet.
-remark-change-too-early = { $node } refused a membership change, because it had committed nothing in its { $term_word } yet.
-remark-change-behind = { $node } gave up a membership change, because the new voter had not caught up.
-remark-change-unreachable = { $node } gave up a membership change, because the new voter did not respond.
-remark-change-static = { $node } refused a membership change, because this cluster uses a static quorum.
-remark-change-refused = { $node } did not carry out a membership change.
-remark-no-heartbeat = { $nodes } timed out without a heartbeat, although { $leader } had not crashed.
-remark-fetch-timeout = { $nodes } could not fetch from { $leader } within the fetch timeout.
-remark-found-leader = { $nodes } { $count ->
-        [one] has
-       *[other] have
-    } found the leader without an election.
-remark-wiped = { $node } restarted with an empty disk, and so lost its { $term_word }, vote and log.
-remark-wiped-earlier = { $nodes } had restarted with { $count ->
-        [one] an empty disk
-       *[other] empty disks
-    }.
-remark-paused = { $nodes } { $count ->
+## The reasons below a headline
+
+because-violation = That violates { $property }.
+because-stale = { $committed } was already committed.
+because-needs-votes = It needs { $need } to win.
+because-needs-pre-votes = It needs { $need } to start an election.
+because-joint-votes = It still needs a yes from { $shortfall }.
+because-each-needs = Each needs { $need ->
+        [one] { $need } vote
+       *[other] { $need } votes
+    } to win.
+because-split-vote = No candidate can get enough of the remaining votes.
+because-timed-out = It timed out before it had enough votes.
+because-leader-alive = The others still have a leader.
+because-leader-not-missed = The others still believe that they have a leader.
+because-elected = A majority voted for it in { $term }.
+because-elected-alone = It is the only voter.
+because-elected-jointly = Majorities of both the old and the new voters voted for it.
+because-transferred = { $node } transferred the leadership to it.
+because-deposed = Its later { $term_word } has deposed { $node }.
+because-earlier-leaders = { $leader } has won { $term }, but { $nodes } { $count ->
         [one] is
        *[other] are
-    } paused, and { $count ->
-        [one] handles
-       *[other] handle
-    } no messages.
-remark-resumed = { $node } has resumed after a pause.
-remark-fast-clock = { $nodes } timed out on a faster clock, although { $leader } had not crashed.
-remark-leader-paused = { $nodes } timed out, and { $leader }, the previous leader, is paused.
-remark-not-resumed = { $node } restarted, but did not resume leading { $term }.
-remark-replayed = { $node } has learned what is committed, and has rebuilt its state machine from its own log.
-remark-restarted-unaware = { $node } restarted with the { $term_word }, vote and log on its disk, but has yet to learn what is committed.
-remark-restarted = { $node } restarted with the { $term_word }, vote and log on its disk.
-remark-outlasted = It still has a majority without { $nodes }.
-remark-majority-lost = It can no longer reach a majority.
-remark-rivals-follow = { $nodes } lost that election, and now { $count ->
-        [one] follows
-       *[other] follow
+    } still in an earlier { $term_word }.
+because-outlasted = It still has a majority without { $nodes }.
+because-predecessor-down = { $node }, the previous leader, is down.
+because-term-from = It learned of { $term } from { $node }.
+because-term = It learned of { $term }.
+because-no-quorum = It had not heard from a majority.
+because-too-few-fetches = Too few voters were fetching from it.
+because-removed = It has committed its own removal.
+because-shutdown = It was asked to shut down.
+because-too-few-copies = It cannot commit until { $need } { $need ->
+        [one] has
+       *[other] have
     } it.
-remark-deposed = Its later { $term_word } has deposed { $node }.
-remark-term-without-leader = { $term } passed without a leader.
-remark-after-drop = { $nodes } received it in a later message, after one was dropped.
-remark-doomed = { $writes } can no longer commit.
-remark-unheard-majority = The leader has not heard that, so it cannot commit it yet.
-remark-awaits-reply = The client has not heard that yet, and will retry if no reply reaches it.
-remark-no-op-appended = It has appended a no-op entry, to find out which entries are committed.
-remark-no-op-committed = It has committed a no-op entry, and so knows which entries are committed.
-remark-next-fetch = Their next Fetch requests acknowledge it, which moves the high watermark.
-remark-awaits-fetch = A follower gets it only in the response to a Fetch.
-remark-read-cut-off = It cannot reach a majority, so heal the network to end the wait.
-remark-read-needs-write = Committing a write will release it.
-remark-earlier-writes = So { $count ->
+because-joint-copies = It cannot commit until it reaches { $shortfall }.
+because-rival-write = { $nodes } { $count ->
+        [one] has
+       *[other] have
+    } { $other } at the same { $index_word }.
+because-unheard = The leader has not heard that yet.
+because-earlier-term = It is from an earlier { $term_word }, so it must wait for the current { $term_word }’s first { $entry_word }.
+because-majority = A majority has it.
+because-majority-despite-down = A majority has it, although { $nodes } { $count ->
         [one] is
        *[other] are
-    } { $writes }, earlier in the log.
-remark-all-followers = all followers
-remark-commit-learned = { $nodes } { $count ->
-        [one] has
-       *[other] have
-    } since learned that from a later message.
-remark-high-watermark = A majority has fetched it, which moved the high watermark.
-remark-high-watermark-learned = A majority has fetched it, and { $nodes } { $count ->
-        [one] has
-       *[other] have
-    } learned the new high watermark.
+    } down.
+because-majority-despite-unreachable = A majority has it, although { $nodes } { $count ->
+        [one] is
+       *[other] are
+    } out of reach.
+because-only-voter = { $node } is the only voter.
+because-inherited = { $node }, the new leader, inherited it from { $term }.
+because-earlier-in-log = A commit covers the whole log before it.
+because-replaced = It was never committed, and { $other } has replaced it on { $nodes }.
+because-deleted = It was never committed, and is now gone from { $nodes }.
+because-other-write = The cluster has committed { $other } at the same { $index_word } instead.
+because-conflict = The cluster has committed { $entries_word } that conflict with it.
+because-no-copy = It was never committed, and no log has it any more.
+because-in-doubt = It does not know whether its earlier attempt succeeded.
+because-retry-committed = Both the first attempt and the retry were committed.
+because-two-entries = Two entries for the same request were committed.
+because-session = It was committed twice, but the client’s session reveals the duplicate.
+because-read-awaits-index = { $node } must first ask the leader how much is committed.
+because-read-awaits-commit = { $node } must first commit an entry from its own term.
+because-read-awaits-confirmation = A majority must first confirm that { $node } is still the leader.
+because-read-unconfirmed = { $node } cannot reach a majority to confirm that it is still the leader.
+because-read-awaits-apply = { $node } must first apply the committed entries.
+because-read-awaits-entry = It goes through the log, so { $node } must first commit its entry.
+because-read-confirmed = It first had a majority confirm that it is still the leader.
+because-read-index = It first asked the leader how much is committed.
+because-lease = It held a lease, so it did not have to ask the others.
+because-own-state = It did not ask any other node.
+because-joint = A decision needs { $old_need } of the { $old_count } old voters, and { $new_need } of the { $new_count } new ones.
+because-change-in-effect = The change takes effect at once, even before it is committed.
+because-change-committed = The change is committed, and a majority is { $need } of { $count } { $count ->
+        [one] voter
+       *[other] voters
+    }.
+because-discarded = { $leader } has discarded the { $entries_word } that { $node } needs.
+because-snapshot-covers = The snapshot covers everything up to { $entry }.
+because-snapshot-replaces = The snapshot replaces the log up to { $entry }.
+because-not-leader = It is not the leader.
+because-no-known-leader = It does not know who the leader is.
+because-transferring = It is transferring its leadership to { $node }.
+because-no-takeover = { $node } did not take over in time.
+because-not-voter = Only a voter may do that.
+because-nothing-new = There is nothing new to put into a snapshot.
+because-change-unfinished = The previous change is not committed yet.
+because-change-too-early = It has not committed anything in its own { $term_word } yet.
+because-voter-behind = The new voter had not caught up.
+because-voter-silent = The new voter did not respond.
+because-static-quorum = This cluster uses a static quorum.
+
+## Events
 
 brief-elected-alone = The node’s own vote is a majority.
 brief-elected = { $leader } got the { $need } { $need ->
@@ -417,9 +339,6 @@ brief-some-follow = { $count } of the { $all } other running nodes { $count ->
        *[other] recognize
     } { $leader } as the leader.
 brief-new-node = { $nodes } starts with an empty log. It is not a voter yet.
-brief-lost-to-write = It was appended in { $term } but never committed. The cluster has since committed { $other } at the same { $index_word }.
-brief-lost = It was appended in { $term } but never committed. The cluster has since committed conflicting { $entries_word }.
-brief-lost-without-copy = It was appended in { $term } but never committed, and no log has it any more.
 brief-commit-learned = The { $message } tells { $node } that { $writes } { $count ->
         [one] is
        *[other] are
@@ -445,8 +364,8 @@ brief-log-changed = { $node }’s { GLOSSARY("log", "log") } has changed.
 brief-truncates-to-leader = { $node } deletes { $entries_word } that conflict with the log of its { GLOSSARY("leader", "leader") }, { $leader }.
 brief-truncates = { $node } deletes its conflicting { $entries_word }.
 brief-start-alone = This cluster has one voter, which elects itself when it { GLOSSARY("election-timeout", "times out") }.
-brief-start-kraft = These { $count } controllers replicate one log and need a leader. The first to { GLOSSARY("election-timeout", "time out") } asks for { GLOSSARY("vote", "votes") }.
-brief-start-raft = These { $count } nodes replicate one log and need a leader. The first to { GLOSSARY("election-timeout", "time out") } asks for { GLOSSARY("vote", "votes") }.
+brief-start-kraft = These { $count } controllers need a leader, so the first to { GLOSSARY("election-timeout", "time out") } will ask for { GLOSSARY("vote", "votes") }.
+brief-start-raft = These { $count } nodes need a leader, so the first to { GLOSSARY("election-timeout", "time out") } will ask for { GLOSSARY("vote", "votes") }.
 
 ## Stalls
 
@@ -454,9 +373,7 @@ stall-cannot-commit = New writes cannot commit
 stall-no-leader = Nobody is getting elected
 stall-unstable-leader = Leaders keep getting deposed
 stall-no-commits = Writes are not committing
-stall-while-paused = { $symptom } while { $pause }: { $cause }.
-stall-read = A pending read also needs a majority, so its client has to wait.
-stall-lease-read = A pending read has to wait too, since a lease cannot be renewed without a majority.
+stall-while-paused = { $symptom } while { $pause }
 
 stall-too-few = { $running ->
         [0] no voters are running
@@ -515,6 +432,10 @@ stall-redirected = { $node } keeps redirecting client { $client } to { $to }, wh
 stall-client = client { $client } cannot reach the leader
 
 stall-restart = Restart { $nodes }.
+stall-restart-some = Restart { $count ->
+        [one] one
+       *[other] { $count }
+    } of { $nodes }.
 stall-resume = Resume { $nodes }.
 stall-crash = Crash { $node }.
 stall-heal = Heal the partition.
@@ -532,6 +453,8 @@ stall-submit = Submit a new write.
 stall-wait = Wait for another election.
 stall-no-known-repair = There is no known fix.
 stall-no-repair = Restarting nodes will not help.
+advice-let-time-pass = Time must pass first. Select Step or Play.
+advice-commit-write = Commit a write, which will release the read.
 
 ## Reasons for a node's state
 
@@ -558,8 +481,8 @@ reason-waits = This node is waiting for a leader. If it times out first, it will
 reason-minority = This node cannot contact a leader or a majority of the voters.
 reason-would-lose = This node cannot win an election because too many voters have more up-to-date logs.
 reason-resigned = This node has resigned and is asking the voters to elect a successor.
-narration-client-searches = The client does not know who the leader is, so it tries { $node } first. Press Play to watch it search for the leader.
-narration-too-early = The voters have just heard from their leader, so they refuse a candidate. Time must pass first: select Step or Play.
+narration-client-searches = The client does not know who the leader is, so it tries { $node } first.
+repeat-too-early = The voters have just heard from their leader, so they refuse a candidate. Time must pass first: select Step or Play.
 
 ## The view of one node
 

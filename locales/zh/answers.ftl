@@ -24,12 +24,12 @@ answer-unknown = 原因不明。
 ## Headlines and narration
 
 headline-split-vote = 选票被瓜分了，没有候选人能在{ $term } 当选。
-headline-pre-vote = 通过预投票需要 { $need } 票，{ $node } { $votes ->
-        [0] 还没有得票
-       *[other] 已有 { $votes } 票
-    }。
-brief-pre-vote-starts = { $node } 超时后发起预投票，但仍留在{ $term }。
-brief-resignation-ends = { $node } 退位后超时，于是进入{ $term } 并发起预投票。
+headline-pre-vote = { $votes ->
+        [0] { $node } 正在预投票，还没有得票。
+       *[other] { $node } 正在预投票，已有 { $votes } 票。
+    }
+brief-pre-vote-starts = { $node } 超时后发起预投票，但仍停留在{ $term }。
+brief-resignation-ends = { $node } 退位后超时，于是在{ $term } 发起预投票。
 brief-pre-vote-won = { $node } 赢得预投票，在{ $term } 正式发起选举。
 brief-pre-vote-granted = { $voter } 同意{ $node } 的预投票请求，但这一票没有约束力。
 brief-pre-vote-rejected = { $voter } 拒绝{ $node } 的预投票请求。

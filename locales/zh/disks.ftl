@@ -37,7 +37,6 @@ note-no-backup = { $node } 没有备份，所以无法重启。
 note-log-damaged = { $node } 的磁盘丢失了{ $lost }。
 note-entry-not-in-log = { $entry } 不在日志中，或已并入快照，所以{ $node } 没有重启。
 
-slow-remark = { $cause }。
 slow-stalled = { $nodes } 的磁盘卡顿
 slow-sync = { $nodes } 同步一次磁盘最多需要 { $duration }
 slow-apply = { $nodes } 应用一个{ $entry_word }最多需要 { $duration }

@@ -92,14 +92,12 @@ impl<'a> Phrases<'a> {
             .unwrap_or_default()
     }
 
-    /// The headline during a pre-vote, in which the leading candidate has `votes` of the `votes_needed`.
-    pub fn pre_vote(self, candidates: ReplicaSet, votes: u32, votes_needed: u32) -> Sentence {
-        let nodes = self.nodes(candidates);
-        match candidates.len() {
-            1 => tr!(for self, "headline-pre-vote", node = nodes, votes = votes, need = votes_needed),
-            count => tr!(for self, "election-requests-pre-votes", nodes = nodes, count = count),
+    /// The headline during a pre-vote, in which the leading candidate has `votes`.
+    pub fn pre_vote(self, candidates: ReplicaSet, votes: u32, _votes_needed: u32) -> Sentence {
+        if candidates.len() > 1 {
+            return self.about_nodes("headline-pre-votes", candidates);
         }
-        .capital()
+        tr!(for self, "headline-pre-vote", node = self.nodes(candidates), votes = votes).capital()
     }
 
     pub fn split_vote(self, term: u32) -> Sentence {

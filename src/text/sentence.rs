@@ -137,6 +137,22 @@ impl Sentence {
         self
     }
 
+    /// Leaves out whatever follows the first full stop.
+    pub(crate) fn first_sentence(&self) -> Self {
+        let full_stop = crate::label!("cause-full-stop");
+        let mut parts = Vec::new();
+        for part in &self.parts {
+            if let Part::Words(text) = part
+                && let Some((sentence, _)) = text.split_once(&full_stop)
+            {
+                parts.push(Part::Words(format!("{sentence}{}", full_stop.trim_end()).into()));
+                break;
+            }
+            parts.push(part.clone());
+        }
+        Self { parts, reference: self.reference }
+    }
+
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.parts.is_empty()

@@ -229,6 +229,13 @@ export async function deliverAll(page) {
 }
 /** What the page says of the moment: its headline. */
 export const headline = (page) => page.locator(".headline").first().textContent();
+
+/**
+ * The headline, and the sentence below it.
+ * @param {import("playwright-core").Page} page
+ * @returns {Promise<string>}
+ */
+export const statement = async (page) => `${await headline(page)} ${await page.locator(".narration > .says").first().textContent()}`.trim();
 /** The accessible names of the nodes, by their numbers. */
 export async function names(page) {
   // Tests poll this, and a locator would take several round trips.

@@ -78,7 +78,7 @@ test("typed timeouts and link delays split the vote", async (t) => {
   for (const [from, to, ms] of [[2, 3, 25], [2, 4, 10], [2, 5, 30], [3, 4, 15], [3, 5, 5], [4, 5, 20]]) await page.getByLabel(`Node ${from} → Node ${to}`).fill(String(ms));
   await page.keyboard.press("Enter");
   await button(page, "Play").click();
-  await until(page, "the split vote", async () => (await headline(page)).startsWith("Split vote"));
+  await until(page, "the split vote", async () => (await headline(page)).startsWith("The vote is split"));
 });
 
 test("joint consensus replaces all voters, and the old leader steps down", async (t) => {
@@ -94,7 +94,7 @@ test("joint consensus replaces all voters, and the old leader steps down", async
   await click(page, "Start joint change");
   await button(page, "Play").click();
   await shows(page, /of 3 old voters/);
-  await until(page, "a new leader", async () => /Node [456] is the leader/.test(await headline(page)), 120);
+  await until(page, "a new leader", async () => /Node [456] is the (new )?leader/.test(await headline(page)), 120);
   await menu(page, "Membership");
   await click(page, "Commit an entry");
   await until(page, "the commit", () => button(page, "Commit an entry").isHidden());

@@ -301,7 +301,7 @@ test("a rule is switched off: the page says so, in exports too, and a run shows 
   await until(page, "the run is there", async () => (await page.locator(".altered").first().textContent()).includes("less up-to-date"));
   await ask(page, { seek: 0 });
   await ask(page, "play");
-  await until(page, "a promise is broken", async () => /That is a safety violation/.test(await headline(page)));
+  await until(page, "a promise is broken", async () => await page.locator(".headline.alarm").isVisible());
   // Time stopped right there, so there is nowhere to go.
   assert.equal(await page.getByRole("button", { name: "Go there" }).count(), 0);
   await button(page, "Step").click();
@@ -484,7 +484,7 @@ test("figure 7 has the paper's names, and figure 8 says why an entry that three 
   const other = await open(browser, scenario("figure-8d"));
   const { page } = other;
   let isSaid = false;
-  for (let i = 0; i < 400 && !isSaid; i += 1) { await stepEvent(page); isSaid = /It is from an earlier term/.test(await headline(page)); }
+  for (let i = 0; i < 400 && !isSaid; i += 1) { await stepEvent(page); isSaid = /is on a majority, but is not committed/.test(await headline(page)); }
   assert.ok(isSaid);
   await button(page, "Protocol").click();
   await page.getByRole("table", { name: "Logs" }).getByRole("row").nth(1).locator(".entry").nth(1).click();

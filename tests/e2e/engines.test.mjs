@@ -9,14 +9,14 @@ import { ask, closeBrowsers, engines, has, press, recordErrors, text, wait } fro
 /** What stands on the page, language by language. */
 const languages = {
   en: {
-    begin: "Start the cluster", leads: /Node (\d) is the leader in term (\d)\.$/, crash: "Crash", undo: "Undo the crash", write: "Write here", done: "x = 1 is committed.",
-    cut: "Isolate", two: /^Two leaders/, mend: "Heal",
+    begin: "Start the cluster", leads: /^Node (\d) is the (new )?leader/, crash: "Crash", undo: "Undo the crash", write: "Write here", done: "x = 1 is committed.",
+    cut: "Isolate", two: /are leaders at the same time/, mend: "Heal",
     question: "Which node will time out first?", guessed: "You said node 2.", skip: "Skip to the",
     second: "Which node will be the next leader?", right: "You said node 2. Correct!", task: "Make it impossible to elect a leader.", did: "You did it.", challenge: "Make node 4 the leader.",
   },
   zh: {
-    begin: "启动集群", leads: /节点 (\d) 是任期 (\d) 的领导者。$/, crash: "崩溃", undo: "撤销崩溃", write: "在此写入", done: "x = 1 已提交。",
-    cut: "隔离", two: /^同时有 2 个领导者/, mend: "恢复",
+    begin: "启动集群", leads: /^节点 (\d) (当选为|是(新|任期 \d )的)领导者。$/, crash: "崩溃", undo: "撤销崩溃", write: "在此写入", done: "x = 1 已提交。",
+    cut: "隔离", two: /同时是领导者/, mend: "恢复",
     question: "哪个节点最先超时？", guessed: "你选了节点 2。", skip: "跳过，直接看",
     second: "哪个节点会成为下一任领导者？", right: "你选了节点 2，答对了！", task: "让集群无法选出领导者。", did: "你做到了。", challenge: "让节点 4 成为领导者。",
   },
@@ -30,8 +30,8 @@ after(async () => { await closeBrowsers(); await server.close(); });
 const headline = (page) => text(page, ".headline");
 const seen = (page, what) => wait(what, () => page.run("(what) => document.body.innerText.includes(what)", what));
 const leads = async (page, words) => {
-  const [, node, term] = await wait("a leader", async () => (await headline(page)).match(words.leads));
-  return [Number(node), Number(term)];
+  const [, node] = await wait("a leader", async () => (await headline(page)).match(words.leads));
+  return Number(node);
 };
 /** Waits until the page itself is there, and its typefaces, which may move a button. From then on its time passes five times as fast. */
 const ready = async (page) => {
@@ -63,19 +63,18 @@ for (const [name, launch] of Object.entries(engines)) {
         await page.go(`${server.address}?lang=${language}&again`);
         await ready(page);
         await press(page, "button", words.begin);
-        const [first, term] = await leads(page, words);
-        assert.equal(term, 1);
+        const first = await leads(page, words);
         await ask(page, "pause");
         await crash(page, first, words.crash);
         await ask(page, "play");
-        const [second] = await leads(page, words);
+        const second = await leads(page, words);
         assert.notEqual(second, first);
         // While the run plays, the narration can move a button between aiming and clicking.
         await ask(page, "pause");
         await press(page, "button", words.undo);
         // WebKit's driver returns before the page has handled the click.
         await wait("the undo", () => page.run("() => !document.querySelector('.node.down')"));
-        assert.deepEqual(await leads(page, words), [first, 1]);
+        assert.equal(await leads(page, words), first);
         await choose(page, first, words.write);
         await ask(page, "play");
         await wait("the write", async () => (await headline(page)).startsWith(words.done));

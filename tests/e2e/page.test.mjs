@@ -32,7 +32,7 @@ test("D01 a newcomer sees an election and what causes it, and reads who leads an
   await button(page, "Start the cluster").click();
   await until(page, "somebody asks", async () => /is a candidate/.test(await headline(page)));
   assert.match(await says(page), /times out and starts/);
-  await until(page, "a leader", async () => /^Node \d is the leader in term 1\.$/.test(await headline(page)));
+  await until(page, "a leader", async () => /^Node \d is the leader\.$/.test(await headline(page)));
   assert.match((await page.locator(".callout text").allTextContents()).join(" "), /I’ve won term 1. I have 3 votes, which is a majority/);
   const [leader] = await leaders(page);
   assert.equal(leader, `${(await headline(page)).match(/Node \d/)[0]}, leader, term 1`);
@@ -53,7 +53,7 @@ test("the leader crashes, and the next one is elected; undo brings it back", asy
   assert.match(await page.evaluate(() => document.activeElement.getAttribute("aria-label")), new RegExp(`^Node ${first}, crashed`), "D25: the focus is on the node");
   const second = await elect(page);
   assert.notEqual(second, first);
-  assert.match(await headline(page), new RegExp(`^Node \\d, the previous leader, is down\\. Node ${second} is the leader in term \\d\\.$`));
+  assert.equal(await headline(page), `Node ${second} is the new leader.`);
   await button(page, "Undo the crash").click();
   assert.deepEqual(await leaders(page), [`Node ${first}, leader, term 1`]);
   await it.done();
@@ -86,9 +86,11 @@ test("D16 a stroke parts the cluster; the old leader does not know of the new on
   await button(page, "Heal").waitFor();
   await ask(page, "play");
   await until(page, "two leaders", async () => (await leaders(page)).length === 2);
-  assert.match(await headline(page), /^Two leaders: node \d in term \d, node \d in term 1\.$/);
+  assert.match(await headline(page), /^Nodes \d and \d are leaders at the same time\.$/);
   await ask(page, "pause");
+  await button(page, "Why?").click();
   assert.equal(await page.getByRole("link", { name: "Related lesson" }).getAttribute("href"), `${server.address}?lesson=two-leaders`);
+  await page.keyboard.press("Escape");
   await node(page, first).click();
   assert.match(await inspector(page).textContent(), /This leader/, "D19");
   await page.keyboard.press("Escape");
@@ -105,7 +107,7 @@ test("why a write is not done, at the write itself", async () => {
   await stroke(page, [first, first % 5 + 1]);
   await act(page, first, /^Write here/);
   await ask(page, "play");
-  await until(page, "the write waits", async () => /has reached 2 nodes\. It cannot commit until 3 have it/.test(await headline(page)));
+  await until(page, "the write waits", async () => /has reached 2 nodes\./.test(await headline(page)));
   await ask(page, "pause");
   await button(page, "Protocol").click();
   await page.getByRole("table", { name: "Logs" }).locator("button.entry").last().click();

@@ -80,7 +80,7 @@ test("a split vote is stepped by hand, seen, and shared [quick]", async () => {
   await page.keyboard.press("Escape");
 
   await deliverAll(page);
-  assert.match(await headline(page), /split vote/i);
+  assert.match(await headline(page), /vote is split/);
   assert.deepEqual(await variable(page, "votedFor"), ["1", "3", "3", "1"]);
   assert.deepEqual(await page.locator(".tally").evaluateAll((all) => all.map((tally) => [...tally.querySelectorAll(".granted")].map((vote) => vote.textContent).join(""))), ["14", "23"]);
   await button(page, "Sequence").click();

@@ -54,7 +54,7 @@ test("two nodes join, and the leader is removed", (t) => follow(t, 20, async ({ 
   await click(...COMMIT, "Add node", "Deliver all", "Add node", "Deliver all");
   await sees("Node 7 is now a voter");
   await click(1, action(page, "Remove voter"), "Deliver all");
-  await sees("Node 1 committed its own removal");
+  await sees("Node 1 stepped down");
   await endsLike("Watch the membership change");
   const entries = page.locator(".node-table tbody tr").nth(1).locator(".entry b");
   assert.deepEqual(await entries.allTextContents(), ["x=1", "add 6", "add 7", "remove 1"]);

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { action, button, elect, headline, inspector, node, pass, position, ready } from "./browser.mjs";
+import { action, button, elect, headline, inspector, leaders, node, pass, position, ready, statement } from "./browser.mjs";
 import { findFaults } from "./layout.mjs";
 import { DEVICES, arrowPoint, centreOf, clickerOf, pointerOf } from "./pointer.mjs";
 import { manualPage } from "./tutorials.mjs";
@@ -27,7 +27,7 @@ test("Figure 8 takes at most 45 clicks, and each part's headline states its poin
   const { page, click } = await lecturer(t, tutorial.link("another new cluster"));
   const sees = async (terms, point) => {
     assert.deepEqual(await logs(page), terms);
-    assert.equal((await headline(page)).replace(/\s/g, " "), point);
+    assert.ok((await statement(page)).replace(/\s/g, " ").startsWith(point), await statement(page));
     await tutorial.shows(page, point);
   };
   await click(...election(1), "Write", "Deliver all", "Write", "Partition", 1, 2, "Split", "Deliver all");
@@ -38,16 +38,16 @@ test("Figure 8 takes at most 45 clicks, and each part's headline states its poin
 
   // A restarted node is a term behind, so it loses its first election.
   await click("Crash", 5, "Restart", 1, "Heal", 4, "Isolate", ...election(1), ...election(1));
-  await sees(["1 1", "1 1", "1 1", "1", "1 2"], "x = 2 is on a majority but is not committed, because it is from an earlier term.");
+  await sees(["1 1", "1 1", "1 1", "1", "1 2"], "x = 2 is on a majority, but is not committed.");
 
   await click("Crash", 1, "Restart", 5, "Heal", ...election(5), ...election(5));
-  await sees(["1 1", "1 2", "1 2", "1 2", "1 2"], "x = 2 was on a majority but never committed. Now x = 3 has overwritten it on nodes 2 and 3.");
+  await sees(["1 1", "1 2", "1 2", "1 2", "1 2"], "x = 2 was overwritten, although a majority had it.");
   const clicks = await page.evaluate(() => globalThis.clicks);
   t.diagnostic(`${clicks} clicks`);
   assert.ok(clicks <= 45, `${clicks} clicks`);
 
-  await click("Node 1 won term 3. x = 2 reached a majority", "Write", "Deliver all");
-  const partE = [["1 1 3", "1 1 3", "1 1 3", "1", "1 2"], "x = 4 is committed, and that also commits x = 2 from term 1. x = 3 can no longer commit."];
+  await click("x = 2 reached a majority", "Write", "Deliver all");
+  const partE = [["1 1 3", "1 1 3", "1 1 3", "1", "1 2"], "x = 4 is committed, and that also commits x = 2."];
   await sees(...partE);
   assert.match(await page.locator(".node-table tbody tr").first().textContent(), /x=1.*x=2.*x=4/);
   await page.clock.resume();
@@ -105,10 +105,10 @@ test("a card leads from a request to its response, and a staged split vote ends 
   const { page, click } = await lecturer(t);
   const roundTrip = ["Deliver", "Show response", "Deliver"].map((name) => action(page, name));
   await click("Force timeout", 1, [1, 3], ...roundTrip, [1, 4], ...roundTrip);
-  assert.equal(await headline(page), "Node 1 is the leader in term 1.");
+  assert.equal(await headline(page), "Node 1 is the leader.");
 
   await page.keyboard.press("Escape");
   await click("Force timeout", button(page, /^Split vote/));
   await elect(page);
-  assert.match(await headline(page), /leader in term [3-9]/);
+  assert.match((await leaders(page))[0], /leader, term [3-9]/);
 });

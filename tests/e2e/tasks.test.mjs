@@ -39,13 +39,13 @@ async function doTasks(t, options) {
   if (await page.locator(".places-toggle").isVisible()) await press(page.locator(".places-toggle"));
   await press(button(page.locator(".places"), "Sandbox"));
   await play();
-  await says(/is the leader in term 1/);
+  await says(/is the leader/);
 
   task("crash the leader");
   const [crashed] = await leaderIds();
   await tool("Crash");
   await press(node(page, crashed));
-  await says(/is the leader in term [2-9]/);
+  await says(/is the new leader/);
 
   task("partition, and write on both sides");
   const [old] = await leaderIds();
@@ -67,7 +67,7 @@ async function doTasks(t, options) {
   await tool("Write");
   await says(/ is committed\./);
   await tool("Add node");
-  await says(/^Node 6 is now a voter\. The change is committed/);
+  await says(/^Node 6 is now a voter\./);
   assert.match((await names(page))[5], /^Node 6, follower/);
 
   task("go back in time");
@@ -79,7 +79,7 @@ async function doTasks(t, options) {
   await tool("Force timeout");
   await press(button(toolbar, "All at once"));
   await until(page, "a split vote", async () => (await names(page)).filter((name) => name.includes("candidate")).length === 5);
-  assert.match(await page.locator(".narration .headline").textContent(), /^Split vote/);
+  assert.match(await page.locator(".narration .headline").textContent(), /^The vote is split/);
 
   task("share");
   await press(button(page, "Share"));

@@ -54,7 +54,7 @@ for (const protocol of ["Raft", "KRaft"]) {
     await button(page, "Add node").click();
     await page.getByText("Node 6 is waiting to become a voter.").first().waitFor();
     await deliverAll(page);
-    assert.match(await page.locator(".narration .headline").textContent(), /^Node 6 is now a voter\. The change is committed/);
+    assert.match(await page.locator(".narration .headline").textContent(), /^Node 6 is now a voter\./);
     assert.match((await names(page))[5], /^Node 6, follower/);
     const before = await moment(page);
     await page.reload();

@@ -26,7 +26,8 @@ export function manualPage(name) {
     async shows(page, start) {
       const quotation = prose.match(/(?<=“)[^”]+/g).find((it) => it.startsWith(start));
       assert.ok(quotation, `${name} does not quote "${start}"`);
-      await page.getByText(quotation).locator("visible=true").first().waitFor();
+      // A headline and its reason are two elements.
+      for (const sentence of quotation.split(/(?<=\.) /)) await page.getByText(sentence).locator("visible=true").first().waitFor();
     },
   };
 }

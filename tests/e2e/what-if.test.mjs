@@ -2,7 +2,7 @@
 
 import { test } from "node:test";
 import assert from "node:assert/strict";
-import { button, chooseChange, elect, headline, leaders, open, whatIf } from "./browser.mjs";
+import { button, chooseChange, elect, leaders, open, whatIf } from "./browser.mjs";
 import { startSite } from "./setup.mjs";
 import { download, openScenario } from "./visitor.mjs";
 
@@ -38,7 +38,7 @@ test("quorum sizes are safe exactly if they intersect", async (t) => {
   await page.locator(".counterexample .entry").first().waitFor();
   assert.equal(await page.locator(".verdict.alarm").count(), 1);
   await button(page, "Step through it").click();
-  assert.match(await headline(page), /That is a safety violation/);
+  await page.locator(".headline.alarm").waitFor();
   await page.getByText("This run deviates from Raft. 3 to elect, 1 to commit.").waitFor();
 
   await whatIf(page, "Experiment");

@@ -125,7 +125,7 @@ test("the chain and the reason of every counterexample are in view on a laptop",
     if (["pre_vote_lease", "catch_up", "transfer_when_caught_up"].includes(change)) continue;
     await ask(page, { open: link });
     // A link opens shortly before its violation.
-    for (let steps = 0; !/safety violation/.test(await headline(page)); steps += 1) {
+    for (let steps = 0; !await page.locator(".headline.alarm").isVisible(); steps += 1) {
       assert.ok(steps < 300, `${change} has no violation`);
       await ask(page, "step");
     }

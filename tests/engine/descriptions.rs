@@ -35,7 +35,7 @@ fn a_preview_begins_with_the_end_of_a_leadership() {
 #[test]
 fn a_vote_counts_only_once_it_is_received() {
     let session = open_link("1.AAEDAQQA3AsBuBcC9AMPAAAFAQEIAwClkGsBl86mnAgQoXMDw");
-    assert_eq!(narration(&session, false).headline.plain(&[]), "Node 5 is a candidate with 1 vote. It needs 3.");
+    assert_eq!(narration(&session, false).headline.plain(&[]), "Node 5 is a candidate with 1 vote.");
     assert_preview(&session, "Node 5 now has 2 votes; 3 are needed");
     let voter = (1..5).find(|&it| session.sim().status(id(it)).unwrap().voted.is_none()).unwrap();
     assert_preview(&session, &format!("Node {voter} votes for node 5"));
@@ -54,15 +54,12 @@ fn a_forced_timeout_does_not_expire() {
 }
 
 #[test]
-fn the_headline_names_both_candidates_when_one_is_ahead() {
+fn the_headline_leaves_out_a_candidate_whose_rival_has_the_votes() {
     let mut session = raft(5, json!({}));
     time_out(&mut session, 1);
     time_out(&mut session, 2);
     while [1, 2].iter().all(|&it| session.sim().votes(id(it)).unwrap().granted.len() == 1) && session.step() {}
-    assert_eq!(
-        narration(&session, false).headline.plain(&[]),
-        "Node 1 can still win. Node 2 cannot win term 1: too many votes have gone to node 1."
-    );
+    assert_eq!(narration(&session, false).headline.plain(&[]), "Node 1 is a candidate with 2 votes.");
 }
 
 #[test]
@@ -71,16 +68,16 @@ fn figure_8_gives_no_replica_target_for_an_entry_of_an_earlier_term() {
     let (mut session, mut headlines) = (Session::from_run(run.rewound()).unwrap(), Vec::new());
     while session.has_future() && session.step_and_look() {
         if session.leader().is_some_and(|(_, term)| term >= 4) {
-            headlines.push(narration(&session, false).headline.plain(&[]));
+            headlines.push(crate::audit::facts::headline(&session));
         }
     }
     assert!(
         headlines
             .iter()
-            .any(|it| it == "y = 2 has reached 2 nodes. It is from an earlier term, so it cannot commit until the current term’s first entry does."),
+            .any(|it| it == "y = 2 has reached 2 nodes. It is from an earlier term, so it must wait for the current term’s first entry."),
         "{headlines:#?}"
     );
-    assert!(!headlines.iter().any(|it| it.starts_with("y = 2") && it.contains("to commit")), "{headlines:#?}");
+    assert!(!headlines.iter().any(|it| it.starts_with("y = 2") && it.contains("cannot commit until")), "{headlines:#?}");
 }
 
 #[test]

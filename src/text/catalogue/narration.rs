@@ -66,13 +66,7 @@ pub fn headline(locale: Locale, terminology: &Terminology, headline: &Headline) 
     let phrases = Phrases { language: &locale, terminology, suffixes: locale.suffixes };
     let term_name = |term| locale.term(terminology, term);
     match *headline {
-        Headline::Broken { property, epoch, lacks, .. } => {
-            say!(
-                locale,
-                "headline-violation",
-                violation = violation_sentence(locale, terminology, property, epoch, lacks)
-            )
-        }
+        Headline::Broken { property, epoch, lacks, .. } => violation_sentence(locale, terminology, property, epoch, lacks),
         Headline::Done(write) => say!(locale, "headline-committed", write = write_name(locale, write)),
         Headline::Leaders(ref leaders) => {
             let list = locale.list(
@@ -84,35 +78,26 @@ pub fn headline(locale: Locale, terminology: &Terminology, headline: &Headline) 
         }
         Headline::TooFew { left: 0, .. } => say!(locale, "headline-no-voters"),
         Headline::TooFew { left, need } => say!(locale, "headline-too-few", left, need),
-        Headline::Asks { candidate, votes, need } if votes >= need => {
-            say!(locale, "headline-enough-votes", candidate, votes).capital()
-        }
-        Headline::Asks { candidate, votes, need } => {
-            say!(locale, "headline-candidate", candidate, votes, need).capital()
-        }
-        Headline::Rivals { candidates, need } => say!(locale, "headline-candidates", candidates, need).capital(),
+        Headline::Asks { candidate: node, votes, .. } => say!(locale, "headline-candidate", node, votes).capital(),
+        Headline::Rivals { candidates, .. } => phrases.about_nodes("headline-candidates", candidates),
         Headline::PreVote { candidates, votes, need } => phrases.pre_vote(candidates, votes, need),
         Headline::SplitVote { epoch, .. } => phrases.split_vote(epoch),
         Headline::Nobody => say!(locale, "headline-no-leader"),
         // A write is in the logs of `count` voters, but is not committed yet.
         Headline::Waits { write, on: count, need, is_old: is_from_older_term } => {
-            let nodes = if terminology.pulls {
-                text!(locale, "headline-controller-count", count)
-            } else {
-                text!(locale, "headline-node-count", count)
-            };
             let write = write_name(locale, write);
-            if is_from_older_term {
-                let (term_word, entry_word) = (terminology.epoch, terminology.entry);
-                say!(locale, "headline-older-term", write, nodes, term_word, entry_word)
-            } else if count < need {
-                say!(locale, "headline-replicating", write, nodes, need)
+            if count < need {
+                let nodes = if terminology.pulls {
+                    text!(locale, "headline-controller-count", count)
+                } else {
+                    text!(locale, "headline-node-count", count)
+                };
+                say!(locale, "headline-replicating", write, nodes)
+            } else if is_from_older_term {
+                say!(locale, "headline-older-on-majority", write)
             } else {
-                say!(locale, "headline-replicated", write, nodes)
+                say!(locale, "headline-replicated", write)
             }
-        }
-        Headline::Leads { leader, epoch: term, is_alone: true } => {
-            say!(locale, "headline-leads-alone", leader, term = term_name(term)).capital()
         }
         Headline::Leads { leader, epoch: term, .. } => {
             say!(locale, "headline-leads", leader, term = term_name(term)).capital()

@@ -126,7 +126,7 @@ pub fn has_factor(session: &Session, step: u64, code: &str) -> bool {
             timing.idle_interval_ms >= timing.idle_timeout_ms
                 || headline(session).contains(&format!("{} ms", timing.idle_interval_ms))
         }
-        "timeout_range" => headline(session).contains("the election timeouts differ"),
+        "timeout_range" => headline(session).contains("The election timeouts differ"),
         _ => actions(session).into_iter().any(|it| it.0 == step && harmless(run, it.1, &|it| it == code) != Some(it.1)),
     }
 }
@@ -176,7 +176,7 @@ impl Experiment<'_> {
             "violation" => !sim.violations().is_empty(),
             "no_quorum" => none_has_quorum(sim, |from, to| delivers(sim, from, to)) && !has_healthy_voters(sim),
             // The audit of stalls checks these symptoms.
-            "stall" => headline(session).split_once(':').is_some_and(|(symptom, _)| SYMPTOMS.contains(&symptom)),
+            "stall" => headline(session).split_once('.').is_some_and(|(symptom, _)| SYMPTOMS.contains(&symptom)),
             "wait" => !has_entry(sim.committed_log()),
             "loss" => {
                 !has_entry(sim.committed_log()) && !sim.leader().and_then(|it| sim.log(it.0)).is_some_and(has_entry)

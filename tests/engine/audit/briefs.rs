@@ -206,11 +206,11 @@ const BRIEFS: &[(&str, Check)] = &[
     }),
     ("{nodes} times out and starts an election.", |it| it.campaigns() && it.has_timed_out()),
     ("{nodes} is forced to time out and starts an election.", |it| it.campaigns()),
-    ("{nodes} (?:times out|is forced to time out). It requests pre-votes and stays in term {n}.", |it| {
+    ("{nodes} (?:times out|is forced to time out) and requests pre-votes, but stays in term {n}.", |it| {
         // A node that is shutting down can stop in the same event.
         status(it.sim, it.node(0)).is_none_or(|status| status.role == RoleKind::Prospective) && it.is_in_term(1)
     }),
-    ("{nodes} times out after resigning. It enters term {n} and then requests pre-votes.", |it| {
+    ("{nodes} times out after resigning, and requests pre-votes in term {n}.", |it| {
         has_role(it.before, it.node(0), RoleKind::Resigned)
             && it.is_in_term(1)
             && term(it.before, it.node(0)) + 1 == it.number(1)

@@ -12,13 +12,12 @@ use raftwerk::session::Session;
 use raftwerk::sim::{
     Command, HandledInput, InputSource, Property, SendOutcome, Sim, TraceEvent, TraceEventKind, WorkKind,
 };
-use raftwerk::view::narration::narration;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
 const NAMESAKES: Exemption =
     Exemption { reason: "a link's entry shares its offset and term with another", percent_max: 4 };
-const HIDDEN_STALLS: Exemption = Exemption { reason: "a violation hides the headline of a stall", percent_max: 25 };
+const HIDDEN_STALLS: Exemption = Exemption { reason: "a violation or a refusal hides the headline of a stall", percent_max: 25 };
 const PLAIN_EVENTS: Exemption =
     Exemption { reason: "a link repeats a sentence that the audit of events checks", percent_max: 20 };
 const COMPACTED: Exemption = Exemption { reason: "a snapshot has replaced a link's entry", percent_max: 3 };
@@ -477,9 +476,10 @@ impl Past {
             }
             // The audit of stalls checks the headline.
             "stalled" => {
-                let words = |text: &str| text.to_lowercase().replace(['.', ';'], "");
-                let headline = narration(session, false).headline.plain(&[]);
-                report.skips(HIDDEN_STALLS, !after.violations().is_empty())
+                let words = |text: &str| text.to_lowercase().replace(['.', ';', ':'], "");
+                let statement = raftwerk::reports::headline(session);
+                let headline = format!("{} {}", statement.text.plain(&[]), statement.reason.plain(&[]));
+                report.skips(HIDDEN_STALLS, !after.violations().is_empty() || headline.contains(" refused "))
                     || words(&headline).contains(&words(link["text"].as_str().unwrap()))
             }
             "other" if says("restarts from its persistent state") => before.replica(id()).is_none(),

@@ -8,7 +8,7 @@ use raftwerk::raft::ProtocolSettings;
 use raftwerk::raft::classic::Reads;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, ClientOptions, Command, Durations, ExtendedNote, LossCause, Placed, Sim, TraceEventKind};
+use raftwerk::sim::{Action, ClientOptions, Command, Durations, ExtendedNote, LossCause, Placed, Property, Sim, TraceEventKind};
 use raftwerk::view::narration::narration;
 use std::sync::LazyLock;
 
@@ -152,26 +152,20 @@ pub fn audit_clause(session: &Session, clause: &str, report: &mut Report) -> boo
     true
 }
 
-/// Checks the sentences about disks at the end of a headline, and returns the rest.
-pub fn audit_remarks(session: &Session, mut headline: String, report: &mut Report) -> String {
+/// Checks the sentences about disks in the description of a violation.
+pub fn audit_violation(session: &Session, text: &str, report: &mut Report) {
     // A wiped disk gets its warning at the restart, and no remark. A read without ReadIndex can be stale on any disk.
     let is_wiped = matches!(session.sim().disk_losses(), losses @ [_, ..] if losses.iter().all(|loss| loss.cause == LossCause::Wiped));
     let is_unconfirmed_read = session.sim().disk_losses().is_empty()
         && matches!(&session.base().protocol, ProtocolSettings::Classic(raft) if raft.reads != Reads::Index)
-        && headline.contains("stale value");
-    let needs_remark = !session.sim().violations().is_empty()
-        && past(session).any(|it| it.command.as_command().is_none())
-        && !is_wiped
-        && !is_unconfirmed_read;
-    if needs_remark && !headline.contains(" of node") {
-        report.fault(session, "a violation names no disk".into(), || headline.clone());
+        && session.sim().violations()[0].property == Property::LinearizableReads;
+    let needs_remark = past(session).any(|it| it.command.as_command().is_none()) && !is_wiped && !is_unconfirmed_read;
+    if needs_remark && !text.contains(" of node") {
+        report.fault(session, "a violation names no disk".into(), || text.to_owned());
     }
-    while let Some((rest, last)) = headline.rsplit_once(". ")
-        && audit_clause(session, last.trim_end_matches('.'), report)
-    {
-        headline.truncate(rest.len() + 1);
+    for sentence in text.trim_end_matches('.').split(". ") {
+        audit_clause(session, sentence, report);
     }
-    headline
 }
 
 /// The actions that follow a sentence of advice about disks.

@@ -1,7 +1,7 @@
 //! The headlines about writes of several terms are true of the logs, now and in the past.
 
 use super::facts::{
-    Nodes, Template, holders, is_quorum, is_same, log, named_nodes, newest_leader, status, term, those,
+    Nodes, Template, holders, is_quorum, is_same, log, named_nodes, those,
 };
 use super::losses::is_write;
 use super::report::Report;
@@ -65,36 +65,26 @@ impl Claim<'_> {
 
 type Check = fn(&Claim<'_>) -> Option<bool>;
 
-const HEADLINES: [(&str, Check); 6] = [
+const HEADLINES: [(&str, Check); 5] = [
     ("{*} is only on {nodes}. {nodes} (?:has|have) {*} at the same (?:index|offset).", |it| {
         let is_minority = !is_majority(it.sim, &named_nodes(&it.parts[1]));
         Some(it.is_held_by(0, 1)? && it.is_held_by(3, 2)? && it.parts[1] != it.parts[2] && is_minority)
     }),
-    ("{*} is on a majority but is not committed, because it is from an earlier term.", |it| {
-        let leader = newest_leader(it.sim)?;
-        let entry = it.entry(it.sim, leader, 0)?;
-        let is_committed =
-            it.sim.ever_committed(it.offset).is_some() || status(it.sim, leader)?.committed > Some(it.offset);
-        Some(
-            is_majority(it.sim, &holders(it.sim, it.offset, entry))
-                && entry.epoch < term(it.sim, leader)
-                && !is_committed,
-        )
-    }),
-    ("{*} was on a majority but never committed. Now {*} has overwritten it on {nodes}.", |it| {
+    ("{*} was overwritten, although a majority had it. It was never committed, and {*} has replaced it on {nodes}.", |it| {
         Some(
             it.has_left_majority()?
                 && named_nodes(&it.parts[2]).iter().all(|&node| it.entry(it.sim, node, 1).is_some()),
         )
     }),
-    ("{*} was on a majority but never committed. Now it has been deleted from {nodes}.", |it| it.has_left_majority()),
-    ("{*} is committed, and that also commits {n} writes from before term {n}.", |it| {
-        let term = it.sim.ever_committed(it.offset)?.epoch;
-        Some(it.committed_with_it()?.len().to_string() == it.parts[1] && term.to_string() == it.parts[2])
+    ("{*} was deleted, although a majority had it. It was never committed, and is now gone from {nodes}.", |it| {
+        it.has_left_majority()
     }),
-    ("{*} is committed, and that also commits {*} from term {n}.", |it| {
+    ("{*} is committed, and so are {n} older writes. A commit covers the whole log before it.", |it| {
+        Some(it.committed_with_it()?.len().to_string() == it.parts[1])
+    }),
+    ("{*} is committed, and that also commits {*}. A commit covers the whole log before it.", |it| {
         let [older] = it.committed_with_it()?[..] else { return None };
-        Some(is_write(older, &it.parts[1]) && older.epoch.to_string() == it.parts[2])
+        Some(is_write(older, &it.parts[1]))
     }),
 ];
 

@@ -1,14 +1,15 @@
 //! Checks each ballot against the responses that were delivered, and each verdict on a candidate by playing on.
 
 use super::facts::{
-    Nodes, delivers, has_role, headline, id, is_running, leaders, log, named_nodes, nodes, status, suffices, term,
+    Nodes, Template, as_clause, delivers, has_role, headline, id, is_running, leaders, log, named_nodes, nodes, status, suffices, term,
     those, voter_sets, voters_among,
 };
 use super::report::{Exemption, Report};
+use super::results::write_name;
 use super::{disks, pauses, runs, staging};
 use crate::properties::random::{Random, try_apply};
 use crate::seeds::{sample, seeds};
-use raftwerk::outcome::candidate_status::candidate_status;
+use raftwerk::outcome::candidate_status::{CandidateStatus, candidate_status};
 use raftwerk::raft::{Family, RoleKind, TimerKind, Traffic, Verdict};
 use raftwerk::reports::{Ballot, describe_defeat};
 use raftwerk::scenario::Run;
@@ -93,8 +94,8 @@ fn leaves_no_majority(sim: &Sim, candidate: u8, lost: &Nodes) -> bool {
     !suffices(sim, &those(sim, |node| !lost.contains(&node)), &voter_sets(sim, candidate), false)
 }
 
-/// Whether the reasons are true, and enough to defeat the candidate without the votes of `paused`.
-fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, paused: &Nodes, report: &mut Report) -> bool {
+/// Whether the reasons are true, and enough to defeat the candidate.
+fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, report: &mut Report) -> bool {
     static SUBJECT: LazyLock<Regex> = LazyLock::new(|| Regex::new(r"nodes? [0-9]+(?:(?:, | and )[0-9]+)*").unwrap());
     static CLAUSE_END: LazyLock<Regex> = LazyLock::new(|| Regex::new("([a-z]|node [0-9]+), (?:and )?").unwrap());
     let is_out_of_reach = |voter| voter != candidate && !is_linked(sim, voter, candidate);
@@ -128,7 +129,7 @@ fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, paused: &Nodes, repo
         let rival = Some(rival.parse().expect("a node"));
         return leaves_no_majority(sim, candidate, &those(sim, |voter| rival_vote(sim, voter, candidate) == rival));
     }
-    let mut lost = paused.clone();
+    let mut lost = Nodes::new();
     for clause in CLAUSE_END.replace_all(reasons, "$1\n").lines() {
         let reason = REASONS.iter().find(|(words, _)| clause.contains(words));
         let Some(((words, fact), subject)) = reason.zip(SUBJECT.captures(clause)) else { return false };
@@ -147,7 +148,7 @@ fn explains_defeat(sim: &Sim, candidate: u8, reasons: &str, paused: &Nodes, repo
 /// response takes the next random draw.
 #[derive(Clone, Copy, PartialEq)]
 enum Order {
-    /// All queued work, the requests and then the grants, each as they are due. This order defines "can still win".
+    /// All queued work, the requests and then the grants, each as they are due. This order defines whether a candidate can win.
     RequestsFirst,
     /// The same, but messages that are due at the same time arrive in the random order of this seed.
     ShuffledTies(u64),
@@ -238,7 +239,7 @@ fn wins(sim: &Sim, candidate: u8, mut choose: impl FnMut(&Sim) -> Option<EventNa
     None
 }
 
-fn wins_with_help(sim: &Sim, candidate: u8) -> bool {
+pub fn wins_with_help(sim: &Sim, candidate: u8) -> bool {
     let mut orders = ORDERS.into_iter().chain((0..TIE_ORDERS).map(Order::ShuffledTies));
     orders.any(|order| wins(sim, candidate, |sim| favourable_event(sim, candidate, order)) == Some(true))
 }
@@ -263,105 +264,87 @@ fn is_asking(sim: &Sim, node: u8) -> bool {
 }
 
 /// Checks the reasons that a headline leaves to *Why?*.
-fn has_full_reasons(session: &Session, node: u8, paused: &Nodes, report: &mut Report) -> bool {
+fn has_full_reasons(session: &Session, node: u8, report: &mut Report) -> bool {
     let Some(status) = status(session.sim(), node) else { return false };
     let text = describe_defeat(session, status.role, id(node), &candidate_status(session, id(node))).plain(&[]);
-    let text = text.trim_end_matches('.').replace("epoch", "term").replace("; as for the other voters,", ":");
-    explains_defeat(session.sim(), node, text.split_once(": ").map_or("", |(_, reasons)| reasons), paused, report)
+    let text = text.trim_end_matches('.').replace("epoch", "term");
+    explains_defeat(session.sim(), node, text.split_once(": ").map_or("", |(_, reasons)| reasons), report)
 }
 
-/// The kind of a sentence about the nodes, and whether it is true.
-fn judge(session: &Session, named: &Nodes, predicate: &str, report: &mut Report) -> Option<(&'static str, bool)> {
-    let sim = session.sim();
-    let all = |test: &dyn Fn(u8) -> bool| named.iter().all(|&node| is_asking(sim, node) && test(node));
-    let all_run_as = |role| all(&|node| has_role(sim, node, role) && is_running(sim, node));
-    if !predicate.starts_with("cannot win") {
-        return match predicate.trim_start_matches("is ").trim_start_matches("are ") {
-            "can still win" => Some((KINDS[0], all(&|node| wins_with_help(sim, node)))),
-            "requesting votes" => Some((KINDS[1], all_run_as(RoleKind::Candidate))),
-            "requesting pre-votes" => Some((KINDS[2], all_run_as(RoleKind::Prospective))),
-            "paused" => Some((KINDS[7], all(&|node| sim.is_paused(id(node))))),
-            _ => None,
-        };
+/// Checks the reasons that *Why?* gives for each defeat.
+fn audit_full_reasons(session: &Session, report: &mut Report) {
+    for node in those(session.sim(), |node| is_asking(session.sim(), node)) {
+        let is_defeated = matches!(
+            candidate_status(session, id(node)),
+            CandidateStatus::TooFewVotes(_) | CandidateStatus::LogBehind | CandidateStatus::CutOff
+        );
+        if is_defeated && !has_full_reasons(session, node, report) {
+            report.fault(session, "a false reason for a defeat".to_owned(), || format!("node {node}"));
+        }
     }
-    let (verdict, reasons) = predicate.split_once(": ").unwrap_or((predicate, ""));
-    let (verdict, paused) = pauses::split_condition(verdict);
-    // The verdict has to survive the resume of any node that it does not name.
-    let resumed = pauses::resume_others(sim, &paused);
-    let have_lost = all(&|_| true)
-        && paused.is_subset(&pauses::paused(sim))
-        && [sim]
-            .into_iter()
-            .chain(&resumed)
-            .all(|sim| !named.iter().any(|&node| wins_in_some_order(sim, node, report)));
-    let (node, is_conditional) = (*named.first()?, !paused.is_empty());
-    let mut explains = |node, reasons| explains_defeat(sim, node, reasons, &paused, report);
-    let (kind, is_explained) = match (verdict, reasons) {
-        ("cannot win", LOG_REASON) => (3, named.iter().all(|&node| explains(node, LOG_REASON))),
-        ("cannot win", "there are not enough votes left") => {
-            (4, named.iter().all(|&node| has_full_reasons(session, node, &paused, report)))
-        }
-        ("cannot win", "they cannot reach a majority") => (4, named.iter().all(|&node| explains(node, CUT_OFF_REASON))),
-        ("cannot win this election", "") => {
-            (8, is_conditional && named.iter().all(|&node| has_full_reasons(session, node, &paused, report)))
-        }
-        _ if has_role(sim, node, RoleKind::Prospective) => {
-            (5, verdict == "cannot win this pre-vote" && explains(node, reasons))
-        }
-        _ => (6, verdict == format!("cannot win term {}", term(sim, node)) && explains(node, reasons)),
+}
+
+/// Whether the votes cast or the lost requests show a defeat: too few voters have a request or a grant in flight.
+fn is_defeat_visible(sim: &Sim, candidate: u8) -> bool {
+    let is_deciding = |voter: u8| {
+        let has_message = sim.flights().any(|(key, flight)| {
+            let summary = flight.message.summary();
+            let is_request = (key.from, key.to, summary.verdict) == (id(candidate), id(voter), Verdict::REQUEST);
+            summary.traffic() == Traffic::Votes && is_request
+        });
+        has_message && rival_vote(sim, voter, candidate).is_none()
     };
-    Some((KINDS[kind], have_lost && is_explained))
+    let granted = nodes(sim.votes(id(candidate)).unwrap_or_default().granted);
+    !suffices(sim, &(&those(sim, is_deciding) | &granted), &voter_sets(sim, candidate), false)
 }
 
-const KINDS: [&str; 9] = [
-    "can still win",
-    "requests votes",
-    "requests pre-votes",
-    "several logs are behind",
-    "several have too few votes",
-    "has lost a pre-vote",
-    "has lost a term",
-    "is paused",
-    "cannot win during a pause",
-];
+const VERDICTS: [&str; 2] = ["cannot win a term", "cannot win a pre-vote"];
+const SHARED_REASONS: [&str; 2] = ["there are not enough votes left", "they cannot reach a majority"];
 
-/// Checks a headline that says who can win. Returns false for any other headline.
+/// Checks a headline that says that candidates cannot win, and its reason. Returns false for any other headline.
 pub fn audit_verdicts(session: &Session, text: &str, report: &mut Report) -> bool {
-    static SENTENCE: LazyLock<Regex> =
-        LazyLock::new(|| Regex::new(r"^(Nodes? [0-9]+(?:(?:, | and )[0-9]+)*) (.*)$").unwrap());
-    if !text.contains("can still win") && !text.contains("cannot win") {
-        return false;
+    static TEMPLATE: LazyLock<Template> =
+        LazyLock::new(|| Template::new("{nodes} cannot win (term [0-9]+|its pre-vote|their pre-votes). {*}"));
+    let Some(parts) = TEMPLATE.read(text) else { return false };
+    let (sim, named, reason) = (session.sim(), named_nodes(&parts[0]), as_clause(&parts[2]));
+    let is_pre_vote = parts[1].contains("pre-vote");
+    report.reach(VERDICTS[usize::from(is_pre_vote)], || text.to_owned());
+    if SHARED_REASONS.contains(&reason.as_str()) {
+        report.reach(&reason, || text.to_owned());
     }
-    let (sim, mut mentioned) = (session.sim(), Nodes::new());
-    for sentence in text.trim_end_matches('.').split(". ") {
-        let verdict = if let Some(need) = sentence.strip_prefix("Each needs ") {
-            let needs = |&node: &u8| {
-                voter_sets(sim, node)
-                    .iter()
-                    .map(|set| super::facts::needed(sim, set, false))
-                    .eq(super::facts::numbers(need))
-            };
-            Some(("each needs", mentioned.iter().all(needs)))
+    // The verdict has to survive the resume of any node.
+    let resumed = pauses::resume_others(sim, &Nodes::new());
+    for node in named {
+        let is_in_round = if is_pre_vote {
+            has_role(sim, node, RoleKind::Prospective)
         } else {
-            SENTENCE.captures(sentence).and_then(|parts| {
-                mentioned.extend(named_nodes(&parts[1]));
-                judge(session, &named_nodes(&parts[1]), &parts[2], report)
-            })
+            has_role(sim, node, RoleKind::Candidate) && parts[1] == format!("term {}", term(sim, node))
         };
-        match verdict {
-            Some((kind, true)) => report.reach(kind, || text.to_owned()),
-            Some((kind, false)) => report.fault(session, format!("false verdict: {kind}"), || text.to_owned()),
-            None => report.fault(session, "an unknown verdict".to_owned(), || text.to_owned()),
+        let is_explained = match reason.as_str() {
+            "there are not enough votes left" => has_full_reasons(session, node, report),
+            "they cannot reach a majority" => explains_defeat(sim, node, CUT_OFF_REASON, report),
+            reason => explains_defeat(sim, node, reason, report),
+        };
+        let can_win = [sim].into_iter().chain(&resumed).any(|sim| wins_in_some_order(sim, node, report));
+        let faults = [
+            (!is_in_round || can_win, "a false verdict"),
+            (!is_explained, "a false reason for a verdict"),
+            (!is_defeat_visible(sim, node), "a defeat is announced in advance"),
+        ];
+        for (_, fault) in faults.into_iter().filter(|&(is_found, _)| is_found) {
+            report.fault(session, fault.to_owned(), || text.to_owned());
         }
-    }
-    let role = mentioned.first().and_then(|&node| status(sim, node)).map(|it| it.role);
-    if mentioned != those(sim, |node| status(sim, node).map(|it| it.role) == role) {
-        report.fault(session, "a candidate has no verdict".to_owned(), || text.to_owned());
     }
     true
 }
 
-/// Beside candidates of later terms, the headline is about the leader exactly if it has a majority out of their reach.
+fn has_unsettled_write(sim: &Sim, leader: u8) -> bool {
+    let log = log(sim, leader);
+    (sim.committed_log().end_offset()..log.end_offset()).filter_map(|offset| write_name(log.get(offset)?)).count() > 0
+}
+
+/// Beside candidates of later terms, the headline is about the leader only if it has a majority out of their reach. Its
+/// writes then come before their elections.
 pub fn audit_precedence(session: &Session, text: &str, report: &mut Report) {
     let sim = session.sim();
     let [leader] = Vec::from_iter(leaders(sim))[..] else { return };
@@ -386,7 +369,7 @@ pub fn audit_precedence(session: &Session, text: &str, report: &mut Report) {
         if !carries_on {
             report.fault(session, "the headline hides an election".to_owned(), || text.to_owned());
         }
-    } else if carries_on && !is_crossing && says(&[" win", "candidate", "pre-votes"]) {
+    } else if carries_on && !is_crossing && has_unsettled_write(sim, leader) && says(&[" win", "candidate", "pre-votes"]) {
         report.fault(session, "a cut-off candidate has the headline".to_owned(), || text.to_owned());
     }
 }
@@ -479,10 +462,11 @@ fn audit_run(run: Run, report: &mut Report) {
             audit_ballot(&session, node, rounds.entry(node).or_default(), report);
         }
         if !those(sim, |node| is_asking(sim, node)).is_empty() {
-            let text = disks::audit_remarks(&session, headline(&session).replace("epoch", "term"), report);
+            let text = headline(&session).replace("epoch", "term");
             audit_verdicts(&session, &text, report);
             audit_precedence(&session, &text, report);
             audit_finality(&session, &text, report);
+            audit_full_reasons(&session, report);
         }
     }
     report.skips(AFTER_VIOLATION, !session.sim().violations().is_empty());
@@ -501,8 +485,9 @@ fn ballots_and_verdicts_are_true_under_every_change() {
     audit_run(disks::random(746, false), &mut report);
     audit_run(pauses::paused_rival().run(), &mut report);
     report.finish(
-        KINDS
+        VERDICTS
             .into_iter()
+            .chain(SHARED_REASONS)
             .chain([CUT_OFF_REASON, ONE_WAY_REASON, OUTRANKED])
             .chain(REASONS.map(|(words, _)| words))
             .map(str::to_owned),

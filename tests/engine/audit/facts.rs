@@ -1,10 +1,9 @@
 //! Reads the raw state of a cluster, and numbers in text. Nodes count from 1.
 
-use raftwerk::raft::classic::Reads;
-use raftwerk::raft::{Entry, Log, ProtocolSettings, Replica, ReplicaId, ReplicaSet, RoleKind, Status};
+use raftwerk::raft::{Entry, Log, Replica, ReplicaId, ReplicaSet, RoleKind, Status};
+use raftwerk::reports;
 use raftwerk::session::Session;
-use raftwerk::sim::{ClientOperation, PPM, Sim};
-use raftwerk::view::narration::narration;
+use raftwerk::sim::{PPM, Sim};
 use regex::Regex;
 use std::collections::BTreeSet;
 
@@ -99,20 +98,22 @@ pub fn counts_older_entries(sim: &Sim) -> bool {
     sim.settings().protocol.changes().iter().any(|it| matches!(*it, "count_own_term" | "own_epoch"))
 }
 
+/// The headline, followed by its reason.
 pub fn headline(session: &Session) -> String {
-    let text = in_standard_terms(&narration(session, false).headline.plain(&[]), session.sim());
-    without_read(session, super::news::without_opening(&super::remarks::without_remark(&text)))
+    let statement = reports::headline(session);
+    let text = format!("{} {}", statement.text.plain(&[]), statement.reason.plain(&[]));
+    in_standard_terms(text.trim_end(), session.sim())
 }
 
-/// Checks and removes a headline's last sentence, if it is about a read.
-pub fn without_read(session: &Session, headline: String) -> String {
-    let Some((rest, read)) = headline.split_once(" A pending read ") else { return headline };
-    let ProtocolSettings::Classic(raft) = &session.base().protocol else { panic!("{headline}") };
-    let mut current =
-        session.sim().clients().iter().filter_map(|client| client.requests().find(|request| !request.is_settled()));
-    assert!(current.any(|request| request.want == ClientOperation::Read), "{headline}");
-    assert!(raft.reads != Reads::Local && read.contains("lease") == (raft.reads == Reads::Lease), "{headline}");
-    rest.to_owned()
+/// The hint for a run that is stuck, or an empty text.
+pub fn advice(session: &Session) -> String {
+    reports::advice(session).unwrap_or_default().plain(&[])
+}
+
+/// A sentence as a clause: without its capital and its full stop.
+pub fn as_clause(sentence: &str) -> String {
+    let (first, rest) = sentence.trim_end_matches('.').split_at(1);
+    first.to_lowercase() + rest
 }
 
 /// A run with separate quorum sizes never speaks of a majority. The templates do.

@@ -1,19 +1,19 @@
-//! Every count, node and quorum in a headline is true of the state.
+//! Every count, node and quorum in a headline and in its reason is true of the state.
 
 use super::facts::{
-    Nodes, Template, counts_older_entries, delivers, has_role, holders, id, in_standard_terms, leaders, log, majority,
+    Nodes, Template, counts_older_entries, delivers, has_role, headline, holders, id, in_standard_terms, is_running, leaders, log, majority,
     named_nodes, needed, newest_leader, nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
-    without_read,
 };
 use super::report::Report;
 use super::results::{Results, write_name};
 use super::retries::without_retries;
-use super::{disks, earlier_terms, elections, losses, news, remarks, stalls};
-use raftwerk::raft::{Entry, RoleKind};
+use super::{earlier_terms, elections, losses, news, stalls};
+use raftwerk::raft::{Entry, Replica, RoleKind};
 use raftwerk::session::Session;
 use raftwerk::sim::Sim;
 use raftwerk::text::{Part, Referent};
 use raftwerk::view::narration::narration;
+use std::collections::BTreeSet;
 use std::sync::LazyLock;
 
 /// A headline that fits a template.
@@ -29,7 +29,6 @@ struct Claim<'a> {
 struct Write {
     /// Whether its term keeps it from being committed by counting copies.
     is_old: bool,
-    holders: Nodes,
     voting_holders: Nodes,
     voter_sets: Vec<Nodes>,
     /// For each set, the number of copies that commit.
@@ -85,27 +84,35 @@ impl Claim<'_> {
         is_uncommitted.then(|| Write {
             is_old: entry.epoch < term(sim, leader) && !counts_older_entries(sim),
             voting_holders: voters_among(sim, leader, &holders),
-            holders,
             voter_sets: voter_sets(sim, leader),
             needed: voter_sets(sim, leader).iter().map(|set| needed(sim, set, true)).collect(),
         })
     }
 
-    /// Whether a phrase such as "2 nodes", "1 voter" or "4 nodes, including 1 voter" counts the copies of the write.
+    /// Whether the second and third placeholders, such as "2" and "node", count the copies of a write that needs more.
     fn counts_copies(&self, write: &Write) -> bool {
-        let (phrase, [on_nodes, on_voters]) = (&self.parts[1], [write.holders.len(), write.voting_holders.len()]);
-        let is_plain = !phrase.contains("voter");
-        write.voter_sets.len() == 1
-            && match numbers(phrase)[..] {
-                [all, voters] => (all, voters) == (on_nodes, on_voters),
-                // Any node counts only if every node is a voter.
-                [all] => {
-                    all == on_nodes
-                        && all == on_voters
-                        && (!is_plain || write.voter_sets[0].len() == usize::from(self.sim.replicas()))
-                }
-                _ => false,
-            }
+        let are_all_voters = write.voter_sets.iter().flatten().collect::<BTreeSet<_>>().len() == self.sim.ids().count();
+        // Any node counts only if every node is a voter.
+        !write.has_quorum() && self.number(1) == write.voting_holders.len() && (self.parts[2] == "voter" || are_all_voters)
+    }
+
+    fn last_part(&self) -> &str {
+        self.parts.last().expect("a placeholder")
+    }
+
+    /// The nodes with which the named one can exchange messages, itself included.
+    fn reach(&self) -> Nodes {
+        let (sim, node) = (self.sim, self.node());
+        those(sim, |peer| peer == node || is_running(sim, peer) && delivers(sim, node, peer) && delivers(sim, peer, node))
+    }
+
+    fn reaches_majority(&self) -> bool {
+        let voters = voters_among(self.sim, self.node(), &self.reach());
+        suffices(self.sim, &voters, &voter_sets(self.sim, self.node()), true)
+    }
+
+    fn is_sole_leader(&self) -> bool {
+        leaders(self.sim) == self.nodes(0)
     }
 
     /// For each voter set of a node in this role: its votes, and how many it needs.
@@ -119,30 +126,36 @@ impl Claim<'_> {
         )
     }
 
-    /// Whether the named nodes are all that have this role in their term.
+    /// Whether the named nodes have this role in one term. Without a leader, any other such node must have lost.
     fn names_all(&self, role: RoleKind) -> bool {
         let sim = self.sim;
-        self.nodes(0) == those(sim, |node| has_role(sim, node, role) && term(sim, node) == term(sim, self.node()))
+        let all = those(sim, |node| has_role(sim, node, role) && term(sim, node) == term(sim, self.node()));
+        let hides_rival = || (&all - &self.nodes(0)).iter().any(|&node| elections::wins_with_help(sim, node));
+        self.nodes(0).is_subset(&all) && (newest_leader(sim).is_some() || !hides_rival())
     }
 
+    /// Whether the second placeholder counts the votes of the named node, and the third says what it needs.
     fn has_tally(&self, role: RoleKind) -> bool {
-        self.names_all(role)
-            && self.tally(self.node(), role) == Some((1..self.parts.len()).map(|index| self.number(index)).collect())
+        let Some(tally) = self.tally(self.node(), role) else { return false };
+        let granted = nodes(self.sim.votes(id(self.node())).unwrap_or_default().granted);
+        let voters: Nodes = voter_sets(self.sim, self.node()).into_iter().flatten().collect();
+        let is_need_true = match self.parts.get(2) {
+            None => tally.chunks(2).all(|set| set[0] >= set[1]),
+            Some(need) if tally.len() == 2 => *need == tally[1].to_string() && tally[0] < tally[1],
+            Some(_) => self.is_shortfall(&tally),
+        };
+        self.names_all(role) && self.number(1) == (&granted & &voters).len() && is_need_true
     }
 
-    /// Whether the second placeholder says what the old and the new voters lack, given each set's count and quorum.
+    /// Whether the last placeholder says what the old and the new voters lack, given each set's count and quorum.
     fn is_shortfall(&self, tally: &[usize]) -> bool {
         let &[old, old_need, new, new_need] = tally else { return false };
-        self.parts[1].replace("1 more voter ", "1 more voters ")
+        self.last_part().replace("1 more voter ", "1 more voters ")
             == match [old_need.saturating_sub(old), new_need.saturating_sub(new)] {
                 [old, 0] => format!("{old} more voters in the old configuration"),
                 [0, new] => format!("{new} more voters in the new configuration"),
                 [old, new] => format!("{old} more voters in the old configuration and {new} more in the new one"),
             }
-    }
-
-    fn lacks_votes(&self, role: RoleKind) -> bool {
-        self.names_all(role) && self.tally(self.node(), role).is_some_and(|tally| self.is_shortfall(&tally))
     }
 
     /// Whether the last placeholder says what follows for a write of an earlier term.
@@ -151,9 +164,9 @@ impl Claim<'_> {
         let expected = if commits_on_all {
             "may have to wait for a newer entry"
         } else {
-            "cannot commit until the current term’s first entry does"
+            "must wait for the current term’s first entry"
         };
-        self.parts.last().is_some_and(|part| part.replace("record", "entry") == expected)
+        self.last_part().replace("record", "entry") == expected
     }
 
     fn are(&self, role: RoleKind) -> bool {
@@ -188,63 +201,65 @@ impl Claim<'_> {
 type Check = fn(&Claim<'_>) -> bool;
 
 /// Terms are called epochs in KRaft; the audit replaces that word first.
-const HEADLINES: [(&str, Check); 23] = [
+const HEADLINES: &[(&str, Check)] = &[
     ("There is no leader.", |it| leaders(it.sim).is_empty()),
-    ("{nodes} is the leader in term {n}.", |it| leaders(it.sim) == it.nodes(0) && it.is_term_of(it.node(), 1)),
-    ("{nodes}, the only voter, is the leader in term {n}.", |it| {
-        leaders(it.sim) == it.nodes(0)
+    ("{nodes} is the leader in term {n}.", |it| it.is_sole_leader() && it.is_term_of(it.node(), 1)),
+    ("{nodes} is the leader in term {n}. It still has a majority without {nodes}.", |it| {
+        let reached_voters = voters_among(it.sim, it.node(), &it.reach());
+        it.is_sole_leader()
             && it.is_term_of(it.node(), 1)
-            && voter_sets(it.sim, it.node()).iter().all(|set| *set == it.nodes(0))
+            && it.reaches_majority()
+            && it.nodes(2).is_disjoint(&reached_voters)
     }),
-    ("{*} leaders: {*}.", |it| {
-        let listed = numbers(&it.parts[1]);
-        let mut listed: Vec<_> = listed.chunks(2).map(|pair| format!("{pair:?}")).collect();
-        listed.sort();
-        let actual: Vec<_> =
-            leaders(it.sim).iter().map(|&node| format!("{:?}", [node.into(), term(it.sim, node)])).collect();
-        listed == actual && it.parts[0].replace("Two", "2") == actual.len().to_string()
+    ("{nodes}, the leader, is paused.", |it| it.is_sole_leader() && it.sim.is_paused(id(it.node()))),
+    ("{nodes} still leads, but cannot reach a majority.", |it| it.is_sole_leader() && !it.reaches_majority()),
+    ("{nodes} are leaders at the same time. {nodes} has won term {n}, but {nodes} (?:is|are) still in an earlier term.", |it| {
+        let are_earlier = it.nodes(3).iter().all(|&node| (term(it.sim, node) as usize) < it.number(2));
+        leaders(it.sim) == it.nodes(0)
+            && &it.nodes(1) | &it.nodes(3) == it.nodes(0)
+            && it.nodes(1).iter().all(|&node| it.is_term_of(node, 2))
+            && are_earlier
     }),
-    ("{nodes} is a candidate with {n} votes?. It needs {n}.", |it| it.has_tally(RoleKind::Candidate)),
-    ("{nodes} is a candidate and still needs a yes from {*}.", |it| it.lacks_votes(RoleKind::Candidate)),
-    ("{nodes} has {n} pre-votes?. It needs {n}.", |it| it.has_tally(RoleKind::Prospective)),
-    ("{nodes} still needs pre-votes from {*}.", |it| it.lacks_votes(RoleKind::Prospective)),
+    ("{nodes} is a candidate with {n} votes?(?:. It needs {n} to win)?.", |it| it.has_tally(RoleKind::Candidate)),
+    ("{nodes} is a candidate with {n} votes?. It still needs a yes from {*}.", |it| it.has_tally(RoleKind::Candidate)),
+    ("{nodes} has {n} pre-votes?(?:. It needs {n} to start an election)?.", |it| it.has_tally(RoleKind::Prospective)),
+    ("{nodes} has {n} pre-votes?. It still needs a yes from {*}.", |it| it.has_tally(RoleKind::Prospective)),
     ("{nodes} are requesting pre-votes.", |it| it.are(RoleKind::Prospective)),
-    ("{nodes} are candidates. Each needs {n} votes?.", |it| {
+    ("{nodes} are candidates. Each needs {n} votes? to win.", |it| {
         let needs = |&node: &u8| matches!(it.tally(node, RoleKind::Candidate).as_deref(), Some(&[_, need]) if need == it.number(1));
         it.are(RoleKind::Candidate) && it.nodes(0).iter().all(needs)
     }),
     ("{nodes} are candidates.", |it| it.are(RoleKind::Candidate)),
-    ("Split vote: no candidate can win the election for term {n}.", |it| it.is_split()),
-    ("{*} cannot commit until it reaches {*}.", |it| {
+    ("The vote is split, so nobody can win term {n}. No candidate can get enough of the remaining votes.", |it| {
+        it.is_split()
+    }),
+    ("{*} has reached {n} (node|controller|voter)s?. It cannot commit until it reaches {*}.", |it| {
         it.write().is_some_and(|write| {
             let tally: Vec<_> = write.counts().iter().flat_map(|&[have, _, need]| [have, need]).collect();
-            write.has_target() && it.is_shortfall(&tally)
+            it.counts_copies(&write) && write.has_target() && it.is_shortfall(&tally)
         })
     }),
-    ("{*} has not reached a voter yet(, and copies on non-voters do not count|).", |it| {
-        let changes = it.sim.settings().protocol.changes();
-        let counts_others = ["only_voters", "removed_does_not_count"].iter().any(|name| changes.contains(name));
-        it.write().is_some_and(|write| write.voting_holders.is_empty()) && it.parts[1].is_empty() == counts_others
+    ("{*} has reached {n} (node|controller|voter)s?. It cannot commit until {n} (?:has|have) it.", |it| {
+        it.write().is_some_and(|write| it.counts_copies(&write) && write.has_target() && write.needed == [it.number(3)])
     }),
-    ("{*} has reached a majority of both the old and the new voters.", |it| {
-        it.write().is_some_and(|write| write.voter_sets.len() == 2 && write.has_quorum() && !write.is_old)
+    ("{*} has reached {n} (node|controller|voter)s?. It is from an earlier term, so it {*}.", |it| {
+        it.has_consequence() && it.write().is_some_and(|write| it.counts_copies(&write) && write.is_old)
     }),
-    ("{*} has reached enough old and new voters. It is from an earlier term, so it {*}.", |it| {
+    ("{*} has not reached a voter yet(?:. It is from an earlier term, so it {*})?.", |it| {
+        it.write().is_some_and(|write| write.voting_holders.is_empty() && write.is_old == it.has_consequence())
+    }),
+    ("{*} has reached a majority.", |it| it.write().is_some_and(|write| write.has_quorum() && !write.is_old)),
+    ("{*} has reached a majority. The leader has not heard that yet.", |it| {
+        let (Some(write), Some(leader)) = (it.write(), newest_leader(it.sim)) else { return false };
+        let peers = it.sim.replica(id(leader)).and_then(Replica::peers).unwrap_or_default();
+        let is_known =
+            |node| node == leader || peers.iter().any(|peer| peer.id == id(node) && peer.matched > it.offset);
+        write.has_quorum() && !write.is_old && !suffices(it.sim, &those(it.sim, is_known), &write.voter_sets, true)
+    }),
+    ("{*} is on a majority, but is not committed. It is from an earlier term, so it {*}.", |it| {
         it.has_consequence()
-            && it.write().is_some_and(|write| write.voter_sets.len() == 2 && write.has_quorum() && write.is_old)
-    }),
-    ("{*} has reached {*}. It cannot commit until {n} have it.", needs_more_copies),
-    ("{*} has reached {*}. It cannot commit until {n} (?:voter has|voters have) it.", needs_more_copies),
-    ("{*} has reached {n} nodes, including a majority of the voters.", |it| {
-        it.write().is_some_and(|write| {
-            write.holders.len() == it.number(1) && write.voter_sets.len() == 1 && write.has_quorum() && !write.is_old
-        })
-    }),
-    ("{*} has reached a majority \\({*}\\).", |it| {
-        it.write().is_some_and(|write| it.counts_copies(&write) && write.has_quorum() && !write.is_old)
-    }),
-    ("{*} has reached {n} (?:node|controller)s?. It is from an earlier term, so it {*}.", |it| {
-        it.has_consequence() && it.write().is_some_and(|write| write.holders.len() == it.number(1) && write.is_old)
+            && it.write().is_some_and(|write| write.has_quorum() && write.is_old)
+            && it.offset.is_some_and(|offset| it.sim.ever_committed(offset).is_none())
     }),
     ("{*} is committed.", |it| {
         let commits = |node| {
@@ -256,27 +271,7 @@ const HEADLINES: [(&str, Check); 23] = [
         it.offset.and_then(|offset| it.sim.ever_committed(offset)).is_some_and(|entry| it.names(entry))
             || !those(it.sim, commits).is_empty()
     }),
-    (
-        "{*} is committed, but {nodes}, the leader, will not know that until it commits an entry from term {n}.",
-        is_unapplied,
-    ),
 ];
-
-fn is_unapplied(it: &Claim<'_>) -> bool {
-    let (sim, Some(offset), Some(leader)) = (it.sim, it.offset, it.nodes(1).first().copied()) else { return false };
-    let (log, known) = (log(sim, leader), status(sim, leader).and_then(|it| it.committed).unwrap_or(0));
-    let has_own_entry = (0..log.end_offset()).filter_map(|it| log.get(it)).any(|it| it.epoch == term(sim, leader));
-    leaders(sim) == it.nodes(1)
-        && it.is_term_of(leader, 2)
-        && sim.ever_committed(offset).is_some_and(|entry| it.names(entry))
-        && known <= offset
-        && !has_own_entry
-}
-
-fn needs_more_copies(it: &Claim<'_>) -> bool {
-    it.write()
-        .is_some_and(|write| it.counts_copies(&write) && write.has_target() && write.counts()[0][2] == it.number(2))
-}
 
 /// Whether the numbers in the line below the headline are those of one voter set, where it gives a majority.
 fn brief_is_true(sim: &Sim, brief: &str) -> bool {
@@ -309,51 +304,40 @@ fn names_appended_write(session: &Session, headline: &str, brief: &str) -> bool 
 }
 
 pub fn audit(session: &Session, results: &Results, report: &mut Report) {
-    static TEMPLATES: LazyLock<[Template; HEADLINES.len()]> = LazyLock::new(|| HEADLINES.map(|it| Template::new(it.0)));
+    static TEMPLATES: LazyLock<Vec<Template>> =
+        LazyLock::new(|| HEADLINES.iter().map(|(text, _)| Template::new(text)).collect());
     let (sim, narration) = (session.sim(), narration(session, false));
-    let (text, brief) = (
-        in_standard_terms(&narration.headline.plain(&[]), sim).replace("epoch", "term"),
-        in_standard_terms(&narration.brief.plain(&[]), sim),
-    );
-    let text = remarks::audit(session, results, &text, report);
-    let text = disks::audit_remarks(session, without_read(session, text), report);
-    let [text, brief] = [text, brief].map(|sentence| without_retries(&sentence));
-    let text = news::audit_opening(session, results, &text, report);
-    if news::audit(session, results, &text, report) {
-        return;
-    }
-    elections::audit_precedence(session, &text, report);
-    if !brief_is_true(sim, &brief) {
-        report.fault(session, "a false majority below the headline".into(), || brief.clone());
-    }
-    if stalls::audit_facts(session, &text, report)
-        || losses::audit(session, &text, &brief, report)
-        || elections::audit_verdicts(session, &text, report)
-    {
-        return;
-    }
+    let [text, brief] = [headline(session).replace("epoch", "term"), in_standard_terms(&narration.brief.plain(&[]), sim)]
+        .map(|sentence| without_retries(&sentence));
     let offset = narration.headline.parts.iter().find_map(|part| match part {
         Part::Thing(Referent::Entry(offset), _) => Some(*offset),
         _ => None,
     });
-    if offset.is_some_and(|offset| earlier_terms::audit(session, &text, offset, report)) {
+    if !brief_is_true(sim, &brief) {
+        report.fault(session, "a false majority below the headline".into(), || brief.clone());
+    }
+    if stalls::audit_facts(session, &text, report) || news::audit(session, results, &text, offset, report) {
+        return;
+    }
+    elections::audit_precedence(session, &text, report);
+    let is_about_fate = |offset, report: &mut Report| {
+        losses::audit(session, &text, offset, report) || earlier_terms::audit(session, &text, offset, report)
+    };
+    if elections::audit_verdicts(session, &text, report) || offset.is_some_and(|offset| is_about_fate(offset, report)) {
         return;
     }
     // The templates have a digit for zero.
-    let text = match text.split_once(" yet. It needs ") {
-        Some((votes, need)) => format!("{}. It needs {need}", votes.replace(" no ", " 0 ")),
-        None => text,
-    };
+    let text = text.replace(" no votes yet", " 0 votes").replace(" no pre-votes yet", " 0 pre-votes");
     let found = TEMPLATES
         .iter()
         .zip(HEADLINES)
-        .find_map(|(template, (name, check))| Some((template.read(&text)?, name, check)));
+        .find_map(|(template, &(name, check))| Some((template.read(&text)?, name, check)));
     let Some((parts, name, check)) = found else {
         report.fault(session, format!("an unknown headline: {}", text.replace(char::is_numeric, "")), || text.clone());
         return;
     };
     report.reach(name, || text.clone());
-    if text.contains(" reach") && !names_appended_write(session, &text, &brief) {
+    if text.contains(" reached") && !names_appended_write(session, &text, &brief) {
         report.fault(session, "the headline is about another write than the line below it".into(), || brief.clone());
     }
     if !check(&Claim { sim, parts, offset }) {
@@ -362,5 +346,5 @@ pub fn audit(session: &Session, results: &Results, report: &mut Report) {
 }
 
 pub fn expected() -> impl Iterator<Item = String> {
-    HEADLINES.into_iter().map(|(name, _)| name.to_owned())
+    HEADLINES.iter().map(|&(name, _)| name.to_owned())
 }

@@ -2,7 +2,7 @@
 
 use super::blame::number;
 use super::chains;
-use super::facts::headline;
+use super::facts::{advice, headline};
 use super::report::{Exemption, Report};
 use super::stalls::SYMPTOMS;
 use crate::common::new_run;
@@ -152,8 +152,10 @@ const UNNAMED: Exemption = Exemption { reason: "a stall's headline names no kind
 pub fn audit(seed: u64, report: &mut Report) {
     let (session, harmless) = incident(seed);
     let (all, headline) = (chains::audit(&session, report), headline(&session));
+    // The phrases of `NAMED` can stand anywhere in a sentence.
+    let diagnosis = format!("{headline} {}", advice(&session)).to_lowercase();
     if all[0]["about"] == "stall" && !all[0]["blame"].is_null() {
-        report.skips(UNNAMED, !NAMED.iter().any(|it| headline.contains(it.0)));
+        report.skips(UNNAMED, !NAMED.iter().any(|it| diagnosis.contains(&it.0.to_lowercase())));
     }
     let mut fault =
         |kind: &str, chain| report.fault(&session, kind.into(), || format!("{headline}\n{}", chains::text(chain)));
@@ -172,7 +174,7 @@ pub fn audit(seed: u64, report: &mut Report) {
         if causes.iter().any(is_harmless) {
             fault("a harmless factor is blamed", chain);
         }
-        let named = NAMED.iter().find(|it| is_stall && chain["about"] == "stall" && headline.contains(it.0));
+        let named = NAMED.iter().find(|it| is_stall && chain["about"] == "stall" && diagnosis.contains(&it.0.to_lowercase()));
         if named.is_some_and(|(_, kinds)| !causes.iter().any(|it| kinds.contains(&it["code"].as_str().unwrap()))) {
             fault("the headline names another cause", chain);
         }

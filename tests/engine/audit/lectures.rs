@@ -12,7 +12,7 @@ use raftwerk::sim::Command;
 use raftwerk::view::narration::narration;
 
 const PACES: [Pace; 4] = [Pace::Waves, Pace::Shuffled(1), Pace::Shuffled(2), Pace::Play];
-const INDIRECT_COMMIT: &str = "x = 4 is committed, and that also commits x = 2 from term 1.";
+const INDIRECT_COMMIT: &str = "x = 4 is committed, and that also commits x = 2. A commit covers the whole log before it.";
 
 /// Node 5 has just appended the retry of a write that nodes 1 and 2 hold.
 const RETRY: &str = "1.AAEDAQQA3AsBuBcC6AcPAAAFBwIFCgcBGgEBCwUBARQK_dhrAJ7CQwAAkNwKjfcFAAC6vgoKGdwL-gEFABplAAEAAQABAQADAQAAAxplAAICAQIHAAABAAMFAAAGGmUAAwAAAAqdbgkxUI1jJ6IOCGAA1KymAgHC8LufCgz-IVzQ";
@@ -36,8 +36,10 @@ fn each_part_of_figure_8_has_a_headline_that_states_its_point() {
         let expected = [
             "x = 2 has reached 2 nodes. It cannot commit until 3 have it.",
             "x = 3 is only on node 5. Nodes 1 and 2 have x = 2 at the same index.",
-            "x = 2 is on a majority but is not committed, because it is from an earlier term.",
-            "x = 2 was on a majority but never committed. Now x = 3 has overwritten it on nodes 2 and 3.",
+            "x = 2 is on a majority, but is not committed. \
+             It is from an earlier term, so it must wait for the current term’s first entry.",
+            "x = 2 was overwritten, although a majority had it. \
+             It was never committed, and x = 3 has replaced it on nodes 2 and 3.",
             INDIRECT_COMMIT,
         ];
         assert_eq!([a, b, c, d, e], expected, "{pace:?}");
@@ -60,9 +62,10 @@ fn a_write_is_reported_lost_however_the_repair_is_delivered() {
     for pace in PACES {
         let mut lecture = raft(pace);
         lecture.elect(1).partition(&[1, 2]).write(1).deliver_all().elect(5).write(2).deliver_all();
-        assert_eq!(headline(&lecture.session), "x = 1 will be lost when the partition heals.", "{pace:?}");
+        let reason = "The cluster has committed x = 2 at the same index instead.";
+        assert_eq!(headline(&lecture.session), format!("x = 1 will be lost when the partition heals. {reason}"), "{pace:?}");
         lecture.heal().send_heartbeats().deliver_all();
-        assert_eq!(headline(&lecture.session), "x = 1 was lost.", "{pace:?}");
+        assert_eq!(headline(&lecture.session), format!("x = 1 was lost. {reason}"), "{pace:?}");
     }
 }
 
@@ -84,13 +87,14 @@ fn moments_beside_a_cut_off_candidate() -> Vec<Session> {
 }
 
 #[test]
-fn a_working_leader_and_its_write_outrank_a_candidate_that_is_cut_off() {
+fn a_write_at_a_working_leader_outranks_a_candidate_that_is_cut_off() {
     for session in moments_beside_a_cut_off_candidate() {
         let text = headline(&session);
         if text.starts_with("x = 1 ") {
             assert!(first_question(&session).contains("x = 1"), "{text}");
         } else {
-            assert!(text.starts_with("Node 1 is the leader"), "{text}");
+            // The forced timeout is the user's last move until the write has been appended.
+            assert!(["Node 1 is the leader", "Node 5 "].iter().any(|start| text.starts_with(start)), "{text}");
         }
     }
 }
@@ -98,7 +102,7 @@ fn a_working_leader_and_its_write_outrank_a_candidate_that_is_cut_off() {
 #[test]
 fn a_candidate_that_reaches_the_followers_keeps_the_headline() {
     let text = headline(&raft(Pace::Waves).elect(1).block(5, &[1]).time_out(5).session);
-    assert_eq!(text, "Node 5 is a candidate with 1 vote. It needs 3.");
+    assert_eq!(text, "Node 5 is a candidate with 1 vote. It needs 3 to win.");
 }
 
 fn defeat_of_node_5(session: &Session) -> String {
@@ -125,8 +129,8 @@ fn a_lagging_candidate_keeps_its_reason_when_rivals_appear() {
 
 #[test]
 fn the_entry_of_a_retry_is_called_a_retry() {
-    let narration = narration(&open_link(RETRY), false);
-    let [headline, brief] = [narration.headline, narration.brief].map(|sentence| sentence.plain(&[]));
+    let session = open_link(RETRY);
+    let (headline, brief) = (headline(&session), narration(&session, false).brief.plain(&[]));
     assert_eq!(headline, "A retry of x = 2 is only on node 5. Nodes 1 and 2 have x = 2 at the same index.");
     assert_eq!(brief, "Node 5 appends a retry of x = 2 to its log.");
 }

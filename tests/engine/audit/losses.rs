@@ -2,6 +2,7 @@
 
 use super::facts::{Template, id, log, newest_leader, status, those};
 use super::report::{Exemption, Report};
+use super::results::write_name;
 use raftwerk::raft::{Entry, Family, Payload, ReplicaId, ReplicaSet};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -9,8 +10,9 @@ use raftwerk::sim::{Command, Groups, LinkConditions, Sim};
 use std::sync::LazyLock;
 
 const HEADLINES: [&str; 3] = ["{*} will be lost when the partition heals.", "{*} will be lost.", "{*} was lost."];
-const REPLACED: &str =
-    "It was appended in term {n} but never committed. The cluster has since committed {*} at the same {*}.";
+const REPLACED: &str = "The cluster has committed {*} at the same (?:index|offset) instead.";
+const CONFLICT: &str = "The cluster has committed (?:entries|records) that conflict with it.";
+const NO_COPY: &str = "It was never committed, and no log has it any more.";
 /// The number of events that follow the repair.
 const FUTURE: u32 = 600;
 
@@ -53,10 +55,11 @@ fn repaired(session: &Session) -> Session {
 }
 
 /// Returns false if the headline is not about a lost write.
-pub fn audit(session: &Session, headline: &str, brief: &str, report: &mut Report) -> bool {
+pub fn audit(session: &Session, text: &str, offset: u64, report: &mut Report) -> bool {
     static TEMPLATES: LazyLock<[Template; 3]> = LazyLock::new(|| HEADLINES.map(Template::new));
-    static EXPLANATION: LazyLock<Template> = LazyLock::new(|| Template::new(REPLACED));
-    let Some((kind, parts)) = (0..).zip(&*TEMPLATES).find_map(|(kind, it)| Some((kind, it.read(headline)?))) else {
+    static REASONS: LazyLock<[Template; 3]> = LazyLock::new(|| [REPLACED, CONFLICT, NO_COPY].map(Template::new));
+    let Some((headline, reason)) = text.split_once(". ") else { return false };
+    let Some((kind, parts)) = (0..).zip(&*TEMPLATES).find_map(|(kind, it)| Some((kind, it.read(&format!("{headline}."))?))) else {
         return false;
     };
     let (sim, name) = (session.sim(), parts[0].as_str());
@@ -86,19 +89,22 @@ pub fn audit(session: &Session, headline: &str, brief: &str, report: &mut Report
     if !is_true_now || commits(sim) || is_played && commits(repaired(session).sim()) {
         report.fault(session, format!("false: {}", HEADLINES[kind]), || headline.to_owned());
     }
-    if let Some(parts) = EXPLANATION.read(&brief.replace("epoch", "term")) {
-        report.reach(REPLACED, || brief.to_owned());
-        let is_replaced = |&node: &u8| {
-            copies(sim, node, name).into_iter().any(|offset| {
-                log(sim, node).get(offset).is_some_and(|it| it.epoch.to_string() == parts[0])
-                    && sim
-                        .ever_committed(offset)
-                        .is_some_and(|it| !parts[1].starts_with("x = ") || is_write(it, &parts[1]))
-            })
-        };
-        if kind < 2 && !holders.iter().any(is_replaced) {
-            report.fault(session, format!("false: {REPLACED}"), || brief.to_owned());
+    let found = REASONS.iter().find_map(|template| Some((template.text, template.read(reason)?)));
+    let is_reason_true = match &found {
+        Some((REPLACED, parts)) => sim.ever_committed(offset).and_then(write_name).as_ref() == Some(&parts[0]),
+        // The committed log has another entry there, or a later term before it.
+        Some((CONFLICT, _)) => {
+            let terms = holders.iter().filter_map(|&node| log(sim, node).get(offset)).map(|entry| entry.epoch);
+            let committed = sim.committed_log();
+            offset < committed.end_offset() || terms.max().is_none_or(|term| term < committed.last_epoch())
         }
+        Some(_) => those(sim, |node| !copies(sim, node, name).is_empty()).is_empty(),
+        None => false,
+    };
+    let name = found.map_or("an unknown reason for a loss", |(name, _)| name);
+    report.reach(name, || text.to_owned());
+    if !is_reason_true {
+        report.fault(session, format!("false: {name}"), || text.to_owned());
     }
     true
 }
@@ -131,5 +137,5 @@ pub fn split_brain(seed: u64) -> Run {
 }
 
 pub fn expected() -> impl Iterator<Item = String> {
-    HEADLINES.into_iter().chain([REPLACED]).map(str::to_owned)
+    HEADLINES.into_iter().chain([REPLACED, CONFLICT]).map(str::to_owned)
 }

@@ -15,13 +15,14 @@ mod decisions;
 mod disks;
 mod earlier_terms;
 mod elections;
-mod facts;
+pub mod facts;
 mod forecasts;
 mod headlines;
 pub mod incidents;
 mod inputs;
 mod inspector;
 mod lectures;
+mod lengths;
 mod losses;
 mod moments;
 mod news;
@@ -31,7 +32,6 @@ mod pauses;
 mod presses;
 mod previews;
 mod regressions;
-mod remarks;
 mod replicas;
 mod report;
 mod reported;
@@ -54,7 +54,6 @@ use crate::seeds::{sample, seeds};
 use raftwerk::raft::Variant;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::view::narration::narration;
 use raftwerk::view::protocol::Transition;
 use raftwerk::view::protocol::rules::applied_rules;
 use report::{Exemption, Report};
@@ -106,7 +105,6 @@ fn audit_events(run: Run, report: &mut Report) {
                 briefs::audit(&session, &inputs, &replicas, report);
             }
             Some(violation) if violation.step == session.position() => {
-                remarks::audit(&session, &results, &narration(&session, false).headline.plain(&[]), report);
                 past.audit(&session, before, report);
             }
             Some(_) => {}
@@ -160,33 +158,30 @@ fn audit_headlines(run: Run, report: &mut Report) {
     let mut results = results::Results::new(&session);
     while session.position() < end && session.step() && session.sim().violations().is_empty() {
         results.observe(&session);
-        // The other audits cover what a headline says about an election in progress.
-        let headline = narration(&session, false).headline.plain(&[]);
-        if headline.contains(" win") {
-            let rest = remarks::audit(&session, &results, &headline, report);
-            news::audit_opening(&session, &results, &rest, report);
-        } else {
+        // The other audits play on to see that a candidate cannot win.
+        if !facts::headline(&session).contains("cannot win") {
             headlines::audit(&session, &results, report);
         }
     }
 }
 
 #[test]
-fn remarks_on_late_repeated_and_lost_messages_and_on_restarts_are_true() {
+fn reasons_are_true_after_mishaps_and_with_nodes_that_are_down_cut_off_or_absent() {
     let mut report = Report::default();
     let scenes = seeds(20).flat_map(|seed| {
         [staging::restarted_voter(seed), staging::successions(seed), staging::rest_of_the_paper(seed)]
     });
-    for run in seeds(200).map(staging::mishaps).chain(scenes) {
+    for run in seeds(200).map(staging::mishaps).chain(seeds(200).map(staging::absences)).chain(scenes) {
         audit_headlines(run, &mut report);
     }
-    report.finish(remarks::expected());
+    report.finish(news::expected_absences());
 }
 
 #[test]
 fn headlines_about_reads_members_snapshots_and_retries_are_true() {
     let mut report = Report::default();
-    for run in seeds(200).map(staging::rest_of_the_paper).chain(seeds(20).map(staging::successions)) {
+    let scenes = seeds(20).map(staging::successions).chain(seeds(120).map(staging::refusals));
+    for run in seeds(200).map(staging::rest_of_the_paper).chain(scenes) {
         audit_headlines(run, &mut report);
     }
     report.finish(news::expected());

@@ -2,14 +2,14 @@
 //! about the present still holds.
 
 use super::facts::{
-    Nodes, Template, delivers, has_role, holders, id, is_running, log, majority, named_nodes, newest_leader, nodes,
-    numbers, status, term, those,
+    Nodes, Template, delivers, has_role, holders, id, is_running, leaders, log, majority, named_nodes, newest_leader, nodes,
+    numbers, status, suffices, term, those, voter_sets, voters_among,
 };
 use super::report::Report;
 use super::results::{Fact, Results, write_name};
-use raftwerk::raft::{ClientResponse, Payload, RoleKind, TimerKind};
+use raftwerk::raft::{Replica, Ballot, ClientResponse, Payload, ReplicaSet, RoleKind, TimerKind};
 use raftwerk::session::Session;
-use raftwerk::sim::{Command, EventName, Sim};
+use raftwerk::sim::{Command, EventName, Sim, notes_of};
 use std::sync::LazyLock;
 
 struct Claim<'a> {
@@ -19,10 +19,12 @@ struct Claim<'a> {
     news: Vec<&'a Fact>,
     all: &'a [(u64, Fact)],
     parts: Vec<String>,
+    /// The offset that the headline's write links to.
+    offset: Option<u64>,
 }
 
 /// The position after the user's last move, or 0.
-pub fn start_of_news(session: &Session) -> u64 {
+fn start_of_news(session: &Session) -> u64 {
     let mut past_actions = session.actions().iter().rev().filter(|action| action.step < session.position());
     let last_move = past_actions.find(|action| match action.command.as_command() {
         Some(Command::RunNow { event: EventName::Timer { timer, .. } }) => {
@@ -34,17 +36,7 @@ pub fn start_of_news(session: &Session) -> u64 {
     last_move.map_or(0, |action| action.step + 1)
 }
 
-impl<'a> Claim<'a> {
-    fn new(session: &'a Session, results: &'a Results, parts: Vec<String>) -> Self {
-        Self {
-            session,
-            sim: session.sim(),
-            news: results.since(start_of_news(session)).collect(),
-            all: &results.facts,
-            parts,
-        }
-    }
-
+impl Claim<'_> {
     fn nodes(&self, index: usize) -> Nodes {
         named_nodes(&self.parts[index])
     }
@@ -90,38 +82,90 @@ impl<'a> Claim<'a> {
             || self.sim.ids().any(|node| self.sim.ended(node).is_some())
     }
 
-    /// Whether none of the named nodes can exchange messages with a majority.
-    fn are_cut_off(&self) -> bool {
-        let voter_sets = super::facts::voter_sets(self.sim, newest_leader(self.sim).expect("a leader"));
-        self.nodes(0).into_iter().all(|node| {
-            let is_linked = |peer| {
-                peer == node
-                    || is_running(self.sim, peer) && delivers(self.sim, node, peer) && delivers(self.sim, peer, node)
-            };
-            !super::facts::is_quorum(&those(self.sim, is_linked), &voter_sets)
-        })
-    }
-
     fn has_edits(&self) -> bool {
-        self.session.actions().iter().any(|action| matches!(action.command.as_command(), Some(Command::Edit { .. })))
+        self.has_command(|command| matches!(command, Command::Edit { .. }))
     }
 
-    /// The nodes that have the committed write in the first placeholder, if a snapshot has not replaced it.
+    /// The nodes that have the committed write in the first placeholder, or a snapshot that has replaced it.
     fn holders(&self) -> Option<Nodes> {
-        let mut entries = (0..self.sim.committed_log().end_offset())
-            .filter_map(|offset| Some((offset, self.sim.ever_committed(offset)?)));
-        let (offset, entry) =
-            entries.rfind(|&(_, entry)| write_name(entry).is_some_and(|name| name == self.parts[0]))?;
+        let offset = self.offset?;
+        let entry = self.sim.ever_committed(offset).filter(|&entry| write_name(entry).as_ref() == Some(&self.parts[0]))?;
         let has_compacted = those(self.sim, |node| offset < log(self.sim, node).start().end_offset);
         Some(&holders(self.sim, offset, entry) | &has_compacted)
     }
 
+    fn is_on_majority(&self) -> bool {
+        let voters = nodes(self.sim.voters().all());
+        self.holders().is_some_and(|holders| (&holders & &voters).len() >= majority(&voters))
+    }
+
+    /// Whether the named node has won since the last move, and is the only leader.
+    fn has_won(&self) -> bool {
+        let (node, is_successor) = (self.node(0), !self.parts[1].is_empty());
+        let is_own_successor = self.has_won_before(1);
+        leaders(self.sim) == self.nodes(0)
+            && self.news.contains(&&Fact::Won { node, term: term(self.sim, node) })
+            && (is_successor || is_own_successor)
+    }
+
+    /// The node's present voter sets. A leader can have changed them since its election.
+    fn voter_sets_unless_changed(&self) -> Option<Vec<Nodes>> {
+        (!self.has(|fact| matches!(fact, Fact::Reconfigured { .. }))).then(|| voter_sets(self.sim, self.node(0)))
+    }
+
+    fn has_command(&self, is_wanted: impl Fn(Command) -> bool) -> bool {
+        self.session.actions().iter().filter_map(|action| action.command.as_command()).any(is_wanted)
+    }
+
+    fn has_lost_pre_vote(&self) -> bool {
+        self.sim.settings().protocol.has_pre_vote() && !self.has(|fact| matches!(fact, Fact::Won { .. }))
+    }
+
+    fn has_lost_term(&self) -> bool {
+        let (node, term) = (self.node(0), self.number(1).try_into().expect("a term"));
+        super::facts::term(self.sim, node) >= term && !self.has(|fact| *fact == Fact::Won { node, term })
+    }
+
+    /// Whether a voter has refused the named node because it had a leader.
+    fn was_refused_for_leader(&self) -> bool {
+        let notes = self.session.recent().flat_map(|(_, trace)| notes_of(trace));
+        let refusals = notes.filter(|note| note.vote() == Some((id(self.node(0)), false)));
+        refusals.filter_map(|note| note.ballot()).any(|reason| reason == Ballot::HasLeader)
+    }
+
+    /// Whether a running leader can exchange messages with a majority.
+    fn has_working_leader(&self) -> bool {
+        newest_leader(self.sim).is_some_and(|leader| is_running(self.sim, leader) && self.reaches_majority(leader))
+    }
+
+    fn reaches_majority(&self, node: u8) -> bool {
+        let sim = self.sim;
+        let is_linked =
+            |peer| peer == node || is_running(sim, peer) && delivers(sim, node, peer) && delivers(sim, peer, node);
+        suffices(sim, &voters_among(sim, node, &those(sim, is_linked)), &voter_sets(sim, node), true)
+    }
+
+    fn has_waiting_read(&self) -> bool {
+        self.sim.reads().iter().any(|read| read.response.is_none())
+    }
+
+    fn has_refused_read(&self, is_wanted: impl Fn(ClientResponse) -> bool) -> bool {
+        self.has(|fact| matches!(*fact, Fact::Responded { node, response } if node == self.node(0) && is_wanted(response)))
+    }
+
+    /// Whether the named node has reported one of these errors since the last move.
+    fn has_failed_with(&self, errors: &[&str]) -> bool {
+        let start = start_of_news(self.session);
+        let events = self.session.recent().filter(|&(position, _)| position >= start).flat_map(|(_, trace)| trace);
+        let mut texts = events.filter(|event| event.replica == id(self.node(0))).map(|event| format!("{:?}", event.what));
+        texts.any(|text| errors.iter().any(|error| text.contains(error)))
+    }
+
     /// Whether a majority has the write, and each named voter lacks it for a reason.
     fn commits_without(&self, is_absent: impl Fn(u8) -> bool) -> bool {
-        let voters = nodes(self.sim.voters().all());
-        self.holders().is_some_and(|holders| {
-            (&holders & &voters).len() >= majority(&voters) && holders.is_disjoint(&self.nodes(1))
-        }) && self.nodes(1).into_iter().all(|node| voters.contains(&node) && is_absent(node))
+        self.is_on_majority()
+            && self.holders().is_some_and(|holders| holders.is_disjoint(&self.nodes(1)))
+            && self.nodes(1).into_iter().all(|node| self.sim.voters().contains(id(node)) && is_absent(node))
     }
 
     fn has_answered(&self) -> bool {
@@ -143,24 +187,30 @@ impl<'a> Claim<'a> {
             .all(|node| self.news.contains(&&Fact::Snapshot { node, end_offset: end, is_own: wanted }))
     }
 
+    fn is_snapshot_under_way(&self, leader: u8, to: u8) -> bool {
+        let is_sent = self.news.contains(&&Fact::SentSnapshot { node: leader, to });
+        [self.node(2), self.node(3)] == [leader, to]
+            && is_running(self.sim, to)
+            && log(self.sim, leader).start().end_offset > 0
+            && (is_sent || self.sim.has_unfinished_work(id(leader)))
+    }
+
     fn have_caught_up(&self) -> bool {
         self.nodes(0).iter().all(|named| self.has(|fact| matches!(fact, Fact::Completed { node, .. } if node == named)))
     }
 
-    /// Whether the sentences about members hold in the present configuration, and the last two numbers describe it.
-    fn describes_configuration(&self) -> bool {
-        let voters = nodes(self.sim.voters().all());
-        let holds = |sentence: &str| {
-            let named = named_nodes(sentence);
-            if sentence.contains(" now a voter") || sentence.contains(" now voters") {
-                named.is_subset(&voters)
-            } else {
-                named.is_disjoint(&voters)
-            }
+    /// Whether the first placeholder says truly who is a voter in the present configuration.
+    fn describes_members(&self) -> bool {
+        let (voters, named, sentence) = (nodes(self.sim.voters().all()), self.nodes(0), &self.parts[0]);
+        let is_true = if sentence.starts_with("The ") {
+            named == voters
+        } else if sentence.contains(" now a voter") || sentence.contains(" now voters") {
+            named.is_subset(&voters)
+        } else {
+            ["now a learner", "now learners", "no longer"].iter().any(|words| sentence.contains(words))
+                && (sentence.contains("no longer a learner") || named.is_disjoint(&voters))
         };
-        self.sim.voters().both().is_none()
-            && self.parts[0].split(". ").all(holds)
-            && [self.number(1), self.number(2)] == [majority(&voters), voters.len()]
+        self.sim.voters().both().is_none() && is_true
     }
 
     fn has_uncommitted_configuration(&self) -> bool {
@@ -177,63 +227,55 @@ impl<'a> Claim<'a> {
 
 type Check = fn(&Claim<'_>) -> bool;
 
-/// The sentences that can stand in front of another headline.
-const OPENINGS: &[(&str, Check)] = &[
-    ("{nodes} learned of term {n}(?: from node [0-9]+)? and stepped down.", |it| {
+/// The headlines about the leader and about elections, each with its reason.
+const LEADERSHIP: &[(&str, Check)] = &[
+    ("{nodes} is the (new |)leader.", |it| it.has_won() && !it.sim.settings().protocol.changes().is_empty()),
+    ("{nodes} is the (new |)leader. A majority voted for it in term {n}.", |it| {
+        it.has_won() && term(it.sim, it.node(0)) as usize == it.number(2)
+    }),
+    ("{nodes} is the (new |)leader. It is the only voter.", |it| {
+        it.has_won() && it.voter_sets_unless_changed().is_none_or(|sets| sets == [it.nodes(0)])
+    }),
+    ("{nodes} is the (new |)leader. Majorities of both the old and the new voters voted for it.", |it| {
+        it.has_won() && it.voter_sets_unless_changed().is_none_or(|sets| sets.len() == 2)
+    }),
+    ("{nodes} is the (new |)leader. {nodes} transferred the leadership to it.", |it| {
+        it.has_won()
+            && it.has(|fact| matches!(fact, Fact::SteppedDown { node, .. } if *node == it.node(2)))
+            && it.has_command(|command| matches!(command, Command::Transfer { .. }))
+    }),
+    ("{nodes} is the (new |)leader. Its later term has deposed {nodes}.", |it| {
+        let deposed = Fact::SteppedDown { node: it.node(2), later_term: Some(term(it.sim, it.node(0))) };
+        it.has_won() && (it.news.contains(&&deposed) || it.sim.ended(id(it.node(2))).is_some())
+    }),
+    ("There is no leader. {nodes}, the previous leader, is down.", |it| {
+        leaders(it.sim).is_empty() && status(it.sim, it.node(0)).is_none() && it.has_won_before(0)
+    }),
+    ("{nodes} stepped down. It learned of term {n}(?: from node [0-9]+)?.", |it| {
         it.news.contains(&&Fact::SteppedDown { node: it.node(0), later_term: it.number(1).try_into().ok() })
             || it.sim.ended(id(it.node(0))).is_some()
     }),
-    ("{nodes} stepped down to transfer its leadership to {nodes}.", |it| {
-        it.has_stepped_down()
-            && it.session.actions().iter().any(|it| matches!(it.command.as_command(), Some(Command::Transfer { .. })))
+    ("{nodes} stepped down. It is transferring its leadership to {nodes}.", |it| {
+        it.has_stepped_down() && it.has_command(|command| matches!(command, Command::Transfer { .. }))
     }),
-    ("{nodes} stepped down because it had not heard from a majority.", |it| it.has_cause("QuorumLost")),
-    ("{nodes} resigned because too few voters were fetching from it.", |it| it.has_cause("QuorumLost")),
-    ("{nodes} committed its own removal and (?:stepped down|resigned). A majority is now {n} of {n} voters?.", |it| {
-        it.has_cause("Removed")
-            && it.number(1) == it.number(2) / 2 + 1
-            && it.sim.votes(id(it.node(0))).is_none_or(|tally| {
-                tally.voters.all().len() as usize == it.number(2) || it.has(|fact| matches!(fact, Fact::Won { .. }))
-            })
+    ("{nodes} stepped down. It had not heard from a majority.", |it| it.has_cause("QuorumLost")),
+    ("{nodes} resigned. Too few voters were fetching from it.", |it| it.has_cause("QuorumLost")),
+    ("{nodes} (?:stepped down|resigned). It has committed its own removal.", |it| it.has_cause("Removed")),
+    ("{nodes} resigned. It was asked to shut down.", |it| it.has_cause("ShuttingDown")),
+    ("{nodes} (?:stepped down|resigned).", |it| it.has_stepped_down()),
+    ("{nodes} did not win its pre-vote. The others still have a leader.", |it| {
+        it.has_lost_pre_vote() && it.was_refused_for_leader() && it.has_working_leader()
     }),
-    ("{nodes} resigned on request, and asked the voters to elect a successor at once.", |it| {
-        it.has_cause("ResignAsked")
+    ("{nodes} did not win its pre-vote. The others still believe that they have a leader.", |it| {
+        it.has_lost_pre_vote() && it.was_refused_for_leader()
     }),
-    ("{nodes} resigned in order to shut down, and asked the voters to elect a successor at once.", |it| {
-        it.has_cause("ShuttingDown")
-    }),
-    ("{nodes} stepped down.", |it| it.has_stepped_down()),
-    ("{nodes}, the previous leader, is down.", |it| {
-        // The present leader, if there is one, has won since.
-        status(it.sim, it.node(0)).is_none() && it.has_won_before(usize::from(newest_leader(it.sim).is_some()))
-    }),
-    ("{nodes}, the previous leader, is back as a follower.", |it| {
-        let leader = status(it.sim, it.node(0)).and_then(|status| status.leader);
-        has_role(it.sim, it.node(0), RoleKind::Follower)
-            && leader == newest_leader(it.sim).map(id)
-            && it.has_won_before(1)
-    }),
-    ("{nodes} (?:is|are) cut off and cannot win a pre-vote, so (?:it stays|they stay) in term {n}.", |it| {
-        it.are_cut_off()
-            && it.sim.settings().protocol.has_pre_vote()
-            && it.nodes(0).into_iter().all(|node| term(it.sim, node) as usize == it.number(1))
-    }),
-    ("{nodes} (?:is|are) cut off and cannot win an election.", |it| it.are_cut_off()),
-    ("{nodes} did not win its pre-vote, because the others still have a leader.", |it| {
-        let notes = it.session.recent().flat_map(|(_, trace)| raftwerk::sim::notes_of(trace));
-        let reasons = notes.filter(|note| note.is_pre_vote() && note.vote() == Some((id(it.node(0)), false)));
-        reasons.filter_map(|note| note.ballot()).any(|reason| reason == raftwerk::raft::Ballot::HasLeader)
-    }),
-    ("{nodes} did not win term {n}.", |it| {
-        let (node, term) = (it.node(0), it.number(1).try_into().expect("a term"));
-        super::facts::term(it.sim, node) >= term && !it.has(|fact| *fact == Fact::Won { node, term })
-    }),
-    ("{nodes} did not win its pre-vote.", |it| {
-        it.sim.settings().protocol.has_pre_vote() && !it.has(|fact| matches!(fact, Fact::Won { .. }))
-    }),
+    ("{nodes} did not win its pre-vote(?:. It timed out before it had enough votes)?.", |it| it.has_lost_pre_vote()),
+    ("{nodes} did not win term {n}(?:. It timed out before it had enough votes)?.", |it| it.has_lost_term()),
 ];
 
-const HEADLINES: &[(&str, Check)] = &[
+/// The headlines that say something of a node that may be down, cut off or absent.
+const ABSENCES: &[(&str, Check)] = &[
+    ("{*} is committed. A majority has it.", |it| it.is_on_majority()),
     ("{*} is committed. A majority has it, although {nodes} (?:is|are) down.", |it| {
         it.commits_without(|node| status(it.sim, node).is_none())
     }),
@@ -241,145 +283,172 @@ const HEADLINES: &[(&str, Check)] = &[
         let leader = newest_leader(it.sim).expect("a leader");
         it.commits_without(|node| !is_running(it.sim, node) || !delivers(it.sim, leader, node))
     }),
-    ("{*} is committed. {nodes} (?:has|have) it too, but only the voters’ copies count.", |it| {
-        it.holders().is_some_and(|holders| it.nodes(1).is_subset(&holders))
-            && it.nodes(1).into_iter().all(|node| !it.sim.is_voter(id(node)))
+    ("{*} is committed. {nodes} is the only voter.", |it| {
+        it.is_on_majority() && nodes(it.sim.voters().all()) == it.nodes(1)
     }),
+    ("The read waits. A majority must first confirm that {nodes} is still the leader.", |it| {
+        has_role(it.sim, it.node(0), RoleKind::Leader)
+            && it.has_waiting_read()
+            && it.reaches_majority(it.node(0))
+            && !it.reads_are("Local")
+    }),
+    ("The read waits. {nodes} cannot reach a majority to confirm that it is still the leader.", |it| {
+        has_role(it.sim, it.node(0), RoleKind::Leader) && it.has_waiting_read() && !it.reaches_majority(it.node(0))
+    }),
+    ("{nodes} refused the read. It does not know who the leader is.", |it| {
+        it.has_refused_read(|response| response == ClientResponse::NotLeader { leader: None })
+    }),
+    ("{*}. The change takes effect at once, even before it is committed.", |it| {
+        it.describes_members() && it.has_uncommitted_configuration()
+    }),
+    ("{*}. The change is committed, and a majority is {n} of {n} voters?.", |it| {
+        let voters = nodes(it.sim.voters().all());
+        it.describes_members() && [it.number(1), it.number(2)] == [majority(&voters), voters.len()]
+    }),
+];
+
+const REQUESTS: &[(&str, Check)] = &[
     ("{*} is committed. {nodes}, the new leader, inherited it from term {n}.", |it| {
-        let mut entries = (0..it.sim.committed_log().end_offset()).filter_map(|offset| it.sim.ever_committed(offset));
-        entries.any(|entry| write_name(entry).as_ref() == Some(&it.parts[0]) && entry.epoch as usize == it.number(2))
+        let entry = it.offset.and_then(|offset| it.sim.ever_committed(offset));
+        it.holders().is_some()
+            && entry.is_some_and(|entry| entry.epoch as usize == it.number(2))
             && newest_leader(it.sim) == Some(it.node(1))
             && term(it.sim, it.node(1)) as usize > it.number(2)
     }),
-    ("{nodes} (?:has replaced its log|have replaced their logs) up to (entry|record) {n} with a snapshot.", |it| {
-        it.has_snapshot(true)
-            && it.nodes(0).into_iter().all(|node| log(it.sim, node).start().end_offset >= it.number(2) as u64)
-    }),
-    ("{nodes}’s log has lost {*}.", |it| {
-        it.has(|fact| matches!(fact, Fact::Deleted { node, .. } if *node == it.node(0)))
-    }),
-    ("The client does not know whether {*} was committed, so it tries again at {nodes}.", |it| {
+    ("The client retries {*} at {nodes}. It does not know whether its earlier attempt succeeded.", |it| {
         let mut requests = it.sim.clients().iter().flat_map(|client| client.requests());
         it.news.contains(&&Fact::Retried) && requests.any(|request| request.is_doubtful && !request.is_settled())
     }),
-    ("{*} is applied twice, because both the first attempt and the retry were committed.", |it| {
+    ("{*} is applied twice. Both the first attempt and the retry were committed.", |it| it.is_committed_again()),
+    ("{*} is applied twice. Two entries for the same request were committed.", |it| it.is_committed_again()),
+    ("{*} is applied only once. It was committed twice, but the client’s session reveals the duplicate.", |it| {
         it.is_committed_again()
     }),
-    ("{*} is applied twice, because two entries for the same request were committed.", |it| it.is_committed_again()),
-    ("{*} was committed twice, but the client’s session keeps it from being applied again.", |it| {
-        it.is_committed_again()
-    }),
-    ("The read waits, because {nodes} must first ask the leader how much is committed.", |it| {
+    ("The read waits. {nodes} must first ask the leader how much is committed.", |it| {
         has_role(it.sim, it.node(0), RoleKind::Follower)
     }),
-    ("The read waits until {nodes} has committed an entry from its own term.", |it| {
+    ("The read waits. {nodes} must first commit an entry from its own term.", |it| {
         let (node, log) = (it.node(0), log(it.sim, it.node(0)));
         let last_committed = status(it.sim, node).and_then(|it| it.committed?.checked_sub(1));
         has_role(it.sim, node, RoleKind::Leader)
             && last_committed.and_then(|offset| log.get(offset)).is_none_or(|entry| entry.epoch < term(it.sim, node))
     }),
-    ("The read waits until a majority confirms that {nodes} is still the leader.", |it| {
-        has_role(it.sim, it.node(0), RoleKind::Leader) && !it.reads_are("Local")
-    }),
-    ("The read waits until {nodes} has applied the committed entries.", |it| {
-        let applied =
-            it.sim.replica(id(it.node(0))).map(|replica| raftwerk::raft::Replica::listener(replica).next_offset());
+    ("The read waits. {nodes} must first apply the committed entries.", |it| {
+        let applied = it.sim.replica(id(it.node(0))).map(|replica| replica.listener().next_offset());
         applied < Some(it.sim.committed_log().end_offset())
     }),
-    ("The read goes through the log, so it waits until {nodes} has committed its entry.", |it| it.reads_are("Log")),
-    ("A majority has confirmed that {nodes} still leads, so {nodes} may answer the read.", |it| {
-        has_role(it.sim, it.node(0), RoleKind::Leader)
-    }),
-    ("{nodes} answered the read with {*}, after a majority had confirmed that it still leads.", |it| {
+    ("The read waits. It goes through the log, so {nodes} must first commit its entry.", |it| it.reads_are("Log")),
+    ("A majority has confirmed that {nodes} still leads.", |it| has_role(it.sim, it.node(0), RoleKind::Leader)),
+    ("{nodes} answered the read with {*}. It first had a majority confirm that it is still the leader.", |it| {
         it.has_answered() && !it.reads_are("Local") && !it.reads_are("Log")
     }),
-    ("{nodes} answered the read with {*}, after asking the leader how much is committed.", |it| it.has_answered()),
-    ("{nodes} answered the read with {*}, without asking any other node.", |it| {
-        it.has_answered() && it.reads_are("Local")
+    ("{nodes} answered the read with {*}. It first asked the leader how much is committed.", |it| it.has_answered()),
+    ("{nodes} answered the read with {*}. It did not ask any other node.", |it| {
+        it.has_answered() && (it.reads_are("Local") || it.sim.voters().all() == ReplicaSet::only(id(it.node(0))))
     }),
-    ("{nodes} holds a lease, so it answered the read with {*} at once.", |it| {
+    ("{nodes} answered the read with {*}. It held a lease, so it did not have to ask the others.", |it| {
         it.has_answered() && it.reads_are("Lease")
     }),
-    ("{nodes} answered the read with {*}.", |it| it.has_answered()),
-    ("{nodes} refused the read, because it is not the leader.", |it| {
-        it.has(|fact| matches!(fact, Fact::Responded { node, response: ClientResponse::NotLeader { .. } } if *node == it.node(0)))
+    ("{nodes} answered the read with ([^.]+).", |it| it.has_answered()),
+    ("{nodes} refused the read. It is not the leader.", |it| {
+        it.has_refused_read(|response| matches!(response, ClientResponse::NotLeader { leader: Some(_) }))
     }),
-    ("{*}. The change is not committed yet, but is already in effect: a majority is {n} of {n} voters?.", |it| {
-        it.describes_configuration() && it.has_uncommitted_configuration()
+    ("{nodes} refused the read. It is transferring its leadership to {nodes}.", |it| {
+        it.has_refused_read(|response| response == ClientResponse::Transferring { to: id(it.node(1)) })
     }),
-    ("{*}. The change is committed, and a majority is {n} of {n} voters?.", |it| it.describes_configuration()),
+    ("{nodes} refused the (?:write|membership change|request). It is not the leader.", |it| {
+        it.has_failed_with(&["NotLeader"])
+    }),
+    ("{nodes} refused the request. It is transferring its leadership to {nodes}.", |it| {
+        it.has_failed_with(&["Transferring"])
+    }),
+    ("{nodes} refused the request. There is nothing new to put into a snapshot.", |it| {
+        it.has_failed_with(&["NothingNew"])
+    }),
+    ("{nodes} refused the membership change. The previous change is not committed yet.", |it| {
+        it.has_failed_with(&["Busy", "LastNotCommitted"])
+    }),
+    ("{nodes} refused the membership change. It has not committed anything in its own term yet.", |it| {
+        it.has_failed_with(&["NothingCommitted"])
+    }),
+    ("{nodes} refused the membership change. This cluster uses a static quorum.", |it| {
+        it.has_failed_with(&["Configured"])
+    }),
+    ("{nodes} refused the (?:write|membership change|request).", |it| it.has_failed_with(&["Refused"])),
+    ("{nodes} gave up the membership change. The new voter had not caught up.", |it| it.has_failed_with(&["Behind", "TimedOut"])),
+    ("{nodes} gave up the membership change. The new voter did not respond.", |it| {
+        it.has_failed_with(&["Unreachable"])
+    }),
+    ("{nodes} gave up the leadership transfer. {nodes} did not take over in time.", |it| {
+        it.has_command(|command| matches!(command, Command::Transfer { .. }))
+            && !it.has(|fact| matches!(fact, Fact::Won { node, .. } if *node == it.node(1)))
+    }),
+    ("{nodes} did not start an election. Only a voter may do that.", |it| {
+        it.sim.replica(id(it.node(0))).is_some_and(|replica| !replica.may_campaign())
+    }),
     ("Joint consensus is in effect. A decision needs {n} of the {n} old voters, and {n} of the {n} new ones.", |it| {
         let sizes = it.sim.voters().both().map(|sets| sets.map(nodes).map(|set| [majority(&set), set.len()]).concat());
         sizes == Some((0..4).map(|index| it.number(index)).collect())
     }),
-    ("{nodes} (?:has|have) taken a snapshot of everything up to (entry|record) {n}.", |it| it.has_snapshot(true)),
-    ("{nodes} has installed the leader’s snapshot of everything up to (entry|record) {n}.", |it| {
-        it.has_snapshot(false)
-    }),
-    ("{nodes} has caught up by installing the leader’s snapshot of everything up to (entry|record) {n}.", |it| {
-        it.has_snapshot(false) && it.have_caught_up()
-    }),
-    (
-        "{nodes} has discarded the (?:entries|records) that {nodes} needs, so (?:it sends its|that node fetches a) snapshot.",
-        |it| {
-            let is_sent = it.news.contains(&&Fact::SentSnapshot { node: it.node(0), to: it.node(1) });
-            log(it.sim, it.node(0)).start().end_offset > 0 && (is_sent || it.sim.has_unfinished_work(id(it.node(0))))
-        },
-    ),
-    ("{nodes} (?:has|have) caught up with {nodes}, the leader in term {n}.", |it| {
-        it.have_caught_up()
-            && newest_leader(it.sim) == Some(it.node(1))
-            && term(it.sim, it.node(1)) as usize == it.number(2)
+    ("{nodes} is waiting to become a voter.", |it| {
+        !it.sim.voters().contains(id(it.node(0)))
+            && it.has_command(|command| matches!(command, Command::ChangeMembers { who, .. } if who.contains(id(it.node(0)))))
     }),
 ];
 
-fn templates(rows: &[(&'static str, Check)]) -> Vec<Template> {
-    rows.iter().map(|(text, _)| Template::new(text)).collect()
+const CATCHING_UP: &[(&str, Check)] = &[
+    ("{nodes} (?:has|have) taken a snapshot. The snapshot replaces the log up to (entry|record) {n}.", |it| {
+        it.has_snapshot(true)
+            && it.nodes(0).into_iter().all(|node| log(it.sim, node).start().end_offset >= it.number(2) as u64)
+    }),
+    ("{nodes} (?:has|have) taken a snapshot. The snapshot covers everything up to (entry|record) {n}.", |it| {
+        it.has_snapshot(true)
+    }),
+    ("{nodes} has installed the leader’s snapshot. The snapshot covers everything up to (entry|record) {n}.", |it| {
+        it.has_snapshot(false)
+    }),
+    (
+        "{nodes} has caught up by installing a snapshot. The snapshot covers everything up to (entry|record) {n}.",
+        |it| it.has_snapshot(false) && it.have_caught_up(),
+    ),
+    ("{nodes} sends its snapshot to {nodes}. {nodes} has discarded the entries that {nodes} needs.", |it| {
+        it.is_snapshot_under_way(it.node(0), it.node(1))
+    }),
+    ("{nodes} fetches a snapshot from {nodes}. {nodes} has discarded the records that {nodes} needs.", |it| {
+        it.is_snapshot_under_way(it.node(1), it.node(0))
+    }),
+    ("{nodes} (?:has|have) caught up with the leader.", |it| it.have_caught_up() && newest_leader(it.sim).is_some()),
+    ("{nodes}’s log has lost {*}.", |it| {
+        it.has(|fact| matches!(fact, Fact::Deleted { node, .. } if *node == it.node(0)))
+    }),
+];
+
+fn rows() -> impl Iterator<Item = (&'static str, Check)> {
+    [LEADERSHIP, ABSENCES, REQUESTS, CATCHING_UP].into_iter().flatten().copied()
 }
 
-/// The row of a headline's opening, the text of its placeholders, and the rest of the headline.
-fn split_opening(headline: &str) -> Option<(usize, Vec<String>, String)> {
-    static TEMPLATES: LazyLock<Vec<Template>> = LazyLock::new(|| templates(OPENINGS));
-    headline.match_indices(". ").take(2).find_map(|(index, _)| {
-        let opening = headline[..=index].replace("epoch", "term");
-        TEMPLATES
-            .iter()
-            .enumerate()
-            .find_map(|(row, template)| Some((row, template.read(&opening)?, headline[index + 2..].to_owned())))
-    })
-}
-
-pub fn without_opening(headline: &str) -> String {
-    split_opening(headline).map_or_else(|| headline.to_owned(), |(_, _, rest)| rest)
-}
-
-fn check(claim: &Claim<'_>, (template, check): (&str, Check), headline: &str, report: &mut Report) {
-    report.reach(template, || headline.to_owned());
-    if !check(claim) {
-        report.fault(claim.session, format!("false: {template}"), || format!("{headline} {:?}", claim.news));
+/// Checks a headline with its reason, whose write links to `offset`. Returns false for any other headline.
+pub fn audit(session: &Session, results: &Results, headline: &str, offset: Option<u64>, report: &mut Report) -> bool {
+    static TEMPLATES: LazyLock<Vec<(Template, Check)>> =
+        LazyLock::new(|| rows().map(|(text, check)| (Template::new(text), check)).collect());
+    let found = TEMPLATES.iter().find_map(|(template, check)| Some((template.read(headline)?, template.text, check)));
+    let Some((parts, name, check)) = found else { return false };
+    let news = results.since(start_of_news(session)).collect();
+    let claim = Claim { session, sim: session.sim(), news, all: &results.facts, parts, offset };
+    report.reach(name, || headline.to_owned());
+    if !check(&claim) {
+        report.fault(session, format!("false: {name}"), || format!("{headline} {:?}", claim.news));
     }
-}
-
-/// Checks and removes a headline's opening about a leader that has stepped down, or about a lost election.
-pub fn audit_opening(session: &Session, results: &Results, headline: &str, report: &mut Report) -> String {
-    let Some((row, parts, rest)) = split_opening(headline) else { return headline.to_owned() };
-    check(&Claim::new(session, results, parts), OPENINGS[row], headline, report);
-    rest
-}
-
-/// Returns false for any other headline.
-pub fn audit(session: &Session, results: &Results, headline: &str, report: &mut Report) -> bool {
-    static TEMPLATES: LazyLock<Vec<Template>> = LazyLock::new(|| templates(HEADLINES));
-    let found = TEMPLATES.iter().zip(HEADLINES).find_map(|(template, &row)| Some((template.read(headline)?, row)));
-    let Some((parts, row)) = found else { return false };
-    check(&Claim::new(session, results, parts), row, headline, report);
     true
 }
 
-/// All but the sentences about a failed disk, a sole voter and retained entries, which the staged scenes do not have.
+/// All but the rare sentences, which need a faulty disk, a changed rule or a narrow race.
 pub fn expected() -> impl Iterator<Item = String> {
-    let texts = OPENINGS.iter().chain(HEADLINES).map(|(text, _)| (*text).to_owned());
-    texts.filter(|text| {
-        !text.contains("has lost") && !text.contains("taken a snapshot") && text != "{nodes} stepped down."
-    })
+    let rare_words = ["has lost", "taken a snapshot. The snapshot covers", "both the old and the new", "stepped down. It is transferring"];
+    let texts = [LEADERSHIP, REQUESTS, CATCHING_UP].into_iter().flatten().map(|&(text, _)| text.to_owned());
+    texts.filter(move |text| text != LEADERSHIP[0].0 && !rare_words.iter().any(|words| text.contains(words)))
+}
+
+pub fn expected_absences() -> impl Iterator<Item = String> {
+    ABSENCES.iter().map(|&(text, _)| text.to_owned())
 }

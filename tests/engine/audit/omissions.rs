@@ -244,8 +244,8 @@ fn chains_explain_lost_elections_and_unusual_events_as_they_happen() {
                 Some(Topic::Defeat)
             } else if is_unusual(session.last_trace()) {
                 Some(Topic::Event)
-            } else if random.below(8) == 0
-                && ["cannot win", "Split vote"].iter().any(|it| headline(&session).contains(it))
+            } else if random.below(3) == 0
+                && ["cannot win", "vote is split"].iter().any(|it| headline(&session).contains(it))
             {
                 None
             } else {

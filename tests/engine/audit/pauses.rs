@@ -1,6 +1,6 @@
 //! A paused node is called paused, and a verdict that a resume overturns says that it holds only during the pause.
 
-use super::facts::{Nodes, headline, id, log, named_nodes, newest_leader, status, those};
+use super::facts::{Nodes, advice, headline, id, log, named_nodes, newest_leader, status, those};
 use super::report::Report;
 use super::{disks, forecasts, headlines, moments, outcomes, stalls};
 use crate::outcomes::time_out;
@@ -10,7 +10,9 @@ use crate::seeds::seeds;
 use crate::slow_disks::stall;
 use crate::unsynced::HOUR_US;
 use raftwerk::explain::Question;
-use raftwerk::reports;
+use raftwerk::outcome::candidate_status::candidate_status;
+use raftwerk::raft::RoleKind;
+use raftwerk::reports::{self, describe_defeat};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Sim};
 use raftwerk::view::say;
@@ -134,14 +136,11 @@ fn two_candidates_cannot_win_while_the_deciding_voter_is_paused() {
     pause(&mut session, 3);
     time_out(&mut session, 1);
     time_out(&mut session, 2);
-    assert_eq!(headline(&session), "Nodes 1 and 2 cannot win this election while node 3 is paused.");
+    assert_eq!(headline(&session), "Nodes 1 and 2 are candidates. Each needs 2 votes to win.");
     let outcome = reports::outcomes(&session, 0)["excluded"][0]["text"].to_string();
     for text in [answer(&session, 1), node_reason(&session, 1), outcome] {
         assert!(text.contains("while node 3 is paused."), "{text}");
     }
-    session.act(Command::Resume { replica: id(3) }).unwrap();
-    session.perform(stall(2, HOUR_US)).unwrap();
-    assert_eq!(headline(&session), "Nodes 1 and 2 can still win. Each needs 2 votes. The disk of node 3 is stalled.");
 }
 
 /// Three nodes of each protocol, led by node 2.
@@ -165,9 +164,9 @@ fn a_write_waits_for_paused_followers_and_stalled_disks() {
         assert_eq!(node_reason(&session, 2), "This leader cannot commit a new write while nodes 1 and 3 are paused.");
         assert_eq!(
             headline(&session),
-            "New writes cannot commit while nodes 1 and 3 are paused: only 1 voter is running, \
-             and 2 are needed. Resume nodes 1 and 3."
+            "New writes cannot commit while nodes 1 and 3 are paused. Only 1 voter is running, and 2 are needed."
         );
+        assert_eq!(advice(&session), "Resume nodes 1 and 3.");
     }
 }
 
@@ -197,9 +196,9 @@ fn a_paused_leader_is_not_called_isolated() {
     session.set_playhead(session.playhead_us() + 20_000_000);
     assert_eq!(
         headline(&session),
-        "Writes are not committing while node 2 is paused: no other node has taken over as the leader. \
-         Resume node 2."
+        "Writes are not committing while node 2 is paused. No other node has taken over as the leader."
     );
+    assert_eq!(advice(&session), "Resume node 2.");
 }
 
 /// Two of five nodes compete. The rival of node 1 is paused, and so is one of two voters that node 1 does not hear.
@@ -214,5 +213,7 @@ pub fn paused_rival() -> Session {
 
 #[test]
 fn a_defeat_that_outlasts_a_pause_has_no_condition() {
-    assert_eq!(headline(&paused_rival()), "Node 2 is paused. Node 1 cannot win: there are not enough votes left.");
+    let session = paused_rival();
+    let reason = describe_defeat(&session, RoleKind::Candidate, id(1), &candidate_status(&session, id(1))).plain(&[]);
+    assert!(reason.starts_with("Node 1 cannot win term 1:") && !reason.contains(" while "), "{reason}");
 }

@@ -1,7 +1,7 @@
 //! The exact statements in cases that were once wrong.
 
 use super::cases;
-use super::facts::{headline, id};
+use super::facts::{advice, headline, id};
 use crate::properties::script::{Script, kraft, open_link, raft};
 use raftwerk::reports::wording::describe;
 use raftwerk::session::{Demonstration, Session};
@@ -103,19 +103,19 @@ fn headlines_count_the_right_nodes() {
     for (session, expected) in [
         (
             open_link(cases::LATE_SNAPSHOT),
-            "Node 3 discarded the committed entry 3, leaving it on too few voters. That is a safety violation.",
+            "Node 3 discarded the committed entry 3, leaving it on too few voters. That violates Majority Commit.",
         ),
         (
             open_link(cases::LEARNERS),
-            "x = 1 has reached 4 nodes, including 1 voter. It cannot commit until 2 voters have it.",
+            "x = 1 has reached 1 voter. It cannot commit until 2 have it.",
         ),
         (
             cases::joint_write(),
-            "x = 1 cannot commit until it reaches 1 more voter in the old configuration and 2 more in the new one.",
+            "x = 1 has reached 1 node. It cannot commit until it reaches 1 more voter in the old configuration and 2 more in the new one.",
         ),
         (
             cases::three_way_partition(),
-            "New writes cannot commit: no side of the partition can form a majority. Heal the partition.",
+            "New writes cannot commit. No side of the partition can form a majority.",
         ),
     ] {
         assert_eq!(headline(&session), expected);
@@ -126,14 +126,14 @@ fn headlines_count_the_right_nodes() {
 fn a_stall_is_reported_only_after_it_has_lasted_and_also_after_rewinding() {
     let mut session = cases::leader_that_cannot_receive();
     session.run_ms(5_000);
-    let (early, before) = (session.position(), "x = 1 has reached a majority (3 nodes).");
+    let (early, before) = (session.position(), "x = 1 has reached a majority. The leader has not heard that yet.");
     assert_eq!(headline(&session), before);
     session.run_ms(2_000);
     assert_eq!(
         headline(&session),
-        "Writes are not committing: node 1 is still the leader but cannot exchange messages with a majority. \
-         Restore the blocked links. With CheckQuorum, this leader would step down."
+        "Writes are not committing. Node 1 is still the leader but cannot exchange messages with a majority."
     );
+    assert_eq!(advice(&session), "Restore the blocked links. With CheckQuorum, this leader would step down.");
     session.seek(early);
     assert_eq!(headline(&session), before);
 }
@@ -242,8 +242,8 @@ fn only_a_change_that_endangers_the_log_voids_its_guarantee() {
 fn slow_acknowledgements_are_not_blamed_on_a_timeout() {
     assert_eq!(
         headline(&open_link(cases::SLOW_ACKNOWLEDGEMENTS)),
-        "Writes are not committing: a round trip takes up to 30120 ms, so the leader is still waiting for \
-         acknowledgements. Lower the latency."
+        "Writes are not committing. A round trip takes up to 30120 ms, so the leader is still waiting for \
+         acknowledgements."
     );
 }
 
@@ -255,20 +255,13 @@ fn a_chain_of_three_names_pre_vote_and_links_to_its_lesson() {
         session.apply(json!({"set_cut": {"from": from, "to": to, "is_cut": true}}));
     }
     session.run_ms(10_000);
-    assert!(
-        headline(&session).ends_with("PreVote protects a leader against such elections."),
-        "{}",
-        headline(&session)
-    );
+    assert!(advice(&session).ends_with("PreVote protects a leader against such elections."), "{}", advice(&session));
     assert_eq!(narration(&session, false).lesson, Some("pre-vote"));
 }
 
 #[test]
-fn a_committed_write_awaits_an_entry_of_the_new_term() {
-    assert_eq!(
-        headline(&open_link(cases::UNAPPLIED_WRITE)),
-        "x = 1 is committed, but node 2, the leader, will not know that until it commits an entry from term 2."
-    );
+fn a_new_leader_that_has_not_applied_a_committed_write_is_just_the_leader() {
+    assert!(headline(&open_link(cases::UNAPPLIED_WRITE)).starts_with("Node 2 is the"));
 }
 
 #[test]
@@ -282,7 +275,7 @@ fn an_isolated_leader_is_not_blamed_while_a_majority_holds_elections() {
     let session = open_link(cases::FAILED_SUCCESSION);
     assert_eq!(
         headline(&session),
-        "Writes are not committing: node 3 is isolated from the majority, which has not elected a new leader yet. \
-         Wait for another election."
+        "Writes are not committing. Node 3 is isolated from the majority, which has not elected a new leader yet."
     );
+    assert_eq!(advice(&session), "Wait for another election.");
 }

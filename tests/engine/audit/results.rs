@@ -2,7 +2,6 @@
 //! steps name exactly these, and `news` that the headlines report nothing else.
 
 use super::facts::{Nodes, has_role, holders, id, is_same, log, nodes, status, suffices, term, those, voters_among};
-use super::remarks::Step;
 use raftwerk::raft::{ClientResponse, Entry, Payload, Replica, RoleKind, Verdict};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, Sim, TraceEventKind, notes_of};
@@ -297,7 +296,6 @@ fn facts_between(before: &Sim, after: &Sim) -> Vec<Fact> {
 /// The results of a run so far, each with the position after its step.
 pub struct Results {
     pub facts: Vec<(u64, Fact)>,
-    pub steps: Vec<Step>,
     /// The cluster before and after the last completed step.
     pub before: Sim,
     after: Sim,
@@ -305,7 +303,7 @@ pub struct Results {
 
 impl Results {
     pub fn new(session: &Session) -> Self {
-        Self { facts: Vec::new(), steps: Vec::new(), before: session.sim().clone(), after: session.sim().clone() }
+        Self { facts: Vec::new(), before: session.sim().clone(), after: session.sim().clone() }
     }
 
     /// The results of a run up to its present.
@@ -324,8 +322,6 @@ impl Results {
         let position = session.begun();
         self.facts.retain(|&(step, _)| step < position);
         self.facts.extend(facts_between(&self.after, session.sim()).into_iter().map(|fact| (position, fact)));
-        self.steps.pop_if(|step| step.position == position);
-        self.steps.push(Step::last(session, &self.after));
         if !session.is_open() {
             self.before = std::mem::replace(&mut self.after, session.sim().clone());
         }

@@ -21,7 +21,8 @@ fn brief(link: &str) -> String {
 }
 
 fn step_name(link: &str) -> String {
-    listed_steps(&open(link), StepFilter { has_last_event: true, has_future: false }).pop().unwrap().name
+    let rows = listed_steps(&open(link), StepFilter { has_last_event: true, has_future: false });
+    super::step_results::last_step(&rows).unwrap().name
 }
 
 fn inspected_effect(link: &str) -> String {
@@ -32,8 +33,8 @@ fn inspected_effect(link: &str) -> String {
 #[test]
 fn a_resigned_leader_enters_the_next_epoch_before_its_pre_vote() {
     for text in [sentence, brief].map(|text_of| text_of(RESIGNED_LEADER_TIMES_OUT)) {
-        assert_says(&text, &["time", "enters epoch 2", "requests pre-votes"]);
-        assert!(!text.contains("stays") && !text.contains("remaining"), "{text}");
+        assert_says(&text, &["time", "epoch 2"]);
+        assert!(text.contains("requests pre-votes") && !text.contains("stays") && !text.contains("remaining"), "{text}");
     }
 }
 

@@ -5,6 +5,7 @@ use crate::properties::random::Random;
 use crate::properties::script::Script;
 use raftwerk::page::protocol::Bulk;
 use raftwerk::raft::classic::Reads;
+use raftwerk::raft::kraft::VoterSource;
 use raftwerk::raft::{
     Family, MemberChange, ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, StateMachineRequest, TimerKind,
 };
@@ -281,6 +282,67 @@ pub fn rest_of_the_paper(seed: u64) -> Run {
         };
         lecture.deliver_all().session.run_ms(random.pick(&[0, 3_000, 5_000]));
     }
+    lecture.session.run()
+}
+
+/// Requests while nodes are down, cut off, without a known leader, or absent from a cluster of one.
+pub fn absences(seed: u64) -> Run {
+    let mut random = Random::new(seed);
+    let mut run = random.pick(&[Run::newcomer, Run::newcomer, kraft_without_pre_vote])().at_start(seed);
+    run.replicas = random.pick(&[1, 3, 5, 5]);
+    let nodes: Vec<_> = (1..=run.replicas).collect();
+    let mut lecture = Lecture::new(run, Pace::Button);
+    lecture.time_out(1).deliver_all().write(1).deliver_all();
+    for value in 2..12 {
+        let node = random.pick(&nodes);
+        let replica = id(newest_leader(lecture.session.sim()).unwrap_or(node));
+        match random.below(6) {
+            0 => lecture.crash(node),
+            1 => lecture.crash(node).restart(node),
+            2 => lecture.partition(&[node]),
+            3 => lecture.block(node, &[random.pick(&nodes)]),
+            4 => lecture.heal().restart(node),
+            _ => lecture.time_out(node).deliver_all(),
+        };
+        let how = random.pick(&[MemberChange::Learn, MemberChange::Remove, MemberChange::Add]);
+        match random.below(5) {
+            0 => lecture.act(Command::Ask { replica: id(node), ask: StateMachineRequest::Read { key: 0 } }),
+            1 => lecture.act(Command::ChangeMembers { replica, how, who: ReplicaSet::only(id(node)) }),
+            _ => lecture.write(value),
+        };
+        if random.below(3) > 0 {
+            lecture.deliver_all();
+        }
+    }
+    lecture.session.run()
+}
+
+/// Requests that a node has reason to refuse or to give up, in a cluster with a spare node.
+pub fn refusals(seed: u64) -> Run {
+    let mut random = Random::new(seed);
+    let mut run = if seed.is_multiple_of(2) { Run::of(Family::KRaft) } else { Run::newcomer() }.at_start(seed);
+    run.replicas = random.pick(&[2, 4, 4]);
+    let (replica, spare) = (id(1), run.replicas);
+    match &mut run.protocol {
+        ProtocolSettings::Classic(raft) => raft.newcomers = ReplicaSet::only(id(spare)),
+        ProtocolSettings::KRaft(kraft) => kraft.newcomers = ReplicaSet::only(id(spare)),
+    }
+    let mut lecture = Lecture::new(run, Pace::Button);
+    lecture.time_out(1).deliver_all().write(1).deliver_all();
+    let add_spare = Command::ChangeMembers { replica, how: MemberChange::Add, who: ReplicaSet::only(id(spare)) };
+    match random.below(6) {
+        0 => lecture
+            .act(Command::Transfer { replica, to: Some(id(2)) })
+            .drop_all()
+            .act(Command::Append { replica, key: 0, value: 2, count: 1 })
+            .act(Command::Ask { replica, ask: StateMachineRequest::Read { key: 0 } }),
+        1 => lecture.act(Command::TakeSnapshot { replica }).act(Command::TakeSnapshot { replica }),
+        2 => lecture.act(add_spare).crash(spare),
+        3 => lecture.time_out(spare),
+        4 => lecture.crash(1).time_out(2).deliver_all(),
+        _ => lecture.partition(&[1]),
+    };
+    lecture.session.run_ms(12_000);
     lecture.session.run()
 }
 

@@ -1,7 +1,7 @@
 //! A stalled run has a headline with a true cause, and following its advice ends the stall.
 
 use super::facts::{
-    Nodes, Template, delivers, has_role, headline, id, is_running, leaders, log, named_nodes, needed, newest_leader,
+    Nodes, Template, advice, as_clause, delivers, has_role, headline, id, is_running, leaders, log, named_nodes, needed, newest_leader,
     nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
 };
 use super::report::{Exemption, Report};
@@ -184,33 +184,31 @@ const CAUSES: [(&str, Check); 26] = [
     }),
 ];
 
-/// A stall headline: "symptom: cause. Advice."
-struct Diagnosis<'a> {
+/// What a headline and its reason say about a stall.
+struct Diagnosis {
     symptom: &'static str,
-    cause: &'a str,
-    advice: &'a str,
+    cause: String,
 }
 
-fn diagnosis(headline: &str) -> Option<Diagnosis<'_>> {
-    let (symptom, rest) = headline.split_once(": ")?;
+fn diagnosis(headline: &str) -> Option<Diagnosis> {
+    let (symptom, cause) = headline.split_once(". ")?;
     let (symptom, _) = pauses::split_condition(symptom);
-    let (cause, advice) = rest.split_once(". ")?;
-    Some(Diagnosis { symptom: SYMPTOMS.into_iter().find(|it| *it == symptom)?, cause, advice })
+    Some(Diagnosis { symptom: SYMPTOMS.into_iter().find(|it| *it == symptom)?, cause: as_clause(cause) })
 }
 
 /// Checks the cause that a headline gives. Returns whether it reports a stall.
 pub fn audit_facts(session: &Session, headline: &str, report: &mut Report) -> bool {
     static TEMPLATES: LazyLock<[Template; CAUSES.len()]> = LazyLock::new(|| CAUSES.map(|it| Template::new(it.0)));
-    let Some(Diagnosis { symptom, cause, .. }) = diagnosis(headline) else { return false };
+    let Some(Diagnosis { symptom, cause }) = diagnosis(headline) else { return false };
     report.reach(symptom, || headline.to_owned());
     pauses::audit_text(session, headline, report);
-    if disks::audit_clause(session, cause, report) {
+    if disks::audit_clause(session, &cause, report) {
         return true;
     }
     let found = TEMPLATES
         .iter()
         .zip(CAUSES)
-        .find_map(|(template, (_, check))| Some((template.read(cause)?, template.text, check)));
+        .find_map(|(template, (_, check))| Some((template.read(&cause)?, template.text, check)));
     match found {
         Some((parts, name, check)) if check(session.sim(), &parts) => report.reach(name, || headline.to_owned()),
         Some((_, name, _)) => report.fault(session, format!("a false cause: {name}"), || headline.to_owned()),
@@ -318,6 +316,14 @@ fn follow(session: &mut Session, sentence: &str) -> bool {
             .collect()
     };
     let commands: Vec<Command> = match sentence.split(' ').take(3).collect::<Vec<_>>()[..] {
+        // Any of the nodes will do, so the position picks them.
+        ["Restart", count, "of"] => {
+            let (_, list) = sentence.split_once(" of ").expect("a list");
+            let mut nodes: Vec<_> = named_nodes(list).into_iter().map(id).collect();
+            let shift = usize::try_from(session.position()).expect("a short run") % nodes.len();
+            nodes.rotate_left(shift);
+            nodes.into_iter().take(count.parse().unwrap_or(1)).flat_map(restart).collect()
+        }
         ["Restart", ..] => named().flat_map(restart).collect(),
         ["Resume", ..] => named().map(|replica| Command::Resume { replica }).collect(),
         ["Crash", ..] => named().map(|replica| Command::Crash { replica, keep_unflushed: true }).collect(),
@@ -370,7 +376,7 @@ pub fn audit(mut session: Session, report: &mut Report) {
             return;
         }
         audit_facts(&session, &text, report);
-        let Some(Diagnosis { symptom, cause, advice }) = diagnosis(&text) else {
+        let Some(Diagnosis { symptom, cause }) = diagnosis(&text) else {
             if is_stalled(&session) {
                 let family = session.base().protocol.family();
                 report.fault(&session, format!("{family:?}: a stall without a cause"), || {
@@ -379,7 +385,8 @@ pub fn audit(mut session: Session, report: &mut Report) {
             }
             return;
         };
-        let recent = Progress::within(&session, 2);
+        let (advice, recent) = (advice(&session), Progress::within(&session, 2));
+        let text = format!("{text} {advice}");
         let is_true = match symptom {
             "Nobody is getting elected" => leaders(session.sim()).is_empty() && recent.elections == 0,
             "Leaders keep getting deposed" => Progress::within(&session, STALL_TIMEOUTS).elections >= 3,
@@ -399,7 +406,7 @@ pub fn audit(mut session: Session, report: &mut Report) {
         if !is_true || is_repeated || is_hopeless && recovers_after_all_repairs(&session) {
             let fault = if is_true { format!("the advice is wrong: {kind}") } else { format!("false: {symptom}") };
             report.fault(&session, fault, || format!("{text} after {followed:?} {}", describe(session.sim())));
-        } else if let Some(actions) = disks::follow(&session, advice.trim_end_matches('.'), cause) {
+        } else if let Some(actions) = disks::follow(&session, advice.trim_end_matches('.'), &cause) {
             session.perform_all(&actions).expect("the nodes exist");
             followed.push(text);
             continue;

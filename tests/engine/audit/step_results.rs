@@ -1,14 +1,14 @@
 //! The steps name every [result](super::results) of a run, and no result that it does not have.
 
 use super::facts::{
-    Nodes, Template, has_role, id, in_standard_terms, majority, named_nodes, numbers, status, term, those,
+    Nodes, Template, has_role, id, in_standard_terms, named_nodes, numbers, status, term, those,
 };
 use super::report::{Exemption, Report};
 use super::results::{Fact, Results, write_name};
 use super::{disks, runs, staging};
 use crate::seeds::seeds;
-use raftwerk::raft::{ClientResponse, RoleKind, StateMachineRequest, Traffic};
-use raftwerk::reports::{NamedMoves, ShownSteps, StepFilter, with_moves};
+use raftwerk::raft::{Replica, ClientResponse, RoleKind, StateMachineRequest, Traffic};
+use raftwerk::reports::{ListedStep, NamedMoves, ShownSteps, StepFilter, with_moves};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{ClientNote, ClientOperation, Command, Outcome, Property, Sim, TraceEventKind};
@@ -123,16 +123,14 @@ impl Claim<'_> {
             .any(|it| it.property == Property::LinearizableReads)
     }
 
-    /// Whether the clause gives the size and the majority of one of these configurations.
+    /// Whether the clause names the change that led to one of these configurations.
     fn describes(&self, voter_sets: &[Nodes]) -> bool {
         match voter_sets {
             [voters] => {
                 let named = named_nodes(&self.parts[0]);
-                let are_members =
-                    if self.parts[0].contains("without") { named.is_disjoint(voters) } else { named.is_subset(voters) };
-                are_members && numbers(&self.parts[1]) == [majority(voters), voters.len()]
+                if self.parts[0].contains("without") { named.is_disjoint(voters) } else { named.is_subset(voters) }
             }
-            _ => self.parts[0].contains("joint") && self.parts[1].contains("two majorities"),
+            _ => self.parts[0].contains("joint"),
         }
     }
 
@@ -199,9 +197,6 @@ const RESULTS: &[(&str, Check)] = &[
         it.steps_down(None) && it.sim.votes(id(it.node(0))).is_none_or(|tally| !tally.voters.contains(id(it.node(0))))
     }),
     ("{nodes} (?:stepped down|resigned)(?: in order to shut down)?", |it| it.steps_down(None) || it.is_deposed()),
-    ("{nodes} stepped down and replaced {*} with {*}", |it| it.is_deposed() && it.deletes(1) && it.appends(2)),
-    ("{nodes} stepped down and deleted {*}", |it| it.is_deposed() && it.deletes(1)),
-    ("{nodes} stepped down and appended {*}", |it| it.is_deposed() && it.appends(1)),
     ("{nodes} (?:appended|deleted|committed) (?:an? [^=]+|[0-9]+ control (?:entries|records))", |it| {
         it.changes_other_entries()
     }),
@@ -242,20 +237,31 @@ const RESULTS: &[(&str, Check)] = &[
     ("The read waits for a majority to confirm {nodes}", |it| has_role(it.sim, it.node(0), RoleKind::Leader)),
     ("The read waits for {nodes} to apply the committed entries", |it| {
         let applied =
-            it.sim.replica(id(it.node(0))).map(|replica| raftwerk::raft::Replica::listener(replica).next_offset());
+            it.sim.replica(id(it.node(0))).map(|replica| Replica::listener(replica).next_offset());
         applied < Some(it.sim.committed_log().end_offset())
     }),
     ("The read waits for its own entry to commit", |it| format!("{:?}", it.sim.settings()).contains("reads: Log")),
     ("A majority confirmed that {nodes} still leads", |it| has_role(it.sim, it.node(0), RoleKind::Leader)),
     ("{nodes} answered a read with {*}, which is stale", |it| it.answers() && it.is_stale()),
     ("{nodes} answered a read with {*}", |it| it.answers()),
-    ("{nodes} refused a read: it is not the leader", |it| !has_role(it.sim, it.node(0), RoleKind::Leader)),
+    ("{nodes} refused a read", |it| {
+        it.has(|fact| {
+            matches!(fact, Fact::Responded { node, response } if *node == it.node(0) && !matches!(response, ClientResponse::Done { .. }))
+        })
+    }),
+    ("{nodes} (?:refused|gave up) the (?:write|request|membership change|leadership transfer)", |it| {
+        let mut events = it.sim.last_step().iter().filter(|event| event.replica == id(it.node(0)));
+        events.any(|event| ["Refused", "KeepsLeading", "TimedOut"].iter().any(|word| format!("{event:?}").contains(word)))
+    }),
+    ("{nodes} did not start an election", |it| {
+        it.sim.replica(id(it.node(0))).is_some_and(|replica| !replica.may_campaign())
+    }),
     ("The client retried {*} at {nodes}", |it| it.facts.contains(&&Fact::Retried)),
-    ("The {*} took effect: {*}", |it| {
+    ("The {*} took effect", |it| {
         it.has(|fact| matches!(fact, Fact::Reconfigured { voter_sets } if it.describes(voter_sets)))
             || it.keeps_voters()
     }),
-    ("The {*} was committed: {*}", |it| {
+    ("The {*} was committed", |it| {
         it.has(|fact| matches!(fact, Fact::ConfigurationCommitted { voter_sets } if it.describes(voter_sets)))
             || it.keeps_voters()
     }),
@@ -312,7 +318,7 @@ fn phrases_for(fact: &Fact, sim: &Sim) -> Vec<String> {
         Fact::Learned { node, writes } => vec![format!("Node {node} learned that {}", listed(writes))],
         Fact::Retried => vec!["The client retried".into()],
         Fact::Reconfigured { .. } => vec!["took effect".into()],
-        Fact::ConfigurationCommitted { .. } => vec!["was committed: ".into()],
+        Fact::ConfigurationCommitted { .. } => vec!["was committed".into()],
         Fact::Snapshot { node, is_own: true, .. } => vec![format!("Node {node} took a snapshot")],
         Fact::Snapshot { node, .. } => vec![format!("Node {node} installed a snapshot")],
         Fact::Completed { node, is_late: true } => vec![format!("Node {node} caught up")],
@@ -325,6 +331,18 @@ fn phrases_for(fact: &Fact, sim: &Sim) -> Vec<String> {
         | Fact::SentSnapshot { .. }
         | Fact::Completed { .. } => Vec::new(),
     }
+}
+
+/// The rows of the step at a position, as one text.
+pub fn joined_rows(rows: &[ListedStep], position: u64) -> String {
+    let names: Vec<_> = rows.iter().filter(|row| row.position == position).map(|row| row.name.as_str()).collect();
+    names.join(". ")
+}
+
+/// The rows of the last step, as one step.
+pub fn last_step(rows: &[ListedStep]) -> Option<ListedStep> {
+    let position = rows.last()?.position;
+    Some(ListedStep { position, name: joined_rows(rows, position) })
 }
 
 /// The names of the steps so far, by position.
@@ -426,8 +444,8 @@ fn phrases_in_move(fact: &Fact) -> Vec<String> {
             ["deleted", "replaced", "lost"].map(|verb| format!("{verb} {}", listed(writes))).into()
         }
         Fact::OnMajority { .. } => vec![" reached a".into(), " committed ".into()],
-        Fact::Reconfigured { .. } => vec!["took effect".into(), "was committed: ".into()],
-        Fact::ConfigurationCommitted { .. } => vec!["was committed: ".into()],
+        Fact::Reconfigured { .. } => vec!["took effect".into(), "was committed".into()],
+        Fact::ConfigurationCommitted { .. } => vec!["was committed".into()],
         Fact::Snapshot { .. } => vec![" a snapshot".into()],
         Fact::Completed { is_late: true, .. } => vec![" caught up".into()],
         Fact::Retried => vec!["The client retried".into()],
@@ -466,8 +484,8 @@ fn audit_moves(session: &Session, results: &Results, story: &Story, steps: &Show
     rows.iter().for_each(|row| audit_transfer(session, results, row.position, &row.name, report));
     for (position, fact) in results.facts.iter().filter(|&&(position, _)| position > first_listed) {
         let phrases = phrases_in_move(fact);
-        let name =
-            rows.iter().find(|row| row.position >= *position).map_or("", |row| &row.name).replace(" (retry)", "");
+        let move_end = rows.iter().find(|row| row.position >= *position).map_or(0, |row| row.position);
+        let name = joined_rows(&rows, move_end).replace(" (retry)", "");
         if !phrases.is_empty() && story.0.contains_key(position) && !phrases.iter().any(|phrase| name.contains(phrase))
         {
             report.fault(session, format!("a move omits {:?}", std::mem::discriminant(fact)), || {
@@ -490,14 +508,13 @@ fn audit_run(mut run: Run, alter: &dyn Fn(String) -> String, report: &mut Report
             continue;
         }
         let (sim, position) = (session.sim(), session.position());
-        let step = steps.list(&session, 0, PLAYING).pop().filter(|step| step.position == position);
-        let name = alter(step.map(|step| step.name).unwrap_or_default());
+        let name = alter(joined_rows(&steps.list(&session, 0, PLAYING), position));
         let (mut named_clauses, _) = clauses(&name);
         let name = named_clauses.join(". ").replace("epoch", "term");
         // A lost heartbeat is listed only while the run is paused at it.
         if name.is_empty() {
-            let last_step = steps.list(&session, 0, PAUSED).pop().filter(|step| step.position == position);
-            named_clauses.extend(last_step.map(|step| step.name).filter(|name| name.contains(" did not reach ")));
+            let last_name = joined_rows(&steps.list(&session, 0, PAUSED), position);
+            named_clauses.extend(Some(last_name).filter(|name| name.contains(" did not reach ")));
         }
         in_standard_terms(&name, sim);
         for (template, check, parts) in named_clauses.iter().filter_map(|clause| read(clause)) {
@@ -567,7 +584,7 @@ fn the_steps_name_every_result_and_no_other_in_staged_scenes() {
         audit_run(run, &|name| name, &mut report);
     }
     let needs_faulty_disk_or_rule =
-        |text: &&str| ["violated", "from its log", "and deleted"].iter().any(|part| text.contains(part));
+        |text: &&str| ["violated", "from its log", "did not start"].iter().any(|part| text.contains(part));
     report.finish(
         RESULTS.iter().map(|(text, _)| *text).filter(|text| !needs_faulty_disk_or_rule(text)).map(str::to_owned),
     );

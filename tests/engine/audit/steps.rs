@@ -133,7 +133,7 @@ fn every_event_has_a_specific_and_true_name() {
         let mut session = Session::from_run(run.rewound()).expect("the run opens");
         let steps = ShownSteps::default();
         while session.position() < end && session.step_and_look() {
-            let Some(event) = steps.list(&session, 0, PAUSED).pop() else { continue };
+            let Some(event) = step_results::last_step(&steps.list(&session, 0, PAUSED)) else { continue };
             // The names are in the order of the inputs, but need not mention all of them.
             let inputs = inputs::last(&session);
             let mut remaining = inputs.iter();
@@ -178,7 +178,7 @@ fn an_early_step_keeps_the_name_and_the_position_that_it_had() {
         session.seek(end + 1_000);
         for step in listed_steps(&session, StepFilter::default()).into_iter().filter(|step| step.position <= end) {
             session.seek(step.position);
-            let original = listed_steps(&session, PAUSED).pop().expect("a step");
+            let original = step_results::last_step(&listed_steps(&session, PAUSED)).expect("a step");
             assert_eq!(original.position, step.position, "seed {seed}");
             // Of an event with several inputs, it may be only the action or the win that is kept.
             let is_part = original.name.split(". ").any(|name| name.split(" (").next() == Some(&step.name));
@@ -204,7 +204,7 @@ fn the_audit_notices_swapped_names() {
         let steps = ShownSteps::default();
         while session.position() < end && session.step_and_look() {
             let [input] = &inputs::last(&session)[..] else { continue };
-            let Some(step) = steps.list(&session, 0, PAUSED).pop() else { continue };
+            let Some(step) = step_results::last_step(&steps.list(&session, 0, PAUSED)) else { continue };
             let [first, second] = numbers(&step.name)[..] else { continue };
             let fill =
                 |template: &str| template.replace(" N", &format!(" {first}")).replace(" M", &format!(" {second}"));

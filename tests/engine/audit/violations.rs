@@ -1,6 +1,5 @@
 //! The headline of a violation describes what happened in that event.
 
-use super::disks;
 use super::facts::{
     Template, headline, id, is_same, leaders, log, named_nodes, numbers, status, suffices, term, those, voter_sets,
 };
@@ -138,7 +137,7 @@ const VIOLATIONS: [(&str, Check); 15] = [
     }),
     ("{*} was committed, but the new leader lacks it.", |it| it.new_leader_lacks_entry()),
     ("A new leader lacks a committed entry.", |it| it.new_leader_lacks_entry()),
-    ("Two logs have entries with the same index and term but are not identical up to that point.", |it| {
+    ("Two logs share an index and term, but differ up to that point.", |it| {
         it.breaks_log_matching()
     }),
     ("Different entries were committed at the same {*}.", |it| it.commits_another_entry()),
@@ -154,7 +153,7 @@ const VIOLATIONS: [(&str, Check); 15] = [
     ("{nodes} discarded the committed {*}, leaving it on too few voters.", |it| it.discards_committed_entry()),
     ("A leader’s {*} is below an earlier leader’s.", |it| commit(it.after, it.node) < it.past.highest_commit),
     ("A client read a stale value.", |it| it.answers_from_old_state()),
-    ("{nodes} returned the stale value {*}, although {*} was already committed.", |it| {
+    ("{nodes} returned the stale value {*}. {*} was already committed.", |it| {
         let committed = (0..it.after.committed_log().end_offset()).filter_map(|offset| it.after.ever_committed(offset));
         let writes: Vec<_> = committed.filter_map(super::results::write_name).collect();
         let key = it.parts[2].split(' ').next().expect("a key");
@@ -193,12 +192,14 @@ impl Past {
     pub fn audit(&self, session: &Session, before: &Sim, report: &mut Report) {
         let (after, violation) = (session.sim(), session.sim().violations()[0]);
         let node = violation.replica.0 + 1;
-        let text = disks::audit_remarks(session, headline(session), report);
+        super::disks::audit_violation(session, &say::violation(session, &violation).plain(&[]), report);
+        let text = headline(session);
+        let (property_name, _) = raftwerk::reports::wording::language().property(say::words(session), violation.property);
+        let text = text.strip_suffix(&format!(" That violates {property_name}.")).unwrap_or(&text);
         let text = text.replace("Epoch", "Term").replace("epoch", "term").replace("record", "entry");
         let text = text
             .replace("entrys", "entries")
-            .replace("a entry", "an entry")
-            .replace(" That is a safety violation.", "");
+            .replace("a entry", "an entry");
         let found =
             VIOLATIONS.into_iter().find_map(|(name, check)| Some((Template::new(name).read(&text)?, name, check)));
         match found {

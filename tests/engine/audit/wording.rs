@@ -97,7 +97,8 @@ pub fn audit_moment(session: &Session, report: &mut Report) {
         "mermaid",
         export::mermaid(session, first, last).replace(&wording::changed_rules_notice(session).1, ""),
     ));
-    texts.push(("the headline", narration(session, false).headline.plain(&[])));
+    let statement = reports::headline(session);
+    texts.extend([("the headline", statement.text.plain(&[])), ("its reason", statement.reason.plain(&[]))]);
     if !session.base().protocol.changes().is_empty() {
         let causes = reports::causes(session, None).unwrap_or_default();
         // A link may go on to say what the standard rule would do.

@@ -76,13 +76,13 @@ fn a_split_vote_shows_the_rivals_and_the_missing_voter() {
         (1..=2).for_each(|node| time_out(&mut session, node));
         while (1..=2).any(|node| session.status(node).role == RoleKind::Prospective) && session.step() {}
         let text = text(&causes(&session, None).unwrap());
-        check(&text, &["not elected?\nNode 3 crashes.", "Node 1 is forced", "Node 2 is forced", "Split vote"]);
+        check(&text, &["not elected?\nNode 3 crashes.", "Node 1 is forced", "Node 2 is forced", "The vote is split"]);
     }
 }
 
 #[test]
 fn a_split_vote_names_the_slow_disks_behind_it() {
-    check(&text(&causes(&incident(9084).0, None).unwrap()), &["a disk sync takes 2", "Split vote"]);
+    check(&text(&causes(&incident(9084).0, None).unwrap()), &["a disk sync takes 2", "The vote is split"]);
 }
 
 #[test]

@@ -53,7 +53,7 @@ fn a_crashed_leader_restarts_before_it_resigns() {
 
 #[test]
 fn a_restarted_candidate_has_not_timed_out() {
-    check(9516, &["restarts as a candidate"], &["crashes"]);
+    check_topic(9516, Topic::Defeat, &["restarts as a candidate"], &["crashes"]);
     check(9150, &["Node 3 restarts as a candidate in epoch 6"], &["starts an election"]);
 }
 
@@ -87,7 +87,7 @@ fn failed_elections_name_the_faults_that_prevent_a_win() {
     check(9084, &["a disk sync takes 2"], &[]);
     check(9223, &["Node 3 crashes", "Node 4 crashes"], &[]);
     check(9199, &["30% of the messages"], &[]);
-    check(9071, &["drops 4 vote requests from node 4"], &[]);
+    check_topic(9071, Topic::Election, &["drops 4 vote requests from node 4"], &[]);
 }
 
 #[test]

@@ -123,8 +123,8 @@ fn a_fault_that_only_shifted_the_timing_is_not_a_cause() {
 #[test]
 fn the_headline_and_the_chain_blame_slow_links_and_not_a_harmless_disk() {
     for session in [SLOW_LINKS_AND_APPLY, SLOW_LINKS_AND_SYNC].map(open) {
-        let headline = narration(&session, false).headline.plain(&[]);
-        assert!(headline.contains("a round trip takes up to 8000 ms"), "{headline}");
+        let reason = raftwerk::reports::headline(&session).reason.plain(&[]);
+        assert!(reason.starts_with("A round trip takes up to 8000 ms"), "{reason}");
         check(&session, None, &["latency"], &["a message takes up to 4", "on all links"]);
     }
 }

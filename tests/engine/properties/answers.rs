@@ -151,7 +151,7 @@ fn figure_8_is_about_index_2_and_both_entries_can_survive() {
     let cell = |row: usize| table.rows[row].cells[1].clone().expect("an entry");
     assert_eq!(cell(4).state, CellState::Differs);
     assert_has(&headline(&session).replace(' ', ""), &cell(0).label.replace(' ', ""));
-    assert_has(&headline(&session), "reached 3 nodes. It is from an earlier term");
+    assert_has(&headline(&session), "is on a majority, but is not committed.");
 }
 
 #[test]
@@ -182,11 +182,11 @@ fn a_run_is_idle_once_the_logs_are_repaired() {
 #[test]
 fn a_split_vote_is_announced_once_the_last_vote_is_cast() {
     let mut session = open_link(SPLIT_VOTE);
-    assert_eq!(headline(&session), "Split vote: no candidate can win the election for term 1.");
+    assert_eq!(headline(&session), "The vote is split, so nobody can win term 1.");
     session.seek(3);
-    assert_has(&headline(&session), "Node 3 can still win. Node 1 cannot win term 1");
+    assert_has(&headline(&session), "Node 3 is a candidate");
     session.step();
-    assert_has(&headline(&session), "Split vote");
+    assert_has(&headline(&session), "The vote is split");
 }
 
 #[test]
@@ -202,7 +202,7 @@ fn pre_votes_and_a_fetch_to_oneself_are_named() {
             ]);
         }
         let (pre_vote, vote) = text.split_once("won the pre-vote").expect("a pre-vote is won");
-        assert_has(pre_vote, "has 1 pre-vote. It needs ");
+        assert_has(pre_vote, "has 1 pre-vote.");
         assert_has(pre_vote, "not binding");
         assert!(!pre_vote.contains("one vote per") && vote.contains("one vote per"));
         assert_eq!(text.contains("sent this Fetch request to itself"), protocol["kraft"].is_object());

@@ -219,6 +219,6 @@ fn timeouts_and_link_delays_decide_an_election() {
         let mut session = start(&table);
         while session.next_due_us() < 300_000 && session.step() {}
         assert_eq!(session.leader(), winner);
-        assert_eq!(narration(&session, false).headline.plain(&[]).starts_with("Split vote"), winner.is_none());
+        assert_eq!(narration(&session, false).headline.plain(&[]).starts_with("The vote is split"), winner.is_none());
     }
 }

@@ -36,8 +36,9 @@ fn is_in_split_vote(sim: &Sim, id: ReplicaId) -> bool {
 }
 
 impl LostElection {
-    /// The latest campaign that cannot succeed, or that its node gave up within the last timeout.
-    pub fn latest(session: &Session, journal: &Journal) -> Option<Self> {
+    /// The latest campaign that cannot succeed, or that its node gave up within the last timeout. That of
+    /// `named_node` is preferred.
+    pub fn latest(session: &Session, journal: &Journal, named_node: Option<ReplicaId>) -> Option<Self> {
         let sim = session.sim();
         let timeout_us = u64::from(session.base().protocol.timing().shortest_timeout_ms) * 1_000;
         let of_node = |id| {
@@ -55,7 +56,7 @@ impl LostElection {
         };
         sim.ids().filter_map(of_node).max_by_key(|lost| {
             let concession_step = lost.concession.as_ref().map(|fact| fact.step);
-            (concession_step == Some(session.position()), concession_step.is_none(), lost.step())
+            (Some(lost.campaign.node) == named_node, concession_step == Some(session.position()), concession_step.is_none(), lost.step())
         })
     }
 

@@ -11,6 +11,7 @@ use super::factor::{Clue, FactorKind};
 use super::journal::{Change, Fact, writes_key};
 use super::obstacles::awaits_sync;
 use crate::explain::{entry_on, holders};
+use crate::milestone::{Milestone, ReadBasis};
 use crate::raft::{Payload, Replica, ReplicaId, ReplicaSet, Verdict};
 use crate::sim::{Action, Command, Sim, TraceEventKind};
 
@@ -340,9 +341,17 @@ impl<'a> Builder<'a> {
         // Mention how reads are served. Local reads are marked as the cause of a stale result; leases are not.
         if self.session.base().has_local_reads() {
             self.add_premise(Premise::LocalReads, missed_entry.is_some());
-        } else if self.session.base().protocol.has_leases() && self.session.base().protocol.changes().is_empty() {
+        } else if self.has_used_lease(fact) && self.session.base().protocol.changes().is_empty() {
             self.add_premise(Premise::LeaseReads, false);
         }
         self.add_fact(fact, Event::Read { key, value, applied, misses: missed_entry }, ESSENTIAL);
+    }
+
+    /// Whether a leader has answered a read under its lease. If that has ended, it asks a majority after all.
+    fn has_used_lease(&self, read_fact: &Fact) -> bool {
+        self.session.milestones_at(read_fact.step).iter().any(|milestone| {
+            matches!(milestone, Milestone::ReadAnswered { request, basis: ReadBasis::Lease, .. }
+                if request.node == read_fact.node)
+        })
     }
 }

@@ -73,7 +73,8 @@ impl Inquiry {
     pub fn new(session: &Session, focus: Focus) -> Self {
         let session = session.ending_at(session.position());
         let journal = Journal::of(&session);
-        Self { lost_election: LostElection::latest(&session, &journal), journal, session, focus }
+        let loser = focus.node.filter(|_| focus.topic == Topic::Defeat);
+        Self { lost_election: LostElection::latest(&session, &journal, loser), journal, session, focus }
     }
 
     /// The run, which ends at the moment.
@@ -113,25 +114,6 @@ impl Inquiry {
         let offsets = commit_end.max(sim.committed_log().end_offset())..log.end_offset();
         let mut entries = offsets.filter_map(|offset| Some(EntryId::new(offset, log.get(offset)?)));
         entries.find(|entry| entry.is_write() && self.matches_focus(Topic::Uncommitted, *entry))
-    }
-
-    /// Whether a lost election is what the moment is about: it has just ended, or nothing has overtaken it.
-    fn is_defeat_current(&self) -> bool {
-        let Some(LostElection { campaign, concession }) = &self.lost_election else { return false };
-        let is_later_win = |fact: &Fact| match (&fact.change, &campaign.change) {
-            (Change::Elected { term }, Change::Campaigned { term: lost_term, .. }) => term >= lost_term,
-            (Change::Elected { .. }, _) => fact.step > campaign.step,
-            _ => false,
-        };
-        match (self.focus.topic, concession) {
-            (Topic::Election | Topic::Leader, Some(fact)) if fact.step == self.session.position() => true,
-            (Topic::Election, None) => true,
-            // With a node in focus, the headline is about that node's campaign.
-            (Topic::Election | Topic::Leader, _) => {
-                self.focus.node.is_none() && self.journal.first_fact(&is_later_win).is_none()
-            }
-            _ => false,
-        }
     }
 
     /// Whether the lost election of [`Topic::Defeat`] is a pre-vote.
@@ -252,24 +234,9 @@ impl Inquiry {
     /// The topics that have a chain, in the page's order: that of the headline, then the most recent.
     #[must_use]
     pub fn topics(&self) -> Vec<Topic> {
-        let (position, is_defeat_current) = (self.session.position(), self.is_defeat_current());
-        let priority = |topic| {
-            let step = self.recency(topic)?;
-            // While the headline only names the leader, what has just happened is of more interest.
-            let has_just_happened = self.focus.topic == Topic::Leader
-                && step == position
-                && !matches!(topic, Topic::Uncommitted | Topic::Commit)
-                && !(is_defeat_current && matches!(topic, Topic::Event | Topic::Election));
-            // No step exceeds `position`, so these two priorities outrank everything but a violation or a stall.
-            Some(step.max(if has_just_happened || topic == Topic::Defeat && is_defeat_current {
-                position + 2
-            } else if topic == self.focus.topic {
-                position + 1
-            } else {
-                0
-            }))
-        };
-        ranked_topics(priority)
+        // No step exceeds the position, so only a violation or a stall outranks the headline's topic.
+        let lowest_priority = |topic| if topic == self.focus.topic { self.session.position() + 1 } else { 0 };
+        ranked_topics(|topic| Some(self.recency(topic)?.max(lowest_priority(topic))))
     }
 
     /// The node and the entry that a topic is about, without the cost of its chain.

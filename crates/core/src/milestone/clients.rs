@@ -35,11 +35,12 @@ fn read_result(event: &Event<'_>, old_wait: Option<(ReplicaId, ReadWait)>, new: 
                 Some((_, ReadWait::Confirmation)) => ReadBasis::Confirmation,
                 Some((_, ReadWait::ReadIndex)) => ReadBasis::ReadIndex,
                 None if holds_lease(event.sim, request.node) => ReadBasis::Lease,
+                None => ReadBasis::OwnState,
                 _ => ReadBasis::Other,
             };
             Some(Milestone::ReadAnswered { request, value, basis, is_stale })
         }
-        Some(ClientResponse::NotLeader { .. }) => Some(Milestone::ReadRefused { request }),
+        Some(ClientResponse::NotLeader { .. } | ClientResponse::Transferring { .. }) => Some(Milestone::ReadRefused { request }),
         Some(_) => None,
         None => {
             let (held_by, wait) = new.wait?;

@@ -2,8 +2,7 @@
 
 use super::kinds::Milestone;
 use super::observation::{Event, Observation};
-use super::reactions::NodeReaction;
-use super::{clients, fates, leadership, logs, membership, reactions};
+use super::{clients, fates, leadership, logs, membership, refusals};
 use crate::raft::NoteCategory;
 use crate::sim::{Command, Sim, StepTrace, TraceEventKind, notes_of};
 
@@ -13,36 +12,28 @@ fn is_edit(trace: StepTrace<'_>) -> bool {
     kinds.any(|kind| matches!(kind, TraceEventKind::Command(Command::Edit { .. } | Command::NumberEntries)))
 }
 
-/// What one event has brought about.
-#[derive(Default)]
-pub(crate) struct Findings {
-    /// Causes come before their effects.
-    pub milestones: Vec<Milestone>,
-    pub reactions: Vec<NodeReaction>,
-}
-
 impl Observation {
-    /// Moves on by one event.
-    pub fn advance(&mut self, sim: &Sim, trace: StepTrace<'_>) -> Findings {
+    /// Moves on by one event, and returns its milestones. Causes come before their effects.
+    pub fn advance(&mut self, sim: &Sim, trace: StepTrace<'_>) -> Vec<Milestone> {
         let is_edit = is_edit(trace);
         // Only these can change a log without changing its ends.
         let rewrites_log =
             is_edit || notes_of(trace.events).any(|note| note.summary().theme == NoteCategory::TRUNCATION);
         let after = Self::new(sim, (!rewrites_log).then_some(self));
         let event = Event { before: self, after: &after, sim, trace };
-        let Findings { mut milestones, mut reactions } = Findings::default();
+        let mut milestones = Vec::new();
         if !is_edit {
             leadership::detect(&event, &mut milestones);
             logs::detect(&event, &mut milestones);
             fates::detect(&event, &mut milestones);
             membership::detect(&event, &mut milestones);
             clients::detect(&event, &mut milestones);
-            reactions = reactions::detect(&event);
+            refusals::detect(&event, &mut milestones);
         }
         // A removed leader steps down last, because the commit is its reason.
         milestones.sort_by_key(leadership::is_removal);
         milestones.extend(sim.violations().iter().skip(self.violation_count).copied().map(Milestone::Violated));
         *self = after;
-        Findings { milestones, reactions }
+        milestones
     }
 }

@@ -1,6 +1,6 @@
 //! The kinds of [`Milestone`], and the values that they carry.
 
-use crate::raft::{Entry, Payload, ReadWait, ReplicaId, ReplicaSet, Voters};
+use crate::raft::{Entry, Payload, ReadWait, RefusedRequest, ReplicaId, ReplicaSet, Voters};
 use crate::sim::{ClientOperation, SubmittedRead, Violation};
 use std::sync::Arc;
 
@@ -88,6 +88,8 @@ pub enum ReadBasis {
     /// It is a follower, and the leader has sent it a read index.
     ReadIndex,
     Lease,
+    /// It has answered at once, without a lease.
+    OwnState,
     Other,
 }
 
@@ -113,9 +115,11 @@ pub enum Milestone {
         node: ReplicaId,
         term: u32,
     },
+    /// `voters` is the configuration in which it has counted the votes.
     Won {
         node: ReplicaId,
         term: u32,
+        voters: Voters,
     },
     /// A candidate has received all the answers that were on their way, and still lacks a majority.
     TooFewVotes {
@@ -197,7 +201,7 @@ pub enum Milestone {
         basis: ReadBasis,
         is_stale: bool,
     },
-    /// A node has turned a read down because it is not the leader.
+    /// A node has turned a read down. The request has its response.
     ReadRefused {
         request: SubmittedRead,
     },
@@ -231,14 +235,13 @@ pub enum Milestone {
         nodes: ReplicaSet,
     },
 
-    Violated(Violation),
-}
+    /// A node has refused or given up another move of the user than a read.
+    Refused {
+        node: ReplicaId,
+        request: RefusedRequest,
+    },
 
-impl Milestone {
-    /// Whether a write is committed in it.
-    pub fn commits_write(&self) -> bool {
-        matches!(self, Self::Committed { entries, .. } if entries.iter().any(LogEntry::is_write))
-    }
+    Violated(Violation),
 }
 
 /// A milestone, and the position after the event that has reached it.

@@ -99,7 +99,7 @@ pub(super) fn detect(event: &Event<'_>, milestones: &mut Vec<Milestone>) {
             milestones.push(Milestone::SteppedDown { node, term, reason: step_down_reason(event, old, new) });
         }
         match won_term(event, old, new) {
-            Some(term) => milestones.push(Milestone::Won { node, term }),
+            Some(term) => milestones.push(Milestone::Won { node, term, voters: old.voters }),
             None => milestones.extend(campaign_result(event, old, new)),
         }
     }

@@ -9,8 +9,7 @@
 //! |---|---|
 //! | `kinds` | Defines [`Milestone`] |
 //! | `observation`, `open_writes` | Keep what is needed of the cluster before an event |
-//! | `leadership`, `logs`, `fates`, `clients`, `membership` | Compare it with the cluster after the event |
-//! | `reactions` | Finds the [`Reaction`]s, which explain results |
+//! | `leadership`, `logs`, `fates`, `clients`, `membership`, `refusals` | Compare it with the cluster after the event |
 //! | `detection` | Runs those comparisons |
 //! | `summary` | Shortens the milestones of several events to what a reader needs |
 
@@ -24,7 +23,7 @@ mod logs;
 mod membership;
 mod observation;
 mod open_writes;
-mod reactions;
+mod refusals;
 mod summary;
 
 pub use entries::{is_committed, is_retry, write_committed_before};
@@ -35,5 +34,4 @@ pub use kinds::{
 pub use membership::has_uncommitted_configuration;
 pub(crate) use observation::Observation;
 pub use open_writes::{doomed_writes, undecided_writes};
-pub use reactions::{NodeReaction, Reaction};
 pub use summary::{merge, summarise};

@@ -57,8 +57,6 @@ pub(super) struct NodeState {
     pub learners: ReplicaSet,
     /// Its election or pre-vote, if it can still win that as far as it knows.
     pub campaign: Option<Campaign>,
-    /// The voters that have granted it their vote or pre-vote.
-    pub supporters: ReplicaSet,
     /// The voters that have rejected it.
     pub rejecters: ReplicaSet,
     /// Whether a request or a vote of that campaign may still arrive.
@@ -84,7 +82,6 @@ impl NodeState {
             voters: tally.voters,
             learners: replica.map(|replica| replica.learners()).unwrap_or_default(),
             campaign,
-            supporters: tally.granted,
             rejecters: tally.refused,
             awaits_votes: campaign.is_some() && awaits_votes(sim, id),
             transfer_target: replica.and_then(|replica| replica.transfer_target()),

@@ -7,7 +7,7 @@ fn joined(first: &Entries, second: &Entries) -> Entries {
     first.iter().chain(second.iter()).copied().collect()
 }
 
-/// Lets `earlier` include `later`, if that continues it on the same node. Returns whether it does.
+/// Merges two milestones of one node, such as two appends. Returns false if they cannot be merged.
 fn continue_with(earlier: &mut Milestone, later: &Milestone) -> bool {
     use Milestone::{CommitLearned, Committed, LogChanged, OnMajority};
     match (earlier, later) {
@@ -105,7 +105,7 @@ fn implies(result: &Milestone, step: &Milestone) -> bool {
         }
         (Committed { entries, .. }, OnMajority { writes }) => covers(entries, writes),
         // Every message from a leader tells what is committed. That is worth a word only if it has brought nothing else.
-        (Committed { .. } | OnMajority { .. } | LogChanged { .. } | CaughtUp { .. }, CommitLearned { .. }) => true,
+        (Committed { .. } | OnMajority { .. } | LogChanged { .. } | CaughtUp { .. } | ReadAnswered { .. }, CommitLearned { .. }) => true,
         (Committed { entries, .. } | OnMajority { writes: entries }, LogChanged { deleted, appended, .. }) => {
             let last_write = appended.iter().rfind(|entry| entry.is_write());
             !deleted.iter().any(LogEntry::is_write) && last_write.is_some_and(|write| entries.contains(write))

@@ -275,6 +275,13 @@ impl Session {
         self.undo_stack.last().map(|undo_state| &undo_state.edit)
     }
 
+    /// The position at which that edit was made.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn undo_position(&self) -> Option<u64> {
+        self.undo_stack.last().map(|undo_state| undo_state.branch.history.now().steps())
+    }
+
     /// The edit that can be redone next.
     #[must_use]
     pub fn to_redo(&self) -> Option<&Edit> {

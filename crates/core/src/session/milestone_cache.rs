@@ -1,6 +1,6 @@
 //! Caches the [milestones](crate::milestone) of the steps that have been examined, in blocks.
 
-use crate::milestone::{NodeReaction, Observation, Reached};
+use crate::milestone::{Observation, Reached};
 use crate::sim::{Sim, StepTrace};
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -12,7 +12,6 @@ pub(super) const BLOCKS_MAX: usize = 64;
 #[derive(Clone, Debug)]
 pub(super) struct Block {
     pub milestones: Vec<Reached>,
-    pub reactions: Vec<NodeReaction>,
     pub end_position: u64,
     /// The cluster at that position.
     observation: Observation,
@@ -22,7 +21,6 @@ impl Block {
     pub fn starting_at(sim: &Sim) -> Self {
         Self {
             milestones: Vec::new(),
-            reactions: Vec::new(),
             end_position: sim.steps(),
             observation: Observation::of(sim),
         }
@@ -31,7 +29,6 @@ impl Block {
     pub fn successor(&self) -> Self {
         Self {
             milestones: Vec::new(),
-            reactions: Vec::new(),
             end_position: self.end_position,
             observation: self.observation.clone(),
         }
@@ -40,9 +37,7 @@ impl Block {
     pub fn examine(&mut self, sim: &Sim, trace: StepTrace<'_>) {
         self.end_position += 1;
         let (position, at_us) = (self.end_position, sim.now_us());
-        let findings = self.observation.advance(sim, trace);
-        self.reactions.extend(findings.reactions);
-        let milestones = findings.milestones.into_iter();
+        let milestones = self.observation.advance(sim, trace).into_iter();
         self.milestones.extend(milestones.map(|milestone| Reached { position, at_us, milestone }));
     }
 }

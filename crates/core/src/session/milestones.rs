@@ -5,7 +5,7 @@
 
 use super::Session;
 use super::milestone_cache::{BLOCK_STEPS, BLOCKS_MAX, Block, Blocks};
-use crate::milestone::{Milestone, NodeReaction, Observation, Reached};
+use crate::milestone::{Milestone, Observation, Reached};
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
@@ -41,8 +41,8 @@ impl Session {
         blocks.extend(block.map(|block| (start, Arc::new(block))));
     }
 
-    /// Collects from the blocks that have the completed steps that end at the positions from `first` to `last`.
-    fn collect_from_blocks<T>(&self, first: u64, last: u64, select: impl Fn(&Block) -> Vec<T>) -> Vec<T> {
+    /// The milestones of the completed steps that end at the positions from `first` to `last`, in order.
+    fn completed_milestones(&self, first: u64, last: u64) -> Vec<Reached> {
         if first > last {
             return Vec::new();
         }
@@ -54,31 +54,14 @@ impl Session {
         if let Some(start) = starts.take_while(|&start| start < last).find(is_incomplete) {
             self.examine(blocks, start, last);
         }
-        let found = blocks.range(first_start..last).flat_map(|(_, block)| select(block)).collect();
+        let in_blocks = blocks.range(first_start..last).flat_map(|(_, block)| &block.milestones);
+        let found = in_blocks.filter(|reached| (first..=last).contains(&reached.position)).cloned().collect();
         while blocks.len() > BLOCKS_MAX
             && let Some(farthest) = blocks.keys().copied().max_by_key(|start| start.abs_diff(last))
         {
             blocks.remove(&farthest);
         }
         found
-    }
-
-    /// The milestones of the completed steps that end at the positions from `first` to `last`, in order.
-    fn completed_milestones(&self, first: u64, last: u64) -> Vec<Reached> {
-        self.collect_from_blocks(first, last, |block| {
-            block.milestones.iter().filter(|reached| (first..=last).contains(&reached.position)).cloned().collect()
-        })
-    }
-
-    /// The reactions in the completed steps up to now that end at these positions, in order.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn reactions(&self, positions: RangeInclusive<u64>) -> Vec<NodeReaction> {
-        let completed = self.begun() - u64::from(self.is_open());
-        let (first, last) = ((*positions.start()).max(1), completed.min(*positions.end()));
-        self.collect_from_blocks(first, last, |block| {
-            block.reactions.iter().filter(|reaction| (first..=last).contains(&reaction.position)).copied().collect()
-        })
     }
 
     /// The milestones of the steps that end at these positions, in order. An [open](Self::is_open) step has those of the
@@ -93,7 +76,7 @@ impl Session {
         }
         let mut found = self.completed_milestones(first, position - 1);
         if let Some(before) = self.after_step(position - 1) {
-            let milestones = Observation::of(&before).advance(self.sim(), self.last_trace()).milestones.into_iter();
+            let milestones = Observation::of(&before).advance(self.sim(), self.last_trace()).into_iter();
             found.extend(milestones.map(|milestone| Reached { position, at_us: self.sim().now_us(), milestone }));
         }
         found.extend(self.completed_milestones(position + 1, last.min(self.length())));

@@ -400,6 +400,20 @@ impl Session {
         self.history.marks()
     }
 
+    /// The marks up to the current position.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn past_marks(&self) -> &[Mark] {
+        &self.marks()[..self.marks().partition_point(|mark| mark.step <= self.position())]
+    }
+
+    /// The actions up to the current position.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn past_actions(&self) -> &[Placed<Action>] {
+        &self.actions()[..self.actions().partition_point(|action| action.step < self.position())]
+    }
+
     /// Seeks to the last recorded position at or before a time.
     pub fn seek_time(&mut self, at_us: u64) {
         let _ = self.history.seek_time(at_us);

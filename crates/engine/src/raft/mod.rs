@@ -48,7 +48,7 @@ mod listener;
 mod log;
 mod probe;
 mod projection;
-mod rejection;
+mod refusal;
 mod replica;
 mod request;
 mod rpc;
@@ -86,7 +86,7 @@ pub use projection::{
 #[doc(hidden)]
 pub use projection::{ReadWait, RoleCause};
 #[doc(hidden)]
-pub use rejection::Rejection;
+pub use refusal::RefusedRequest;
 pub use replica::{DiskContents, Replica};
 pub use request::{
     AppendError, ChangeError, ClientResponse, Fault, MemberChange, RequestError, ShutdownOutcome, StateMachineRequest,

@@ -176,7 +176,7 @@ impl<'a> Answerer<'a> {
         if stalled_nodes.is_empty() {
             return Sentence::default();
         }
-        tr!(for self.phrases, "slow-remark", cause = self.phrases.about_nodes("slow-stalled", stalled_nodes))
+        tr!(for self.phrases, "headline-clause", clause = self.phrases.about_nodes("slow-stalled", stalled_nodes))
     }
 
     /// Says which of these nodes keep the others waiting because they are paused or their disks are stalled.

@@ -14,7 +14,6 @@ pub mod inputs;
 pub mod message_filter;
 pub mod observation;
 pub mod options;
-pub mod priorities;
 pub mod replay;
 pub mod rpc;
 pub mod stops;

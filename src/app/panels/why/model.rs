@@ -3,8 +3,9 @@
 //! An explanation belongs to the moment at which the user asked, and stays while they visit its events. Suspected
 //! causes are tested by replaying the run without them, in slices, so that the page stays responsive.
 
-use crate::app::panels::why::view::focus::inquire;
 use crate::app::panels::why::view::remarks::cause_names;
+use crate::app::stage::narration::view::headline::headline;
+use crate::app::stage::narration::view::statement::Statement;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::cause::{Inquiry, Investigation, Topic};
@@ -39,6 +40,8 @@ pub struct Explanation {
     /// The chain of causes for the open question, and the replays that test them.
     pub investigation: Investigation,
     pub shows_all_events: bool,
+    /// The lesson that explains the headline of that moment.
+    pub lesson_id: Option<&'static str>,
     /// The branch and its number of actions. The explanation ends when either changes.
     run_version: (u32, usize),
 }
@@ -75,7 +78,8 @@ impl WhyState {
 
     /// Opens the explanation of `topic`, or else of the first topic that has one. `None` if none has.
     fn explain(&mut self, topic: Option<Topic>, session: &Session) -> Option<()> {
-        let inquiry = Rc::new(inquire(session));
+        let Statement { focus, lesson_id, .. } = headline(session);
+        let inquiry = Rc::new(Inquiry::new(session, focus));
         let topics = inquiry.topics();
         let investigation = topic.iter().chain(&topics).find_map(|&topic| inquiry.investigate(topic))?;
         self.explanation = Some(Explanation {
@@ -83,6 +87,7 @@ impl WhyState {
             topics,
             investigation,
             shows_all_events: false,
+            lesson_id,
             run_version: run_version(session),
         });
         Some(())

@@ -3,6 +3,7 @@
 
 use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::controls::{click_handler, nothing, segmented_control};
+use crate::app::common::ui::{address, browser};
 use crate::app::common::view::message_filter::Spacing;
 use crate::app::common::view::wording;
 use crate::app::panels::sequence::ui::SequenceDiagram;
@@ -84,7 +85,7 @@ pub fn Causes(CausesProps { link }: &CausesProps) -> Html {
 
 pub fn panel(
     explanation: &Explanation,
-    &PanelContext { session, on_effect, .. }: &PanelContext<'_>,
+    &PanelContext { run, session, on_effect, .. }: &PanelContext<'_>,
     on_why: &Callback<WhyMsg>,
 ) -> Html {
     let (inquiry, cause_chain) = (&*explanation.inquiry, &explanation.investigation.chain);
@@ -100,6 +101,7 @@ pub fn panel(
         .blame
         .iter()
         .flat_map(|blame| blame.remedies().into_iter().map(|causes| cause_names(session, blame, causes)));
+    let offers_lesson = !run.withholds_controls() && !browser::is_embedded();
     let is_testing_causes = !explanation.investigation.is_finished();
     let question_item = |&topic: &Topic| {
         html! {
@@ -127,6 +129,9 @@ pub fn panel(
             </div>
             <p class="do">
                 { for remedy_names.enumerate().map(replay_button) }
+                if let Some(lesson_id) = explanation.lesson_id.filter(|_| offers_lesson) {
+                    <Button href={address::of_lesson(lesson_id)}>{ label!("lessons-related-lesson") }</Button>
+                }
                 <Button onclick={on_effect.reform(|_| Effect::Show(Overlay::None))}>{ label!("panel-close") }</Button>
             </p>
             <ul class="questions" aria-label={label!("why-others")}>

@@ -19,6 +19,7 @@ use crate::app::places::what_if::model::find_violation::ViolationSearch;
 use crate::app::places::what_if::model::state::WhatIf;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::narration::hint::FollowedHints;
 use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::context::RunContext;
@@ -72,6 +73,7 @@ pub struct Page {
     pub later_us: Option<u64>,
     pub(crate) callout: Option<Callout>,
     pub(crate) documents: Documents,
+    pub(crate) followed_hints: FollowedHints,
     pub(crate) mode_comparison: ModeComparison,
     pub(crate) lesson_tracker: LessonTracker,
     pub(crate) navigation: Navigation,
@@ -109,6 +111,7 @@ impl Page {
             later_us: None,
             callout: None,
             documents: Documents::default(),
+            followed_hints: FollowedHints::default(),
             mode_comparison: ModeComparison::default(),
             lesson_tracker: LessonTracker::default(),
             navigation: Navigation::default(),

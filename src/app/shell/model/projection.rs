@@ -11,6 +11,7 @@ use super::source::choice::current_source;
 use super::source::interface::{Side, Source};
 use crate::app::panels::protocol_view::model::url::restore_selection;
 use crate::app::stage::cluster::view::scene::Scene;
+use crate::app::stage::narration::hint::{Hint, hint};
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::Overlay;
@@ -38,26 +39,37 @@ impl Page {
         let [main_scene, compared_scene] = [Side::Main, Side::Compared].map(|side| self.source().scene(side));
         self.scene = main_scene;
         project_narrated_messages(self);
-        let (callout, has_callouts) = (self.source().callout(), self.source().pauses_at_decisions());
-        (self.callout, self.time.callout_pauses.is_enabled) = (callout, has_callouts);
         let groups_repeats = self.source().controls().groups_repeats;
         self.time.groups_repeats = groups_repeats;
         self.time.shows_moves = self.context().has_authors_moves();
         if let Some(session) = self.runs.session() {
             let (generation, _) = self.runs.generation();
             self.table_plan.update(generation, session, self.school.course());
+            // One delivery by hand can complete a wave, but the user is then following single events.
+            let is_single_edit = session.undo_position().is_some_and(|start| start + 1 == session.position());
             self.time.is_after_wave = self.time.shows_moves
+                && !is_single_edit
                 && self
                     .named_moves
                     .of(session, generation)
                     .iter()
                     .any(|named| named.end == session.position() && named.delivers_several());
         }
+        let (callout, has_callouts) = (self.source().callout(), self.source().pauses_at_decisions());
+        (self.callout, self.time.callout_pauses.is_enabled) = (callout, has_callouts);
+        let mut followed_hints = self.followed_hints;
+        followed_hints.update(self.context());
+        self.followed_hints = followed_hints;
         let redraw_us = self.source().next_change_us();
         self.time.redraw_us = redraw_us;
         if let Some((compared_run, scene)) = self.beside.as_mut().zip(compared_scene) {
             compared_run.set_scene(scene);
         }
+    }
+
+    /// The hint below the narration.
+    pub(crate) fn hint(&self) -> Option<Hint> {
+        hint(self.context(), self.source().controls(), self.followed_hints)
     }
 
     /// The scene of the run that is being compared.

@@ -16,7 +16,6 @@ use crate::app::stage::cluster::view::bands::Band;
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::narration::model::is_line_replaced_by_callout;
 use crate::app::stage::node_table::view::columns::LogSpace;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::node_table::view::width::TableWidth;
@@ -114,12 +113,10 @@ pub struct SlideText {
 }
 
 impl SlideText {
-    fn of(source: &dyn Source, run: RunContext<'_>, names: &[String]) -> Self {
+    fn of(source: &dyn Source, names: &[String]) -> Self {
         let narration = source.narration().unwrap_or_default();
         let Some(card) = source.chapter_card(&narration) else {
-            let line = if narration.brief.is_empty() { &narration.full } else { &narration.brief };
-            let body = if is_line_replaced_by_callout(run) { String::new() } else { line.plain(names) };
-            return Self { headline: narration.headline.plain(names), body, ..Self::default() };
+            return Self { headline: narration.headline.plain(names), body: narration.line().plain(names), ..Self::default() };
         };
         let body = match card.beat {
             Some(beat) => {
@@ -203,7 +200,7 @@ impl Slide {
         };
         Some(Self {
             layout,
-            text: SlideText::of(&*source, run, session.names()),
+            text: SlideText::of(&*source, session.names()),
             scene: Rc::new(page.scene.clone()?),
             badges: run.with_lesson_notes(source.badges(Side::Main)).into(),
             bands: source.bands(),

@@ -82,8 +82,8 @@ fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbac
     Some(summary::panel(
         &context,
         source.controls(),
-        title(run, session),
         narration,
+        page.hint(),
         definition,
         offers_return_to_lesson,
         &callbacks.why,

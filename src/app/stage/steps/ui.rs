@@ -42,19 +42,24 @@ pub fn StepList(StepListProps { steps, current, fault_positions, on_time }: &Ste
     use_effect_with((list_ref.clone(), *current, *is_unfolded), |(list_ref, ..)| {
         scroll_into_view(list_ref, "[tabindex='0']");
     });
-    let Some(oldest_step) = steps.first() else { return html! { <div class="past-steps" /> } };
-    let row = |&ListedStep { position, ref name }: &ListedStep| {
+    if steps.is_empty() {
+        return html! { <div class="past-steps" /> };
+    }
+    // Of a step with several rows, the last one stands for it.
+    let current_index = steps.iter().rposition(|step| Some(step.position) == *current);
+    let row = |(index, &ListedStep { position, ref name }): (usize, &ListedStep)| {
+        let earlier_row_count = steps[..index].iter().rev().take_while(|step| step.position == position).count();
         let class = classes!(
             (Some(position) > *current).then_some("future"),
             fault_positions.contains(&position).then_some("fault-step")
         );
-        let tabindex = if position == current.unwrap_or(oldest_step.position) { "0" } else { "-1" };
+        let tabindex = if index == current_index.unwrap_or(0) { "0" } else { "-1" };
         html! {
-            <li key={position} {class}>
+            <li key={format!("{position}.{earlier_row_count}")} {class}>
                 <Button
                     kind={ButtonKind::Row}
                     {tabindex}
-                    current={(Some(position) == *current).then_some("step")}
+                    current={(Some(index) == current_index).then_some("step")}
                     onclick={click_handler(TimeMsg::GoToStep(position), on_time)}
                 >
                     { name.clone() }
@@ -74,7 +79,7 @@ pub fn StepList(StepListProps { steps, current, fault_positions, on_time }: &Ste
     };
     html! {
         <div class={classes!("past-steps", is_unfolded.then_some("unfolded"))}>
-            <ol ref={list_ref} aria-label={label!("steps-title")} {onkeydown}>{ for steps.iter().rev().map(row) }</ol>
+            <ol ref={list_ref} aria-label={label!("steps-title")} {onkeydown}>{ for steps.iter().enumerate().rev().map(row) }</ol>
             <Button kind={ButtonKind::Text} expanded={*is_unfolded} onclick={toggle_folding}>
                 { if *is_unfolded { label!("steps-hide") } else { label!("steps-show") } }
             </Button>

@@ -2,7 +2,8 @@
 //! commit, for example, the panel explains why the entry was committed.
 
 use crate::app::common::view::wording::language;
-use crate::app::stage::narration::view::headline::{headline, stable_focus};
+use crate::app::stage::narration::view::headline::headline;
+use crate::app::stage::narration::view::stable_focus::stable_focus;
 use crate::cause::Inquiry;
 use crate::milestone::Milestone;
 use crate::session::Session;

@@ -6,9 +6,8 @@ use super::focus::result_question;
 use super::{factors, obstacles};
 use crate::app::common::view::values::format_value;
 use crate::app::common::view::wording::{self, language};
-use crate::app::stage::narration::view::election::describe_defeat;
-use crate::app::stage::narration::view::situation::first_violation;
-use crate::app::stage::narration::view::stall;
+use crate::app::stage::narration::view::defeat::describe_defeat;
+use crate::app::stage::narration::view::{stall, violation};
 use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, Topic, awaits_sync};
 use crate::explain::{commits_older_by_count, entry_on};
 use crate::outcome::candidate_status::candidate_status;
@@ -375,10 +374,11 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             Some(violation) if violation.property == Property::MonotonicEpoch => {
                 tr!("cause-term-decreased", node = node_name, term = phrases.term(violation.epoch))
             }
-            _ => first_violation(session.sim(), phrases).map(to_clause).unwrap_or_default(),
+            Some(&first) => to_clause(violation::describe(session.sim(), phrases, first, /* missing_write */ None)),
+            None => Sentence::default(),
         },
         Event::Stalled => {
-            inquiry.stall().map(|stall| to_clause(stall::describe_without_advice(session, stall))).unwrap_or_default()
+            inquiry.stall().map(|stall| to_clause(stall::describe(session, stall))).unwrap_or_default()
         }
         Event::Other => describe(session, chain_link.step, chain_link.sent_hop),
     }

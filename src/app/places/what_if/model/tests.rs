@@ -19,11 +19,15 @@ fn a_prediction_ends_with_a_counterexample_or_with_the_amount_searched() {
         run_task(&Task::new(&Run::of(Family::PAPER), job), &mut |report| last = Some(report)).expect("a valid task");
         last
     };
-    for variant in [Variant::VolatileTerm, Variant::UseStaleResponses, Variant::CommitIfOnAll] {
+    for (variant, property) in [
+        (Variant::VolatileTerm, "Election Safety"),
+        (Variant::UseStaleResponses, "Leader Completeness"),
+        (Variant::CommitIfOnAll, "Leader Completeness"),
+    ] {
         let report = last_report(variant);
         assert!(
             matches!(&report, Some(worker::Report::Shrunk(counterexample))
-                if counterexample.says.ends_with("That is a safety violation.")),
+                if counterexample.says.starts_with(property)),
             "{report:?}"
         );
     }

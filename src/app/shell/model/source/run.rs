@@ -141,7 +141,10 @@ impl Source for RunSource<'_> {
     }
 
     fn callout(&self) -> Option<Callout> {
-        Callout::for_last_event(self.context.session.filter(|session| self.context.shows_callout(session))?)
+        let session = self.context.session.filter(|session| self.context.shows_callout(session))?;
+        let callout = Callout::for_last_event(session)?;
+        let is_simple_sandbox = self.context.is_sandbox() && !self.context.view_state.is_close;
+        (!is_simple_sandbox || !callout.is_harmless_doubt(session.sim())).then_some(callout)
     }
 
     /// Only while the user drives the run, rather than a chapter, and no second run is beside it.

@@ -5,7 +5,6 @@ use super::lessons::{isolate, node, restart, time_out, unit};
 use crate::app::shell::model::message::PageMsg;
 use crate::app::stage::chapter::model::content::Verdict;
 use crate::app::stage::cluster::model::actions::ClusterAction;
-use crate::app::stage::narration::model::is_line_replaced_by_callout;
 use crate::app::stage::playback::model::player::{Pace, TimeMsg};
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::effect::Effect;
@@ -67,7 +66,7 @@ fn a_delivery_by_hand_gets_a_callout_also_while_playing() {
     visit.send(time_out(1));
     visit.deliver_to(2);
     assert_eq!(visit.quotation(), "Node 2: “Node 1 gets my vote. Its log is as up-to-date as mine: both are empty.”");
-    assert!(is_line_replaced_by_callout(visit.page.context()));
+    assert!(visit.page.narration().unwrap().line().is_empty());
     visit.send(PLAY);
     assert_eq!(visit.outcome(), None);
     visit.deliver_to(3);

@@ -47,11 +47,8 @@ fn a_read_without_a_majority_is_reported_to_block_its_client() {
     visit.send(Effect::Act(ClusterAction::Read));
     assert_eq!(visit.page.source().steps().unwrap().pop().unwrap().name, "A read was submitted");
     visit.send(Effect::Act(ClusterAction::Write));
-    let narration = visit.page.narration().unwrap();
-    assert!(
-        narration.headline.plain(&[]).ends_with("A pending read also needs a majority, so its client has to wait.")
-    );
-    assert!(narration.full.plain(&[]).contains("queues the request"), "{narration:?}");
+    assert_eq!(visit.page.narration().unwrap().headline.plain(&[]), "New writes cannot commit.");
+    assert!(visit.page.session().unwrap().sim().reads().iter().all(|read| read.response.is_none()));
 }
 
 #[test]

@@ -65,11 +65,8 @@ fn campaigners_after(session: &Session, step: u64) -> ReplicaSet {
 #[test]
 fn a_rejected_candidate_keeps_its_rejections_and_is_told_why() {
     let visit = Visit::new(REJECTED);
-    assert_eq!(
-        headline(&visit),
-        "Node 1 learned of term 2 from node 4 and stepped down. \
-         Node 4 cannot win term 2: too many voters have more up-to-date logs."
-    );
+    assert_eq!(headline(&visit), "Node 4 cannot win term 2.");
+    assert_eq!(crate::reports::headline(session(&visit)).reason.plain(&[]), "Too many voters have more up-to-date logs.");
     let badges = &visit.page.source().badges(Side::Main)[3];
     assert_eq!([&badges.tally_text, &badges.rejections_text], ["votes from 4", "rejected by 1, 2, 3, 5"]);
 }
@@ -81,7 +78,7 @@ fn two_candidates_start_in_one_term_without_a_crash() {
         visit.send(Effect::Toolbar(ToolbarMsg::TwoCandidates));
         let [(one, term), (other, other_term)] = candidates(&visit)[..] else { panic!("{family:?} {has_leader}") };
         assert_eq!(term, other_term);
-        assert_eq!(headline(&visit), format!("Nodes {one} and {other} can still win. Each needs 3 votes."));
+        assert_eq!(headline(&visit), format!("Nodes {one} and {other} are candidates."));
         assert!(session(&visit).sim().ids().all(|id| session(&visit).sim().replica(id).is_some()));
     }
 }
@@ -118,7 +115,7 @@ fn a_tie_divides_the_votes_evenly_and_resolves_soon() {
                     .count()
             };
             has_tied |=
-                [one, other].map(votes) == [usize::from(replicas / 2); 2] && headline(&visit).contains("Split vote");
+                [one, other].map(votes) == [usize::from(replicas / 2); 2] && headline(&visit).contains("vote is split");
             // Random timeouts can collide again, which takes more steps.
             let is_contested_again = campaigners_after(session(&visit), tie_step).len() > 1;
             let may_take_longer = is_contested_again && seed >= QUICK_TIE_SEEDS;

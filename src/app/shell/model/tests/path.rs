@@ -185,8 +185,9 @@ fn the_tallies_of_a_joint_configuration_appear_only_with_the_answer() {
 
 #[test]
 fn the_advice_covers_both_voter_sets_if_neither_has_a_majority() {
-    let headline = Visit::at_challenge("joint-consensus").page.narration().unwrap().headline.plain(&[]);
-    assert!(headline.contains("nodes 2, 3, 5"), "{headline}");
+    let visit = Visit::at_challenge("joint-consensus");
+    let advice = crate::reports::advice(visit.page.session().unwrap()).unwrap().plain(&[]);
+    assert!(advice.contains("nodes 2, 3, 5"), "{advice}");
 }
 
 #[test]

@@ -6,7 +6,7 @@ use crate::app::panels::share::model::endings::AnswerPreview;
 use crate::app::panels::share::model::targets::ENDING_FIELD;
 use crate::app::shell::model::message::PageMsg;
 use crate::app::shell::model::places::Place;
-use crate::app::stage::narration::model::{answered_results, is_line_replaced_by_callout, narrate};
+use crate::app::stage::narration::model::{answered_results, narrate};
 use crate::app::stage::playback::model::player::{Pace, TimeMsg};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::lesson_player::LessonMsg;
@@ -184,7 +184,7 @@ fn every_win_and_commit_is_a_milestone_and_a_defeated_node_never_leads_that_term
             let (mut wins, mut has_commit) = (Vec::new(), false);
             for milestone in session.milestones_at(session.position()) {
                 match milestone {
-                    Milestone::Won { node, term } => wins.push((node, term)),
+                    Milestone::Won { node, term, .. } => wins.push((node, term)),
                     Milestone::Defeated { nodes, campaign: Campaign { term, is_pre_vote: false }, .. } => {
                         lost.extend(nodes.iter().map(|node| (node, term)));
                     }
@@ -218,7 +218,7 @@ fn a_question_about_a_lost_write_ends_when_its_last_copy_is_deleted() {
         let offered = tab.page().sharing().unwrap();
         tab.play(SEE_WHAT_HAPPENS);
         assert_eq!(headline(&tab), "x = 1 was lost.");
-        assert!(explanation(&tab).contains("never committed") && !is_line_replaced_by_callout(tab.page().context()));
+        assert!(explanation(&tab).starts_with("The cluster has committed"), "{}", explanation(&tab));
         let session = tab.page().session().unwrap();
         assert!(is_stored(session.before().unwrap(), 1) && !is_stored(session.sim(), 1));
         assert_eq!(offered.endings[offered.ending_index].position, position(&tab));
@@ -302,7 +302,7 @@ fn an_answer_reports_the_fate_that_a_write_has_in_the_rest_of_the_run() {
             }
         } else if fate.contains("lost") {
             assert_eq!(is_stored(end, value), fate != "was lost.", "{case}");
-            assert!(explanation.contains("never committed"), "{case}");
+            assert!(["never committed", "has committed"].iter().any(|words| explanation.contains(words)), "{case}");
             session.seek(end.steps());
             _ = session.act(Command::Heal);
             session.seek(end.steps() + 1_000);
@@ -330,7 +330,7 @@ fn with_node_cut_off(node: ReplicaId) -> Session {
 }
 
 #[test]
-fn an_answer_says_that_the_leader_was_deposed_and_lists_the_results() {
+fn an_answer_lists_the_results_that_its_headline_leaves_out() {
     let mut session = with_node_cut_off(ReplicaId(3));
     for _ in 0..2 {
         let event = session.sim().campaign(ReplicaId(3)).unwrap();
@@ -338,7 +338,7 @@ fn an_answer_says_that_the_leader_was_deposed_and_lists_the_results() {
     }
     act(&mut session, Command::Heal);
     let AnswerPreview { headline, results } = shown_answer(&answered(&session));
-    assert_eq!(headline, "Node 1 learned of term 3 from node 4 and stepped down. Node 4 did not win term 3.");
+    assert_eq!(headline, "Node 4 did not win term 3.");
     assert_eq!(results, ["Node 1 stepped down: it saw term 3", "Node 4 timed out without winning term 3"]);
 }
 
@@ -360,9 +360,6 @@ fn a_question_without_a_write_or_an_election_ends_at_its_most_important_result()
     session.seek(session.position() + 200);
     act(&mut session, Command::Restart { replica: ReplicaId(3), is_wiped: false });
     let AnswerPreview { headline, results } = shown_answer(&answered(&session));
-    assert_eq!(
-        headline,
-        "Node 4 has caught up with node 1, the leader in term 1. The consistency check failed on node 4 at first, so the leader went back in its log."
-    );
+    assert_eq!(headline, "Node 4 has caught up with the leader.");
     assert_eq!(results, ["Node 4 caught up"]);
 }

@@ -82,7 +82,7 @@ fn a_write_to_the_minority_is_announced_as_lost() {
     let (peer, far) = (ReplicaId((old.0 + 1) % 5), ReplicaId((old.0 + 2) % 5));
     visit.press(&[ToolbarMsg::Use(NodeTool::Write)]);
     visit.steps(60);
-    assert_eq!(visit.headline(), "x = 1 is committed. All followers have since learned that from a later message.");
+    assert_eq!(visit.headline(), "x = 1 is committed.");
     visit.press(&[ToolbarMsg::Use(NodeTool::Partition), ToolbarMsg::Split]);
     assert_eq!(visit.session().sim().groups().last(), 0, "no node is selected yet");
     visit.press(&[far, old, peer, far].map(ToolbarMsg::Pick));
@@ -90,16 +90,15 @@ fn a_write_to_the_minority_is_announced_as_lost() {
     visit.until(Condition::Leaders(2));
     visit.press(&[ToolbarMsg::Use(NodeTool::Write), ToolbarMsg::Pick(far)]);
     visit.steps(60);
-    // After a single step the page describes that event instead.
-    let narration = crate::app::stage::narration::view::summary::narration(visit.session(), false);
-    assert_eq!(narration.headline.plain(&[]), "x = 2 will be lost when the partition heals.");
-    assert!(narration.brief.plain(&[]).ends_with("committed x = 3 at the same index."), "{narration:?}");
+    let statement = crate::reports::headline(visit.session());
+    assert_eq!(statement.text.plain(&[]), "x = 2 will be lost when the partition heals.");
+    assert_eq!(statement.reason.plain(&[]), "The cluster has committed x = 3 at the same index instead.");
     visit.press(&[ToolbarMsg::Heal]);
     visit.steps(100);
     assert_eq!(visit.headline(), "x = 2 was lost.");
     visit.press(&[ToolbarMsg::Use(NodeTool::Write)]);
     visit.steps(100);
-    assert_eq!(visit.headline(), "x = 4 is committed. All followers have since learned that from a later message.");
+    assert_eq!(visit.headline(), "x = 4 is committed.");
 }
 
 #[test]
@@ -209,7 +208,7 @@ fn a_split_vote_can_be_provoked_before_and_after_an_election() {
         visit.press(&[ToolbarMsg::SplitVote]);
         let is_split = |_| {
             visit.steps(1);
-            visit.headline().starts_with("Split vote")
+            visit.headline().starts_with("The vote is split")
         };
         assert!((0..40).any(is_split));
     }

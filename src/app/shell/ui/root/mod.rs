@@ -271,7 +271,7 @@ impl Root {
         self.is_loading_lessons &= !matches!(msg, AppMsg::LessonsLoaded(_));
         // Playback leaves time to read the narration, so the model needs its length.
         let narration_word_count =
-            word_count(&self.narration.headline.plain(&[])) + word_count(&self.narration.full.plain(&[]));
+            word_count(&self.narration.headline.plain(&[])) + word_count(&self.narration.line().plain(&[]));
         if !self.is_in_frame {
             self.app.set_reduced_motion(self.prefers_reduced_motion());
         }

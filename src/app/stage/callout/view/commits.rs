@@ -8,8 +8,8 @@ use crate::decision::{Decision, Outcome};
 use crate::explain::entry_on;
 use crate::label;
 use crate::raft::checks::RuleName;
-use crate::raft::{Replica, ReplicaId, ReplicaSet, Voters};
-use crate::sim::Sim;
+use crate::raft::{ReadWait, Replica, ReplicaId, ReplicaSet, Voters};
+use crate::sim::{ClientOperation, ClientState, Sim};
 
 /// The offset after the last entry that the leader has tried to commit.
 fn attempted_commit_end(Decision { outcome, checks, .. }: &Decision) -> Option<u64> {
@@ -57,6 +57,25 @@ fn counted_replicas(speaker: Speaker<'_>, voters: Voters, offset: u64) -> Option
 fn is_committed(sim: &Sim, node: ReplicaId, offset: u64) -> bool {
     let stored_term = entry_on(sim, node, offset).map(|entry| entry.epoch);
     sim.ever_committed(offset).is_some_and(|committed_entry| Some(committed_entry.epoch) == stored_term)
+}
+
+/// Whether a leader cannot tell that an entry of an earlier term is committed, while no read waits for it to find out.
+/// That follows every failover, and holds nothing up.
+pub(super) fn is_harmless_doubt(sim: &Sim, leader: ReplicaId, outcome: Outcome, offset: u64) -> bool {
+    let mut open_reads = sim.reads().iter().filter(|read| read.response.is_none());
+    let has_waiting_client = sim.clients().iter().flat_map(ClientState::requests).any(|request| {
+        request.want == ClientOperation::Read && !request.is_settled()
+    });
+    matches!(outcome, Outcome::RefuseCommit | Outcome::AwaitReplicas)
+        && is_committed(sim, leader, offset)
+        && !has_waiting_client
+        && !open_reads.any(|&read| sim.read_wait(read) == Some((leader, ReadWait::FirstCommit)))
+}
+
+/// Whether *Step* and playback stop for a decision. `sim` is the cluster after it.
+pub(crate) fn deserves_stop(sim: &Sim, decision: &Decision) -> bool {
+    let offset = attempted_commit_end(decision).and_then(|end| end.checked_sub(1));
+    decision.is_notable() && !offset.is_some_and(|offset| is_harmless_doubt(sim, decision.node, decision.outcome, offset))
 }
 
 /// A leader has counted the replicas of an entry. Says whether that commits it, and why.

@@ -11,7 +11,7 @@ use crate::decision::{Decision, Outcome, Replay, leader_rejecting_change};
 use crate::label;
 use crate::raft::ReplicaId;
 use crate::session::Session;
-use crate::sim::HandledInput;
+use crate::sim::{HandledInput, Sim};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Callout {
@@ -152,6 +152,12 @@ impl Callout {
             standard_outcome: None,
             later_statements: Vec::new(),
         })
+    }
+
+    /// Whether it only says that a new leader cannot tell what its predecessor has committed, and nothing waits for that.
+    pub(crate) fn is_harmless_doubt(&self, sim: &Sim) -> bool {
+        let offset = self.reason.entries.first().map(|&(_, offset)| offset);
+        offset.is_some_and(|offset| commits::is_harmless_doubt(sim, self.node, self.outcome, offset))
     }
 
     /// Puts the change of role, if there is one, before `result`.

@@ -1,6 +1,6 @@
 //! The text of a callout, and its place in the cluster view.
 
-mod commits;
+pub(crate) mod commits;
 pub mod content;
 mod elections;
 mod logs;

@@ -14,7 +14,7 @@ use crate::app::common::model::next_step::NextStep;
 use crate::app::common::view::changes::last_notable_change;
 use crate::app::common::view::counterexample::counterexample_link;
 use crate::app::common::view::wording::{self, language};
-use crate::app::stage::narration::view::summary::{Narration, headline_without_advice};
+use crate::app::stage::narration::view::summary::{Narration, headline_with_reason};
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
 use crate::app::stage::run::model::context::RunContext;
@@ -304,12 +304,6 @@ impl LessonChapter<'_> {
         self.course.chapter().is_some() || first_clause.is_some_and(|text| text.to_lowercase() == answer.to_lowercase())
     }
 
-    /// The narration's headline. If it reports a [stall](crate::explain::stall::Stall), its advice is omitted, which
-    /// may lead away from the task's goal.
-    fn headline_without_advice(&self) -> Sentence {
-        headline_without_advice(self.session).unwrap_or_else(|| self.narration.headline.clone())
-    }
-
     /// Adds the state of a [challenge](crate::lesson::challenge::Challenge): its settings, its limits, and a hint or
     /// the reason why the attempt has failed.
     fn add_challenge(&self, card: &mut Card, attempt: &Attempt) {
@@ -334,7 +328,7 @@ impl LessonChapter<'_> {
             if matches!(outcome, Outcome::OutOfTime | Outcome::OutOfActions) {
                 reason = language().both(
                     &reason,
-                    &unmet_goal.unwrap_or_else(|| self.headline_without_advice().plain(self.session.names())),
+                    &unmet_goal.unwrap_or_else(|| headline_with_reason(self.session).plain(self.session.names())),
                 );
             }
             // Once the student has also acted on the cluster, the setting alone no longer explains the result.
@@ -442,7 +436,7 @@ impl LessonChapter<'_> {
             _ if self.has_tried => {
                 // "There is no leader" would read as success if the task is to prevent elections.
                 let situation = || {
-                    if session.leader().is_none() { narration.brief.clone() } else { self.headline_without_advice() }
+                    if session.leader().is_none() { narration.brief.clone() } else { headline_with_reason(self.session) }
                 };
                 let feedback = remaining_majority(course, session).unwrap_or_else(situation);
                 challenge::progress_text(session, &feedback.plain(session.names()))

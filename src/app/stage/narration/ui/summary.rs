@@ -1,15 +1,13 @@
-//! Draws the [narration](crate::app::stage::narration) beside the cluster: the headline, the line about the last
-//! change, and buttons such as *Why?* and *Undo*.
+//! Draws the [narration](crate::app::stage::narration) beside the cluster: the headline, the sentence below it,
+//! buttons such as *Why?* and *Undo*, and the hint.
 
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::recap::recap_list;
 use crate::app::common::ui::sentence::{SentenceMsg, render_sentence};
-use crate::app::common::ui::{address, browser};
 use crate::app::common::view::wording::language;
-use crate::app::stage::narration::model::{
-    addition_remark, answered_results, invitation, is_line_replaced_by_callout, repeated_outcome, too_early_remark,
-    wall_remark,
-};
+use crate::app::stage::chapter::model::card::title;
+use crate::app::stage::narration::hint::Hint;
+use crate::app::stage::narration::model::{answered_results, spoken_move};
 use crate::app::stage::narration::view::summary;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::app::stage::run::model::branch_message::BranchMsg;
@@ -25,9 +23,6 @@ use crate::sim::{Command, EventName};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// A headline above this length gets the class `long`. Bytes approximate the width in both languages.
-const LONG_HEADLINE_BYTES: usize = 75;
-
 #[derive(Clone, PartialEq, Properties)]
 pub struct NarrationPanelProps {
     pub title: String,
@@ -36,13 +31,11 @@ pub struct NarrationPanelProps {
     pub node_names: Rc<[String]>,
     /// Whether the run is playing, in which case only the brief description is shown.
     pub is_playing: bool,
-    /// Whether a callout says the same as the line below the headline.
-    pub is_line_replaced: bool,
     /// Whether a node has a [speech bubble](crate::app::stage::callout), which a screen reader then announces instead
     /// of that line.
     pub has_callout: bool,
-    /// A second line: the summary of a series of identical outcomes, or what stands in the way of the last move.
-    pub remark: Option<crate::text::Sentence>,
+    /// The name of the last move, for a screen reader.
+    pub spoken_move: Option<String>,
     /// The definition of the glossary term that the user has selected.
     pub glossary_definition: Option<String>,
     /// Whether the run is at its start, where the primary action is to begin playback.
@@ -59,8 +52,7 @@ pub struct NarrationPanelProps {
     pub results: Vec<String>,
     /// Whether the page shows only that question and its answer, without the playback controls.
     pub withholds_controls: bool,
-    /// How to deliver a message by hand, or what to do if there is none.
-    pub invitation: Option<String>,
+    pub hint: Option<Hint>,
     pub has_paused_lesson: bool,
     /// The label of the *Undo* button, if there is an edit to undo.
     pub undo_label: Option<String>,
@@ -79,16 +71,18 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
     };
     // The first safety violation, if there is one. A button leads there from any other position.
     let (violation_step, is_at_violation) = (narration.broken, narration.is_at_break);
-    let offers_lesson = !*is_playing && !props.withholds_controls && !browser::is_embedded();
-    let is_headline_long = narration.headline.plain(node_names).len() > LONG_HEADLINE_BYTES;
+    // During playback, a screen reader announces only the headline.
+    let announces_line = if narration.brief.is_empty() { !has_callout } else { !is_playing };
+    let (advice, usage) = match &props.hint {
+        Some(Hint::Advice(advice)) => (Some(render(advice)), None),
+        Some(Hint::Usage(usage)) => (None, Some(usage.clone())),
+        None => (None, None),
+    };
     html! {
         <>
             <p class={classes!("title", props.has_question.then_some("asked"))}>{ props.title.clone() }</p>
-            <h1
-                class={classes!("headline", violation_step.map(|_| "alarm"), is_headline_long.then_some("long"))}
-                tabindex="-1"
-                data-announce="true"
-            >
+            <p class="spoken" data-announce="true">{ props.spoken_move.clone() }</p>
+            <h1 class={classes!("headline", violation_step.map(|_| "alarm"))} tabindex="-1" data-announce="true">
                 { render(&narration.headline) }
             </h1>
             if let Some(step) = violation_step.filter(|_| !is_at_violation) {
@@ -98,18 +92,8 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                     </Button>
                 </p>
             }
-            if props.is_line_replaced {
-                <p class="says" />
-            } else if narration.brief.is_empty() {
-                <p class="says" data-announce={(!has_callout).to_string()}>{ render(&narration.full) }</p>
-            } else {
-                // During playback, a screen reader announces only the headline.
-                <p class="says" data-announce={(!is_playing).to_string()}>{ render(&narration.brief) }</p>
-            }
+            <p class="says" data-announce={announces_line.to_string()}>{ render(narration.line()) }</p>
             { recap_list(&props.results, label!("answer-results")) }
-            if let Some(remark) = &props.remark {
-                <p class="says repeats">{ render(remark) }</p>
-            }
             { for props.option_change.iter().flatten().map(|text| html! {
                 <p class="says option-change" data-announce="true">{ text.clone() }</p>
             }) }
@@ -153,17 +137,15 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                         { undo_label.clone() }
                     </Button>
                 }
-                if let Some(lesson_name) = narration.lesson.filter(|_| offers_lesson) {
-                    <Button href={address::of_lesson(lesson_name)}>{ label!("lessons-related-lesson") }</Button>
-                }
                 if props.has_paused_lesson {
                     <Button onclick={on_effect.reform(|_| Effect::Lesson(LessonMsg::Resume))}>
                         { label!("lessons-back-to-the-lesson") }
                     </Button>
                 }
             </p>
-            if let Some(invitation) = &props.invitation {
-                <p class="note invitation">{ invitation.clone() }</p>
+            <p class="note advice" data-announce="true">{ advice }</p>
+            if let Some(usage) = usage {
+                <p class="note invitation">{ usage }</p>
             }
         </>
     }
@@ -173,8 +155,8 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
 pub fn panel(
     &PanelContext { run, session, on_effect, on_sentence }: &PanelContext<'_>,
     controls: Controls,
-    title: String,
     narration: &Rc<summary::Narration>,
+    hint: Option<Hint>,
     glossary_definition: Option<String>,
     has_paused_lesson: bool,
     on_why: &Callback<()>,
@@ -191,16 +173,12 @@ pub fn panel(
 
     let is_at_answer = has_buttons && run.is_at_question_ending();
     let is_protocol_view = run.view_state.is_close;
-    let is_inviting = has_buttons && !is_at_answer && !run.playback.is_going() && !is_protocol_view;
-    let move_remark =
-        || too_early_remark(session).or_else(|| addition_remark(session)).or_else(|| wall_remark(session.sim()));
     html! {
         <NarrationPanel
-            remark={repeated_outcome(run).or_else(|| has_buttons.then(move_remark)?)}
+            spoken_move={spoken_move(run)}
             has_callout={run.callout.is_some()}
-            is_line_replaced={is_line_replaced_by_callout(run)}
-            invitation={if is_inviting { invitation(session, controls) } else { None }}
-            {title}
+            {hint}
+            title={title(run, session)}
             narration={narration.clone()}
             node_names={Rc::from(session.names())}
             is_playing={run.playback.is_going()}

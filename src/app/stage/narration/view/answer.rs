@@ -3,17 +3,15 @@
 //! the question.
 
 use super::brief::brief;
-use super::headline::headline;
 use super::write_names::linked_entry;
 use super::{leadership, writes};
 use crate::app::common::view::changes::change_at;
 use crate::app::common::view::entry_names::list_writes;
-use crate::app::common::view::priorities::outcome_rank;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::steps::view::result_names::{Span, result_names};
 use crate::explain::{Change, holders};
 use crate::label;
-use crate::milestone::{DefeatCause, LogEntry, Milestone, Reached, summarise, undecided_writes};
+use crate::milestone::{LogEntry, Milestone, summarise, undecided_writes};
 use crate::session::Session;
 use crate::text::Sentence;
 use crate::tr;
@@ -30,13 +28,9 @@ pub struct Answer {
     pub lesson: Option<&'static str>,
 }
 
-fn milestones_since(session: &Session, question_position: u64) -> Vec<Reached> {
-    session.milestones(question_position.max(session.begun().saturating_sub(EVENTS_MAX)) + 1..=session.begun())
-}
-
 impl Answer {
-    /// The answer at the current moment: the write or the election that the last event has decided, or else a write
-    /// that was lost earlier. `None` if the usual narration says it best, as it does after a safety violation.
+    /// The answer at the current moment: the write or the election that the last event has decided. `None` if the
+    /// usual headline says it best, as it does after a safety violation.
     pub fn at(session: &Session, question_position: u64) -> Option<Self> {
         let last_milestones = session.milestones_at(session.begun());
         let is_duplicate = |milestone: &Milestone| {
@@ -46,43 +40,35 @@ impl Answer {
             return None;
         }
         let of_milestone = |milestone| Self::of_milestone(session, milestone, question_position);
-        last_milestones.iter().rev().find_map(of_milestone).or_else(|| {
-            let statement = headline(session);
-            Some(Self {
-                headline: statement.text,
-                explanation: statement.loss_explanation?,
-                lesson: statement.lesson_id,
-            })
-        })
+        last_milestones.iter().rev().find_map(of_milestone)
     }
 
     fn of_milestone(session: &Session, milestone: &Milestone, question_position: u64) -> Option<Self> {
         let phrases = wording::phrases(session);
-        let (verdict, explanation) = match *milestone {
+        let (headline, explanation) = match *milestone {
             Milestone::Doomed { ref writes } | Milestone::Lost { ref writes } => {
-                return Self::loss(session, writes.first()?);
+                return Some(Self::loss(session, writes.first()?));
             }
             Milestone::Committed { ref entries, .. } => return Self::commit(session, entries, question_position),
-            Milestone::Won { node, term } => (
+            Milestone::Won { node, term, .. } => (
                 tr!("answer-won", node = language().who(node), term = phrases.term(term)).capital(),
                 describe_deciding_event(session),
             ),
-            Milestone::Defeated { nodes, campaign, cause, .. } => (
-                leadership::describe_defeat(session, nodes, campaign),
-                if cause == DefeatCause::Timeout { tr!("answer-timed-out") } else { describe_deciding_event(session) },
-            ),
+            Milestone::Defeated { nodes, campaign, cause, .. } => {
+                let defeat = leadership::defeat(session, nodes, campaign, cause);
+                (defeat.text, if defeat.reason.is_empty() { describe_deciding_event(session) } else { defeat.reason })
+            }
             _ => return None,
         };
-        let step_down = leadership::step_down(session, &milestones_since(session, question_position));
-        Some(Self { headline: phrases.join(step_down.into_iter().chain([verdict])), explanation, lesson: None })
+        Some(Self { headline, explanation, lesson: None })
     }
 
-    fn loss(session: &Session, write: &LogEntry) -> Option<Self> {
+    fn loss(session: &Session, write: &LogEntry) -> Self {
         let sim = session.sim();
         // Prefer a holder that is running.
         let holder = holders(sim, write.offset, write.entry).iter().min_by_key(|&id| sim.replica(id).is_none());
-        let statement = writes::loss(session, write, holder);
-        Some(Self { headline: statement.text, explanation: statement.loss_explanation?, lesson: statement.lesson_id })
+        let statement = writes::lost_write(session, write, holder);
+        Self { headline: statement.text, explanation: statement.reason, lesson: statement.lesson_id }
     }
 
     /// Of the writes that were committed together, the question is about one that it could see.
@@ -123,10 +109,11 @@ fn describe_deciding_event(session: &Session) -> Sentence {
 
 /// The results between a question and the current moment, and then the writes that are still undecided.
 pub fn answer_lines(session: &Session, question_position: u64) -> Vec<String> {
-    let milestones = milestones_since(session, question_position).into_iter().map(|reached| reached.milestone);
+    let first = question_position.max(session.begun().saturating_sub(EVENTS_MAX)) + 1;
+    let milestones = session.milestones(first..=session.begun()).into_iter().map(|reached| reached.milestone);
     // The lines are not about single logs, unless a write is deleted from one.
     let is_listed = |milestone: &Milestone| match milestone {
-        Milestone::LogChanged { .. } => outcome_rank(milestone).is_some(),
+        Milestone::LogChanged { deleted, .. } => !deleted.is_empty(),
         Milestone::CommitLearned { .. } | Milestone::TooFewVotes { .. } => false,
         _ => true,
     };

@@ -1,4 +1,4 @@
-//! The *brief* is the sentence below the narration's headline. It describes the last notable [`Change`], such as a vote
+//! The *brief* is the sentence below the headline after *Step*. It describes the last notable [`Change`], such as a vote
 //! or a commit.
 //!
 //! `Phrases::brief` has a general sentence for each kind of change. This file gathers the facts for it, and handles the
@@ -47,7 +47,7 @@ fn changed_node(change: Change) -> Option<ReplicaId> {
 }
 
 /// Gathers the facts that the general sentence needs, such as the size of a majority and the changed node's role.
-pub(super) fn change_context(session: &Session, step: u64, change: Change) -> ChangeContext {
+fn change_context(session: &Session, step: u64, change: Change) -> ChangeContext {
     let sim = session.sim();
     // The voters and their quorum. `committers` are the same nodes with the quorum for a commit, which a run may set
     // separately from that for an election.
@@ -158,8 +158,8 @@ fn role_brief(session: &Session, input: &Input, context: &ChangeContext) -> Opti
 }
 
 /// Whether a node that was added to the run has been started only once so far.
-pub(super) fn is_first_start(session: &Session, id: ReplicaId) -> bool {
-    let past_actions = session.actions().iter().take_while(|action| action.step < session.position());
+fn is_first_start(session: &Session, id: ReplicaId) -> bool {
+    let past_actions = session.past_actions().iter();
     let start_commands = past_actions.filter_map(|action| action.command.as_command()).filter(
         |command| matches!(*command, Command::Restart { replica, .. } | Command::Resume { replica } if replica == id),
     );

@@ -1,8 +1,8 @@
 //! The sentences of the [narration](crate::app::stage::narration) about disks that are slow, have stalled or have lost
 //! data.
 
-use crate::explain::slow_work::{SlowNodes, Slowness, current_slowness};
-use crate::sim::{ExtendedNote, Sim, StepTrace, WorkKind};
+use crate::explain::slow_work::{SlowNodes, Slowness};
+use crate::sim::{ExtendedNote, StepTrace, WorkKind};
 use crate::text::{Phrases, Sentence};
 use crate::tr;
 
@@ -22,16 +22,6 @@ pub(super) fn explanation(phrases: Phrases<'_>, slow_nodes: SlowNodes) -> (Sente
         }
         Slowness::Duration(_) => (tr!("slow-sync", nodes = nodes, duration = duration), tr!("slow-shorten-sync")),
     }
-}
-
-/// The remark after the headline: the disks that lost data before a violation, or else the slow work in progress.
-pub(super) fn remark(sim: &Sim, phrases: Phrases<'_>, now_us: u64) -> Sentence {
-    if let Some(violation) = sim.violations().first() {
-        return phrases.disk_losses(sim, violation.step);
-    }
-    let slow_nodes = SlowNodes::find(sim, |id| current_slowness(sim, now_us, id));
-    let explanation = slow_nodes.map(|slow_nodes| explanation(phrases, slow_nodes));
-    explanation.map(|(cause, _advice)| tr!("slow-remark", cause = cause).capital()).unwrap_or_default()
 }
 
 /// Describes the data that a disk lost in a step.

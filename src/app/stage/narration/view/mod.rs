@@ -1,20 +1,25 @@
-//! Builds the sentences of the narration from a run. [`summary`] is the entry point.
+//! Builds the sentences of the narration from a run. [`headline`] has the priorities of the headline, [`brief`]
+//! describes one event, and [`summary`] combines them.
 
-mod aftermath;
+pub(crate) mod advice;
 pub(crate) mod answer;
 pub(crate) mod brief;
+mod catch_up;
+pub(crate) mod defeat;
 mod disks;
-pub(crate) mod election;
-mod faults;
+mod election;
 pub(crate) mod headline;
 pub mod last_event;
 mod leadership;
-mod news;
-mod reactions;
-mod results;
-pub(crate) mod situation;
+mod membership;
+mod moment;
+mod reads;
+pub(crate) mod refusals;
+mod replication;
+pub(crate) mod stable_focus;
 pub(crate) mod stall;
-mod statement;
+pub(crate) mod statement;
 pub mod summary;
+pub(crate) mod violation;
 mod write_names;
 mod writes;

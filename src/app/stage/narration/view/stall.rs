@@ -1,16 +1,31 @@
-//! Puts a [`Stall`] into words, for the headline of a cluster that makes no progress. The headline has a symptom (no
-//! leader, say), its cause (too few nodes are running), and advice (restart one).
+//! Puts a [`Stall`] into words. Its symptom is the headline (no leader, say), its cause is the reason (too few nodes are
+//! running), and its remedy is [advice](super::advice).
 
 use super::disks;
+use super::moment::Moment;
+use super::statement::Statement;
 use crate::app::common::view::wording;
-use crate::explain::stall::{Cause, JointSet, Repair, Stall, Symptom, pauses_behind};
+use crate::cause::{Focus, Topic};
+use crate::explain::stall::{
+    Cause, JointSet, Past, Repair, Stall, Symptom, diagnose, pauses_behind, without_quorum,
+};
+use crate::explain::{Headline, headline};
 use crate::raft::ReplicaSet;
 use crate::session::Session;
-use crate::sim::{ClientOperation, ClientRequest, Outcome};
 use crate::text::{Phrases, Sentence};
 use crate::tr;
 
-fn advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
+/// Why the cluster makes no progress, if it makes none.
+pub(super) fn current(session: &Session) -> Option<Stall> {
+    let past = Past { now_us: session.playhead_us(), marks: session.past_marks(), actions: session.past_actions() };
+    match headline(session.sim(), None) {
+        Headline::Broken { .. } => None,
+        Headline::TooFew { .. } => without_quorum(session.sim()),
+        _ => diagnose(session.sim(), past),
+    }
+}
+
+pub(super) fn repair_advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
     match repair {
         Repair::Start { down, paused } if down.union(paused).is_empty() => tr!("stall-no-known-repair"),
         Repair::Start { down, paused } => {
@@ -29,7 +44,7 @@ fn explanation(phrases: Phrases<'_>, cause: Cause) -> (Sentence, Sentence) {
     let (language, terminology) = (phrases.language, phrases.terminology);
     let describe_nodes =
         |message_id, nodes: ReplicaSet| tr!(message_id, nodes = phrases.nodes(nodes), count = nodes.len());
-    let advise = |repair| advice(phrases, repair);
+    let advise = |repair| repair_advice(phrases, repair);
     // Also recommends PreVote or CheckQuorum, unless that option is already enabled.
     let advise_with_safeguard = |repair, is_enabled: bool, message_id: &str| {
         phrases.join([advise(repair)].into_iter().chain((!is_enabled).then(|| tr!(message_id))))
@@ -116,44 +131,69 @@ fn symptom(symptom: Symptom) -> Sentence {
     }
 }
 
-/// The symptom with its cause, and the advice. If the cause depends on a pause, the advice is to end that.
-fn parts(session: &Session, stall: Stall) -> [Sentence; 2] {
-    let (phrases, paused) =
-        (wording::phrases(session), pauses_behind(session.sim(), session.playhead_us(), stall.cause));
-    let (cause, advice) = explanation(phrases, stall.cause);
-    if paused.is_empty() {
-        return [tr!("cause-stalled", symptom = symptom(stall.symptom), cause = cause), advice];
+/// The id of the lesson that explains a stall.
+const fn lesson_for(stall: Stall) -> Option<&'static str> {
+    match stall.cause {
+        Cause::TooFewRunning { joint_set: Some(_), .. } => Some("joint-consensus"),
+        Cause::TooFewRunning { .. } | Cause::Partitioned => Some("how-many-may-fail"),
+        Cause::NarrowTimeouts { .. } => Some("two-ask-at-once"),
+        Cause::Disruptive { has_pre_vote: false, .. } => Some("pre-vote"),
+        Cause::OlderEntries => Some("old-entry"),
+        _ => None,
     }
-    let cause = match stall.cause {
-        Cause::IsolatedLeader { leader, .. } | Cause::NoSuccessor { leader, .. } if paused.contains(leader) => {
-            tr!("stall-paused-leader")
-        }
-        _ => cause,
+}
+
+/// The advice if it is enough to restart some of the voters that are down.
+fn partial_restart(session: &Session, cause: Cause) -> Option<Sentence> {
+    let Cause::TooFewRunning { running_count, needed_count, joint_set: None, repair: Repair::Start { down, paused } } =
+        cause
+    else {
+        return None;
     };
-    let diagnosis =
-        tr!("stall-while-paused", symptom = symptom(stall.symptom), pause = phrases.pause(paused), cause = cause);
-    [diagnosis, tr!("stall-resume", nodes = phrases.nodes(paused))]
+    let count = needed_count - running_count;
+    let is_any_enough = paused.is_empty() && down.iter().all(|id| session.sim().is_voter(id));
+    (is_any_enough && count < down.len())
+        .then(|| tr!("stall-restart-some", count = count, nodes = wording::phrases(session).nodes(down)))
 }
 
-/// The whole headline: symptom, cause and advice.
-pub(super) fn describe(session: &Session, stall: Stall) -> Sentence {
-    wording::phrases(session).join(parts(session, stall))
+/// The words for a stall. If its cause depends on a pause, the symptom names that, and the advice is to end it.
+pub(super) struct Diagnosis {
+    symptom: Sentence,
+    cause: Sentence,
+    pub advice: Sentence,
 }
 
-/// Says that the lack of a majority also holds up a client's read, and with it that client's queue.
-pub(super) fn waiting_read(session: &Session, stall: Stall) -> Option<Sentence> {
-    let run = session.base();
-    let lacks_majority = stall.symptom == Symptom::CannotCommit || matches!(stall.cause, Cause::IsolatedLeader { .. });
-    let is_waiting =
-        |request: &ClientRequest| (request.want, request.outcome) == (ClientOperation::Read, Outcome::Asked);
-    let has_waiting_read = session.sim().clients().iter().any(|client| client.requests().any(is_waiting));
-    // A local read needs no majority, and with a changed rule of the protocol the statement might not hold.
-    (lacks_majority && has_waiting_read && !run.has_local_reads() && run.protocol.changes().is_empty())
-        .then(|| if run.protocol.has_leases() { tr!("stall-lease-read") } else { tr!("stall-read") })
+impl Diagnosis {
+    pub fn of(session: &Session, stall: Stall) -> Self {
+        let (phrases, paused) =
+            (wording::phrases(session), pauses_behind(session.sim(), session.playhead_us(), stall.cause));
+        let (symptom, (cause, advice)) = (symptom(stall.symptom), explanation(phrases, stall.cause));
+        if paused.is_empty() {
+            return Self { symptom, cause, advice: partial_restart(session, stall.cause).unwrap_or(advice) };
+        }
+        let cause = match stall.cause {
+            Cause::IsolatedLeader { leader, .. } | Cause::NoSuccessor { leader, .. } if paused.contains(leader) => {
+                tr!("stall-paused-leader")
+            }
+            _ => cause,
+        };
+        Self {
+            symptom: tr!("stall-while-paused", symptom = symptom, pause = phrases.pause(paused)),
+            cause,
+            advice: tr!("stall-resume", nodes = phrases.nodes(paused)),
+        }
+    }
 }
 
-/// The symptom and the cause, without the advice.
-pub(crate) fn describe_without_advice(session: &Session, stall: Stall) -> Sentence {
-    let [diagnosis, _advice] = parts(session, stall);
-    diagnosis
+pub(super) fn diagnosis(moment: &Moment<'_>) -> Option<Statement> {
+    let stall = current(moment.session)?;
+    let Diagnosis { symptom, cause, .. } = Diagnosis::of(moment.session, stall);
+    let [text, reason] = [symptom, cause].map(|clause| tr!("headline-clause", clause = clause).capital());
+    Some(Statement::new(text, Focus::on(Topic::Stall)).because(reason).with_lesson(lesson_for(stall)))
+}
+
+/// The symptom and the cause in one sentence.
+pub(crate) fn describe(session: &Session, stall: Stall) -> Sentence {
+    let Diagnosis { symptom, cause, .. } = Diagnosis::of(session, stall);
+    tr!("cause-stalled", symptom = symptom, cause = cause)
 }

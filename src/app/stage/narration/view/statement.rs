@@ -1,33 +1,42 @@
-//! A headline, with what the rest of the page needs to know about it.
+//! A headline, with its reason and what the rest of the page needs to know about it.
 
-use crate::cause::Focus;
-use crate::explain::stall::Stall;
+use crate::cause::{Focus, Topic};
+use crate::milestone::Reached;
 use crate::text::Sentence;
 
-pub(crate) struct Statement {
+#[derive(Clone, Debug)]
+pub struct Statement {
+    /// One result, in one sentence.
     pub text: Sentence,
+    /// One sentence on why it has come about. Empty if the run does not establish that.
+    pub reason: Sentence,
     /// What *Why?* explains first.
     pub focus: Focus,
     /// The lesson that explains it.
     pub lesson_id: Option<&'static str>,
-    /// Why the write in the headline is lost.
-    pub loss_explanation: Option<Sentence>,
-    /// The stall that the headline reports.
-    pub stall: Option<Stall>,
-    /// Whether it reports a result, and not the present state.
-    pub is_news: bool,
-    /// Whether it is short and plain enough for any [`Remark`].
-    pub admits_remark: bool,
-}
-
-/// A sentence that the headline has besides its [`Statement`]. A cause comes before it, and anything else after it.
-pub(super) enum Remark {
-    Before(Sentence),
-    After(Sentence),
+    /// The position after the event that has brought it about. `None` if it describes the present state.
+    pub position: Option<u64>,
 }
 
 impl Statement {
-    pub const fn new(text: Sentence, focus: Focus, lesson_id: Option<&'static str>) -> Self {
-        Self { text, focus, lesson_id, loss_explanation: None, stall: None, is_news: false, admits_remark: false }
+    pub(super) fn new(text: Sentence, focus: Focus) -> Self {
+        Self { text, reason: Sentence::default(), focus, lesson_id: None, position: None }
+    }
+
+    /// For a result that has no topic of its own in *Why?*, which then follows the messages that led to its event.
+    pub(super) fn of_event(text: Sentence, reached: &Reached) -> Self {
+        Self::new(text, Focus { step: Some(reached.position), ..Focus::on(Topic::Event) })
+    }
+
+    pub(super) fn about_entry(text: Sentence, topic: Topic, offset: u64) -> Self {
+        Self::new(text, Focus { offset: Some(offset), ..Focus::on(topic) })
+    }
+
+    pub(super) fn because(self, reason: impl Into<Option<Sentence>>) -> Self {
+        Self { reason: reason.into().unwrap_or_default(), ..self }
+    }
+
+    pub(super) fn with_lesson(self, lesson_id: impl Into<Option<&'static str>>) -> Self {
+        Self { lesson_id: lesson_id.into(), ..self }
     }
 }

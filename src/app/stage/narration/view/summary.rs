@@ -1,15 +1,12 @@
 //! Builds the [`Narration`] beside the cluster: a headline about its situation, and a sentence about the last notable
 //! change. Both depend only on the run and the position.
 
-use super::brief::{brief, change_context, quiet_brief};
+use super::brief::{brief, quiet_brief};
 use super::headline::headline;
-use super::stall::describe_without_advice;
 use super::statement::Statement;
 use crate::app::common::view::changes::last_notable_change;
 use crate::app::common::view::stops::last_stop;
 use crate::app::common::view::wording;
-use crate::explain::Change;
-use crate::explain::stall::Stall;
 use crate::session::Session;
 use crate::text::Sentence;
 
@@ -31,27 +28,29 @@ pub struct Narration {
     pub rule: Option<&'static str>,
 }
 
-/// Why the cluster makes no progress, if the headline reports that.
-fn reported_stall(session: &Session) -> Option<Stall> {
-    headline(session).stall
+impl Narration {
+    /// The text below the headline.
+    pub(crate) const fn line(&self) -> &Sentence {
+        if self.brief.is_empty() { &self.full } else { &self.brief }
+    }
 }
 
-/// Whether the headline reports a lost write, which the line below it then explains.
-pub(crate) fn explains_lost_write(session: &Session) -> bool {
-    headline(session).loss_explanation.is_some()
-}
-
-/// The headline without its advice, if it reports a stall.
-pub(crate) fn headline_without_advice(session: &Session) -> Option<Sentence> {
-    reported_stall(session).map(|stall| describe_without_advice(session, stall))
+/// The headline and its reason, for a text that has only one place for both.
+pub(crate) fn headline_with_reason(session: &Session) -> Sentence {
+    let Statement { text, reason, .. } = headline(session);
+    wording::phrases(session).join([text, reason])
 }
 
 /// Describes the current moment. `is_single_step` means that the user has just stepped by one event. The text then
 /// describes that event, even if it is routine.
 #[must_use]
 pub fn narration(session: &Session, is_single_step: bool) -> Narration {
+    narration_under(session, &headline(session), is_single_step)
+}
+
+/// The same for a headline that has been chosen already.
+pub(crate) fn narration_under(session: &Session, statement: &Statement, is_single_step: bool) -> Narration {
     let (language, terminology) = (wording::language(), wording::words(session));
-    let Statement { text: headline, lesson_id: lesson, loss_explanation, .. } = headline(session);
     let violation_step = session.sim().violations().first().map(|violation| violation.step);
     // An event can matter without changing a node's role or log, as when a follower learns of a commit.
     let stop = last_stop(session);
@@ -59,26 +58,16 @@ pub fn narration(session: &Session, is_single_step: bool) -> Narration {
     let trace = if is_single_step { Some(session.last_trace()) } else { stop.and_then(|step| session.trace_at(step)) };
     let is_step_unfinished = is_single_step && session.is_open();
     let full_description = trace.map(|trace| wording::describe(session, trace, is_step_unfinished));
-    // Below a headline about a lost write, a sentence about the replication or the commit of another entry would seem
-    // to describe that write. The explanation of the loss replaces it, unless the node has appended a lost entry
-    // (`is_in_vain`).
-    let loss_explanation = loss_explanation.filter(|_| match last_change {
-        None | Some((_, Change::Committed { .. } | Change::Role(_), _)) => true,
-        Some((step, change @ Change::Log(_), _)) => !change_context(session, step, change).is_in_vain,
-        Some(_) => false,
-    });
-    // If the brief is empty, the page shows the full description instead.
     let brief = match (last_change, stop) {
         _ if is_single_step => Sentence::default(),
-        _ if loss_explanation.is_some() => loss_explanation.unwrap_or_default(),
         (Some((step, change, trace)), _) => brief(session, step, change, trace),
         (None, Some(step)) => quiet_brief(session, step).unwrap_or_default(),
         (None, None) if session.begun() == 0 => language.start(terminology, session.sim().voters().all().len()),
         (None, None) => Sentence::default(),
     };
     Narration {
-        headline,
-        lesson,
+        headline: statement.text.clone(),
+        lesson: statement.lesson_id,
         broken: violation_step,
         is_at_break: violation_step == Some(session.position()),
         brief,

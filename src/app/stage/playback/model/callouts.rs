@@ -2,6 +2,7 @@
 //! explains its decision.
 
 use super::speed::reading_ms;
+use crate::app::stage::callout::view::commits::deserves_stop;
 use crate::app::stage::callout::view::content::Callout;
 use crate::decision::{Decision, Outcome};
 use crate::raft::checks::RuleName;
@@ -30,6 +31,6 @@ impl CalloutPauses {
     /// such as each further commit.
     pub(super) fn record_if_new(&mut self, decision: &Decision, session: &Session) -> bool {
         let term = session.sim().status(decision.node).map_or(0, |status| status.epoch);
-        decision.is_notable() && self.shown_decisions.insert((decision.outcome, decision.check.name, term))
+        deserves_stop(session.sim(), decision) && self.shown_decisions.insert((decision.outcome, decision.check.name, term))
     }
 }

@@ -304,11 +304,6 @@ impl PlaybackState {
         self.watched_moment = Some(moment);
     }
 
-    /// Whether playback is in one of its automatic pauses.
-    pub(crate) const fn is_resting(&self) -> bool {
-        self.pause_left_ms > 0.0
-    }
-
     pub(crate) const fn watched_moment(&self) -> Option<ExactMoment> {
         self.watched_moment
     }

@@ -5,6 +5,7 @@ use super::repeats::RepeatedOutcome;
 use crate::app::common::view::changes::SEARCHED_STEPS_MAX;
 use crate::app::common::view::observation::is_event_of;
 use crate::app::common::view::stops::{is_stop, last_stop};
+use crate::app::stage::callout::view::commits::deserves_stop;
 use crate::decision::Decision;
 use crate::raft::ReplicaId;
 use crate::session::Session;
@@ -25,7 +26,7 @@ pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) 
         }
         let is_of_interest = match only_node {
             Some(node) => is_event_of(session.last_step(), node),
-            None => is_stop(session, session.begun()) || decision.is_some_and(|decision| decision.is_notable()),
+            None => is_stop(session, session.begun()) || decision.is_some_and(|decision| deserves_stop(session.sim(), &decision)),
         };
         if is_of_interest || session.playhead_us() >= deadline_us {
             break;
@@ -42,7 +43,9 @@ pub(super) fn step_back(session: &mut Session) {
     let stop_position = last_stop(session).unwrap_or(0);
     // A notable decision after that stop is nearer, and so takes precedence.
     let decisions = Decision::since(session, stop_position.max(session.position().saturating_sub(SEARCHED_STEPS_MAX)));
-    let notable_decision = decisions.into_iter().rfind(|(_, decision)| decision.is_notable());
+    let notable_decision = decisions.into_iter().rfind(|(position, decision)| {
+        decision.is_notable() && session.after_step(*position).is_some_and(|sim| deserves_stop(&sim, decision))
+    });
     session.seek(notable_decision.map_or(stop_position, |(position, _)| position));
 }
 

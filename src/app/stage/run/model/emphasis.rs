@@ -15,7 +15,7 @@ use crate::lesson::beat::Beat;
 use crate::lesson::{Course, Stage};
 use crate::raft::ReplicaId;
 use crate::session::Session;
-use crate::sim::{FlightName, TraceEventKind};
+use crate::sim::{Command, EventName, FlightName, TraceEventKind};
 
 /// How many of the latest steps are searched for the order in which messages were sent.
 const RECENT_STEPS: usize = 30;
@@ -70,6 +70,23 @@ impl<'a> RunContext<'a> {
         self.is_reading() && !self.view_state.is_close
     }
 
+    /// Whether one press has just delivered several messages. The last of them is no more important than the others.
+    pub(crate) fn is_after_round(&self) -> bool {
+        let position = self.session.map(Session::position);
+        !self.playback.is_single() && (self.playback.is_after_wave || position == self.toolbar.contest_position)
+    }
+
+    /// Whether the run has stopped at the end of a move. A single delivery is an event, as if *Step* had made it.
+    pub(crate) fn is_after_move(&self) -> bool {
+        let Some(session) = self.session.filter(|session| !session.is_open()) else { return false };
+        let last_action = session.past_actions().last().filter(|action| action.step + 1 == session.position());
+        last_action.is_some_and(|action| {
+            let is_delivery =
+                matches!(action.command.as_command(), Some(Command::RunNow { event: EventName::Delivery { .. } }));
+            !is_delivery || self.is_after_round()
+        })
+    }
+
     /// Whether the node that made a decision in the last event gets a speech bubble.
     pub(crate) fn shows_callout(&self, session: &Session) -> bool {
         // While a message in flight is selected, the table highlights what its receiver is going to check. A bubble
@@ -86,6 +103,10 @@ impl<'a> RunContext<'a> {
         }
         // The list of tasks already says what the node did.
         if self.view_state.is_close && self.protocol_view.pane == Pane::Executor {
+            return false;
+        }
+        // After a round, the headline has its result, and the last decision is usually about something else.
+        if self.is_sandbox() && !self.view_state.is_close && self.is_after_round() {
             return false;
         }
         // During playback, events pass too quickly to read, so a bubble appears only while the player lingers on it.

@@ -4,7 +4,6 @@
 //! plays to its *ending*: the position at which the outcome is visible. Unless the link names that position, it is
 //! found by simulating ahead.
 
-use crate::app::common::view::priorities::outcome_rank;
 use crate::explain::durability::has_guarantees;
 use crate::milestone::{LogEntry, Milestone, doomed_writes, is_committed, undecided_writes};
 use crate::raft::Payload;
@@ -141,6 +140,38 @@ fn ending_of_writes(session: &Session, start: u64) -> Option<u64> {
     ending
 }
 
+/// The results that can answer a question, from the least to the most important. Released links depend on this order.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Outcome {
+    CommitLearned,
+    Leadership,
+    CatchUp,
+    SnapshotTaken,
+    Request,
+    SnapshotInstalled,
+    Configuration,
+    Duplicate,
+    Loss,
+}
+
+impl Outcome {
+    fn of(milestone: &Milestone) -> Option<Self> {
+        Some(match milestone {
+            Milestone::Doomed { .. } | Milestone::Lost { .. } | Milestone::Overwritten { .. } => Self::Loss,
+            Milestone::AppliedTwice { .. } | Milestone::DuplicateSkipped { .. } => Self::Duplicate,
+            Milestone::ConfigurationCommitted { .. } => Self::Configuration,
+            Milestone::SnapshotInstalled { .. } => Self::SnapshotInstalled,
+            Milestone::LogChanged { deleted, .. } if !deleted.is_empty() => Self::Request,
+            Milestone::Committed { .. } | Milestone::ReadAnswered { .. } => Self::Request,
+            Milestone::SnapshotTaken { .. } => Self::SnapshotTaken,
+            Milestone::CaughtUp { .. } | Milestone::EntriesForgotten { .. } => Self::CatchUp,
+            Milestone::Won { .. } | Milestone::SteppedDown { .. } => Self::Leadership,
+            Milestone::CommitLearned { .. } => Self::CommitLearned,
+            _ => return None,
+        })
+    }
+}
+
 /// The position at which the next election is decided, or else that of the most important result.
 fn ending_of_results(session: &Session, start: u64) -> Option<u64> {
     let mut lookahead = Lookahead::new(session, start);
@@ -153,7 +184,7 @@ fn ending_of_results(session: &Session, start: u64) -> Option<u64> {
             {
                 return Some(position);
             }
-            if let Some(rank) = outcome_rank(milestone)
+            if let Some(rank) = Outcome::of(milestone)
                 && best.is_none_or(|(best_rank, _)| rank > best_rank)
             {
                 best = Some((rank, position));

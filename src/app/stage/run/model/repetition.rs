@@ -65,7 +65,7 @@ pub fn repeated_session(original: &Session, settings: Run) -> Result<(Session, O
         .map(|action| Plan { at_us: action.at_us, command: action.command })
         .collect();
     let failure = describe_failures(original, repetition.failures()).map(|failure| {
-        let cause = if has_refusal_by_hand(&session) { tr!("narration-too-early") } else { Sentence::default() };
+        let cause = if has_refusal_by_hand(&session) { tr!("repeat-too-early") } else { Sentence::default() };
         wording::plain(original, &wording::phrases(original).join([failure.into(), cause]))
     });
     Ok((Session::from_run(run)?, failure))

@@ -4,7 +4,7 @@
 //! what it has [shown](super::shown).
 
 use super::deliveries::{Delivery, deliveries};
-use super::names::{StepContents, name_of_action, name_of_win, step_name};
+use super::names::{StepContents, name_of_action, name_of_win, step_names, joined};
 use super::writes::Rejection;
 use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, change_at};
 use crate::app::common::view::rpc::MessageNamer;
@@ -18,6 +18,7 @@ pub(crate) const STEPS_MAX: usize = 50;
 /// The most steps on each side that stay in the list because it has shown them.
 pub(super) const SHOWN_STEPS_MAX: usize = 200;
 
+/// One row of the list. A step with several results has a row for each.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ListedStep {
     /// The run's position after this step.
@@ -36,7 +37,7 @@ pub(crate) fn last_event(session: &Session) -> Option<(u64, String)> {
     let current_position = session.begun();
     let trace = session.trace_at(current_position).filter(|_| current_position > 0)?;
     let contents = StepContents::at(session, current_position, Delivery::default());
-    let name = step_name(session, &message_namer(session), trace, &contents);
+    let name = joined(step_names(session, &message_namer(session), trace, &contents));
     Some((trace.at_us()?, name))
 }
 
@@ -97,8 +98,12 @@ pub struct StepFilter {
     pub has_future: bool,
 }
 
-/// The names of steps, by position.
-pub(super) type Names = BTreeMap<u64, String>;
+/// The rows of each step, by position.
+pub(super) type Names = BTreeMap<u64, Vec<String>>;
+
+pub(super) fn rows_of((&position, names): (&u64, &Vec<String>)) -> impl Iterator<Item = ListedStep> {
+    names.iter().map(move |name| ListedStep { position, name: name.clone() })
+}
 
 /// Adds the steps near the present to `names`, and lists them all. `lists_every_event` includes the routine ones.
 pub(super) fn extend_list(
@@ -122,7 +127,7 @@ pub(super) fn extend_list(
     let past_traces = session.traces().rev().filter(|&(position, _)| early_end < position && position <= present);
     let mut positions: Vec<_> = past_traces.filter_map(position_if_listed).take(STEPS_MAX).collect();
     for step in early_steps(session, early_end, STEPS_MAX - positions.len()) {
-        names.entry(step.position).or_insert(step.name);
+        names.entry(step.position).or_insert_with(|| vec![step.name]);
     }
     positions.reverse();
     let future_traces = session.traces().filter(|&(position, _)| filter.has_future && position > present);
@@ -134,13 +139,13 @@ pub(super) fn extend_list(
     for position in positions {
         let Some(trace) = session.trace_at(position) else { continue };
         let contents = StepContents::at(session, position, deliveries.remove(&position).unwrap_or_default());
-        names.insert(position, step_name(session, &namer, trace, &contents));
+        names.insert(position, step_names(session, &namer, trace, &contents));
     }
     let first = names.range(..=present).nth_back(SHOWN_STEPS_MAX - 1).map_or(0, |(&position, _)| position);
     let last = names.range(present + 1..).nth(SHOWN_STEPS_MAX - 1).map_or(u64::MAX, |(&position, _)| position);
     names.retain(|position, _| (first..=last).contains(position));
     let visible_names = names.range(..=if filter.has_future { last } else { present });
-    visible_names.map(|(&position, name)| ListedStep { position, name: name.clone() }).collect()
+    visible_names.flat_map(rows_of).collect()
 }
 
 /// The steps near the present, oldest first.
@@ -148,8 +153,10 @@ pub fn listed_steps(session: &Session, filter: StepFilter) -> Vec<ListedStep> {
     extend_list(&mut Names::new(), session, filter, /* lists_every_event */ false)
 }
 
-/// All events near the present, for a run in which the user has chosen each of them.
+/// All events near the present, for a run in which the user has chosen each of them. Each has one row.
 pub fn every_step(session: &Session) -> Vec<ListedStep> {
     let filter = StepFilter { has_last_event: true, has_future: true };
-    extend_list(&mut Names::new(), session, filter, /* lists_every_event */ true)
+    let mut names = Names::new();
+    extend_list(&mut names, session, filter, /* lists_every_event */ true);
+    names.into_iter().map(|(position, rows)| ListedStep { position, name: joined(rows) }).collect()
 }

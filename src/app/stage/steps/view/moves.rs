@@ -1,6 +1,6 @@
 //! The [moves](crate::moves) of the run on screen with their names, and their rows in the list of steps.
 
-use super::list::{ListedStep, Names, SHOWN_STEPS_MAX, StepFilter};
+use super::list::{ListedStep, Names, SHOWN_STEPS_MAX, StepFilter, rows_of};
 use super::move_names::series_name;
 use super::names::joined;
 use super::result_names::{Span, control_entry_names, result_names};
@@ -23,7 +23,8 @@ pub struct NamedMove {
     pub end: u64,
     pub at_us: u64,
     pub action: Action,
-    pub name: String,
+    /// Its action, its results or both, each with a row of its own in the list.
+    names: Vec<String>,
     /// Such as `x=3`, if it writes one value.
     pub written_value: Option<String>,
     /// Set if it delivers messages.
@@ -37,18 +38,22 @@ impl NamedMove {
             end: series.end(),
             at_us: series.at_us(),
             action: series.main_action(),
-            name: series_name(session, series),
+            names: vec![series_name(session, series)],
             written_value: written_value(session, series.main_action()).map(|text| text.replace(' ', "")),
             delivery_kind: None,
         }
+    }
+
+    pub fn name(&self) -> String {
+        joined(self.names.clone())
     }
 
     pub const fn delivers_several(&self) -> bool {
         self.delivery_kind.is_some() && self.end - self.start > 1
     }
 
-    /// Whether it has a row of its own, instead of the rows of its events.
-    fn is_one_row(&self, present: u64, is_playing: bool) -> bool {
+    /// Whether it has rows of its own, instead of those of its events.
+    fn is_listed_whole(&self, present: u64, is_playing: bool) -> bool {
         let is_being_stepped_through = !is_playing && self.start < present && present < self.end;
         match self.delivery_kind {
             _ if is_being_stepped_through => false,
@@ -66,24 +71,26 @@ fn results_of(session: &Session, series: Series<'_>) -> Vec<Milestone> {
 }
 
 /// Names a round of deliveries by its results. `None` if it has none.
-fn round_name(session: &Session, series: Series<'_>) -> Option<String> {
+fn round_names(session: &Session, series: Series<'_>) -> Option<Vec<String>> {
     let results = results_of(session, series);
-    let name =
-        joined(result_names(session, &results, Span::Round)).or_else(|| joined(control_entry_names(session, &results)));
-    Some(wording::plain(session, &name?))
+    let mut names = result_names(session, &results, Span::Round);
+    if names.is_empty() {
+        names = control_entry_names(session, &results);
+    }
+    (!names.is_empty()).then(|| names.iter().map(|name| wording::plain(session, name)).collect())
 }
 
-/// Names a move other than a delivery. If it has several actions, its row replaces theirs, and so has their results.
+/// Names a move other than a delivery. If it has several actions, its rows replace theirs, and so have their results.
 fn action_move(session: &Session, series: Series<'_>) -> NamedMove {
-    let named = NamedMove::of(session, series);
+    let mut named = NamedMove::of(session, series);
     if series.actions.len() == 1 {
         return named;
     }
     let mut results = results_of(session, series);
     // The name of a write implies that its leader has appended it.
     results.retain(|result| !matches!(result, Milestone::LogChanged { .. }));
-    let name = joined([named.name.clone().into()].into_iter().chain(result_names(session, &results, Span::Round)));
-    NamedMove { name: wording::plain(session, &name.unwrap_or_default()), ..named }
+    named.names.extend(result_names(session, &results, Span::Round).iter().map(|name| wording::plain(session, name)));
+    named
 }
 
 fn named_moves_of(session: &Session, series: Series<'_>) -> Vec<NamedMove> {
@@ -94,9 +101,9 @@ fn named_moves_of(session: &Session, series: Series<'_>) -> Vec<NamedMove> {
     let named_moves = moves.iter().map(|delivery| {
         let mut named = NamedMove { delivery_kind: Some(delivery.kind), ..NamedMove::of(session, delivery.series()) };
         if (delivery.kind != MoveKind::Literal || named.delivers_several())
-            && let Some(result) = round_name(session, delivery.series())
+            && let Some(names) = round_names(session, delivery.series())
         {
-            named.name = result;
+            named.names = names;
         }
         named
     });
@@ -146,7 +153,7 @@ impl NamedMoves {
     }
 }
 
-/// Gives each move near the present one row, in place of the rows of its steps.
+/// Lists each move near the present by its results, in place of the rows of its steps.
 pub fn with_moves(
     steps: Vec<ListedStep>,
     moves: &[NamedMove],
@@ -154,7 +161,10 @@ pub fn with_moves(
     filter: StepFilter,
     is_playing: bool,
 ) -> Vec<ListedStep> {
-    let mut names: Names = steps.into_iter().map(|step| (step.position, step.name)).collect();
+    let mut names = Names::new();
+    for step in steps {
+        names.entry(step.position).or_default().push(step.name);
+    }
     let (past, future) = moves.split_at(moves.partition_point(|named| named.end <= present));
     let future = future.iter().take(if filter.has_future { SHOWN_STEPS_MAX } else { 0 });
     for named in past.iter().rev().take(SHOWN_STEPS_MAX).chain(future) {
@@ -162,12 +172,12 @@ pub fn with_moves(
         let keeps_name = named.end - named.start == 1
             && !matches!(named.action, Action::Command(Command::Partition { .. }))
             && names.contains_key(&named.end);
-        if named.is_one_row(present, is_playing) && !keeps_name {
+        if named.is_listed_whole(present, is_playing) && !keeps_name {
             for position in named.start + 1..named.end {
                 names.remove(&position);
             }
-            names.insert(named.end, named.name.clone());
+            names.insert(named.end, named.names.clone());
         }
     }
-    names.into_iter().map(|(position, name)| ListedStep { position, name }).collect()
+    names.iter().flat_map(rows_of).collect()
 }

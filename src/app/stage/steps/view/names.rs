@@ -312,18 +312,18 @@ fn unnamed_results(inputs: &[Input], results: &[Milestone]) -> Vec<Milestone> {
     results.iter().filter(|result| !is_included(result)).cloned().collect()
 }
 
-/// Joins the parts of a name.
-pub(super) fn joined(parts: impl IntoIterator<Item = Sentence>) -> Option<Sentence> {
-    parts.into_iter().reduce(|first, second| tr!("step-both", first = first, second = second))
+/// Joins the rows of a step, for a place that has only one line for it.
+pub(crate) fn joined(rows: Vec<String>) -> String {
+    rows.into_iter().reduce(|first, second| label!("step-both", first = first, second = second)).unwrap_or_default()
 }
 
-/// Names the inputs of a step in order, and its results.
-pub(crate) fn step_name(
+/// Names the inputs of a step in order, and its results. Each name gets a row.
+pub(crate) fn step_names(
     session: &Session,
     namer: &MessageNamer,
     trace: StepTrace<'_>,
     contents: &StepContents,
-) -> String {
+) -> Vec<String> {
     let mut inputs = told_inputs(trace);
     let input_count = inputs.len();
     let results = unnamed_results(&inputs, &contents.results);
@@ -355,12 +355,13 @@ pub(crate) fn step_name(
         }
     }
     parts.append(&mut result_names);
-    let mut name = joined(parts).unwrap_or_default();
-    if let Some(wall) = contents.delivery.wall {
-        name = tr!("step-through-wall", step = name, sent = wall.why_crossed());
+    if let Some((wall, first)) = contents.delivery.wall.zip(parts.first_mut()) {
+        *first = tr!("step-through-wall", step = first.clone(), sent = wall.why_crossed());
     }
-    let others = (inputs.len() < input_count).then(|| tr!("step-other-inputs", count = input_count - inputs.len()));
-    wording::plain(session, &joined([name].into_iter().chain(others)).unwrap_or_default())
+    if inputs.len() < input_count {
+        parts.push(tr!("step-other-inputs", count = input_count - inputs.len()));
+    }
+    parts.iter().map(|part| wording::plain(session, part)).collect()
 }
 
 /// The name of an action, without its trace. `None` if it only ran an event early.

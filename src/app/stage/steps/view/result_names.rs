@@ -3,6 +3,7 @@
 use crate::app::common::view::entry_names::{control_entry_name, list_writes, read_result};
 use crate::app::common::view::rpc::request_name;
 use crate::app::common::view::wording::{self, language, phrases};
+use crate::app::stage::narration::view::refusals::refusal_name;
 use crate::label;
 use crate::milestone::{Campaign, DefeatCause, LogEntry, Milestone, Read, Reconfiguration, StepDownReason};
 use crate::raft::{ReadWait, ReplicaId, ReplicaSet};
@@ -82,11 +83,7 @@ fn configuration_name(session: &Session, message_id: &str, change: Reconfigurati
         }
         None => tr!("configuration-new"),
     };
-    let majority = match voters.both() {
-        Some(_) => tr!("configuration-needs-both"),
-        None => tr!("configuration-needs", need = voters.majority(), count = voters.all().len()),
-    };
-    tr!(message_id, configuration = configuration, majority = majority).capital()
+    tr!(message_id, configuration = configuration).capital()
 }
 
 /// `None` if the milestone concerns no write, or another milestone of the same event says it.
@@ -105,7 +102,7 @@ fn result_name(session: &Session, milestone: &Milestone, span: Span) -> Option<S
     Some(match *milestone {
         Milestone::PreVoteWon { node, .. } => about("step-wins-pre-vote", node),
         Milestone::Won { node, .. } if span == Span::Event => about("step-wins", node),
-        Milestone::Won { node, term } => win_name(session, node, term),
+        Milestone::Won { node, term, .. } => win_name(session, node, term),
         Milestone::TooFewVotes { nodes, campaign } => {
             campaign_name(session, ["round-few-votes", "round-few-pre-votes"], nodes, campaign)
         }
@@ -168,6 +165,8 @@ fn result_name(session: &Session, milestone: &Milestone, span: Span) -> Option<S
         Milestone::SnapshotInstalled { node, .. } => about("step-snapshot-installed", node),
         Milestone::CaughtUp { nodes } => phrases.about_nodes("step-caught-up", nodes),
 
+        Milestone::Refused { node, request } => refusal_name(node, request),
+
         // The name of the read says that it is stale.
         Milestone::Violated(violation) if violation.property == Property::LinearizableReads => return None,
         Milestone::Violated(violation) => {
@@ -177,30 +176,10 @@ fn result_name(session: &Session, milestone: &Milestone, span: Span) -> Option<S
     })
 }
 
-/// One event in which a later term deposes a leader and changes its log reads best as one sentence.
-fn deposed_and_repaired(milestones: &[Milestone]) -> Option<Sentence> {
-    let [
-        Milestone::SteppedDown { node, reason: StepDownReason::LaterTerm { .. }, .. },
-        Milestone::LogChanged { deleted, appended, .. },
-        ..,
-    ] = milestones
-    else {
-        return None;
-    };
-    log_change_name(tr!("step-steps-down-and", node = language().who(*node)), deleted, appended, Span::Event)
-}
-
 /// The names of some milestones, in order, without those about [other entries than writes](control_entry_names).
 pub fn result_names(session: &Session, milestones: &[Milestone], span: Span) -> Vec<Sentence> {
     let mut names = Vec::new();
-    let mut rest = milestones;
-    if span == Span::Event
-        && let Some(name) = deposed_and_repaired(milestones)
-    {
-        names.push(name);
-        rest = &milestones[2..];
-    }
-    for name in rest.iter().filter_map(|milestone| result_name(session, milestone, span)) {
+    for name in milestones.iter().filter_map(|milestone| result_name(session, milestone, span)) {
         if !names.contains(&name) {
             names.push(name);
         }

@@ -4,15 +4,34 @@ use super::list::{ListedStep, Names, StepFilter, extend_list};
 use crate::app::common::view::wording::language;
 use crate::session::Session;
 use crate::sim::{Action, Placed};
+use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, PoisonError};
 
 /// The names, and the version of the run that they describe.
 #[derive(Debug, Default)]
 struct Memory {
     names: Names,
+    /// The positions of the rows that only say how long nothing has changed.
+    idle_positions: BTreeSet<u64>,
     run_generation: u64,
     language_code: &'static str,
     actions: Vec<Placed<Action>>,
+}
+
+impl Memory {
+    fn add_idle_row(&mut self, position: u64, name: String) {
+        if self.names.contains_key(&position) {
+            return;
+        }
+        let neighbours = [self.names.range(..position).next_back(), self.names.range(position..).next()];
+        for neighbour in neighbours.map(|row| row.map(|(&position, _)| position)).into_iter().flatten() {
+            if self.idle_positions.remove(&neighbour) {
+                self.names.remove(&neighbour);
+            }
+        }
+        self.names.insert(position, vec![name]);
+        self.idle_positions.insert(position);
+    }
 }
 
 #[derive(Clone, Debug, Default)]
@@ -30,16 +49,16 @@ pub(super) fn last_shared_position(one: &[Placed<Action>], other: &[Placed<Actio
 impl ShownSteps {
     /// The steps to show now, oldest first. `run_generation` changes when another run opens.
     pub fn list(&self, session: &Session, run_generation: u64, filter: StepFilter) -> Vec<ListedStep> {
-        self.list_with(session, run_generation, filter, /* last_event_name */ None)
+        self.list_with(session, run_generation, filter, /* idle_name */ None)
     }
 
-    /// The same, with a name for the last event unless that has been shown already.
+    /// The same, with a row for the present if the cluster is idle. It replaces such rows next to it.
     pub(crate) fn list_with(
         &self,
         session: &Session,
         run_generation: u64,
         filter: StepFilter,
-        last_event_name: Option<String>,
+        idle_name: Option<String>,
     ) -> Vec<ListedStep> {
         let memory = &mut *self.memory.lock().unwrap_or_else(PoisonError::into_inner);
         let language_code = language().code();
@@ -51,8 +70,9 @@ impl ShownSteps {
         let is_finished = |position: u64| !session.is_open() || position != session.begun();
         memory.names.retain(|&position, _| position <= last_valid && is_finished(position));
         session.actions().clone_into(&mut memory.actions);
-        if let Some(name) = last_event_name {
-            memory.names.entry(session.begun()).or_insert(name);
+        memory.idle_positions.retain(|position| memory.names.contains_key(position));
+        if let Some(name) = idle_name {
+            memory.add_idle_row(session.begun(), name);
         }
         let steps = extend_list(&mut memory.names, session, filter, /* lists_every_event */ false);
         memory.names.retain(|&position, _| is_finished(position));

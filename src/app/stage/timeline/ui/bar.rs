@@ -264,7 +264,7 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
     let pointed_move = scale.moves.iter().find(|named| Some(named.end) == *pointed_end);
     let is_slider = !scale.moves.is_empty();
     let past_moves = &scale.moves[..scale.moves.partition_point(|named| named.end <= props.position)];
-    let value_text = || past_moves.last().map_or_else(|| label!("page-timeline-start"), |named| named.name.clone());
+    let value_text = || past_moves.last().map_or_else(|| label!("page-timeline-start"), |named| named.name());
     // The playhead is a line across the bar, with a triangle of height `tip_height` below it.
     let [top, bottom, tip_height] = [BAR_TOP, BAR_BOTTOM + 2.0, 5.0].map(|length| px(props.scaled(length)));
     let playhead_path =
@@ -302,7 +302,7 @@ pub fn TimelineBar(props: &TimelineBarProps) -> Html {
                 <g>{ for axis.iter().map(|axis| props.axis_labels(axis)) }</g>
             </svg>
             if let Some(named) = pointed_move {
-                <MoveName name={named.name.clone()} share={props.x_after(named) / props.width.max(1.0)} />
+                <MoveName name={named.name()} share={props.x_after(named) / props.width.max(1.0)} />
             }
         </>
     }

@@ -3,7 +3,7 @@
 
 use crate::app::common::view::rpc::MessageNamer;
 use crate::app::stage::steps::view::list::{ListedStep, STEPS_MAX};
-use crate::app::stage::steps::view::names::{StepContents, step_name};
+use crate::app::stage::steps::view::names::{StepContents, joined, step_names};
 use crate::app::stage::timeline::view::leader_timeline::LeaderTimeline;
 use crate::app::stage::viewpoint::view::observations::{Observation, Observations};
 use crate::milestone::{Entries, LogEntry, Milestone, merge};
@@ -31,6 +31,7 @@ fn as_seen_by(node: ReplicaId, result: Milestone) -> Option<Milestone> {
         | Milestone::Won { .. }
         | Milestone::SteppedDown { .. }
         | Milestone::ConfigurationInEffect { .. }
+        | Milestone::Refused { .. }
         | Milestone::SnapshotSent { .. }
         | Milestone::SnapshotInstalled { .. } => Some(result),
         _ => None,
@@ -46,7 +47,7 @@ pub fn own_steps(session: &Session, observations: &Observations) -> Vec<ListedSt
         name: observation.with_trace(session, observations.node, |trace| {
             let results = session.milestones_at(observation.step).into_iter();
             let results = merge(results.filter_map(|result| as_seen_by(observations.node, result)).collect());
-            step_name(session, &namer, trace, &StepContents { results, ..StepContents::default() })
+            joined(step_names(session, &namer, trace, &StepContents { results, ..StepContents::default() }))
         }),
     };
     observations.events().iter().skip(first_index).map(to_listed_step).collect()

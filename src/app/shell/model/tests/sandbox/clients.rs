@@ -81,15 +81,14 @@ fn the_timeline_gives_an_increment_no_value() {
 }
 
 #[test]
-fn a_commit_points_to_the_reply_whose_loss_makes_the_client_retry() {
+fn the_loss_of_the_reply_to_a_commit_makes_the_client_retry() {
     for (writes, action) in [(Writes::Set, "Write with retries"), (Writes::Add, "Increment with retries")] {
         let mut sandbox = Sandbox::elected(Family::PAPER);
         sandbox.add_client(writes);
         sandbox.use_card(Selected::Client(1), action);
-        sandbox.step_until_headline("has reached 1 node. It cannot commit until 3 have it.");
+        sandbox.step_until_headline("has reached 1 node.");
         sandbox.step_until_headline("has reached a majority");
         sandbox.step_until_headline("is committed");
-        assert!(sandbox.headline().ends_with("will retry if no reply reaches it."), "{}", sandbox.headline());
 
         sandbox.click("Deliver all");
         assert!(!sandbox.headline().contains("retry"), "{}", sandbox.headline());

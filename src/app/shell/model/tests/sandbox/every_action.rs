@@ -124,8 +124,8 @@ fn a_tie_is_described_by_its_election_and_not_by_the_delays_that_arrange_it() {
     for family in Family::ALL {
         let mut sandbox = healthy(family);
         sandbox.visit.send(Effect::Toolbar(ToolbarMsg::Tie));
-        let line = line_below_headline(&sandbox);
-        assert!(line.contains("starts an election") || line.contains("requests votes"), "{line}");
+        assert!(sandbox.headline().ends_with("are candidates."), "{}", sandbox.headline());
+        assert_eq!(sandbox.line(), "Each needs 3 votes to win.");
     }
 }
 

@@ -7,9 +7,7 @@ use crate::app::common::view::wording::switch_language;
 use crate::app::panels::why::view::focus::inquire;
 use crate::app::panels::why::view::text::title;
 use crate::app::stage::callout::view::content::Callout;
-use crate::app::stage::narration::model::{
-    addition_remark, invitation, is_line_replaced_by_callout, repeated_outcome, too_early_remark,
-};
+use crate::app::stage::narration::hint::Hint;
 use crate::sim::Command;
 use crate::text::TONGUES;
 use std::fmt::Write;
@@ -56,7 +54,7 @@ const SCENES: &[Scene] = &[
     raft("A leadership transfer", COMMITTED, &["Node 2: Transfer leadership", "Deliver all"]),
     raft("Tutorial: write on the wrong side of a partition", ELECTED, &[
         "Partition, 1, 2, Split", "Write", "Deliver all", "Force timeout, 4", "Deliver all", "Write, 4", "Deliver all",
-        "Heal", "Step", "Step", "Step", "Step",
+        "Heal", "Step until a write is lost",
     ]),
     raft("Tutorial: Figure 8", COMMITTED, &[
         "Write", "Partition, 1, 2, Split", "Deliver all",
@@ -108,6 +106,7 @@ impl Sandbox {
             }
             _ if press == "Step until a node wins" => self.step_until("won the election"),
             _ if press == "Step until a write commits" => self.step_until(" committed x"),
+            _ if press == "Step until a write is lost" => self.step_until("was lost"),
             _ if press == "Step until a client retries" => self.step_until("retried"),
             _ => self.click(press),
         }
@@ -116,17 +115,14 @@ impl Sandbox {
     /// Each text around the picture, with the name of its place. `start` is the position before the press.
     fn texts(&self, start: u64) -> Vec<(&'static str, String)> {
         let (page, session) = (&self.visit.page, self.session());
-        let (run, narration) = (page.context(), page.narration().unwrap());
-        let line = if narration.brief.is_empty() { narration.full } else { narration.brief };
-        let mut texts = vec![("headline", narration.headline.plain(&[]))];
-        if !is_line_replaced_by_callout(run) {
-            texts.push(("sentence", line.plain(&[])));
-        }
-        let remark = repeated_outcome(run).or_else(|| too_early_remark(session)).or_else(|| addition_remark(session));
-        texts.extend(remark.map(|remark| ("sentence", remark.plain(&[]))));
+        let narration = page.narration().unwrap();
+        let mut texts = vec![("headline", narration.headline.plain(&[])), ("sentence", narration.line().plain(&[]))];
         texts.extend(page.toolbar.option_change.iter().flatten().map(|text| ("option", text.clone())));
         texts.extend(page.callout.as_ref().map(|callout| ("callout", Callout::quotation(callout))));
-        texts.extend(invitation(session, page.source().controls()).map(|hint| ("hint", hint)));
+        texts.extend(page.hint().map(|hint| match hint {
+            Hint::Advice(advice) => ("advice", advice.plain(&[])),
+            Hint::Usage(usage) => ("hint", usage),
+        }));
         let steps = page.source().steps().unwrap();
         let current = steps.iter().map(|step| step.position).rfind(|&position| position <= session.position());
         let new_steps = steps.into_iter().filter(|step| Some(step.position) == current && start != session.position());

@@ -5,7 +5,7 @@ mod every_action;
 mod first_hour;
 mod options;
 mod paper;
-mod remarks;
+mod reasons;
 mod repeating;
 mod results;
 mod rounds;

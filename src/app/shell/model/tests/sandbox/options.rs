@@ -2,7 +2,6 @@
 
 use super::*;
 use crate::app::common::view::options::RunOption;
-use crate::app::stage::narration::model::too_early_remark;
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::sim::Command;
 
@@ -43,10 +42,7 @@ fn pre_vote_keeps_a_rejoining_node_from_deposing_the_leader_and_can_be_taken_bac
     assert_eq!(sandbox.session().leader(), Some((ReplicaId(3), 4)));
 
     sandbox.toggle(RunOption::PreVote);
-    assert_eq!(
-        sandbox.headline(),
-        "Node 4 did not win its pre-vote, because the others still have a leader. Node 1 is the leader in term 1."
-    );
+    assert_eq!(sandbox.text(), "Node 4 did not win its pre-vote. The others still have a leader.");
     assert_eq!(sandbox.option_change(), format!("Without PreVote, the result was: “{headline}”"));
     assert_eq!(sandbox.stage_notice(), "Raft with PreVote");
     assert!(!sandbox.visit.page.is_moving());
@@ -117,9 +113,9 @@ fn pre_vote_protects_a_leader_from_a_node_that_receives_nothing() {
 fn a_timeout_that_comes_too_early_says_that_time_must_pass() {
     let mut sandbox = Sandbox::elected(Family::KAFKA);
     sandbox.click("Crash, 1, Force timeout, 2");
-    assert!(too_early_remark(sandbox.session()).is_none());
+    assert_eq!(sandbox.advice(), "");
     sandbox.click("Deliver all");
-    assert!(too_early_remark(sandbox.session()).unwrap().plain(&[]).contains("Time must pass"));
+    assert_eq!(sandbox.advice(), "Time must pass first. Select Step or Play.");
 
     let mut sandbox = Sandbox::figure_8();
     sandbox.toggle(RunOption::PreVote);
@@ -127,13 +123,3 @@ fn a_timeout_that_comes_too_early_says_that_time_must_pass() {
     assert!(sandbox.option_change().contains("Time must pass"));
 }
 
-#[test]
-fn a_new_leader_names_its_no_op_entry() {
-    let mut sandbox = Sandbox::elected(Family::PAPER);
-    assert_eq!(sandbox.headline(), "Node 1 is the leader in term 1.");
-    sandbox.toggle(RunOption::NoOp);
-    assert_eq!(
-        sandbox.headline(),
-        "Node 1 is the leader in term 1. It has committed a no-op entry, and so knows which entries are committed."
-    );
-}

@@ -3,7 +3,6 @@
 use super::*;
 use crate::app::common::view::options::RunOption;
 use crate::app::shell::model::source::interface::Side;
-use crate::app::stage::narration::model::addition_remark;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::sim::Command;
@@ -36,20 +35,15 @@ fn a_read_is_one_attempt_at_the_leader_and_the_client_shows_its_value() {
 
     sandbox.use_card(Selected::Node(ReplicaId(2)), "Read here");
     sandbox.click("Deliver all");
-    assert_eq!(
-        sandbox.headline(),
-        "Node 3 answered the read with x = 1, after asking the leader how much is committed."
-    );
+    assert_eq!(sandbox.text(), "Node 3 answered the read with x = 1. It first asked the leader how much is committed.");
 }
 
 #[test]
 fn a_read_under_a_new_leader_says_that_a_write_releases_it() {
     let mut sandbox = Sandbox::elected(Family::PAPER);
     sandbox.click("Read");
-    assert_eq!(
-        sandbox.headline(),
-        "The read waits until node 1 has committed an entry from its own term. Committing a write will release it."
-    );
+    assert_eq!(sandbox.text(), "The read waits. Node 1 must first commit an entry from its own term.");
+    assert_eq!(sandbox.advice(), "Commit a write, which will release the read.");
     sandbox.click("Write, Deliver all");
     assert!(sandbox.headline().starts_with("Node 1 answered the read with x = 1"), "{}", sandbox.headline());
 }
@@ -60,7 +54,8 @@ fn an_old_leader_cannot_answer_a_read_unless_reads_are_local() {
     sandbox.click(TWO_LEADERS);
     sandbox.click("Read, 1");
     assert_eq!(sandbox.receipt(), "read x: waiting");
-    assert!(sandbox.headline().ends_with("It cannot reach a majority, so heal the network to end the wait."));
+    assert_eq!(sandbox.line(), "Node 1 cannot reach a majority to confirm that it is still the leader.");
+    assert_eq!(sandbox.advice(), "Heal the partition.");
 
     let mut healed = Sandbox::linked(&sandbox.session().run());
     healed.click("Heal");
@@ -69,10 +64,7 @@ fn an_old_leader_cannot_answer_a_read_unless_reads_are_local() {
 
     sandbox.toggle(RunOption::LocalReads);
     assert_eq!(sandbox.receipt(), "read x = 1: stale");
-    assert_eq!(
-        sandbox.headline(),
-        "Node 1 returned the stale value x = 1, although x = 2 was already committed. That is a safety violation."
-    );
+    assert_eq!(sandbox.text(), "Node 1 returned the stale value x = 1. x = 2 was already committed.");
 }
 
 #[test]
@@ -90,16 +82,15 @@ fn two_nodes_join_and_the_leader_is_removed() {
         for (node, majority) in [(6, "4 of 6"), (7, "4 of 7")] {
             sandbox.visit.send(Effect::Toolbar(ToolbarMsg::AddNode));
             assert!(!sandbox.visit.page.is_moving());
-            let remark = addition_remark(sandbox.session()).unwrap().plain(&[]);
-            assert_eq!(remark, format!("Node {node} is waiting to become a voter."));
+            assert_eq!(sandbox.headline(), format!("Node {node} is waiting to become a voter."));
             sandbox.click("Deliver all");
             let headline =
                 format!("Node {node} is now a voter. The change is committed, and a majority is {majority} voters.");
-            assert_eq!(sandbox.headline(), headline, "{family:?}");
+            assert_eq!(sandbox.text(), headline, "{family:?}");
         }
         sandbox.use_card(Selected::Node(ReplicaId(0)), "Remove voter");
         sandbox.click("Deliver all");
-        assert!(sandbox.headline().starts_with("Node 1 committed its own removal"), "{}", sandbox.headline());
+        assert_eq!(sandbox.line(), "It has committed its own removal.");
         assert!(sandbox.entry_texts().ends_with(&["add 6".into(), "add 7".into(), "remove 1".into()]));
     }
 }
@@ -117,7 +108,7 @@ fn an_addition_survives_other_moves_or_says_that_it_has_ended() {
 
         let mut sandbox = Sandbox::committed(family);
         sandbox.click("Add node, Crash, 1");
-        assert!(addition_remark(sandbox.session()).unwrap().plain(&[]).starts_with("Node 6 has not become a voter."));
+        assert!(sandbox.advice().starts_with("Node 6 has not become a voter."));
     }
 }
 
@@ -173,9 +164,8 @@ fn a_fetch_waits_at_the_leader_until_a_record_answers_it() {
     assert_eq!(waiting_count(&sandbox), 4);
     sandbox.click("Write");
     assert_eq!(waiting_count(&sandbox), 0);
-    assert!(sandbox.headline().ends_with("A follower gets it only in the response to a Fetch."));
     sandbox.step_until("reached a majority");
-    assert!(sandbox.headline().ends_with("Their next Fetch requests acknowledge it, which moves the high watermark."));
+    assert_eq!(sandbox.headline(), "x = 1 has reached a majority.");
 }
 
 #[test]
@@ -186,7 +176,7 @@ fn an_arrow_blocks_its_link_and_heal_removes_the_block() {
     sandbox.use_card(Selected::Message((key.from, key.to, key.number, key.is_copy)), "Block link");
     sandbox.click("Deliver all");
     assert!(sandbox.sim().is_cut(ReplicaId(0), ReplicaId(1)) && sandbox.sim().is_cut(ReplicaId(1), ReplicaId(0)));
-    assert_eq!(sandbox.headline(), "x = 1 is committed. A majority has it, although node 2 is out of reach.");
+    assert_eq!(sandbox.text(), "x = 1 is committed. A majority has it, although node 2 is out of reach.");
     assert!(sandbox.visit.page.source().toolbar_content().buttons.iter().any(|button| button.text == "Heal"));
     sandbox.click("Heal");
     assert!(sandbox.sim().is_whole());
@@ -216,6 +206,6 @@ fn every_released_link_can_be_narrated_and_drawn() {
         assert_eq!(source.badges(Side::Main).len(), sandbox.laptop_table().rows.len());
         assert!(!source.toolbar_content().buttons.is_empty());
         // These must not panic either.
-        _ = (source.request_receipt(), addition_remark(sandbox.session()));
+        _ = (source.request_receipt(), sandbox.advice());
     }
 }

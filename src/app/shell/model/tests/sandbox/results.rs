@@ -3,6 +3,7 @@
 use super::*;
 use crate::app::panels::why::view::focus::inquire;
 use crate::app::panels::why::view::text::question;
+use crate::app::stage::narration::hint::Hint;
 use crate::raft::{MemberChange, ReplicaSet, StateMachineRequest};
 use crate::seeds::seeds;
 use crate::sim::{ClientOptions, Command, client_id};
@@ -38,26 +39,41 @@ impl Sandbox {
         self.visit.page.narration().unwrap().headline.plain(&[])
     }
 
-    /// The line below the headline.
-    fn line(&self) -> String {
-        let narration = self.visit.page.narration().unwrap();
-        if narration.brief.is_empty() { narration.full } else { narration.brief }.plain(&[])
+    /// The sentence below the headline.
+    pub(super) fn line(&self) -> String {
+        self.visit.page.narration().unwrap().line().plain(&[])
+    }
+
+    /// The headline and the sentence below it.
+    pub(super) fn text(&self) -> String {
+        format!("{} {}", self.headline(), self.line()).trim_end().to_owned()
+    }
+
+    /// The headline and its reason, even if the line below the headline is about the last event.
+    pub(super) fn stated_result(&self) -> String {
+        let statement = crate::reports::headline(self.session());
+        format!("{} {}", statement.text.plain(&[]), statement.reason.plain(&[])).trim_end().to_owned()
+    }
+
+    pub(super) fn advice(&self) -> String {
+        if let Some(Hint::Advice(advice)) = self.visit.page.hint() { advice.plain(&[]) } else { String::new() }
     }
 
     fn last_step_name(&self) -> String {
         self.step_names().pop().unwrap()
     }
 
-    fn why(&self) -> String {
+    pub(super) fn why(&self) -> String {
         let inquiry = inquire(self.session());
         question(&inquiry, inquiry.topics()[0]).plain(&[])
     }
 
-    /// Selects *Step* until the name of the last step has some words.
+    /// Selects *Step* until a row of the last step has some words.
     pub(super) fn step_until(&mut self, words: &str) {
         for _ in 0..40 {
             self.click("Step");
-            if self.last_step_name().contains(words) {
+            let steps = self.visit.page.source().steps().unwrap();
+            if steps.iter().any(|step| step.position == self.session().position() && step.name.contains(words)) {
                 return;
             }
         }
@@ -75,15 +91,16 @@ impl Sandbox {
 fn step_stops_at_the_heartbeat_that_spreads_a_commit_and_then_says_how_long_nothing_changed() {
     let mut sandbox = Sandbox::committed(Family::PAPER);
     sandbox.click("Step");
-    assert_eq!(sandbox.line(), "The heartbeat tells node 4 that x = 1 is committed.");
+    assert_eq!(sandbox.last_step_name(), "Node 4 learned that x = 1 is committed");
     sandbox.click("Step");
-    assert_eq!(sandbox.line(), "Nodes 2, 3, 4 and 5 now know that x = 1 is committed.");
+    assert_eq!(sandbox.step_names().iter().filter(|name| name.contains("learned that x = 1")).count(), 4);
     let informed_position = sandbox.session().position();
 
     sandbox.click("Step, Step");
     assert!(sandbox.line().starts_with("Nothing has changed for 6.0"), "{}", sandbox.line());
     assert!(sandbox.last_step_name().starts_with("Nothing changed for 6.0"));
-    assert_eq!(sandbox.headline(), "x = 1 is committed. All followers have since learned that from a later message.");
+    assert_eq!(sandbox.step_names().iter().filter(|name| name.starts_with("Nothing changed")).count(), 1);
+    assert_eq!(sandbox.headline(), "x = 1 is committed.");
     sandbox.click("Back");
     assert_eq!(sandbox.session().position(), informed_position);
 }
@@ -121,18 +138,18 @@ fn a_read_at_a_follower_is_told_from_its_wait_to_its_answer() {
     sandbox.click("Step, Step, Deliver all");
     sandbox.perform(Command::Ask { replica: ReplicaId(1), ask: StateMachineRequest::Read { key: 0 } });
     assert_eq!(sandbox.why(), "Why does the read wait?");
-    let mut headlines = vec![sandbox.headline()];
+    let mut headlines = vec![sandbox.stated_result()];
     for _ in 0..3 {
         sandbox.click("Step");
-        headlines.push(sandbox.headline());
+        headlines.push(sandbox.stated_result());
     }
     assert_eq!(
         headlines,
         [
-            "The read waits, because node 2 must first ask the leader how much is committed.",
-            "The read waits until a majority confirms that node 1 is still the leader.",
-            "A majority has confirmed that node 1 still leads, so node 2 may answer the read.",
-            "Node 2 answered the read with x = 1, after asking the leader how much is committed.",
+            "The read waits. Node 2 must first ask the leader how much is committed.",
+            "The read waits. A majority must first confirm that node 1 is still the leader.",
+            "A majority has confirmed that node 1 still leads.",
+            "Node 2 answered the read with x = 1. It first asked the leader how much is committed.",
         ]
     );
 }
@@ -143,11 +160,10 @@ fn a_snapshot_stays_in_the_headline_until_the_next_move() {
         let mut sandbox = Sandbox::elected(family);
         sandbox.click("Crash, 4, Write, Deliver all, Write, Deliver all");
         sandbox.perform(Command::TakeSnapshot { replica: LEADER });
-        assert_eq!(sandbox.headline(), format!("Node 1 has replaced its log up to {last_entry} with a snapshot."));
+        assert_eq!(sandbox.text(), format!("Node 1 has taken a snapshot. The snapshot replaces the log up to {last_entry}."));
         sandbox.click("Restart, 4");
         sandbox.step_until("installed a snapshot");
-        let headline =
-            format!("Node 4 has caught up by installing the leader’s snapshot of everything up to {last_entry}.");
+        let headline = "Node 4 has caught up by installing a snapshot.";
         assert_eq!(sandbox.headline(), headline);
 
         let installed_position = sandbox.session().position();
@@ -169,19 +185,14 @@ fn a_membership_change_states_the_new_majority_and_a_removed_leader_its_reason()
         let remove =
             |node| Command::ChangeMembers { replica: LEADER, how: MemberChange::Remove, who: ReplicaSet::only(node) };
         sandbox.perform(remove(ReplicaId(4)));
-        sandbox.step_until("was committed: ");
+        sandbox.step_until("without node 5 was committed");
         assert_eq!(
-            sandbox.headline(),
+            sandbox.stated_result(),
             "Node 5 is no longer a voter. The change is committed, and a majority is 3 of 4 voters."
         );
         sandbox.perform(remove(LEADER));
         sandbox.step_until("it is no longer a voter");
-        assert_eq!(
-            sandbox.headline(),
-            format!(
-                "Node 1 committed its own removal and {verb}. A majority is now 2 of 3 voters. There is no leader."
-            )
-        );
+        assert_eq!(sandbox.stated_result(), format!("Node 1 {verb}. It has committed its own removal."));
         assert_eq!(sandbox.why(), "Why did node 1 step down?");
     }
 }
@@ -190,13 +201,13 @@ fn a_membership_change_states_the_new_majority_and_a_removed_leader_its_reason()
 fn the_headline_follows_a_leader_through_its_crash_and_its_return() {
     let mut sandbox = Sandbox::elected(Family::PAPER);
     sandbox.click("Crash, 1");
-    assert_eq!(sandbox.headline(), "Node 1, the previous leader, is down. There is no leader.");
+    assert_eq!(sandbox.text(), "There is no leader. Node 1, the previous leader, is down.");
     sandbox.click("Force timeout, 2, Deliver all");
-    assert_eq!(sandbox.headline(), "Node 1, the previous leader, is down. Node 2 is the leader in term 2.");
+    assert_eq!(sandbox.text(), "Node 2 is the new leader. A majority voted for it in term 2.");
     sandbox.click("Restart, 1, Step, Deliver all");
     assert_eq!(
         sandbox.headline(),
-        "Node 1, the previous leader, is back as a follower. Node 2 is the leader in term 2."
+        "Node 2 is the leader in term 2."
     );
 }
 
@@ -205,13 +216,13 @@ fn a_pre_vote_that_leaves_the_leader_in_place_is_told_with_its_reason() {
     let mut sandbox = Sandbox::elected(Family::KAFKA);
     sandbox.click("Force timeout, 3, Deliver all");
     assert_eq!(
-        sandbox.headline(),
-        "Node 3 did not win its pre-vote, because the others still have a leader. Node 1 is the leader in epoch 1."
+        sandbox.text(),
+        "Node 3 did not win its pre-vote. The others still have a leader."
     );
     sandbox.click("Partition, 4, 5, Split, Force timeout, 4, Force timeout, 5, Deliver all");
     assert_eq!(
-        sandbox.headline(),
-        "Nodes 4 and 5 are cut off and cannot win a pre-vote, so they stay in epoch 1. Node 1 is the leader in epoch 1."
+        sandbox.text(),
+        "Node 5 has 2 pre-votes. It needs 3 to start an election."
     );
 }
 
@@ -219,7 +230,7 @@ fn a_pre_vote_that_leaves_the_leader_in_place_is_told_with_its_reason() {
 fn a_commit_names_the_voters_that_it_did_without() {
     let mut sandbox = Sandbox::elected(Family::PAPER);
     sandbox.click("Crash, 4, Crash, 5, Write, Deliver all");
-    assert_eq!(sandbox.headline(), "x = 1 is committed. A majority has it, although nodes 4 and 5 are down.");
+    assert_eq!(sandbox.text(), "x = 1 is committed. A majority has it, although nodes 4 and 5 are down.");
 }
 
 #[test]
@@ -232,11 +243,11 @@ fn a_retry_whose_first_attempt_was_committed_is_applied_twice() {
         let (reply, _) = sandbox.sim().flights().find(|(key, _)| key.to == client_id(0)).unwrap();
         sandbox.perform(Command::Drop { from: reply.from, to: reply.to, number: reply.number, is_copy: false });
         sandbox.step_until("retried");
-        assert!(sandbox.headline().starts_with("The client does not know whether x = 2 was committed"));
+        assert!(sandbox.headline().starts_with("The client retries x = 2 at node"));
         sandbox.step_until("x = 2 was applied twice");
         assert_eq!(
-            sandbox.headline(),
-            "x = 2 is applied twice, because both the first attempt and the retry were committed."
+            sandbox.stated_result(),
+            "x = 2 is applied twice. Both the first attempt and the retry were committed."
         );
     }
 }
@@ -244,7 +255,7 @@ fn a_retry_whose_first_attempt_was_committed_is_applied_twice() {
 #[test]
 fn the_fate_of_a_write_is_told_whichever_mechanism_decides_it() {
     assert_eq!(
-        Sandbox::opened(INHERITED_WRITE).headline(),
+        Sandbox::opened(INHERITED_WRITE).stated_result(),
         "x = 1 is committed. Node 3, the new leader, inherited it from epoch 1."
     );
     let sandbox = Sandbox::opened(REPAIR_BY_SNAPSHOT);
@@ -256,17 +267,17 @@ fn the_fate_of_a_write_is_told_whichever_mechanism_decides_it() {
 fn a_sentence_says_what_happened_and_not_what_usually_does() {
     assert_eq!(
         Sandbox::opened(EXPIRED_PRE_VOTE).line(),
-        "Node 2 did not win the pre-vote. It resumes following node 1 in epoch 1."
+        "Node 2 did not win the pre-vote."
     );
     assert_eq!(Sandbox::opened(SNAPSHOT_CHUNK).last_step_name(), "Node 1 sent node 3 a chunk of its snapshot");
-    let headline = Sandbox::opened(ONE_WAY_LINKS).headline();
-    assert!(headline.ends_with("Node 3 cannot win term 2: too few votes can get back to it."), "{headline}");
+    let result = Sandbox::opened(ONE_WAY_LINKS).stated_result();
+    assert_eq!(result, "Node 3 cannot win term 2. Too few votes can get back to it.");
 }
 
 #[test]
 fn a_tie_behind_a_partition_is_a_split_vote() {
     let sandbox = Sandbox::opened(TIE_BEHIND_PARTITION);
-    assert_eq!(sandbox.headline(), "Split vote: no candidate can win the election for epoch 2.");
+    assert_eq!(sandbox.headline(), "The vote is split, so nobody can win epoch 2.");
     let chain = crate::reports::causes(sandbox.session(), None).unwrap().to_string();
     assert!(chain.contains("fetch timeout"), "{chain}");
 }

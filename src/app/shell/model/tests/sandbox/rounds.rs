@@ -101,8 +101,7 @@ fn buttons_with_nothing_to_act_on_are_disabled_and_say_why() {
 fn a_lagging_candidates_defeat_names_the_logs_even_if_other_voters_are_down() {
     let mut sandbox = Sandbox::elected(Family::PAPER);
     sandbox.click("Crash, 5, Write, Deliver all, Crash, 1, Crash, 4, Restart, 5, Force timeout, 5, Deliver all");
-    let headline = sandbox.visit.page.narration().unwrap().headline.plain(&[]);
-    assert!(headline.contains("nodes 2 and 3 have more up-to-date logs"), "{headline}");
+    assert!(sandbox.line().to_lowercase().contains("nodes 2 and 3 have more up-to-date logs"), "{}", sandbox.text());
 }
 
 #[test]

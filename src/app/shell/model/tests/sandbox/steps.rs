@@ -13,9 +13,9 @@ fn names_on_the_way_back(sandbox: &mut Sandbox) -> Vec<String> {
 }
 
 #[test]
-fn figure_8_has_one_row_for_each_move() {
+fn figure_8_has_one_row_for_each_move_and_each_further_result() {
     let names = Sandbox::linked(&Sandbox::figure_8().session().run()).step_names();
-    assert_eq!(names.len(), 27, "{names:#?}");
+    assert_eq!(names.len(), 30, "{names:#?}");
     let results: Vec<_> =
         names.iter().filter(|name| !name.ends_with("timed out") && !name.starts_with("The")).collect();
     assert_eq!(
@@ -33,12 +33,15 @@ fn figure_8_has_one_row_for_each_move() {
             "Node 4 was cut off",
             "Node 1 got too few votes in term 2",
             "Node 1 timed out without winning term 2",
-            "Node 1 won term 3. x = 2 reached a majority",
+            "Node 1 won term 3",
+"x = 2 reached a majority",
             "Node 1 crashed",
             "Node 5 restarted",
             "Node 5 got too few votes in term 3",
             "Node 5 timed out without winning term 3",
-            "Node 5 won term 4. x = 3 replaced x = 2 on nodes 2 and 3. x = 3 reached a majority",
+            "Node 5 won term 4",
+"x = 3 replaced x = 2 on nodes 2 and 3",
+"x = 3 reached a majority",
         ]
     );
 }
@@ -76,7 +79,7 @@ fn the_name_of_a_round_is_true_and_omits_no_win_commit_or_loss() {
             let loses = |node, value| holds(&before, node, value) && !holds(&after, node, value);
             let commits = |value| !has(before.committed_log(), value) && has(after.committed_log(), value);
             let context = format!("seed {seed}: {round:?}");
-            for sentence in round.name.split(". ") {
+            for sentence in round.name().split(". ") {
                 let (values, numbers) = values_and_numbers(sentence);
                 let (_, nodes) = values_and_numbers(sentence.rsplit("node").next().unwrap());
                 let copies = |sim| (1..=5).filter(|&node| holds(sim, node, values[0])).count();
@@ -135,12 +138,12 @@ fn the_name_of_a_round_is_true_and_omits_no_win_commit_or_loss() {
                 assert!(is_true, "{context}");
             }
             assert!(
-                round.name.contains(" won ") || (1..=5).all(|node| leads(&before, node) || !leads(&after, node)),
+                round.name().contains(" won ") || (1..=5).all(|node| leads(&before, node) || !leads(&after, node)),
                 "{context}"
             );
             assert_eq!(
                 round
-                    .name
+                    .name()
                     .split(". ")
                     .any(|part| part.contains("committed") && part.contains(" = ") && !part.contains("learned")),
                 (1..30).any(commits),
@@ -148,7 +151,7 @@ fn the_name_of_a_round_is_true_and_omits_no_win_commit_or_loss() {
             );
             let has_loss = (1..30).any(|value| (1..=5).any(|node| loses(node, value)));
             assert_eq!(
-                round.name.contains("replaced") || round.name.contains("deleted") && round.name.contains(" = "),
+                round.name().contains("replaced") || round.name().contains("deleted") && round.name().contains(" = "),
                 has_loss,
                 "{context}"
             );
@@ -194,6 +197,8 @@ fn a_step_that_was_shown_stays_in_the_list() {
             } else {
                 sandbox.click("Step");
             }
+            // The row for an idle time grows with it.
+            shown.pop_if(|name| name.starts_with("Nothing changed"));
             let names = sandbox.step_names();
             assert!(names.starts_with(&shown), "seed {seed}: {shown:#?} became {names:#?}");
             shown = names;

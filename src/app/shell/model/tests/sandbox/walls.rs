@@ -1,7 +1,6 @@
 use super::*;
 use crate::app::stage::cluster::model::actions::ClusterAction;
 use crate::app::stage::cluster::view::walls::Wall;
-use crate::app::stage::narration::model::wall_remark;
 use crate::raft::ReplicaSet;
 
 fn cross_count(sandbox: &Sandbox) -> usize {
@@ -43,7 +42,6 @@ fn a_programs_partition_lets_earlier_messages_through_and_the_page_says_so() {
     assert_eq!(sandbox.crossing_count(), 4);
     let scene = sandbox.visit.page.scene.as_ref().unwrap();
     assert!(scene.flights.iter().all(|flight| Wall::crossed_by(flight, scene) == Some(Wall::Partition)));
-    assert_eq!(wall_remark(sandbox.sim()).unwrap().plain(&[]), "Messages sent before the partition still arrive.");
     sandbox.click("Step");
     let step = sandbox.step_names().pop().unwrap();
     assert!(step.ends_with("appended x = 1 (the message was sent before the partition)"), "{step}");

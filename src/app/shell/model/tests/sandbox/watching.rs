@@ -42,7 +42,7 @@ fn playback_shows_the_pictures_that_the_author_saw_and_rests_at_faults_and_write
         let durations = shown_ms(&mut recipient, end);
         assert!(durations.keys().eq(&seen), "{effect:?}: {durations:?}");
         for named in recipient.visit.page.source().timeline().unwrap().scale.moves.iter() {
-            if named.action.is_fault() || named.name.starts_with("The client") {
+            if named.action.is_fault() || named.name().starts_with("The client") {
                 assert!(durations[&named.end] >= 1_400, "{effect:?}: {named:?}");
             }
         }

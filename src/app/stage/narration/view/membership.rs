@@ -1,0 +1,71 @@
+//! The headlines about a membership change.
+
+use super::moment::Moment;
+use super::statement::Statement;
+use crate::app::common::view::wording::language;
+use crate::app::stage::run::model::membership::{awaited_voter, has_pending_change};
+use crate::cause::Focus;
+use crate::milestone::{Milestone, Reached, Reconfiguration, StepDownReason, has_uncommitted_configuration};
+use crate::raft::Voters;
+use crate::text::{Phrases, Sentence};
+use crate::tr;
+
+/// Says who has joined or left, or else who the voters are now.
+fn describe_change(phrases: Phrases<'_>, change: Reconfiguration) -> Sentence {
+    let changes = [
+        ("headline-now-voter", change.added_voters),
+        ("headline-no-longer-voter", change.removed_voters.without(change.added_learners)),
+        ("headline-now-learner", change.added_learners),
+        ("headline-learner-left", change.removed_learners),
+    ];
+    let changes: Vec<_> = changes.into_iter().filter(|(_, nodes)| !nodes.is_empty()).collect();
+    match changes[..] {
+        [(message_id, nodes)] => phrases.about_nodes(message_id, nodes),
+        _ => phrases.about_nodes("headline-new-voters", change.voters.all()),
+    }
+}
+
+fn describe(moment: &Moment<'_>, reached: &Reached, change: Reconfiguration, is_committed: bool) -> Statement {
+    if let Some([old, new]) = change.voters.both() {
+        let [old_need, new_need] = [old, new].map(|set| Voters::new(set).majority());
+        let reason =
+            tr!("because-joint", old_need = old_need, old_count = old.len(), new_need = new_need, new_count = new.len());
+        return Statement::of_event(tr!("headline-joint"), reached).because(reason);
+    }
+    let reason = if is_committed {
+        tr!("because-change-committed", need = change.voters.majority(), count = change.voters.all().len())
+    } else {
+        tr!("because-change-in-effect")
+    };
+    Statement::of_event(describe_change(moment.phrases, change), reached).because(reason)
+}
+
+/// The configuration that has taken effect or been committed, while it is in use.
+pub(super) fn new_configuration(moment: &Moment<'_>) -> Option<Statement> {
+    let sim = moment.sim;
+    let is_removal = |later: &Reached| {
+        matches!(later.milestone, Milestone::SteppedDown { reason: StepDownReason::Removed { .. }, .. })
+    };
+    moment.latest(|reached| match reached.milestone {
+        // That the leader has stepped down says more.
+        _ if moment.news.iter().rev().take_while(|later| later.position >= reached.position).any(is_removal) => None,
+        Milestone::ConfigurationInEffect { leader, change }
+            if sim.leader().is_some_and(|(node, _)| node == leader)
+                && sim.voters() == change.voters
+                && has_uncommitted_configuration(sim, leader) =>
+        {
+            Some(describe(moment, reached, change, /* is_committed */ false))
+        }
+        Milestone::ConfigurationCommitted { change } if sim.voters() == change.voters => {
+            Some(describe(moment, reached, change, /* is_committed */ true))
+        }
+        _ => None,
+    })
+}
+
+/// Says that a leader has accepted a new voter, and has not added it yet.
+pub(super) fn pending_addition(moment: &Moment<'_>) -> Option<Statement> {
+    let node = awaited_voter(moment.session)?;
+    let is_pending = moment.sim.ids().any(|id| has_pending_change(moment.sim, id));
+    is_pending.then(|| Statement::new(tr!("add-node-pending", node = language().who(node)).capital(), Focus::default()))
+}

@@ -1,0 +1,59 @@
+//! What *Why?* explains first for the package and the command. Their answers must not change with the page's choice of a
+//! headline, so the subject is that of the released [`headline`], a stall or a lost write.
+
+use super::moment::Moment;
+use super::{stall, writes};
+use crate::cause::{Focus, Topic};
+use crate::explain::{Headline, headline};
+use crate::raft::{Payload, ReplicaId};
+use crate::session::Session;
+use crate::sim::Sim;
+
+/// The last write that an earlier leader committed, if this one cannot know that for lack of an entry of its own term.
+fn unapplied_write(sim: &Sim, leader: ReplicaId, term: u32) -> Option<u64> {
+    let (log, known_end) = (sim.log(leader)?, sim.status(leader)?.committed.unwrap_or(0));
+    let has_latest_term = sim.ids().filter_map(|id| sim.status(id)).all(|status| status.epoch <= term);
+    if log.last_epoch() >= term || !has_latest_term || !sim.settings().protocol.changes().is_empty() {
+        return None;
+    }
+    let is_write = |&offset: &u64| log.get(offset).is_some_and(|entry| matches!(entry.payload, Payload::Set { .. }));
+    (known_end..sim.committed_log().end_offset()).rfind(is_write)
+}
+
+/// The entry that a state is about.
+fn offset_of(sim: &Sim, state: &Headline) -> Option<u64> {
+    match *state {
+        Headline::Done(write) | Headline::Waits { write, .. } => Some(write.offset),
+        Headline::Leads { leader, epoch, .. } => unapplied_write(sim, leader, epoch),
+        _ => None,
+    }
+}
+
+fn focus_of(state: &Headline, offset: Option<u64>) -> Focus {
+    let (topic, candidate) = match *state {
+        Headline::Broken { .. } => (Topic::Violation, None),
+        Headline::TooFew { .. } => (Topic::Stall, None),
+        Headline::Waits { .. } => (Topic::Uncommitted, None),
+        Headline::Nobody => (Topic::Election, None),
+        Headline::Asks { candidate, .. } => (Topic::Election, Some(candidate)),
+        Headline::Rivals { candidates, .. }
+        | Headline::PreVote { candidates, .. }
+        | Headline::SplitVote { candidates, .. } => (Topic::Election, candidates.iter().next()),
+        _ if offset.is_none() => (Topic::Leader, None),
+        Headline::Done(_) | Headline::Leaders(_) | Headline::Leads { .. } => (Topic::Commit, None),
+    };
+    Focus { offset, node: candidate, ..Focus::on(topic) }
+}
+
+pub(crate) fn stable_focus(session: &Session) -> Focus {
+    let mut moment = Moment::of(session);
+    moment.state = headline(moment.sim, moment.last_change);
+    if stall::current(session).is_some() {
+        return focus_of(&moment.state, None);
+    }
+    let is_settled = matches!(moment.state, Headline::Leads { .. } | Headline::Leaders(_) | Headline::Done(_));
+    match writes::doomed(&moment).or_else(|| writes::certain_loss(&moment)) {
+        Some(loss) if is_settled => loss.focus,
+        _ => focus_of(&moment.state, offset_of(moment.sim, &moment.state)),
+    }
+}

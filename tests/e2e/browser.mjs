@@ -188,8 +188,9 @@ const FRAME_MAX_MS = 250;
 
 /** @param {(page: import("playwright-core").Page, ms: number) => Promise<void>} advance */
 const waitBy = (advance) => async (page, what, isSo, seconds = 60) => {
+  const startMs = Date.now();
   for (let passed = 0; !(await isSo()); passed += FRAME_MAX_MS) {
-    assert.ok(passed < seconds * 1_000, `${what}: not within ${seconds} s`);
+    assert.ok(passed < seconds * 1_000, `${what}: not within ${seconds} s on the page's clock, which took ${Date.now() - startMs} ms of real time`);
     await advance(page, FRAME_MAX_MS);
   }
 };

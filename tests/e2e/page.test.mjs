@@ -243,6 +243,21 @@ test("Escape closes a panel and gives the focus back, and ends the view for a pr
   await it.done();
 });
 
+test("the focus stays on the button of a closed screen when the page next renders", async () => {
+  const it = await open(browser, server.address);
+  const { page } = it;
+  await button(page, "Lessons").press("Enter");
+  await page.locator(".lessons").waitFor();
+  // Closing the screen goes back in the history, which the browser reports later.
+  const report = await page.evaluateHandle(() => ({ arrival: new Promise((done) => { addEventListener("popstate", () => done(true)); }) }));
+  await page.keyboard.press("Escape");
+  await report.evaluate(({ arrival }) => arrival);
+  // Any render would do, such as the one after a slow download of the lessons.
+  await page.evaluate(() => dispatchEvent(new Event("resize")));
+  assert.equal(await page.evaluate(() => document.activeElement.textContent), "Lessons");
+  await it.done();
+});
+
 test("nothing moves when the typefaces come", async () => {
   const places = async (viewport, before) => {
     const { page, context } = await open(browser, server.address, { viewport, before });

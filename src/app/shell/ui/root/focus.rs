@@ -50,6 +50,11 @@ impl Root {
             && browser::has_element(".panel-tabs :focus");
         let is_action = matches!(msg, AppMsg::Page(PageMsg::Effect(Effect::Perform(_))));
         let redraw = self.dispatch(msg);
+        // No render follows, so a target would wait for an unrelated one, and take the focus then. This is the case when
+        // the browser reports the step back with which the page itself has closed a screen.
+        if redraw != Redraw::All {
+            return redraw;
+        }
 
         let page = self.app.page();
         // The rules go from general to specific, and each overrides those before it. A new screen starts at its top.

@@ -17,7 +17,7 @@ use crate::app::stage::cluster::view::carried_entries::{CarriedEntriesByMessage,
 use crate::app::stage::cluster::view::clients::NamedClient;
 use crate::app::stage::cluster::view::receipts::named_clients;
 use crate::app::stage::cluster::view::request_receipt::RequestReceipt;
-use crate::app::stage::cluster::view::requests::{last_receipt, show_last_request};
+use crate::app::stage::cluster::view::requests::{show_last_request, shown_receipt};
 use crate::app::stage::cluster::view::scene::{Scene, scene};
 use crate::app::stage::cluster::view::walls::{clear_old_crosses, finish_lost_arrows, keep_recent_drops};
 use crate::app::stage::narration::model::{idle_time, narrate};
@@ -128,7 +128,7 @@ impl Source for RunSource<'_> {
     fn request_receipt(&self) -> Option<RequestReceipt> {
         // "x = 2 saved" could be the answer to an open question.
         if self.context.is_sandbox() && self.context.shown_question().is_none() {
-            last_receipt(self.context.session?)
+            shown_receipt(self.context.session?)
         } else {
             None
         }

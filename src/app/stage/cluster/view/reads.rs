@@ -9,6 +9,7 @@ use crate::raft::{ClientResponse, ReplicaId};
 use crate::session::Session;
 use crate::sim::{ClientOperation, Command, MarkKind, Outcome, Placed, SubmittedRead};
 use crate::text::key_name;
+use std::ops::RangeInclusive;
 
 /// The read that a command has handed to a node, in its present state.
 fn submitted_read(session: &Session, placed: Placed, node: ReplicaId) -> Option<SubmittedRead> {
@@ -48,6 +49,22 @@ fn has_stopped_since(session: &Session, node: ReplicaId, position: u64) -> bool 
     let past_marks = session.marks().iter().rev().skip_while(|mark| mark.step > session.position());
     let mut later_marks = past_marks.take_while(|mark| mark.step > position);
     later_marks.any(|mark| mark.replica == node && mark.what == MarkKind::Stopped)
+}
+
+/// Whether the read that a command has handed to a node got its response in some steps, or was lost with that node.
+pub(super) fn has_ended_during(session: &Session, placed: Placed, node: ReplicaId, steps: RangeInclusive<u64>) -> bool {
+    let Some(read) = submitted_read(session, placed, node) else { return false };
+    if read.response.is_none() {
+        let stop = session
+            .marks()
+            .iter()
+            .find(|mark| mark.step > placed.step && mark.replica == node && mark.what == MarkKind::Stopped);
+        return stop.is_some_and(|mark| steps.contains(&mark.step));
+    }
+    session.milestones(steps).iter().any(|reached| match &reached.milestone {
+        Milestone::ReadAnswered { request, .. } | Milestone::ReadRefused { request } => request.ticket == read.ticket,
+        _ => false,
+    })
 }
 
 pub(super) fn direct_receipt(session: &Session, placed: Placed, node: ReplicaId, key: u16) -> Option<RequestReceipt> {

@@ -7,10 +7,12 @@
 use super::reads;
 use super::request_receipt::{RequestReceipt, RequestStatus};
 use super::scene::{Scene, next_value};
+use crate::app::common::view::changes::SEARCHED_STEPS_MAX;
 use crate::app::common::view::rpc::request_name;
 use crate::app::common::view::wording::language;
 use crate::executor::MICROS_PER_MILLI;
 use crate::label;
+use crate::moves::is_forced_timeout;
 use crate::raft::{Payload, RoleKind, StateMachineRequest};
 use crate::session::Session;
 use crate::sim::{Action, ClientOperation, ClientOptions, Command, Mark, MarkKind, Placed, Writes, client_id};
@@ -39,10 +41,15 @@ const fn committed_end(mark: &Mark) -> Option<u64> {
     if let MarkKind::Committed { end } = mark.what { Some(end) } else { None }
 }
 
-/// The status of the `payload` that `write` gave directly to a node.
-fn direct_status(session: &Session, write: Placed, payload: Payload) -> RequestStatus {
+/// The last of the `count` values that a [`Command::Append`] writes.
+fn last_value(first_value: u64, count: impl Into<u64>) -> u64 {
+    first_value.wrapping_add(count.into().saturating_sub(1))
+}
+
+/// The status, at a position and a time, of the `payload` that `write` gave directly to a node.
+fn direct_status(session: &Session, write: Placed, payload: Payload, position: u64, at_us: u64) -> RequestStatus {
     let node = write.command.place();
-    let marks = &session.marks()[..session.marks().partition_point(|mark| mark.step <= session.position())];
+    let marks = &session.marks()[..session.marks().partition_point(|mark| mark.step <= position)];
     let (earlier_marks, later_marks) = marks.split_at(marks.partition_point(|mark| mark.step <= write.step));
     let changes_role =
         |mark: &Mark| mark.replica == node && matches!(mark.what, MarkKind::Became { .. } | MarkKind::Stopped);
@@ -66,7 +73,7 @@ fn direct_status(session: &Session, write: Placed, payload: Payload) -> RequestS
         }
     }
     let timeout_us = u64::from(ClientOptions::default().timeout_ms) * MICROS_PER_MILLI;
-    if session.playhead_us() < write.at_us + timeout_us { RequestStatus::Waiting } else { RequestStatus::NoAnswer }
+    if at_us < write.at_us + timeout_us { RequestStatus::Waiting } else { RequestStatus::NoAnswer }
 }
 
 /// The receipt for the write that `placed` has asked of a client that retries.
@@ -100,8 +107,9 @@ fn retrying_receipt(session: &Session, placed: Placed, client: u8, key: u16, val
 fn receipt(session: &Session, placed: Placed) -> Option<RequestReceipt> {
     match placed.command {
         Command::Append { replica, key, value, count } => {
-            let value = value.wrapping_add(count.saturating_sub(1).into());
-            let status = direct_status(session, placed, Payload::Set { key, value });
+            let value = last_value(value, count);
+            let payload = Payload::Set { key, value };
+            let status = direct_status(session, placed, payload, session.position(), session.playhead_us());
             // In KRaft, a second command puts the write into the log.
             let is_new = placed.at_us == session.playhead_us() && session.position() <= placed.step + 2;
             Some(RequestReceipt {
@@ -134,7 +142,7 @@ const fn is_request(placed: &Placed) -> bool {
 }
 
 /// The receipt for the user's last request. A queued one gives way to an earlier one of its client that is under way.
-pub fn last_receipt(session: &Session) -> Option<RequestReceipt> {
+fn last_receipt(session: &Session) -> Option<RequestReceipt> {
     let mut receipts = past_commands(session).filter(is_request).map_while(|placed| receipt(session, placed));
     let last = receipts.next()?;
     if last.status != RequestStatus::Queued {
@@ -144,6 +152,42 @@ pub fn last_receipt(session: &Session) -> Option<RequestReceipt> {
     let is_under_way =
         |receipt: &RequestReceipt| matches!(receipt.status, RequestStatus::Waiting | RequestStatus::Retrying);
     Some(unqueued.filter(is_under_way).unwrap_or(last))
+}
+
+/// The user's last move. As for the headline, delivering or dropping a message only does the network's work.
+fn last_move(session: &Session) -> Option<&Placed<Action>> {
+    let mut past_actions = session.actions().iter().rev().skip_while(|action| action.step >= session.position());
+    past_actions.find(|action| {
+        is_forced_timeout(action.command)
+            || !matches!(action.command, Action::Command(Command::RunNow { .. } | Command::Drop { .. }))
+    })
+}
+
+/// Whether the last request already had the status of its `receipt` before the user's last move.
+fn predates_last_move(session: &Session, receipt: &RequestReceipt) -> bool {
+    let Some((request, last_move)) = past_commands(session).find(is_request).zip(last_move(session)) else {
+        return false;
+    };
+    // Only a few steps are searched for a response, so one that is much older counts as old too.
+    let later_steps = last_move.step.max(session.begun().saturating_sub(SEARCHED_STEPS_MAX)) + 1..=session.begun();
+    match request.command {
+        _ if last_move.step <= request.step => false,
+        Command::Append { key, value, count, .. } => {
+            let payload = Payload::Set { key, value: last_value(value, count) };
+            direct_status(session, request, payload, last_move.step, last_move.at_us) == receipt.status
+        }
+        Command::Ask { replica, .. } => !reads::has_ended_during(session, request, replica, later_steps),
+        _ => !session.recent().any(|(step, trace)| {
+            later_steps.contains(&step) && trace.iter().any(|event| event.replica == client_id(receipt.client))
+        }),
+    }
+}
+
+/// The receipt that the picture shows. Once a request has ended, its receipt stays until the user's next move.
+pub fn shown_receipt(session: &Session) -> Option<RequestReceipt> {
+    let receipt = last_receipt(session)?;
+    let is_open = matches!(receipt.status, RequestStatus::Queued | RequestStatus::Waiting | RequestStatus::Retrying);
+    (is_open || !predates_last_move(session, &receipt)).then_some(receipt)
 }
 
 /// The receipts for a client's last few requests, newest first.
@@ -162,11 +206,13 @@ pub fn has_waiting_write(session: &Session) -> bool {
         })
 }
 
-/// Names the client after its last request. If that went directly to a node during the current partition, the client
-/// stands on that node's side, unless it has requests of its own to finish.
+/// Names the client after its receipt. If its last request went directly to a node during the current partition, the
+/// client stands on that node's side, unless it has requests of its own to finish.
 pub fn show_last_request(scene: &mut Scene, session: &Session) {
     let Some((client, receipt)) = scene.client.as_mut().zip(last_receipt(session)) else { return };
-    client.name = label!("client-with-receipt", receipt = receipt.text());
+    if let Some(shown) = shown_receipt(session) {
+        client.name = label!("client-with-receipt", receipt = shown.text());
+    }
     let is_partition = |placed: &Placed| matches!(placed.command, Command::Partition { .. });
     let follows_partition =
         past_commands(session).take_while(|placed| !is_partition(placed)).any(|placed| is_request(&placed));

@@ -12,6 +12,11 @@ impl Sandbox {
         self.visit.send(Effect::perform([Command::AddClient { options }]));
     }
 
+    /// Makes a request with the toolbar, or with the first client's card.
+    fn request(&mut self, label: &str) {
+        if label.ends_with("with retries") { self.use_card(Selected::Client(0), label) } else { self.click(label) }
+    }
+
     fn figure_count(&self) -> u8 {
         self.visit.page.source().client_count()
     }
@@ -98,5 +103,43 @@ fn the_loss_of_the_reply_to_a_commit_makes_the_client_retry() {
         sandbox.step_until_headline("applied twice");
         sandbox.click("Deliver all");
         assert!(sandbox.receipt().ends_with(": saved on retry"), "{}", sandbox.receipt());
+    }
+}
+
+#[test]
+fn a_reply_stays_while_time_passes_and_goes_with_the_next_move() {
+    for request in ["Write", "Read", "Write with retries", "Read with retries"] {
+        for next_move in ["Partition, 1, Split", "Crash, 1", "Force timeout, 2", "Add node"] {
+            let mut sandbox = Sandbox::committed(Family::PAPER);
+            sandbox.request(request);
+            sandbox.click("Deliver all");
+            let reply = sandbox.receipt();
+            sandbox.click("Step");
+            assert_eq!(sandbox.receipt(), reply);
+            for clicks in [next_move, "Step, Step"] {
+                sandbox.click(clicks);
+                assert_eq!(sandbox.visit.page.source().request_receipt(), None, "{request}, {next_move}");
+                assert!(!sandbox.visit.page.scene.as_ref().unwrap().client.as_ref().unwrap().name.contains(&reply));
+            }
+        }
+    }
+}
+
+#[test]
+fn a_request_that_outlasts_a_move_still_shows_how_it_ends() {
+    for (request, clicks, ending) in [
+        ("Write", "Crash, 5, Deliver all", "x = 2: saved"),
+        ("Write", "Crash, 1", "x = 2: no answer"),
+        ("Read", "Crash, 5, Deliver all", "read x = 1: answered"),
+        ("Read", "Crash, 1", "read x: no answer"),
+        ("Write with retries", "Crash, 5, Deliver all", "x = 2: saved"),
+        ("Read with retries", "Crash, 5, Deliver all", "read x = 1: answered"),
+    ] {
+        let mut sandbox = Sandbox::committed(Family::PAPER);
+        sandbox.request(request);
+        sandbox.click(clicks);
+        assert_eq!(sandbox.receipt(), ending);
+        sandbox.click("Restart");
+        assert_eq!(sandbox.visit.page.source().request_receipt(), None, "{request}, {clicks}");
     }
 }

@@ -146,12 +146,14 @@ fn no_cross_stands_on_a_working_link_unless_the_script_dropped_that_message() {
 }
 
 #[test]
-fn with_three_nodes_on_a_laptop_every_callout_is_a_bubble() {
+fn with_three_nodes_and_no_partition_every_callout_is_a_bubble_on_a_laptop() {
     assert_at_every_beat(|page| {
         let (callout, scene) = page.callout.as_ref().zip(page.scene.as_ref())?;
         let (layout, arrows) = picture(page);
-        (scene.nodes.len() <= 3 && place_bubble(callout, scene, &layout, &arrows).is_none())
-            .then(|| callout.quotation())
+        (scene.nodes.len() <= 3
+            && layout.partition_lines.is_empty()
+            && place_bubble(callout, scene, &layout, &arrows).is_none())
+        .then(|| callout.quotation())
     });
 }
 

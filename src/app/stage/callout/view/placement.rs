@@ -1,7 +1,8 @@
 //! Fits a [speech bubble](crate::app::stage::callout) beside its node.
 //!
-//! A callout has one font size, and nothing moves for it. It prefers few lines and the outer side of its node. If it
-//! fits nowhere around the node however it is wrapped, it is shown with the text beside the picture instead.
+//! A callout has one font size, and nothing moves for it. It prefers few lines and the outer side of its node, and
+//! never covers a wall or speaks across a partition. If it fits nowhere around the node however it is wrapped, it is
+//! shown with the text beside the picture instead.
 
 use super::content::Callout;
 use crate::app::stage::cluster::view::arrows::{Arrows, Rect};
@@ -86,9 +87,10 @@ pub fn place_bubble(callout: &Callout, scene: &Scene, layout: &SceneLayout, arro
             && 2.0 * half_width < layout.ground().width - rem
             && rect.distance(speaker.at) >= speaker.measures.outer
             && !taken_areas.iter().any(covers)
+            && !layout.is_on_wall(scene, rect)
+            && layout.partition_lines.crossings(root, tip).next().is_none()
             && !arrows.touch(Rect { half_size: (half_width + ARROW_GAP, half_height + ARROW_GAP), ..rect })
     };
-    let is_ideal = |rect: &Rect| is_free(rect) && !layout.partition_lines.touch(*rect);
     let wrappings = wrappings(callout);
     let first_fit = |place_for: &dyn Fn(Point) -> Option<Rect>| {
         wrappings.iter().rev().find_map(|(heading, reason)| {
@@ -104,16 +106,14 @@ pub fn place_bubble(callout: &Callout, scene: &Scene, layout: &SceneLayout, arro
         })
     };
     let reach = |tail_rem: f64| speaker.measures.outer + tail_rem * rem;
-    let around_node = |is_allowed: &dyn Fn(&Rect) -> bool| {
+    let around_node = || {
         [TAIL_REM].into_iter().chain(LONG_TAILS_REM).find_map(|tail_rem| {
             first_fit(&|half_size| {
                 let places = places_around(speaker.at, half_size, reach(tail_rem));
-                places.map(|rect| rect.moved_inside(layout.picture_size)).find(is_allowed)
+                places.map(|rect| rect.moved_inside(layout.picture_size)).find(is_free)
             })
         })
     };
-    // As a last resort, the bubble covers a part of the partition line.
-    first_fit(&|half_size| Some(node_layout.callout_area(half_size, reach(TAIL_REM))).filter(is_ideal))
-        .or_else(|| around_node(&is_ideal))
-        .or_else(|| around_node(&is_free))
+    first_fit(&|half_size| Some(node_layout.callout_area(half_size, reach(TAIL_REM))).filter(is_free))
+        .or_else(around_node)
 }

@@ -6,8 +6,9 @@ use crate::app::stage::cluster::view::arrows::{Arrow, Arrows};
 use crate::app::stage::cluster::view::badges::badges;
 use crate::app::stage::cluster::view::layout::SceneLayout;
 use crate::app::stage::cluster::view::lines::wrap;
+use crate::app::stage::cluster::view::partitions::Group;
 use crate::app::stage::cluster::view::placement::StageArea;
-use crate::app::stage::cluster::view::scene::scene;
+use crate::app::stage::cluster::view::scene::{Link, Scene, scene};
 use crate::raft::{Family, ReplicaId};
 use crate::scenario::Run;
 use crate::seeds::sample;
@@ -74,6 +75,33 @@ fn a_callout_covers_no_node_arrow_label_or_ballot_and_fits_in_a_sandbox_with_up_
     }
     assert!(faults.is_empty(), "{faults:#?}");
     assert_eq!(left_out, 0);
+}
+
+#[test]
+fn a_callout_covers_no_partition_and_no_blocked_link() {
+    let mut bubble_count = 0;
+    for (voter, other) in (0..5).flat_map(|voter| (0..5).map(move |other| (ReplicaId(voter), ReplicaId(other)))) {
+        let session = vote(5, ReplicaId((voter.0 + 1) % 5), voter);
+        let callout = Callout::for_last_event(&session).unwrap();
+        let (cut_off, rest) = (0..5).partition(|&index| index == other.index());
+        let groups = vec![Group { nodes: cut_off, has_client: false }, Group { nodes: rest, has_client: true }];
+        let links = session.sim().ids().filter(|&id| id != other).map(|to| Link { from: other, to, takes: None });
+        let scenes = [Scene { groups, ..scene(&session) }, Scene { links: links.collect(), ..scene(&session) }];
+        for (scene, (width, height, rem)) in scenes.iter().flat_map(|scene| AREAS.map(|area| (scene, area))) {
+            let layout = SceneLayout::new(scene, &StageArea { width, height, rem, has_nav: false, has_client: true });
+            let arrows = Arrows::new(scene, &layout, session.playhead_us(), &Arrows::default());
+            let Some(Bubble { rect, .. }) = place_bubble(&callout, scene, &layout, &arrows) else { continue };
+            bubble_count += 1;
+            let case = format!("node {voter} speaks, node {other} is cut off, width {width}");
+            assert!(!layout.partition_lines.touch(rect), "{case}");
+            for link in &scene.links {
+                let ((start, _), (left, right)) =
+                    (layout.link_ends(scene, link).unwrap(), layout.wall_ends(scene, link).unwrap());
+                assert!([start, left, right].into_iter().all(|point| rect.distance(point) > 0.0), "{case}");
+            }
+        }
+    }
+    assert!(bubble_count >= 75, "only {bubble_count} callouts are bubbles");
 }
 
 #[test]

@@ -15,7 +15,6 @@ use crate::raft::ReplicaId;
 use yew::prelude::*;
 
 /// In node radii.
-const WALL_HALF_LENGTH: f64 = 0.55;
 const FETCH_MARK_RADIUS: f64 = 0.24;
 
 fn line(from: Point, to: Point) -> String {
@@ -38,10 +37,8 @@ pub fn link_line(
             </g>
         });
     }
-    let middle @ (x, y) = layout.wall_centre(scene, link)?;
-    let scale = WALL_HALF_LENGTH * layout.radius / distance(from, to).max(1.0);
-    let (across_x, across_y) = ((from.1 - to.1) * scale, (to.0 - from.0) * scale);
-    let wall = line((x - across_x, y - across_y), (x + across_x, y + across_y));
+    let middle = layout.wall_centre(scene, link)?;
+    let wall = layout.wall_ends(scene, link).map(|(start, end)| line(start, end))?;
     // Both directions of a link share one wall.
     let has_wall = link.from < link.to || !scene.is_link_blocked(link.to, link.from);
     let subject = Selected::Link(link.from, link.to);

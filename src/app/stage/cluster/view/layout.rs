@@ -119,6 +119,10 @@ const KEY_FROM_REM: Point = (17.0, 11.0);
 const CLIENTS_PER_ROW: u8 = 3;
 /// The least distance between two of them in pixels, so that a finger can select each.
 const CLIENT_SPACING_MIN: f64 = 28.0;
+/// Half the length of the wall on a blocked link, in node radii.
+const WALL_HALF_LENGTH: f64 = 0.55;
+/// The distance in pixels that clears the width of a wall's line.
+const WALL_GAP: f64 = 4.0;
 
 impl SceneLayout {
     pub(crate) fn new(scene: &Scene, area: &StageArea) -> Self {
@@ -354,6 +358,29 @@ impl SceneLayout {
     pub(crate) fn wall_centre(&self, scene: &Scene, link: &Link) -> Option<Point> {
         let (from, to) = self.link_ends(scene, link)?;
         Some(interpolate(from, to, wall_fraction(scene, link.from, link.to)?))
+    }
+
+    /// The two ends of that wall, which stands across its link.
+    pub(crate) fn wall_ends(&self, scene: &Scene, link: &Link) -> Option<(Point, Point)> {
+        let ((from, to), (x, y)) = (self.link_ends(scene, link)?, self.wall_centre(scene, link)?);
+        let scale = WALL_HALF_LENGTH * self.radius / distance(from, to).max(1.0);
+        let (across_x, across_y) = ((from.1 - to.1) * scale, (to.0 - from.0) * scale);
+        Some(((x - across_x, y - across_y), (x + across_x, y + across_y)))
+    }
+
+    /// Whether a rectangle would cover a part of the partition's band, or of a blocked link up to and with its wall.
+    pub(crate) fn is_on_wall(&self, scene: &Scene, rect: Rect) -> bool {
+        const SAMPLES: usize = 16;
+        let is_on_line = |(from, to): (Point, Point)| {
+            let mut points = (0..=SAMPLES).map(|index| interpolate(from, to, float(index) / float(SAMPLES)));
+            points.any(|point| rect.distance(point) < WALL_GAP)
+        };
+        let is_on_link = |link: &Link| {
+            let start = self.link_ends(scene, link).map(|(from, _)| from);
+            start.zip(self.wall_centre(scene, link)).into_iter().chain(self.wall_ends(scene, link)).any(is_on_line)
+        };
+        let band = Rect { half_size: (rect.half_size.0 + WALL_GAP, rect.half_size.1 + WALL_GAP), ..rect };
+        self.partition_lines.touch(band) || scene.links.iter().any(is_on_link)
     }
 
     /// The indices of the nodes that a drawn line partitions from the rest, and whether the client is on their side.

@@ -1,8 +1,10 @@
-//! The options with which *Set up* repeats a run, and their names.
+//! The options with which *Set up* repeats a run, and the names of all options that a run has changed.
 
+use super::wording::language;
 use crate::label;
-use crate::raft::classic::Reads;
-use crate::raft::{Family, ProtocolSettings};
+use crate::raft::classic::{Backtracking, Reads, Revision, WhenRefused};
+use crate::raft::kraft::{Bootstrap, VoterSource};
+use crate::raft::{ExecutorMode, Family, ProtocolSettings};
 use crate::scenario::Run;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -39,7 +41,13 @@ impl RunOption {
         match (self, &mut run.protocol) {
             (Self::PreVote, ProtocolSettings::Classic(raft)) => raft.rules.pre_vote = is_on,
             (Self::PreVote, ProtocolSettings::KRaft(kraft)) => kraft.rules.pre_vote = is_on,
-            (Self::CheckQuorum, ProtocolSettings::Classic(raft)) => raft.rules.check_quorum = is_on,
+            (Self::CheckQuorum, ProtocolSettings::Classic(raft)) => {
+                raft.rules.check_quorum = is_on;
+                // A lease depends on CheckQuorum.
+                if raft.reads == Reads::Lease {
+                    raft.reads = Reads::default();
+                }
+            }
             (Self::CheckQuorum, ProtocolSettings::KRaft(kraft)) => kraft.rules.check_quorum = is_on,
             (Self::NoOp, ProtocolSettings::Classic(raft)) => raft.rules.no_op = is_on,
             (Self::LocalReads, ProtocolSettings::Classic(raft)) => {
@@ -69,12 +77,58 @@ impl RunOption {
     }
 }
 
-/// Names the options that differ from the protocol's usual ones, as in "Raft with PreVote". Raft has them off, and KRaft
-/// on.
-pub fn changed_options(protocol: &ProtocolSettings) -> Option<String> {
-    let is_kraft = protocol.family() == Family::KRaft;
-    let options = RunOption::all_of(protocol.family()).iter().filter(|option| option.is_on(protocol) != is_kraft);
-    let names =
-        options.map(|option| option.name()).reduce(|list, next| label!("name-list", list = list, next = next))?;
-    Some(label!(if is_kraft { "options-kraft-without" } else { "options-raft-with" }, options = names))
+/// The names of the options that a run has, and a new cluster in the sandbox does not.
+fn added_options(run: &Run) -> Vec<String> {
+    let mut names = Vec::new();
+    let (label_ids, snapshot_interval) = match &run.protocol {
+        ProtocolSettings::Classic(raft) => {
+            let options = RunOption::all_of(Family::PAPER).iter().filter(|option| option.is_on(&run.protocol));
+            names.extend(options.map(|option| option.name()));
+            let label_ids = vec![
+                (raft.reads == Reads::Log, "option-log-reads"),
+                (raft.reads == Reads::Lease, "option-lease-reads"),
+                // Under the older revisions, it was on without anybody choosing it.
+                (raft.off.has_pipelining() && raft.off.revision() == Revision::Repairing, "option-pipelining"),
+                (raft.backtracking == Backtracking::TermHint, "option-backtracking-by-term"),
+                (raft.backtracking == Backtracking::TwoSidedHint, "option-backtracking-by-both-logs"),
+                (raft.refused == WhenRefused::StepsDown, "option-candidates-step-down"),
+            ];
+            (label_ids, raft.snapshot_every)
+        }
+        ProtocolSettings::KRaft(kraft) => {
+            let label_ids = vec![
+                (kraft.voters_from == VoterSource::Configured, "option-static-quorum"),
+                (kraft.voters_from == VoterSource::Upgradable, "option-upgradable-quorum"),
+                (kraft.auto_join, "option-auto-join"),
+            ];
+            (label_ids, kraft.snapshot_every)
+        }
+    };
+    let shared_label_ids = [
+        (snapshot_interval > 0, "option-automatic-snapshots"),
+        (run.client.form == ExecutorMode::OnePoll, "option-one-poll-event"),
+    ];
+    let chosen_label_ids = label_ids.into_iter().chain(shared_label_ids).filter(|&(is_on, _)| is_on);
+    names.extend(chosen_label_ids.map(|(_, label_id)| label!(label_id)));
+    names
+}
+
+/// The names of the options that a new cluster in the sandbox has, and a run does not. Raft starts with none.
+fn removed_options(protocol: &ProtocolSettings) -> Vec<String> {
+    let ProtocolSettings::KRaft(kraft) = protocol else { return Vec::new() };
+    let options = RunOption::all_of(protocol.family()).iter().filter(|option| !option.is_on(protocol));
+    let discovery = (kraft.bootstrap != Bootstrap::Voters).then(|| label!("option-leader-discovery"));
+    options.map(|option| option.name()).chain(discovery).collect()
+}
+
+/// Names the options that differ from those of a new cluster, as in "Raft with PreVote". Those that are turned off get a
+/// line of their own. An option is any setting that is chosen rather than typed as a number, and automatic snapshots.
+pub fn changed_options(run: &Run) -> Option<String> {
+    let protocol = language().words(run.protocol.family()).protocol;
+    let line = |(label_id, names): (&str, Vec<String>)| {
+        let options = names.into_iter().reduce(|list, next| label!("name-list", list = list, next = next))?;
+        Some(label!(label_id, protocol = protocol, options = options))
+    };
+    let lists = [("options-with", added_options(run)), ("options-without", removed_options(&run.protocol))];
+    lists.into_iter().filter_map(line).reduce(|first, second| format!("{first}\n{second}"))
 }

@@ -117,6 +117,9 @@ const TRAILING_FIELDS: [Field; 5] = [
     },
 ];
 
+const READS_PATH: &str = "protocol.classic.reads";
+const CHECK_QUORUM_PATH: &str = "protocol.classic.rules.check_quorum";
+
 /// In the order of the field's options.
 const VOTER_SOURCES: [VoterSource; 3] = [VoterSource::Configured, VoterSource::Upgradable, VoterSource::Log];
 
@@ -243,7 +246,7 @@ const RAFT_FIELDS: [Field; 13] = [
     },
     number_field("protocol.classic.snapshot_every", accessors!(Classic, raft => raft.snapshot_every)),
     Field {
-        path: "protocol.classic.reads",
+        path: READS_PATH,
         kind: Kind::Choice(
             |record| match &record.protocol {
                 ProtocolSettings::Classic(raft) => READ_MODES.iter().position(|&option| option == raft.reads),
@@ -258,7 +261,7 @@ const RAFT_FIELDS: [Field; 13] = [
     },
     checkbox_field("protocol.classic.rules.no_op", accessors!(Classic, raft => raft.rules.no_op)),
     checkbox_field("protocol.classic.rules.pre_vote", accessors!(Classic, raft => raft.rules.pre_vote)),
-    checkbox_field("protocol.classic.rules.check_quorum", accessors!(Classic, raft => raft.rules.check_quorum)),
+    checkbox_field(CHECK_QUORUM_PATH, accessors!(Classic, raft => raft.rules.check_quorum)),
     Field {
         path: "protocol.classic.pipelining",
         kind: Kind::Tick(
@@ -358,6 +361,26 @@ impl Draft {
 
     pub(crate) fn of_run(run: &Run) -> Self {
         Self::of(&Record::without_extensions(run.clone()))
+    }
+
+    /// The form with another text in one field. Lease reads need CheckQuorum, so choosing them turns it on, and turning
+    /// it off returns to the usual reads.
+    pub(crate) fn with_text(&self, index: usize, text: String) -> Self {
+        let mut draft = self.clone();
+        draft.texts[index] = text;
+        let index_of = |path| fields(self.family).position(|field| field.path == path);
+        let text_of = |reads| READ_MODES.iter().take_while(|&&mode| mode != reads).count().to_string();
+        if let Some((reads_index, check_index)) = index_of(READS_PATH).zip(index_of(CHECK_QUORUM_PATH))
+            && draft.texts[reads_index] == text_of(Reads::Lease)
+            && draft.texts[check_index] != "true"
+        {
+            if index == check_index {
+                draft.texts[reads_index] = text_of(Reads::default());
+            } else {
+                draft.texts[check_index] = true.to_string();
+            }
+        }
+        draft
     }
 
     /// A new run with the settings of `base`, overridden by the form. Its extensions, the settings that a `Record`

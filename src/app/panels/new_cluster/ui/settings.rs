@@ -57,11 +57,7 @@ pub fn settings_fields(draft: &Draft, shows_node_counts: bool, on_change: &Callb
         let text = &draft.texts[index];
         let on_text = {
             let draft = draft.clone();
-            on_change.reform(move |text: String| {
-                let mut edited_draft = draft.clone();
-                edited_draft.texts[index] = text;
-                edited_draft
-            })
+            on_change.reform(move |text| draft.with_text(index, text))
         };
         let error = draft.error.as_ref().filter(|error| error.path == field.path);
         let is_number = matches!(field.kind, Kind::Number(..));

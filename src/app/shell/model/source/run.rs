@@ -56,7 +56,7 @@ pub struct RunSource<'a> {
 /// of changed rules, unless there are others.
 fn name_options(scene: &mut Scene, session: &Session) {
     let protocol = &session.base().protocol;
-    let Some(names) = changed_options(protocol) else { return };
+    let Some(names) = changed_options(session.base()) else { return };
     let has_other_changes = protocol.changes().iter().any(|rule| !["pre_vote", "check_quorum"].contains(rule));
     scene.altered = if has_other_changes { format!("{}\n{names}", scene.altered) } else { names };
 }

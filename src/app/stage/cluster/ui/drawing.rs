@@ -217,10 +217,13 @@ pub fn ClusterView(props: &ClusterViewProps) -> Html {
     }
 }
 
-/// Says that a rule of the protocol is changed, and how many messages are not drawn.
+/// Says which rules and options are changed, and how many messages are not drawn. In a crowded picture, that gives way to
+/// the text at a node.
 fn notices(scene: &Scene, layout: &SceneLayout, hidden_count: usize) -> Html {
     let hidden_notice = if hidden_count > 0 { label!("arrow-hidden", count = hidden_count) } else { String::new() };
     let lines = layout.notice_lines(format!("{}\n{hidden_notice}", scene.altered).trim());
+    let mut node_texts = layout.nodes.iter().flat_map(|node| node.text_areas());
+    let is_crowded_out = node_texts.any(|area| lines.iter().any(|(_, rect)| rect.overlaps(&area)));
     let drawn_lines = lines.iter().map(|(line, rect)| {
         html! {
             <g transform={translation((rect.centre.0 - rect.half_size.0, rect.centre.1))}>
@@ -229,7 +232,7 @@ fn notices(scene: &Scene, layout: &SceneLayout, hidden_count: usize) -> Html {
         }
     });
     html! {
-        if !lines.is_empty() {
+        if !lines.is_empty() && !is_crowded_out {
             <g class="altered">{ for drawn_lines }</g>
         }
     }

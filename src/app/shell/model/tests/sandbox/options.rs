@@ -2,6 +2,8 @@
 
 use super::*;
 use crate::app::common::view::options::RunOption;
+use crate::app::common::view::wording::language;
+use crate::app::panels::new_cluster::model::settings::{Draft, Kind, fields};
 use crate::app::stage::saved_runs::model::current::RunsMsg;
 use crate::sim::Command;
 
@@ -123,3 +125,48 @@ fn a_timeout_that_comes_too_early_says_that_time_must_pass() {
     assert!(sandbox.option_change().contains("Time must pass"));
 }
 
+/// Every form that differs from that of a new cluster by one tick or one choice, with the path of that field.
+fn forms_with_one_change(base: &Run) -> Vec<(&'static str, Draft)> {
+    let form = Draft::of_run(base);
+    let mut forms = Vec::new();
+    for (index, field) in fields(form.family).enumerate() {
+        let texts: Vec<String> = match field.kind {
+            Kind::Tick(..) => vec![true.to_string(), false.to_string()],
+            Kind::Choice(..) => (0..language().setting_choices(field.path).len()).map(|at| at.to_string()).collect(),
+            Kind::Number(..) if field.path.ends_with("snapshot_every") => vec!["3".to_owned()],
+            Kind::Number(..) | Kind::Seed => Vec::new(),
+        };
+        let other_texts = texts.into_iter().filter(|text| *text != form.texts[index]);
+        forms.extend(other_texts.map(|text| (field.path, form.with_text(index, text))));
+    }
+    forms
+}
+
+#[test]
+fn each_option_of_all_settings_starts_a_run_whose_stage_names_it() {
+    for family in Family::ALL {
+        let sandbox = Sandbox::new(family);
+        let mut notices = vec![sandbox.stage_notice()];
+        assert_eq!(notices, [""]);
+        let base = sandbox.session().base();
+        for (path, form) in forms_with_one_change(base) {
+            let notice = Sandbox::linked(&form.apply(base).expect(path)).stage_notice();
+            assert!(!notices.contains(&notice), "{path}: {notice:?}");
+            notices.push(notice);
+        }
+    }
+}
+
+#[test]
+fn lease_reads_come_and_go_with_check_quorum() {
+    let base = Run::newcomer().into_new_run();
+    let index_of = |name| fields(Family::PAPER).position(|field| field.path.ends_with(name)).unwrap();
+    let lease = language().setting_choices("protocol.classic.reads").iter().position(|&name| name == "lease").unwrap();
+    let form = Draft::of_run(&base).with_text(index_of(".reads"), lease.to_string());
+    assert_eq!(form.with_text(index_of(".check_quorum"), false.to_string()), Draft::of_run(&base));
+
+    let mut sandbox = Sandbox::linked(&form.apply(&base).unwrap());
+    assert_eq!(sandbox.stage_notice(), "Raft with CheckQuorum, lease reads");
+    sandbox.toggle(RunOption::CheckQuorum);
+    assert_eq!(sandbox.stage_notice(), "");
+}

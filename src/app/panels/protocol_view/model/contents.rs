@@ -226,6 +226,7 @@ pub fn run_table(
         sim_before,
         has_all_variables: is_protocol_view,
         prefers_logs: run.walkthrough().is_some(),
+        folds_opening: run.is_simple_sandbox(),
         has_votes,
         required_variables: &variables,
         unfolded_offsets: &offsets,

@@ -189,7 +189,9 @@ impl Source for RunSource<'_> {
     }
 
     fn compared_table(&self, width_rem: f64) -> Option<NodeTable> {
-        Some(node_table(self.context.compared_run?.session(), &TableOptions { width_rem, ..TableOptions::default() }))
+        let folds_opening = self.context.is_simple_sandbox();
+        let options = TableOptions { width_rem, folds_opening, ..TableOptions::default() };
+        Some(node_table(self.context.compared_run?.session(), &options))
     }
 
     fn narration(&self) -> Option<Narration> {

@@ -6,6 +6,7 @@
 
 use crate::app::stage::cluster::view::lines::line_width;
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 /// The table's font size, the padding of a cell with text, and the narrowest column, in rem.
 const FONT_REM: f64 = 0.75;
@@ -72,6 +73,11 @@ pub trait Logs {
     fn end(&self) -> u64;
 
     fn slot(&self, row: usize, offset: u64) -> Slot;
+
+    /// The offset after the entries at the start that form a fold however much room there is.
+    fn folded_end(&self) -> u64 {
+        0
+    }
 
     /// The text of an entry besides its term, such as `x=3`. Without `_is_full`, space is short, and only
     /// configurations and the requests of client sessions get a text.
@@ -177,12 +183,14 @@ pub struct ColumnLayout {
     pub spare_columns: usize,
     /// The width of the entries at their usual size.
     pub used_rem: f64,
+    /// Whether no entry is folded for lack of room.
+    pub is_whole: bool,
 }
 
 impl ColumnLayout {
-    /// Whether every entry is shown, with its command.
-    pub fn is_complete(&self) -> bool {
-        self.has_commands && self.columns.iter().all(|column| !column.is_fold)
+    /// Whether every entry has room, with its command.
+    pub const fn is_complete(&self) -> bool {
+        self.has_commands && self.is_whole
     }
 }
 
@@ -237,12 +245,13 @@ impl Selection<'_> {
         widest_rem
     }
 
-    /// Adds an offset if there is room. Returns true if it was added.
-    fn try_add(&mut self, offset: u64) -> bool {
-        if offset >= self.end || self.widths.len() >= COLUMNS_MAX || self.widths.contains_key(&offset) {
-            return false;
-        }
-        self.widths.insert(offset, self.width_rem(offset));
+    /// The offsets that may get a column of their own.
+    fn candidates(&self) -> Range<u64> {
+        self.logs.folded_end()..self.end
+    }
+
+    /// Whether the chosen offsets and the folds between them fit into the space.
+    fn fits(&self) -> bool {
         let digits = |offset: u64| f64::from((offset + 1).ilog10() + 1);
         let width = |column: Column| match column {
             Column { is_fold: false, first_offset: first, .. } => self.widths[&first],
@@ -251,7 +260,17 @@ impl Selection<'_> {
                 (0.45 * (digits(first) + digits(last)) + 0.65).max(self.width_min_rem(first))
             }
         };
-        let fits = self.widths.len() == 1 || self.columns().into_iter().map(width).sum::<f64>() <= self.space.width_rem;
+        self.columns().into_iter().map(width).sum::<f64>() <= self.space.width_rem
+    }
+
+    /// Adds an offset if there is room. Returns true if it was added.
+    fn try_add(&mut self, offset: u64) -> bool {
+        let is_wanted = self.candidates().contains(&offset) && !self.widths.contains_key(&offset);
+        if !is_wanted || self.widths.len() >= COLUMNS_MAX {
+            return false;
+        }
+        self.widths.insert(offset, self.width_rem(offset));
+        let fits = self.widths.len() == 1 || self.fits();
         if !fits {
             self.widths.remove(&offset);
         }
@@ -269,6 +288,11 @@ impl Selection<'_> {
     }
 }
 
+/// How many columns the offsets below `end` take if there is room for all.
+pub fn column_count(logs: &dyn Logs, end: u64) -> u64 {
+    end - logs.folded_end().saturating_sub(1)
+}
+
 /// Chooses the columns for the offsets below `end`. The `focused_offsets` take precedence. If `is_browsing`, the user
 /// has scrolled to the first of them, and only its neighbourhood is shown.
 pub fn choose_columns(
@@ -280,7 +304,7 @@ pub fn choose_columns(
     term_word: &str,
 ) -> ColumnLayout {
     let count_spare_columns = |used_rem: f64| {
-        let counts = 1..=FILLED_COLUMNS.saturating_sub(end).max(1);
+        let counts = 1..=FILLED_COLUMNS.saturating_sub(column_count(logs, end)).max(1);
         counts.take_while(|&count| used_rem + ENTRY_REM * float(count) <= space.width_rem).count()
     };
     if end == 0 {
@@ -289,7 +313,7 @@ pub fn choose_columns(
     let (state_changes, term_changes) = boundaries(logs, end);
     let mut anchors: Vec<u64> = Vec::new();
     for &offset in focused_offsets.iter().chain(&state_changes).chain(&[end - 1]).chain(&term_changes) {
-        if !anchors.contains(&offset) {
+        if offset >= logs.folded_end() && !anchors.contains(&offset) {
             anchors.push(offset);
         }
     }
@@ -297,12 +321,13 @@ pub fn choose_columns(
         let mut selection = Selection { logs, end, has_commands, space, term_word, widths: BTreeMap::new() };
         // A fold can be wider than the entries that it replaces, so a log that fits is taken whole.
         if end <= COLUMNS_MAX as u64 {
-            let all_widths: BTreeMap<u64, f64> = (0..end).map(|offset| (offset, selection.width_rem(offset))).collect();
-            if all_widths.values().sum::<f64>() <= space.width_rem {
-                return Selection { widths: all_widths, ..selection };
+            let widths = selection.candidates().map(|offset| (offset, selection.width_rem(offset))).collect();
+            let whole_log = Selection { widths, ..selection };
+            if whole_log.fits() {
+                return whole_log;
             }
         }
-        let anchors = if is_browsing { &anchors[..1] } else { &anchors[..] };
+        let anchors = if is_browsing { &anchors[..anchors.len().min(1)] } else { &anchors[..] };
         for &offset in anchors {
             selection.try_add(offset);
         }
@@ -326,7 +351,9 @@ pub fn choose_columns(
         .filter(|without_commands| count_anchors(without_commands) > count_anchors(&with_commands))
         .unwrap_or(with_commands);
     let columns = selection.columns();
-    let used_rem = selection.widths.values().map(|width| width.max(ENTRY_REM)).sum();
-    let layout = ColumnLayout { columns, has_commands: selection.has_commands, spare_columns: 0, used_rem };
+    let first_fold_rem = if logs.folded_end() > 0 { ENTRY_MIN_REM } else { 0.0 };
+    let used_rem = first_fold_rem + selection.widths.values().map(|width| width.max(ENTRY_REM)).sum::<f64>();
+    let is_whole = selection.candidates().all(|offset| selection.widths.contains_key(&offset));
+    let layout = ColumnLayout { columns, has_commands: selection.has_commands, spare_columns: 0, used_rem, is_whole };
     ColumnLayout { spare_columns: if layout.is_complete() { count_spare_columns(used_rem) } else { 0 }, ..layout }
 }

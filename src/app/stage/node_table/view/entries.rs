@@ -33,6 +33,7 @@ pub struct RunLogs<'a> {
     /// The end of the leader's log, or without a leader, of the committed entries.
     reference_end: u64,
     withheld: Withheld,
+    folded_end: u64,
 }
 
 impl<'a> RunLogs<'a> {
@@ -46,7 +47,8 @@ impl<'a> RunLogs<'a> {
         let leader = sim.leader().map(|(id, _)| id);
         let committed_end = sim.ids().map(committed_end_of).fold(sim.committed_log().end_offset(), u64::max);
         let reference_end = leader.and_then(|id| sim.log(id)).map_or(committed_end, Log::end_offset);
-        let mut logs = Self { session, node_logs: Vec::new(), leader, reference_end, withheld: Withheld::Nothing };
+        let mut logs =
+            Self { session, node_logs: Vec::new(), leader, reference_end, withheld: Withheld::Nothing, folded_end: 0 };
         let node_log = |id: ReplicaId| {
             let log = stored_log(sim, id)?;
             let last_compared =
@@ -63,6 +65,27 @@ impl<'a> RunLogs<'a> {
     /// Hides the states that would give away the answer to an open question.
     pub fn withholding(self, withheld: Withheld) -> Self {
         Self { withheld, ..self }
+    }
+
+    /// Folds the control records with which the first leader of a dynamic KRaft quorum opens the log. They stay in view
+    /// if two logs begin differently, or if one of the `wanted_offsets` is among them.
+    pub fn folding_opening(self, mut wanted_offsets: impl Iterator<Item = u64>) -> Self {
+        let logs = || self.node_logs.iter().flatten().map(|node_log| node_log.log);
+        let opening_of = |log: &Log| [0, 1, 2].map(|offset| log.get(offset));
+        let is_opening = |entries: &[Option<Entry>; 3]| {
+            matches!(
+                entries.map(|entry| entry.map(|entry| entry.payload)),
+                [Some(Payload::LeaderChange { .. }), Some(Payload::Upgraded), Some(Payload::Voters { .. })]
+            )
+        };
+        let Some(opening) = logs().map(opening_of).find(is_opening) else { return self };
+        let agrees = |log| opening_of(log).iter().zip(&opening).all(|(own, usual)| own.is_none() || own == usual);
+        let folded_end = opening.len() as u64;
+        // In a quorum that began as a static one, these records are the user's own upgrade.
+        let is_folded = self.session.base().protocol.knows_disks()
+            && logs().all(agrees)
+            && wanted_offsets.all(|offset| offset >= folded_end);
+        if is_folded { Self { folded_end, ..self } } else { self }
     }
 
     /// The state of an entry that differs from the leader's or from the committed one; otherwise `None`.
@@ -145,6 +168,10 @@ impl Logs for RunLogs<'_> {
 
     fn end(&self) -> u64 {
         self.node_logs.iter().flatten().map(|node_log| node_log.log.end_offset()).max().unwrap_or(0)
+    }
+
+    fn folded_end(&self) -> u64 {
+        self.folded_end
     }
 
     fn slot(&self, row: usize, offset: u64) -> Slot {

@@ -36,6 +36,8 @@ pub struct TableOptions<'a> {
     pub has_votes: bool,
     /// Whether the state machine may be omitted to make space for the logs.
     pub prefers_logs: bool,
+    /// Whether KRaft's opening control records are folded, to leave the room to the user's writes.
+    pub folds_opening: bool,
     /// The keys of the variables to show in any case.
     pub required_variables: &'a [&'a str],
     /// The offsets that must not be folded.
@@ -261,7 +263,10 @@ pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
     spec.is_browsing = options.scrolled_offset.is_some();
     spec.marks = [highlights, changed_cells, progress_marks(sim, &is_wanted), unsynced_marks(session)].concat();
 
-    let logs = RunLogs::new(session).withholding(options.withheld);
+    let mut logs = RunLogs::new(session).withholding(options.withheld);
+    if options.folds_opening {
+        logs = logs.folding_opening(options.unfolded_offsets.iter().copied().chain(options.scrolled_offset));
+    }
     let table = NodeTable::new(wording::words(session), spec, &logs, options.width_rem);
     let check_note = check.map(|check| check_sentence(session, &check));
     // The two tallies would tell the student what a commit needs.

@@ -2,7 +2,8 @@
 //! variables. Entries that do not fit are collapsed into *folds*, columns that stand for a range of offsets.
 
 use super::columns::{
-    Column, ColumnLayout, ENTRY_MIN_REM, ENTRY_REM, LogSpace, Logs, Slot, SlotState, choose_columns, float, text_rem,
+    Column, ColumnLayout, ENTRY_MIN_REM, ENTRY_REM, LogSpace, Logs, Slot, SlotState, choose_columns, column_count,
+    float, text_rem,
 };
 use super::priority::bring_into_view;
 use super::variables::{ABSENT, StateCell, Variable, fits_change};
@@ -170,12 +171,12 @@ impl NodeTable {
         let total_rem = |variables: &[(&str, Variable)]| variables.iter().map(column_rem).sum::<f64>();
         let marked_end = spec.marks.iter().map(|&(_, offset, _)| offset + 1).max().unwrap_or(0);
         let end_offset = logs.end().max(marked_end);
+        let log_columns = float(column_count(logs, end_offset));
         let (mut free_rem, variables_rem) =
             (width_rem - 0.75 - names_rem, total_rem(&spec.leading) + total_rem(&spec.trailing));
         // The width that would remain with every entry at its narrowest. If it is negative, the log must be folded.
-        let slack_rem = free_rem - variables_rem - ENTRY_MIN_REM * float(end_offset);
-        let wanted_log_rem =
-            if spec.may_scroll { LOG_ROOMY_REM } else { LOG_ROOMY_REM.min(ENTRY_REM * float(end_offset)) };
+        let slack_rem = free_rem - variables_rem - ENTRY_MIN_REM * log_columns;
+        let wanted_log_rem = if spec.may_scroll { LOG_ROOMY_REM } else { LOG_ROOMY_REM.min(ENTRY_REM * log_columns) };
         let has_room_for_roles = !spec.is_browsing && free_rem - variables_rem - ROLES_REM >= wanted_log_rem;
         // If the whole log fits, show the roles only if it still fits with them. If the log is folded anyway, show them
         // only if no variables precede it.
@@ -189,7 +190,7 @@ impl NodeTable {
             let mut terms = (0..logs.row_count()).filter_map(|row_index| logs.slot(row_index, offset).term);
             terms.next().is_some_and(|first_term| terms.any(|term| term != first_term))
         };
-        let whole_log_rem = ENTRY_MIN_REM * float(end_offset) + 0.5;
+        let whole_log_rem = ENTRY_MIN_REM * log_columns + 0.5;
         let needs_whole_log = end_offset <= WHOLE_LOG_MAX && (0..end_offset).any(diverges);
         let least_log_rem = if needs_whole_log { whole_log_rem.max(LOG_MIN_REM).min(free_rem) } else { LOG_MIN_REM };
         let scrolls = spec.may_scroll && log_space_rem < least_log_rem;
@@ -224,7 +225,7 @@ impl NodeTable {
             }
         }
         let log_space = LogSpace { width_rem: log_space_rem, is_large: spec.is_large };
-        let ColumnLayout { columns, has_commands, spare_columns, used_rem } =
+        let ColumnLayout { columns, has_commands, spare_columns, used_rem, .. } =
             choose_columns(logs, end_offset, &spec.focus_offsets, spec.is_browsing, log_space, terminology.epoch);
         let content_rem = width_rem - log_space.width_rem + used_rem;
         // Without the roles in between, node 1 and term 2 would read as "1 2". Write the term as "t2" then.

@@ -30,6 +30,11 @@ impl RunContext<'_> {
         self.session.is_some() && self.lesson_player.course().is_none() && !self.view_state.is_setting_up()
     }
 
+    /// Whether that run is shown in the simple view.
+    pub(crate) fn is_simple_sandbox(&self) -> bool {
+        self.is_sandbox() && !self.view_state.is_close
+    }
+
     /// The nodes that the waiting action cannot apply to.
     pub(crate) fn unsuitable_nodes(&self) -> ReplicaSet {
         let Some((sim, tool)) = self.session.map(Session::sim).zip(self.toolbar.tool) else {

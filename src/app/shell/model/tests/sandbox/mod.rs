@@ -10,6 +10,7 @@ mod repeating;
 mod results;
 mod rounds;
 mod steps;
+mod table;
 mod timeline;
 mod walls;
 mod watching;

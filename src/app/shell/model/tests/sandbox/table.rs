@@ -1,0 +1,61 @@
+//! Which entries the node table folds.
+
+use super::*;
+use crate::app::panels::protocol_view::model::contents::run_table;
+use crate::app::stage::node_table::view::columns::LogSpace;
+use crate::app::stage::node_table::view::table::NodeTable;
+use crate::app::stage::run::model::protocol_view::ProtocolMsg;
+
+/// The table of the simple view at 1366 by 650 px.
+const LAPTOP: LogSpace = LogSpace { width_rem: 25.625, is_large: true };
+
+impl Sandbox {
+    fn table_in(&self, space: LogSpace) -> NodeTable {
+        run_table(self.visit.page.context(), self.session(), None, space, /* has_votes */ false)
+    }
+
+    fn log_length(&self, node_number: u8) -> u64 {
+        self.sim().log(ReplicaId(node_number - 1)).unwrap().end_offset()
+    }
+
+    /// The first node's log, with an ellipsis for each fold.
+    fn first_row(&self, space: LogSpace) -> String {
+        let table = self.table_in(space);
+        let texts = table.rows[0].cells.iter().map(|cell| if cell.column.is_fold { "…" } else { &cell.command });
+        texts.collect::<Vec<_>>().join(", ")
+    }
+}
+
+#[test]
+fn the_simple_view_folds_the_opening_records_of_kraft_but_no_later_ones() {
+    let mut sandbox = Sandbox::elected(Family::KAFKA);
+    assert_eq!((sandbox.first_row(LAPTOP), sandbox.table_in(LAPTOP).spare_columns), ("…".to_owned(), 3));
+    sandbox.click("Add node, Deliver all, Write, Write, Write, Deliver all");
+    assert_eq!(sandbox.first_row(LAPTOP), "…, add 6, x=1, x=2, x=3");
+}
+
+#[test]
+fn the_opening_records_are_shown_on_request_and_in_the_protocol_view() {
+    let (space, whole_log) = (LogSpace { width_rem: 80.0, ..LAPTOP }, "leader 1, version, voters, x=1");
+    let mut sandbox = Sandbox::committed(Family::KAFKA);
+    sandbox.visit.send(Effect::Protocol(ProtocolMsg::FirstEntry(Some(2))));
+    assert_eq!(sandbox.first_row(space), whole_log);
+    sandbox.visit.send(Effect::Protocol(ProtocolMsg::FirstEntry(None)));
+    assert_eq!(sandbox.first_row(space), "…, x=1");
+    sandbox.visit.page.look.is_close = true;
+    assert_eq!(sandbox.first_row(space), whole_log);
+}
+
+#[test]
+fn opening_records_that_conflict_are_not_folded() {
+    let mut sandbox = Sandbox::new(Family::KAFKA);
+    sandbox.click("Force timeout, 1");
+    while sandbox.log_length(1) == 0 {
+        sandbox.visit.send(Effect::Playback(TimeMsg::Step { is_event: true }));
+    }
+    sandbox.click("Partition, 1, Split");
+    while sandbox.log_length(2) == 0 {
+        sandbox.click("Step");
+    }
+    assert_eq!(sandbox.first_row(LAPTOP), "leader 1, version, voters");
+}

@@ -83,7 +83,7 @@ impl SlideLayout {
         }
         let is_narrow = page.table_plan.width == TableWidth::Narrow;
         let width_rem = if is_narrow { NARROW_TABLE_WIDTH } else { WIDE_TABLE_WIDTH };
-        let mut space = LogSpace { width_rem, is_large: rows <= LARGE_ROWS_MAX };
+        let mut space = LogSpace { width_rem, is_large: rows <= LARGE_ROWS_MAX, ..LogSpace::default() };
         // A video keeps one shape, even if its logs grow.
         let needed_width =
             if page.recording.is_active { page.table_plan.width } else { TableWidth::for_sandbox(session) };
@@ -96,7 +96,7 @@ impl SlideLayout {
             layout.row_height = row_height(LOWER_TABLE_HEIGHT);
             layout.stage_height -= TABLE_FRAME + layout.row_height * f64::from(rows);
             let width_rem = if page.look.is_close { LOWER_PROTOCOL_CONTENT_WIDTH } else { LOWER_CONTENT_WIDTH };
-            space = LogSpace { width_rem, is_large: false };
+            space = LogSpace { width_rem, is_large: false, ..LogSpace::default() };
         } else {
             layout.stage_width -= width_rem;
         }

@@ -3,11 +3,13 @@
 use crate::app::common::ui::browser;
 use crate::app::panels::protocol_view::model::contents::Widths;
 use crate::app::stage::cluster::view::placement::Point;
-use crate::app::stage::node_table::view::columns::LogSpace;
+use crate::app::stage::node_table::view::columns::{LogSpace, Tightening};
 use gloo_utils::document;
 
 /// The least height of a table row in which a log entry has room for two lines.
 const LARGE_ROW_REM: f64 = 2.6;
+/// The same for a compact entry.
+const COMPACT_ROW_REM: f64 = 1.875;
 
 /// The sizes of the page and its regions in pixels. Each `Point` is a width and a height.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -20,6 +22,7 @@ pub struct Sizes {
     pub row_height: f64,
     /// The space-time diagram.
     pub diagram_size: Point,
+    pub is_presentation: bool,
 }
 
 /// The width and the height of the first matching element, or zeros if there is none.
@@ -37,6 +40,7 @@ impl Sizes {
             table_width: element_size(".page .node-table:not(.comparison-stage *)").0,
             row_height: element_size(".page > .dock tbody th").1,
             diagram_size: element_size(".diagram"),
+            is_presentation: browser::has_element("[data-view=projector]"),
         }
     }
 
@@ -51,6 +55,11 @@ impl Sizes {
             table_space: LogSpace {
                 width_rem: table_width / self.rem,
                 is_large: self.row_height >= LARGE_ROW_REM * self.rem,
+                tightening: match self.is_presentation {
+                    false => Tightening::Nothing,
+                    true if self.row_height >= COMPACT_ROW_REM * self.rem => Tightening::VariablesAndSize,
+                    true => Tightening::Variables,
+                },
             },
             diagram_rem: self.diagram_size.0 / self.rem,
         }

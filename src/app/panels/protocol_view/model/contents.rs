@@ -19,7 +19,7 @@ use crate::app::panels::sequence::view::activity::Activity;
 use crate::app::panels::sequence::view::content::{Sequence, sequence};
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::view::arrows::DETAILED_NODES_MAX;
-use crate::app::stage::node_table::view::columns::LogSpace;
+use crate::app::stage::node_table::view::columns::{LogSpace, Tightening};
 use crate::app::stage::node_table::view::run::{NARROW_REM, TableOptions, node_table};
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::context::RunContext;
@@ -223,6 +223,8 @@ pub fn run_table(
     let options = TableOptions {
         width_rem: space.width_rem,
         is_large: space.is_large,
+        // A lesson's text may be about any column.
+        tightening: if run.is_simple_sandbox() { space.tightening } else { Tightening::Nothing },
         sim_before,
         has_all_variables: is_protocol_view,
         prefers_logs: run.walkthrough().is_some(),

@@ -85,7 +85,7 @@ impl Source for NodeSource<'_> {
     fn compared_table(&self, width_rem: f64) -> Option<NodeTable> {
         let Some(view) = self.compared_view else { return self.run_source.compared_table(width_rem) };
         let session = self.run_source.context.compared_run?.session();
-        let (space, shows_votes) = (LogSpace { width_rem, is_large: false }, false);
+        let (space, shows_votes) = (LogSpace { width_rem, is_large: false, ..LogSpace::default() }, false);
         Some(known_table(session, view.observations.node, space, shows_votes))
     }
 

@@ -39,7 +39,7 @@ impl Visit {
             self.page.context(),
             self.page.session().unwrap(),
             None,
-            LogSpace { width_rem: 32.0, is_large: true },
+            LogSpace { width_rem: 32.0, is_large: true, ..LogSpace::default() },
             false,
         )
     }

@@ -176,7 +176,7 @@ fn both_sides_of_a_split_configuration_show_their_own_voters() {
 #[test]
 fn the_tallies_of_a_joint_configuration_appear_only_with_the_answer() {
     let note_count = |page: &Page| {
-        let (space, has_votes) = (LogSpace { width_rem: 30.0, is_large: false }, false);
+        let (space, has_votes) = (LogSpace { width_rem: 30.0, is_large: false, ..LogSpace::default() }, false);
         run_table(page.context(), page.session().unwrap(), None, space, has_votes).notes.len()
     };
     assert_eq!(note_count(BrowserTab::open("?lesson=joint-consensus&chapter=2&beat=last").page()), 0);

@@ -24,7 +24,7 @@ fn screen(session: &Session, node: ReplicaId) -> Vec<String> {
     assert_eq!((page.context().viewer(), page.playhead_us()), (Some(node), Some(session.playhead_us())));
     let contents = page.source().panel_contents(
         &|_| true,
-        Widths { table_space: LogSpace { width_rem: 30.0, is_large: true }, diagram_rem: 0.0 },
+        Widths { table_space: LogSpace { width_rem: 30.0, is_large: true, ..LogSpace::default() }, diagram_rem: 0.0 },
     );
     let events: Vec<_> = page.source().steps().unwrap().into_iter().map(|step| step.name).collect();
     let card = contents.inspection.as_ref().map(|inspection| {
@@ -196,7 +196,8 @@ fn a_crash_erases_what_a_node_has_heard_and_leaves_the_other_logs_unknown() {
         let seen = Observations::new(&session, replica);
         assert!(session.sim().ids().all(|id| seen.last_heard(id).is_none()), "seed {seed}");
         assert_eq!(seen.events().len() - seen.forgotten_count(), 2, "seed {seed}");
-        let table = known_table(&session, replica, LogSpace { width_rem: 40.0, is_large: true }, true);
+        let table =
+            known_table(&session, replica, LogSpace { width_rem: 40.0, is_large: true, ..LogSpace::default() }, true);
         let mut others = table.rows.iter().filter(|row| row.id != replica).flat_map(|row| &row.cells);
         assert!(others.all(|cell| cell.slot.state == SlotState::Unknown), "seed {seed}");
         let own_end = session.sim().status(replica).unwrap().end_offset;

@@ -6,7 +6,7 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::click_handler;
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::ui::term_colours::term_class;
-use crate::app::stage::node_table::view::columns::SlotState;
+use crate::app::stage::node_table::view::columns::{EntryShape, SlotState};
 use crate::app::stage::node_table::view::table::{Cell, CellMark, Row};
 use crate::app::stage::node_table::view::variables::{ABSENT, StateCell, fits_change};
 use crate::app::stage::run::model::effect::Effect;
@@ -24,8 +24,9 @@ pub struct EntryStyle {
     pub is_kraft: bool,
     /// The letter before a term, as in `t2`.
     pub term_prefix: char,
-    /// The word for a term, if an entry has two lines.
-    pub term_word: Option<&'static str>,
+    /// The word for a term in a large entry.
+    pub term_word: &'static str,
+    pub shape: EntryShape,
 }
 
 #[derive(PartialEq, Properties)]
@@ -98,15 +99,20 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html
         cell.marks.contains(&CellMark::Next).then_some("at-next-index"),
         cell.marks.contains(&CellMark::Matched).then_some("at-match-index"),
     );
+    let two_lines = |term_text: String| {
+        html! {
+            <>
+                <b>{ cell.command.clone() }</b>
+                <small>{ term_text }</small>
+            </>
+        }
+    };
     let content = match (cell.slot.term, cell.slot.state) {
-        (Some(term), _) => match style.term_word.filter(|_| !cell.command.is_empty()) {
-            Some(term_word) => html! {
-                <>
-                    <b>{ cell.command.clone() }</b>
-                    <small>{ format!("{term_word} {term}") }</small>
-                </>
-            },
-            None => format!("{}{term} {}", style.term_prefix, cell.command).trim_end().to_owned().into(),
+        (Some(term), _) => match style.shape {
+            _ if cell.command.is_empty() => format!("{}{term}", style.term_prefix).into(),
+            EntryShape::OneLine => format!("{}{term} {}", style.term_prefix, cell.command).into(),
+            EntryShape::Large => two_lines(format!("{} {term}", style.term_word)),
+            EntryShape::Compact => two_lines(format!("{}{term}", style.term_prefix)),
         },
         (None, SlotState::Missing | SlotState::Compacted | SlotState::Empty) => Html::default(),
         (None, _) => Html::from(if cell.column.is_fold { "…" } else { "?" }),
@@ -132,7 +138,7 @@ fn LogCell(CellProps { id, cell, is_tab_stop, style, send }: &CellProps) -> Html
                 <span {class}>{ content }</span>
             }
             // The "≠" is omitted on an entry that shows only its term, because it would cover that.
-            if state_class == "conflicting" && (style.term_word.is_some() || !cell.command.is_empty()) {
+            if state_class == "conflicting" && (style.shape == EntryShape::Large || !cell.command.is_empty()) {
                 <i class="conflict" aria-hidden="true">{ "≠" }</i>
             }
             <span
@@ -152,9 +158,10 @@ fn snapshot_block(row: &Row, cells: &[Cell], style: EntryStyle) -> Option<Html> 
         Some((content, _)) if cells.len() > 1 => label!("table-snapshot-with", content = content.as_str()),
         _ => label!("table-snapshot"),
     };
-    let detail = style.term_word.zip(row.snapshot.as_ref()).map(|(term_word, (content, term))| {
-        if cells.len() > 1 { format!("{term_word} {term}") } else { content.clone() }
-    });
+    let detail =
+        row.snapshot.as_ref().filter(|_| style.shape == EntryShape::Large).map(|(content, term)| {
+            if cells.len() > 1 { format!("{} {term}", style.term_word) } else { content.clone() }
+        });
     let first_index = u64::from(!style.is_kraft);
     let range = label!(
         "table-snapshot-range",

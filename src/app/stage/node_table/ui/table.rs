@@ -5,7 +5,7 @@ use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::controls::{click_handler, scroll_into_view};
 use crate::app::stage::cluster::ui::term_colours::add_visible_terms;
-use crate::app::stage::node_table::view::columns::Column;
+use crate::app::stage::node_table::view::columns::{Column, EntryShape};
 use crate::app::stage::node_table::view::table::{Heading, NodeTable, Row, heading_lines};
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::protocol_view::ProtocolMsg;
@@ -130,7 +130,8 @@ pub fn Table(props: &TableProps) -> Html {
     let style = EntryStyle {
         is_kraft: table.is_kraft(),
         term_prefix: table.term_prefix,
-        term_word: table.is_large.then_some(table.term_word),
+        term_word: table.term_word,
+        shape: table.entry_shape,
     };
     // Spare columns are the empty ones after the end of the longest log.
     let first_spare_index = table.columns.last().map_or(0, |column| column.last_offset + 1) + table.first_index();
@@ -166,7 +167,13 @@ pub fn Table(props: &TableProps) -> Html {
             />
         }
     };
-    let class = classes!("node-table", "scrolls", table.is_large.then_some("large"), is_playing.then_some("playing"));
+    let class = classes!(
+        "node-table",
+        "scrolls",
+        table.is_large.then_some("large"),
+        (table.entry_shape == EntryShape::Compact).then_some("compact"),
+        is_playing.then_some("playing")
+    );
     html! {
         <div
             {class}

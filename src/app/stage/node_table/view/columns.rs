@@ -18,6 +18,11 @@ pub const ENTRY_REM: f64 = 3.25;
 const SNAPSHOT_REM: f64 = 4.0;
 /// How much larger the command of a large entry is than the rest of the table.
 const LARGE_COMMAND_SCALE: f64 = 1.2;
+/// What keeps that command clear of a thick outline, on both sides together.
+const COMMAND_MARGIN_REM: f64 = 0.25;
+/// How much narrower a compact entry is than a cell with the same text, and its least width.
+const COMPACT_SAVING_REM: f64 = 0.125;
+const COMPACT_MIN_REM: f64 = 1.125;
 /// The most entries shown, however wide the table is.
 const COLUMNS_MAX: usize = 64;
 /// Empty columns fill the table up to this many. A longer log is followed by only one.
@@ -171,6 +176,29 @@ pub struct LogSpace {
     pub width_rem: f64,
     /// Whether the rows are high enough for entries of two lines.
     pub is_large: bool,
+    pub tightening: Tightening,
+}
+
+/// What a table gives up before it folds entries. The large type of presentation mode leaves it little width.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tightening {
+    #[default]
+    Nothing,
+    /// The roles, the membership and the state machine.
+    Variables,
+    /// Also the size of its entries. The rows have to be high enough for [compact](EntryShape::Compact) ones.
+    VariablesAndSize,
+}
+
+/// How an entry shows its command and its term.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum EntryShape {
+    /// `t2 x=3`
+    OneLine,
+    /// `x=3` in larger type, above `term 2`
+    Large,
+    /// `x=3` above `t2`
+    Compact,
 }
 
 /// The columns that fit.
@@ -199,7 +227,8 @@ struct Selection<'a> {
     logs: &'a dyn Logs,
     end: u64,
     has_commands: bool,
-    space: LogSpace,
+    room_rem: f64,
+    shape: EntryShape,
     /// "term" or "epoch", as a large entry spells it out.
     term_word: &'a str,
     widths: BTreeMap<u64, f64>,
@@ -222,27 +251,36 @@ impl Selection<'_> {
 
     fn width_min_rem(&self, offset: u64) -> f64 {
         let has_snapshot = |row| self.logs.slot(row, 0).state == SlotState::Compacted;
-        if offset == 0 && (0..self.logs.row_count()).any(has_snapshot) { SNAPSHOT_REM } else { ENTRY_MIN_REM }
+        match self.shape {
+            _ if offset == 0 && (0..self.logs.row_count()).any(has_snapshot) => SNAPSHOT_REM,
+            EntryShape::Compact => COMPACT_MIN_REM,
+            EntryShape::OneLine | EntryShape::Large => ENTRY_MIN_REM,
+        }
     }
 
     /// The width of an offset's column: that of its heading or its widest entry.
     fn width_rem(&self, offset: u64) -> f64 {
-        let mut widest_rem = text_rem(&(offset + 1).to_string()).max(self.width_min_rem(offset));
+        // The heading of a compact column needs less padding than its entries.
+        let heading_saving_rem = if self.shape == EntryShape::Compact { PADDING_REM / 2.0 } else { 0.0 };
+        let mut widest_rem = text_rem(&(offset + 1).to_string()) - heading_saving_rem;
         let mut previous_term = None;
         for row in 0..self.logs.row_count() {
             let term = self.logs.slot(row, offset).term;
             // An entry with the same term as the one above it is the same entry, and need not be measured again.
             if let Some(new_term) = term.filter(|_| term != previous_term) {
                 let command = self.logs.command(row, offset, self.has_commands);
-                widest_rem = widest_rem.max(match self.space.is_large && !command.is_empty() {
-                    true => (text_rem(&command) * LARGE_COMMAND_SCALE)
+                widest_rem = widest_rem.max(match self.shape {
+                    _ if command.is_empty() => text_rem(&format!("t{new_term}")),
+                    EntryShape::OneLine => text_rem(&format!("t{new_term} {command}")),
+                    EntryShape::Large => (text_rem(&command) * LARGE_COMMAND_SCALE + COMMAND_MARGIN_REM)
                         .max(text_rem(&format!("{} {new_term}", self.term_word))),
-                    false => text_rem(format!("t{new_term} {command}").trim_end()),
+                    EntryShape::Compact => text_rem(&command).max(text_rem(&format!("t{new_term}"))),
                 });
                 previous_term = term;
             }
         }
-        widest_rem
+        let saving_rem = if self.shape == EntryShape::Compact { COMPACT_SAVING_REM } else { 0.0 };
+        (widest_rem - saving_rem).max(self.width_min_rem(offset))
     }
 
     /// The offsets that may get a column of their own.
@@ -260,7 +298,7 @@ impl Selection<'_> {
                 (0.45 * (digits(first) + digits(last)) + 0.65).max(self.width_min_rem(first))
             }
         };
-        self.columns().into_iter().map(width).sum::<f64>() <= self.space.width_rem
+        self.columns().into_iter().map(width).sum::<f64>() <= self.room_rem
     }
 
     /// Adds an offset if there is room. Returns true if it was added.
@@ -300,12 +338,13 @@ pub fn choose_columns(
     end: u64,
     focused_offsets: &[u64],
     is_browsing: bool,
-    space: LogSpace,
+    room_rem: f64,
+    shape: EntryShape,
     term_word: &str,
 ) -> ColumnLayout {
     let count_spare_columns = |used_rem: f64| {
         let counts = 1..=FILLED_COLUMNS.saturating_sub(column_count(logs, end)).max(1);
-        counts.take_while(|&count| used_rem + ENTRY_REM * float(count) <= space.width_rem).count()
+        counts.take_while(|&count| used_rem + ENTRY_REM * float(count) <= room_rem).count()
     };
     if end == 0 {
         return ColumnLayout { spare_columns: count_spare_columns(0.0), ..ColumnLayout::default() };
@@ -318,7 +357,7 @@ pub fn choose_columns(
         }
     }
     let select = |has_commands: bool| {
-        let mut selection = Selection { logs, end, has_commands, space, term_word, widths: BTreeMap::new() };
+        let mut selection = Selection { logs, end, has_commands, room_rem, shape, term_word, widths: BTreeMap::new() };
         // A fold can be wider than the entries that it replaces, so a log that fits is taken whole.
         if end <= COLUMNS_MAX as u64 {
             let widths = selection.candidates().map(|offset| (offset, selection.width_rem(offset))).collect();

@@ -34,6 +34,7 @@ pub struct RunLogs<'a> {
     reference_end: u64,
     withheld: Withheld,
     folded_end: u64,
+    has_commands: bool,
 }
 
 impl<'a> RunLogs<'a> {
@@ -47,8 +48,15 @@ impl<'a> RunLogs<'a> {
         let leader = sim.leader().map(|(id, _)| id);
         let committed_end = sim.ids().map(committed_end_of).fold(sim.committed_log().end_offset(), u64::max);
         let reference_end = leader.and_then(|id| sim.log(id)).map_or(committed_end, Log::end_offset);
-        let mut logs =
-            Self { session, node_logs: Vec::new(), leader, reference_end, withheld: Withheld::Nothing, folded_end: 0 };
+        let mut logs = Self {
+            session,
+            node_logs: Vec::new(),
+            leader,
+            reference_end,
+            withheld: Withheld::Nothing,
+            folded_end: 0,
+            has_commands: true,
+        };
         let node_log = |id: ReplicaId| {
             let log = stored_log(sim, id)?;
             let last_compared =
@@ -65,6 +73,11 @@ impl<'a> RunLogs<'a> {
     /// Hides the states that would give away the answer to an open question.
     pub fn withholding(self, withheld: Withheld) -> Self {
         Self { withheld, ..self }
+    }
+
+    /// Whether an entry may show its command, such as `x=3`.
+    pub fn with_commands(self, has_commands: bool) -> Self {
+        Self { has_commands, ..self }
     }
 
     /// Folds the control records with which the first leader of a dynamic KRaft quorum opens the log. They stay in view
@@ -188,6 +201,7 @@ impl Logs for RunLogs<'_> {
 
     fn command(&self, row: usize, offset: u64, is_full: bool) -> String {
         let Some(log) = self.node_logs[row].as_ref().map(|node_log| node_log.log) else { return String::new() };
+        let is_full = is_full && self.has_commands;
         let is_retry = log.get(offset).is_some_and(|entry| is_retry(self.session.sim(), offset, entry.epoch));
         match log.get(offset).map(|entry| entry.payload) {
             Some(payload) if is_full && is_retry => label!("table-retry", write = language().short_payload(payload)),

@@ -1,6 +1,7 @@
 //! Builds the [node table](crate::app::stage::node_table) of a simulated run. It chooses the variables that fit beside
 //! the logs, and marks the entries that matter at the moment, such as those that the last event changed.
 
+use super::columns::Tightening;
 use super::entries::RunLogs;
 use super::table::{CellMark, NodeTable, TableSpec};
 use super::variables::VariableReader;
@@ -22,6 +23,8 @@ use unicode_width::UnicodeWidthStr;
 const CHANGES_MAX: u64 = 64;
 /// A narrower table, as on a phone, shows fewer variables and fewer keys of the state machine.
 pub const NARROW_REM: f64 = 26.0;
+/// How much wider a laptop's table is than a presentation's, each measured in its own rem.
+const LAPTOP_WIDTH_SCALE: f64 = 1.56;
 
 /// The options of the table, and its content besides the logs and the state machines.
 #[derive(Clone, Copy, Debug, Default)]
@@ -29,6 +32,7 @@ pub struct TableOptions<'a> {
     pub width_rem: f64,
     /// Whether the rows are high enough for entries of two lines.
     pub is_large: bool,
+    pub tightening: Tightening,
     /// The state before the last event, to mark what it changed.
     pub sim_before: Option<&'a Sim>,
     pub has_all_variables: bool,
@@ -184,9 +188,23 @@ fn check_sentence(session: &Session, check: &ConsistencyCheck) -> String {
     label!("table-check", place = index_word, number = number, result = result)
 }
 
+/// Builds the table. A tightened one also omits its commands, if it would otherwise fold more entries than a laptop's.
+pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
+    let table = build_table(session, options, /* has_commands */ true);
+    if options.tightening == Tightening::Nothing || table.columns.iter().all(|column| !column.is_fold) {
+        return table;
+    }
+    let width_rem = options.width_rem * LAPTOP_WIDTH_SCALE;
+    let laptop_options = TableOptions { width_rem, tightening: Tightening::Nothing, ..*options };
+    if table.shown_entry_count() >= build_table(session, &laptop_options, /* has_commands */ true).shown_entry_count() {
+        return table;
+    }
+    build_table(session, options, /* has_commands */ false)
+}
+
 /// Builds the table in three stages: it chooses the variables before (`leading`) and after (`trailing`) the logs, marks
 /// entries, and fits the result to the width.
-pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
+fn build_table(session: &Session, options: &TableOptions<'_>, has_commands: bool) -> NodeTable {
     let (sim, reader) = (session.sim(), VariableReader { session, sim_before: options.sim_before });
     let is_wanted = |key: &str| options.has_all_variables || options.required_variables.contains(&key);
     let is_narrow = options.width_rem < NARROW_REM;
@@ -260,10 +278,11 @@ pub fn node_table(session: &Session, options: &TableOptions<'_>) -> NodeTable {
         .chain(marked_offsets)
         .collect();
     spec.is_large = options.is_large;
+    spec.tightening = options.tightening;
     spec.is_browsing = options.scrolled_offset.is_some();
     spec.marks = [highlights, changed_cells, progress_marks(sim, &is_wanted), unsynced_marks(session)].concat();
 
-    let mut logs = RunLogs::new(session).withholding(options.withheld);
+    let mut logs = RunLogs::new(session).withholding(options.withheld).with_commands(has_commands);
     if options.folds_opening {
         logs = logs.folding_opening(options.unfolded_offsets.iter().copied().chain(options.scrolled_offset));
     }

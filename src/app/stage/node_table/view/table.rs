@@ -2,8 +2,8 @@
 //! variables. Entries that do not fit are collapsed into *folds*, columns that stand for a range of offsets.
 
 use super::columns::{
-    Column, ColumnLayout, ENTRY_MIN_REM, ENTRY_REM, LogSpace, Logs, Slot, SlotState, choose_columns, column_count,
-    float, text_rem,
+    Column, ColumnLayout, ENTRY_MIN_REM, ENTRY_REM, EntryShape, Logs, Slot, SlotState, Tightening, choose_columns,
+    column_count, float, text_rem,
 };
 use super::priority::bring_into_view;
 use super::variables::{ABSENT, StateCell, Variable, fits_change};
@@ -24,6 +24,8 @@ const LOG_MIN_REM: f64 = 9.0;
 const SCROLLED_LOG_SHARE: f64 = 0.4;
 /// If the log needs this width and would get less, the roles are omitted. The cluster view shows them anyway.
 const LOG_ROOMY_REM: f64 = 11.25;
+/// How much narrower the margins of a table with compact entries are.
+const COMPACT_MARGIN_SAVING_REM: f64 = 0.5;
 
 /// The longest log that takes precedence over the variables.
 const WHOLE_LOG_MAX: u64 = 13;
@@ -95,8 +97,9 @@ pub struct NodeTable {
     pub notes: Vec<String>,
     /// The number of empty columns after the last entry, which keep entries the same size as the logs grow.
     pub spare_columns: usize,
-    /// Whether an entry has two lines: its command, and its term.
+    /// Whether the rows are high, and their text is large.
     pub is_large: bool,
+    pub entry_shape: EntryShape,
     /// How a term is written in a large entry ("term 2") and in a small one ("t2").
     pub term_word: &'static str,
     pub term_prefix: char,
@@ -124,6 +127,7 @@ pub struct TableSpec {
     pub is_browsing: bool,
     /// Whether the rows are high enough for entries of two lines.
     pub is_large: bool,
+    pub tightening: Tightening,
 }
 
 /// A heading in two lines, split at its last space, or else at its first capital letter, as in "commit" and "Index".
@@ -208,26 +212,43 @@ impl NodeTable {
                 log_space_rem = without_machine_rem.max(whole_log_rem);
             }
         }
-        // The cluster view shows the roles and the membership too, so they give way if the logs then fit whole.
-        let fits_whole = |width_rem| {
-            let space = LogSpace { width_rem, is_large: spec.is_large };
-            choose_columns(logs, end_offset, &[], /* is_browsing */ false, space, terminology.epoch).is_complete()
+        let layout_in = |room_rem, shape| {
+            choose_columns(logs, end_offset, &[], /* is_browsing */ false, room_rem, shape, terminology.epoch)
         };
-        if !spec.may_scroll && (1..=WHOLE_LOG_MAX).contains(&end_offset) && !fits_whole(log_space_rem) {
-            let is_optional = |(key, _): &(&str, Variable)| {
-                *key == "membership" && !spec.discussed_keys.iter().any(|other| other == key)
+        let mut shape = if spec.is_large { EntryShape::Large } else { EntryShape::OneLine };
+        let is_tightened = spec.tightening != Tightening::Nothing;
+        let may_tighten = !spec.may_scroll && end_offset > 0 && (is_tightened || end_offset <= WHOLE_LOG_MAX);
+        if may_tighten && !layout_in(log_space_rem, shape).is_complete() {
+            let is_optional = |(key, _): &(&str, Variable), optional_key: &str| {
+                *key == optional_key && !spec.discussed_keys.iter().any(|other| other == key)
             };
-            let optional_rem = spec.leading.iter().filter(|column| is_optional(column)).map(column_rem).sum::<f64>()
-                + if roles.is_some() { ROLES_REM } else { 0.0 };
-            if fits_whole(log_space_rem + optional_rem) {
-                spec.leading.retain(|column| !is_optional(column));
-                (roles, log_space_rem) = (None, log_space_rem + optional_rem);
+            let optional_rem = |variables: &[(&str, Variable)], key| {
+                variables.iter().filter(|column| is_optional(column, key)).map(column_rem).sum::<f64>()
+            };
+            // The cluster view shows the roles and the membership too, so they give way if the logs then fit whole.
+            let gained_rem = optional_rem(&spec.leading, "membership") + if roles.is_some() { ROLES_REM } else { 0.0 };
+            if is_tightened || layout_in(log_space_rem + gained_rem, shape).is_complete() {
+                spec.leading.retain(|column| !is_optional(column, "membership"));
+                (roles, log_space_rem) = (None, log_space_rem + gained_rem);
+            }
+            if spec.tightening == Tightening::VariablesAndSize && !layout_in(log_space_rem, shape).is_complete() {
+                (shape, log_space_rem) = (EntryShape::Compact, log_space_rem + COMPACT_MARGIN_SAVING_REM);
+            }
+            if is_tightened && !layout_in(log_space_rem, shape).is_complete() {
+                log_space_rem += optional_rem(&spec.trailing, "machine");
+                spec.trailing.retain(|column| !is_optional(column, "machine"));
             }
         }
-        let log_space = LogSpace { width_rem: log_space_rem, is_large: spec.is_large };
-        let ColumnLayout { columns, has_commands, spare_columns, used_rem, .. } =
-            choose_columns(logs, end_offset, &spec.focus_offsets, spec.is_browsing, log_space, terminology.epoch);
-        let content_rem = width_rem - log_space.width_rem + used_rem;
+        let ColumnLayout { columns, has_commands, spare_columns, used_rem, .. } = choose_columns(
+            logs,
+            end_offset,
+            &spec.focus_offsets,
+            spec.is_browsing,
+            log_space_rem,
+            shape,
+            terminology.epoch,
+        );
+        let content_rem = width_rem - log_space_rem + used_rem;
         // Without the roles in between, node 1 and term 2 would read as "1 2". Write the term as "t2" then.
         if let Some((_, terms)) = spec.leading.first_mut().filter(|(key, _)| roles.is_none() && TERM_KEYS.contains(key))
         {
@@ -284,6 +305,7 @@ impl NodeTable {
             notes: Vec::new(),
             spare_columns: if scrolls && end_offset > 0 { 0 } else { spare_columns },
             is_large: spec.is_large,
+            entry_shape: shape,
             term_word: terminology.epoch,
             term_prefix: term_prefix(terminology),
             content_rem,
@@ -308,6 +330,11 @@ impl NodeTable {
 
     pub const fn is_kraft(&self) -> bool {
         self.first_index() == 0
+    }
+
+    /// How many entries of a log have a column of their own.
+    pub fn shown_entry_count(&self) -> usize {
+        self.columns.iter().filter(|column| !column.is_fold).count()
     }
 
     pub fn terms(&self) -> impl Iterator<Item = u32> {

@@ -2,12 +2,16 @@
 
 use super::*;
 use crate::app::panels::protocol_view::model::contents::run_table;
-use crate::app::stage::node_table::view::columns::LogSpace;
+use crate::app::stage::node_table::view::columns::{LogSpace, Tightening};
+use crate::app::stage::node_table::view::run::longest_log_length;
 use crate::app::stage::node_table::view::table::NodeTable;
 use crate::app::stage::run::model::protocol_view::ProtocolMsg;
+use crate::seeds::seeds;
 
 /// The table of the simple view at 1366 by 650 px.
-const LAPTOP: LogSpace = LogSpace { width_rem: 25.625, is_large: true };
+const LAPTOP: LogSpace = LogSpace { width_rem: 25.625, is_large: true, tightening: Tightening::Nothing };
+/// The same in presentation mode at 1920 by 1080 px.
+const PROJECTOR: LogSpace = LogSpace { width_rem: 16.43, is_large: true, tightening: Tightening::VariablesAndSize };
 
 impl Sandbox {
     fn table_in(&self, space: LogSpace) -> NodeTable {
@@ -58,4 +62,31 @@ fn opening_records_that_conflict_are_not_folded() {
         sandbox.click("Step");
     }
     assert_eq!(sandbox.first_row(LAPTOP), "leader 1, version, voters");
+}
+
+#[test]
+fn a_projector_shows_the_whole_log_of_a_membership_change() {
+    let mut sandbox = Sandbox::committed(Family::PAPER);
+    sandbox.click("Add node, Deliver all, Add node, Deliver all");
+    sandbox.use_card(Selected::Node(ReplicaId(0)), "Remove voter");
+    sandbox.click("Deliver all");
+    for space in [LAPTOP, PROJECTOR] {
+        assert_eq!(sandbox.first_row(space), "x=1, add 6, add 7, remove 1");
+    }
+}
+
+#[test]
+fn a_projector_folds_no_more_than_a_laptop_of_ten_entries_and_at_most_two_more_of_a_longer_log() {
+    for (family, seed) in Family::ALL.into_iter().flat_map(|family| seeds(40).map(move |seed| (family, seed))) {
+        let (mut sandbox, mut random) = (Sandbox::committed(family), Random::new(seed));
+        for _ in 0..40 {
+            sandbox.click_at_random(&mut random);
+            sandbox.click(random.pick(&["Cancel", "Cancel", "Write, 1, Cancel", "Add node, Cancel"]));
+            let [laptop, projector] = [LAPTOP, PROJECTOR].map(|space| sandbox.table_in(space).shown_entry_count());
+            let rows = [LAPTOP, PROJECTOR].map(|space| sandbox.first_row(space));
+            // A wider table would make the ring smaller than on the ordinary page.
+            let tolerance = if longest_log_length(sandbox.session()) > 10 { 2 } else { 0 };
+            assert!(projector + tolerance >= laptop, "{family:?}, seed {seed}: {rows:?}");
+        }
+    }
 }

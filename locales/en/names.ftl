@@ -44,7 +44,7 @@ raft-entry = entry
 raft-entries = entries
 raft-index = index
 raft-commit = commit
-raft-non-voter = non-voter
+raft-spare = spare
 raft-last-contact = last contact
 
 field-state = state

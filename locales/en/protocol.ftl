@@ -109,7 +109,6 @@ table-learner = learner
 table-observer = observer
 table-unsynced = not synced
 sequence-waiting = { $timer } due, waiting
-table-non-member = non-member
 table-voters = voters
 table-add = add { $node }
 table-add-learner = learner { $node }

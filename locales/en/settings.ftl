@@ -14,7 +14,7 @@ setting-message-loss = Message loss
 setting-max-poll-age = Max poll age
 setting-executor-mode = Executor mode
 setting-observers = Observers
-setting-observers-hint = the highest-numbered nodes
+setting-observers-hint = counted among Nodes, with the highest numbers
 setting-election-timeout = Election timeout
 setting-election-timeout-hint = ms, randomized up to 2×
 setting-fetch-timeout = Fetch timeout
@@ -34,7 +34,7 @@ setting-batch-hint = entries per AppendEntries
 setting-backtracking = Backtracking
 setting-rejected-candidate = Rejected candidate
 setting-spare-nodes = Spare nodes
-setting-spare-nodes-hint = can be added as voters later
+setting-spare-nodes-hint = counted among Nodes; can become voters later
 setting-snapshot-entries = entries (0 = manual)
 setting-read-mode = Read mode
 setting-pipelining = Pipelining

@@ -38,7 +38,7 @@ raft-entry = 条目
 raft-entries = 条目
 raft-index = 索引
 raft-commit = 提交
-raft-non-voter = 非投票者
+raft-spare = 备用
 raft-last-contact = 上次联系
 
 field-state = 状态

@@ -105,7 +105,6 @@ table-learner = 学习者
 table-observer = 观察者
 table-unsynced = 未同步到磁盘
 sequence-waiting = { $timer }已到期，等待中
-table-non-member = 非成员
 table-voters = 投票者
 table-add = 加入 { $node }
 table-add-learner = 学习者 { $node }

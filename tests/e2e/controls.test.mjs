@@ -271,7 +271,7 @@ test("a leader hands over, a client reads, and a voter leaves, all in the inspec
   await until(page, "the client is answered", says(/returns 1 to the client/));
   await act(page, leader, /^Remove voter/);
   await ask(page, "play");
-  await until(page, "it has no vote", async () => (await names(page))[leader - 1].includes("non-voter"));
+  await until(page, "it has no vote", async () => (await names(page))[leader - 1].includes("spare"));
   await until(page, "the change is committed", says(/The membership change is committed/));
   // A voter that is down for good is replaced: for a moment two lists of voters decide together.
   const dead = [2, 3, 4].find((id) => id !== leader && id !== other);
@@ -279,7 +279,7 @@ test("a leader hands over, a client reads, and a voter leaves, all in the inspec
   await act(page, dead, new RegExp(`^Replace with node ${leader}`));
   await ask(page, "play");
   await until(page, "two lists decide together", says(/requires a majority of .* and a majority of/i));
-  await until(page, "it votes again", async () => !(await names(page))[leader - 1].includes("non-voter"));
+  await until(page, "it votes again", async () => !(await names(page))[leader - 1].includes("spare"));
   await it.done();
 });
 

@@ -1,7 +1,7 @@
 //! The *Membership* panel, in which the user adds and removes voters and learners: one node at a time, or, in Raft,
 //! several at once by joint consensus.
 
-use crate::app::common::ui::button::{Button, ButtonSize};
+use crate::app::common::ui::button::{Button, ButtonKind, ButtonSize};
 use crate::app::common::ui::form::use_form;
 use crate::app::common::view::wording;
 use crate::app::stage::cluster::model::actions::ClusterAction;
@@ -11,9 +11,10 @@ use crate::app::stage::run::model::membership::Membership;
 use crate::app::stage::run::model::toolbar::ToolbarMsg;
 use crate::app::stage::run::model::view_state::Overlay;
 use crate::app::stage::run::ui::{PanelContext, close_panel_button};
+use crate::app::stage::toolbar::ui::action::action_button;
 use crate::label;
 use crate::raft::{Family, MemberChange, ReplicaId, ReplicaSet};
-use crate::session::{Condition, Session};
+use crate::session::Condition;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
@@ -21,10 +22,12 @@ struct JointChangeProps {
     named_nodes: Vec<(ReplicaId, String)>,
     voters: ReplicaSet,
     on_change: Callback<ReplicaSet>,
+    /// It stands beside the button that starts the change.
+    children: Html,
 }
 
 #[component]
-fn JointChange(JointChangeProps { named_nodes, voters, on_change }: &JointChangeProps) -> Html {
+fn JointChange(JointChangeProps { named_nodes, voters, on_change, children }: &JointChangeProps) -> Html {
     let form = use_form();
     // Returns whether a node's box is checked, and the callback that changes that.
     let voter_field = |id: ReplicaId| form.field(&format!("voter {id}"), voters.contains(id));
@@ -53,12 +56,13 @@ fn JointChange(JointChangeProps { named_nodes, voters, on_change }: &JointChange
                 >
                     { label!("members-start-joint") }
                 </Button>
+                { children.clone() }
             </p>
         </>
     }
 }
 
-fn controls(session: &Session, membership: &Membership, on_effect: &Callback<Effect>) -> Html {
+fn controls(&PanelContext { run, session, on_effect, .. }: &PanelContext<'_>, membership: &Membership) -> Html {
     let is_raft = session.base().protocol.family() == Family::PAPER;
     let named_nodes: Vec<_> = session.sim().ids().map(|id| (id, wording::node(session, id))).collect();
     // The panel closes, so that the narration reports whether the leader accepts the change.
@@ -71,8 +75,11 @@ fn controls(session: &Session, membership: &Membership, on_effect: &Callback<Eff
     });
     let node_row = |&(id, ref name): &(ReplicaId, String)| {
         let (is_voter, is_learner) = (membership.voters.contains(id), membership.learners.contains(id));
-        let non_voter_label_id = if is_learner { "members-learner" } else { "editor-spare" };
-        let status_text = label!(if is_voter { "members-voter" } else { non_voter_label_id });
+        let status_text = match (is_voter, is_learner) {
+            (true, _) => label!("members-voter"),
+            (false, true) => label!("table-learner"),
+            (false, false) => wording::words(session).observer.to_owned(),
+        };
         let actions = [
             (!is_voter, MemberChange::Add, label!("members-make-voter")),
             (is_raft && !is_learner, MemberChange::Learn, label!("members-make-learner")),
@@ -115,7 +122,11 @@ fn controls(session: &Session, membership: &Membership, on_effect: &Callback<Eff
                     named_nodes={named_nodes.clone()}
                     voters={membership.voters.all()}
                     on_change={request_change.reform(|changed_nodes| (MemberChange::Replace, changed_nodes))}
-                />
+                >
+                    { action_button(
+                        run, ButtonKind::Secondary, label!("members-add-spare"), ToolbarMsg::AddSpareNode, on_effect,
+                    ) }
+                </JointChange>
             }
             <h2>{ label!("members-single") }</h2>
             <ul class="queue">{ for named_nodes.iter().map(node_row) }</ul>
@@ -128,7 +139,7 @@ fn controls(session: &Session, membership: &Membership, on_effect: &Callback<Eff
     }
 }
 
-pub fn panel(&PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Html {
+pub fn panel(context @ &PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Html {
     let run_until_leader = on_effect.reform(|_| Effect::Playback(TimeMsg::Until(Condition::Leaders(1))));
     html! {
         <section class="membership" aria-label={label!("members")}>
@@ -137,7 +148,7 @@ pub fn panel(&PanelContext { session, on_effect, .. }: &PanelContext<'_>) -> Htm
             if !session.base().protocol.changes_voters() {
                 <p class="note">{ label!("members-static") }</p>
             } else if let Some(membership) = Membership::of(session) {
-                { controls(session, &membership, on_effect) }
+                { controls(context, &membership) }
             } else {
                 <p class="note">{ label!("members-no-leader") }</p>
                 <p class="buttons">

@@ -41,7 +41,7 @@ pub fn terminology(locale: Locale) -> Terminology {
             locale.label("role-follower"),
             locale.label("role-resigned"),
         ],
-        observer: locale.label("raft-non-voter"),
+        observer: locale.label("raft-spare"),
         // What a leader tracks for each follower.
         peers: ["matchIndex", "nextIndex", locale.label("raft-last-contact"), "CheckQuorum"],
         // The categories of messages. The two empty ones, BeginQuorumEpoch and EndQuorumEpoch, exist only in KRaft.

@@ -163,7 +163,7 @@ impl Grid<'_> {
             (Some(Role::Candidate), terminology.role(RoleKind::Candidate).to_owned()),
             (Some(Role::Leader), terminology.role(RoleKind::Leader).to_owned()),
             (Some(Role::Crashed), label!("editor-crashed")),
-            (Some(Role::Spare), label!("editor-spare")),
+            (Some(Role::Spare), label!("raft-spare")),
         ];
         roles.retain(|(role, _)| *role != Some(Role::Candidate) || self.family == Family::PAPER);
         let (current_role, finding_id) =

@@ -57,7 +57,7 @@ impl PasteFieldProps {
             Role::Candidate => Some(terminology.role(RoleKind::Candidate).to_owned()),
             Role::Leader => Some(terminology.role(RoleKind::Leader).to_owned()),
             Role::Crashed => Some(label!("editor-crashed")),
-            Role::Spare => Some(label!("editor-spare")),
+            Role::Spare => Some(label!("raft-spare")),
         };
         let filled_columns = self.columns.iter().filter(|(column, _)| !row.get(*column).is_empty());
         let variables = filled_columns.map(|(column, heading)| format!("{heading} {}", plain(row.get(*column), 12)));

@@ -1,7 +1,7 @@
 //! The short text beside a node in the cluster view: its membership, or in the [view of one
 //! node](crate::app::stage::viewpoint), when it was last heard. Captions are translated only when they are drawn.
 
-use super::scene::{Node, is_voter};
+use super::scene::{Node, is_learner, is_voter};
 use crate::label;
 use crate::raft::{ReplicaId, RoleKind};
 use crate::sim::Sim;
@@ -14,7 +14,8 @@ pub enum Caption {
     NewVoter,
     Observer,
     Learner,
-    NonMember,
+    /// A Raft node outside the configuration.
+    Spare,
     /// The node through which the run is seen.
     You,
 }
@@ -27,7 +28,7 @@ impl Caption {
             Self::NewVoter => label!("table-voter-new"),
             Self::Observer => label!("table-observer"),
             Self::Learner => label!("table-learner"),
-            Self::NonMember => label!("table-non-member"),
+            Self::Spare => label!("raft-spare"),
             Self::You => label!("viewpoint-you"),
         }
     }
@@ -35,8 +36,10 @@ impl Caption {
     /// Whether the word inside a node already says the same.
     pub const fn is_implied_by(self, node: &Node) -> bool {
         match self {
-            Self::Observer => node.is_observer && matches!(node.role, Some(RoleKind::Follower | RoleKind::Unattached)),
-            Self::NonMember => node.is_observer,
+            Self::Observer | Self::Learner => {
+                node.is_observer && matches!(node.role, Some(RoleKind::Follower | RoleKind::Unattached))
+            }
+            Self::Spare => node.is_observer,
             _ => false,
         }
     }
@@ -44,9 +47,6 @@ impl Caption {
 
 /// A node's part in the cluster's configuration; `None` for an ordinary voter.
 pub fn membership_caption(sim: &Sim, terminology: &Terminology, id: ReplicaId) -> Option<Caption> {
-    // The leader's configuration says who is a learner. Without a leader, the node's own does.
-    let leader_or_self =
-        sim.leader().map(|(leader, _)| leader).into_iter().chain([id]).find_map(|node| sim.replica(node));
     // During joint consensus, the pair says whether the node is among the old and among the new voters.
     Some(match sim.voters().both().map(|voter_sets| voter_sets.map(|set| set.contains(id))) {
         Some([true, true]) => Caption::OldAndNewVoter,
@@ -55,8 +55,8 @@ pub fn membership_caption(sim: &Sim, terminology: &Terminology, id: ReplicaId) -
         _ if is_voter(sim, id) => return None,
         // In KRaft, where followers pull entries, every non-voter is an observer.
         _ if terminology.pulls => Caption::Observer,
-        _ if leader_or_self.is_some_and(|replica| replica.learners().contains(id)) => Caption::Learner,
-        _ => Caption::NonMember,
+        _ if is_learner(sim, id) => Caption::Learner,
+        _ => Caption::Spare,
     })
 }
 

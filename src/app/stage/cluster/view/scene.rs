@@ -262,17 +262,30 @@ pub(super) fn is_voter(sim: &Sim, id: ReplicaId) -> bool {
     sim.is_voter(id) || lists_as_voter(id) && leader.is_some_and(|leader| is_leading(leader) && lists_as_voter(leader))
 }
 
+/// The leader's configuration says who is a learner. Without a leader, the node's own does.
+pub(super) fn is_learner(sim: &Sim, id: ReplicaId) -> bool {
+    let leader_or_self = sim.leader().map_or(id, |(leader, _)| leader);
+    sim.replica(leader_or_self).is_some_and(|replica| replica.learners().contains(id))
+}
+
 /// Extends [`local_node`] with what the node cannot know itself: its side of a partition, and its part in a safety
 /// violation.
 fn node(session: &Session, id: ReplicaId) -> Node {
     let sim = session.sim();
     let timer = node_timer(sim, id).filter(|_| sim.voters().contains(id));
     let is_broken = sim.violations().iter().any(|violation| violation.replica == id || violation.other == Some(id));
-    Node { hint: hint(session, id, timer), is_broken, fuse: timer, ..local_node(session, id, is_voter(sim, id)) }
+    let member = member_node(session, id, is_voter(sim, id), is_learner(sim, id));
+    Node { hint: hint(session, id, timer), is_broken, fuse: timer, ..member }
 }
 
 /// A node, as far as its own state determines it.
 pub(crate) fn local_node(session: &Session, id: ReplicaId, is_voter: bool) -> Node {
+    let is_learner = session.sim().replica(id).is_some_and(|replica| replica.learners().contains(id));
+    member_node(session, id, is_voter, is_learner)
+}
+
+/// The same, with its part in the configuration given.
+fn member_node(session: &Session, id: ReplicaId, is_voter: bool, is_learner: bool) -> Node {
     let sim = session.sim();
     let terminology = wording::words(session);
     let replica = sim.replica(id);
@@ -280,6 +293,9 @@ pub(crate) fn local_node(session: &Session, id: ReplicaId, is_voter: bool) -> No
     let term = sim.status(id).map_or(0, |status| status.epoch);
     let is_observer = !is_voter;
     let state_word = match role {
+        Some(RoleKind::Follower | RoleKind::Unattached) if is_observer && is_learner => {
+            crate::text::fluent::constant(wording::selected_language().code, "table-learner")
+        }
         Some(RoleKind::Follower | RoleKind::Unattached) if is_observer => terminology.observer,
         None if sim.fault(id).is_some() => {
             crate::text::fluent::constant(wording::selected_language().code, "value-failed")

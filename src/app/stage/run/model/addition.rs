@@ -1,5 +1,5 @@
 //! *Add node* starts a new node, and asks the leader to make it a voter. The messages of that change then wait for
-//! *Step* or *Deliver all*, like any others.
+//! *Step* or *Deliver all*, like any others. *Add spare node* only starts the node.
 //!
 //! A simulation cannot grow, so the new node is a *reserve* node: one that has been part of it from the beginning, but
 //! is hidden until it starts. A run that has no such node is first replayed with one.
@@ -19,17 +19,30 @@ const REPLAYED_EVENTS_MAX: u64 = 1_000_000;
 /// The most messages with which a new KRaft node catches up.
 const CATCH_UP_MESSAGES_MAX: usize = 200;
 
-/// Why no node can be added now.
-pub(super) fn obstacle(session: &Session) -> Option<String> {
+/// Why no further node can be started now.
+pub(super) fn obstacle_to_start(session: &Session) -> Option<String> {
     let (sim, protocol) = (session.sim(), &session.base().protocol);
     let count_events = || session.branches().iter().map(|branch| branch.length).sum::<u64>();
     let has_fixed_voters = !protocol.changes_voters() || protocol.quorum().is_some();
-    let lacks_quorum = without_quorum(sim).is_some_and(|stall| matches!(stall.cause, Cause::TooFewRunning { .. }));
-    let label_id = match Membership::of(session) {
-        _ if sim.replicas() == REPLICAS_MAX => return Some(label!("add-node-full", count = REPLICAS_MAX)),
+    let label_id = match sim.replicas() {
+        REPLICAS_MAX => return Some(label!("add-node-full", count = REPLICAS_MAX)),
         _ if has_fixed_voters && wording::words(session).pulls => "add-node-static-quorum",
         _ if has_fixed_voters => "add-node-fixed-voters",
         _ if sim.groups().last() > 0 => "add-node-partitioned",
+        _ if sim.next_reserve().is_none() && count_events() > REPLAYED_EVENTS_MAX => "add-node-too-long",
+        _ => return None,
+    };
+    Some(label!(label_id))
+}
+
+/// Why no voter can be added now.
+pub(super) fn obstacle(session: &Session) -> Option<String> {
+    if let Some(obstacle) = obstacle_to_start(session) {
+        return Some(obstacle);
+    }
+    let sim = session.sim();
+    let lacks_quorum = without_quorum(sim).is_some_and(|stall| matches!(stall.cause, Cause::TooFewRunning { .. }));
+    let label_id = match Membership::of(session) {
         _ if lacks_quorum => "add-node-no-quorum",
         None => "add-node-needs-leader",
         Some(Membership { leader, .. }) if sim.is_paused(leader) => "toolbar-leader-paused",
@@ -42,7 +55,6 @@ pub(super) fn obstacle(session: &Session) -> Option<String> {
         {
             "add-node-unfinished"
         }
-        Some(_) if sim.next_reserve().is_none() && count_events() > REPLAYED_EVENTS_MAX => "add-node-too-long",
         Some(_) => return None,
     };
     Some(label!(label_id))
@@ -75,6 +87,12 @@ pub(super) fn add_node(session: &mut Session) -> Result<(), ActError> {
     }
     session.perform_without_undo(membership.change_command(MemberChange::Add, ReplicaSet::only(node)))?;
     // Rebuild the state before the last event, so that the view can show what changed.
+    session.look_back();
+    Ok(())
+}
+
+pub(super) fn add_spare_node(session: &mut Session) -> Result<(), ActError> {
+    session.start_new_node()?;
     session.look_back();
     Ok(())
 }

@@ -23,6 +23,8 @@ pub enum ToolbarMsg {
     Messages,
     Heal,
     AddNode,
+    /// Starts a node that stays outside the configuration.
+    AddSpareNode,
     /// Plays a [round](crate::app::stage::playback::model::round), or finishes the one that is playing.
     DeliverAll,
     DropAll,

@@ -91,6 +91,7 @@ impl RunContext<'_> {
             ToolbarMsg::DeliverAll | ToolbarMsg::DropAll if sim.flights().next().is_none() => "toolbar-no-messages",
             ToolbarMsg::DeliverAll if !Bulk::DeliverUntilIdle.can_act(sim) => "toolbar-messages-wait",
             ToolbarMsg::AddNode => return addition::obstacle(session),
+            ToolbarMsg::AddSpareNode => return addition::obstacle_to_start(session),
             _ => return None,
         };
         Some(label!(label_id))

@@ -5,6 +5,8 @@ use crate::app::common::view::options::RunOption;
 use crate::app::shell::model::source::interface::Side;
 use crate::app::stage::node_table::view::run::{TableOptions, node_table};
 use crate::app::stage::node_table::view::table::NodeTable;
+use crate::app::stage::run::model::view_state::Overlay;
+use crate::raft::MemberChange;
 use crate::sim::Command;
 
 const TWO_LEADERS: &str = "Partition, 1, Split, Force timeout, 3, Deliver all, Write, 3, Deliver all";
@@ -207,5 +209,38 @@ fn every_released_link_can_be_narrated_and_drawn() {
         assert!(!source.toolbar_content().buttons.is_empty());
         // These must not panic either.
         _ = (source.request_receipt(), sandbox.advice());
+    }
+}
+
+#[test]
+fn spare_nodes_start_outside_the_configuration_and_join_by_joint_consensus() {
+    let mut sandbox = Sandbox::committed(Family::PAPER);
+    sandbox.visit.send(Effect::Show(Overlay::Membership));
+    for _ in 0..2 {
+        sandbox.visit.send(Effect::Toolbar(ToolbarMsg::AddSpareNode));
+    }
+    assert_eq!((sandbox.sim().replicas(), sandbox.sim().voters().all().len()), (7, 5));
+    assert_eq!(sandbox.visit.page.look.overlay(), Overlay::Membership);
+
+    let who = [0, 5, 6].map(ReplicaId).into_iter().collect();
+    sandbox.perform(Command::ChangeMembers { replica: ReplicaId(0), how: MemberChange::Replace, who });
+    sandbox.click("Deliver all");
+    assert_eq!(sandbox.sim().voters().all(), who);
+}
+
+#[test]
+fn the_picture_and_the_table_have_the_same_word_for_a_node_without_a_vote() {
+    for (family, how, word) in [
+        (Family::PAPER, MemberChange::Remove, "spare"),
+        (Family::PAPER, MemberChange::Learn, "learner"),
+        (Family::KAFKA, MemberChange::Remove, "observer"),
+    ] {
+        let (mut sandbox, id) = (Sandbox::committed(family), ReplicaId(4));
+        sandbox.perform(Command::ChangeMembers { replica: ReplicaId(0), how, who: [id].into_iter().collect() });
+        sandbox.click("Deliver all");
+        let nodes = &sandbox.visit.page.scene.as_ref().unwrap().nodes;
+        assert_eq!(nodes.iter().find(|node| node.id == id).unwrap().word, word);
+        let table = node_table(sandbox.session(), &TableOptions { width_rem: 60.0, ..TableOptions::default() });
+        assert_eq!(table.rows[id.index()].leading_values[0].value, word);
     }
 }

@@ -16,7 +16,7 @@ use crate::lesson::challenge::Tool;
 use crate::lesson::story::leaders;
 use crate::outcome::contest::{tie_commands, two_candidates};
 use crate::raft::{ReplicaId, ReplicaSet};
-use crate::session::Session;
+use crate::session::{ActError, Session};
 use crate::sim::{Command, Sim};
 use crate::text::Notice;
 
@@ -71,10 +71,11 @@ impl RunControl<'_> {
             (ToolbarMsg::Pick(node), Some(NodeTool::OnNode(kind))) => return self.use_on_node(kind, node, environment),
             (ToolbarMsg::Heal, _) if acts_on_picture => return self.perform_actions(heal_all(sim), environment),
             (ToolbarMsg::Heal, _) => ClusterAction::HEAL,
-            (ToolbarMsg::AddNode, _) if self.context().challenge_attempt().is_some() => {
+            (ToolbarMsg::AddNode | ToolbarMsg::AddSpareNode, _) if self.context().challenge_attempt().is_some() => {
                 return self.refuse(label!("challenge-not-allowed"));
             }
-            (ToolbarMsg::AddNode, _) => return self.add_node(environment),
+            (ToolbarMsg::AddNode, _) => return self.add_node(addition::add_node, environment),
+            (ToolbarMsg::AddSpareNode, _) => return self.add_node(addition::add_spare_node, environment),
             (ToolbarMsg::TwoCandidates, _) => {
                 let setup_commands = two_candidates(session);
                 return self.start_contested_election(setup_commands, "toolbar-no-two-candidates", environment);
@@ -154,10 +155,10 @@ impl RunControl<'_> {
         self.perform_actions(timeouts, environment);
     }
 
-    fn add_node(&mut self, environment: &mut dyn PageEnvironment) {
+    fn add_node(&mut self, edit: fn(&mut Session) -> Result<(), ActError>, environment: &mut dyn PageEnvironment) {
         let Some(session) = self.runs.session_mut() else { return };
         let previous_branch = session.branch();
-        if let Err(error) = session.transaction(addition::add_node) {
+        if let Err(error) = session.transaction(edit) {
             return *self.notice = Some(Notice::Cannot(error));
         }
         self.view_state.move_on();

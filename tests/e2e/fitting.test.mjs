@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { button, deliverAll, forceTimeout, pass } from "./browser.mjs";
+import { button, deliverAll, forceTimeout, pass, until } from "./browser.mjs";
 import { findFaults } from "./layout.mjs";
-import { setUp } from "./visitor.mjs";
+import { FIGURE_8, setUp } from "./visitor.mjs";
 
 const visit = setUp();
 const LAPTOP = { width: 1366, height: 650 };
@@ -32,4 +32,27 @@ test("a presentation has the entries and the timeline of a laptop, and lists onl
   const [laptop, projector] = sights;
   assert.ok(projector.entries >= laptop.entries && projector.timeline >= laptop.timeline, JSON.stringify(sights));
   assert.equal(projector.steps, 1);
+});
+
+test("no row of the steps is cut, however high the rows and the list are and wherever it is scrolled", async (t) => {
+  const page = await visit(t, FIGURE_8, still(LAPTOP));
+  await until(page, "the steps", async () => await page.locator(".past-steps li").count() > 10);
+  const list = page.locator(".past-steps > ol");
+  // Narrow rows wrap, whatever their wording.
+  await list.evaluate((it) => { it.style.maxWidth = "9rem"; });
+  for (const [height, scrollTop] of [[650, 0], [670, 0], [670, 25], [800, 130]]) {
+    await page.setViewportSize({ ...LAPTOP, height });
+    await list.evaluate((it, top) => { it.scrollTop = top; }, scrollTop);
+    const rows = await list.evaluate(async (it) => {
+      // The page's own observer reports in the same frame as this one.
+      await new Promise((done) => { new IntersectionObserver(done).observe(it); });
+      const edges = it.getBoundingClientRect();
+      return [...it.children].map((row) => {
+        const { top, bottom } = row.getBoundingClientRect();
+        const hiddenPx = Math.max(edges.top - top, bottom - edges.bottom);
+        return { hiddenPx, isTouched: top < edges.bottom && bottom > edges.top, isDrawn: getComputedStyle(row).opacity === "1" };
+      });
+    });
+    assert.deepEqual(rows.filter(({ hiddenPx, isTouched, isDrawn }) => isDrawn ? isTouched && hiddenPx > 4 : hiddenPx <= 0), [], `${height} ${scrollTop}`);
+  }
 });

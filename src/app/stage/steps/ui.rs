@@ -5,12 +5,16 @@
 use super::view::list::ListedStep;
 use crate::app::common::ui::browser;
 use crate::app::common::ui::button::{Button, ButtonKind};
-use crate::app::common::ui::controls::{click_handler, scroll_into_view};
+use crate::app::common::ui::controls::click_handler;
 use crate::app::stage::playback::model::player::TimeMsg;
 use crate::label;
 use std::rc::Rc;
-use web_sys::Element;
+use wasm_bindgen::prelude::*;
+use web_sys::{Element, IntersectionObserver, IntersectionObserverEntry, IntersectionObserverInit};
 use yew::prelude::*;
+
+/// A row counts as whole if this much of it is in view, which allows for rounding.
+const WHOLE_ROW_SHARE: f64 = 0.97;
 
 #[derive(PartialEq, Properties)]
 pub struct StepListProps {
@@ -34,13 +38,59 @@ fn button_to_focus(event: &KeyboardEvent) -> Option<Element> {
     }
 }
 
+/// Scrolls the current step to the top of the list, unless it is whole already. It is the only row with a `tabindex` of 0.
+fn show_current_step(list: &Element) {
+    let Ok(Some(step)) = list.query_selector("[tabindex='0']") else { return };
+    let (list_box, step_box) = (list.get_bounding_client_rect(), step.get_bounding_client_rect());
+    if step_box.top() < list_box.top() || step_box.bottom() > list_box.bottom() {
+        list.scroll_by_with_x_and_y(0.0, step_box.top() - list_box.top());
+    }
+}
+
+/// Marks the rows that an edge of the list would cut, until it is dropped. Rows differ in height, and the text above the
+/// list changes its height, so the styles cannot make it end between two rows.
+struct CutRowMarker {
+    observer: IntersectionObserver,
+    _callback: Closure<dyn Fn(js_sys::Array)>,
+}
+
+impl CutRowMarker {
+    fn new(list: &Element) -> Option<Self> {
+        let callback = Closure::<dyn Fn(js_sys::Array)>::new(|entries: js_sys::Array| {
+            for entry in entries.iter().map(JsCast::unchecked_into::<IntersectionObserverEntry>) {
+                let is_cut = entry.intersection_ratio() < WHOLE_ROW_SHARE;
+                let _ = entry.target().toggle_attribute_with_force("data-cut", is_cut);
+            }
+        });
+        let options = IntersectionObserverInit::new();
+        options.set_root(Some(list));
+        options.set_threshold(&WHOLE_ROW_SHARE.into());
+        let observer = IntersectionObserver::new_with_options(callback.as_ref().unchecked_ref(), &options).ok()?;
+        for row in std::iter::successors(list.first_element_child(), Element::next_element_sibling) {
+            observer.observe(&row);
+        }
+        Some(Self { observer, _callback: callback })
+    }
+}
+
+impl Drop for CutRowMarker {
+    fn drop(&mut self) {
+        // Reports that are already queued would otherwise reach the dropped callback.
+        self.observer.take_records();
+        self.observer.disconnect();
+    }
+}
+
 #[component]
 pub fn StepList(StepListProps { steps, current, fault_positions, on_time }: &StepListProps) -> Html {
     // Only a small screen folds the list.
     let (list_ref, is_unfolded) = (use_node_ref(), use_state_eq(|| false));
-    // Scroll to the current step, which is the only row with a `tabindex` of 0.
     use_effect_with((list_ref.clone(), *current, *is_unfolded), |(list_ref, ..)| {
-        scroll_into_view(list_ref, "[tabindex='0']");
+        list_ref.cast::<Element>().iter().for_each(show_current_step);
+    });
+    use_effect_with((list_ref.clone(), steps.clone()), |(list_ref, _)| {
+        let marker = list_ref.cast::<Element>().and_then(|list| CutRowMarker::new(&list));
+        move || drop(marker)
     });
     if steps.is_empty() {
         return html! { <div class="past-steps" /> };

@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { button, deliverAll, forceTimeout, pass, until } from "./browser.mjs";
+import { ask, button, deliverAll, forceTimeout, inspector, onArrow, pass, until } from "./browser.mjs";
 import { findFaults } from "./layout.mjs";
-import { FIGURE_8, setUp } from "./visitor.mjs";
+import { FIGURE_8, RIVAL_WRITES_QUESTION, setUp } from "./visitor.mjs";
 
 const visit = setUp();
 const LAPTOP = { width: 1366, height: 650 };
@@ -55,4 +55,29 @@ test("no row of the steps is cut, however high the rows and the list are and whe
     });
     assert.deepEqual(rows.filter(({ hiddenPx, isTouched, isDrawn }) => isDrawn ? isTouched && hiddenPx > 4 : hiddenPx <= 0), [], `${height} ${scrollTop}`);
   }
+});
+
+test("a legend of two lines is whole in an embed and in the protocol view", async (t) => {
+  for (const [url, viewport] of [[`?embed${RIVAL_WRITES_QUESTION}`, { width: 640, height: 460 }], [`?view=protocol${FIGURE_8}`, LAPTOP]]) {
+    const page = await visit(t, url, still(viewport));
+    let hasWrapped = false;
+    for (let step = 0; step < 20; step += 1) {
+      await ask(page, "step");
+      await pass(page, 100);
+      const { height, cutPx } = await page.locator(".dock .legend").evaluate((it) => ({ height: it.offsetHeight, cutPx: it.offsetHeight - it.parentElement.clientHeight }));
+      hasWrapped ||= height > 32;
+      assert.ok(cutPx <= 0, `${cutPx} px are cut at step ${step} of ${url}`);
+    }
+    assert.ok(hasWrapped, url);
+    await page.close();
+  }
+});
+
+test("on a tablet, Deliver is close to the text of its card", async (t) => {
+  const page = await visit(t, "", still({ width: 820, height: 1180 }));
+  await forceTimeout(page, 1);
+  await page.mouse.click(...await onArrow(page, 1, 3));
+  const [text, deliver] = [await inspector(page).locator(".effect").boundingBox(), await button(inspector(page), "Deliver").boundingBox()];
+  const gap = deliver.y - text.y - text.height;
+  assert.ok(gap < 60, `${gap} px`);
 });

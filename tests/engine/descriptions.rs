@@ -77,7 +77,10 @@ fn figure_8_gives_no_replica_target_for_an_entry_of_an_earlier_term() {
             .any(|it| it == "y = 2 has reached 2 nodes. It is from an earlier term, so it must wait for the current term’s first entry."),
         "{headlines:#?}"
     );
-    assert!(!headlines.iter().any(|it| it.starts_with("y = 2") && it.contains("cannot commit until")), "{headlines:#?}");
+    assert!(
+        !headlines.iter().any(|it| it.starts_with("y = 2") && it.contains("cannot commit until")),
+        "{headlines:#?}"
+    );
 }
 
 #[test]

@@ -66,7 +66,9 @@ pub fn headline(locale: Locale, terminology: &Terminology, headline: &Headline) 
     let phrases = Phrases { language: &locale, terminology, suffixes: locale.suffixes };
     let term_name = |term| locale.term(terminology, term);
     match *headline {
-        Headline::Broken { property, epoch, lacks, .. } => violation_sentence(locale, terminology, property, epoch, lacks),
+        Headline::Broken { property, epoch, lacks, .. } => {
+            violation_sentence(locale, terminology, property, epoch, lacks)
+        }
         Headline::Done(write) => say!(locale, "headline-committed", write = write_name(locale, write)),
         Headline::Leaders(ref leaders) => {
             let list = locale.list(

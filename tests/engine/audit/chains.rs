@@ -17,7 +17,8 @@ use std::collections::BTreeMap;
 
 const NAMESAKES: Exemption =
     Exemption { reason: "a link's entry shares its offset and term with another", percent_max: 4 };
-const HIDDEN_STALLS: Exemption = Exemption { reason: "a violation or a refusal hides the headline of a stall", percent_max: 25 };
+const HIDDEN_STALLS: Exemption =
+    Exemption { reason: "a violation or a refusal hides the headline of a stall", percent_max: 25 };
 const PLAIN_EVENTS: Exemption =
     Exemption { reason: "a link repeats a sentence that the audit of events checks", percent_max: 20 };
 const COMPACTED: Exemption = Exemption { reason: "a snapshot has replaced a link's entry", percent_max: 3 };

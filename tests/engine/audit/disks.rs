@@ -8,7 +8,9 @@ use raftwerk::raft::ProtocolSettings;
 use raftwerk::raft::classic::Reads;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
-use raftwerk::sim::{Action, ClientOptions, Command, Durations, ExtendedNote, LossCause, Placed, Property, Sim, TraceEventKind};
+use raftwerk::sim::{
+    Action, ClientOptions, Command, Durations, ExtendedNote, LossCause, Placed, Property, Sim, TraceEventKind,
+};
 use raftwerk::view::narration::narration;
 use std::sync::LazyLock;
 

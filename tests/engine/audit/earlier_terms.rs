@@ -1,8 +1,6 @@
 //! The headlines about writes of several terms are true of the logs, now and in the past.
 
-use super::facts::{
-    Nodes, Template, holders, is_quorum, is_same, log, named_nodes, those,
-};
+use super::facts::{Nodes, Template, holders, is_quorum, is_same, log, named_nodes, those};
 use super::losses::is_write;
 use super::report::Report;
 use raftwerk::raft::{Entry, Payload};
@@ -70,12 +68,15 @@ const HEADLINES: [(&str, Check); 5] = [
         let is_minority = !is_majority(it.sim, &named_nodes(&it.parts[1]));
         Some(it.is_held_by(0, 1)? && it.is_held_by(3, 2)? && it.parts[1] != it.parts[2] && is_minority)
     }),
-    ("{*} was overwritten, although a majority had it. It was never committed, and {*} has replaced it on {nodes}.", |it| {
-        Some(
-            it.has_left_majority()?
-                && named_nodes(&it.parts[2]).iter().all(|&node| it.entry(it.sim, node, 1).is_some()),
-        )
-    }),
+    (
+        "{*} was overwritten, although a majority had it. It was never committed, and {*} has replaced it on {nodes}.",
+        |it| {
+            Some(
+                it.has_left_majority()?
+                    && named_nodes(&it.parts[2]).iter().all(|&node| it.entry(it.sim, node, 1).is_some()),
+            )
+        },
+    ),
     ("{*} was deleted, although a majority had it. It was never committed, and is now gone from {nodes}.", |it| {
         it.has_left_majority()
     }),

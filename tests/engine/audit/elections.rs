@@ -1,8 +1,8 @@
 //! Checks each ballot against the responses that were delivered, and each verdict on a candidate by playing on.
 
 use super::facts::{
-    Nodes, Template, as_clause, delivers, has_role, headline, id, is_running, leaders, log, named_nodes, nodes, status, suffices, term,
-    those, voter_sets, voters_among,
+    Nodes, Template, as_clause, delivers, has_role, headline, id, is_running, leaders, log, named_nodes, nodes, status,
+    suffices, term, those, voter_sets, voters_among,
 };
 use super::report::{Exemption, Report};
 use super::results::write_name;
@@ -369,7 +369,11 @@ pub fn audit_precedence(session: &Session, text: &str, report: &mut Report) {
         if !carries_on {
             report.fault(session, "the headline hides an election".to_owned(), || text.to_owned());
         }
-    } else if carries_on && !is_crossing && has_unsettled_write(sim, leader) && says(&[" win", "candidate", "pre-votes"]) {
+    } else if carries_on
+        && !is_crossing
+        && has_unsettled_write(sim, leader)
+        && says(&[" win", "candidate", "pre-votes"])
+    {
         report.fault(session, "a cut-off candidate has the headline".to_owned(), || text.to_owned());
     }
 }

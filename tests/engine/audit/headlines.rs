@@ -1,8 +1,9 @@
 //! Every count, node and quorum in a headline and in its reason is true of the state.
 
 use super::facts::{
-    Nodes, Template, counts_older_entries, delivers, has_role, headline, holders, id, in_standard_terms, is_running, leaders, log, majority,
-    named_nodes, needed, newest_leader, nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
+    Nodes, Template, counts_older_entries, delivers, has_role, headline, holders, id, in_standard_terms, is_running,
+    leaders, log, majority, named_nodes, needed, newest_leader, nodes, numbers, status, suffices, term, those,
+    voter_sets, voters_among,
 };
 use super::report::Report;
 use super::results::{Results, write_name};
@@ -93,7 +94,9 @@ impl Claim<'_> {
     fn counts_copies(&self, write: &Write) -> bool {
         let are_all_voters = write.voter_sets.iter().flatten().collect::<BTreeSet<_>>().len() == self.sim.ids().count();
         // Any node counts only if every node is a voter.
-        !write.has_quorum() && self.number(1) == write.voting_holders.len() && (self.parts[2] == "voter" || are_all_voters)
+        !write.has_quorum()
+            && self.number(1) == write.voting_holders.len()
+            && (self.parts[2] == "voter" || are_all_voters)
     }
 
     fn last_part(&self) -> &str {
@@ -103,7 +106,9 @@ impl Claim<'_> {
     /// The nodes with which the named one can exchange messages, itself included.
     fn reach(&self) -> Nodes {
         let (sim, node) = (self.sim, self.node());
-        those(sim, |peer| peer == node || is_running(sim, peer) && delivers(sim, node, peer) && delivers(sim, peer, node))
+        those(sim, |peer| {
+            peer == node || is_running(sim, peer) && delivers(sim, node, peer) && delivers(sim, peer, node)
+        })
     }
 
     fn reaches_majority(&self) -> bool {
@@ -213,13 +218,16 @@ const HEADLINES: &[(&str, Check)] = &[
     }),
     ("{nodes}, the leader, is paused.", |it| it.is_sole_leader() && it.sim.is_paused(id(it.node()))),
     ("{nodes} still leads, but cannot reach a majority.", |it| it.is_sole_leader() && !it.reaches_majority()),
-    ("{nodes} are leaders at the same time. {nodes} has won term {n}, but {nodes} (?:is|are) still in an earlier term.", |it| {
-        let are_earlier = it.nodes(3).iter().all(|&node| (term(it.sim, node) as usize) < it.number(2));
-        leaders(it.sim) == it.nodes(0)
-            && &it.nodes(1) | &it.nodes(3) == it.nodes(0)
-            && it.nodes(1).iter().all(|&node| it.is_term_of(node, 2))
-            && are_earlier
-    }),
+    (
+        "{nodes} are leaders at the same time. {nodes} has won term {n}, but {nodes} (?:is|are) still in an earlier term.",
+        |it| {
+            let are_earlier = it.nodes(3).iter().all(|&node| (term(it.sim, node) as usize) < it.number(2));
+            leaders(it.sim) == it.nodes(0)
+                && &it.nodes(1) | &it.nodes(3) == it.nodes(0)
+                && it.nodes(1).iter().all(|&node| it.is_term_of(node, 2))
+                && are_earlier
+        },
+    ),
     ("{nodes} is a candidate with {n} votes?(?:. It needs {n} to win)?.", |it| it.has_tally(RoleKind::Candidate)),
     ("{nodes} is a candidate with {n} votes?. It still needs a yes from {*}.", |it| it.has_tally(RoleKind::Candidate)),
     ("{nodes} has {n} pre-votes?(?:. It needs {n} to start an election)?.", |it| it.has_tally(RoleKind::Prospective)),
@@ -307,8 +315,9 @@ pub fn audit(session: &Session, results: &Results, report: &mut Report) {
     static TEMPLATES: LazyLock<Vec<Template>> =
         LazyLock::new(|| HEADLINES.iter().map(|(text, _)| Template::new(text)).collect());
     let (sim, narration) = (session.sim(), narration(session, false));
-    let [text, brief] = [headline(session).replace("epoch", "term"), in_standard_terms(&narration.brief.plain(&[]), sim)]
-        .map(|sentence| without_retries(&sentence));
+    let [text, brief] =
+        [headline(session).replace("epoch", "term"), in_standard_terms(&narration.brief.plain(&[]), sim)]
+            .map(|sentence| without_retries(&sentence));
     let offset = narration.headline.parts.iter().find_map(|part| match part {
         Part::Thing(Referent::Entry(offset), _) => Some(*offset),
         _ => None,

@@ -174,7 +174,8 @@ pub fn audit(seed: u64, report: &mut Report) {
         if causes.iter().any(is_harmless) {
             fault("a harmless factor is blamed", chain);
         }
-        let named = NAMED.iter().find(|it| is_stall && chain["about"] == "stall" && diagnosis.contains(&it.0.to_lowercase()));
+        let named =
+            NAMED.iter().find(|it| is_stall && chain["about"] == "stall" && diagnosis.contains(&it.0.to_lowercase()));
         if named.is_some_and(|(_, kinds)| !causes.iter().any(|it| kinds.contains(&it["code"].as_str().unwrap()))) {
             fault("the headline names another cause", chain);
         }

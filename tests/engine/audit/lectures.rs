@@ -12,7 +12,8 @@ use raftwerk::sim::Command;
 use raftwerk::view::narration::narration;
 
 const PACES: [Pace; 4] = [Pace::Waves, Pace::Shuffled(1), Pace::Shuffled(2), Pace::Play];
-const INDIRECT_COMMIT: &str = "x = 4 is committed, and that also commits x = 2. A commit covers the whole log before it.";
+const INDIRECT_COMMIT: &str =
+    "x = 4 is committed, and that also commits x = 2. A commit covers the whole log before it.";
 
 /// Node 5 has just appended the retry of a write that nodes 1 and 2 hold.
 const RETRY: &str = "1.AAEDAQQA3AsBuBcC6AcPAAAFBwIFCgcBGgEBCwUBARQK_dhrAJ7CQwAAkNwKjfcFAAC6vgoKGdwL-gEFABplAAEAAQABAQADAQAAAxplAAICAQIHAAABAAMFAAAGGmUAAwAAAAqdbgkxUI1jJ6IOCGAA1KymAgHC8LufCgz-IVzQ";
@@ -63,7 +64,11 @@ fn a_write_is_reported_lost_however_the_repair_is_delivered() {
         let mut lecture = raft(pace);
         lecture.elect(1).partition(&[1, 2]).write(1).deliver_all().elect(5).write(2).deliver_all();
         let reason = "The cluster has committed x = 2 at the same index instead.";
-        assert_eq!(headline(&lecture.session), format!("x = 1 will be lost when the partition heals. {reason}"), "{pace:?}");
+        assert_eq!(
+            headline(&lecture.session),
+            format!("x = 1 will be lost when the partition heals. {reason}"),
+            "{pace:?}"
+        );
         lecture.heal().send_heartbeats().deliver_all();
         assert_eq!(headline(&lecture.session), format!("x = 1 was lost. {reason}"), "{pace:?}");
     }

@@ -30,6 +30,9 @@ fn a_headline_is_one_sentence_and_usually_has_fewer_than_twelve_words() {
     headlines.sort_by_key(|text| word_count(text));
     let short_count = headlines.iter().filter(|text| word_count(text) <= USUAL_WORDS_MAX).count();
     let (median, longest) = (word_count(&headlines[headlines.len() / 2]), headlines.last().expect("a headline"));
-    println!("{short_count} of {} are short; the median is {median} words; the longest is “{longest}”", headlines.len());
+    println!(
+        "{short_count} of {} are short; the median is {median} words; the longest is “{longest}”",
+        headlines.len()
+    );
     assert!(100 * short_count >= 95 * headlines.len(), "{short_count} of {}", headlines.len());
 }

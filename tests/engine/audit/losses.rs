@@ -59,7 +59,9 @@ pub fn audit(session: &Session, text: &str, offset: u64, report: &mut Report) ->
     static TEMPLATES: LazyLock<[Template; 3]> = LazyLock::new(|| HEADLINES.map(Template::new));
     static REASONS: LazyLock<[Template; 3]> = LazyLock::new(|| [REPLACED, CONFLICT, NO_COPY].map(Template::new));
     let Some((headline, reason)) = text.split_once(". ") else { return false };
-    let Some((kind, parts)) = (0..).zip(&*TEMPLATES).find_map(|(kind, it)| Some((kind, it.read(&format!("{headline}."))?))) else {
+    let Some((kind, parts)) =
+        (0..).zip(&*TEMPLATES).find_map(|(kind, it)| Some((kind, it.read(&format!("{headline}."))?)))
+    else {
         return false;
     };
     let (sim, name) = (session.sim(), parts[0].as_str());

@@ -2,12 +2,12 @@
 //! about the present still holds.
 
 use super::facts::{
-    Nodes, Template, delivers, has_role, holders, id, is_running, leaders, log, majority, named_nodes, newest_leader, nodes,
-    numbers, status, suffices, term, those, voter_sets, voters_among,
+    Nodes, Template, delivers, has_role, holders, id, is_running, leaders, log, majority, named_nodes, newest_leader,
+    nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
 };
 use super::report::Report;
 use super::results::{Fact, Results, write_name};
-use raftwerk::raft::{Replica, Ballot, ClientResponse, Payload, ReplicaSet, RoleKind, TimerKind};
+use raftwerk::raft::{Ballot, ClientResponse, Payload, Replica, ReplicaSet, RoleKind, TimerKind};
 use raftwerk::session::Session;
 use raftwerk::sim::{Command, EventName, Sim, notes_of};
 use std::sync::LazyLock;
@@ -89,7 +89,8 @@ impl Claim<'_> {
     /// The nodes that have the committed write in the first placeholder, or a snapshot that has replaced it.
     fn holders(&self) -> Option<Nodes> {
         let offset = self.offset?;
-        let entry = self.sim.ever_committed(offset).filter(|&entry| write_name(entry).as_ref() == Some(&self.parts[0]))?;
+        let entry =
+            self.sim.ever_committed(offset).filter(|&entry| write_name(entry).as_ref() == Some(&self.parts[0]))?;
         let has_compacted = those(self.sim, |node| offset < log(self.sim, node).start().end_offset);
         Some(&holders(self.sim, offset, entry) | &has_compacted)
     }
@@ -150,14 +151,17 @@ impl Claim<'_> {
     }
 
     fn has_refused_read(&self, is_wanted: impl Fn(ClientResponse) -> bool) -> bool {
-        self.has(|fact| matches!(*fact, Fact::Responded { node, response } if node == self.node(0) && is_wanted(response)))
+        self.has(
+            |fact| matches!(*fact, Fact::Responded { node, response } if node == self.node(0) && is_wanted(response)),
+        )
     }
 
     /// Whether the named node has reported one of these errors since the last move.
     fn has_failed_with(&self, errors: &[&str]) -> bool {
         let start = start_of_news(self.session);
         let events = self.session.recent().filter(|&(position, _)| position >= start).flat_map(|(_, trace)| trace);
-        let mut texts = events.filter(|event| event.replica == id(self.node(0))).map(|event| format!("{:?}", event.what));
+        let mut texts =
+            events.filter(|event| event.replica == id(self.node(0))).map(|event| format!("{:?}", event.what));
         texts.any(|text| errors.iter().any(|error| text.contains(error)))
     }
 
@@ -375,7 +379,9 @@ const REQUESTS: &[(&str, Check)] = &[
         it.has_failed_with(&["Configured"])
     }),
     ("{nodes} refused the (?:write|membership change|request).", |it| it.has_failed_with(&["Refused"])),
-    ("{nodes} gave up the membership change. The new voter had not caught up.", |it| it.has_failed_with(&["Behind", "TimedOut"])),
+    ("{nodes} gave up the membership change. The new voter had not caught up.", |it| {
+        it.has_failed_with(&["Behind", "TimedOut"])
+    }),
     ("{nodes} gave up the membership change. The new voter did not respond.", |it| {
         it.has_failed_with(&["Unreachable"])
     }),
@@ -392,7 +398,9 @@ const REQUESTS: &[(&str, Check)] = &[
     }),
     ("{nodes} is waiting to become a voter.", |it| {
         !it.sim.voters().contains(id(it.node(0)))
-            && it.has_command(|command| matches!(command, Command::ChangeMembers { who, .. } if who.contains(id(it.node(0)))))
+            && it.has_command(
+                |command| matches!(command, Command::ChangeMembers { who, .. } if who.contains(id(it.node(0)))),
+            )
     }),
 ];
 
@@ -444,7 +452,12 @@ pub fn audit(session: &Session, results: &Results, headline: &str, offset: Optio
 
 /// All but the rare sentences, which need a faulty disk, a changed rule or a narrow race.
 pub fn expected() -> impl Iterator<Item = String> {
-    let rare_words = ["has lost", "taken a snapshot. The snapshot covers", "both the old and the new", "stepped down. It is transferring"];
+    let rare_words = [
+        "has lost",
+        "taken a snapshot. The snapshot covers",
+        "both the old and the new",
+        "stepped down. It is transferring",
+    ];
     let texts = [LEADERSHIP, REQUESTS, CATCHING_UP].into_iter().flatten().map(|&(text, _)| text.to_owned());
     texts.filter(move |text| text != LEADERSHIP[0].0 && !rare_words.iter().any(|words| text.contains(words)))
 }

@@ -105,18 +105,12 @@ fn headlines_count_the_right_nodes() {
             open_link(cases::LATE_SNAPSHOT),
             "Node 3 discarded the committed entry 3, leaving it on too few voters. That violates Majority Commit.",
         ),
-        (
-            open_link(cases::LEARNERS),
-            "x = 1 has reached 1 voter. It cannot commit until 2 have it.",
-        ),
+        (open_link(cases::LEARNERS), "x = 1 has reached 1 voter. It cannot commit until 2 have it."),
         (
             cases::joint_write(),
             "x = 1 has reached 1 node. It cannot commit until it reaches 1 more voter in the old configuration and 2 more in the new one.",
         ),
-        (
-            cases::three_way_partition(),
-            "New writes cannot commit. No side of the partition can form a majority.",
-        ),
+        (cases::three_way_partition(), "New writes cannot commit. No side of the partition can form a majority."),
     ] {
         assert_eq!(headline(&session), expected);
     }

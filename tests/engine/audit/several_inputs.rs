@@ -34,7 +34,10 @@ fn inspected_effect(link: &str) -> String {
 fn a_resigned_leader_enters_the_next_epoch_before_its_pre_vote() {
     for text in [sentence, brief].map(|text_of| text_of(RESIGNED_LEADER_TIMES_OUT)) {
         assert_says(&text, &["time", "epoch 2"]);
-        assert!(text.contains("requests pre-votes") && !text.contains("stays") && !text.contains("remaining"), "{text}");
+        assert!(
+            text.contains("requests pre-votes") && !text.contains("stays") && !text.contains("remaining"),
+            "{text}"
+        );
     }
 }
 

@@ -325,7 +325,9 @@ pub fn refusals(seed: u64) -> Run {
     let (replica, spare) = (id(1), run.replicas);
     match &mut run.protocol {
         ProtocolSettings::Classic(raft) => raft.newcomers = ReplicaSet::only(id(spare)),
-        ProtocolSettings::KRaft(kraft) => kraft.newcomers = ReplicaSet::only(id(spare)),
+        ProtocolSettings::KRaft(kraft) => {
+            (kraft.observers, kraft.voters_from) = (ReplicaSet::only(id(spare)), VoterSource::Log);
+        }
     }
     let mut lecture = Lecture::new(run, Pace::Button);
     lecture.time_out(1).deliver_all().write(1).deliver_all();

@@ -1,8 +1,8 @@
 //! A stalled run has a headline with a true cause, and following its advice ends the stall.
 
 use super::facts::{
-    Nodes, Template, advice, as_clause, delivers, has_role, headline, id, is_running, leaders, log, named_nodes, needed, newest_leader,
-    nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
+    Nodes, Template, advice, as_clause, delivers, has_role, headline, id, is_running, leaders, log, named_nodes,
+    needed, newest_leader, nodes, numbers, status, suffices, term, those, voter_sets, voters_among,
 };
 use super::report::{Exemption, Report};
 use super::{disks, pauses};

@@ -1,13 +1,11 @@
 //! The steps name every [result](super::results) of a run, and no result that it does not have.
 
-use super::facts::{
-    Nodes, Template, has_role, id, in_standard_terms, named_nodes, numbers, status, term, those,
-};
+use super::facts::{Nodes, Template, has_role, id, in_standard_terms, named_nodes, numbers, status, term, those};
 use super::report::{Exemption, Report};
 use super::results::{Fact, Results, write_name};
 use super::{disks, runs, staging};
 use crate::seeds::seeds;
-use raftwerk::raft::{Replica, ClientResponse, RoleKind, StateMachineRequest, Traffic};
+use raftwerk::raft::{ClientResponse, Replica, RoleKind, StateMachineRequest, Traffic};
 use raftwerk::reports::{ListedStep, NamedMoves, ShownSteps, StepFilter, with_moves};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -236,8 +234,7 @@ const RESULTS: &[(&str, Check)] = &[
     }),
     ("The read waits for a majority to confirm {nodes}", |it| has_role(it.sim, it.node(0), RoleKind::Leader)),
     ("The read waits for {nodes} to apply the committed entries", |it| {
-        let applied =
-            it.sim.replica(id(it.node(0))).map(|replica| Replica::listener(replica).next_offset());
+        let applied = it.sim.replica(id(it.node(0))).map(|replica| Replica::listener(replica).next_offset());
         applied < Some(it.sim.committed_log().end_offset())
     }),
     ("The read waits for its own entry to commit", |it| format!("{:?}", it.sim.settings()).contains("reads: Log")),
@@ -251,7 +248,8 @@ const RESULTS: &[(&str, Check)] = &[
     }),
     ("{nodes} (?:refused|gave up) the (?:write|request|membership change|leadership transfer)", |it| {
         let mut events = it.sim.last_step().iter().filter(|event| event.replica == id(it.node(0)));
-        events.any(|event| ["Refused", "KeepsLeading", "TimedOut"].iter().any(|word| format!("{event:?}").contains(word)))
+        events
+            .any(|event| ["Refused", "KeepsLeading", "TimedOut"].iter().any(|word| format!("{event:?}").contains(word)))
     }),
     ("{nodes} did not start an election", |it| {
         it.sim.replica(id(it.node(0))).is_some_and(|replica| !replica.may_campaign())

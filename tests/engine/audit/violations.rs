@@ -137,9 +137,7 @@ const VIOLATIONS: [(&str, Check); 15] = [
     }),
     ("{*} was committed, but the new leader lacks it.", |it| it.new_leader_lacks_entry()),
     ("A new leader lacks a committed entry.", |it| it.new_leader_lacks_entry()),
-    ("Two logs share an index and term, but differ up to that point.", |it| {
-        it.breaks_log_matching()
-    }),
+    ("Two logs share an index and term, but differ up to that point.", |it| it.breaks_log_matching()),
     ("Different entries were committed at the same {*}.", |it| it.commits_another_entry()),
     ("Two state machines differ after applying the same number of entries.", |it| {
         let (applied, state) = machine(it.after, it.node).expect("the node is up");
@@ -194,12 +192,11 @@ impl Past {
         let node = violation.replica.0 + 1;
         super::disks::audit_violation(session, &say::violation(session, &violation).plain(&[]), report);
         let text = headline(session);
-        let (property_name, _) = raftwerk::reports::wording::language().property(say::words(session), violation.property);
+        let (property_name, _) =
+            raftwerk::reports::wording::language().property(say::words(session), violation.property);
         let text = text.strip_suffix(&format!(" That violates {property_name}.")).unwrap_or(&text);
         let text = text.replace("Epoch", "Term").replace("epoch", "term").replace("record", "entry");
-        let text = text
-            .replace("entrys", "entries")
-            .replace("a entry", "an entry");
+        let text = text.replace("entrys", "entries").replace("a entry", "an entry");
         let found =
             VIOLATIONS.into_iter().find_map(|(name, check)| Some((Template::new(name).read(&text)?, name, check)));
         match found {

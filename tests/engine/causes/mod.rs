@@ -208,7 +208,8 @@ fn a_lost_write_names_the_disk_and_an_event_names_its_own_rule() {
     );
     let elected = explained("1.AAEDAQABAgEDAQEICQCbvXYB767Tkg4zjE--A", None);
     assert!(elected.contains("A candidate needs votes from a majority"), "{elected}");
-    let rejected = explained("1.AAECAAAAAwECBQJ5AQLAlrECAAIAAwADAQEABgAAAAIvJgh9ANGrtwIBhs3O-QcQ-gcqw", Some(Topic::Event));
+    let rejected =
+        explained("1.AAECAAAAAwECBQJ5AQLAlrECAAIAAwADAQEABgAAAAIvJgh9ANGrtwIBhs3O-QcQ-gcqw", Some(Topic::Event));
     assert!(rejected.contains("A leader rejects every PreVote request"), "{rejected}");
 }
 

@@ -56,7 +56,12 @@ impl LostElection {
         };
         sim.ids().filter_map(of_node).max_by_key(|lost| {
             let concession_step = lost.concession.as_ref().map(|fact| fact.step);
-            (Some(lost.campaign.node) == named_node, concession_step == Some(session.position()), concession_step.is_none(), lost.step())
+            (
+                Some(lost.campaign.node) == named_node,
+                concession_step == Some(session.position()),
+                concession_step.is_none(),
+                lost.step(),
+            )
         })
     }
 

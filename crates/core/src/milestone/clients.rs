@@ -40,7 +40,9 @@ fn read_result(event: &Event<'_>, old_wait: Option<(ReplicaId, ReadWait)>, new: 
             };
             Some(Milestone::ReadAnswered { request, value, basis, is_stale })
         }
-        Some(ClientResponse::NotLeader { .. } | ClientResponse::Transferring { .. }) => Some(Milestone::ReadRefused { request }),
+        Some(ClientResponse::NotLeader { .. } | ClientResponse::Transferring { .. }) => {
+            Some(Milestone::ReadRefused { request })
+        }
         Some(_) => None,
         None => {
             let (held_by, wait) = new.wait?;

@@ -105,7 +105,10 @@ fn implies(result: &Milestone, step: &Milestone) -> bool {
         }
         (Committed { entries, .. }, OnMajority { writes }) => covers(entries, writes),
         // Every message from a leader tells what is committed. That is worth a word only if it has brought nothing else.
-        (Committed { .. } | OnMajority { .. } | LogChanged { .. } | CaughtUp { .. } | ReadAnswered { .. }, CommitLearned { .. }) => true,
+        (
+            Committed { .. } | OnMajority { .. } | LogChanged { .. } | CaughtUp { .. } | ReadAnswered { .. },
+            CommitLearned { .. },
+        ) => true,
         (Committed { entries, .. } | OnMajority { writes: entries }, LogChanged { deleted, appended, .. }) => {
             let last_write = appended.iter().rfind(|entry| entry.is_write());
             !deleted.iter().any(LogEntry::is_write) && last_write.is_some_and(|write| entries.contains(write))

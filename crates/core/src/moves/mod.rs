@@ -19,4 +19,4 @@ pub mod side_effects;
 
 pub use derive::{Move, MoveKind, moves_between, recorded_wave_length};
 pub use repeat::{FailedMove, Hindrance, Repetition};
-pub use series::{Series, SeriesKind, is_forced_timeout, series_at, series_of};
+pub use series::{Series, SeriesKind, is_forced_timeout, series_at, series_of, starts_something};

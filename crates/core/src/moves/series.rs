@@ -27,6 +27,11 @@ pub const fn is_forced_timeout(action: Action) -> bool {
         if matches!(timer.kind, TimerKind::Election | TimerKind::Fetch))
 }
 
+/// Whether an action starts something new. Delivering or dropping a message only does the network's work.
+pub const fn starts_something(action: Action) -> bool {
+    is_forced_timeout(action) || !matches!(action, Action::Command(Command::RunNow { .. } | Command::Drop { .. }))
+}
+
 pub(super) const fn is_drop(action: Action) -> bool {
     matches!(action, Action::Command(Command::Drop { .. }))
 }

@@ -19,19 +19,11 @@ pub(super) struct Block {
 
 impl Block {
     pub fn starting_at(sim: &Sim) -> Self {
-        Self {
-            milestones: Vec::new(),
-            end_position: sim.steps(),
-            observation: Observation::of(sim),
-        }
+        Self { milestones: Vec::new(), end_position: sim.steps(), observation: Observation::of(sim) }
     }
 
     pub fn successor(&self) -> Self {
-        Self {
-            milestones: Vec::new(),
-            end_position: self.end_position,
-            observation: self.observation.clone(),
-        }
+        Self { milestones: Vec::new(), end_position: self.end_position, observation: self.observation.clone() }
     }
 
     pub fn examine(&mut self, sim: &Sim, trace: StepTrace<'_>) {

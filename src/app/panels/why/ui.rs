@@ -132,7 +132,11 @@ pub fn panel(
                 if let Some(lesson_id) = explanation.lesson_id.filter(|_| offers_lesson) {
                     <Button href={address::of_lesson(lesson_id)}>{ label!("lessons-related-lesson") }</Button>
                 }
-                <Button onclick={on_effect.reform(|_| Effect::Show(Overlay::None))}>{ label!("panel-close") }</Button>
+                <Button
+                    onclick={on_effect.reform(|_| Effect::Show(Overlay::None))}
+                >
+                    { label!("panel-close") }
+                </Button>
             </p>
             <ul class="questions" aria-label={label!("why-others")}>
                 { for explanation.topics.iter().filter(|&&topic| topic != cause_chain.topic).map(question_item) }

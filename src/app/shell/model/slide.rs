@@ -116,7 +116,11 @@ impl SlideText {
     fn of(source: &dyn Source, names: &[String]) -> Self {
         let narration = source.narration().unwrap_or_default();
         let Some(card) = source.chapter_card(&narration) else {
-            return Self { headline: narration.headline.plain(names), body: narration.line().plain(names), ..Self::default() };
+            return Self {
+                headline: narration.headline.plain(names),
+                body: narration.line().plain(names),
+                ..Self::default()
+            };
         };
         let body = match card.beat {
             Some(beat) => {

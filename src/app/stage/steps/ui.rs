@@ -129,7 +129,9 @@ pub fn StepList(StepListProps { steps, current, fault_positions, on_time }: &Ste
     };
     html! {
         <div class={classes!("past-steps", is_unfolded.then_some("unfolded"))}>
-            <ol ref={list_ref} aria-label={label!("steps-title")} {onkeydown}>{ for steps.iter().enumerate().rev().map(row) }</ol>
+            <ol ref={list_ref} aria-label={label!("steps-title")} {onkeydown}>
+                { for steps.iter().enumerate().rev().map(row) }
+            </ol>
             <Button kind={ButtonKind::Text} expanded={*is_unfolded} onclick={toggle_folding}>
                 { if *is_unfolded { label!("steps-hide") } else { label!("steps-show") } }
             </Button>

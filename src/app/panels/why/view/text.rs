@@ -374,12 +374,12 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
             Some(violation) if violation.property == Property::MonotonicEpoch => {
                 tr!("cause-term-decreased", node = node_name, term = phrases.term(violation.epoch))
             }
-            Some(&first) => to_clause(violation::describe(session.sim(), phrases, first, /* missing_write */ None)),
+            Some(&first) => {
+                to_clause(violation::describe(session.sim(), phrases, first, /* missing_write */ None))
+            }
             None => Sentence::default(),
         },
-        Event::Stalled => {
-            inquiry.stall().map(|stall| to_clause(stall::describe(session, stall))).unwrap_or_default()
-        }
+        Event::Stalled => inquiry.stall().map(|stall| to_clause(stall::describe(session, stall))).unwrap_or_default(),
         Event::Other => describe(session, chain_link.step, chain_link.sent_hop),
     }
     .capital()

@@ -66,7 +66,10 @@ fn campaigners_after(session: &Session, step: u64) -> ReplicaSet {
 fn a_rejected_candidate_keeps_its_rejections_and_is_told_why() {
     let visit = Visit::new(REJECTED);
     assert_eq!(headline(&visit), "Node 4 cannot win term 2.");
-    assert_eq!(crate::reports::headline(session(&visit)).reason.plain(&[]), "Too many voters have more up-to-date logs.");
+    assert_eq!(
+        crate::reports::headline(session(&visit)).reason.plain(&[]),
+        "Too many voters have more up-to-date logs."
+    );
     let badges = &visit.page.source().badges(Side::Main)[3];
     assert_eq!([&badges.tally_text, &badges.rejections_text], ["votes from 4", "rejected by 1, 2, 3, 5"]);
 }

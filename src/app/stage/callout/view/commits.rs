@@ -63,9 +63,11 @@ fn is_committed(sim: &Sim, node: ReplicaId, offset: u64) -> bool {
 /// That follows every failover, and holds nothing up.
 pub(super) fn is_harmless_doubt(sim: &Sim, leader: ReplicaId, outcome: Outcome, offset: u64) -> bool {
     let mut open_reads = sim.reads().iter().filter(|read| read.response.is_none());
-    let has_waiting_client = sim.clients().iter().flat_map(ClientState::requests).any(|request| {
-        request.want == ClientOperation::Read && !request.is_settled()
-    });
+    let has_waiting_client = sim
+        .clients()
+        .iter()
+        .flat_map(ClientState::requests)
+        .any(|request| request.want == ClientOperation::Read && !request.is_settled());
     matches!(outcome, Outcome::RefuseCommit | Outcome::AwaitReplicas)
         && is_committed(sim, leader, offset)
         && !has_waiting_client
@@ -75,7 +77,8 @@ pub(super) fn is_harmless_doubt(sim: &Sim, leader: ReplicaId, outcome: Outcome, 
 /// Whether *Step* and playback stop for a decision. `sim` is the cluster after it.
 pub(crate) fn deserves_stop(sim: &Sim, decision: &Decision) -> bool {
     let offset = attempted_commit_end(decision).and_then(|end| end.checked_sub(1));
-    decision.is_notable() && !offset.is_some_and(|offset| is_harmless_doubt(sim, decision.node, decision.outcome, offset))
+    decision.is_notable()
+        && !offset.is_some_and(|offset| is_harmless_doubt(sim, decision.node, decision.outcome, offset))
 }
 
 /// A leader has counted the replicas of an entry. Says whether that commits it, and why.

@@ -436,7 +436,11 @@ impl LessonChapter<'_> {
             _ if self.has_tried => {
                 // "There is no leader" would read as success if the task is to prevent elections.
                 let situation = || {
-                    if session.leader().is_none() { narration.brief.clone() } else { headline_with_reason(self.session) }
+                    if session.leader().is_none() {
+                        narration.brief.clone()
+                    } else {
+                        headline_with_reason(self.session)
+                    }
                 };
                 let feedback = remaining_majority(course, session).unwrap_or_else(situation);
                 challenge::progress_text(session, &feedback.plain(session.names()))

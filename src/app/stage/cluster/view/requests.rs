@@ -12,7 +12,7 @@ use crate::app::common::view::rpc::request_name;
 use crate::app::common::view::wording::language;
 use crate::executor::MICROS_PER_MILLI;
 use crate::label;
-use crate::moves::is_forced_timeout;
+use crate::moves::starts_something;
 use crate::raft::{Payload, RoleKind, StateMachineRequest};
 use crate::session::Session;
 use crate::sim::{Action, ClientOperation, ClientOptions, Command, Mark, MarkKind, Placed, Writes, client_id};
@@ -154,18 +154,10 @@ fn last_receipt(session: &Session) -> Option<RequestReceipt> {
     Some(unqueued.filter(is_under_way).unwrap_or(last))
 }
 
-/// The user's last move. As for the headline, delivering or dropping a message only does the network's work.
-fn last_move(session: &Session) -> Option<&Placed<Action>> {
-    let mut past_actions = session.actions().iter().rev().skip_while(|action| action.step >= session.position());
-    past_actions.find(|action| {
-        is_forced_timeout(action.command)
-            || !matches!(action.command, Action::Command(Command::RunNow { .. } | Command::Drop { .. }))
-    })
-}
-
 /// Whether the last request already had the status of its `receipt` before the user's last move.
 fn predates_last_move(session: &Session, receipt: &RequestReceipt) -> bool {
-    let Some((request, last_move)) = past_commands(session).find(is_request).zip(last_move(session)) else {
+    let last_move = session.past_actions().iter().rfind(|action| starts_something(action.command));
+    let Some((request, last_move)) = past_commands(session).find(is_request).zip(last_move) else {
         return false;
     };
     // Only a few steps are searched for a response, so one that is much older counts as old too.

@@ -92,7 +92,12 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
                     </Button>
                 </p>
             }
-            <p class="says" data-announce={announces_line.to_string()}>{ render(narration.line()) }</p>
+            <p
+                class="says"
+                data-announce={announces_line.to_string()}
+            >
+                { render(narration.line()) }
+            </p>
             { recap_list(&props.results, label!("answer-results")) }
             { for props.option_change.iter().flatten().map(|text| html! {
                 <p class="says option-change" data-announce="true">{ text.clone() }</p>
@@ -100,7 +105,9 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
             if let Some(glossary_definition) = &props.glossary_definition {
                 <p class="note" data-announce="true">{ glossary_definition.clone() }</p>
             }
-            <p class="do">
+            <p
+                class="do"
+            >
                 if let Some(kind) = props.watch_button {
                     <Button {kind} onclick={on_effect.reform(|_| Effect::WatchFromStart)}>
                         { label!("page-watch") }

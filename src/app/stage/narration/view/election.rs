@@ -36,7 +36,8 @@ fn looks_open(sim: &Sim, candidate: ReplicaId) -> bool {
         })
     };
     let may_vote = |&voter: &ReplicaId| {
-        let vote = sim.status(voter).filter(|status| is_real_vote && status.epoch == term).and_then(|status| status.voted);
+        let vote =
+            sim.status(voter).filter(|status| is_real_vote && status.epoch == term).and_then(|status| status.voted);
         vote.is_none_or(|voted| voted == candidate)
             && (is_in_flight(candidate, voter, Verdict::REQUEST)
                 || is_in_flight(voter, candidate, Verdict::Granted)

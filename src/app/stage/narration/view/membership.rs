@@ -28,8 +28,13 @@ fn describe_change(phrases: Phrases<'_>, change: Reconfiguration) -> Sentence {
 fn describe(moment: &Moment<'_>, reached: &Reached, change: Reconfiguration, is_committed: bool) -> Statement {
     if let Some([old, new]) = change.voters.both() {
         let [old_need, new_need] = [old, new].map(|set| Voters::new(set).majority());
-        let reason =
-            tr!("because-joint", old_need = old_need, old_count = old.len(), new_need = new_need, new_count = new.len());
+        let reason = tr!(
+            "because-joint",
+            old_need = old_need,
+            old_count = old.len(),
+            new_need = new_need,
+            new_count = new.len()
+        );
         return Statement::of_event(tr!("headline-joint"), reached).because(reason);
     }
     let reason = if is_committed {

@@ -6,16 +6,11 @@ use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, last_notable_change}
 use crate::app::common::view::wording;
 use crate::explain::{Change, Headline, majority_headline};
 use crate::milestone::{Milestone, Reached};
-use crate::moves::is_forced_timeout;
+use crate::moves::starts_something;
 use crate::raft::ReplicaSet;
 use crate::session::Session;
-use crate::sim::{Action, Command, Mark, Sim};
+use crate::sim::{Mark, Sim};
 use crate::text::Phrases;
-
-/// Delivering or dropping a message by hand only does the network's work, and starts nothing new.
-const fn is_move(action: Action) -> bool {
-    is_forced_timeout(action) || !matches!(action, Action::Command(Command::RunNow { .. } | Command::Drop { .. }))
-}
 
 pub(super) struct Moment<'a> {
     pub session: &'a Session,
@@ -40,7 +35,8 @@ impl<'a> Moment<'a> {
             past_actions.last().map(|action| action.step + 1).max(last_mark.map(|mark| mark.step)).unwrap_or(0);
         let earliest = last_activity.saturating_sub(SEARCHED_STEPS_MAX);
         let mut recent_actions = past_actions.iter().rev().take_while(|action| action.step >= earliest);
-        let start = recent_actions.find(|action| is_move(action.command)).map_or(earliest, |action| action.step + 1);
+        let start =
+            recent_actions.find(|action| starts_something(action.command)).map_or(earliest, |action| action.step + 1);
         let activity_end = present.min(last_activity + SEARCHED_STEPS_MAX);
         let parts = [start..=activity_end, activity_end.max(present.saturating_sub(SEARCHED_STEPS_MAX)) + 1..=present];
         let last_change = last_notable_change(session).map(|(_, change, _)| change);

@@ -6,9 +6,7 @@ use super::moment::Moment;
 use super::statement::Statement;
 use crate::app::common::view::wording;
 use crate::cause::{Focus, Topic};
-use crate::explain::stall::{
-    Cause, JointSet, Past, Repair, Stall, Symptom, diagnose, pauses_behind, without_quorum,
-};
+use crate::explain::stall::{Cause, JointSet, Past, Repair, Stall, Symptom, diagnose, pauses_behind, without_quorum};
 use crate::explain::{Headline, headline};
 use crate::raft::ReplicaSet;
 use crate::session::Session;

@@ -12,7 +12,12 @@ use crate::text::{Phrases, Sentence};
 use crate::tr;
 
 /// Says what a violation consists of. `missing_write` is the committed write that a new leader lacks.
-pub(crate) fn describe(sim: &Sim, phrases: Phrases<'_>, violation: Violation, missing_write: Option<Write>) -> Sentence {
+pub(crate) fn describe(
+    sim: &Sim,
+    phrases: Phrases<'_>,
+    violation: Violation,
+    missing_write: Option<Write>,
+) -> Sentence {
     let Violation { property, step, epoch, replica, other, offset, .. } = violation;
     match (property, offset) {
         (Property::StateMachineSafety, _) if other.is_some() => {

@@ -4,9 +4,9 @@
 //! majority without being committed, and then be overwritten or committed indirectly.
 
 use super::moment::Moment;
+use super::replication;
 use super::statement::Statement;
 use super::write_names::{linked_entry, write_name};
-use super::replication;
 use crate::app::common::view::entry_names::write_text;
 use crate::app::common::view::rpc::request_name;
 use crate::app::common::view::wording::{self, language};

@@ -31,6 +31,7 @@ impl CalloutPauses {
     /// such as each further commit.
     pub(super) fn record_if_new(&mut self, decision: &Decision, session: &Session) -> bool {
         let term = session.sim().status(decision.node).map_or(0, |status| status.epoch);
-        deserves_stop(session.sim(), decision) && self.shown_decisions.insert((decision.outcome, decision.check.name, term))
+        deserves_stop(session.sim(), decision)
+            && self.shown_decisions.insert((decision.outcome, decision.check.name, term))
     }
 }

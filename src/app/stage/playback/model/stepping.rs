@@ -26,7 +26,10 @@ pub(super) fn step_forward(session: &mut Session, only_node: Option<ReplicaId>) 
         }
         let is_of_interest = match only_node {
             Some(node) => is_event_of(session.last_step(), node),
-            None => is_stop(session, session.begun()) || decision.is_some_and(|decision| deserves_stop(session.sim(), &decision)),
+            None => {
+                is_stop(session, session.begun())
+                    || decision.is_some_and(|decision| deserves_stop(session.sim(), &decision))
+            }
         };
         if is_of_interest || session.playhead_us() >= deadline_us {
             break;

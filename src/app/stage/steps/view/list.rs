@@ -4,7 +4,7 @@
 //! what it has [shown](super::shown).
 
 use super::deliveries::{Delivery, deliveries};
-use super::names::{StepContents, name_of_action, name_of_win, step_names, joined};
+use super::names::{StepContents, joined, name_of_action, name_of_win, step_names};
 use super::writes::Rejection;
 use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, change_at};
 use crate::app::common::view::rpc::MessageNamer;

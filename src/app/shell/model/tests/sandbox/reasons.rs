@@ -61,7 +61,11 @@ fn a_move_is_answered_with_its_result_and_at_most_one_reason() {
         ),
         (Family::PAPER, "Partition, 1, Split", "Node 1 still leads, but cannot reach a majority."),
         (Family::PAPER, "Crash, 1, Restart, 1", "There is no leader."),
-        (Family::PAPER, "Force timeout, 2, Deliver all", "Node 2 is the new leader. Its later term has deposed node 1."),
+        (
+            Family::PAPER,
+            "Force timeout, 2, Deliver all",
+            "Node 2 is the new leader. Its later term has deposed node 1.",
+        ),
         (
             Family::PAPER,
             "Partition, 1, Split, Write, Crash, 1, Force timeout, 2, Deliver all, Write, Deliver all",

@@ -160,7 +160,10 @@ fn a_snapshot_stays_in_the_headline_until_the_next_move() {
         let mut sandbox = Sandbox::elected(family);
         sandbox.click("Crash, 4, Write, Deliver all, Write, Deliver all");
         sandbox.perform(Command::TakeSnapshot { replica: LEADER });
-        assert_eq!(sandbox.text(), format!("Node 1 has taken a snapshot. The snapshot replaces the log up to {last_entry}."));
+        assert_eq!(
+            sandbox.text(),
+            format!("Node 1 has taken a snapshot. The snapshot replaces the log up to {last_entry}.")
+        );
         sandbox.click("Restart, 4");
         sandbox.step_until("installed a snapshot");
         let headline = "Node 4 has caught up by installing a snapshot.";
@@ -205,25 +208,16 @@ fn the_headline_follows_a_leader_through_its_crash_and_its_return() {
     sandbox.click("Force timeout, 2, Deliver all");
     assert_eq!(sandbox.text(), "Node 2 is the new leader. A majority voted for it in term 2.");
     sandbox.click("Restart, 1, Step, Deliver all");
-    assert_eq!(
-        sandbox.headline(),
-        "Node 2 is the leader in term 2."
-    );
+    assert_eq!(sandbox.headline(), "Node 2 is the leader in term 2.");
 }
 
 #[test]
 fn a_pre_vote_that_leaves_the_leader_in_place_is_told_with_its_reason() {
     let mut sandbox = Sandbox::elected(Family::KAFKA);
     sandbox.click("Force timeout, 3, Deliver all");
-    assert_eq!(
-        sandbox.text(),
-        "Node 3 did not win its pre-vote. The others still have a leader."
-    );
+    assert_eq!(sandbox.text(), "Node 3 did not win its pre-vote. The others still have a leader.");
     sandbox.click("Partition, 4, 5, Split, Force timeout, 4, Force timeout, 5, Deliver all");
-    assert_eq!(
-        sandbox.text(),
-        "Node 5 has 2 pre-votes. It needs 3 to start an election."
-    );
+    assert_eq!(sandbox.text(), "Node 5 has 2 pre-votes. It needs 3 to start an election.");
 }
 
 #[test]
@@ -265,10 +259,7 @@ fn the_fate_of_a_write_is_told_whichever_mechanism_decides_it() {
 
 #[test]
 fn a_sentence_says_what_happened_and_not_what_usually_does() {
-    assert_eq!(
-        Sandbox::opened(EXPIRED_PRE_VOTE).line(),
-        "Node 2 did not win the pre-vote."
-    );
+    assert_eq!(Sandbox::opened(EXPIRED_PRE_VOTE).line(), "Node 2 did not win the pre-vote.");
     assert_eq!(Sandbox::opened(SNAPSHOT_CHUNK).last_step_name(), "Node 1 sent node 3 a chunk of its snapshot");
     let result = Sandbox::opened(ONE_WAY_LINKS).stated_result();
     assert_eq!(result, "Node 3 cannot win term 2. Too few votes can get back to it.");

@@ -34,14 +34,14 @@ fn figure_8_has_one_row_for_each_move_and_each_further_result() {
             "Node 1 got too few votes in term 2",
             "Node 1 timed out without winning term 2",
             "Node 1 won term 3",
-"x = 2 reached a majority",
+            "x = 2 reached a majority",
             "Node 1 crashed",
             "Node 5 restarted",
             "Node 5 got too few votes in term 3",
             "Node 5 timed out without winning term 3",
             "Node 5 won term 4",
-"x = 3 replaced x = 2 on nodes 2 and 3",
-"x = 3 reached a majority",
+            "x = 3 replaced x = 2 on nodes 2 and 3",
+            "x = 3 reached a majority",
         ]
     );
 }

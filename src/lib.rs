@@ -2,7 +2,7 @@
 
 pub use compat::paths::{page, view};
 #[doc(hidden)]
-pub use raftwerk_core::{cause, decision, milestone, moves, outcome, practice, setup};
+pub use raftwerk_core::{cause, decision, milestone, moves, outcome, practice, requests, setup};
 pub use raftwerk_core::{experiment, explain, hunt, lesson, scenario, session};
 pub use raftwerk_engine::{executor, raft, sim};
 pub use raftwerk_trace::trace;

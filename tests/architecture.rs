@@ -51,8 +51,20 @@ const WEB: [&str; 11] = [
 ];
 
 /// Modules in which floating-point numbers would end up in a run.
-const EXACT: [&str; 11] =
-    ["executor", "raft", "sim", "scenario", "explain", "milestone", "session", "moves", "practice", "cause", "outcome"];
+const EXACT: [&str; 12] = [
+    "requests",
+    "executor",
+    "raft",
+    "sim",
+    "scenario",
+    "explain",
+    "milestone",
+    "session",
+    "moves",
+    "practice",
+    "cause",
+    "outcome",
+];
 
 /// The only modules that may name a protocol, including their children: its own folder, the two protocol enums, and
 /// the code that exists once per protocol, such as its part of the record, its section of the catalogue and its
@@ -64,7 +76,7 @@ const NAMES_PROTOCOLS: [&[&str]; 19] = [
     &["raft", "classic"],
     &["raft", "any"],
     &["raft", "either"],
-    &["raft", "rejection"],
+    &["raft", "refusal"],
     &["raft", "rpc"],
     &["raft", "writes"],
     &["scenario", "v1"],

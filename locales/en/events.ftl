@@ -47,7 +47,7 @@ event-message-causes-sends = “{ $message }” from { $from } reaches { $to }, 
         [one] a message
        *[other] { $count } messages
     }.
-event-message-no-effect = “{ $message }” from { $from } reaches { $to } and has no effect.
+event-message-arrives = “{ $message }” from { $from } reaches { $to }.
 event-timer = { $owner }: { $timer }.
 event-task-no-effect = { $node } runs the task “{ $task }”, which has no effect.
 event-task-sends = { $node } runs the task “{ $task }” and sends { $count ->

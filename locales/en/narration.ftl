@@ -172,6 +172,12 @@ headline-learner-left = { $nodes } { $count ->
        *[other] are no longer learners
     }.
 headline-joint = Joint consensus is in effect.
+headline-waits-to-vote = { $nodes } { $count ->
+        [one] is waiting to become a voter
+       *[other] are waiting to become voters
+    }.
+headline-change-waits = The membership change is not committed yet.
+headline-transferring = { $leader } is transferring its leadership to { $node }.
 headline-snapshot-taken = { $nodes } { $count ->
         [one] has
        *[other] have
@@ -279,6 +285,13 @@ because-lease = It held a lease, so it did not have to ask the others.
 because-own-state = It did not ask any other node.
 because-joint = A decision needs { $old_need } of the { $old_count } old voters, and { $new_need } of the { $new_count } new ones.
 because-change-in-effect = The change takes effect at once, even before it is committed.
+because-out-of-reach = { $node } cannot reach { $nodes }.
+because-awaits-response = { $node } must first hear from { $nodes }.
+because-must-catch-up = { $nodes } must first catch up with the leader’s log.
+because-refuses-writes = Meanwhile, it refuses writes.
+because-lacks-new-voters = { $node } cannot reach a majority of the new voters.
+because-lacks-majority = { $node } cannot reach a majority.
+because-awaits-acknowledgements = A majority must first acknowledge the new configuration.
 because-change-committed = The change is committed, and a majority is { $need } of { $count } { $count ->
         [one] voter
        *[other] voters
@@ -373,6 +386,7 @@ stall-cannot-commit = New writes cannot commit
 stall-no-leader = Nobody is getting elected
 stall-unstable-leader = Leaders keep getting deposed
 stall-no-commits = Writes are not committing
+stall-by-membership-change = The membership change has stalled the cluster
 stall-while-paused = { $symptom } while { $pause }
 
 stall-too-few = { $running ->
@@ -401,6 +415,7 @@ stall-lost-disks = { $nodes } lost { $count ->
        *[other] their disks
     }, which leaves too few nodes that can vote
 stall-partitioned = no side of the partition can form a majority
+stall-lacks-new-voters = { $node } cannot reach a majority of the new voters
 stall-disconnected = no voter has a two-way connection to a majority
 stall-isolated-leader = { $node } is still the leader but cannot exchange messages with a majority
 stall-no-successor = { $node } is isolated from the majority, which has not elected a new leader yet
@@ -454,6 +469,7 @@ stall-wait = Wait for another election.
 stall-no-known-repair = There is no known fix.
 stall-no-repair = Restarting nodes will not help.
 advice-let-time-pass = Time must pass first. Select Step or Play.
+advice-successors-wait = The successors wait for their timers. Select Step or Play.
 advice-commit-write = Commit a write, which will release the read.
 
 ## Reasons for a node's state

@@ -64,7 +64,6 @@ add-node-needs-leader = Adding a node needs a leader. Elect one first.
 add-node-needs-write = The leader must first commit an entry from its own term. Select Write, and let that write commit.
 add-node-awaits-commit = The leader must first commit something that it has appended. Select Deliver all.
 add-node-unfinished = The previous membership change must finish first. Select Deliver all.
-add-node-pending = { $node } is waiting to become a voter.
 add-node-abandoned = { $node } has not become a voter. To try again, select it and then Add voter.
 
 ## Set up

@@ -105,6 +105,9 @@ headline-now-learner = { $nodes } 现在是学习者。
 headline-new-voters = 现在的投票者是{ $nodes }。
 headline-learner-left = { $nodes } 不再是学习者。
 headline-joint = 联合共识已生效。
+headline-waits-to-vote = { $nodes } 正在等待成为投票者。
+headline-change-waits = 成员变更还没有提交。
+headline-transferring = { $leader } 正在把领导权转移给{ $node }。
 headline-snapshot-taken = { $nodes } 生成了快照。
 headline-snapshot-sent = { $leader } 向{ $node } 发送快照。
 headline-snapshot-fetched = { $node } 从{ $leader } 拉取快照。
@@ -182,6 +185,13 @@ because-lease = 它持有租约，所以不必询问其他节点。
 because-own-state = 它没有询问任何其他节点。
 because-joint = 每个决定都需要 { $old_count } 个旧投票者中的 { $old_need } 个，以及 { $new_count } 个新投票者中的 { $new_need } 个。
 because-change-in-effect = 变更不必等到提交，就立即生效。
+because-out-of-reach = { $node } 联系不上{ $nodes }。
+because-awaits-response = { $node } 要先收到{ $nodes } 的答复。
+because-must-catch-up = { $nodes } 要先追上领导者的日志。
+because-refuses-writes = 在此期间，它会拒绝写入。
+because-lacks-new-voters = { $node } 联系不上新投票者中的多数派。
+because-lacks-majority = { $node } 联系不上多数派。
+because-awaits-acknowledgements = 新配置要先得到多数派的确认。
 because-change-committed = 变更已提交，多数派是 { $count } 个投票者中的 { $need } 个。
 because-discarded = { $leader } 已丢弃{ $node } 需要的{ $entries_word }。
 because-snapshot-covers = 快照包含直到{ $entry } 的全部内容。
@@ -252,6 +262,7 @@ stall-cannot-commit = 新的写入无法提交
 stall-no-leader = 一直选不出领导者
 stall-unstable-leader = 领导者总是当不长
 stall-no-commits = 写入一直没有提交
+stall-by-membership-change = 成员变更让集群停滞了
 stall-while-paused = { $pause }期间，{ $symptom }
 
 stall-too-few = { $running ->
@@ -268,6 +279,7 @@ stall-too-few-new = { $running ->
     }
 stall-lost-disks = { $nodes } 的磁盘数据丢了，剩下的投票者已经不够了
 stall-partitioned = 分区的任何一侧都凑不齐多数派
+stall-lacks-new-voters = { $node } 联系不上新投票者中的多数派
 stall-disconnected = 没有投票者能与多数派双向通信
 stall-isolated-leader = { $node } 仍是领导者，但无法与多数派双向通信
 stall-no-successor = { $node } 与多数派失去联系，而多数派还没选出新的领导者
@@ -309,6 +321,7 @@ stall-wait = 请等待下一次选举。
 stall-no-known-repair = 目前还不知道如何修复。
 stall-no-repair = 重启节点也没用。
 advice-let-time-pass = 先要让时间前进，请点击“下一步”或“播放”。
+advice-successors-wait = 继任者在等待各自的计时器。请点击“下一步”或“播放”。
 advice-commit-write = 提交一次写入之后，读取就能继续。
 
 ## Reasons for a node's state

@@ -64,7 +64,6 @@ add-node-needs-leader = 添加节点需要领导者，请先选出一个。
 add-node-needs-write = 领导者必须先提交一个本任期的条目。请选择“写入”，并让这次写入提交。
 add-node-awaits-commit = 领导者必须先提交自己追加的内容。请选择“全部送达”。
 add-node-unfinished = 上一次成员变更必须先完成。请选择“全部送达”。
-add-node-pending = { $node } 正在等待成为投票者。
 add-node-abandoned = { $node } 没有成为投票者。如需重试，请选中它，再选择“添加投票者”。
 
 ## 配置

@@ -6,6 +6,7 @@
 
 use super::shapes::{Asking, Client, Ends, Entry, Heard, Message, Node, NodeDisk, Peer, State, Work};
 use super::{LIST_MAX, Simulation, StateValue, Whole, act_error, error, from_js, replica_id, to_js};
+use crate::moves::round::Waves;
 use crate::raft::{Fault, Log, PeerView, Probe, Replica, ReplicaId};
 use crate::reports::{fields, wording};
 use crate::scenario::{Code, v1, v1::Big};
@@ -70,6 +71,30 @@ fn convert_request(request: &ClientRequest, first_index: u64) -> Asking {
         attempts: request.attempts,
         outcome,
         offset,
+    }
+}
+
+/// Delivers one wave after another until no message is left or, with `ends_in_routine`, until a round of the sandbox
+/// would end for having only routine ones.
+fn deliver_waves(session: &mut Session, ends_in_routine: bool) -> Result<u32, JsValue> {
+    let task_loop_failures =
+        |sim: &Sim| sim.ids().filter_map(|id| sim.fault(id)).filter(|halt| halt.fault == Fault::TaskLoop).count();
+    let too_much = || error(Code::TooMuch.name(), "", "the network does not become idle");
+    let (failures_before, mut waves, mut delivered_count) =
+        (task_loop_failures(session.sim()), Waves::new(session.sim()), 0);
+    loop {
+        // An endless exchange either fills the run or stops a node for running too many tasks at one instant.
+        match deliver(session, &Ends::default()) {
+            Ok(0) => return Ok(delivered_count),
+            Ok(count) if task_loop_failures(session.sim()) == failures_before => delivered_count += count,
+            _ => return Err(too_much()),
+        }
+        if ends_in_routine {
+            if waves.ends_in_routine(session.sim()) {
+                return Ok(delivered_count);
+            }
+            waves = waves.after_wave(session.sim()).ok_or_else(too_much)?;
+        }
     }
 }
 
@@ -243,27 +268,15 @@ impl Simulation {
         self.session.transaction(|session| deliver(session, &ends))
     }
 
-    /// Delivers messages until none is in flight, without advancing time. Returns the number delivered.
+    /// Delivers messages until none is in flight, without advancing time. Returns the number delivered. KRaft nodes that
+    /// find no leader never stop fetching, so it then ends once only those routine messages are left.
     ///
     /// # Errors
-    /// A `RaftwerkError` if the network never becomes idle.
+    /// A `RaftwerkError` if the exchange never ends for another reason.
     pub fn settle(&mut self) -> Result<u32, JsValue> {
-        let task_loop_failures =
-            |sim: &Sim| sim.ids().filter_map(|id| sim.fault(id)).filter(|halt| halt.fault == Fault::TaskLoop).count();
-        let failures_before = task_loop_failures(self.session.sim());
-        self.session.transaction(|session| {
-            let mut delivered_count = 0;
-            loop {
-                // An endless exchange either fills the run or stops a node for running too many tasks at one instant.
-                match deliver(session, &Ends::default()) {
-                    Ok(0) => return Ok(delivered_count),
-                    Ok(round_count) if task_loop_failures(session.sim()) == failures_before => {
-                        delivered_count += round_count;
-                    }
-                    _ => return Err(error(Code::TooMuch.name(), "", "the network does not become idle")),
-                }
-            }
-        })
+        // Some routine exchanges do end after many waves, so the shorter rule is only the second choice.
+        let result = self.session.transaction(|session| deliver_waves(session, /* ends_in_routine */ false));
+        result.or_else(|_| self.session.transaction(|session| deliver_waves(session, /* ends_in_routine */ true)))
     }
 
     /// Blocks all links between nodes except the given ones, which are restored. Each link is a sender and a receiver.

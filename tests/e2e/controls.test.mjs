@@ -233,14 +233,14 @@ test("Kafka's voters are changed in the inspector, and the page says what counts
   const leader = await elect(page);
   // A leader changes the voters once it has committed something.
   await ask(page, "play");
-  await until(page, "its first record is committed", async () => /majority/.test(await page.locator(".says").first().textContent()));
+  await until(page, "its first record is committed", async () => /committed/.test(await page.locator(".past-steps").textContent()));
   const other = leader === 5 ? 4 : 5;
   const isObserver = async () => (await names(page))[other - 1].includes("observer");
   await act(page, other, /^Remove voter/);
   await ask(page, "play");
   await until(page, "it is an observer", isObserver);
-  await page.getByText(new RegExp(`removes node ${other} from its voter set`)).waitFor();
-  await until(page, "the change is committed", async () => /a majority of the new voter set has/.test(await page.locator(".says").first().textContent()));
+  assert.equal(await headline(page), `Node ${other} is no longer a voter.`);
+  await until(page, "the change is committed", async () => (await page.locator(".past-steps").textContent()).includes(`without node ${other} was committed`));
   await act(page, other, /^Add voter/);
   await ask(page, "play");
   await until(page, "it votes again", async () => !(await isObserver()));
@@ -258,27 +258,27 @@ test("a leader hands over, a client reads, and a voter leaves, all in the inspec
   const { page } = it;
   const leader = await elect(page);
   const other = leader === 5 ? 4 : 5;
-  const says = (words) => async () => words.test((await page.locator(".says").allTextContents()).join(" "));
+  const says = (words) => async () => words.test((await page.locator(".headline, .says, .past-steps").allTextContents()).join(" "));
   await act(page, other, /^Transfer leadership/);
   await ask(page, "play");
-  await until(page, "it stands because it was told to", says(/leadership transfer to|TimeoutNow/));
+  await until(page, "the leader hands over", says(/is transferring its leadership/));
   await until(page, "it leads", async () => (await leaders(page)).some((name) => name.startsWith(`Node ${other},`)));
   // A leader reads and changes voters once it has committed something.
   await button(page, "Write").click();
   await until(page, "the write is done", async () => /is committed/.test(await headline(page)));
   await page.getByRole("button", { name: /^client/i }).first().click();
   await action(page, /^Read/).click();
-  await until(page, "the client is answered", says(/returns 1 to the client/));
+  await until(page, "the client is answered", says(/answered the read with x = 1/));
   await act(page, leader, /^Remove voter/);
   await ask(page, "play");
   await until(page, "it has no vote", async () => (await names(page))[leader - 1].includes("spare"));
-  await until(page, "the change is committed", says(/The membership change is committed/));
+  await until(page, "the change is committed", says(/configuration without node \d was committed/));
   // A voter that is down for good is replaced: for a moment two lists of voters decide together.
   const dead = [2, 3, 4].find((id) => id !== leader && id !== other);
   await act(page, dead, /^Crash/);
   await act(page, dead, new RegExp(`^Replace with node ${leader}`));
   await ask(page, "play");
-  await until(page, "two lists decide together", says(/requires a majority of .* and a majority of/i));
+  await until(page, "two lists decide together", says(/Joint consensus is in effect/));
   await until(page, "it votes again", async () => !(await names(page))[leader - 1].includes("spare"));
   await it.done();
 });
@@ -501,7 +501,7 @@ test("KRaft speaks of epochs, observers and fetches; a leader hands over when it
   const { page } = it;
   assert.match((await names(page))[0], /epoch 0$/);
   const leader = await elect(page);
-  assert.match(await headline(page), /epoch/);
+  assert.match((await leaders(page))[0], /epoch 1$/);
   const inside = await details(page, leader);
   await button(inside, "Shut down").click();
   await ask(page, "play");

@@ -220,7 +220,7 @@ test("D05 D52 B26 the headline speaks, politely, and heartbeats are silent", asy
   await pass(page, 19_000);
   const said = await page.evaluate(() => globalThis.said);
   assert.ok(said.length >= 2 && said.length <= 8, JSON.stringify(said));
-  assert.match(said.at(-1), /is the leader in term 1/);
+  assert.match(said.at(-1), /is the leader/);
   await it.done();
 });
 

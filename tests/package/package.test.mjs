@@ -304,9 +304,18 @@ test("large values, snapshots and offsets as text are handled, and calls that th
     assert.throws(call, { name: "RaftwerkError", code });
     assert.deepEqual([kraft.link(), kraft.length()], before);
   };
-  rollsBack(() => kraft.settle(), "too_much");
   kraft.run({ until: 5_000_000 });
   rollsBack(() => kraft.elect(1), "cannot_be_done");
+});
+
+test("settle returns while KRaft's followers keep fetching from a leader that has resigned", () => {
+  const run = new Simulation({ format: 1, protocol: { kraft: {} }, replicas: 5 });
+  run.elect(1);
+  run.settle();
+  run.apply({ resign: { replica: 1 } });
+  assert.ok(run.settle() >= 8);
+  assert.ok(run.state().messages.length > 0);
+  assert.equal(run.run({ condition: { role: { role: "leader" } } }).reason, "condition");
 });
 
 test("the scenarios, condition names and client numbers of the preview release are accepted", async () => {

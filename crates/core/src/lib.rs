@@ -22,6 +22,8 @@ pub mod moves;
 pub mod outcome;
 #[doc(hidden)]
 pub mod practice;
+#[doc(hidden)]
+pub mod requests;
 pub mod scenario;
 pub mod session;
 #[doc(hidden)]

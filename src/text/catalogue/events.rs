@@ -119,7 +119,7 @@ fn describe_trigger(locale: Locale, explanation: &Explanation) -> Sentence {
             } else if explanation.sent > 0 {
                 say!(locale, "event-message-causes-sends", message, from, to, count = explanation.sent)
             } else {
-                say!(locale, "event-message-no-effect", message, from, to)
+                say!(locale, "event-message-arrives", message, from, to)
             }
         }
         Trigger::Timer { replica, timer } => {

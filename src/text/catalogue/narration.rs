@@ -34,13 +34,7 @@ fn violation_sentence(
         }
         Property::LeaderAppendOnly => say!(locale, "violated-leader-append-only"),
         Property::LogMatching => {
-            say!(
-                locale,
-                "violated-log-matching",
-                entries_word = terminology.entries,
-                index_word = terminology.place,
-                term_word = terminology.epoch
-            )
+            say!(locale, "violated-log-matching", index_word = terminology.place, term_word = terminology.epoch)
         }
         Property::LeaderCompleteness => say!(locale, "violated-leader-completeness", entry_word = terminology.entry),
         Property::StateMachineSafety => {

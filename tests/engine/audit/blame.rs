@@ -5,7 +5,7 @@ use super::presses::{is_drop_at_partition, press};
 use super::report::{Exemption, Report};
 use super::stalls::{SYMPTOMS, none_has_quorum};
 use raftwerk::raft::classic::Reads;
-use raftwerk::raft::{Entry, Log, ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, TimerKind};
+use raftwerk::raft::{ClientResponse, Entry, Log, ProtocolSettings, ReplicaId, ReplicaSet, RoleKind, TimerKind};
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
 use raftwerk::sim::{Action, Command, EventName, Groups, MarkKind, PPM, Property, Sim};
@@ -178,6 +178,15 @@ impl Experiment<'_> {
             // The audit of stalls checks these symptoms.
             "stall" => headline(session).split_once('.').is_some_and(|(symptom, _)| SYMPTOMS.contains(&symptom)),
             "wait" => !has_entry(sim.committed_log()),
+            "unanswered" => {
+                let last_read = sim.reads().iter().rfind(|read| read.node == node(&args["node"]));
+                !last_read.is_some_and(|read| matches!(read.response, Some(ClientResponse::Done { .. })))
+            }
+            "no_takeover" => !session.marks().iter().any(|mark| {
+                (mark.step > self.start.position() && mark.replica == node(&args["node"]))
+                    && matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })
+            }),
+            "not_added" => args["nodes"].as_array().unwrap().iter().any(|added| !sim.voters().contains(node(added))),
             "loss" => {
                 !has_entry(sim.committed_log()) && !sim.leader().and_then(|it| sim.log(it.0)).is_some_and(has_entry)
             }

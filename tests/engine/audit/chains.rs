@@ -4,13 +4,14 @@ use super::blame::{self, node, number};
 use super::facts::numbers;
 use super::omissions;
 use super::report::{Exemption, Report};
+use super::stalls::SYMPTOMS;
 use raftwerk::cause::Topic;
 use raftwerk::decision::Replay;
 use raftwerk::raft::{Payload, Replica, ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
 use raftwerk::reports::causes;
 use raftwerk::session::Session;
 use raftwerk::sim::{
-    Command, HandledInput, InputSource, Property, SendOutcome, Sim, TraceEvent, TraceEventKind, WorkKind,
+    ClientNote, Command, HandledInput, InputSource, Property, SendOutcome, Sim, TraceEvent, TraceEventKind, WorkKind,
 };
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -18,7 +19,7 @@ use std::collections::BTreeMap;
 const NAMESAKES: Exemption =
     Exemption { reason: "a link's entry shares its offset and term with another", percent_max: 4 };
 const HIDDEN_STALLS: Exemption =
-    Exemption { reason: "a violation or a refusal hides the headline of a stall", percent_max: 25 };
+    Exemption { reason: "a violation or a request hides the headline of a stall", percent_max: 25 };
 const PLAIN_EVENTS: Exemption =
     Exemption { reason: "a link repeats a sentence that the audit of events checks", percent_max: 20 };
 const COMPACTED: Exemption = Exemption { reason: "a snapshot has replaced a link's entry", percent_max: 3 };
@@ -439,6 +440,8 @@ impl Past {
                     && nodes(&args["counted"]) == counted.map(|it| it.id).collect()
                     && (is_ambiguous || nodes(&args["holders"]) == after.ids().filter(|&it| holds(after, it, entry) == Some(true)).collect())
             }
+            // The audits of the headlines and of the open requests check its words.
+            "pending" => raftwerk::requests::open_requests(after).iter().any(|open| open.node == id()),
             "leaderless" => after.ids().filter_map(|it| after.replica(it)).all(|it| {
                 !matches!(it.status().role, RoleKind::Leader | RoleKind::Candidate | RoleKind::Prospective)
             }),
@@ -480,8 +483,20 @@ impl Past {
                 let words = |text: &str| text.to_lowercase().replace(['.', ';', ':'], "");
                 let statement = raftwerk::reports::headline(session);
                 let headline = format!("{} {}", statement.text.plain(&[]), statement.reason.plain(&[]));
-                report.skips(HIDDEN_STALLS, !after.violations().is_empty() || headline.contains(" refused "))
+                report.skips(HIDDEN_STALLS, !after.violations().is_empty() || !SYMPTOMS.iter().any(|it| headline.starts_with(it)))
                     || words(&headline).contains(&words(link["text"].as_str().unwrap()))
+            }
+            "other" if says("A client asks node") => {
+                matches!(trace[0].what, TraceEventKind::Command(Command::Ask { replica, .. }) if replica == id())
+            }
+            "other" if says("is asked to take a snapshot") => {
+                matches!(trace[0].what, TraceEventKind::Command(Command::TakeSnapshot { replica }) if replica == id())
+            }
+            "other" if says("Client ") && says(" timed out") => {
+                trace.iter().any(|it| matches!(it.what, TraceEventKind::Call(ClientNote::TimedOut { .. })))
+            }
+            "other" if says("Client ") && (says(" sends ") || says(" retries ")) => {
+                trace.iter().any(|it| matches!(it.what, TraceEventKind::Call(ClientNote::Asked { .. })))
             }
             "other" if says("restarts from its persistent state") => before.replica(id()).is_none(),
             "other" => return None,
@@ -509,7 +524,7 @@ pub fn audit(session: &Session, report: &mut Report) -> Vec<Value> {
     let Some(first) = causes(session, None) else { return Vec::new() };
     let (past, mut chains) = (Past::of(session), vec![first.clone()]);
     for topic in &first["topics"].as_array().unwrap()[1..] {
-        match causes(session, Topic::named(topic.as_str().unwrap())) {
+        match causes(session, Topic::named_on_page(topic.as_str().unwrap())) {
             Some(chain) => chains.push(chain),
             None => report.fault(session, format!("{topic} has no chain"), String::new),
         }

@@ -281,10 +281,7 @@ pub fn audit_event(session: &Session, before: &Sim, report: &mut Report) {
             report.fault(session, format!("false: {}", EVENTS[index]), || text.clone());
         }
     }
-    let sends = sim.last_step().iter().any(|event| matches!(event.what, TraceEventKind::Sent { .. }));
-    if text.contains("and has no effect") && sends {
-        report.fault(session, "a message that causes another has no effect".into(), || text);
-    } else if text.contains("has no effect") && sim.last_trace().notes().next().is_some() {
+    if text.contains("has no effect") && sim.last_trace().notes().next().is_some() {
         report.fault(session, "an event that starts or ends work has no effect".into(), || text);
     }
 }

@@ -28,6 +28,7 @@ struct Claim<'a> {
 
 /// The leader's copy of the write that a headline names.
 struct Write {
+    leader: u8,
     /// Whether its term keeps it from being committed by counting copies.
     is_old: bool,
     voting_holders: Nodes,
@@ -78,11 +79,14 @@ impl Claim<'_> {
     }
 
     fn write(&self) -> Option<Write> {
-        let (sim, offset, leader) = (self.sim, self.offset?, newest_leader(self.sim)?);
+        let (sim, offset) = (self.sim, self.offset?);
+        let has_write = |&node: &u8| log(sim, node).get(offset).is_some_and(|entry| self.names(entry));
+        let leader = leaders(sim).into_iter().filter(has_write).max_by_key(|&node| term(sim, node))?;
         let entry = log(sim, leader).get(offset).filter(|&entry| self.names(entry))?;
         let holders = holders(sim, offset, entry);
         let is_uncommitted = status(sim, leader)?.committed.unwrap_or(0) <= offset;
         is_uncommitted.then(|| Write {
+            leader,
             is_old: entry.epoch < term(sim, leader) && !counts_older_entries(sim),
             voting_holders: voters_among(sim, leader, &holders),
             voter_sets: voter_sets(sim, leader),
@@ -258,7 +262,7 @@ const HEADLINES: &[(&str, Check)] = &[
     }),
     ("{*} has reached a majority.", |it| it.write().is_some_and(|write| write.has_quorum() && !write.is_old)),
     ("{*} has reached a majority. The leader has not heard that yet.", |it| {
-        let (Some(write), Some(leader)) = (it.write(), newest_leader(it.sim)) else { return false };
+        let Some(write @ Write { leader, .. }) = it.write() else { return false };
         let peers = it.sim.replica(id(leader)).and_then(Replica::peers).unwrap_or_default();
         let is_known =
             |node| node == leader || peers.iter().any(|peer| peer.id == id(node) && peer.matched > it.offset);

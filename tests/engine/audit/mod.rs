@@ -35,11 +35,12 @@ mod regressions;
 mod replicas;
 mod report;
 mod reported;
+mod requests;
 mod results;
 mod retries;
 pub mod runs;
 mod several_inputs;
-mod staging;
+pub mod staging;
 mod stalls;
 mod step_results;
 mod steps;
@@ -51,6 +52,7 @@ mod wording;
 
 use crate::properties::random::Random;
 use crate::seeds::{sample, seeds};
+use raftwerk::cause::Topic;
 use raftwerk::raft::Variant;
 use raftwerk::scenario::Run;
 use raftwerk::session::Session;
@@ -70,9 +72,12 @@ fn audit_events(run: Run, report: &mut Report) {
     past.observe(session.sim());
     let mut replicas = replicas::Replicas::default();
     replicas.observe(session.sim());
-    let mut results = results::Results::new(&session);
+    let (mut results, mut requests) = (results::Results::new(&session), requests::Requests::default());
     while session.position() < end && session.step_and_look() {
         results.observe(&session);
+        if session.sim().violations().is_empty() {
+            requests.audit(&session, report);
+        }
         let inputs = inputs::last(&session);
         let before = &inputs[0].before;
         let rows = applied_rules(&session, &Transition::last(&session).expect("an event has happened").checks);
@@ -155,9 +160,10 @@ fn headlines_are_true_in_variations_of_figure_8() {
 fn audit_headlines(run: Run, report: &mut Report) {
     let end = run.position;
     let mut session = Session::from_run(run.rewound()).expect("the run opens");
-    let mut results = results::Results::new(&session);
+    let (mut results, mut requests) = (results::Results::new(&session), requests::Requests::default());
     while session.position() < end && session.step() && session.sim().violations().is_empty() {
         results.observe(&session);
+        requests.audit(&session, report);
         // The other audits play on to see that a candidate cannot win.
         if !facts::headline(&session).contains("cannot win") {
             headlines::audit(&session, &results, report);
@@ -184,7 +190,7 @@ fn headlines_about_reads_members_snapshots_and_retries_are_true() {
     for run in seeds(200).map(staging::rest_of_the_paper).chain(scenes) {
         audit_headlines(run, &mut report);
     }
-    report.finish(news::expected());
+    report.finish(news::expected().chain(requests::expected()));
 }
 
 #[test]
@@ -221,6 +227,30 @@ fn every_link_of_a_chain_is_true() {
         chains::audit(&session, &mut report);
     }
     report.finish(chains::expected());
+}
+
+#[test]
+fn the_chains_of_open_requests_and_of_other_results_are_true() {
+    let mut report = Report::default();
+    let scenes = [staging::rest_of_the_paper, staging::absences, staging::refusals];
+    for run in seeds(40).flat_map(|seed| scenes.map(|scene| scene(seed))) {
+        let end = run.position;
+        let (mut playback, mut last_headline) =
+            (Session::from_run(run.rewound()).expect("the run opens"), String::new());
+        while playback.position() < end && playback.step() && playback.sim().violations().is_empty() {
+            let statement = raftwerk::reports::headline(&playback);
+            let text = facts::headline(&playback);
+            let is_new = !playback.is_open() && std::mem::replace(&mut last_headline, text.clone()) != text;
+            if is_new && matches!(statement.focus.topic, Topic::Request | Topic::Result) {
+                let mut session = playback.clone();
+                session.forget_ahead();
+                if let Some(chain) = raftwerk::reports::causes(&session, Some(statement.focus.topic)) {
+                    chains::audit_chain(&session, &chains::Past::of(&session), &chain, &mut report);
+                }
+            }
+        }
+    }
+    report.finish(["pending".to_owned()].into_iter());
 }
 
 #[test]

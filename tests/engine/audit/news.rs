@@ -146,6 +146,34 @@ impl Claim<'_> {
         suffices(sim, &voters_among(sim, node, &those(sim, is_linked)), &voter_sets(sim, node), true)
     }
 
+    /// Whether a reason for an open membership change or transfer is true. The first node that it names is the leader.
+    fn explains_wait(&self, reason: &str) -> bool {
+        let (sim, named) = (self.sim, numbers(reason));
+        let named: Vec<u8> = named.into_iter().map(|node| node.try_into().expect("a node")).collect();
+        let is_linked = |node, peer| is_running(sim, peer) && delivers(sim, node, peer) && delivers(sim, peer, node);
+        if reason.contains("cannot reach a majority") {
+            !self.reaches_majority(named[0])
+        } else if reason.contains("cannot reach") {
+            named[1..].iter().all(|&peer| !is_linked(named[0], peer))
+        } else if reason.contains("must first catch up") {
+            named.iter().all(|&node| is_running(sim, node))
+        } else if reason.contains("must first hear from") {
+            named[1..].iter().all(|&peer| is_linked(named[0], peer))
+        } else if reason.contains("from its own term") {
+            let last_committed = status(sim, named[0]).and_then(|status| status.committed?.checked_sub(1));
+            last_committed
+                .and_then(|offset| log(sim, named[0]).get(offset))
+                .is_none_or(|it| it.epoch < term(sim, named[0]))
+        } else if reason == "Meanwhile, it refuses writes" {
+            let mut session = self.session.clone();
+            let length = log(sim, self.node(0)).end_offset();
+            _ = session.act(Command::Append { replica: id(self.node(0)), key: 0, value: 0, count: 1 });
+            log(session.sim(), self.node(0)).end_offset() == length
+        } else {
+            reason == "A majority must first acknowledge the new configuration"
+        }
+    }
+
     fn has_waiting_read(&self) -> bool {
         self.sim.reads().iter().any(|read| read.response.is_none())
     }
@@ -396,11 +424,18 @@ const REQUESTS: &[(&str, Check)] = &[
         let sizes = it.sim.voters().both().map(|sets| sets.map(nodes).map(|set| [majority(&set), set.len()]).concat());
         sizes == Some((0..4).map(|index| it.number(index)).collect())
     }),
-    ("{nodes} is waiting to become a voter.", |it| {
-        !it.sim.voters().contains(id(it.node(0)))
-            && it.has_command(
-                |command| matches!(command, Command::ChangeMembers { who, .. } if who.contains(id(it.node(0)))),
-            )
+    ("{nodes} (?:is waiting to become a voter|are waiting to become voters)(?:. {*})?.", |it| {
+        it.nodes(0).iter().all(|&node| !it.sim.voters().contains(id(node)) || leaders(it.sim).len() > 1)
+            && it.has_command(|command| matches!(command, Command::ChangeMembers { .. }))
+            && it.parts.get(1).is_none_or(|reason| it.explains_wait(reason))
+    }),
+    ("The membership change is not committed yet(?:. {*})?.", |it| {
+        (it.has_uncommitted_configuration() || leaders(it.sim).len() > 1)
+            && it.parts.first().is_none_or(|reason| it.explains_wait(reason))
+    }),
+    ("{nodes} is transferring its leadership to {nodes}(?:. {*})?.", |it| {
+        it.sim.replica(id(it.node(0))).is_some_and(|replica| replica.transfer_target() == Some(id(it.node(1))))
+            && it.parts.get(2).is_none_or(|reason| it.explains_wait(reason))
     }),
 ];
 

@@ -317,19 +317,25 @@ pub fn absences(seed: u64) -> Run {
     lecture.session.run()
 }
 
-/// Requests that a node has reason to refuse or to give up, in a cluster with a spare node.
-pub fn refusals(seed: u64) -> Run {
-    let mut random = Random::new(seed);
-    let mut run = if seed.is_multiple_of(2) { Run::of(Family::KRaft) } else { Run::newcomer() }.at_start(seed);
-    run.replicas = random.pick(&[2, 4, 4]);
-    let (replica, spare) = (id(1), run.replicas);
+/// A new cluster whose last node is not a voter.
+pub fn with_spare_node(family: Family, replicas: u8, seed: u64) -> Run {
+    let mut run = if family == Family::KRaft { Run::of(family) } else { Run::newcomer() }.at_start(seed);
+    run.replicas = replicas;
+    let spare = ReplicaSet::only(id(replicas));
     match &mut run.protocol {
-        ProtocolSettings::Classic(raft) => raft.newcomers = ReplicaSet::only(id(spare)),
+        ProtocolSettings::Classic(raft) => raft.newcomers = spare,
         ProtocolSettings::KRaft(kraft) => {
-            (kraft.observers, kraft.voters_from) = (ReplicaSet::only(id(spare)), VoterSource::Log);
+            (kraft.observers, kraft.observers_flush, kraft.voters_from) = (spare, true, VoterSource::Log);
         }
     }
-    let mut lecture = Lecture::new(run, Pace::Button);
+    run
+}
+
+/// Requests that a node has reason to refuse or to give up.
+pub fn refusals(seed: u64) -> Run {
+    let mut random = Random::new(seed);
+    let (replica, spare) = (id(1), random.pick(&[2, 4, 4]));
+    let mut lecture = Lecture::new(with_spare_node(random.pick(&Family::ALL), spare, seed), Pace::Button);
     lecture.time_out(1).deliver_all().write(1).deliver_all();
     let add_spare = Command::ChangeMembers { replica, how: MemberChange::Add, who: ReplicaSet::only(id(spare)) };
     match random.below(6) {

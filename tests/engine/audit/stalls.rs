@@ -12,12 +12,13 @@ use raftwerk::session::Session;
 use raftwerk::sim::{Command, LinkConditions, MarkKind, PPM, Sim, client_id};
 use std::sync::LazyLock;
 
-/// The first is a prediction; the others describe the recent past.
-pub const SYMPTOMS: [&str; 4] = [
+/// The first and the last are predictions; the others describe the recent past.
+pub const SYMPTOMS: [&str; 5] = [
     "New writes cannot commit",
     "Nobody is getting elected",
     "Leaders keep getting deposed",
     "Writes are not committing",
+    "The membership change has stalled the cluster",
 ];
 
 /// A run has stalled if it makes no progress for this many of its longest timeouts.
@@ -68,7 +69,7 @@ fn can_replace(sim: &Sim, leader: u8) -> bool {
 fn too_few_run(sim: &Sim, parts: &[String], set: Option<usize>) -> bool {
     let voters: Nodes = match (sim.voters().both(), set) {
         (Some(both), Some(set)) => nodes(both[set]),
-        (None, None) => nodes(sim.voters().all()),
+        (None, None | Some(1)) => nodes(sim.voters().all()),
         _ => return false,
     };
     let running = voters.iter().filter(|&&node| is_running(sim, node) && is_voter(sim, node)).count();
@@ -76,7 +77,7 @@ fn too_few_run(sim: &Sim, parts: &[String], set: Option<usize>) -> bool {
     numbers(&parts.join(" ").replace("none", "0")) == [running, need] && running < need
 }
 
-const CAUSES: [(&str, Check); 26] = [
+const CAUSES: [(&str, Check); 27] = [
     ("no other node has taken over as the leader", |sim, _| newest_leader(sim).is_some_and(|it| sim.is_paused(id(it)))),
     ("no voters are running", |sim, _| those(sim, |node| is_running(sim, node) && is_voter(sim, node)).is_empty()),
     ("only {n} voters? (?:is|are) running, and {n} are needed", |sim, parts| too_few_run(sim, parts, None)),
@@ -88,6 +89,9 @@ const CAUSES: [(&str, Check); 26] = [
     }),
     ("{nodes} lost (?:its disk|their disks), which leaves too few nodes that can vote", |sim, parts| {
         named_nodes(&parts[0]).iter().all(|&node| sim.directory(id(node)) > 1)
+    }),
+    ("{nodes} cannot reach a majority of the new voters", |sim, parts| {
+        !has_quorum(sim, node(&parts[0]), |from, to| delivers(sim, from, to))
     }),
     ("no side of the partition can form a majority", |sim, _| {
         none_has_quorum(sim, |from, to| sim.groups().of(id(from)) == sim.groups().of(id(to)))
@@ -196,12 +200,26 @@ fn diagnosis(headline: &str) -> Option<Diagnosis> {
     Some(Diagnosis { symptom: SYMPTOMS.into_iter().find(|it| *it == symptom)?, cause: as_clause(cause) })
 }
 
+/// Whether the leader would reach a majority of the voters that it had before an earlier membership change.
+fn had_majority_before_change(session: &Session) -> bool {
+    let (sim, leader) = (session.sim(), newest_leader(session.sim()).expect("a leader"));
+    let is_linked =
+        |peer| peer == leader || is_running(sim, peer) && delivers(sim, leader, peer) && delivers(sim, peer, leader);
+    let changes =
+        session.actions().iter().filter(|it| matches!(it.command.as_command(), Some(Command::ChangeMembers { .. })));
+    let mut old_voters = changes.filter_map(|change| Some(nodes(session.after_step(change.step)?.voters().all())));
+    old_voters.any(|voters| suffices(sim, &those(sim, is_linked), &[voters], true))
+}
+
 /// Checks the cause that a headline gives. Returns whether it reports a stall.
 pub fn audit_facts(session: &Session, headline: &str, report: &mut Report) -> bool {
     static TEMPLATES: LazyLock<[Template; CAUSES.len()]> = LazyLock::new(|| CAUSES.map(|it| Template::new(it.0)));
     let Some(Diagnosis { symptom, cause }) = diagnosis(headline) else { return false };
     report.reach(symptom, || headline.to_owned());
     pauses::audit_text(session, headline, report);
+    if symptom == SYMPTOMS[4] && !had_majority_before_change(session) {
+        report.fault(session, format!("false: {symptom}"), || headline.to_owned());
+    }
     if disks::audit_clause(session, &cause, report) {
         return true;
     }
@@ -360,6 +378,17 @@ fn recovers_after_all_repairs(session: &Session) -> bool {
     new_write_commits(&session)
 }
 
+/// The user's last request stays in the headline of a cluster without a majority, so this first makes a harmless move.
+fn headline_after_a_move(session: &Session) -> String {
+    let text = headline(session);
+    if diagnosis(&text).is_some() || advice(session).is_empty() {
+        return text;
+    }
+    let (mut session, rate_ppm) = (session.clone(), session.sim().clock(id(1)).rate_ppm);
+    _ = session.act(Command::SetClock { replica: id(1), rate_ppm });
+    headline(&session)
+}
+
 pub fn audit(mut session: Session, report: &mut Report) {
     let text = headline(&session);
     audit_facts(&session, &text.replace("epoch", "term"), report);
@@ -369,7 +398,7 @@ pub fn audit(mut session: Session, report: &mut Report) {
     let mut followed: Vec<String> = Vec::new();
     loop {
         wait(&mut session);
-        let text = headline(&session).replace("epoch", "term");
+        let text = headline_after_a_move(&session).replace("epoch", "term");
         // A node that has lost its disk can stop with a fatal error each time it restarts.
         let has_failed_again = !followed.is_empty() && session.sim().ids().any(|id| session.sim().fault(id).is_some());
         if report.skips(BROKEN_RUN, !session.sim().violations().is_empty() || has_failed_again) {
@@ -437,5 +466,7 @@ fn describe(sim: &Sim) -> String {
 }
 
 pub fn expected() -> impl Iterator<Item = String> {
-    SYMPTOMS.into_iter().chain(CAUSES.map(|it| it.0)).map(str::to_owned)
+    // The scenes with membership changes reach the other two.
+    let sentences = SYMPTOMS.into_iter().chain(CAUSES.map(|it| it.0));
+    sentences.filter(|text| *text != SYMPTOMS[4] && !text.ends_with("majority of the new voters")).map(str::to_owned)
 }

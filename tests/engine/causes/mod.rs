@@ -3,6 +3,7 @@
 mod defeats;
 mod misleading;
 mod reported;
+mod requests;
 
 use crate::audit::runs::demonstrations;
 use crate::common::new_run;

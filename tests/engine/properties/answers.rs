@@ -146,7 +146,9 @@ fn the_selected_entry_is_described() {
 
 #[test]
 fn figure_8_is_about_index_2_and_both_entries_can_survive() {
-    let session = open_link(FIGURE_8C);
+    let mut session = open_link(FIGURE_8C);
+    // The last move is a new write, which then has the headline.
+    session.seek(session.position() - 1);
     let table = log_table(session.sim(), Some(0), 3);
     let cell = |row: usize| table.rows[row].cells[1].clone().expect("an entry");
     assert_eq!(cell(4).state, CellState::Differs);

@@ -7,6 +7,7 @@
 use super::deviation::{Difference, LeaderProtection};
 use super::factor::{Factor, FactorKind};
 use crate::raft::{AnyKind, AnyNote, Entry, LogEnd, MessageSummary, Payload, ReplicaId, ReplicaSet};
+use crate::requests::OpenRequest;
 use serde::Serialize;
 
 /// The number of sentences to which a chain is shortened. Each link is one sentence, and so is each remark. Causes and
@@ -34,9 +35,14 @@ pub enum Topic {
     Election,
     /// An election or a pre-vote that a node cannot win, or has just given up.
     Defeat,
+    /// An open read, membership change or leadership transfer. Only the page asks about it.
+    Request,
+    /// The result in the headline, if that has no other topic. Only the page asks about it.
+    Result,
 }
 
 impl Topic {
+    /// The topics of the package and the command.
     pub const ALL: [Self; 11] = [
         Self::Violation,
         Self::Stall,
@@ -66,12 +72,25 @@ impl Topic {
             "uncommitted",
             "election",
             "defeat",
+            "request",
+            "result",
         ][self as usize]
     }
 
+    /// The topics of the page, in the order of their definition.
+    pub fn on_page() -> impl Iterator<Item = Self> {
+        Self::ALL.into_iter().chain([Self::Request, Self::Result])
+    }
+
+    /// The topic of the package or the command with this name.
     #[must_use]
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|topic| topic.name() == name)
+    }
+
+    #[must_use]
+    pub fn named_on_page(name: &str) -> Option<Self> {
+        Self::on_page().find(|topic| topic.name() == name)
     }
 }
 
@@ -195,6 +214,11 @@ pub enum Event {
         counted: ReplicaSet,
         voters: ReplicaSet,
         need: u32,
+    },
+    /// A read, a membership change or a leadership transfer is still open.
+    Pending {
+        #[serde(skip)]
+        request: OpenRequest,
     },
     /// No running node is a leader or seeks votes.
     Leaderless,
@@ -427,6 +451,18 @@ pub enum Effect {
     Wait {
         entry: EntryId,
     },
+    /// A read at this node gets no value within one more timeout.
+    Unanswered {
+        node: ReplicaId,
+    },
+    /// The target of a transfer is not elected at once.
+    NoTakeover {
+        node: ReplicaId,
+    },
+    /// These nodes do not become voters within one more timeout.
+    NotAdded {
+        nodes: ReplicaSet,
+    },
     /// The leader of this term stops leading, or any node is elected after it.
     Election {
         node: ReplicaId,
@@ -441,6 +477,12 @@ pub enum Effect {
         node: ReplicaId,
         term: u32,
     },
+}
+
+impl Effect {
+    pub(super) const fn is_open_request(self) -> bool {
+        matches!(self, Self::Wait { .. } | Self::Unanswered { .. } | Self::NoTakeover { .. } | Self::NotAdded { .. })
+    }
 }
 
 /// The claim that the replays support about a set of causes.

@@ -10,12 +10,15 @@ use super::defeats::{LostElection, seeks_votes};
 use super::deviation::{self, Difference};
 use super::investigation::Investigation;
 use super::journal::{ANY_STEP, Change, EVENTS_MAX, Fact, Journal};
+use super::results::ResultQuestion;
 use super::succession::starts_campaign;
 use crate::explain::stall::{Past, Stall, diagnose, without_quorum};
 use crate::explain::{Headline, headline, is_superseded, stored_log};
 use crate::raft::{NoteCategory, ReplicaId};
+use crate::requests::{OpenRequest, Request, latest_of_user, open_requests};
 use crate::session::Session;
 use crate::sim::{TraceEvent, TraceEventKind};
+use std::cmp::Reverse;
 
 /// The longest run that is replayed under the standard rules just to see whether a changed rule made a difference. In a
 /// longer run, it is assumed to have made one.
@@ -29,13 +32,15 @@ pub struct Focus {
     pub offset: Option<u64>,
     /// The candidate that it names.
     pub node: Option<ReplicaId>,
-    /// With [`Topic::Event`], the step of the result that it reports. Otherwise that topic is about the last event.
+    /// With [`Topic::Result`], the step of the result that it reports.
     pub step: Option<u64>,
+    /// The open request that it reports.
+    pub request: Option<OpenRequest>,
 }
 
 impl Focus {
     pub const fn on(topic: Topic) -> Self {
-        Self { topic, offset: None, node: None, step: None }
+        Self { topic, offset: None, node: None, step: None, request: None }
     }
 }
 
@@ -52,6 +57,7 @@ pub struct Inquiry {
     journal: Journal,
     focus: Focus,
     lost_election: Option<LostElection>,
+    requests: Vec<OpenRequest>,
 }
 
 /// The first write among some entries, or else the first entry.
@@ -59,12 +65,11 @@ fn first_write_or_entry(entries: &[EntryId]) -> Option<EntryId> {
     entries.iter().find(|entry| entry.is_write()).or(entries.first()).copied()
 }
 
-/// The topics for which `priority` returns a value, the highest first. Ties keep the order of [`Topic::ALL`].
+/// The topics for which `priority` returns a value, the highest first. Ties keep the order of [`Topic::on_page`].
 fn ranked_topics(priority: impl Fn(Topic) -> Option<u64>) -> Vec<Topic> {
-    let mut sort_keys: Vec<(u64, usize)> =
-        Topic::ALL.into_iter().filter_map(|topic| Some((u64::MAX - priority(topic)?, topic as usize))).collect();
-    sort_keys.sort();
-    sort_keys.into_iter().map(|(_, index)| Topic::ALL[index]).collect()
+    let mut topics: Vec<_> = Topic::on_page().filter_map(|topic| Some((topic, priority(topic)?))).collect();
+    topics.sort_by_key(|&(_, priority)| Reverse(priority));
+    topics.into_iter().map(|(topic, _)| topic).collect()
 }
 
 impl Inquiry {
@@ -74,7 +79,8 @@ impl Inquiry {
         let session = session.ending_at(session.position());
         let journal = Journal::of(&session);
         let loser = focus.node.filter(|_| focus.topic == Topic::Defeat);
-        Self { lost_election: LostElection::latest(&session, &journal, loser), journal, session, focus }
+        let (lost_election, requests) = (LostElection::latest(&session, &journal, loser), open_requests(session.sim()));
+        Self { session, journal, focus, lost_election, requests }
     }
 
     /// The run, which ends at the moment.
@@ -83,10 +89,26 @@ impl Inquiry {
         &self.session
     }
 
-    /// The step that [`Topic::Event`] explains instead of the last one, because the headline reports its result.
+    /// What [`Topic::Result`] is about, and the step of that result.
     #[must_use]
-    pub const fn focused_step(&self) -> Option<u64> {
-        self.focus.step
+    pub fn result(&self) -> Option<(ResultQuestion, u64)> {
+        let step = self.focus.step.filter(|&step| step <= self.session.position())?;
+        Some((ResultQuestion::at(&self.session, step)?, step))
+    }
+
+    /// Whether the run answers the question of [`Topic::Result`].
+    fn explains_result(&self) -> bool {
+        let builder = &mut Builder::new(&self.session, &self.journal);
+        self.result().is_some_and(|(question, step)| builder.explain_result(question, step).is_some())
+    }
+
+    /// What [`Topic::Request`] is about: the request in the headline, or else the user's latest one that is no write.
+    #[must_use]
+    pub fn request(&self) -> Option<OpenRequest> {
+        let is_no_write = |open: &OpenRequest| !matches!(open.request, Request::Write(_));
+        let requests: Vec<_> = self.requests.iter().copied().filter(is_no_write).collect();
+        let latest_request = || latest_of_user(&self.session, &requests).map(|(open, _)| open);
+        self.focus.request.filter(|open| requests.contains(open)).or_else(latest_request)
     }
 
     /// Why the cluster makes no progress, if it makes none.
@@ -106,14 +128,17 @@ impl Inquiry {
         self.focus.topic != topic || self.focus.offset.is_none_or(|offset| offset == entry.offset)
     }
 
-    /// The first uncommitted write in the leader's log, or the one that the headline names.
-    fn uncommitted_write(&self) -> Option<EntryId> {
-        let sim = self.session.sim();
-        let (leader, _) = sim.leader()?;
-        let (log, commit_end) = (sim.log(leader)?, sim.status(leader)?.committed.unwrap_or(0));
-        let offsets = commit_end.max(sim.committed_log().end_offset())..log.end_offset();
-        let mut entries = offsets.filter_map(|offset| Some(EntryId::new(offset, log.get(offset)?)));
-        entries.find(|entry| entry.is_write() && self.matches_focus(Topic::Uncommitted, *entry))
+    /// The open write that the headline names, or else the first one of the leader, with the node that holds it.
+    fn uncommitted_write(&self) -> Option<(ReplicaId, EntryId)> {
+        let (sim, focused_node) = (self.session.sim(), self.focus.request.map(|open| open.node));
+        let leader =
+            focused_node.filter(|_| self.focus.topic == Topic::Uncommitted).or(sim.leader().map(|(id, _)| id))?;
+        let mut writes =
+            self.requests.iter().filter(|open| open.node == leader).filter_map(|open| match open.request {
+                Request::Write(write) => Some(EntryId::new(write.offset, write.entry)),
+                _ => None,
+            });
+        Some((leader, writes.find(|&entry| self.matches_focus(Topic::Uncommitted, entry))?))
     }
 
     /// Whether the lost election of [`Topic::Defeat`] is a pre-vote.
@@ -194,6 +219,8 @@ impl Inquiry {
             Topic::Stall => self.stall().map(|_| u64::MAX),
             Topic::Loss if self.superseded_write().is_some() => Some(position.saturating_sub(1)),
             Topic::Uncommitted => self.uncommitted_write().map(|_| position),
+            Topic::Request => self.request().map(|_| position),
+            Topic::Result => self.focus.step.filter(|_| self.explains_result()),
             Topic::Election if self.has_no_leader_or_candidate() => Some(position),
             Topic::Defeat => self.lost_election.as_ref().map(LostElection::step),
             Topic::Event if self.session.last_step().iter().any(is_vote) => Some(position),
@@ -216,6 +243,7 @@ impl Inquiry {
         ranked_topics(|topic| {
             let step = self.recency(topic)?;
             Some(match topic {
+                Topic::Request | Topic::Result => return None,
                 Topic::Loss if self.superseded_write().is_some() => u64::MAX,
                 Topic::Event if self.session.sim().leader().is_none() => self.session.position(),
                 Topic::Violation
@@ -234,9 +262,11 @@ impl Inquiry {
     /// The topics that have a chain, in the page's order: that of the headline, then the most recent.
     #[must_use]
     pub fn topics(&self) -> Vec<Topic> {
-        // No step exceeds the position, so only a violation or a stall outranks the headline's topic.
-        let lowest_priority = |topic| if topic == self.focus.topic { self.session.position() + 1 } else { 0 };
-        ranked_topics(|topic| Some(self.recency(topic)?.max(lowest_priority(topic))))
+        let mut topics = ranked_topics(|topic| self.recency(topic));
+        // `Event` is also the focus of a headline that has no topic, and then a violation or a stall comes first.
+        let is_urgent = |topic| self.focus.topic == Topic::Event && matches!(topic, Topic::Violation | Topic::Stall);
+        topics.sort_by_key(|&topic| !is_urgent(topic) && topic != self.focus.topic);
+        topics
     }
 
     /// The node and the entry that a topic is about, without the cost of its chain.
@@ -248,7 +278,7 @@ impl Inquiry {
                 let focused_entry = entries.iter().find(|entry| entry.is_write() && self.matches_focus(topic, **entry));
                 (Some(*node), focused_entry.copied().or_else(|| first_write_or_entry(entries)))
             }
-            (Topic::Uncommitted, _) => (None, self.uncommitted_write()),
+            (Topic::Uncommitted, _) => (None, self.uncommitted_write().map(|(_, entry)| entry)),
             (Topic::Commit, Some(fact)) => (Some(fact.node), self.committed_write().map(|(_, entry)| entry)),
             (_, fact) => (fact.map(|fact| fact.node), None),
         }
@@ -277,14 +307,21 @@ impl Inquiry {
                 return Some(Effect::StepDown { node: leader.node, term: leader.term });
             }
             Topic::Leader => return builder.explain_leader(fact?),
-            Topic::Uncommitted => return builder.explain_uncommitted(self.uncommitted_write()?),
+            Topic::Uncommitted => {
+                let (leader, entry) = self.uncommitted_write()?;
+                return builder.explain_uncommitted(leader, entry);
+            }
+            Topic::Request => return builder.explain_request(self.request()?),
+            Topic::Result => {
+                let (question, step) = self.result().filter(|_| self.explains_result())?;
+                builder.explain_result(question, step)?;
+            }
             Topic::Election if self.has_no_leader_or_candidate() => return builder.explain_no_leader(),
             Topic::Election => return builder.explain_campaign(fact?),
             Topic::Defeat => builder.explain_defeat(self.lost_election.as_ref()?)?,
             Topic::Read => builder.explain_read(fact?, None),
             Topic::Commit => builder.explain_commit(fact?, self.committed_write().map(|(_, entry)| entry)?),
             Topic::Event => {
-                let position = self.focus.step.map_or(position, |step| step.min(position));
                 // Follow two messages back, such as a response and its request.
                 builder.add_with_origins(Some(position).filter(|&step| step > 0)?, ESSENTIAL, 2);
                 let failures =

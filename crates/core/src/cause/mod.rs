@@ -10,7 +10,7 @@
 //! |---|---|
 //! | `journal` | Replays the run, and records which event supplied each vote, entry and commit |
 //! | `builder` | Collects the links of a chain, and the clues to its causes |
-//! | `elections`, `defeats`, `succession`, `entries`, `violations`, `waiting` | Follow the journal back for one topic |
+//! | `elections`, `defeats`, `succession`, `entries`, `violations`, `waiting`, `requests`, `results` | Follow the journal back for one topic |
 //! | `obstacles` | Finds out why a message did not arrive |
 //! | `factor`, `lifetime`, `repair` | List the possible causes (faults, requests and settings), and omit one |
 //! | `endings` | Adds the end of each fault that a chain shows |
@@ -36,6 +36,8 @@ mod lifetime;
 mod obstacles;
 mod repair;
 mod replay;
+mod requests;
+mod results;
 mod succession;
 mod verdict;
 mod violations;
@@ -53,3 +55,4 @@ pub use inquiry::{Focus, Inquiry};
 pub use investigation::Investigation;
 pub use journal::EVENTS_MAX;
 pub use obstacles::awaits_sync;
+pub use results::ResultQuestion;

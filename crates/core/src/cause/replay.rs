@@ -8,11 +8,12 @@ use super::chain::{Effect, EntryId};
 use super::factor::{Factor, factor_kinds};
 use super::journal::Journal;
 use super::repair;
+use crate::executor::MICROS_PER_MILLI;
 use crate::explain::stall::{Past, has_symptom, without_quorum};
 use crate::moves::{FailedMove, Hindrance, Move, Repetition, moves_between};
-use crate::raft::{Log, Payload, RoleKind};
+use crate::raft::{ClientResponse, Log, Payload, RoleKind};
 use crate::session::Session;
-use crate::sim::{Action, Command, CommandError, MarkKind};
+use crate::sim::{Action, Command, CommandError, MarkKind, SubmittedRead};
 use std::sync::Arc;
 
 /// A replay continues for this many of the longest timeouts after the effect, so that a mere delay changes nothing.
@@ -39,12 +40,15 @@ impl Episode {
         let effect_us =
             if end_position == session.position() { session.playhead_us() } else { journal.time_us(end_position) };
         // How long the replays continue after the effect. A lost quorum shows at once.
-        let extra_timeouts = match effect {
+        let protocol = &session.base().protocol;
+        let extra_us = match effect {
             Effect::NoQuorum => 0,
-            Effect::Violation | Effect::Wait { .. } => 1,
-            _ => EXTRA_TIMEOUTS,
+            // Given more time, the target could time out and win without the transfer.
+            Effect::NoTakeover { .. } => u64::from(protocol.timing().shortest_timeout_ms) * MICROS_PER_MILLI / 4,
+            _ if effect == Effect::Violation || effect.is_open_request() => protocol.longest_timeout_us(),
+            _ => EXTRA_TIMEOUTS * protocol.longest_timeout_us(),
         };
-        let end_us = effect_us + extra_timeouts * session.base().protocol.longest_timeout_us();
+        let end_us = effect_us + extra_us;
         let first_later_action = session.actions().iter().find(|action| action.at_us > end_us);
         let mut moves =
             moves_between(session, start_position..first_later_action.map_or(u64::MAX, |action| action.step));
@@ -94,6 +98,14 @@ impl Episode {
                 has_symptom(sim, Past { now_us: session.playhead_us(), marks, actions: session.actions() })
             }
             Effect::Wait { entry } => !self.has_entry(sim.committed_log(), entry),
+            Effect::Unanswered { node } => {
+                let earlier_reads = self.start_session.sim().reads();
+                let is_new = |read: &&SubmittedRead| read.response.is_none() || !earlier_reads.contains(read);
+                let mut reads = sim.reads().iter().filter(|read| read.node == node).filter(is_new).peekable();
+                reads.peek().is_none() || reads.any(|read| !matches!(read.response, Some(ClientResponse::Done { .. })))
+            }
+            Effect::NoTakeover { node } => !role_changes.any(|(id, role, _)| (id, role) == (node, RoleKind::Leader)),
+            Effect::NotAdded { nodes } => !nodes.without(sim.voters().all()).is_empty(),
             Effect::Loss { entry } => {
                 let leader_log = sim.leader().and_then(|(id, _)| sim.log(id));
                 !self.has_entry(sim.committed_log(), entry) && !leader_log.is_some_and(|log| self.has_entry(log, entry))
@@ -226,8 +238,8 @@ impl Replay {
     pub fn advance(&mut self, episode: &Episode, event_budget: &mut u64) -> Option<bool> {
         if self.last_position.is_none() {
             self.play_to(episode, episode.end_position, episode.effect_us, event_budget)?;
-            // An entry that is uncommitted or missing now may still be committed in the extra time.
-            let is_final = !matches!(episode.effect, Effect::Wait { .. } | Effect::Loss { .. });
+            // An open request may still end in the extra time, and a missing entry may still be committed.
+            let is_final = !episode.effect.is_open_request() && !matches!(episode.effect, Effect::Loss { .. });
             if is_final && episode.has_effect(&self.session) {
                 return Some(true);
             }

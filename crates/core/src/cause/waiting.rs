@@ -18,10 +18,11 @@ use super::succession::{ANY_TERM, starts_campaign};
 use crate::explain::slow_work::Slowness;
 use crate::explain::stall::{Cause, Repair, Stall, Symptom, WINDOW_TIMEOUTS, abandoned_leader, without_quorum};
 use crate::explain::{acknowledged, commits_older_by_count, holders};
-use crate::raft::{ReplicaSet, RoleKind, Traffic, Verdict};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Traffic, Verdict};
+use crate::requests::committers;
 use crate::sim::WorkKind;
 
-const STOPPING_FAULTS: &[FactorKind] = &[FactorKind::Crash, FactorKind::Shutdown, FactorKind::Pause];
+pub(super) const STOPPING_FAULTS: &[FactorKind] = &[FactorKind::Crash, FactorKind::Shutdown, FactorKind::Pause];
 pub(super) const SLOWING_FAULTS: &[FactorKind] = &[FactorKind::SyncTime, FactorKind::Latency];
 /// How many competing candidates a chain shows.
 const RIVALS_SHOWN: usize = 2;
@@ -85,6 +86,7 @@ impl Builder<'_> {
             Cause::NarrowTimeouts { .. } => self.add_premise(Premise::TimeoutRange, true),
             _ => {}
         }
+        self.suspect_membership_change();
         if is_quorum_lost {
             // If every round trip outlasts an election, even a restored majority would elect nobody.
             let is_slow =
@@ -130,12 +132,16 @@ impl Builder<'_> {
         if is_quorum_lost { Effect::NoQuorum } else { Effect::Stall }
     }
 
-    /// Explains why an entry in the leader's log is not committed yet: what holds up each missing acknowledgement, and
-    /// how many the leader needs.
-    pub fn explain_uncommitted(&mut self, entry: EntryId) -> Option<Effect> {
-        let (session, end_step) = (self.session, self.session.position());
-        let (sim, (leader, term)) = (session.sim(), session.sim().leader()?);
-        self.entry = Some(entry);
+    /// The position from which the obstacles of an open request are looked for at the earliest: two timeouts ago.
+    pub fn start_of_recent_past(&self) -> u64 {
+        let span_us = 2 * self.session.base().protocol.longest_timeout_us();
+        self.journal.position_before_time(self.session.playhead_us().saturating_sub(span_us))
+    }
+
+    /// Adds the append of an entry that a leader has not committed, and what holds up each missing acknowledgement.
+    pub fn add_missing_acknowledgements(&mut self, leader: ReplicaId, entry: EntryId) -> Option<()> {
+        let (sim, end_step) = (self.session.sim(), self.session.position());
+        let (term, committers) = (sim.status(leader)?.epoch, committers(sim, leader));
         let append_step = self.add_append(entry, ESSENTIAL).map_or(0, |fact| fact.step);
         let election = self.election(Some(leader), term, end_step);
         let election_step = election.as_ref().map_or(0, |won_election| won_election.win.step);
@@ -149,11 +155,8 @@ impl Builder<'_> {
         let own_term_offset = (entry.offset..log.end_offset())
             .find(|&offset| log.get(offset).is_some_and(|stored_entry| stored_entry.epoch == term));
         let awaited_offset = own_term_offset.unwrap_or(entry.offset);
-        // `committers` are the voters, with the quorum that a commit needs.
-        let pending_voters = sim.committers().all().without(acknowledged(sim, leader, awaited_offset));
-        // Look for obstacles since the append or the election, but at most two timeouts back.
-        let window_start_us = session.playhead_us().saturating_sub(2 * session.base().protocol.longest_timeout_us());
-        let start_step = append_step.max(election_step).max(self.journal.position_before_time(window_start_us));
+        let pending_voters = committers.all().without(acknowledged(sim, leader, awaited_offset));
+        let start_step = append_step.max(election_step).max(self.start_of_recent_past());
         self.onset = start_step.saturating_sub(1);
         let period = self.period(leader, start_step..end_step);
         let holders = holders(sim, entry.offset, entry.entry());
@@ -165,7 +168,7 @@ impl Builder<'_> {
         };
         // No peer is to blame if a majority already holds an old entry, and the leader has no entry of its own term.
         let peers = sim.ids().filter(|&id| {
-            pending_voters.contains(id) && (own_term_offset.is_some() || !sim.committers().is_majority(holders))
+            pending_voters.contains(id) && (own_term_offset.is_some() || !committers.is_majority(holders))
         });
         let leader_outage = period.final_outage(leader).filter(|_| is_unsynced).or_else(|| period.final_pause(leader));
         // Until the leader has an entry of its own term, no message in flight can lead to a commit (§5.4.2).
@@ -174,14 +177,21 @@ impl Builder<'_> {
             .filter_map(|peer| period.main_obstacle(peer, awaited_from(peer)))
             .filter(|finding| can_commit || finding.obstacle != Obstacle::InFlight);
         self.add_obstacles(&period, leader_outage.into_iter().chain(findings).collect());
-        let acknowledging_nodes = acknowledged(sim, leader, entry.offset);
+        Some(())
+    }
+
+    /// Explains why a write in a leader's log is not committed yet, and how many acknowledgements that leader needs.
+    pub fn explain_uncommitted(&mut self, leader: ReplicaId, entry: EntryId) -> Option<Effect> {
+        let (sim, end_step) = (self.session.sim(), self.session.position());
+        self.entry = Some(entry);
+        self.add_missing_acknowledgements(leader, entry)?;
+        let (committers, acknowledging_nodes) = (committers(sim, leader), acknowledged(sim, leader, entry.offset));
         // In a joint configuration, report the set of voters that still lacks a majority.
-        let unmet_quorum = sim.committers().lacking(acknowledging_nodes);
-        let voters = unmet_quorum.unwrap_or_else(|| sim.committers());
+        let voters = committers.lacking(acknowledging_nodes).unwrap_or(committers);
         let event = Event::Waiting {
             entry,
-            term,
-            holders,
+            term: sim.status(leader)?.epoch,
+            holders: holders(sim, entry.offset, entry.entry()),
             counted: acknowledging_nodes.intersection(voters.all()),
             voters: voters.all(),
             need: voters.majority(),

@@ -2,7 +2,7 @@
 
 use super::kinds::LogEntry;
 use crate::explain::committed_entry;
-use crate::raft::{Entry, Payload};
+use crate::raft::{Entry, Payload, ReplicaId};
 use crate::sim::{AppendedAt, ClientRequest, Mark, MarkKind, Sim};
 use std::ops::Range;
 
@@ -27,8 +27,16 @@ pub fn is_committed(sim: &Sim, place: &AppendedAt) -> bool {
     committed_entry(sim, place.offset).is_some_and(|entry| entry.epoch == place.epoch)
 }
 
-pub(super) fn log_entry(sim: &Sim, offset: u64, entry: Entry) -> LogEntry {
+pub(crate) fn log_entry(sim: &Sim, offset: u64, entry: Entry) -> LogEntry {
     LogEntry { offset, entry, is_retry: is_retry(sim, offset, entry.epoch) }
+}
+
+/// The entries of a running node that it has not committed. Those that an earlier leader has committed are left out.
+pub(crate) fn uncommitted_entries(sim: &Sim, id: ReplicaId) -> impl DoubleEndedIterator<Item = (u64, Entry)> {
+    let (log, known_end) = (sim.log(id), sim.status(id).and_then(|status| status.committed).unwrap_or(0));
+    let offsets = log.map_or(0..0, |log| known_end.max(log.start().end_offset)..log.end_offset());
+    let entries = offsets.filter_map(move |offset| Some((offset, log?.get(offset)?)));
+    entries.filter(|&(offset, entry)| sim.ever_committed(offset).is_none_or(|other| other.epoch != entry.epoch))
 }
 
 pub(super) fn committed_entries(sim: &Sim, offsets: Range<u64>) -> impl Iterator<Item = LogEntry> {

@@ -1,6 +1,7 @@
 //! Finds the configurations that have taken effect on a leader, or have been committed.
 
-use super::kinds::{Milestone, Reconfiguration};
+use super::entries::{log_entry, uncommitted_entries};
+use super::kinds::{LogEntry, Milestone, Reconfiguration};
 use super::observation::{Event, NodeState};
 use crate::explain::committed_entry;
 use crate::explain::durability::committed_end;
@@ -62,6 +63,17 @@ pub fn has_uncommitted_configuration(sim: &Sim, node: ReplicaId) -> bool {
     let Some(log) = sim.log(node) else { return false };
     let mut entries = (committed_end(sim)..log.end_offset()).filter_map(|offset| log.get(offset));
     entries.any(|entry| Configuration::in_entry(entry.payload).is_some())
+}
+
+/// A running node's latest configuration, if it changes the members and is not committed, with the voters before that
+/// change.
+pub(crate) fn uncommitted_change(sim: &Sim, node: ReplicaId) -> Option<(LogEntry, ReplicaSet)> {
+    let (offset, entry, new) = uncommitted_entries(sim, node)
+        .rev()
+        .find_map(|(offset, entry)| Some((offset, entry, Configuration::in_entry(entry.payload)?)))?;
+    let old = Configuration::committed_before(sim, offset.min(committed_end(sim)));
+    let old_voters = old.voters.both().map_or(old.voters.all(), |[old, _]| old);
+    (old != new).then(|| (log_entry(sim, offset, entry), old_voters))
 }
 
 pub(super) fn detect(event: &Event<'_>, milestones: &mut Vec<Milestone>) {

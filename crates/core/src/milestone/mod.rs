@@ -27,11 +27,13 @@ mod refusals;
 mod summary;
 
 pub use entries::{is_committed, is_retry, write_committed_before};
+pub(crate) use entries::{log_entry, uncommitted_entries};
 pub use kinds::{
     Campaign, DefeatCause, Entries, LogEntry, Milestone, Reached, Read, ReadBasis, Reconfiguration, Retry,
     StepDownReason,
 };
 pub use membership::has_uncommitted_configuration;
+pub(crate) use membership::uncommitted_change;
 pub(crate) use observation::Observation;
 pub use open_writes::{doomed_writes, undecided_writes};
 pub use summary::{merge, summarise};

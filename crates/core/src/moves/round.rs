@@ -50,6 +50,11 @@ impl Waves {
         self.delivered_count
     }
 
+    /// Whether the wave that has just arrived ends the round because only routine messages are left.
+    pub fn ends_in_routine(self, sim: &Sim) -> bool {
+        notable_message_count(sim) == self.notable_message_count && self.routine_count + 1 >= ROUTINE_WAVES_MAX
+    }
+
     /// Counts a wave that has just arrived. `None` if the round is over. A safety violation ends it too.
     pub fn after_wave(self, sim: &Sim) -> Option<Self> {
         let was_routine = notable_message_count(sim) == self.notable_message_count;
@@ -58,7 +63,7 @@ impl Waves {
             routine_count: if was_routine { self.routine_count + 1 } else { 0 },
             ..Self::new(sim)
         };
-        let is_endless = next.routine_count >= ROUTINE_WAVES_MAX || next.delivered_count >= WAVES_MAX;
+        let is_endless = self.ends_in_routine(sim) || next.delivered_count >= WAVES_MAX;
         let has_messages = sim.flights().any(|(key, _)| key.at_us != NEVER);
         (has_messages && !is_endless && next.violation_count == self.violation_count).then_some(next)
     }

@@ -354,6 +354,16 @@ impl AnyReplica {
         self.classic()?.transfer_target()
     }
 
+    /// The nodes that a leader has agreed to make voters, but has not put into a configuration yet.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn joining_nodes(&self) -> ReplicaSet {
+        match self {
+            Self::KRaft(replica) => replica.joining_nodes(),
+            Self::Classic(replica) => replica.joining_nodes(),
+        }
+    }
+
     /// The replicas whose Fetch requests are waiting at this one. Raft has none.
     #[doc(hidden)]
     #[must_use]

@@ -14,6 +14,7 @@ pub mod inputs;
 pub mod message_filter;
 pub mod observation;
 pub mod options;
+pub mod refusals;
 pub mod replay;
 pub mod rpc;
 pub mod stops;

@@ -137,7 +137,7 @@ pub fn describe_input(session: &Session, trace: StepTrace<'_>, is_unfinished: bo
     }
     let has_effects = explanation.why.is_some() || explanation.fault.is_some();
     // If a message has to wait for disk work, or such work ends, only the notes say so. The step's usual sentence
-    // would claim that it had no effect.
+    // would not mention that.
     let is_described_by_notes = trace.notes().next().is_some()
         && matches!(explanation.trigger, Trigger::Delivery { .. } | Trigger::Task { .. })
         && explanation.calls.is_empty()

@@ -60,7 +60,7 @@ fn run_version(session: &Session) -> (u32, usize) {
 /// The topic and the position in a value of the URL parameter, such as `leader-71`.
 pub fn parse_question(text: &str) -> Option<(Topic, u64)> {
     let (topic_name, position) = text.rsplit_once('-')?;
-    Topic::named(topic_name).zip(position.parse().ok())
+    Topic::named_on_page(topic_name).zip(position.parse().ok())
 }
 
 impl WhyState {

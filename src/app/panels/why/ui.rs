@@ -59,7 +59,7 @@ fn sentences(inquiry: &Inquiry, cause_chain: &Chain, navigation: Option<(u64, &C
             if cause_chain.has_untested_faults {
                 <p class="note">{ label!("why-untested") }</p>
             }
-            if let Some(reason) = general_reason(session, cause_chain) {
+            if let Some(reason) = general_reason(inquiry, cause_chain) {
                 <p class="card reason">{ reason }</p>
             }
         </>

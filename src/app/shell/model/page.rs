@@ -19,7 +19,7 @@ use crate::app::places::what_if::model::find_violation::ViolationSearch;
 use crate::app::places::what_if::model::state::WhatIf;
 use crate::app::stage::callout::view::content::Callout;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::narration::hint::FollowedHints;
+use crate::app::stage::narration::model::hint::FollowedHints;
 use crate::app::stage::playback::model::player::PlaybackState;
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::context::RunContext;

@@ -11,7 +11,7 @@ use super::source::choice::current_source;
 use super::source::interface::{Side, Source};
 use crate::app::panels::protocol_view::model::url::restore_selection;
 use crate::app::stage::cluster::view::scene::Scene;
-use crate::app::stage::narration::hint::{Hint, hint};
+use crate::app::stage::narration::model::hint::{Hint, hint};
 use crate::app::stage::run::model::comparison::ComparedRun;
 use crate::app::stage::run::model::protocol_view::Pane;
 use crate::app::stage::run::model::view_state::Overlay;

@@ -79,15 +79,8 @@ fn card_or_narration(page: &Page, narration: &Rc<Narration>, callbacks: &Callbac
     let offers_return_to_lesson = (browser::is_embedded() || page.choices.is_projector)
         && page.school.has_left()
         && !matches!(page.notice, Some(Notice::LessonOver | Notice::LeftLesson));
-    Some(summary::panel(
-        &context,
-        source.controls(),
-        narration,
-        page.hint(),
-        definition,
-        offers_return_to_lesson,
-        &callbacks.why,
-    ))
+    let texts = summary::Texts { title: title(run, session), hint: page.hint(), glossary_definition: definition };
+    Some(summary::panel(&context, source.controls(), narration, texts, offers_return_to_lesson, &callbacks.why))
 }
 
 /// The QR code of a live question, while the class scans it.

@@ -44,6 +44,14 @@ fn changed_configuration(current: Configuration, operation: MemberChange, nodes:
 }
 
 impl ClassicReplica {
+    /// The new voters that are catching up before a leader appends their configuration.
+    pub(crate) fn joining_nodes(&self) -> ReplicaSet {
+        match &self.extensions.change {
+            Some(Change::CatchingUp { joiners, .. }) => joiners.iter().map(|(id, _)| id).collect(),
+            _ => ReplicaSet::default(),
+        }
+    }
+
     /// The configuration in effect. It is the latest one in the log, or the latest committed one if
     /// [`Rule::ConfigFromLog`] is disabled.
     fn current_configuration(&self) -> Configuration {

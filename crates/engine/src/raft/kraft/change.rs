@@ -52,6 +52,12 @@ const fn error_code(error: ChangeError) -> ErrorCode {
 }
 
 impl KRaftReplica {
+    /// The new voter whose ApiVersions response a leader is waiting for.
+    pub(crate) fn joining_nodes(&self) -> ReplicaSet {
+        let addition = self.pending_change.filter(|change| matches!(change.stage, Stage::AwaitingApiVersions { .. }));
+        addition.map(|change| ReplicaSet::only(change.voter)).unwrap_or_default()
+    }
+
     /// Whether the replica with this node id and directory id is a voter. If the voter set lists no directory id for
     /// the node, as in a static quorum, any disk matches.
     #[inline]

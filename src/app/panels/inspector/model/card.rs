@@ -12,6 +12,7 @@ use crate::app::panels::inspector::view::event::{EventStatus, EventView, event_v
 use crate::app::panels::rules::view::{AppliedRule, applied_rules};
 use crate::app::stage::cluster::model::actions::Selected;
 use crate::app::stage::cluster::view::requests::recent_receipts;
+use crate::app::stage::narration::view::requests::at_node;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::effect::Effect;
 use crate::app::stage::run::model::offer::Offer;
@@ -162,6 +163,14 @@ fn election_timer_offer(run: RunContext<'_>, sim: &Sim, subject: Selected) -> Op
     ))
 }
 
+/// Adds the user's open requests to the description of a node.
+fn with_open_requests(run: RunContext<'_>, subject: Selected, description: Sentence) -> Sentence {
+    let (Selected::Node(id), Some(session)) = (subject, run.session.filter(|_| run.is_sandbox())) else {
+        return description;
+    };
+    wording::phrases(session).join([description].into_iter().chain(at_node(session, id)))
+}
+
 /// For a client of the sandbox: what it knows about its last requests, and how to see a retry, until it has
 /// used the network.
 fn list_of_requests(run: RunContext<'_>, subject: Selected) -> Option<Sentence> {
@@ -220,7 +229,8 @@ impl Inspection {
         }
         let inspection = inspection.unwrap_or_else(|| Self {
             title: if subject == Selected::PARTITION { label!("toolbar-partition") } else { details.title.clone() },
-            text: list_of_requests(run, subject).unwrap_or_else(|| details.reason.clone()),
+            text: list_of_requests(run, subject)
+                .unwrap_or_else(|| with_open_requests(run, subject, details.reason.clone())),
             actions: run.actions_on(subject),
             timer_offer: election_timer_offer(run, session.sim(), subject),
             viewpoint_offer: match subject {

@@ -38,7 +38,7 @@ fn caption(session: &Session, chain_link: &Link) -> Sentence {
         | Event::Voters { .. }
         | Event::Leaderless => Sentence::default(),
         Event::RequestedPreVotes { .. } => tr!("caption-pre-vote"),
-        Event::Waiting { .. } => tr!("caption-waiting"),
+        Event::Waiting { .. } | Event::Pending { .. } => tr!("caption-waiting"),
         Event::Request { .. } => tr!("caption-request"),
         Event::Setting { .. } | Event::Premise { .. } => tr!("caption-setting"),
         Event::Repaired { .. } => tr!("caption-repair"),

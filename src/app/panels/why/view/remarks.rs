@@ -10,9 +10,11 @@ use super::text::{competing_candidates, rule_change_argument, unambiguous_entry_
 use crate::app::common::view::values::format_value;
 use crate::app::common::view::wording::{self, language};
 use crate::cause::{
-    Blame, Chain, Claim, Difference, Effect, Event, Factor, Link, Loss, Premise, Remark, Topic, Variable,
+    Blame, Chain, Claim, Difference, Effect, Event, Factor, Inquiry, Link, Loss, Premise, Remark, ResultQuestion,
+    Topic, Variable,
 };
 use crate::raft::{AnyNote, NoteCategory, QUORUM, ReplicaSet, RoleKind, Value};
+use crate::requests::{OpenRequest, Request, Wait};
 use crate::session::Session;
 use crate::sim::{Command, Property, TraceEventKind};
 use crate::text::{Phrases, Sentence};
@@ -95,6 +97,11 @@ pub fn remark(session: &Session, chain: &Chain, chain_link: &Link) -> Option<Sen
         Effect::NoQuorum => tr!("cause-has-quorum"),
         Effect::Loss { entry } => tr!("cause-no-loss", entry = unambiguous_entry_name(session, entry)),
         Effect::Wait { entry } => tr!("cause-no-wait", entry = unambiguous_entry_name(session, entry)),
+        Effect::Unanswered { .. } => tr!("cause-read-answered"),
+        Effect::NoTakeover { node } => tr!("cause-takes-over", node = language().who(node)),
+        Effect::NotAdded { nodes } => {
+            tr!("cause-added", nodes = wording::phrases(session).nodes(nodes), count = nodes.len())
+        }
         Effect::Election { node, term } => {
             tr!("cause-no-election", node = language().who(node), term = wording::phrases(session).term(term))
         }
@@ -148,8 +155,9 @@ pub fn cause_names(session: &Session, blame: &Blame, causes: &[Factor]) -> Strin
 }
 
 /// The protocol rule behind an event of the chain. One event can apply several, such as adopting a term and then
-/// granting a vote, so this prefers the rule that the event's sentence is about.
-fn applied_rule(session: &Session, chain_link: &Link) -> Option<&'static str> {
+/// granting a vote, so this picks the rule that the event's sentence is about. Any other rule of the event is relevant
+/// only if the question is about that event itself.
+fn applied_rule(session: &Session, topic: Topic, chain_link: &Link) -> Option<&'static str> {
     let describes_event = |note: &AnyNote| match chain_link.event {
         Event::SteppedDown { .. } | Event::Resigned { .. } => {
             note.role_change().is_some_and(|change| change.from == Some(RoleKind::Leader))
@@ -165,14 +173,39 @@ fn applied_rule(session: &Session, chain_link: &Link) -> Option<&'static str> {
             TraceEventKind::Note(note) if describes_event(&note) => Some(language().rule_of(&note)),
             _ => None,
         });
-        rule = rule_of_note.or_else(|| wording::rule(session, trace));
+        rule = rule_of_note.or_else(|| wording::rule(session, trace).filter(|_| topic == Topic::Event));
     });
     rule
 }
 
+/// The message with the rule that makes a request wait.
+const fn request_rule(open: OpenRequest, is_kraft: bool) -> Option<&'static str> {
+    Some(match (open.request, open.wait) {
+        (Request::Read(_), Wait::Copies { .. }) | (Request::Write(_), _) => return None,
+        (Request::Read(_), _) => "raft-why-read-index",
+        (Request::Membership { .. }, _) if is_kraft => "kraft-why-membership",
+        (Request::Membership { .. }, Wait::CatchUp { .. }) => "raft-why-catching-up",
+        (Request::Membership { .. }, _) => "raft-why-membership",
+        (Request::Transfer { .. }, _) => "raft-why-transfer",
+    })
+}
+
+/// The message with the rule behind a result.
+const fn result_rule(result: ResultQuestion, is_kraft: bool) -> Option<&'static str> {
+    Some(match result {
+        ResultQuestion::Retry(_) | ResultQuestion::Duplicate(_) => "cause-retry-reason",
+        ResultQuestion::CatchUp { .. } => return None,
+        ResultQuestion::Snapshot { .. } if is_kraft => "kraft-why-snapshot",
+        ResultQuestion::Snapshot { .. } => "raft-why-install-snapshot",
+        ResultQuestion::Configuration if is_kraft => "kraft-why-membership",
+        ResultQuestion::Configuration => "raft-why-membership",
+    })
+}
+
 /// The general reason behind a chain: what is wrong with a changed rule, or else the rule of the last event.
 #[must_use]
-pub fn general_reason(session: &Session, chain: &Chain) -> Option<String> {
+pub fn general_reason(inquiry: &Inquiry, chain: &Chain) -> Option<String> {
+    let session = inquiry.session();
     let (protocol, last_link) = (&session.base().protocol, chain.links.last()?);
     let is_deviation = |chain_link: &Link| matches!(chain_link.remark, Some(Remark::Deviation(_)));
     let has_premise = |kind| chain.links.iter().any(|chain_link| chain_link.event == Event::Premise { kind });
@@ -210,6 +243,10 @@ pub fn general_reason(session: &Session, chain: &Chain) -> Option<String> {
         // `pulls` is true for KRaft, whose followers fetch from the leader.
         (Topic::Uncommitted, ..) if terminology.pulls => Some(label!("kraft-why-high-watermark")),
         (Topic::Uncommitted, ..) => Some(label!("raft-why-committed")),
+        (Topic::Request, ..) if let Event::Pending { request } = last_link.event => {
+            request_rule(request, terminology.pulls).map(|message_id| label!(message_id))
+        }
+        (Topic::Result, ..) => result_rule(inquiry.result()?.0, terminology.pulls).map(|message_id| label!(message_id)),
         (Topic::Loss, ..) => {
             let (sim, entry) = (session.sim(), chain.entry?);
             let is_overwritten = chain.links.iter().any(|chain_link| {
@@ -229,7 +266,7 @@ pub fn general_reason(session: &Session, chain: &Chain) -> Option<String> {
         }),
         _ if let Some((term, _)) = competing_candidates(chain) => Some(rivalry_reason(session, term)),
         _ if last_link.event == Event::Leaderless => None,
-        _ => applied_rule(session, last_link).map(str::to_owned),
+        _ => applied_rule(session, chain.topic, last_link).map(str::to_owned),
     }
 }
 

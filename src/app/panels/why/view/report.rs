@@ -99,6 +99,6 @@ fn chain_json(inquiry: &Inquiry, topic: Topic, topics: &[Topic]) -> Option<Value
         "links": cause_chain.links.iter().map(link_json).collect::<Value>(),
         "blame": cause_chain.blame.as_ref().map(|blame| blame_json(session, &investigation, blame)),
         "has_untested_faults": cause_chain.has_untested_faults,
-        "reason": general_reason(session, cause_chain),
+        "reason": general_reason(inquiry, cause_chain),
     }))
 }

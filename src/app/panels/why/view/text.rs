@@ -2,16 +2,17 @@
 //! of the answer. The answer is a [`Chain`] of causes, and a link is one event in it.
 
 use super::event::{describe, describe_fully, describe_note, describe_protection, to_clause};
-use super::focus::result_question;
 use super::{factors, obstacles};
+use crate::app::common::view::entry_names::write_text;
 use crate::app::common::view::values::format_value;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::narration::view::defeat::describe_defeat;
-use crate::app::stage::narration::view::{stall, violation};
-use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, Topic, awaits_sync};
+use crate::app::stage::narration::view::{requests, stall, violation};
+use crate::cause::{Chain, EntryId, Event, Inquiry, Link, Loss, ResultQuestion, Topic, awaits_sync};
 use crate::explain::{commits_older_by_count, entry_on};
 use crate::outcome::candidate_status::candidate_status;
 use crate::raft::{Payload, ReplicaId, ReplicaSet, RoleKind, Value};
+use crate::requests::{OpenRequest, Request};
 use crate::session::Session;
 use crate::sim::{Action, Property};
 use crate::text::{Part, Referent, Sentence};
@@ -59,6 +60,26 @@ pub(super) fn unambiguous_entry_name(session: &Session, entry: EntryId) -> Sente
     if (0..log.end_offset()).any(has_same_name) { full_entry_name(session, entry) } else { entry_name(session, entry) }
 }
 
+fn request_question(open: OpenRequest) -> Sentence {
+    match open.request {
+        Request::Transfer { to } => tr!("why-transfer-waits", node = language().who(to)),
+        Request::Membership { .. } => tr!("why-change-waits"),
+        Request::Read(_) | Request::Write(_) => tr!("why-read-waits"),
+    }
+}
+
+fn result_question(result: ResultQuestion) -> Sentence {
+    match result {
+        ResultQuestion::Retry(_) => tr!("why-retry"),
+        ResultQuestion::Duplicate(write) => {
+            tr!("why-committed-twice", write = write_text(write.entry.payload).unwrap_or_default())
+        }
+        ResultQuestion::CatchUp { node } => tr!("why-behind", node = language().who(node)),
+        ResultQuestion::Snapshot { node } => tr!("why-snapshot-needed", node = language().who(node)),
+        ResultQuestion::Configuration => tr!("why-configuration"),
+    }
+}
+
 /// The question that the panel asks about a topic, with the node and the entry that it concerns.
 #[must_use]
 pub fn question(inquiry: &Inquiry, topic: Topic) -> Sentence {
@@ -83,8 +104,9 @@ pub fn question(inquiry: &Inquiry, topic: Topic) -> Sentence {
         (Topic::Defeat, _) => tr!("why-election-lost", node = node_name),
         (Topic::StepDown, _) => tr!("why-step-down", node = node_name),
         (Topic::Leader, _) => tr!("why-leader", node = node_name),
-        (Topic::Event, _) if let Some(question) = result_question(inquiry) => question,
-        (Topic::Violation | Topic::Event, _) => tr!("why-event"),
+        (Topic::Request, _) if let Some(open) = inquiry.request() => request_question(open),
+        (Topic::Result, _) if let Some((result, _)) = inquiry.result() => result_question(result),
+        (Topic::Violation | Topic::Event | Topic::Request | Topic::Result, _) => tr!("why-event"),
     }
 }
 
@@ -132,8 +154,10 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
     let node = chain_link.node.unwrap_or(ReplicaId(0));
     let (node_name, name_entry) = (name_node(node), |entry| unambiguous_entry_name(session, entry));
     match chain_link.event {
-        // The event that a question is about is told in full, such as a snapshot with its entries or a read with its wait.
-        Event::Stored { .. } | Event::Other if inquiry.focused_step() == Some(chain_link.step) => {
+        // A snapshot is told as such, and not by the entries that it brings.
+        Event::Stored { .. } | Event::Other
+            if matches!(inquiry.result(), Some((ResultQuestion::Snapshot { .. }, step)) if step == chain_link.step) =>
+        {
             describe_fully(session, chain_link.step)
         }
         Event::StartedElection { term, told_by: Some(leader), .. } => {
@@ -193,6 +217,10 @@ pub fn link_sentence(inquiry: &Inquiry, chain_link: &Link) -> Sentence {
                 term = term,
                 entry_word = phrases.terminology.entry
             )
+        }
+        Event::Pending { request } => {
+            let statement = requests::describe(session, request);
+            to_clause(phrases.join([statement.text, statement.reason]))
         }
         Event::Leaderless => tr!("cause-leaderless"),
         Event::Voters { voters } => phrases.about_nodes("cause-voters", voters),

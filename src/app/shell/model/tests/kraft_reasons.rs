@@ -21,7 +21,7 @@ fn reason_at(link: &str) -> String {
     let mut tab = BrowserTab::open(&format!("#{link}"));
     tab.send(PageMsg::Why(WhyMsg::Open));
     let chain = &tab.page().explanation().unwrap().investigation.chain;
-    general_reason(tab.page().session().unwrap(), chain).unwrap_or_default()
+    general_reason(&tab.page().explanation().unwrap().inquiry, chain).unwrap_or_default()
 }
 
 #[test]

@@ -5,8 +5,7 @@ use crate::app::common::ui::button::{Button, ButtonKind};
 use crate::app::common::ui::recap::recap_list;
 use crate::app::common::ui::sentence::{SentenceMsg, render_sentence};
 use crate::app::common::view::wording::language;
-use crate::app::stage::chapter::model::card::title;
-use crate::app::stage::narration::hint::Hint;
+use crate::app::stage::narration::model::hint::Hint;
 use crate::app::stage::narration::model::{answered_results, spoken_move};
 use crate::app::stage::narration::view::summary;
 use crate::app::stage::playback::model::player::TimeMsg;
@@ -158,13 +157,19 @@ pub fn NarrationPanel(props: &NarrationPanelProps) -> Html {
     }
 }
 
+/// The texts around the narration.
+pub struct Texts {
+    pub title: String,
+    pub hint: Option<Hint>,
+    pub glossary_definition: Option<String>,
+}
+
 /// Draws the narration of a run.
 pub fn panel(
     &PanelContext { run, session, on_effect, on_sentence }: &PanelContext<'_>,
     controls: Controls,
     narration: &Rc<summary::Narration>,
-    hint: Option<Hint>,
-    glossary_definition: Option<String>,
+    Texts { title, hint, glossary_definition }: Texts,
     has_paused_lesson: bool,
     on_why: &Callback<()>,
 ) -> Html {
@@ -185,7 +190,7 @@ pub fn panel(
             spoken_move={spoken_move(run)}
             has_callout={run.callout.is_some()}
             {hint}
-            title={title(run, session)}
+            {title}
             narration={narration.clone()}
             node_names={Rc::from(session.names())}
             is_playing={run.playback.is_going()}

@@ -1,13 +1,15 @@
 //! Says what the user can do about a run that is stuck.
 
-use super::leadership::{has_working_leader, reaches_majority};
-use super::stall::{self, Diagnosis, repair_advice};
+use super::election::seeks_votes;
+use super::leadership::has_working_leader;
+use super::moment::current_stall;
+use super::stall::{Diagnosis, repair_advice};
+use crate::app::common::view::refusals::is_refusal_for_leader;
 use crate::app::common::view::wording::{self, language};
-use crate::app::stage::run::model::membership::{awaited_voter, has_pending_change};
-use crate::app::stage::run::model::repetition::is_refusal_for_leader;
 use crate::explain::stall::Repair;
 use crate::moves::is_forced_timeout;
-use crate::raft::ReadWait;
+use crate::raft::{MemberChange, Replica, ReplicaId, RoleKind};
+use crate::requests::{OpenRequest, Request, Wait, latest_of_user, open_requests, reaches_majority};
 use crate::session::Session;
 use crate::sim::{Command, TraceEventKind};
 use crate::text::Sentence;
@@ -32,27 +34,54 @@ fn for_early_timeout(session: &Session) -> Option<Sentence> {
     None
 }
 
-/// What a read at a leader needs, if delivering the messages is not enough.
-fn for_waiting_read(session: &Session) -> Option<Sentence> {
-    let sim = session.sim();
-    let (leader, wait) = sim.read_wait(*sim.reads().last().filter(|read| read.response.is_none())?)?;
-    if matches!(wait, ReadWait::ReadIndex | ReadWait::Apply) || !sim.settings().protocol.changes().is_empty() {
+/// What the user's latest open request needs, if delivering the messages is not enough.
+fn for_open_request(session: &Session, requests: &[OpenRequest]) -> Option<Sentence> {
+    let (sim, (open, _)) = (session.sim(), latest_of_user(session, requests)?);
+    let needs_majority = matches!(open.wait, Wait::Copies { .. } | Wait::OwnTermCommit | Wait::Confirmation);
+    // A write on the wrong side of a partition is often the point of a scene.
+    if !needs_majority || matches!(open.request, Request::Write(_)) || !sim.settings().protocol.changes().is_empty() {
         return None;
     }
+    let leader = open.held_by;
     if !reaches_majority(sim, leader) {
         let is_partitioned = sim.ids().any(|id| sim.groups().are_apart(leader, id));
         let repair = if is_partitioned { Repair::HealPartition } else { Repair::RestoreLinks };
         return (!sim.is_whole()).then(|| repair_advice(wording::phrases(session), repair));
     }
     let has_own_entry = sim.log(leader)?.last_epoch() == sim.status(leader)?.epoch;
-    (wait == ReadWait::FirstCommit && !has_own_entry).then(|| tr!("advice-commit-write"))
+    (matches!(open.request, Request::Read(_)) && open.wait == Wait::OwnTermCommit && !has_own_entry)
+        .then(|| tr!("advice-commit-write"))
+}
+
+/// The node that the last requested change was to make a voter, if it is running and is not one yet.
+fn awaited_voter(session: &Session) -> Option<ReplicaId> {
+    let (change, nodes) =
+        session.past_actions().iter().rev().find_map(|action| match action.command.as_command()? {
+            Command::ChangeMembers { how, who, .. } => Some((how, who)),
+            _ => None,
+        })?;
+    let sim = session.sim();
+    nodes.iter().find(|&id| change == MemberChange::Add && sim.replica(id).is_some() && !sim.voters().contains(id))
 }
 
 /// Says how to add a node again, if the change has ended without it.
-fn for_abandoned_addition(session: &Session) -> Option<Sentence> {
-    let (sim, node) = (session.sim(), awaited_voter(session)?);
-    let is_pending = sim.ids().any(|id| has_pending_change(sim, id));
-    (!is_pending).then(|| tr!("add-node-abandoned", node = language().who(node)).capital())
+fn for_abandoned_addition(session: &Session, requests: &[OpenRequest]) -> Option<Sentence> {
+    let is_pending = requests.iter().any(|open| matches!(open.request, Request::Membership { .. }));
+    let node = awaited_voter(session).filter(|_| !is_pending)?;
+    Some(tr!("add-node-abandoned", node = language().who(node)).capital())
+}
+
+/// Says why no election has begun, after a round in which a KRaft leader has named its successors.
+fn for_resignation(session: &Session) -> Option<Sentence> {
+    let sim = session.sim();
+    let roles: Vec<_> = sim.ids().filter_map(|id| sim.replica(id)).map(|replica| replica.status().role).collect();
+    let is_waiting = roles.contains(&RoleKind::Resigned)
+        && roles.contains(&RoleKind::Follower)
+        && sim.leader().is_none()
+        && !sim.ids().any(|id| seeks_votes(sim, id));
+    let is_announced = !sim.flights().any(|(_, flight)| flight.message.summary().kind.rpc() == Some("EndQuorumEpoch"));
+    let is_clock_still = session.past_actions().last()?.at_us == session.playhead_us();
+    (is_waiting && is_announced && is_clock_still).then(|| tr!("advice-successors-wait"))
 }
 
 #[must_use]
@@ -60,8 +89,12 @@ pub fn advice(session: &Session) -> Option<Sentence> {
     if !session.sim().violations().is_empty() {
         return None;
     }
-    if let Some(stall) = stall::current(session) {
+    if let Some(stall) = current_stall(session) {
         return Some(Diagnosis::of(session, stall).advice);
     }
-    for_early_timeout(session).or_else(|| for_waiting_read(session)).or_else(|| for_abandoned_addition(session))
+    let requests = open_requests(session.sim());
+    for_early_timeout(session)
+        .or_else(|| for_resignation(session))
+        .or_else(|| for_open_request(session, &requests))
+        .or_else(|| for_abandoned_addition(session, &requests))
 }

@@ -33,7 +33,7 @@ fn snapshot_under_way(moment: &Moment<'_>, reached: &Reached, leader: ReplicaId,
     let message_id = if terminology.pulls { "headline-snapshot-fetched" } else { "headline-snapshot-sent" };
     let text = tr!(message_id, leader = leader.clone(), node = node.clone()).capital();
     let reason = tr!("because-discarded", leader = leader, node = node, entries_word = terminology.entries).capital();
-    Some(Statement::of_event(text, reached).because(reason))
+    Some(Statement::of_result(text, reached).because(reason))
 }
 
 pub(super) fn snapshot_transfer(moment: &Moment<'_>) -> Option<Statement> {
@@ -45,7 +45,7 @@ pub(super) fn snapshot_transfer(moment: &Moment<'_>) -> Option<Statement> {
                 if has_caught_up { "headline-caught-up-by-snapshot" } else { "headline-snapshot-installed" };
             let text = tr!(message_id, node = language().who(node)).capital();
             let reason = about_snapshot(moment, "because-snapshot-covers", end_offset);
-            Some(Statement::of_event(text, reached).because(reason))
+            Some(Statement::of_result(text, reached).because(reason))
         }
         _ => None,
     })
@@ -66,7 +66,7 @@ pub(super) fn new_snapshot(moment: &Moment<'_>) -> Option<Statement> {
             nodes.iter().all(|id| stored_log(moment.sim, id).is_some_and(|log| log.start().end_offset >= end_offset));
         let message_id = if is_compacted { "because-snapshot-replaces" } else { "because-snapshot-covers" };
         let text = moment.phrases.about_nodes("headline-snapshot-taken", nodes);
-        Some(Statement::of_event(text, reached).because(about_snapshot(moment, message_id, end_offset)))
+        Some(Statement::plain(text).because(about_snapshot(moment, message_id, end_offset)))
     })
 }
 
@@ -89,6 +89,6 @@ pub(super) fn caught_up_nodes(moment: &Moment<'_>) -> Option<Statement> {
             }
             _ => return None,
         };
-        Some(Statement::of_event(text, reached))
+        Some(Statement::of_result(text, reached))
     })
 }

@@ -2,13 +2,14 @@
 
 use super::moment::Moment;
 use super::statement::Statement;
-use super::{catch_up, election, leadership, membership, reads, refusals, stall, violation, writes};
+use super::{catch_up, election, leadership, membership, reads, refusals, requests, stall, violation, writes};
 use crate::session::Session;
 
 /// The first of these that has something to say gives the headline.
-const PRIORITIES: [fn(&Moment<'_>) -> Option<Statement>; 15] = [
+const PRIORITIES: [fn(&Moment<'_>) -> Option<Statement>; 17] = [
     violation::first,
     refusals::refused_move,
+    requests::made_without_quorum,
     stall::diagnosis,
     election::in_progress,
     // The results since the user's last move.
@@ -16,18 +17,20 @@ const PRIORITIES: [fn(&Moment<'_>) -> Option<Statement>; 15] = [
     writes::duplicate,
     membership::new_configuration,
     catch_up::snapshot_transfer,
-    latest_request,
+    progress_of_request,
     leadership::latest_change,
     catch_up::new_snapshot,
     catch_up::caught_up_nodes,
     // The present state.
-    writes::unsettled,
-    membership::pending_addition,
+    requests::latest,
+    requests::inherited_write,
+    writes::doomed,
     election::beside_leader,
 ];
 
-fn latest_request(moment: &Moment<'_>) -> Option<Statement> {
-    moment.latest(|reached| writes::progress(moment, reached).or_else(|| reads::progress(moment, reached)))
+fn progress_of_request(moment: &Moment<'_>) -> Option<Statement> {
+    let rules = [writes::progress, requests::copied_write, reads::progress];
+    moment.latest(|reached| rules.iter().find_map(|rule| rule(moment, reached)))
 }
 
 /// The headline of the current moment. If nothing else applies, it says who leads.

@@ -5,9 +5,10 @@ use super::moment::Moment;
 use super::statement::Statement;
 use crate::app::common::view::wording::{self, language};
 use crate::cause::{Focus, Topic};
-use crate::explain::{Headline, is_running, reach, wiped_voters};
+use crate::explain::{Headline, is_running, reach};
 use crate::milestone::{Campaign, DefeatCause, Milestone, Reached, StepDownReason};
-use crate::raft::{Replica, ReplicaId, ReplicaSet, RoleKind, Voters};
+use crate::raft::{ReplicaId, ReplicaSet, RoleKind, Voters};
+use crate::requests::reaches_majority;
 use crate::session::Session;
 use crate::sim::{MarkKind, Sim};
 use crate::text::{Phrases, Sentence};
@@ -17,14 +18,6 @@ use crate::tr;
 fn winners(session: &Session) -> impl Iterator<Item = ReplicaId> {
     let marks = session.past_marks().iter().rev();
     marks.filter(|mark| matches!(mark.what, MarkKind::Became { role: RoleKind::Leader, .. })).map(|mark| mark.replica)
-}
-
-/// Whether a node can exchange messages with a majority of its voters. One that has lost its disk no longer counts.
-pub(super) fn reaches_majority(sim: &Sim, id: ReplicaId) -> bool {
-    sim.replica(id).is_some_and(|replica| {
-        let voters = sim.settings().protocol.committers(replica.votes().voters);
-        voters.is_majority(reach(sim, id, voters).without(wiped_voters(sim, replica)))
-    })
 }
 
 /// Whether a running leader can exchange messages with a majority.

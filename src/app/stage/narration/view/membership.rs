@@ -2,9 +2,6 @@
 
 use super::moment::Moment;
 use super::statement::Statement;
-use crate::app::common::view::wording::language;
-use crate::app::stage::run::model::membership::{awaited_voter, has_pending_change};
-use crate::cause::Focus;
 use crate::milestone::{Milestone, Reached, Reconfiguration, StepDownReason, has_uncommitted_configuration};
 use crate::raft::Voters;
 use crate::text::{Phrases, Sentence};
@@ -35,14 +32,14 @@ fn describe(moment: &Moment<'_>, reached: &Reached, change: Reconfiguration, is_
             new_need = new_need,
             new_count = new.len()
         );
-        return Statement::of_event(tr!("headline-joint"), reached).because(reason);
+        return Statement::of_result(tr!("headline-joint"), reached).because(reason);
     }
     let reason = if is_committed {
         tr!("because-change-committed", need = change.voters.majority(), count = change.voters.all().len())
     } else {
         tr!("because-change-in-effect")
     };
-    Statement::of_event(describe_change(moment.phrases, change), reached).because(reason)
+    Statement::of_result(describe_change(moment.phrases, change), reached).because(reason)
 }
 
 /// The configuration that has taken effect or been committed, while it is in use.
@@ -66,11 +63,4 @@ pub(super) fn new_configuration(moment: &Moment<'_>) -> Option<Statement> {
         }
         _ => None,
     })
-}
-
-/// Says that a leader has accepted a new voter, and has not added it yet.
-pub(super) fn pending_addition(moment: &Moment<'_>) -> Option<Statement> {
-    let node = awaited_voter(moment.session)?;
-    let is_pending = moment.sim.ids().any(|id| has_pending_change(moment.sim, id));
-    is_pending.then(|| Statement::new(tr!("add-node-pending", node = language().who(node)).capital(), Focus::default()))
 }

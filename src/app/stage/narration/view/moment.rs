@@ -4,13 +4,25 @@
 use super::statement::Statement;
 use crate::app::common::view::changes::{SEARCHED_STEPS_MAX, last_notable_change};
 use crate::app::common::view::wording;
-use crate::explain::{Change, Headline, majority_headline};
+use crate::explain::stall::{Past, Stall, diagnose, without_quorum};
+use crate::explain::{Change, Headline, headline, majority_headline};
 use crate::milestone::{Milestone, Reached};
 use crate::moves::starts_something;
 use crate::raft::ReplicaSet;
+use crate::requests::{OpenRequest, open_requests};
 use crate::session::Session;
 use crate::sim::{Mark, Sim};
 use crate::text::Phrases;
+
+/// Why the cluster makes no progress, if it makes none.
+pub(super) fn current_stall(session: &Session) -> Option<Stall> {
+    let past = Past { now_us: session.playhead_us(), marks: session.past_marks(), actions: session.past_actions() };
+    match headline(session.sim(), None) {
+        Headline::Broken { .. } => None,
+        Headline::TooFew { .. } => without_quorum(session.sim()),
+        _ => diagnose(session.sim(), past),
+    }
+}
 
 pub(super) struct Moment<'a> {
     pub session: &'a Session,
@@ -18,6 +30,8 @@ pub(super) struct Moment<'a> {
     pub phrases: Phrases<'static>,
     pub last_change: Option<Change>,
     pub state: Headline,
+    pub stall: Option<Stall>,
+    pub requests: Vec<OpenRequest>,
     pub news: Vec<Reached>,
     /// The position after the first event that can be news.
     start: u64,
@@ -47,6 +61,8 @@ impl<'a> Moment<'a> {
             last_change,
             // A commit is news, and no state.
             state: majority_headline(sim, last_change.filter(|change| !matches!(change, Change::Committed { .. }))),
+            stall: current_stall(session),
+            requests: open_requests(sim),
             news: parts.into_iter().flat_map(|part| session.milestones(part)).collect(),
             start,
         }

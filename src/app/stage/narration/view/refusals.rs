@@ -2,27 +2,13 @@
 
 use super::moment::Moment;
 use super::statement::Statement;
+use crate::app::common::view::refusals::refusal_name;
 use crate::app::common::view::wording::language;
 use crate::milestone::Milestone;
-use crate::raft::{AppendError, ChangeError, ClientResponse, RefusedRequest, ReplicaId, RequestError};
+use crate::raft::{AppendError, ChangeError, ClientResponse, RefusedRequest, RequestError};
 use crate::sim::MarkKind;
 use crate::text::{Phrases, Sentence};
 use crate::tr;
-
-/// Names a refusal as the headline does, but without its full stop.
-pub(crate) fn refusal_name(node: ReplicaId, request: RefusedRequest) -> Sentence {
-    let message_id = match request {
-        RefusedRequest::Failed(RequestError::Append(_)) => "refused-write",
-        RefusedRequest::Failed(RequestError::Change(ChangeError::Behind | ChangeError::Unreachable)) => {
-            "refused-unfinished-change"
-        }
-        RefusedRequest::Failed(RequestError::Change(_)) => "refused-change",
-        RefusedRequest::Failed(_) => "refused-request",
-        RefusedRequest::UnfinishedTransfer { .. } => "refused-unfinished-transfer",
-        RefusedRequest::NotVoter => "refused-election",
-    };
-    tr!(message_id, node = language().who(node)).capital()
-}
 
 fn reason(phrases: Phrases<'_>, request: RefusedRequest) -> Option<Sentence> {
     let error = match request {
@@ -72,11 +58,11 @@ pub(super) fn refused_move(moment: &Moment<'_>) -> Option<Statement> {
         |reached| match reached.milestone {
             Milestone::Refused { node, request } => {
                 let text = tr!("headline-clause", clause = refusal_name(node, request));
-                Some(Statement::of_event(text, reached).because(reason(moment.phrases, request)))
+                Some(Statement::plain(text).because(reason(moment.phrases, request)))
             }
             Milestone::ReadRefused { request } => {
                 let text = tr!("headline-read-refused", node = language().who(request.node)).capital();
-                Some(Statement::of_event(text, reached).because(read_reason(request.response)))
+                Some(Statement::plain(text).because(read_reason(request.response)))
             }
             _ => None,
         },

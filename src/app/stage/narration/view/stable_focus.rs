@@ -2,7 +2,7 @@
 //! headline, so the subject is that of the released [`headline`], a stall or a lost write.
 
 use super::moment::Moment;
-use super::{stall, writes};
+use super::writes;
 use crate::cause::{Focus, Topic};
 use crate::explain::{Headline, headline};
 use crate::raft::{Payload, ReplicaId};
@@ -48,7 +48,7 @@ fn focus_of(state: &Headline, offset: Option<u64>) -> Focus {
 pub(crate) fn stable_focus(session: &Session) -> Focus {
     let mut moment = Moment::of(session);
     moment.state = headline(moment.sim, moment.last_change);
-    if stall::current(session).is_some() {
+    if moment.stall.is_some() {
         return focus_of(&moment.state, None);
     }
     let is_settled = matches!(moment.state, Headline::Leads { .. } | Headline::Leaders(_) | Headline::Done(_));

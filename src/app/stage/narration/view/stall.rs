@@ -4,24 +4,14 @@
 use super::disks;
 use super::moment::Moment;
 use super::statement::Statement;
-use crate::app::common::view::wording;
+use crate::app::common::view::wording::{self, language};
 use crate::cause::{Focus, Topic};
-use crate::explain::stall::{Cause, JointSet, Past, Repair, Stall, Symptom, diagnose, pauses_behind, without_quorum};
-use crate::explain::{Headline, headline};
+use crate::explain::stall::{Cause, JointSet, Repair, Stall, Symptom, pauses_behind};
 use crate::raft::ReplicaSet;
+use crate::requests::open_requests;
 use crate::session::Session;
 use crate::text::{Phrases, Sentence};
 use crate::tr;
-
-/// Why the cluster makes no progress, if it makes none.
-pub(super) fn current(session: &Session) -> Option<Stall> {
-    let past = Past { now_us: session.playhead_us(), marks: session.past_marks(), actions: session.past_actions() };
-    match headline(session.sim(), None) {
-        Headline::Broken { .. } => None,
-        Headline::TooFew { .. } => without_quorum(session.sim()),
-        _ => diagnose(session.sim(), past),
-    }
-}
 
 pub(super) fn repair_advice(phrases: Phrases<'_>, repair: Repair) -> Sentence {
     match repair {
@@ -154,6 +144,20 @@ fn partial_restart(session: &Session, cause: Cause) -> Option<Sentence> {
         .then(|| tr!("stall-restart-some", count = count, nodes = wording::phrases(session).nodes(down)))
 }
 
+/// The symptom and the cause, if an open membership change has cost the leader its majority.
+fn by_membership_change(session: &Session, stall: Stall) -> Option<(Sentence, Sentence)> {
+    let (sim, requests) = (session.sim(), open_requests(session.sim()));
+    let change = requests.iter().find(|open| open.lacks_only_new_voters(sim))?;
+    let is_current = stall.symptom == Symptom::CannotCommit && sim.leader()?.0 == change.node;
+    let cause = match stall.cause {
+        Cause::TooFewRunning { running_count: running, needed_count: need, .. } => {
+            tr!("stall-too-few-new", running = running, need = need)
+        }
+        _ => tr!("stall-lacks-new-voters", node = language().who(change.node)),
+    };
+    is_current.then(|| (tr!("stall-by-membership-change"), cause))
+}
+
 /// The words for a stall. If its cause depends on a pause, the symptom names that, and the advice is to end it.
 pub(super) struct Diagnosis {
     symptom: Sentence,
@@ -167,6 +171,7 @@ impl Diagnosis {
             (wording::phrases(session), pauses_behind(session.sim(), session.playhead_us(), stall.cause));
         let (symptom, (cause, advice)) = (symptom(stall.symptom), explanation(phrases, stall.cause));
         if paused.is_empty() {
+            let (symptom, cause) = by_membership_change(session, stall).unwrap_or((symptom, cause));
             return Self { symptom, cause, advice: partial_restart(session, stall.cause).unwrap_or(advice) };
         }
         let cause = match stall.cause {
@@ -184,7 +189,7 @@ impl Diagnosis {
 }
 
 pub(super) fn diagnosis(moment: &Moment<'_>) -> Option<Statement> {
-    let stall = current(moment.session)?;
+    let stall = moment.stall?;
     let Diagnosis { symptom, cause, .. } = Diagnosis::of(moment.session, stall);
     let [text, reason] = [symptom, cause].map(|clause| tr!("headline-clause", clause = clause).capital());
     Some(Statement::new(text, Focus::on(Topic::Stall)).because(reason).with_lesson(lesson_for(stall)))

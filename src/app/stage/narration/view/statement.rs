@@ -23,9 +23,14 @@ impl Statement {
         Self { text, reason: Sentence::default(), focus, lesson_id: None, position: None }
     }
 
-    /// For a result that has no topic of its own in *Why?*, which then follows the messages that led to its event.
-    pub(super) fn of_event(text: Sentence, reached: &Reached) -> Self {
-        Self::new(text, Focus { step: Some(reached.position), ..Focus::on(Topic::Event) })
+    /// For a result that *Why?* explains as a [`ResultQuestion`](crate::cause::ResultQuestion).
+    pub(super) fn of_result(text: Sentence, reached: &Reached) -> Self {
+        Self::new(text, Focus { step: Some(reached.position), ..Focus::on(Topic::Result) })
+    }
+
+    /// For a result about which *Why?* has no question. It then explains the last event.
+    pub(super) fn plain(text: Sentence) -> Self {
+        Self::new(text, Focus::default())
     }
 
     pub(super) fn about_entry(text: Sentence, topic: Topic, offset: u64) -> Self {

@@ -11,8 +11,7 @@ use crate::app::common::view::entry_names::write_text;
 use crate::app::common::view::rpc::request_name;
 use crate::app::common::view::wording::{self, language};
 use crate::cause::Topic;
-use crate::explain::durability::committed_end;
-use crate::explain::{Headline, committed_entry, entry_on, holders, is_superseded, stored_log};
+use crate::explain::{committed_entry, entry_on, holders, is_superseded, stored_log};
 use crate::milestone::{LogEntry, Milestone, Reached, Retry, doomed_writes};
 use crate::raft::{Payload, ReplicaId, ReplicaSet};
 use crate::session::Session;
@@ -95,21 +94,17 @@ fn retry(sim: &Sim, reached: &Reached, retry: Retry) -> Option<Statement> {
         ClientOperation::Read | ClientOperation::Register => return None,
     };
     let text = tr!("headline-retries", write = write, node = language().who(retry.to));
-    Some(Statement::of_event(text, reached).because(tr!("because-in-doubt")))
+    Some(Statement::of_result(text, reached).because(tr!("because-in-doubt")))
 }
 
-/// The headline for a write that has been copied, committed or retried.
+/// The headline for a write that has been committed or retried.
 pub(super) fn progress(moment: &Moment<'_>, reached: &Reached) -> Option<Statement> {
     if moment.has_steady_writes() {
         return None;
     }
-    let is_uncommitted_write = |entry: &LogEntry| entry.is_write() && entry.offset >= committed_end(moment.sim);
     match &reached.milestone {
         Milestone::Committed { entries, .. } => commit(moment, entries),
         Milestone::Retried(attempt) => retry(moment.sim, reached, *attempt),
-        Milestone::LogChanged { appended, .. } if appended.iter().any(is_uncommitted_write) => {
-            replication::uncommitted_write(moment)
-        }
         _ => None,
     }
 }
@@ -119,15 +114,12 @@ pub(super) fn duplicate(moment: &Moment<'_>) -> Option<Statement> {
         Milestone::AppliedTwice { write } => {
             // Both entries are meant, so the name links to neither.
             let text = tr!("headline-applied-twice", write = write_text(write.entry.payload)?);
-            let statement = match write.entry.payload {
-                Payload::Set { .. } => Statement::about_entry(text, Topic::Commit, write.offset),
-                _ => Statement::of_event(text, reached),
-            };
+            let statement = Statement::of_result(text, reached);
             Some(statement.because(tr!(if write.is_retry { "because-retry-committed" } else { "because-two-entries" })))
         }
         Milestone::DuplicateSkipped { write } => {
             let text = tr!("headline-applied-once", write = write_text(write.entry.payload)?);
-            Some(Statement::of_event(text, reached).because(tr!("because-session")))
+            Some(Statement::of_result(text, reached).because(tr!("because-session")))
         }
         _ => None,
     })
@@ -190,6 +182,12 @@ pub(super) fn lost_write(session: &Session, write: &LogEntry, holder: Option<Rep
         .with_lesson("two-leaders")
 }
 
+/// Says that a write will be lost, if that is certain.
+pub(super) fn if_doomed(moment: &Moment<'_>, write: &LogEntry) -> Option<Statement> {
+    let holder = doomed_writes(moment.sim).contains(write).then(|| active_holder(moment.sim, write))??;
+    Some(lost_write(moment.session, write, Some(holder)))
+}
+
 /// A write that a running voter still has, although it can no longer commit.
 pub(super) fn doomed(moment: &Moment<'_>) -> Option<Statement> {
     if moment.has_steady_writes() {
@@ -231,15 +229,4 @@ pub(super) fn loss(moment: &Moment<'_>) -> Option<Statement> {
 pub(super) fn certain_loss(moment: &Moment<'_>) -> Option<Statement> {
     let certain = latest_loss(moment, |_| None)?;
     loss(moment).filter(|latest| latest.text == certain.text)
-}
-
-/// A write that is being replicated, or else one that will be lost.
-pub(super) fn unsettled(moment: &Moment<'_>) -> Option<Statement> {
-    match moment.state {
-        Headline::Waits { .. } => replication::uncommitted_write(moment),
-        Headline::Leads { .. } | Headline::Leaders(_) => {
-            doomed(moment).or_else(|| replication::uncommitted_write(moment))
-        }
-        _ => None,
-    }
 }

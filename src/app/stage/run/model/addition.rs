@@ -4,13 +4,13 @@
 //! A simulation cannot grow, so the new node is a *reserve* node: one that has been part of it from the beginning, but
 //! is hidden until it starts. A run that has no such node is first replayed with one.
 
-use super::membership::{Membership, has_pending_change};
+use super::membership::Membership;
 use crate::app::common::view::wording;
 use crate::explain::stall::{Cause, without_quorum};
 use crate::label;
-use crate::milestone::has_uncommitted_configuration;
 use crate::moves::round::wave;
 use crate::raft::{MemberChange, REPLICAS_MAX, Replica, ReplicaId, ReplicaSet};
+use crate::requests::{Request, open_requests};
 use crate::session::{ActError, Session};
 use crate::sim::{Command, EventName};
 
@@ -42,6 +42,9 @@ pub(super) fn obstacle(session: &Session) -> Option<String> {
     }
     let sim = session.sim();
     let lacks_quorum = without_quorum(sim).is_some_and(|stall| matches!(stall.cause, Cause::TooFewRunning { .. }));
+    let has_open_change = |leader| {
+        open_requests(sim).iter().any(|open| open.node == leader && matches!(open.request, Request::Membership { .. }))
+    };
     let label_id = match Membership::of(session) {
         _ if lacks_quorum => "add-node-no-quorum",
         None => "add-node-needs-leader",
@@ -50,11 +53,7 @@ pub(super) fn obstacle(session: &Session) -> Option<String> {
             let has_entry = sim.log(leader).is_some_and(|log| log.end_offset() > offset);
             if has_entry { "add-node-awaits-commit" } else { "add-node-needs-write" }
         }
-        Some(Membership { leader, .. })
-            if has_pending_change(sim, leader) || has_uncommitted_configuration(sim, leader) =>
-        {
-            "add-node-unfinished"
-        }
+        Some(Membership { leader, .. }) if has_open_change(leader) => "add-node-unfinished",
         Some(_) => return None,
     };
     Some(label!(label_id))

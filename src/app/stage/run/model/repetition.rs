@@ -1,12 +1,12 @@
 //! Shows the user's moves [repeated](Repetition) under other rules: as a new run, or beside the original.
 
+use crate::app::common::view::refusals::is_refusal_for_leader;
 use crate::app::common::view::wording::{self, language};
 use crate::app::stage::steps::view::move_names::series_name;
 use crate::moves::{FailedMove, Hindrance, Repetition, Series};
-use crate::raft::Ballot;
 use crate::scenario::{InputError, Run};
 use crate::session::Session;
-use crate::sim::{Plan, TraceEvent, TraceEventKind, notes_of};
+use crate::sim::{Plan, TraceEventKind};
 use crate::text::Sentence;
 use crate::tr;
 
@@ -33,11 +33,6 @@ pub fn describe_failures(original: &Session, failures: &[FailedMove]) -> Option<
         sentences.push(tr!("repeat-more-failed", count = others.len()));
     }
     Some(wording::plain(original, &wording::phrases(original).join(sentences)))
-}
-
-/// Whether a node has refused a vote or a pre-vote in a step, because it has recently heard from its leader.
-pub fn is_refusal_for_leader(trace: &[TraceEvent]) -> bool {
-    notes_of(trace).any(|note| note.ballot() == Some(Ballot::HasLeader))
 }
 
 /// Whether voters have refused a node for the sake of their leader, while the user was delivering the messages.

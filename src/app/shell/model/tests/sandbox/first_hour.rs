@@ -7,7 +7,7 @@ use crate::app::common::view::wording::switch_language;
 use crate::app::panels::why::view::focus::inquire;
 use crate::app::panels::why::view::text::title;
 use crate::app::stage::callout::view::content::Callout;
-use crate::app::stage::narration::hint::Hint;
+use crate::app::stage::narration::model::hint::Hint;
 use crate::sim::Command;
 use crate::text::TONGUES;
 use std::fmt::Write;
@@ -25,62 +25,62 @@ struct Scene {
 const ELECTED: &[&str] = &["Force timeout, 1", "Deliver all"];
 const COMMITTED: &[&str] = &["Force timeout, 1", "Deliver all", "Write", "Deliver all"];
 
-const fn raft(title: &'static str, setup: &'static [&'static str], presses: &'static [&'static str]) -> Scene {
+const fn in_raft(title: &'static str, setup: &'static [&'static str], presses: &'static [&'static str]) -> Scene {
     Scene { title, family: Family::PAPER, setup, presses }
 }
 
-const fn kraft(title: &'static str, setup: &'static [&'static str], presses: &'static [&'static str]) -> Scene {
+const fn in_kraft(title: &'static str, setup: &'static [&'static str], presses: &'static [&'static str]) -> Scene {
     Scene { title, family: Family::KAFKA, setup, presses }
 }
 
 #[rustfmt::skip]
 const SCENES: &[Scene] = &[
-    raft("An election by Step", &[], &["Step"; 11]),
-    kraft("An election by Step in KRaft", &[], &["Step"; 16]),
-    raft("A failover", &[], &[
+    in_raft("An election by Step", &[], &["Step"; 11]),
+    in_kraft("An election by Step in KRaft", &[], &["Step"; 16]),
+    in_raft("A failover", &[], &[
         "Force timeout, 1", "Deliver all", "Write", "Deliver all",
         "Crash, 1", "Force timeout, 2", "Deliver all", "Write", "Deliver all",
         "Restart, 1", "Step", "Deliver all",
     ]),
-    raft("A failover by Step", COMMITTED, &["Crash, 1", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step"]),
-    kraft("A failover in KRaft", &[], &[
+    in_raft("A failover by Step", COMMITTED, &["Crash, 1", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step"]),
+    in_kraft("A failover in KRaft", &[], &[
         "Force timeout, 1", "Deliver all", "Write", "Deliver all",
         "Crash, 1", "Force timeout, 2", "Deliver all", "Step until a node wins", "Deliver all", "Write", "Deliver all",
     ]),
-    raft("A write by Step", ELECTED, &["Write", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step"]),
-    raft("A read", COMMITTED, &["Read", "Deliver all"]),
-    raft("Too many crashes", COMMITTED, &["Crash, 2", "Crash, 3", "Crash, 4", "Write", "Deliver all", "Restart, 2"]),
-    raft("Two candidates", &[], &["Force timeout, 2", "Force timeout, 4", "Deliver all"]),
-    raft("A leadership transfer", COMMITTED, &["Node 2: Transfer leadership", "Deliver all"]),
-    raft("Tutorial: write on the wrong side of a partition", ELECTED, &[
+    in_raft("A write by Step", ELECTED, &["Write", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step", "Step"]),
+    in_raft("A read", COMMITTED, &["Read", "Deliver all"]),
+    in_raft("Too many crashes", COMMITTED, &["Crash, 2", "Crash, 3", "Crash, 4", "Write", "Deliver all", "Restart, 2"]),
+    in_raft("Two candidates", &[], &["Force timeout, 2", "Force timeout, 4", "Deliver all"]),
+    in_raft("A leadership transfer", COMMITTED, &["Node 2: Transfer leadership", "Deliver all"]),
+    in_raft("Tutorial: write on the wrong side of a partition", ELECTED, &[
         "Partition, 1, 2, Split", "Write", "Deliver all", "Force timeout, 4", "Deliver all", "Write, 4", "Deliver all",
         "Heal", "Step until a write is lost",
     ]),
-    raft("Tutorial: Figure 8", COMMITTED, &[
+    in_raft("Tutorial: Figure 8", COMMITTED, &[
         "Write", "Partition, 1, 2, Split", "Deliver all",
         "Crash, 1", "Force timeout, 5", "Deliver all", "Write", "Drop all",
         "Crash, 5", "Restart, 1", "Heal", "Node 4: Isolate", "Force timeout, 1", "Deliver all", "Force timeout, 1", "Deliver all",
         "Crash, 1", "Restart, 5", "Heal", "Force timeout, 5", "Deliver all", "Force timeout, 5", "Deliver all",
         "Go back to: x = 2 reached a majority", "Write", "Deliver all",
     ]),
-    raft("Recipe: a stale read", COMMITTED, &[
+    in_raft("Recipe: a stale read", COMMITTED, &[
         "Partition, 1, Split", "Force timeout, 3", "Deliver all", "Write, 3", "Deliver all", "Read, 1", "Set up: local reads",
     ]),
-    raft("Recipe: a node that rejoins", ELECTED, &[
+    in_raft("Recipe: a node that rejoins", ELECTED, &[
         "Partition, 4, Split", "Force timeout, 4", "Force timeout, 4", "Heal", "Force timeout, 4", "Deliver all",
         "Set up: PreVote",
     ]),
-    raft("Recipe: two nodes join, and the leader leaves", COMMITTED, &[
+    in_raft("Recipe: two nodes join, and the leader leaves", COMMITTED, &[
         "Add node", "Deliver all", "Add node", "Deliver all", "Node 1: Remove voter", "Deliver all",
     ]),
-    raft("Recipe: catching up by a snapshot", ELECTED, &[
+    in_raft("Recipe: catching up by a snapshot", ELECTED, &[
         "Crash, 4", "Write", "Write", "Deliver all", "Node 1: Take a snapshot", "Restart, 4", "Step", "Step",
     ]),
-    raft("Recipe: a retry that is applied twice", ELECTED, &[
+    in_raft("Recipe: a retry that is applied twice", ELECTED, &[
         "Client: Write with retries", "Step until a write commits", "Drop all", "Step until a client retries",
         "Step until a write commits",
     ]),
-    raft("Recipe: one broken link", ELECTED, &[
+    in_raft("Recipe: one broken link", ELECTED, &[
         "Write", "Arrow to node 3: Block link", "Deliver all", "Step", "Step", "Step", "Step", "Step", "Step",
     ]),
 ];

@@ -7,6 +7,7 @@ mod options;
 mod paper;
 mod reasons;
 mod repeating;
+mod requests;
 mod results;
 mod rounds;
 mod steps;

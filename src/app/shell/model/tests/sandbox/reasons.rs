@@ -2,11 +2,10 @@
 
 use super::*;
 use crate::app::panels::why::view::focus::inquire;
-use crate::app::stage::narration::hint::Hint;
+use crate::app::stage::narration::model::hint::Hint;
 use crate::app::stage::run::model::view_state::ViewMsg;
 use crate::cause::Topic;
-use crate::raft::classic::Reads;
-use crate::raft::{MemberChange, ProtocolSettings, ReplicaSet, StateMachineRequest, Verdict};
+use crate::raft::{MemberChange, ReplicaSet, StateMachineRequest, Verdict};
 use crate::seeds::seeds;
 use crate::sim::{Command, FlightName};
 
@@ -171,10 +170,8 @@ fn a_reason_claims_nothing_of_a_node_that_is_down_cut_off_or_absent() {
 #[test]
 fn why_credits_a_lease_only_with_a_read_that_used_it() {
     for (has_lease_ended, mentions_lease) in [(false, true), (true, false)] {
-        let mut run = Run::newcomer();
-        let ProtocolSettings::Classic(raft) = &mut run.protocol else { unreachable!() };
-        raft.reads = Reads::Lease;
-        raft.rules.check_quorum = true;
+        let settings = r#"{"format": 1, "replicas": 5, "protocol": {"classic": {"reads": "lease", "rules": {"check_quorum": true}}}}"#;
+        let run = Run::from_json(settings).unwrap();
         let mut sandbox = Sandbox::linked(&run);
         sandbox.click("Force timeout, 1, Deliver all, Write, Deliver all, Step, Step, Deliver all");
         if has_lease_ended {

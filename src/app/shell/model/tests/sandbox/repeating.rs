@@ -126,7 +126,11 @@ fn has_effect(session: &Session, blame: &Blame) -> Option<bool> {
             sim.ids().filter(|&peer| sim.replica(peer).is_some() && !sim.groups().are_apart(id, peer)).count() < 3
         }),
         cause::Effect::Violation => !sim.violations().is_empty(),
-        cause::Effect::Stall => return None,
+        // The audit checks these.
+        cause::Effect::Stall
+        | cause::Effect::Unanswered { .. }
+        | cause::Effect::NoTakeover { .. }
+        | cause::Effect::NotAdded { .. } => return None,
     })
 }
 

@@ -3,7 +3,7 @@
 use super::*;
 use crate::app::panels::why::view::focus::inquire;
 use crate::app::panels::why::view::text::question;
-use crate::app::stage::narration::hint::Hint;
+use crate::app::stage::narration::model::hint::Hint;
 use crate::raft::{MemberChange, ReplicaSet, StateMachineRequest};
 use crate::seeds::seeds;
 use crate::sim::{ClientOptions, Command, client_id};
@@ -174,7 +174,7 @@ fn a_snapshot_stays_in_the_headline_until_the_next_move() {
             sandbox.click("Step");
         }
         assert_eq!(sandbox.headline(), headline);
-        assert_eq!(sandbox.why(), "Why did node 4 install a snapshot?");
+        assert_eq!(sandbox.why(), "Why did node 4 need a snapshot?");
         assert_eq!(Sandbox::linked(&sandbox.session().run()).headline(), headline);
         sandbox.click("Crash, 5");
         assert!(sandbox.headline().starts_with("Node 1 is the leader"));

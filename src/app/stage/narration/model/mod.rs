@@ -1,6 +1,8 @@
 //! Adapts the [narration](crate::app::stage::narration) to what the user is doing: making a move, stepping, using the
 //! protocol view, or viewing the answer to a question in a link.
 
+pub mod hint;
+
 use crate::app::common::view::inputs::as_if_scheduled;
 use crate::app::common::view::stops::{idle_duration, last_stop};
 use crate::app::common::view::wording::{describe, language, phrases};

@@ -1,7 +1,7 @@
 //! The *hint* below the narration's buttons. It is advice for a run that is stuck, or else tells a new user how to go on.
 
-use super::view::advice::advice;
 use crate::app::stage::cluster::model::actions::Selected;
+use crate::app::stage::narration::view::advice::advice;
 use crate::app::stage::run::model::context::RunContext;
 use crate::app::stage::run::model::controls::Controls;
 use crate::label;

@@ -5,7 +5,8 @@
 
 #[cfg(all(target_arch = "wasm32", not(feature = "api")))]
 use raftwerk::{
-    cause, executor, experiment, explain, hunt, outcome, raft, reports, scenario, session, setup, sim, text, trace,
+    cause, executor, experiment, explain, hunt, moves, outcome, raft, reports, scenario, session, setup, sim, text,
+    trace,
 };
 
 #[cfg(all(target_arch = "wasm32", not(feature = "api")))]

@@ -350,7 +350,8 @@ pub fn audit_precedence(session: &Session, text: &str, report: &mut Report) {
     let [leader] = Vec::from_iter(leaders(sim))[..] else { return };
     let later = those(sim, |node| term(sim, node) > term(sim, leader));
     let candidates = &later & &those(sim, |node| is_asking(sim, node));
-    if candidates.is_empty() {
+    // Without a majority anywhere, the user's last request has the headline.
+    if candidates.is_empty() || super::stalls::has_no_quorum(sim) {
         return;
     }
     let unreached = &those(sim, |node| candidates.iter().all(|&candidate| !delivers(sim, candidate, node))) - &later;

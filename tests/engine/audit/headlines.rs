@@ -350,7 +350,7 @@ pub fn audit(session: &Session, results: &Results, report: &mut Report) {
         return;
     };
     report.reach(name, || text.clone());
-    if text.contains(" reached") && !names_appended_write(session, &text, &brief) {
+    if text.contains(" reached") && !stalls::has_no_quorum(sim) && !names_appended_write(session, &text, &brief) {
         report.fault(session, "the headline is about another write than the line below it".into(), || brief.clone());
     }
     if !check(&Claim { sim, parts, offset }) {

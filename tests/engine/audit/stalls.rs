@@ -59,6 +59,10 @@ pub fn none_has_quorum(sim: &Sim, is_connected: impl Fn(u8, u8) -> bool + Copy) 
     those(sim, |node| is_current(node) && has_quorum(sim, node, is_connected)).is_empty()
 }
 
+pub fn has_no_quorum(sim: &Sim) -> bool {
+    none_has_quorum(sim, |from, to| delivers(sim, from, to))
+}
+
 /// Whether a majority is connected without a leader and the nodes that still accept its messages.
 fn can_replace(sim: &Sim, leader: u8) -> bool {
     let hears = |node| is_running(sim, leader) && delivers(sim, leader, node) && term(sim, node) <= term(sim, leader);

@@ -129,9 +129,6 @@ pub fn panel(
             </div>
             <p class="do">
                 { for remedy_names.enumerate().map(replay_button) }
-                if let Some(lesson_id) = explanation.lesson_id.filter(|_| offers_lesson) {
-                    <Button href={address::of_lesson(lesson_id)}>{ label!("lessons-related-lesson") }</Button>
-                }
                 <Button
                     onclick={on_effect.reform(|_| Effect::Show(Overlay::None))}
                 >
@@ -140,6 +137,13 @@ pub fn panel(
             </p>
             <ul class="questions" aria-label={label!("why-others")}>
                 { for explanation.topics.iter().filter(|&&topic| topic != cause_chain.topic).map(question_item) }
+                if let Some(lesson_id) = explanation.lesson_id.filter(|_| offers_lesson) {
+                    <li>
+                        <Button kind={ButtonKind::Text} href={address::of_lesson(lesson_id)}>
+                            { label!("lessons-related-lesson") }
+                        </Button>
+                    </li>
+                }
             </ul>
         </>
     }

@@ -311,7 +311,10 @@ fn names_appended_write(session: &Session, headline: &str, brief: &str) -> bool 
     let is_voter = sim.is_voter(id(leader));
     // The headline counts the copies of an assignment, but not of an increment or of an entry that opens a session.
     let is_assignment = parts[1].contains(" = ");
+    // A periodic client's writes stay out of the headline.
+    let has_periodic_client = sim.clients().iter().any(|client| client.every_us() > 0);
     !(named_nodes(&parts[0]).contains(&leader) && is_current && is_voter && is_assignment)
+        || has_periodic_client
         || headline.starts_with(&format!("{} ", parts[1]))
 }
 

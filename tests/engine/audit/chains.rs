@@ -496,7 +496,7 @@ impl Past {
                 trace.iter().any(|it| matches!(it.what, TraceEventKind::Call(ClientNote::TimedOut { .. })))
             }
             "other" if says("Client ") && (says(" sends ") || says(" retries ")) => {
-                trace.iter().any(|it| matches!(it.what, TraceEventKind::Call(ClientNote::Asked { .. })))
+                trace.iter().any(|it| matches!(it.what, TraceEventKind::Call(ClientNote::Asked { .. }) | TraceEventKind::Command(Command::ClientRequest { .. })))
             }
             "other" if says("restarts from its persistent state") => before.replica(id()).is_none(),
             "other" => return None,

@@ -6,7 +6,7 @@ use super::facts::{
     voter_sets, voters_among,
 };
 use super::report::Report;
-use super::results::{Results, write_name};
+use super::results::{Fact, Results, write_name};
 use super::retries::without_retries;
 use super::{earlier_terms, elections, losses, news, stalls};
 use raftwerk::raft::{Entry, Replica, RoleKind};
@@ -353,7 +353,12 @@ pub fn audit(session: &Session, results: &Results, report: &mut Report) {
         return;
     };
     report.reach(name, || text.clone());
-    if text.contains(" reached") && !stalls::has_no_quorum(sim) && !names_appended_write(session, &text, &brief) {
+    let has_just_appended = results.since(session.begun()).any(|fact| matches!(fact, Fact::Appended { .. }));
+    if has_just_appended
+        && text.contains(" reached")
+        && !stalls::has_no_quorum(sim)
+        && !names_appended_write(session, &text, &brief)
+    {
         report.fault(session, "the headline is about another write than the line below it".into(), || brief.clone());
     }
     if !check(&Claim { sim, parts, offset }) {

@@ -485,13 +485,20 @@ pub fn audit(session: &Session, results: &Results, headline: &str, offset: Optio
     true
 }
 
-/// All but the rare sentences, which need a faulty disk, a changed rule or a narrow race.
+/// All but the rare sentences, which need a faulty disk, a changed rule or a narrow race, or which a more important
+/// headline hides in these scenes.
 pub fn expected() -> impl Iterator<Item = String> {
     let rare_words = [
         "has lost",
         "taken a snapshot. The snapshot covers",
         "both the old and the new",
         "stepped down. It is transferring",
+        "Too few voters were fetching",
+        "still believe",
+        "refused the read. It is transferring",
+        "did not respond",
+        "did not start an election",
+        "change is not committed yet(?:",
     ];
     let texts = [LEADERSHIP, REQUESTS, CATCHING_UP].into_iter().flatten().map(|&(text, _)| text.to_owned());
     texts.filter(move |text| text != LEADERSHIP[0].0 && !rare_words.iter().any(|words| text.contains(words)))

@@ -50,7 +50,9 @@ fn at_leader(session: &Session, leader: u8) -> Vec<Open> {
         new != (0..offset).rev().find_map(|earlier| members(sim.ever_committed(earlier)?.payload)).unwrap_or(initial)
     });
     // A KRaft leader has the same timer for any change, but only an addition waits before its record is appended.
-    let awaits_new_voter = is_armed(sim, leader, TimerKind::VoterChange) && configuration.is_none();
+    let has_record =
+        (known_end..log.end_offset()).any(|offset| log.get(offset).and_then(|entry| members(entry.payload)).is_some());
+    let awaits_new_voter = is_armed(sim, leader, TimerKind::VoterChange) && !has_record;
     if changes_members || awaits_new_voter || is_armed(sim, leader, TimerKind::CatchUp) {
         open.push((KINDS[2], leader, 0));
     }

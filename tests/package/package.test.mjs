@@ -178,7 +178,7 @@ test("a script of 15 lines builds a partition, runs to two leaders and prints a 
   assert.equal(terms.size, 2, "in different terms");
   assert.ok(await position(page) > 20);
   assert.equal(await page.title(), "Two leaders · Raftwerk");
-  assert.match(await headline(page), /^Two leaders: /);
+  assert.match(await headline(page), / are leaders at the same time/);
   await it.done();
 });
 
@@ -308,7 +308,8 @@ test("large values, snapshots and offsets as text are handled, and calls that th
   rollsBack(() => kraft.elect(1), "cannot_be_done");
 });
 
-test("settle returns while KRaft's followers keep fetching from a leader that has resigned", () => {
+test("settle returns while KRaft's followers keep fetching from a leader that has resigned", async () => {
+  const { Simulation } = await importFile(pkg, "node.js");
   const run = new Simulation({ format: 1, protocol: { kraft: {} }, replicas: 5 });
   run.elect(1);
   run.settle();

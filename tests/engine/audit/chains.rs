@@ -294,6 +294,10 @@ impl Past {
                 self.1.range(..=step).flat_map(|(_, inputs)| inputs).flat_map(|it| [&it.before, &it.after]);
             self.0[..step].iter().map(|(sim, _)| sim).chain(between_inputs)
         };
+        if link["code"] == "stored" && link["text"].as_str().unwrap().contains("snapshot") {
+            let snapshot_end = |sim: &Sim| sim.latest_snapshot(id()).map_or(0, |(end, _)| end.end_offset);
+            return Some(snapshot_end(before) < snapshot_end(after));
+        }
         let named_entry = [entry, &args["lacks"]].into_iter().find(|it| !it.is_null());
         let is_ambiguous = named_entry.is_some_and(|it| {
             report.skips(COMPACTED, holds(after, id(), it).is_none());

@@ -129,11 +129,7 @@ pub fn panel(
             </div>
             <p class="do">
                 { for remedy_names.enumerate().map(replay_button) }
-                <Button
-                    onclick={on_effect.reform(|_| Effect::Show(Overlay::None))}
-                >
-                    { label!("panel-close") }
-                </Button>
+                <Button onclick={on_effect.reform(|_| Effect::Show(Overlay::None))}>{ label!("panel-close") }</Button>
             </p>
             <ul class="questions" aria-label={label!("why-others")}>
                 { for explanation.topics.iter().filter(|&&topic| topic != cause_chain.topic).map(question_item) }

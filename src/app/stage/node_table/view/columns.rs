@@ -79,7 +79,7 @@ pub trait Logs {
 
     fn slot(&self, row: usize, offset: u64) -> Slot;
 
-    /// The offset after the entries at the start that form a fold however much room there is.
+    /// The entries below this offset are always folded, whatever the table's width.
     fn folded_end(&self) -> u64 {
         0
     }
@@ -211,12 +211,12 @@ pub struct ColumnLayout {
     pub spare_columns: usize,
     /// The width of the entries at their usual size.
     pub used_rem: f64,
-    /// Whether no entry is folded for lack of room.
+    /// Whether the table is wide enough that it need not fold any entry.
     pub is_whole: bool,
 }
 
 impl ColumnLayout {
-    /// Whether every entry has room, with its command.
+    /// Whether every entry fits, together with its command.
     pub const fn is_complete(&self) -> bool {
         self.has_commands && self.is_whole
     }
@@ -301,7 +301,7 @@ impl Selection<'_> {
         self.columns().into_iter().map(width).sum::<f64>() <= self.room_rem
     }
 
-    /// Adds an offset if there is room. Returns true if it was added.
+    /// Adds a column for an offset if it fits. Returns true if it was added.
     fn try_add(&mut self, offset: u64) -> bool {
         let is_wanted = self.candidates().contains(&offset) && !self.widths.contains_key(&offset);
         if !is_wanted || self.widths.len() >= COLUMNS_MAX {
@@ -326,7 +326,7 @@ impl Selection<'_> {
     }
 }
 
-/// How many columns the offsets below `end` take if there is room for all.
+/// The number of columns that the offsets below `end` need if they all fit.
 pub fn column_count(logs: &dyn Logs, end: u64) -> u64 {
     end - logs.folded_end().saturating_sub(1)
 }

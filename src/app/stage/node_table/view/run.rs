@@ -40,7 +40,7 @@ pub struct TableOptions<'a> {
     pub has_votes: bool,
     /// Whether the state machine may be omitted to make space for the logs.
     pub prefers_logs: bool,
-    /// Whether KRaft's opening control records are folded, to leave the room to the user's writes.
+    /// Whether KRaft's opening control records are folded, so that more of the user's writes fit.
     pub folds_opening: bool,
     /// The keys of the variables to show in any case.
     pub required_variables: &'a [&'a str],

@@ -14,6 +14,7 @@ mod mutations;
 mod operator_logs;
 mod outages;
 mod own_raft;
+mod pasted;
 mod recorded;
 mod recording;
 mod script;

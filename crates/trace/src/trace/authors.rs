@@ -10,6 +10,7 @@ use super::parsed_line::ParsedLine;
 use super::servers::Servers;
 use super::sources::{Sources, UNNAMED_SOURCE};
 use super::split::{Record, SectionPart};
+use super::timeline::Timeline;
 use crate::raft::RoleKind;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -27,6 +28,7 @@ struct Stream {
     last_role: Option<RoleKind>,
     /// Whether two successive lines, read in either order, cannot be from one hashicorp/raft server.
     mixes_servers: bool,
+    timeline: Timeline,
 }
 
 impl Stream {
@@ -104,6 +106,10 @@ impl<'a> Authors<'a> {
                 let stream = streams.entry(origin).or_default();
                 stream.is_raft |= parsed_line.role.is_some();
                 stream.track_role(&parsed_line);
+                // A pause is recorded only at the restart that ends it, so its time may be out of order.
+                if matches!(part.format, Format::Etcd | Format::Hashicorp) && !parsed_line.event_kind.is_pause() {
+                    stream.timeline.add(parsed_line.time, !parsed_line.node.is_empty());
+                }
                 // If the start of the line may be cut off, its node's name may be incomplete.
                 if !parsed_line.node.is_empty() && !may_lack_start {
                     let node = servers.server_name(&parsed_line.node, parsed_line.time).to_owned();
@@ -129,8 +135,10 @@ impl<'a> Authors<'a> {
 
     /// Whether lines that name no server were attributed to one server, although they must be from several.
     pub(super) fn has_mixed_stream(&self) -> bool {
-        self.section_parts[0].format == Format::Hashicorp
-            && self.streams_by_part().any(|stream| stream.mixes_servers && stream.line_spans.is_empty())
+        let is_hashicorp = self.section_parts[0].format == Format::Hashicorp;
+        self.streams_by_part().any(|stream| {
+            is_hashicorp && stream.mixes_servers && stream.line_spans.is_empty() || stream.timeline.mixes_servers()
+        })
     }
 
     /// The number of lines about Raft whose author is unknown, and the first of them.

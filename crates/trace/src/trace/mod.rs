@@ -25,7 +25,7 @@
 //! | use the times of unrelated lines | `process` |
 //! | separate test runs and Raft groups | `split`, with `test_outcome` for the outcome of a test |
 //! | count problems that cause no election | `problem_reports`, which collects each `problem` |
-//! | attribute lines to nodes | `authors`, with `sources` and `servers`; `nodes` |
+//! | attribute lines to nodes | `authors`, with `sources`, `servers` and `timeline`; `nodes` |
 //! | merge files | `merge`, with `rotation`, `infer` and `order` |
 //! | separate clusters, and the histories of one cluster | `clusters`, `cluster_ids`, `histories` |
 //! | link the lines of each RPC; correct print mistakes | `calls`, with `numbering`; `print_mistakes` |
@@ -75,6 +75,7 @@ mod sources;
 mod split;
 mod state_checker;
 mod test_outcome;
+mod timeline;
 mod timestamp;
 mod tracker;
 mod unwrap;

@@ -13,6 +13,7 @@ use super::problem::{Problem, ProblemReport, SlowWrite};
 use super::sources;
 use super::split::{Record, SectionPart, Splitter};
 use super::test_outcome::shortened;
+use super::timeline::Timeline;
 use super::timestamp::{self, Stamp};
 use super::unwrap::origin;
 use crate::raft::REPLICAS_MAX;
@@ -26,6 +27,8 @@ pub(super) struct ProblemReports {
     reports: Vec<(ProblemReport, Option<LineSource>)>,
     /// The addresses of hashicorp/raft servers by ID, since statements name a peer by either.
     addresses: BTreeMap<String, String>,
+    /// The times of the lines that do not name their node, by file and prefix.
+    timelines: BTreeMap<(String, String), Timeline>,
 }
 
 /// The file of a line, and the host or pod in its prefix.
@@ -110,8 +113,17 @@ impl ProblemReports {
             time,
         };
         let line_source = LineSource { file: file.to_owned(), origin: origin(line).to_owned() };
-        self.add(report, Some(line_source).filter(|_| matches!(format, Format::Etcd | Format::Hashicorp)));
+        let line_source = Some(line_source).filter(|_| matches!(format, Format::Etcd | Format::Hashicorp));
+        if let Some(LineSource { file, origin }) = &line_source {
+            self.timelines.entry((file.clone(), origin.clone())).or_default().add(time, false);
+        }
+        self.add(report, line_source);
         true
+    }
+
+    /// Whether the problems of several servers have the same file and prefix.
+    pub(super) fn has_mixed_source(&self) -> bool {
+        self.timelines.values().any(Timeline::mixes_servers)
     }
 
     /// Parses the peer and the error from the text after "failed to contact" or the like, and records the peer's

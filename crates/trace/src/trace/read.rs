@@ -300,6 +300,8 @@ impl Importer {
         for section_parts in self.splitter.finish() {
             merge(section_parts, &mut import, &mut self.problem_reports)?;
         }
+        // Without Raft events, no line names a server, and the problems of several would be added up.
+        import.has_mixed_servers |= import.sections.is_empty() && self.problem_reports.has_mixed_source();
         for section_parts in self.problem_reports.missing_sections(&import)? {
             merge(section_parts, &mut import, &mut self.problem_reports)?;
         }

@@ -336,3 +336,51 @@ fn real_logs_show_a_shutdown_wherever_they_begin_before_it() {
         }
     }
 }
+
+/// The cause of the last election, from statements at this many milliseconds after 08:00.
+fn last_cause(lines: &[(u32, String)]) -> &'static str {
+    let line = |(ms, statement): &(u32, String)| {
+        format!("2025-06-02T08:{:02}:{:02}.{:03}Z [INFO] {statement}\n", ms / 60_000, ms / 1000 % 60, ms % 1000)
+    };
+    rows(&text(lines.iter().map(line).collect::<String>())).pop().expect("a row").cause
+}
+
+/// A statement of one peer of a TiKV region.
+fn tikv(statement: &str, term: u32) -> String {
+    format!(r#"["{statement}"] [term={term}] [raft_id=7] [region_id=6]"#)
+}
+
+fn tikv_start(term: u32, last_index: u32) -> String {
+    format!(r#"[newRaft] ["last term"={term}] ["last index"={last_index}] [term={term}] [raft_id=7] [region_id=6]"#)
+}
+
+/// The peer campaigns in this term, and wins the next.
+fn tikv_election(at_ms: u32, term: u32) -> [(u32, String); 2] {
+    let victory = tikv(&format!("became leader at term {}", term + 1), term + 1);
+    [(at_ms, tikv("starting a new election", term)), (at_ms, victory)]
+}
+
+#[test]
+fn the_first_election_of_a_new_tikv_region_is_a_start() {
+    for campaign_ms in [1, 12_000] {
+        assert_eq!(last_cause(&[&[(0, tikv_start(5, 5))][..], &tikv_election(campaign_ms, 5)].concat()), "startup");
+    }
+}
+
+#[test]
+fn a_tikv_peer_that_may_have_had_a_leader_times_out() {
+    assert_eq!(last_cause(&[&[(0, tikv_start(5, 80))][..], &tikv_election(12_000, 5)].concat()), "timeout");
+    let follows = [(0, tikv_start(5, 5)), (5, tikv("became follower at term 6", 6))];
+    assert_eq!(last_cause(&[follows, tikv_election(60_000, 6)].concat()), "timeout");
+}
+
+#[test]
+fn a_node_that_campaigns_as_it_starts_has_not_timed_out() {
+    let etcd_start = "newRaft a1 [peers: [], term: 9, commit: 80, applied: 0, lastindex: 80, lastterm: 9]";
+    let etcd = [etcd_start, "a1 is starting a new election at term 9", "a1 became leader at term 10"];
+    let raft_rs = [tikv_start(9, 80), tikv("starting a new election", 9), tikv("became leader at term 10", 10)];
+    for [start, campaign, victory] in [etcd.map(str::to_owned), raft_rs] {
+        let cause = |ms| last_cause(&[(0, start.clone()), (ms, campaign.clone()), (ms, victory.clone())]);
+        assert_eq!((cause(1), cause(1_500)), ("unknown", "timeout"), "{start}");
+    }
+}

@@ -16,6 +16,11 @@ use crate::trace::line::{Event, EventKind, Note};
 
 /// How many events a node may log between stepping down and its first vote request.
 const CAMPAIGN_EVENTS: usize = 100;
+/// No election timeout is this short. A sole voter, for example, campaigns as soon as it starts.
+const IMMEDIATE_CAMPAIGN_US: u64 = 10_000;
+/// TiKV creates a region with this term and last index: its `RAFT_INIT_LOG_TERM` and `RAFT_INIT_LOG_INDEX`.
+const NEW_REGION_TERM: u32 = 5;
+const NEW_REGION_INDEX: u64 = 5;
 
 /// The signs that one follower logged since it last had the leader.
 #[derive(Clone, Copy, Default)]
@@ -240,6 +245,7 @@ impl<'a> EvidenceCollector<'a> {
         started_nodes.len() as usize >= electorate.blocking_size
             || period_events.iter().any(|event| event.what == EventKind::Note(Note::NewServer))
             || period_events.iter().filter_map(|event| event.now.term).min().is_none_or(|term| term <= initial_term)
+            || self.trace_index.format == Format::RaftRs && is_new_region(period_events)
     }
 
     /// Whether the leader stepped down on a message from its elected successor, so that the step-down did not cause
@@ -592,7 +598,12 @@ impl<'a> EvidenceCollector<'a> {
                 false
             }
             EventKind::Note(Note::Timeout { .. }) => {
-                follower.timeouts += 1;
+                // etcd and raft-rs log the same line for a campaign that did not wait for a timeout.
+                let is_immediate = evidence.leader.is_none()
+                    && follower
+                        .started_at
+                        .is_some_and(|started_at| trace_index.elapsed_us(started_at, position) < IMMEDIATE_CAMPAIGN_US);
+                follower.timeouts += u32::from(!is_immediate);
                 true
             }
             EventKind::Note(Note::LostLeader(leader)) => is_leader(leader) && (is_later_term || follower.timeouts > 0),
@@ -636,6 +647,25 @@ impl<'a> EvidenceCollector<'a> {
         }
         follower.last_event = Some(position);
     }
+}
+
+/// Whether a TiKV region is created in these events, and has no leader until their end. Its followers do not log their
+/// leader, so one that times out in a later term may have had one.
+fn is_new_region(period_events: &[Event]) -> bool {
+    let (mut is_created, mut later_followers) = (false, ReplicaSet::default());
+    for Event { node, what: event_kind, now: state, .. } in period_events {
+        match event_kind {
+            EventKind::Start => {
+                is_created |= (state.term, state.last) == (Some(NEW_REGION_TERM), Some(NEW_REGION_INDEX));
+            }
+            EventKind::Note(Note::Timeout { .. }) if later_followers.contains(*node) => return false,
+            _ => {}
+        }
+        if state.role == Some(RoleKind::Follower) && state.term > Some(NEW_REGION_TERM) {
+            later_followers.insert(*node);
+        }
+    }
+    is_created
 }
 
 /// Whether a line says that its node was the leader and no longer is, without saying why.

@@ -309,3 +309,57 @@ fn a_lost_leadership_is_the_cause_of_the_campaign_that_follows() {
         assert_eq!(causes(&check_statements(statements)), ["stepped_down"], "{statements:?}");
     }
 }
+
+/// The line that is cited as the first to show the first node without a leader.
+fn first_leaderless_line(report: &SectionReport) -> u32 {
+    let event = report.ending[0].events.iter().find(|event| event.code == "leaderless").expect("a statement");
+    event.at.as_ref().expect("a line").line
+}
+
+const QUORUM_LOST: &str = "raft: failed to contact quorum of nodes, stepping down";
+const FOLLOWER: &str = r#"raft: entering follower state: follower="Node at 192.0.2.1:8300 [Follower]" leader="#;
+const CANDIDATE: &str = r#"raft: entering candidate state: node="Node at 192.0.2.1:8300 [Candidate]" term=6"#;
+const TIMEOUT: &str = "raft: heartbeat timeout reached, starting election: last-leader=";
+const NO_LEADER: &str = r#"agent: Coordinate update error: error="No cluster leader""#;
+
+#[test]
+fn a_consul_server_is_without_a_leader_from_its_step_down_or_timeout() {
+    let leader = r#"raft: entering leader state: leader="Node at 192.0.2.1:8300 [Leader]""#;
+    let lost_leader = format!("{TIMEOUT}192.0.2.2:8300");
+    for (statements, line) in [
+        (&[QUORUM_LOST, FOLLOWER, LEADERSHIP_LOST][..], 1),
+        (&[LEADERSHIP_LOST], 1),
+        (&[leader, FOLLOWER], 2),
+        (&[FOLLOWER, &lost_leader], 2),
+        (&[FOLLOWER], 2),
+    ] {
+        let report = check_statements(&[statements, &[TIMEOUT, CANDIDATE, NO_LEADER]].concat());
+        assert_eq!(first_leaderless_line(&report), line, "{statements:?}");
+    }
+}
+
+#[test]
+fn a_consul_server_may_have_had_a_leader_after_a_lost_election_or_a_long_silence() {
+    let report = check_statements(&[QUORUM_LOST, FOLLOWER, TIMEOUT, CANDIDATE, FOLLOWER, TIMEOUT, NO_LEADER]);
+    assert_eq!(first_leaderless_line(&report), 6);
+    let lines = [(0, QUORUM_LOST), (0, FOLLOWER), (9, TIMEOUT), (9, CANDIDATE), (9, NO_LEADER)];
+    let log = lines.map(|(minute, statement)| format!("2024-03-05T10:0{minute}:00.000Z [INFO]  {statement}\n"));
+    assert_eq!(first_leaderless_line(&check(log.concat())), 3);
+}
+
+#[test]
+fn a_kafka_or_etcd_node_is_without_a_leader_from_its_step_down_or_campaign() {
+    let kafka = |state: &str| format!("[RaftManager id=1] Completed transition to {state}");
+    let (leader, unattached) = (kafka("Leader(epoch=5)"), kafka("Unattached(epoch=7)"));
+    let timeout = "[RaftManager id=1] Election has timed out, backing off";
+    let no_fetch = "[RaftManager id=1] Did not receive fetch request from the majority of the voters";
+    let (etcd_leader, etcd_dropped) = ("a1 became leader at term 5", "a1 no leader at term 5; dropping proposal");
+    for statements in [
+        [&leader, no_fetch, &kafka("ResignedState(epoch=5)"), &unattached],
+        [&leader, &kafka("ResignedState(epoch=5)"), &unattached, timeout],
+        [&kafka("FollowerState(epoch=5, leaderId=2)"), &kafka("CandidateState(epoch=6)"), &unattached, timeout],
+        [etcd_leader, "a1 stepped down to follower since quorum is not active", etcd_dropped, etcd_dropped],
+    ] {
+        assert_eq!(first_leaderless_line(&check_statements(&statements)), 2, "{statements:?}");
+    }
+}

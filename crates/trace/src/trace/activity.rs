@@ -5,6 +5,7 @@
 //! without a leader.
 
 use super::calls::{CallStage, Calls, stage_and_message};
+use super::elections::TIMEOUT_MAX_US;
 use super::import::{Format, Trace};
 use super::line::{Event, EventKind, Kind, Message, Note, ReportedState};
 use crate::raft::{ReplicaId, ReplicaSet, RoleKind};
@@ -104,6 +105,41 @@ pub struct Activity {
 }
 
 impl Activity {
+    /// The first event that shows this node without a leader since it last had one, if it has `leaderless` lines. Its
+    /// step-down, timeout or campaign may precede them.
+    #[must_use]
+    pub fn leaderless_since(&self, trace: &Trace, node: ReplicaId) -> Option<usize> {
+        let first_report = self.leaderless?.events[0];
+        let last_contact = self.contact.map_or(0, |contact| contact.event);
+        let mut has_led = self.contact.is_some_and(|contact| contact.leader == Some(node));
+        let (mut since, mut previous_us) = (None, 0);
+        // A hashicorp/raft follower does not log whether it finds a leader. It may have one after a start, a lost
+        // election or a long silence.
+        let is_hashicorp = trace.format == Format::Hashicorp;
+        let events = trace.events.iter().enumerate().take(first_report + 1).skip(last_contact);
+        for (event_index, event) in events.filter(|(_, event)| event.node == node) {
+            if is_hashicorp && event.at_us.saturating_sub(previous_us) > TIMEOUT_MAX_US {
+                since = None;
+            }
+            previous_us = event.at_us;
+            let first_sign = since.or(Some(event_index));
+            (since, has_led) = match (&event.what, event.now.role) {
+                (EventKind::Note(Note::Gap), _) => (None, false),
+                (EventKind::Start | EventKind::Note(Note::NewServer), _) if is_hashicorp => (None, false),
+                // It led until this line, even if its election is not in the log.
+                (EventKind::Note(Note::QuorumLost), _) => (Some(event_index), true),
+                (EventKind::Note(Note::SteppedDown | Note::NewerTerm(_)), _) => (first_sign, true),
+                (EventKind::Note(Note::Timeout { .. }), _) | (_, Some(RoleKind::Prospective | RoleKind::Candidate)) => {
+                    (first_sign, false)
+                }
+                (_, Some(role)) if has_led && role != RoleKind::Leader => (first_sign, true),
+                (_, Some(RoleKind::Follower)) if is_hashicorp => (None, false),
+                _ => (since, has_led),
+            };
+        }
+        since.or(Some(first_report))
+    }
+
     /// The candidate that it has rejected most often while it had no leader. Single rejections are part of any
     /// election.
     pub(super) fn rejected_candidate(&self) -> Option<(ReplicaId, Repetitions)> {

@@ -157,10 +157,8 @@ impl EndingWriter<'_> {
         let recent_start =
             activity.started.filter(|&start| activity.contact.is_none_or(|contact| start > contact.event));
         // The first line that shows it without a leader, unless that line is already listed as an aborted election.
-        let first_leaderless = activity
-            .leaderless
-            .map(|lines| lines.events[0])
-            .filter(|&first_event| Some(first_event) != activity.aborted);
+        let first_leaderless =
+            activity.leaderless_since(self.trace, id).filter(|&first_event| Some(first_event) != activity.aborted);
         let events = [
             (!activity.has_lines).then(|| describe_absence("no_lines", "trace-last-no-lines")),
             contact.or_else(|| activity.has_lines.then(|| describe_absence("no_leader", "trace-last-no-leader"))),

@@ -1,4 +1,4 @@
-// The package in a browser: its wasm is fetched from beside this file.
+// The entry point for browsers. It fetches the wasm module from this file's directory.
 import init from "./raftwerk.js";
 
 await init({ module_or_path: new URL("raftwerk_bg.wasm", import.meta.url) });

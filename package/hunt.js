@@ -1,10 +1,10 @@
-// Searching, shrinking and experiments work in short pieces, so that the thread stays free and whoever asked can stop.
+// Searches, shrinking and experiments run in short slices, so that they do not block the thread and can be cancelled.
 import { Experimenter, Hunter, Shrinker } from "./raftwerk.js";
 
-/** How long a piece of work takes at most, in milliseconds, before others have their turn. */
+/** How long a slice of work runs before it yields to the event loop, in milliseconds. */
 const PIECE = 12;
 
-/** Works until `piece` gives something. It ends with the reason of `signal` when that says so. */
+/** Calls `piece` until it returns a truthy value, and returns that value. Throws if `signal` is aborted. */
 async function work(signal, piece) {
   for (;;) {
     signal?.throwIfAborted();
@@ -17,7 +17,7 @@ async function work(signal, piece) {
   }
 }
 
-/** Looks for a run that breaks a safety property, or in which a condition holds. */
+/** Searches random runs for one that violates a safety property, or in which a condition holds. */
 export async function hunt({ signal, progress, ...wanted } = {}) {
   const hunter = new Hunter(wanted);
   try {
@@ -29,7 +29,7 @@ export async function hunt({ signal, progress, ...wanted } = {}) {
   } finally { hunter.free(); }
 }
 
-/** Makes a run small that shows something at its moment: as few acts, nodes and events as still show it. */
+/** Shrinks a run to a short example of the same violation or condition. */
 export async function shrink(run, { signal, progress, condition } = {}) {
   const shrinker = new Shrinker(run, condition);
   try {
@@ -41,7 +41,7 @@ export async function shrink(run, { signal, progress, condition } = {}) {
   } finally { shrinker.free(); }
 }
 
-/** Runs a preset over many seeds and compares settings. */
+/** Simulates one situation with many seeds, and compares settings. */
 export async function experiment({ signal, progress, scenario, ...design } = {}) {
   const experimenter = new Experimenter(design, scenario);
   try {

@@ -1,4 +1,4 @@
-// The package in Node: its wasm is read from beside this file.
+// The entry point for Node.js. It reads the wasm module from this file's directory.
 import { readFileSync } from "node:fs";
 import { initSync } from "./raftwerk.js";
 
